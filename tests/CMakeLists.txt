@@ -87,12 +87,15 @@ endforeach()
 add_dependencies(run_command_test dunlin-sim)
 add_dependencies(cluster_probe_test dunlin-sim)
 
-# Real processes under kills and pauses for as long as one likes: scripts/torture.
+# Programs on real processes that are run by hand: scripts/torture, scripts/move-benchmark.
 file(GLOB torture CONFIGURE_DEPENDS server/torture/*.c)
-add_executable(torture ${torture})
-target_compile_definitions(torture PRIVATE _GNU_SOURCE)
-target_link_libraries(torture PRIVATE dunlin_server_test_helpers dunlin_server PkgConfig::CMOCKA
-                      dunlin_test_support)
+file(GLOB move_bench CONFIGURE_DEPENDS server/moves/*.c ../harness/judge/histogram.c)
+foreach(name torture move_bench)
+    add_executable(${name} ${${name}})
+    target_compile_definitions(${name} PRIVATE _GNU_SOURCE)
+    target_link_libraries(${name} PRIVATE dunlin_server_test_helpers dunlin_server
+                          PkgConfig::CMOCKA dunlin_test_support)
+endforeach()
 
 # Tests that make memory scarce put themselves in the place of the C library's functions.
 foreach(name host_memory_test store_memory_test blocking_memory_test)

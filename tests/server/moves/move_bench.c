@@ -1,0 +1,166 @@
+/* Measures on real processes how fast partitions move, and what clients feel of it. */
+#include "engine/base/check.h"
+#include "tests/server/moves/paced_load.h"
+#include "tests/server/support/conversation.h"
+
+#include <getopt.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+enum { FOUNDERS = 3, CALM_SECONDS = 8, REST_SECONDS = 3, TEXT_SIZE = 1 << 16 };
+
+static const char USAGE[] =
+    "usage: scripts/move-benchmark [OPTIONS]\n"
+    "\n"
+    "Fills three nodes on loopback. One loses its disk and gets its data back, without load.\n"
+    "Then a fourth node joins and leaves while clients read and write.\n"
+    "\n"
+    "  --keys N         default 300000\n"
+    "  --value-size N   bytes, up to 65536 (default 1000)\n"
+    "  --rate N         requests a second (default 1000); 0: measures the lost disk only\n"
+    "  --settings TEXT  more lines of the nodes' configuration, in YAML\n"
+    "\n"
+    "example: scripts/move-benchmark --rate 5000 --settings 'limits: {repair_rate: 16MiB}'\n"
+    "exit code: 0 no request failed, 1 some did, 2 wrong usage\n";
+
+static const struct option OPTIONS[] = {
+    {"keys", required_argument, NULL, 'k'}, {"value-size", required_argument, NULL, 'v'},
+    {"rate", required_argument, NULL, 'r'}, {"settings", required_argument, NULL, 's'},
+    {"help", no_argument, NULL, 'h'},       {NULL, 0, NULL, 0},
+};
+
+struct bench {
+    struct test_cluster cluster;
+    struct paced_load load;
+    char settings[TEXT_SIZE];
+    uint64_t failed;
+};
+
+static bool parse(int argc, char **argv, struct bench *bench) {
+    struct paced_load *load = &bench->load;
+    for (int option; (option = getopt_long(argc, argv, "", OPTIONS, NULL)) != -1;) {
+        if (option == 'k')
+            load->keys = atoi(optarg);
+        else if (option == 'v')
+            load->value_size = atoi(optarg);
+        else if (option == 'r')
+            load->rate = atoi(optarg);
+        else if (option == 's')
+            snprintf(bench->settings, sizeof bench->settings, "%s\n", optarg);
+        else
+            return false;
+    }
+    return optind == argc && load->keys > 0 && load->rate >= 0 && load->value_size > 0 &&
+           load->value_size <= PACED_VALUE_MAX;
+}
+
+/* --- what happens to the cluster -------------------------------------------------------------- */
+
+/* `dunlin cluster` with one or two words. Returns what it printed. */
+static const char *operate(struct bench *bench, char *first, char *second) {
+    static char output[TEXT_SIZE];
+    char *address = cluster_address(&bench->cluster, 0);
+    char *arguments[] = {"dunlin", "cluster", first, "--address", address, second, NULL};
+    if (run_program(arguments, output, sizeof output) != 0) {
+        fprintf(stderr, "dunlin cluster %s failed:\n%s", first, output);
+        exit(1);
+    }
+    return output;
+}
+
+static void stay_calm(struct bench *bench) {
+    (void)bench;
+    sleep(CALM_SECONDS);
+}
+
+static void join(struct bench *bench) {
+    cluster_join_node(&bench->cluster, FOUNDERS, 0, bench->settings);
+    for (uint64_t until = 0; strstr(operate(bench, "plan", NULL), "add n4") == NULL;)
+        CHECK(keeps_waiting(&until));
+    operate(bench, "commit", "--wait");
+}
+
+static void leave(struct bench *bench) {
+    operate(bench, "remove", "n4");
+    operate(bench, "commit", "--wait");
+}
+
+/* --- measuring -------------------------------------------------------------------------------- */
+
+static double seconds_since(uint64_t began) {
+    return (double)(paced_nanoseconds_now() - began) / 1e9;
+}
+
+static double megabytes(const struct bench *bench) {
+    return (double)bench->load.keys * bench->load.value_size / 1e6;
+}
+
+static void measure_lost_disk(struct bench *bench) {
+    cluster_replace_disk(&bench->cluster, FOUNDERS - 1);
+    uint64_t began = paced_nanoseconds_now();
+    cluster_start_node(&bench->cluster, FOUNDERS - 1);
+    await_calm(&bench->cluster);
+    double seconds = seconds_since(began);
+    printf("a lost disk is full again after %.1f s: %.0f MB/s, %.0f keys/s\n", seconds,
+           megabytes(bench) / seconds, bench->load.keys / seconds);
+}
+
+static void print_times(const struct histogram *times) {
+    static const uint32_t PERMILLES[] = {500, 990, 999};
+    for (size_t i = 0; i < sizeof PERMILLES / sizeof *PERMILLES; i++)
+        printf(" %8.2f", (double)histogram_percentile(times, PERMILLES[i]) / 1e6);
+}
+
+/* `moved` is the part of all keys that gets another owner. */
+static void measure(struct bench *bench, const char *name, void (*happen)(struct bench *),
+                    double moved) {
+    struct paced_times times;
+    uint64_t began = paced_nanoseconds_now();
+    paced_load_start(&bench->load);
+    happen(bench);
+    paced_load_stop(&bench->load, &times);
+    double seconds = seconds_since(began);
+    printf("%-12s %7.1f %6.0f", name, seconds, moved * megabytes(bench) / seconds);
+    print_times(&times.reads);
+    print_times(&times.writes);
+    printf(" %7llu\n", (unsigned long long)times.failed);
+    bench->failed += times.failed;
+}
+
+static void measure_changes(struct bench *bench) {
+    static const double SHARE = FOUNDERS / (FOUNDERS + 1.0);
+    sleep(REST_SECONDS);
+    puts("\n                                  reads, in ms               writes, in ms\n"
+         "             seconds   MB/s     50 %     99 %   99.9 %     50 %     99 %   99.9 %"
+         "  failed");
+    measure(bench, "three nodes", stay_calm, 0);
+    measure(bench, "one joins", join, SHARE);
+    measure(bench, "four nodes", stay_calm, 0);
+    measure(bench, "it leaves", leave, SHARE);
+}
+
+int main(int argc, char **argv) {
+    static struct bench bench = {.load = {.cluster = &bench.cluster,
+                                          .nodes = FOUNDERS,
+                                          .keys = 300000,
+                                          .value_size = 1000,
+                                          .rate = 1000}};
+    if (!parse(argc, argv, &bench)) {
+        fputs(USAGE, stderr);
+        return 2;
+    }
+    setlinebuf(stdout);
+    cluster_start(&bench.cluster, FOUNDERS, bench.settings);
+    printf("writing %d keys, %.0f MB for each node\n", bench.load.keys, megabytes(&bench));
+    await_calm(&bench.cluster);
+    paced_load_fill(&bench.load);
+    await_calm(&bench.cluster);
+    sleep(REST_SECONDS);
+    measure_lost_disk(&bench);
+    if (bench.load.rate > 0)
+        measure_changes(&bench);
+    cluster_stop(&bench.cluster);
+    return bench.failed > 0;
+}
