@@ -1,7 +1,6 @@
 # Proves that no client notices when members join, leave and get other weights, however few copies
 # there are and however many of them a request wants. Most requests go to nodes that own nothing of
-# their key, and are under way while the map changes. Now and then two writes of a key meet just
-# then: these may be in doubt.
+# their key, and are under way while the map changes.
 name: members_change_unnoticed
 proves: no request fails because members join, leave or get other weights
 duration: 12s
@@ -28,4 +27,4 @@ faults:
   - {at: 6s..8s, kind: join, nodes: n6}
   - {at: 8s..10s, kind: reweigh, nodes: "random:2"}
   - {at: 8s..10s, kind: leave, nodes: n5}
-expect: {figures: [{figure: writes_in_doubt, at_most: 3}]}
+expect: {figures: [{figure: writes_in_doubt, at_most: 0}]}

@@ -22,7 +22,7 @@ static void serve(struct node *node) {
     if (node->map > 1 ? !filing_is_done(node) : !node->replica->former.is_counted)
         healing_recount_all(node);
     horizon_start(node);
-    horizon_tell(node);
+    horizon_tell(node, coordinator_settled_map(node));
     membership_start(node->membership, node->identity.incarnation, node->now);
     peers_start(node);
     opening_begin(node);
@@ -102,7 +102,7 @@ static bool is_gossip_reply(const struct peer_message *message) {
 static void carry_gossip(struct node *node) {
     struct instant due = membership_deadline(node->membership);
     if (instant_reached(node->now, due)) {
-        horizon_tell(node);
+        horizon_tell(node, coordinator_settled_map(node));
         membership_tick(node->membership, node->now);
         shape_listen(node);
     }

@@ -192,7 +192,6 @@ struct history {
     uint64_t strangers;     /* by bit: nodes that are no members when the run is judged */
     struct membership_record members[SCENARIO_NODES_MAX];
     uint64_t newest_map;       /* the newest version that any node has gone by */
-    uint64_t newest_map_at;    /* when the first one did */
     uint32_t serving_machines; /* by that map; before the first one, those of the founders */
     const uint8_t *owners;     /* borrowed: [key][NODE_REPLICAS_MAX]; null: not known */
     bool keys_stay;            /* no setting that changes gives keys other owners */

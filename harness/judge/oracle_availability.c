@@ -214,15 +214,6 @@ static bool refuses_own_context(const struct history *history, const struct fail
            has_good_links(history->scenario) && (was_calm || !is_new);
 }
 
-/* Of two plain writes that meet, one is sent again with a later timestamp. When its key gets other
- * owners in between, that may fail, and the write ends in doubt. */
-static bool has_met_a_move(const struct history *history, const struct failed_request *failed) {
-    uint64_t all_know =
-        history->newest_map_at + history->scenario->cluster.node.request_timeout.nanoseconds;
-    return history->newest_map > 1 && failed->begun <= all_know &&
-           bytes_start_with(failed->why, bytes_of_text("-INDOUBT"));
-}
-
 void oracle_check_failure(struct history *history, const struct failed_request *failed,
                           struct instant now) {
     const struct client_group *group =
@@ -236,7 +227,7 @@ void oracle_check_failure(struct history *history, const struct failed_request *
         return;
     }
     if (!was_calm || !was_patient(history, group, failed, now) || !history->expects_answers ||
-        !has_what_it_needs(history, group, failed) || has_met_a_move(history, failed))
+        !has_what_it_needs(history, group, failed))
         return;
     history_count(history, failed->client, FIGURE_FAILURES_WHEN_CALM, 1);
     report_failure(history, failed, now);

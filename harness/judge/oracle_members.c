@@ -32,10 +32,8 @@ static void count_serving(struct history *history, const struct cluster_map *map
 
 void oracle_check_map(struct history *history, const struct cluster_map *map, struct instant now) {
     uint64_t version = cluster_map_contents(map)->version;
-    if (version > history->newest_map) {
+    if (version > history->newest_map)
         count_serving(history, map);
-        history->newest_map_at = now.nanoseconds;
-    }
     for (uint32_t i = 0; i < history->scenario->cluster.node_count; i++) {
         struct membership_record *record = &history->members[i];
         uint64_t id = hash64(bytes_of_text(history->scenario->cluster.nodes[i].name));

@@ -126,6 +126,7 @@ struct request *coordinator_acquire(struct node *node, const struct request *pla
     request->partition = plan->partition;
     request->self_is_owner = plan->self_is_owner;
     request->self_is_reader = plan->self_is_reader;
+    request->readers = plan->readers;
     request->list_size = plan->list_size;
     request->left_out = plan->left_out;
     request->centres = plan->centres;

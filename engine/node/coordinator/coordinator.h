@@ -67,6 +67,9 @@ void coordinator_member_lost(struct node *node, uint32_t member);
 void coordinator_client_left(struct node *node, struct link_id link);
 /* Partitions have other owners since a map later than `former`. */
 void coordinator_owners_changed(struct node *node, uint64_t former);
+/* The version of the map that this node reports to the others. It reports the joint phase only when
+ * its earlier writes are answered: they may need a second round on an owner that is about to go. */
+uint64_t coordinator_settled_map(struct node *node);
 /* A block has come, or there is room in the store. */
 void coordinator_wake(struct node *node, uint64_t number);
 void coordinator_on_timer(struct node *node, uint64_t number);

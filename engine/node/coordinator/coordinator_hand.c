@@ -63,6 +63,26 @@ static bool send_put(struct node *node, struct request *request, uint32_t member
     return peer_send(node, member, &message);
 }
 
+static bool can_take(struct node *node, const struct request *request, uint32_t place) {
+    uint32_t member = request->list[place];
+    return !is_self(node, member) && quorum_hands_to(request, place) &&
+           peer_is_usable(node, member);
+}
+
+bool coordinator_hand_finds_reader(struct node *node, const struct request *plan, uint32_t first) {
+    for (uint32_t place = first; place < plan->n; place++) {
+        if ((plan->readers >> place & 1) != 0 && can_take(node, plan, place))
+            return true;
+    }
+    return false;
+}
+
+static bool should_take(struct node *node, const struct request *request, uint32_t place) {
+    bool is_reader = (request->readers >> place & 1) != 0;
+    return can_take(node, request, place) &&
+           (is_reader || !coordinator_hand_finds_reader(node, request, place));
+}
+
 /* Hands the put to the next replica that can be reached; false when there is none left. */
 static bool hand_on(struct node *node, struct request *request) {
     struct version_vector context;
@@ -76,9 +96,8 @@ static bool hand_on(struct node *node, struct request *request) {
         *slot = (struct request_slot){.member = request->list[request->slot_count],
                                       .stands_for = request->slot_count};
         request->slot_count++;
-        slot->is_full = is_self(node, slot->member);
-        if (!slot->is_full && quorum_hands_to(request, (uint32_t)(slot - request->slots)) &&
-            peer_is_usable(node, slot->member) &&
+        slot->is_full = is_self(node, slot->member) && request->self_is_reader;
+        if (should_take(node, request, slot->stands_for) &&
             send_put(node, request, slot->member, request->has_context ? &context : NULL)) {
             slot->state = SLOT_ASKED;
             return true;
@@ -184,6 +203,12 @@ static void go_behind(struct node *node, struct request *request, uint32_t membe
         fail_by_status(node, request, is_minted ? PEER_IN_DOUBT : PEER_BUSY);
 }
 
+/* The replica that minted has a newer map, and has sent it before it refused. */
+static bool repeat_second_round(struct node *node, struct request *request, uint32_t member) {
+    return ++request->tries < HAND_TRIES_MAX && peer_may_end_what_it_began(node, member) &&
+           send_put(node, request, member, NULL);
+}
+
 static void take_reply(struct node *node, struct request *request, uint32_t member,
                        const struct peer_message *message) {
     struct request_slot *slot = request_asked_slot(request, member);
@@ -198,6 +223,9 @@ static void take_reply(struct node *node, struct request *request, uint32_t memb
         go_behind(node, request, member, message);
         return;
     }
+    if (message->status == PEER_OTHER_MAP && request->is_second &&
+        repeat_second_round(node, request, member))
+        return;
     slot->state = SLOT_FAILED;
     if (message->status == PEER_OTHER_MAP && !request->is_second &&
         ++request->tries < HAND_TRIES_MAX)

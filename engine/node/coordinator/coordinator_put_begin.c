@@ -46,7 +46,9 @@ void coordinator_put(struct node *node, const struct operation *operation) {
                                        : "this node is short of memory");
         return;
     }
-    enum request_kind kind = plan.self_is_owner ? REQUEST_PUT : REQUEST_HANDED_PUT;
+    bool mints = plan.self_is_reader ||
+                 (plan.self_is_owner && !coordinator_hand_finds_reader(node, &plan, 0));
+    enum request_kind kind = mints ? REQUEST_PUT : REQUEST_HANDED_PUT;
     struct request *request = coordinator_acquire(node, &plan, kind, operation);
     if (request == NULL)
         return;

@@ -121,13 +121,11 @@ static uint8_t sum_of(const uint8_t *quorums) {
     return sum;
 }
 
-static void choose_for_read(const struct node *node, const struct placement *place,
-                            enum quorum_place where, struct request *plan) {
+static void choose_for_read(enum quorum_place where, struct request *plan) {
     struct centre_quorums *centres = &plan->centres;
-    uint16_t readers = node->moving.phase == MOVING_JOINT ? place->will : place->was;
     for (uint8_t i = 0; i < centres->count; i++)
-        centres->r[i] = most_there(plan, where, readers, i);
-    centres->own = own_centre(plan, readers);
+        centres->r[i] = most_there(plan, where, plan->readers, i);
+    centres->own = own_centre(plan, plan->readers);
     centres->reads_own = where == QUORUM_LOCAL;
     if (where != QUORUM_ANYWHERE)
         plan->r = sum_of(centres->r);
@@ -175,6 +173,7 @@ bool quorum_plan(const struct node *node, const struct placement *planned,
                                  *after = &planned->keyspace->after;
     struct placement place = *planned;
     take_list(node, &place, plan);
+    plan->readers = node->moving.phase == MOVING_JOINT ? place.will : place.was;
     uint8_t left_out = leave_out(node, plan);
     uint8_t readers = without(place.replicas, left_out);
     bool fits =
@@ -190,7 +189,7 @@ bool quorum_plan(const struct node *node, const struct placement *planned,
         return fits;
     number_centres(node, plan);
     if (wished->r == QUORUM_DEFAULT)
-        choose_for_read(node, &place, config->r_place, plan);
+        choose_for_read(config->r_place, plan);
     if (wished->w == QUORUM_DEFAULT)
         choose_for_write(&place, before->w_place, after->w_place, plan);
     return fits;

@@ -91,6 +91,7 @@ struct request {
     struct wished_quorums wished;
     struct centre_quorums centres;
     struct side_quorum sides[2]; /* of the owners before, and of the next ones */
+    uint16_t readers;            /* bits: the owners that answer reads, and mint if they can */
     bool self_is_reader;         /* an own answer counts, where the partition is held */
     uint8_t left_out;            /* bits: those of the first n that count as no replicas */
     bool self_is_owner, tombstone, blind, existed, hedged;
@@ -111,7 +112,8 @@ struct request {
     uint32_t tail_previous, tail_next; /* indexes + 1 of the neighbours among answered requests */
     uint32_t next_free;
 
-    bool has_company; /* of a put: other values stand beside it */
+    bool met_other_owners; /* of a put: a new map came while it was under way */
+    bool has_company;      /* of a put: other values stand beside it */
     struct dot dot;
     struct timestamp at; /* of a put: when its client asked for it */
     /* of a put: the greatest timestamp that a replica held already, if greater; else 0 */

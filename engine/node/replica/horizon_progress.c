@@ -30,13 +30,13 @@ static uint32_t count_missing(struct node *node) {
     return (leaves(node) ? 0 : held_left(node)) + owes_hints(node);
 }
 
-void horizon_tell(struct node *node) {
+void horizon_tell(struct node *node, uint64_t map) {
     const struct horizon *horizon = &node->replica->horizon;
     struct member_horizon told = {.clock = node->clock.last,
                                   .promised = horizon->promised,
                                   .known = horizon->known_least,
                                   .wanted = horizon->wanted,
-                                  .map = node->map_durable,
+                                  .map = map,
                                   .missing = count_missing(node)};
     for (uint32_t member = 0; members_next(node, &member); member++) {
         struct timestamp oldest = horizon->partners[member].hint_oldest;

@@ -20,8 +20,8 @@ MUST_USE bool horizon_recall(struct node *node, struct timestamp promised);
 /* The node begins to serve. */
 void horizon_start(struct node *node);
 void horizon_on_timer(struct node *node);
-/* Before each heartbeat: what it says. */
-void horizon_tell(struct node *node);
+/* Before each heartbeat: what it says. `map` is the version that it reports. */
+void horizon_tell(struct node *node, uint64_t map);
 /* At the end of every step: what has become durable counts from now on. */
 void horizon_settle(struct node *node);
 
