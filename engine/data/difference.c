@@ -97,7 +97,15 @@ void difference_begin(struct difference *difference, uint32_t groups, uint32_t s
 
 void difference_deinit(struct difference *difference) {
     memory_release(difference->sums);
+    memory_release(difference->rows);
     *difference = (struct difference){0};
+}
+
+static void add_to_shared(struct difference *difference, uint32_t id, uint64_t digest,
+                          uint64_t product) {
+    uint32_t shared = difference->count - difference->groups;
+    for (struct places places = places_of(id); places.place < shared; places_next(&places))
+        add(&difference->sums[difference->groups + places.place], digest, product);
 }
 
 void difference_add(struct difference *difference, uint32_t id, uint64_t digest) {
@@ -105,14 +113,53 @@ void difference_add(struct difference *difference, uint32_t id, uint64_t digest)
     digest = difference_digest(digest);
     uint64_t product = multiply(digest, id);
     add(&difference->sums[difference_group(id)], digest, product);
-    uint32_t shared = difference->count - difference->groups;
-    for (struct places places = places_of(id); places.place < shared; places_next(&places))
-        add(&difference->sums[difference->groups + places.place], digest, product);
+    add_to_shared(difference, id, digest, product);
 }
 
-void difference_put(const struct difference *difference, uint32_t first, uint32_t count,
+/* Products are linear. So one product for each bit of the ids is enough: that of the XOR of all
+ * digests whose id has the bit. They are the upper half, which is then folded onto the lower. */
+void difference_add_row(struct difference *difference, uint32_t group,
+                        const uint64_t digests[DIFFERENCE_ROW]) {
+    CHECK(group < difference->groups);
+    if (difference->rows == NULL)
+        difference->rows = memory_allocate_zeroed(difference->groups, sizeof *difference->rows);
+    uint64_t folded[DIFFERENCE_ROW], product = 0;
+    for (uint32_t i = 0; i < DIFFERENCE_ROW; i++) {
+        folded[i] = difference_digest(digests[i]);
+        difference->rows[group][i] ^= folded[i];
+    }
+    for (uint32_t bit = DIFFERENCE_ROW / 2; bit > 0; bit /= 2) {
+        uint64_t upper = 0;
+        for (uint32_t i = 0; i < bit; i++) {
+            upper ^= folded[bit + i];
+            folded[i] ^= folded[bit + i];
+        }
+        product ^= multiply(upper, bit);
+    }
+    add(&difference->sums[group], folded[0],
+        product ^ multiply(folded[0], difference_id(group, 0)));
+}
+
+/* Afterwards the sums before `end` have all entries. */
+static void complete_sums(struct difference *difference, uint32_t end) {
+    if (end <= difference->groups || difference->rows == NULL)
+        return;
+    for (uint32_t group = 0; group < difference->groups; group++) {
+        for (uint32_t i = 0; i < DIFFERENCE_ROW; i++) {
+            uint64_t digest = difference->rows[group][i];
+            uint32_t id = difference_id(group, i);
+            if (digest != 0)
+                add_to_shared(difference, id, digest, multiply(digest, id));
+        }
+    }
+    memory_release(difference->rows);
+    difference->rows = NULL;
+}
+
+void difference_put(struct difference *difference, uint32_t first, uint32_t count,
                     struct buffer *to) {
     CHECK(first <= difference->count && count <= difference->count - first);
+    complete_sums(difference, first + count);
     for (uint32_t i = first; i < first + count; i++) {
         const struct difference_sum *sum = &difference->sums[i];
         buffer_put_u32(to, (uint32_t)sum->digest);
@@ -124,6 +171,7 @@ void difference_put(const struct difference *difference, uint32_t first, uint32_
 bool difference_compare(struct difference *difference, struct reader *from, uint32_t count) {
     if (count > difference->count - difference->compared)
         return false;
+    complete_sums(difference, difference->compared + count);
     for (uint32_t i = 0; i < count; i++) {
         uint64_t low = reader_u32(from), middle = reader_u32(from), high = reader_u32(from);
         add(&difference->sums[difference->compared + i], low | (middle & 0xffff) << 32,

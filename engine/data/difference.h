@@ -39,6 +39,7 @@ enum {
     DIFFERENCE_MEMBER_BITS = 23, /* of an id; those above name the group */
     DIFFERENCE_GROUPS_MAX = 1 << 9,
     DIFFERENCE_SUM_SIZE = 12, /* on the wire */
+    DIFFERENCE_ROW = 256,     /* entries that difference_add_row() takes */
 };
 
 struct difference_sum {
@@ -49,6 +50,8 @@ struct difference {
     struct difference_sum *sums; /* one for each group, then the shared ones */
     uint32_t groups, count;
     uint32_t compared; /* from so many of them the peer's were taken */
+    /* By group: entries that the shared sums lack so far. Null: none. */
+    uint64_t (*rows)[DIFFERENCE_ROW];
 };
 
 /* What differs. An id that several entries of a side have names all of them. */
@@ -77,7 +80,11 @@ static inline uint64_t difference_digest(uint64_t digest) {
 void difference_begin(struct difference *difference, uint32_t groups, uint32_t shared);
 /* The id's group is one of those that there are. Only the low 48 bits of the digest count. */
 void difference_add(struct difference *difference, uint32_t id, uint64_t digest);
-void difference_put(const struct difference *difference, uint32_t first, uint32_t count,
+/* Adds digests[i] under difference_id(group, i), for each i. This is quick, because the shared sums
+ * get these entries only when one of them is put or compared. Often none is. */
+void difference_add_row(struct difference *difference, uint32_t group,
+                        const uint64_t digests[DIFFERENCE_ROW]);
+void difference_put(struct difference *difference, uint32_t first, uint32_t count,
                     struct buffer *to);
 /* Reads the next `count` sums of the peer. False when there are fewer, or more than own ones. */
 MUST_USE bool difference_compare(struct difference *difference, struct reader *from,

@@ -166,6 +166,34 @@ static void sums_of_nonsense_end_the_search(void **state) {
     LIST_DEINIT(&found);
 }
 
+/* Whether the side with the rows sends its sums, or gets the other's. */
+static void a_row_has_the_same_sums_as_its_entries_one_by_one(void **state) {
+    (void)state;
+    for (uint32_t groups = 1; groups <= SETS; groups++) {
+        struct sets sets = {0};
+        struct difference *sides[] = {&sets.own, &sets.theirs};
+        struct difference_entries found = {0};
+        struct prng prng;
+        prng_init(&prng, groups, 2);
+        make_sets(&sets, groups, groups, 10, 0);
+        for (uint32_t group = 0; group < groups; group++) {
+            uint64_t row[DIFFERENCE_ROW];
+            for (uint32_t i = 0; i < DIFFERENCE_ROW; i++) {
+                row[i] = prng_chance(&prng, 1, 4) ? 0 : prng_u64(&prng);
+                difference_add(sides[groups % 2], difference_id(group, i), row[i]);
+            }
+            difference_add_row(sides[1 - groups % 2], group, row);
+        }
+        receive(&sets, groups);
+        receive(&sets, 1);
+        receive(&sets, SHARED_MAX - 1);
+        assert_int_equal(difference_find(&sets.own, &found), 0);
+        assert_int_equal(found.count, 0);
+        LIST_DEINIT(&found);
+        release_sets(&sets);
+    }
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(whatever_differs_is_found_with_about_as_many_sums),
@@ -173,6 +201,7 @@ int main(void) {
         cmocka_unit_test(sums_that_do_not_come_are_missed),
         cmocka_unit_test(damaged_sums_are_noticed),
         cmocka_unit_test(sums_of_nonsense_end_the_search),
+        cmocka_unit_test(a_row_has_the_same_sums_as_its_entries_one_by_one),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

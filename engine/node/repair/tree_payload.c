@@ -27,12 +27,11 @@ bool tree_read_numbers(struct reader *from, uint32_t *numbers, uint32_t most, ui
 
 void tree_sum_up_leaves(const struct node *node, const uint32_t *trees, uint32_t count,
                         struct difference *sums) {
+    _Static_assert((int)DIFFERENCE_ROW == MERKLE_LEAVES, "the leaves of a tree are one row");
     difference_begin(sums, count, EXCHANGE_SUMS_MAX);
     for (uint32_t i = 0; i < count; i++) {
         const uint64_t *leaves = tree_leaves(node, trees[i]);
-        for (uint32_t leaf = 0; leaves != NULL && leaf < MERKLE_LEAVES; leaf++) {
-            if (leaves[leaf] != 0)
-                difference_add(sums, difference_id(i, leaf), leaves[leaf]);
-        }
+        if (leaves != NULL)
+            difference_add_row(sums, i, leaves);
     }
 }
