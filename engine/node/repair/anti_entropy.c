@@ -140,6 +140,7 @@ static void complete(struct node *node, uint32_t member) {
     for (uint32_t i = 0; i < exchange->trees.count; i++)
         held_compared(node, partition_of_tree(exchange->trees.items[i]), member);
     held_save(node);
+    exchange->left_to_peer = 0;
     horizon_exchange_ends(node, member, exchange->trees.items, exchange->trees.count);
     if (exchange->synced > 0)
         narrate_count(node, NOTE_INFO, "compared and synced", exchange->synced, "keys with",
@@ -254,6 +255,9 @@ void exchange_pause(struct node *node, uint32_t member) {
 
 void exchange_continue(struct node *node, uint32_t member) {
     switch (exchange_at(node, member)->phase) {
+    case EXCHANGE_YIELDING:
+        exchange_yield(node, member);
+        break;
     case EXCHANGE_SUMMING:
         exchange_sum_up(node, member);
         break;

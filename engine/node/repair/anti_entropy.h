@@ -17,6 +17,9 @@
  * which the responder has more than twice as many keys, all entries are fetched: there the sums
  * would cost more than they save. replica/trees.h says which trees there are.
  *
+ * A whole tree travels once. While one exchange fetches it, this node's other exchanges wait, and
+ * compare it afterwards. A node does not push it to a peer that is about to fetch it.
+ *
  * An entry that both have in different versions is worth moving in one direction only. Which one
  * that is, earlier entries tell: after an outage one side has missed all the writes.
  *
@@ -60,6 +63,7 @@ enum {
     EXCHANGE_LARGE_BYTES = 16 << 10, /* of an object: better waited for than moved twice */
     EXCHANGE_PRECEDENCE = 8,         /* request timeouts for which it is waited for */
     EXCHANGE_POSTPONED_MAX = 64,     /* times in a row */
+    EXCHANGE_YIELD_MILLISECONDS = 5, /* until it looks again at the other exchanges */
     /* times peer_greeting_time() without any answer: more than a slow link needs */
     EXCHANGE_PATIENCE = 12,
 };
@@ -67,6 +71,7 @@ enum {
 enum exchange_phase {
     EXCHANGE_IDLE,
     EXCHANGE_ROOTS,    /* awaits which trees differ */
+    EXCHANGE_YIELDING, /* waits while another exchange fetches some of these trees whole */
     EXCHANGE_LEAVES,   /* awaits more sums over leaves */
     EXCHANGE_SUMMING,  /* sums up its own entries of the set */
     EXCHANGE_KEYS,     /* awaits sums over entries */
@@ -97,6 +102,7 @@ struct exchange {
     struct deadline slice_timer; /* more than one step's work */
     bool eager;                  /* to learn what this node should hold */
     uint32_t postponed;          /* times in a row, for the peer's own exchange */
+    uint32_t left_to_peer;       /* times in a row, because the peer fetches whole trees itself */
     uint64_t doubts;             /* held.h, when it began */
 
     /* All trees that this exchange is about; those of the last ROOTS; and which of them differ. */
@@ -170,6 +176,7 @@ MUST_USE bool exchange_ask(struct node *node, uint32_t member, struct peer_messa
 uint64_t exchange_waiter(struct node *node, uint32_t member);
 void exchange_next_roots(struct node *node, uint32_t member);
 /* anti_entropy_sums.c */
+void exchange_yield(struct node *node, uint32_t member);
 void exchange_next_set(struct node *node, uint32_t member);
 void exchange_sum_up(struct node *node, uint32_t member);
 /* anti_entropy_entries.c */

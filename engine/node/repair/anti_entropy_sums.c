@@ -95,16 +95,16 @@ static void look_for_leaves(struct node *node, uint32_t member) {
     exchange_next_set(node, member);
 }
 
-/* The peer has most of what the tree should have, and this node has not. Who has lost everything
- * saves a round trip for each set of small trees, too. */
-static bool is_poor(const struct node *node, const struct exchange *exchange, uint32_t tree,
-                    uint64_t theirs) {
-    return (theirs >= EXCHANGE_MANY_KEYS || exchange->eager) && tree_keys(node, tree) * 2 < theirs;
+/* Whether one side lacks most of the keys that the other has in a tree. A node that has lost
+ * everything saves a round trip for each set of small trees, too. */
+static bool is_poor(const struct exchange *exchange, uint64_t keys, uint64_t of_other) {
+    return (of_other >= EXCHANGE_MANY_KEYS || exchange->eager) && keys * 2 < of_other;
 }
 
 /* Reads which trees differ. True when some of them are to be fetched whole: then their leaves are
- * noted. */
-static bool read_differing(struct node *node, uint32_t member, struct reader *from) {
+ * noted. `peer_is_poor` is set when the peer lacks most of one. */
+static bool read_differing(struct node *node, uint32_t member, struct reader *from,
+                           bool *peer_is_poor) {
     struct exchange *exchange = exchange_at(node, member);
     uint32_t asked = exchange->tree_next - exchange->tree_batch;
     uint32_t batch = exchange->tree_batch;
@@ -122,8 +122,9 @@ static bool read_differing(struct node *node, uint32_t member, struct reader *fr
         if (i == 0)
             exchange->tree_batch = place;
         exchange->differing[i] = tree;
-        bool is_whole =
-            is_poor(node, exchange, tree, reader_varint(from)) && place >= exchange->tree_fetched;
+        uint64_t theirs = reader_varint(from), own = tree_keys(node, tree);
+        *peer_is_poor |= is_poor(exchange, theirs, own);
+        bool is_whole = is_poor(exchange, own, theirs) && place >= exchange->tree_fetched;
         for (uint32_t leaf = 0; is_whole && leaf < MERKLE_LEAVES; leaf++)
             *LIST_ADD(&exchange->leaves) = i << 8 | leaf;
     }
@@ -131,7 +132,7 @@ static bool read_differing(struct node *node, uint32_t member, struct reader *fr
 }
 
 /* A node that has lost its disk gets whole trees from two peers at once. Where their exchanges
- * meet, both bring the same: so each asks for a small part of all trees at a time. */
+ * meet, one must wait: so each asks for a small part of all trees at a time. */
 static bool asks_for_fewer_whole_trees(struct node *node, uint32_t member) {
     struct exchange *exchange = exchange_at(node, member);
     uint32_t part = exchange->trees.count / 16 + 1;
@@ -143,26 +144,78 @@ static bool asks_for_fewer_whole_trees(struct node *node, uint32_t member) {
     return true;
 }
 
+static bool fetches_whole(const struct exchange *exchange, uint32_t tree) {
+    for (uint32_t i = 0; i < exchange->set_count; i += MERKLE_LEAVES) {
+        if (exchange->set[i] >> 8 == tree)
+            return true;
+    }
+    return false;
+}
+
+/* Whether a tree that differs is on its way from another peer. */
+static bool must_yield(struct node *node, uint32_t member) {
+    const struct exchange *exchange = exchange_at(node, member);
+    for (uint32_t peer = 0; members_next(node, &peer); peer++) {
+        const struct exchange *other = exchange_at(node, peer);
+        if (other->phase != EXCHANGE_FETCHING || !other->is_whole || !peer_is_usable(node, peer))
+            continue;
+        for (uint32_t i = 0; i < exchange->differing_count; i++) {
+            if (fetches_whole(other, exchange->differing[i]))
+                return true;
+        }
+    }
+    return false;
+}
+
+void exchange_yield(struct node *node, uint32_t member) {
+    struct exchange *exchange = exchange_at(node, member);
+    if (!must_yield(node, member)) {
+        exchange->tree_next = exchange->tree_batch;
+        exchange_next_roots(node, member);
+        return;
+    }
+    exchange->phase = EXCHANGE_YIELDING;
+    exchange_touch(node, member);
+    deadlines_set(&node->deadlines, &exchange->slice_timer,
+                  instant_after(node->now, duration_of_milliseconds(EXCHANGE_YIELD_MILLISECONDS)));
+}
+
+/* A peer that knows of partitions which it lacks fetches them itself. */
+static bool leaves_it_to_peer(struct node *node, uint32_t member) {
+    struct exchange *exchange = exchange_at(node, member);
+    return !exchange->eager && membership_horizon(node->membership, member)->missing > 0 &&
+           exchange->left_to_peer++ < EXCHANGE_POSTPONED_MAX;
+}
+
 static void take_trees(struct node *node, uint32_t member, const struct peer_message *message) {
     struct exchange *exchange = exchange_at(node, member);
     struct reader reader = reader_of(message->payload);
     exchange->is_whole = false;
-    if (read_differing(node, member, &reader)) {
-        if (asks_for_fewer_whole_trees(node, member))
-            return;
+    bool peer_is_poor = false;
+    bool fetches = read_differing(node, member, &reader, &peer_is_poor);
+    if (reader.failed || (!fetches && peer_is_poor && leaves_it_to_peer(node, member))) {
+        exchange_fail(node, member);
+        return;
+    }
+    if (fetches && asks_for_fewer_whole_trees(node, member))
+        return;
+    if (must_yield(node, member)) {
+        exchange_yield(node, member);
+        return;
+    }
+    if (fetches) {
         exchange->is_whole = true;
         exchange->leaf_next = 0;
         exchange_next_set(node, member);
         return;
     }
     uint32_t count = exchange->differing_count;
-    if (!reader.failed && count == 0) {
+    if (count == 0) {
         exchange_next_roots(node, member);
         return;
     }
-    if (!reader.failed)
-        tree_sum_up_leaves(node, exchange->differing, count, &exchange->sums);
-    if (reader.failed || !difference_compare(&exchange->sums, &reader, count))
+    tree_sum_up_leaves(node, exchange->differing, count, &exchange->sums);
+    if (!difference_compare(&exchange->sums, &reader, count))
         exchange_fail(node, member);
     else
         look_for_leaves(node, member);
