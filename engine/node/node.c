@@ -228,6 +228,7 @@ void node_step(struct node *node, const struct event *event, struct effects *eff
         follow_up(node, event);
     if (node->phase == NODE_STOPPING)
         stopping_go_on(node);
+    store_give_way(node->store, restraint_ends(node));
     if (node->phase != NODE_HALTED)
         store_pump(node->store, node->now, effects);
     if (node->phase != NODE_HALTED && store_phase(node->store) == STORE_PHASE_FAILED)

@@ -151,6 +151,8 @@ bool store_has_expiring(const struct store *store);
 /* Takes a disk event whose ticket the store drew. False when the ticket is not the store's. */
 bool store_on_disk(struct store *store, const struct disk_done *done, struct instant now,
                    struct effects *effects);
+/* Until then, flush and compaction pause between their slices, unless they fall behind. */
+void store_give_way(struct store *store, struct instant until);
 /* Emits what is due: the next log write or sync, a slice of flush or compaction. Bounded work. */
 void store_pump(struct store *store, struct instant now, struct effects *effects);
 /* The log's part of store_pump() alone, for a host that gives flush and compaction their slices at

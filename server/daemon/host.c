@@ -72,30 +72,6 @@ static void settle(struct host *host) {
     host_flush_links(host);
 }
 
-static void on_timer(uv_timer_t *timer) {
-    struct host *host = timer->data;
-    host->timer_due = INSTANT_NEVER;
-    struct event event = {.kind = EVENT_TIMEOUT};
-    host_step(host, &event);
-}
-
-static void arm_timer(struct host *host) {
-    struct instant due = node_deadline(host->node);
-    if (host->completions.count > 0 || host->lost.count > 0)
-        due = (struct instant){0};
-    if (due.nanoseconds == host->timer_due.nanoseconds && due.nanoseconds != 0)
-        return;
-    host->timer_due = due;
-    if (due.nanoseconds == UINT64_MAX) {
-        uv_timer_stop(&host->timer);
-        return;
-    }
-    uv_update_time(&host->loop);
-    uint64_t now = uv_hrtime();
-    uint64_t wait = due.nanoseconds > now ? (due.nanoseconds - now + 999999) / 1000000 : 0;
-    uv_timer_start(&host->timer, on_timer, wait, 0);
-}
-
 static void on_check(uv_check_t *check) {
     settle(check->data);
 }
@@ -107,15 +83,15 @@ static void on_prepare(uv_prepare_t *prepare) {
     if (host->halted)
         uv_stop(&host->loop);
     else
-        arm_timer(host);
+        host_set_timer(host);
 }
 
 static void start_handles(struct host *host) {
-    uv_timer_init(&host->loop, &host->timer);
+    host_open_timer(host);
     uv_timer_init(&host->loop, &host->sweep);
     uv_prepare_init(&host->loop, &host->prepare);
     uv_check_init(&host->loop, &host->check);
-    host->timer.data = host->sweep.data = host->prepare.data = host->check.data = host;
+    host->sweep.data = host->prepare.data = host->check.data = host;
     uv_prepare_start(&host->prepare, on_prepare);
     uv_check_start(&host->check, on_check);
     host_take_signals(host);
@@ -124,7 +100,6 @@ static void start_handles(struct host *host) {
 struct host *host_create(const struct host_options *options, struct buffer *problem) {
     struct host *host = calloc(1, sizeof *host);
     CHECK(host != NULL);
-    host->timer_due = INSTANT_NEVER;
     host->directory.descriptor = host->directory.lock_descriptor = -1;
     host->read_buffer = malloc(HOST_READ_BYTES);
     CHECK(host->read_buffer != NULL);
@@ -166,6 +141,7 @@ void host_destroy(struct host *host) {
     uv_walk(&host->loop, close_handle, NULL);
     uv_run(&host->loop, UV_RUN_DEFAULT);
     uv_loop_close(&host->loop);
+    close(host->alarm_descriptor);
     host_close_files(host);
     node_destroy(host->node);
     effects_deinit(&host->effects);

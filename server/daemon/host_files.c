@@ -171,6 +171,14 @@ static enum disk_status write_at_once(struct host *host, const struct effect *ef
     return status;
 }
 
+/* A log segment that is used again may have left the page cache. A write to a part of a page would
+ * then wait until the disk has read the rest. So the kernel reads the pages ahead of the writes. */
+static void read_log_ahead(const struct effect *write, int descriptor) {
+    uint64_t end = write->offset + write->bytes.size;
+    if (write->offset == 0 || write->offset / HOST_LOG_AHEAD_BYTES != end / HOST_LOG_AHEAD_BYTES)
+        (void)posix_fadvise(descriptor, (off_t)end, 2 * HOST_LOG_AHEAD_BYTES, POSIX_FADV_WILLNEED);
+}
+
 static void perform_write(struct host *host, const struct effect *effect) {
     enum disk_status status;
     struct store_file *file =
@@ -179,6 +187,8 @@ static void perform_write(struct host *host, const struct effect *effect) {
         complete(host, effect->ticket, status, (struct buffer){0});
         return;
     }
+    if (effect->file.kind == FILE_LOG && effect->bytes.size < HOST_LONG_WRITE_BYTES)
+        read_log_ahead(effect, file->descriptor);
     if (goes_to_pool(host, effect, file)) {
         write_in_pool(host, effect, file);
         return;

@@ -22,6 +22,7 @@ enum {
                   * it helps */
     HOST_LOST_PER_TURN_MAX = 64, /* links that are ended: their sockets take the kernel some time */
     HOST_LONG_WRITE_BYTES = 128 << 10,       /* made by another thread, while the node goes on */
+    HOST_LOG_AHEAD_BYTES = 128 << 10,        /* in the page cache ahead of the log, at least */
     HOST_WRITE_WAITED_NANOSECONDS = 1000000, /* a write that took longer has waited for the disk */
     HOST_BUSY_DISK_NANOSECONDS = 100000000,  /* how long the next ones are expected to wait, too */
     HOST_POOL_THREADS = 4,                   /* libuv's default */
@@ -76,7 +77,9 @@ struct host {
     struct store_directory directory;
 
     struct host_listener listeners[HOST_LISTENERS];
-    uv_timer_t timer;
+    uv_idle_t at_once; /* runs while the node's deadline has passed */
+    uv_poll_t alarm;   /* for a later deadline */
+    int alarm_descriptor;
     uv_timer_t sweep; /* for links whose last output is not taken */
     uint64_t patience_milliseconds;
     uv_prepare_t prepare;
@@ -99,7 +102,7 @@ struct host {
         uint32_t count, capacity;
     } completions;
 
-    struct instant timer_due;
+    struct instant alarm_due;
     bool halted;
     int exit_code;
 };
@@ -139,5 +142,10 @@ void host_perform_disk(struct host *host, const struct effect *effect);
 /* Delivers the completions that are waiting; false when there were none. */
 bool host_deliver_completions(struct host *host);
 void host_close_files(struct host *host);
+
+/* --- host_timer.c */
+void host_open_timer(struct host *host);
+/* At the end of a turn: the loop is to wake at the node's deadline. */
+void host_set_timer(struct host *host);
 
 #endif

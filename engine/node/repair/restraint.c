@@ -3,10 +3,13 @@
 #include "engine/node/core/core.h"
 #include "engine/node/repair/repair.h"
 
-static bool applies(const struct node *node) {
+struct instant restraint_ends(const struct node *node) {
     struct duration quiet = duration_of_milliseconds(RESTRAINT_QUIET_MILLISECONDS);
-    return node->config.repair_rate > 0 && node->asked_at.nanoseconds > 0 &&
-           instant_before(node->now, instant_after(node->asked_at, quiet));
+    return node->asked_at.nanoseconds == 0 ? node->asked_at : instant_after(node->asked_at, quiet);
+}
+
+static bool applies(const struct node *node) {
+    return node->config.repair_rate > 0 && instant_before(node->now, restraint_ends(node));
 }
 
 static uint64_t rate_now(const struct node *node) {

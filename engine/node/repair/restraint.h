@@ -26,7 +26,7 @@ struct node;
 enum {
     RESTRAINT_PIECE_BYTES = 32 << 10,    /* what is sent at once */
     RESTRAINT_QUIET_MILLISECONDS = 1000, /* without requests: all may go */
-    RESTRAINT_LATE_MICROSECONDS = 1500,  /* more than a timer's own error */
+    RESTRAINT_LATE_MICROSECONDS = 200,   /* more than a timer's own error */
     RESTRAINT_PARTS = 16,                /* of repair_rate: one goes in any case */
     RESTRAINT_GROWTH = 128,              /* pieces in time, until twice as much goes */
 };
@@ -36,6 +36,8 @@ struct restraint {
     uint64_t rate;       /* bytes a second at present; 0: the least */
 };
 
+/* When this node counts as idle, unless another request comes. */
+struct instant restraint_ends(const struct node *node);
 /* True: not yet. The timer is set for the moment to ask again. */
 MUST_USE bool restraint_delays(struct node *node, struct deadline *timer);
 void restraint_moved(struct node *node, uint64_t bytes);

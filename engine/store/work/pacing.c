@@ -32,7 +32,21 @@ bool pacing_may_merge(const struct store *store, struct instant now) {
            pacing_slice_bytes(store) > PACING_SLICE_BYTES;
 }
 
+bool pacing_pauses(const struct store *store) {
+    const struct work *work = store->work;
+    return instant_before(store->now, work->turn_ends) && work->turn_bytes >= PACING_SLICE_BYTES &&
+           instant_before(store->now, work->gives_way_until) &&
+           pacing_slice_bytes(store) == PACING_SLICE_BYTES;
+}
+
 void pacing_note_slice(struct store *store, uint64_t bytes) {
+    struct work *work = store->work;
+    if (instant_reached(store->now, work->turn_ends)) {
+        work->turn_ends =
+            instant_after(store->now, duration_of_microseconds(PACING_TURN_MICROSECONDS));
+        work->turn_bytes = 0;
+    }
+    work->turn_bytes += bytes;
     store->figures.worked_bytes += bytes;
     if (bytes > store->figures.slice_bytes_max)
         store->figures.slice_bytes_max = bytes;

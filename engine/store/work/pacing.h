@@ -8,6 +8,9 @@
  * There is no thread for this work: the steps of the writers that cause it do it. Even the largest
  * slice is a fraction of a millisecond, so no request waits for more than that.
  *
+ * A store that gives way to requests (store_give_way()) does one slice in a millisecond, as long as
+ * little waits. Slices without a pause would keep a processor and the disk from the requests.
+ *
  * Compaction alone may be held to a rate, so that it leaves the disk to others; when it falls
  * behind, the rate no longer counts.
  *
@@ -21,6 +24,7 @@
 
 enum {
     PACING_SLICE_BYTES = 64 * 1024,
+    PACING_TURN_MICROSECONDS = 1000,
     PACING_PRESSURE_MAX = 3, /* doublings of the slice */
     PACING_FROZEN_MAX = 4,   /* memtables that wait for their flush; one more write is BUSY */
     PACING_RUNS_MAX = 24,    /* with so many flushes at level 0, the next one waits */
@@ -37,6 +41,8 @@ uint64_t pacing_slice_bytes(const struct store *store);
 /* False while compaction is ahead of its rate, and so little waits that no writer pays for that. */
 bool pacing_may_merge(const struct store *store, struct instant now);
 void pacing_note_merged(struct store *store, uint64_t bytes, struct instant now);
+/* True while the store gives way, has done this turn's slice, and keeps up with the writes. */
+bool pacing_pauses(const struct store *store);
 /* Of flush or compaction: what was worked off in this step. */
 void pacing_note_slice(struct store *store, uint64_t bytes);
 

@@ -21,9 +21,10 @@ void work_destroy(struct store *store) {
 
 bool work_pump(struct store *store, struct instant now, struct effects *effects) {
     pacing_note_time(store, now);
-    bool flush_left = flush_pump(store, effects);
+    bool works = !pacing_pauses(store);
+    bool flush_left = works && flush_pump(store, effects);
     bool compaction_left =
-        store->live->closing == CLOSE_NOT_ASKED && compaction_pump(store, now, effects);
+        works && store->live->closing == CLOSE_NOT_ASKED && compaction_pump(store, now, effects);
     bool memory_left = !memtable_queue_release_some(&store->memtables->unheld);
     memory_left |= !live_destroy_dead_tables(store, DEAD_TABLES_PER_STEP);
     checkpoint_pump(store, effects);
@@ -31,6 +32,8 @@ bool work_pump(struct store *store, struct instant now, struct effects *effects)
 }
 
 struct instant work_deadline(const struct store *store) {
+    if (pacing_pauses(store))
+        return store->work->turn_ends;
     return instant_earlier(pacing_rest_due(store), compaction_deadline(store));
 }
 

@@ -24,6 +24,9 @@ struct work {
     uint64_t reads_seen; /* read_count() at the last write */
     struct instant rest_due;
     struct instant merge_due; /* of a compaction that is held back */
+    struct instant gives_way_until;
+    struct instant turn_ends; /* while it gives way, a turn has room for one slice */
+    uint64_t turn_bytes;
 };
 
 struct work *work_create(void);

@@ -7,6 +7,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <time.h>
 #include <unistd.h>
 
 enum { FOUNDERS = 3, CALM_SECONDS = 8, REST_SECONDS = 3, TEXT_SIZE = 1 << 16 };
@@ -97,6 +98,25 @@ static double megabytes(const struct bench *bench) {
     return (double)bench->load.keys * bench->load.value_size / 1e6;
 }
 
+static double processor_seconds(const struct bench *bench) {
+    double seconds = 0;
+    for (int i = 0; i < FOUNDERS; i++) {
+        clockid_t clock;
+        struct timespec used;
+        CHECK(clock_getcpuclockid(bench->cluster.processes[i], &clock) == 0);
+        clock_gettime(clock, &used);
+        seconds += (double)used.tv_sec + (double)used.tv_nsec / 1e9;
+    }
+    return seconds;
+}
+
+/* Stores compact once the writes have ended. That is not to be measured. */
+static void await_rest(const struct bench *bench) {
+    sleep(REST_SECONDS);
+    for (double before = 0; processor_seconds(bench) > before + 0.02; usleep(300000))
+        before = processor_seconds(bench);
+}
+
 static void measure_lost_disk(struct bench *bench) {
     cluster_replace_disk(&bench->cluster, FOUNDERS - 1);
     uint64_t began = paced_nanoseconds_now();
@@ -131,7 +151,7 @@ static void measure(struct bench *bench, const char *name, void (*happen)(struct
 
 static void measure_changes(struct bench *bench) {
     static const double SHARE = FOUNDERS / (FOUNDERS + 1.0);
-    sleep(REST_SECONDS);
+    await_rest(bench);
     puts("\n                                  reads, in ms               writes, in ms\n"
          "             seconds   MB/s     50 %     99 %   99.9 %     50 %     99 %   99.9 %"
          "  failed");
@@ -157,7 +177,7 @@ int main(int argc, char **argv) {
     await_calm(&bench.cluster);
     paced_load_fill(&bench.load);
     await_calm(&bench.cluster);
-    sleep(REST_SECONDS);
+    await_rest(&bench);
     measure_lost_disk(&bench);
     if (bench.load.rate > 0)
         measure_changes(&bench);

@@ -143,6 +143,28 @@ static void a_store_that_waits_for_its_disk_asks_for_no_time_that_has_passed(voi
     memory_disk_deinit(&disk);
 }
 
+static void a_store_that_gives_way_pauses_after_a_slice_unless_it_is_behind(void **state) {
+    (void)state;
+    struct store_config config = store_config_default();
+    struct store *store = store_create(&config);
+    store_give_way(store, at_milliseconds(5));
+    for (uint64_t turn = 1; turn < 8; turn++) {
+        store->now = at_milliseconds(turn);
+        assert_false(pacing_pauses(store));
+        pacing_note_slice(store, PACING_SLICE_BYTES - 1);
+        assert_false(pacing_pauses(store));
+        pacing_note_slice(store, 1);
+        assert_int_equal(pacing_pauses(store), turn < 5);
+        if (turn < 5)
+            assert_int_equal(work_deadline(store).nanoseconds,
+                             at_milliseconds(turn + 1).nanoseconds);
+        store->live->version->run_count = PACING_RUNS_MAX;
+        assert_false(pacing_pauses(store));
+        store->live->version->run_count = 0;
+    }
+    store_destroy(store);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_slice_grows_with_what_waits_and_not_beyond_its_bound),
@@ -151,6 +173,7 @@ int main(void) {
         cmocka_unit_test(compaction_waits_for_its_rate_unless_it_is_behind),
         cmocka_unit_test(a_compaction_that_is_held_back_goes_on_when_its_time_comes),
         cmocka_unit_test(a_store_that_waits_for_its_disk_asks_for_no_time_that_has_passed),
+        cmocka_unit_test(a_store_that_gives_way_pauses_after_a_slice_unless_it_is_behind),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
