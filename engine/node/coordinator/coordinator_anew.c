@@ -27,10 +27,12 @@ static void read_anew(struct node *node, struct request *request) {
 static void replan(struct node *node, struct request *request) {
     struct placement place = placement_of(node, buffer_bytes(&request->key));
     struct wished_quorums wished = request->wished;
-    bool fits = coordinator_plan(node, &place, &wished, request);
-    /* A client may have asked for more replicas than there are now. */
-    if (!fits)
-        request->w = request->n;
+    if (coordinator_plan(node, &place, &wished, request))
+        return;
+    /* The client has asked for more replicas than there are now, and gets all of them. */
+    request->w = request->n;
+    request->dw = request->dw > 0 ? request->n : 0;
+    request->pw = request->pw > 0 ? request->n : 0;
 }
 
 void coordinator_owners_changed(struct node *node, uint64_t former) {
