@@ -82,6 +82,7 @@ struct event {
      * machine has run ever since, so that nothing that was written there can have been lost. 0: not
      * known */
     uint64_t boot;
+    uint64_t disk_free_bytes; /* of some timeouts, for operators to read; 0: no news */
 };
 
 #endif

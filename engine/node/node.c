@@ -49,6 +49,8 @@ static void take_event(struct node *node, const struct event *event) {
         start(node, event);
         break;
     case EVENT_TIMEOUT:
+        if (event->disk_free_bytes != 0)
+            node->figures.disk_free_bytes = event->disk_free_bytes;
         break; /* whatever is due is done in every step */
     case EVENT_LINK_ACCEPTED:
     case EVENT_LINK_OPENED:

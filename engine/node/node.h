@@ -89,6 +89,7 @@ struct node_figures {
     uint64_t checkpoint_at; /* wall time in milliseconds; 0: none in this life */
     bool checkpoint_is_made, checkpoint_failed;
     uint64_t partitions_not_held;    /* owned, but reads do not count here yet */
+    uint64_t disk_free_bytes;        /* as the host told last; 0: not known */
     uint64_t partitions_to_compare;  /* held, and compared before keyspaces change */
     uint64_t partitions_recounted;   /* after damage */
     uint64_t damages_beyond_healing; /* no other owner has all that they concern */

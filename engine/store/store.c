@@ -283,6 +283,8 @@ void store_figures(const struct store *store, struct store_figures *figures) {
     figures->memtable_bytes =
         store->memtables->open == NULL ? 0 : memtable_bytes(store->memtables->open);
     figures->frozen_count = store->memtables->frozen_count;
+    for (uint32_t i = 0; i < store->memtables->frozen_count; i++)
+        figures->frozen_bytes += memtable_bytes(store->memtables->frozen[i]);
     figures->damages = store->live->quarantine.damages.count;
     figures->damages_found = store->live->quarantine.found;
     figures->damages_healed = store->live->quarantine.healed;

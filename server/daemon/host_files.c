@@ -300,6 +300,14 @@ bool host_deliver_completions(struct host *host) {
     return true;
 }
 
+uint64_t host_look_at_space(struct host *host) {
+    uint64_t now = uv_now(&host->loop);
+    if (now < host->space_is_known_until)
+        return 0;
+    host->space_is_known_until = now + HOST_SPACE_MILLISECONDS;
+    return store_file_free_bytes(host->directory.descriptor);
+}
+
 void host_close_files(struct host *host) {
     store_directory_close(&host->directory);
     for (uint32_t i = 0; i < host->completions.count; i++)

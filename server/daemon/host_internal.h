@@ -25,6 +25,7 @@ enum {
     HOST_LOG_AHEAD_BYTES = 128 << 10,        /* in the page cache ahead of the log, at least */
     HOST_WRITE_WAITED_NANOSECONDS = 1000000, /* a write that took longer has waited for the disk */
     HOST_BUSY_DISK_NANOSECONDS = 100000000,  /* how long the next ones are expected to wait, too */
+    HOST_SPACE_MILLISECONDS = 1000,          /* between two looks at the free space */
     HOST_POOL_THREADS = 4,                   /* libuv's default */
     HOST_SIGNALS = 6,
     HOST_LISTENERS = 2, /* one for each role of a link */
@@ -97,6 +98,7 @@ struct host {
     uint32_t in_pool;                        /* operations in the thread pool */
     uint32_t syncs;                          /* of files, in the thread pool */
     uint64_t disk_is_busy_until;             /* uv_hrtime() */
+    uint64_t space_is_known_until;           /* uv_now() */
     struct host_completions {
         struct host_completion *items;
         uint32_t count, capacity;
@@ -141,6 +143,8 @@ void host_close_all_links(struct host *host);
 void host_perform_disk(struct host *host, const struct effect *effect);
 /* Delivers the completions that are waiting; false when there were none. */
 bool host_deliver_completions(struct host *host);
+/* The free bytes of the disk; 0 when it has looked a moment ago. */
+uint64_t host_look_at_space(struct host *host);
 void host_close_files(struct host *host);
 
 /* --- host_timer.c */

@@ -16,8 +16,10 @@ static bool is_due(const struct host *host) {
 /* The only source of timeouts, so the loop reads the sockets between any two of them. A node that
  * wakes from a pause relies on that. */
 static void on_idle(uv_idle_t *idle) {
-    if (is_due(idle->data))
-        host_step(idle->data, &(struct event){.kind = EVENT_TIMEOUT});
+    struct host *host = idle->data;
+    if (is_due(host))
+        host_step(host, &(struct event){.kind = EVENT_TIMEOUT,
+                                        .disk_free_bytes = host_look_at_space(host)});
 }
 
 static void on_alarm(uv_poll_t *alarm, int status, int events) {

@@ -3,8 +3,11 @@
 #include "engine/base/hash.h"
 #include "engine/base/text.h"
 #include "engine/cluster/cluster_map_change.h"
+#include "server/files/store_directory.h"
 #include "server/tools/cluster/change_client.h"
+#include "server/tools/cluster/change_sizes.h"
 
+#include <fcntl.h>
 #include <limits.h>
 #include <stdio.h>
 #include <string.h>
@@ -52,20 +55,47 @@ static bool can_be_added(const struct cluster_map *map, const struct member_conf
     return problem->size == 0;
 }
 
+/* This node takes no clients yet, so `dunlin cluster plan` cannot ask it for its free space. */
+static void warn_of_space(const struct change_client *client, const struct server_config *config) {
+    struct change_plan plan;
+    struct buffer text = {0};
+    int directory = open(config->directory, O_RDONLY | O_CLOEXEC);
+    if (directory < 0)
+        return;
+    struct plan_member *row = change_plan_make(&plan, client->map, &text)
+                                  ? change_plan_member(&plan, config->node.name)
+                                  : NULL;
+    buffer_clear(&text);
+    if (row != NULL) {
+        change_sizes_ask(&plan, client->access->password);
+        row->free_bytes = store_file_free_bytes(directory);
+        change_sizes_warn(&plan, row, &text);
+    }
+    if (text.size > 0)
+        fprintf(stderr, "dunlin: warning: %.*s", (int)text.size, (const char *)text.data);
+    change_plan_free(&plan);
+    buffer_deinit(&text);
+    close(directory);
+}
+
 /* Until this node is in the map. The node that was asked first may die meanwhile: then others are
  * asked, for as long as it takes. */
-static bool await_membership(struct change_client *client, const struct member_config *self,
+static bool await_membership(struct change_client *client, const struct server_config *config,
                              struct buffer *problem) {
+    const struct member_config *self = self_of(config);
+    (void)mkdir(config->directory, 0750); /* or it is there */
     bool was_told = false;
     while (cluster_map_find(client->map, hash64(self->name)) == MAP_MEMBER_NONE) {
         if (!can_be_added(client->map, self, problem))
             return false;
         (void)change_client_edit(client, stage_self, self);
-        if (!was_told && is_planned(client->map, self->name))
+        if (!was_told && is_planned(client->map, self->name)) {
+            warn_of_space(client, config);
             fputs("dunlin: this node is planned as a new member: `dunlin cluster commit` lets it "
                   "in\n",
                   stderr);
-        was_told |= is_planned(client->map, self->name);
+            was_told = true;
+        }
         sleep(1);
         (void)change_client_read(client);
     }
@@ -100,7 +130,6 @@ static struct cluster_map *read_kept(const struct server_config *config) {
 
 static void keep(const struct server_config *config, const struct cluster_map *map) {
     struct bytes bytes = cluster_map_bytes(map);
-    (void)mkdir(config->directory, 0750); /* or it is there */
     FILE *file = open_kept(config, "wb");
     bool is_kept = file != NULL && fwrite(bytes.data, 1, bytes.size, file) == bytes.size;
     if ((file != NULL && fclose(file) != 0) || !is_kept)
@@ -124,7 +153,7 @@ static struct cluster_map *ask_to_join(const struct server_config *config, const
     if (!change_client_read(&client)) {
         text_append(problem, "cannot join: ");
         text_append(problem, client.problem.sentence);
-    } else if (await_membership(&client, self_of(config), problem)) {
+    } else if (await_membership(&client, config, problem)) {
         map = client.map;
         client.map = NULL;
         keep(config, map);

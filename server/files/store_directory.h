@@ -73,6 +73,8 @@ enum disk_status store_file_allocate(int descriptor, uint64_t size);
 /* Appends up to `size` bytes: fewer at the end of the file. */
 enum disk_status store_file_read(int descriptor, uint64_t offset, uint64_t size, struct buffer *to);
 enum disk_status store_file_sync(int descriptor);
+/* Of the file system on which it lies. 0: not known; so a full one has 1. */
+uint64_t store_file_free_bytes(int descriptor);
 
 enum disk_status disk_status_of_errno(int number);
 

@@ -4,6 +4,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <sys/stat.h>
+#include <sys/statvfs.h>
 #include <unistd.h>
 
 enum disk_status disk_status_of_errno(int number) {
@@ -78,4 +79,11 @@ enum disk_status store_file_sync(int descriptor) {
             return disk_status_of_errno(errno);
     }
     return DISK_OK;
+}
+
+uint64_t store_file_free_bytes(int descriptor) {
+    struct statvfs facts;
+    if (fstatvfs(descriptor, &facts) != 0)
+        return 0;
+    return facts.f_bavail == 0 ? 1 : (uint64_t)facts.f_bavail * facts.f_frsize;
 }

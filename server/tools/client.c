@@ -132,3 +132,10 @@ void client_print_json(const char *text, size_t size) {
     }
     putchar('"');
 }
+
+void client_print_json_figure(const char *name, bool is_known, uint64_t value) {
+    if (is_known)
+        printf(",\"%s\":%llu", name, (unsigned long long)value);
+    else
+        printf(",\"%s\":null", name);
+}

@@ -45,5 +45,7 @@ redisReply *client_try_to_ask(redisContext *connection, int argc, const char **a
 bool client_take_patience(int argc, char **argv, struct duration *patience);
 /* Prints text as a JSON string, with the quotes. Bytes that are not UTF-8 appear as \u00NN. */
 void client_print_json(const char *text, size_t size);
+/* A further field of an object: `,"name":7`, or null when the value is not known. */
+void client_print_json_figure(const char *name, bool is_known, uint64_t value);
 
 #endif

@@ -1,6 +1,7 @@
 /* INFO [section...]: figures about this node, in the lines that Redis tools read. */
 #include "engine/base/hash.h"
 #include "engine/node/client/command_internal.h"
+#include "engine/node/repair/filling.h"
 #include "engine/node/replica/replica.h"
 
 enum { DAY_SECONDS = 86400, SECOND_NANOSECONDS = 1000000000 };
@@ -110,6 +111,7 @@ static void section_memory(const struct info *info) {
     line_number(info, "memtable_bytes", info->store.memtable_bytes);
     line_number(info, "memtable_bytes_max", store->memtable_bytes);
     line_number(info, "frozen_memtables", info->store.frozen_count);
+    line_number(info, "frozen_memtable_bytes", info->store.frozen_bytes);
     line_number(info, "block_cache_bytes_max", store->cache_bytes);
     line_number(info, "maxmemory", budget->bytes_max + store_max);
     line_text(info, "maxmemory_policy", "noeviction");
@@ -117,11 +119,13 @@ static void section_memory(const struct info *info) {
 
 static void section_persistence(const struct info *info) {
     const struct store *store = node_store(info->session->node);
+    struct filling_progress filling = filling_progress(info->session->node);
     line_number(info, "loading", node_phase(info->session->node) == NODE_SERVING ? 0 : 1);
     line_number(info, "aof_enabled", 1);
     line_text(info, "store_state", store_condition_name(store_condition(store)));
     line_bytes(info, "store_problem", store_problem(store));
     line_number(info, "store_disk_errors", info->store.disk_errors);
+    line_number(info, "disk_free_bytes", info->node.disk_free_bytes);
     line_number(info, "log_restarts", info->store.log_restarts);
     line_number(info, "log_bytes_written", info->store.log_bytes_written);
     line_number(info, "log_syncs", info->store.log_syncs);
@@ -131,6 +135,8 @@ static void section_persistence(const struct info *info) {
     line_number(info, "damages_beyond_healing", info->node.damages_beyond_healing);
     line_number(info, "partitions_not_held", info->node.partitions_not_held);
     line_number(info, "partitions_to_compare", info->node.partitions_to_compare);
+    line_number(info, "filled_percent", filling.percent);
+    line_number(info, "filled_in_seconds", filling.seconds_left);
     line_number(info, "partitions_recounted", info->node.partitions_recounted);
     line_number(info, "flushes", info->store.flushes);
     line_number(info, "compactions", info->store.compactions);

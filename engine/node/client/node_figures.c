@@ -51,7 +51,7 @@ void node_figures(const struct node *node, struct node_figures *figures) {
     figures->checkpoint_is_made = node->coordinator->checkpoint.number != 0;
     figures->checkpoint_failed = node->coordinator->checkpoint.failed;
     figures->partitions_not_held = node->replica->held.missing;
-    figures->partitions_to_compare = node->replica->held.owed_count;
+    figures->partitions_to_compare = held_count_to_compare(node) - node->replica->held.missing;
     figures->partitions_recounted = node->replica->recount.done;
     figures->damages_beyond_healing = node->repair->healing.beyond;
     figures->is_outvoted = settings_match_refusal(node) != NULL;

@@ -141,6 +141,7 @@ static void complete(struct node *node, uint32_t member) {
         held_compared(node, partition_of_tree(exchange->trees.items[i]), member);
     held_save(node);
     exchange->left_to_peer = 0;
+    filling_note(node);
     horizon_exchange_ends(node, member, exchange->trees.items, exchange->trees.count);
     if (exchange->synced > 0)
         narrate_count(node, NOTE_INFO, "compared and synced", exchange->synced, "keys with",
@@ -207,6 +208,7 @@ static void begin(struct node *node, uint32_t member) {
     exchange->pushes = false;
     exchange->synced = 0;
     node->figures.tree_exchanges++;
+    filling_note(node);
     exchange_next_roots(node, member);
 }
 

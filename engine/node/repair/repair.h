@@ -3,6 +3,7 @@
  *     handoff.h        hints kept for a member that was away are delivered
  *     anti_entropy.h   two replicas compare their trees and merge what differs
  *     restraint.h      requests come first
+ *     filling.h        how far a node has come that gets whole partitions
  *     healing.h        what this node's disk has lost is counted anew, and comes back by exchanges
  *
  * Read repair is part of a read: coordinator/read_repair.c.
@@ -11,6 +12,7 @@
 #define DUNLIN_NODE_REPAIR_H
 
 #include "engine/node/repair/anti_entropy.h"
+#include "engine/node/repair/filling.h"
 #include "engine/node/repair/handoff.h"
 #include "engine/node/repair/healing.h"
 #include "engine/node/repair/restraint.h"
@@ -27,6 +29,7 @@ struct repair {
     struct partner **partners; /* by member; the one at self is unused, null: it has gone */
     struct healing healing;
     struct restraint restraint;
+    struct filling filling;
 };
 
 void repair_init(struct node *node);

@@ -187,6 +187,13 @@ uint32_t held_left(const struct node *node) {
     return node->replica->held.missing + node->replica->held.owed_count;
 }
 
+uint32_t held_count_to_compare(const struct node *node) {
+    uint32_t count = 0;
+    for (uint16_t i = 0; held_left(node) > 0 && i < node->config.partition_count; i++)
+        count += held_must_compare(node, i);
+    return count;
+}
+
 bool held_answers(const struct node *node, uint16_t partition, uint32_t key_class) {
     if (!held_partition(node, partition) || !is_in(node->replica->held.owed, partition))
         return held_partition(node, partition);

@@ -47,6 +47,8 @@ void held_owe(struct node *node, uint16_t partition);
 /* True when this node misses the partition, or owes that. */
 bool held_must_compare(const struct node *node, uint16_t partition);
 /* How many partitions these are. */
+uint32_t held_count_to_compare(const struct node *node);
+/* The same without a walk, but a partition that is both missing and owed counts twice. */
 uint32_t held_left(const struct node *node);
 /* Whether reads of keys in this class count here: this node holds the partition, and is no new
  * owner of these keys that has yet to compare them. */

@@ -192,3 +192,22 @@ bool change_client_edit(struct change_client *client, change_edit *edit, const v
         say(client, "other changes come first again and again: try again later");
     return outcome == MADE;
 }
+
+redisReply *change_member_info(const struct map_member *member, const char *password) {
+    enum { INFO_SECONDS = 2 };
+    char address[MAP_TEXT_MAX + 1];
+    if (member->client_address.size == 0)
+        return NULL;
+    snprintf(address, sizeof address, "%.*s", (int)member->client_address.size,
+             (const char *)member->client_address.data);
+    const struct client_options options = {
+        .address = address, .password = password, .answer_seconds = INFO_SECONDS};
+    struct client_problem problem;
+    redisContext *connection = client_try_to_open(&options, &problem);
+    if (connection == NULL)
+        return NULL;
+    redisReply *info =
+        client_try_to_ask(connection, 1, (const char *[]){"INFO"}, (const size_t[]){4}, &problem);
+    redisFree(connection);
+    return info;
+}

@@ -36,6 +36,8 @@ bool change_client_edit(struct change_client *client, change_edit *edit, const v
 /* Asks the node that gave the map; null when it does not answer. */
 redisReply *change_client_ask(struct change_client *client, int count, const char **words);
 void change_client_close(struct change_client *client);
+/* What this member answers to INFO; null when it does not answer. */
+redisReply *change_member_info(const struct map_member *member, const char *password);
 /* On a clock that never steps. */
 uint64_t change_milliseconds_now(void);
 

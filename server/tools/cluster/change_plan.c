@@ -98,7 +98,7 @@ static struct cluster_map *commit(const struct cluster_map *map, struct buffer *
 
 /* --- members ---------------------------------------------------------------------------------- */
 
-static struct plan_member *find(struct change_plan *plan, struct bytes name) {
+struct plan_member *change_plan_member(struct change_plan *plan, struct bytes name) {
     for (uint32_t i = 0; i < plan->member_count; i++) {
         if (bytes_equal(plan->members[i].member->name, name))
             return &plan->members[i];
@@ -129,7 +129,7 @@ static void list_members(struct change_plan *plan) {
                                  .leaves = map_member_leaves(&then->members[i])};
     for (uint32_t i = 0; i < plan->now->member_count; i++) {
         const struct map_member *member = &plan->now->members[i];
-        struct plan_member *known = find(plan, member->name);
+        struct plan_member *known = change_plan_member(plan, member->name);
         if (known != NULL)
             known->is_new = member->standing == STANDING_JOINING;
         else /* it owned nothing yet, so it leaves at once */
@@ -143,7 +143,7 @@ static void list_members(struct change_plan *plan) {
 static uint32_t *places_of(struct change_plan *plan, const struct map_contents *map) {
     uint32_t *places = memory_allocate(map->member_count * sizeof *places);
     for (uint32_t i = 0; i < map->member_count; i++)
-        places[i] = (uint32_t)(find(plan, map->members[i].name) - plan->members);
+        places[i] = (uint32_t)(change_plan_member(plan, map->members[i].name) - plan->members);
     return places;
 }
 
@@ -162,8 +162,12 @@ static void count_copies(struct change_plan *plan) {
             plan->members[owner].copies_then++;
             while (k < before->count && places_now[before->members[k]] != owner)
                 k++;
-            plan->members[owner].to_get += k == before->count;
-            plan->to_get += k == before->count;
+            if (k < before->count)
+                continue;
+            plan->members[owner].to_get++;
+            plan->to_get++;
+            for (k = 0; k < before->count; k++)
+                plan->members[owner].gets_from[places_now[before->members[k]]] = true;
         }
     }
     memory_release(places_now);

@@ -13,9 +13,11 @@
 struct plan_member {
     const struct map_member *member; /* as it will be; as it is when it leaves */
     bool is_new, leaves;
-    bool is_down;                     /* not known here: for who asks the nodes */
-    uint32_t copies_now, copies_then; /* of partitions */
-    uint32_t to_get;                  /* copies that it does not have yet */
+    bool is_down;                        /* not known here: for who asks the nodes */
+    uint32_t copies_now, copies_then;    /* of partitions */
+    uint32_t to_get;                     /* copies that it does not have yet */
+    bool gets_from[2 * MAP_MEMBERS_MAX]; /* by place in the plan: those that have some of these */
+    uint64_t free_bytes, percent_got;    /* change_sizes.h; 0: not known */
 };
 
 struct change_plan {
@@ -26,6 +28,7 @@ struct change_plan {
     uint32_t moving, to_get; /* partitions, and copies of them */
     bool compares; /* keyspaces promise something else: all copies are compared before that */
     uint32_t copies_now, copies_then; /* of all members together */
+    uint64_t copy_bytes;              /* of one copy: change_sizes.h; 0: not known */
     struct buffer warnings;           /* a sentence a line */
 };
 
@@ -34,6 +37,8 @@ struct change_plan {
 MUST_USE bool change_plan_make(struct change_plan *plan, const struct cluster_map *map,
                                struct buffer *problem);
 void change_plan_free(struct change_plan *plan);
+/* Null when the plan has no such member. */
+struct plan_member *change_plan_member(struct change_plan *plan, struct bytes name);
 
 /* Appends "add n4 (peers 10.0.0.4:8000, clients 10.0.0.4:7000)" for each staged change, with a line
  * feed after it. */

@@ -1,12 +1,18 @@
 #include "server/tools/cluster/change_print.h"
 
 #include "server/tools/client.h"
+#include "server/tools/cluster/amounts.h"
 #include "server/tools/cluster/change_keyspace.h"
 
 #include <stdio.h>
 #include <string.h>
 
-enum { CELL_SIZE = 16, NAME_WIDTH_MAX = 24 };
+enum { CELL_SIZE = 16, NAME_WIDTH_MAX = 24, SOURCES_NAMED_MAX = 8 };
+
+static bool is_source(const struct change_plan *plan, const struct plan_member *row,
+                      uint32_t place) {
+    return row->gets_from[place] && !plan->members[place].is_down;
+}
 
 /* --- for people ------------------------------------------------------------------------------- */
 
@@ -72,6 +78,25 @@ static void print_member(const struct change_plan *plan, const struct plan_membe
            row->is_down ? "  down" : "");
 }
 
+/* "n4 gets about 1.5 GiB from n1, n2, n3" */
+static void print_sources(const struct change_plan *plan, const struct plan_member *row) {
+    uint32_t count = 0;
+    printf("  %.*s gets %s%s", (int)row->member->name.size, (const char *)row->member->name.data,
+           plan->copy_bytes > 0 ? "about " : "its copies",
+           plan->copy_bytes > 0 ? amount_of_bytes(plan->copy_bytes * row->to_get).text : "");
+    for (uint32_t i = 0; i < plan->member_count; i++) {
+        struct bytes name = plan->members[i].member->name;
+        if (is_source(plan, row, i) && count++ < SOURCES_NAMED_MAX)
+            printf("%s%.*s", count == 1 ? " from " : ", ", (int)name.size, (const char *)name.data);
+    }
+    if (count > SOURCES_NAMED_MAX)
+        printf(" and %u more", count - SOURCES_NAMED_MAX);
+    if (row->free_bytes > 0)
+        printf("; it has %s free\n", amount_of_bytes(row->free_bytes).text);
+    else
+        puts("; its free space is not known here");
+}
+
 void change_print_plan(const struct change_plan *plan) {
     int width = 4;
     for (uint32_t i = 0; i < plan->member_count; i++) {
@@ -86,6 +111,10 @@ void change_print_plan(const struct change_plan *plan) {
         print_member(plan, &plan->members[i], width);
     puts("");
     print_moves(plan);
+    for (uint32_t i = 0; i < plan->member_count; i++) {
+        if (plan->members[i].to_get > 0)
+            print_sources(plan, &plan->members[i]);
+    }
     print_lines(&plan->warnings, "warning: ");
 }
 
@@ -116,6 +145,21 @@ static double share_of(uint32_t copies, uint32_t all) {
     return 100.0 * copies / all;
 }
 
+static void print_sizes(const struct change_plan *plan, const struct plan_member *row) {
+    client_print_json_figure("bytes_to_get", plan->copy_bytes > 0 || row->to_get == 0,
+                             plan->copy_bytes * row->to_get);
+    client_print_json_figure("free_bytes", row->free_bytes > 0, row->free_bytes);
+    fputs(",\"from\":[", stdout);
+    for (uint32_t i = 0, count = 0; i < plan->member_count; i++) {
+        struct bytes name = plan->members[i].member->name;
+        if (!is_source(plan, row, i))
+            continue;
+        fputs(count++ > 0 ? "," : "", stdout);
+        client_print_json((const char *)name.data, name.size);
+    }
+    fputs("]", stdout);
+}
+
 void change_print_json(const struct change_plan *plan) {
     struct buffer changes = {0};
     change_plan_describe(plan->now, &changes);
@@ -130,11 +174,13 @@ void change_print_json(const struct change_plan *plan) {
         fputs(i > 0 ? ",{\"name\":" : "{\"name\":", stdout);
         client_print_json((const char *)row->member->name.data, row->member->name.size);
         printf(",\"weight\":%u,\"share\":%.2f,\"share_then\":%.2f,\"copies_to_get\":%u"
-               ",\"joins\":%s,\"leaves\":%s,\"down\":%s}",
+               ",\"joins\":%s,\"leaves\":%s,\"down\":%s",
                row->member->weight, share_of(row->copies_now, plan->copies_now),
                share_of(row->copies_then, plan->copies_then), row->to_get,
                row->is_new ? "true" : "false", row->leaves ? "true" : "false",
                row->is_down ? "true" : "false");
+        print_sizes(plan, row);
+        putchar('}');
     }
     puts("]}");
     buffer_deinit(&changes);

@@ -5,6 +5,7 @@
 #include "server/subcommand.h"
 #include "server/tools/cluster/change_keyspace.h"
 #include "server/tools/cluster/change_print.h"
+#include "server/tools/cluster/change_sizes.h"
 #include "server/tools/cluster/change_wait.h"
 
 #include <poll.h>
@@ -55,7 +56,11 @@ static bool show(struct change_options *options, void (*print)(const struct chan
     bool is_sound = change_plan_make(&plan, options->client.map, &problem);
     if (is_sound) {
         warn_of_down_nodes(&options->client, &plan);
+        change_sizes_ask(&plan, options->client.access->password);
+        for (uint32_t i = 0; i < plan.member_count; i++)
+            change_sizes_warn(&plan, &plan.members[i], &plan.warnings);
         (options->common.json ? change_print_json : print)(&plan);
+        fflush(stdout); /* before the progress, also in a pipe */
         change_plan_free(&plan);
     }
     snprintf(options->client.problem.sentence, sizeof options->client.problem.sentence,

@@ -1,15 +1,16 @@
 #include "server/tools/cluster/change_wait.h"
 
 #include "engine/base/text.h"
+#include "server/tools/cluster/amounts.h"
 #include "server/tools/cluster/change_plan.h"
+#include "server/tools/cluster/node_answer.h"
 
 #include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 #include <unistd.h>
 
-enum { PAUSE_MILLISECONDS = 1000, ANSWER_SECONDS = 2, TOLD_MAX = 6 };
+enum { PAUSE_MILLISECONDS = 1000, TOLD_MAX = 6 };
 
 /* --- what keeps the moves from ending --------------------------------------------------------- */
 
@@ -19,45 +20,29 @@ static void append_name(struct buffer *to, const char *name, size_t size) {
     text_append_quoted(to, bytes_of(name, size), MAP_NAME_MAX);
 }
 
-static long figure_of(const char *info, const char *name) {
-    const char *found = strstr(info, name);
-    return found == NULL ? 0 : strtol(found + strlen(name), NULL, 10);
+/* Partitions that the member owns, or will own, and has yet to get or to compare. */
+static uint64_t count_missing(const redisReply *info) {
+    return info_number(info, "partitions_not_held") + info_number(info, "partitions_to_compare");
 }
 
-/* Partitions that the member owns, or will own, and has yet to get or to compare; -1: it does not
- * answer. */
-static long ask_missing(const struct change_client *client, const struct map_member *member) {
-    char address[MAP_TEXT_MAX + 1];
-    snprintf(address, sizeof address, "%.*s", (int)member->client_address.size,
-             (const char *)member->client_address.data);
-    const struct client_options options = {
-        .address = address, .password = client->access->password, .answer_seconds = ANSWER_SECONDS};
-    struct client_problem problem;
-    redisContext *connection = client_try_to_open(&options, &problem);
-    if (connection == NULL)
-        return -1;
-    redisReply *reply = client_try_to_ask(connection, 2, (const char *[]){"INFO", "persistence"},
-                                          (const size_t[]){4, 11}, &problem);
-    long missing = reply == NULL || reply->str == NULL
-                       ? -1
-                       : figure_of(reply->str, "\npartitions_not_held:") +
-                             figure_of(reply->str, "\npartitions_to_compare:");
-    if (reply != NULL)
-        freeReplyObject(reply);
-    redisFree(connection);
-    return missing;
-}
-
-/* "n4 has yet to get or compare 300 partitions, n5 does not answer" */
-static void describe_member(const struct map_member *member, long missing, struct buffer *to) {
+/* "n4 has yet to get or compare 300 partitions (40 %, about 9 s left), n5 does not answer" */
+static void describe_member(const struct map_member *member, const redisReply *info,
+                            struct buffer *to) {
+    uint64_t missing = count_missing(info);
     append_name(to, (const char *)member->name.data, member->name.size);
-    if (missing < 0) {
-        text_append(to, " does not answer (`dunlin cluster give-up` when it is lost for good)");
+    if (info == NULL) {
+        text_append(to,
+                    map_member_is_absent(member)
+                        ? " has not come yet"
+                        : " does not answer (`dunlin cluster give-up` when it is lost for good)");
         return;
     }
     text_append(to, " has yet to get or compare ");
-    text_append_u64(to, (uint64_t)missing);
+    text_append_u64(to, missing);
     text_append(to, missing == 1 ? " partition" : " partitions");
+    struct amount progress = amount_of_progress(info_number(info, "filled_percent"),
+                                                info_number(info, "filled_in_seconds"));
+    text_append(to, progress.text);
 }
 
 static int compare_members(const void *left, const void *right) {
@@ -75,13 +60,15 @@ static void describe_progress(const struct change_client *client, struct buffer 
     }
     qsort(members, count, sizeof *members, compare_members);
     for (uint32_t i = 0; i < count; i++) {
-        long missing = ask_missing(client, members[i]);
-        if (map_member_leaves(members[i]) && missing > 0)
-            missing = 0; /* it gets nothing any more */
-        if (missing != 0 && told++ < TOLD_MAX)
-            describe_member(members[i], missing, to);
+        redisReply *info = change_member_info(members[i], client->access->password);
+        /* A leaver gets nothing any more. */
+        bool is_awaited =
+            info == NULL || (!map_member_leaves(members[i]) && count_missing(info) > 0);
+        if (is_awaited && told++ < TOLD_MAX)
+            describe_member(members[i], info, to);
         else
-            others += missing != 0;
+            others += is_awaited;
+        freeReplyObject(info);
     }
     if (others > 0) {
         text_append(to, ", and ");

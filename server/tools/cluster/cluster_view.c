@@ -65,10 +65,12 @@ static void take_figures(struct cluster_view *view, uint32_t member) {
     node->uptime_seconds = info_number(info, "uptime_in_seconds");
     node->clients = info_number(info, "connected_clients");
     node->keys = info_number(info, "keys_held");
-    node->bytes = info_number(info, "table_bytes") + info_number(info, "memtable_bytes");
+    node->bytes = info_stored_bytes(info);
     node->hints_kept = info_number(info, "hints_pending");
     node->not_held = (uint32_t)info_number(info, "partitions_not_held");
     node->to_compare = (uint32_t)info_number(info, "partitions_to_compare");
+    node->filled_percent = info_number(info, "filled_percent");
+    node->seconds_left = info_number(info, "filled_in_seconds");
     node->damages = info_number(info, "damages");
     node->damages_lost = info_number(info, "damages_beyond_healing");
 }

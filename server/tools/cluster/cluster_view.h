@@ -50,6 +50,7 @@ struct node_view {
     uint32_t not_held;   /* partitions of which its copy does not count yet */
     uint32_t to_compare; /* those that it compares before keyspaces change */
     uint32_t differing;  /* partitions of which another node has another copy, and nobody writes */
+    uint64_t filled_percent, seconds_left; /* of `not_held` and `to_compare`; 0: not known */
     uint64_t damages, damages_lost;
 };
 

@@ -224,6 +224,11 @@ uint64_t info_number(const redisReply *info, const char *name) {
     return info_text(info, name, text, sizeof text) ? strtoull(text, NULL, 10) : 0;
 }
 
+uint64_t info_stored_bytes(const redisReply *info) {
+    return info_number(info, "table_bytes") + info_number(info, "memtable_bytes") +
+           info_number(info, "frozen_memtable_bytes");
+}
+
 static const redisReply *field_of(const redisReply *map, const char *name) {
     for (size_t i = 0; i + 1 < map->elements; i += 2) {
         if (map->element[i]->str != NULL && strcmp(map->element[i]->str, name) == 0)

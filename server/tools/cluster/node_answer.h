@@ -50,6 +50,8 @@ void node_answer_free(struct node_answer *answer);
 bool info_text(const redisReply *info, const char *name, char *to, size_t room);
 /* 0 when there is none. */
 uint64_t info_number(const redisReply *info, const char *name);
+/* What the store holds, in tables and in memory. */
+uint64_t info_stored_bytes(const redisReply *info);
 /* A field of a map: "" or 0 when there is none. */
 const char *map_text(const redisReply *map, const char *name);
 uint64_t map_number(const redisReply *map, const char *name);

@@ -7,13 +7,6 @@ static void print_text(const char *name, const char *text) {
     client_print_json(text, strlen(text));
 }
 
-static void print_figure(const char *name, bool is_known, uint64_t value) {
-    if (is_known)
-        printf(",\"%s\":%llu", name, (unsigned long long)value);
-    else
-        printf(",\"%s\":null", name);
-}
-
 static void print_node(const struct node_view *node) {
     putchar('{');
     print_text("name", node->name);
@@ -28,16 +21,18 @@ static void print_node(const struct node_view *node) {
     putchar(',');
     print_text("problem", node->problem);
     printf(",\"share\":%.4f", node->share / 10000.0);
-    print_figure("bytes", node->answers, node->bytes);
-    print_figure("keys", node->answers, node->keys);
-    print_figure("clients", node->answers, node->clients);
-    print_figure("uptime_seconds", node->answers, node->uptime_seconds);
-    print_figure("hints_kept", node->answers, node->hints_kept);
-    print_figure("hints_due", true, node->hints_due);
-    print_figure("partitions_to_fetch", node->answers, node->not_held);
-    print_figure("partitions_to_compare", node->answers, node->differing);
-    print_figure("damages", node->answers, node->damages);
-    print_figure("damages_beyond_healing", node->answers, node->damages_lost);
+    client_print_json_figure("bytes", node->answers, node->bytes);
+    client_print_json_figure("keys", node->answers, node->keys);
+    client_print_json_figure("clients", node->answers, node->clients);
+    client_print_json_figure("uptime_seconds", node->answers, node->uptime_seconds);
+    client_print_json_figure("hints_kept", node->answers, node->hints_kept);
+    client_print_json_figure("hints_due", true, node->hints_due);
+    client_print_json_figure("partitions_to_fetch", node->answers, node->not_held);
+    client_print_json_figure("partitions_to_compare", node->answers, node->differing);
+    client_print_json_figure("filled_percent", node->answers, node->filled_percent);
+    client_print_json_figure("filled_in_seconds", node->seconds_left > 0, node->seconds_left);
+    client_print_json_figure("damages", node->answers, node->damages);
+    client_print_json_figure("damages_beyond_healing", node->answers, node->damages_lost);
     putchar('}');
 }
 

@@ -1,5 +1,7 @@
 #include "server/tools/cluster/status_screen.h"
 
+#include "server/tools/cluster/amounts.h"
+
 #include <string.h>
 
 enum { NAME_WIDTH_MAX = 24, CELL_SIZE = 32, TO_DO_SIZE = 128, ROWS_AROUND_NODES = 4 };
@@ -52,17 +54,6 @@ static void print_keyspace(const struct screen *screen, const struct cluster_vie
 
 /* --- nodes ------------------------------------------------------------------------------------ */
 
-static void write_bytes(uint64_t bytes, char cell[CELL_SIZE]) {
-    static const char *const UNITS[] = {"B", "KiB", "MiB", "GiB", "TiB", "PiB"};
-    double size = (double)bytes;
-    uint32_t unit = 0;
-    while (size >= 1000 && unit < 5) {
-        size /= 1024;
-        unit++;
-    }
-    snprintf(cell, CELL_SIZE, "%.*f %s", unit == 0 || size >= 100 ? 0 : 1, size, UNITS[unit]);
-}
-
 static void add_to_do(char text[TO_DO_SIZE], const char *words, uint64_t count, const char *what) {
     size_t used = strlen(text);
     if (count > 0)
@@ -74,23 +65,26 @@ static void write_to_do(const struct node_view *node, char text[TO_DO_SIZE]) {
     text[0] = 0;
     add_to_do(text, "get", node->hints_due, "hint");
     add_to_do(text, "heal", node->damages, "damage");
-    add_to_do(text, "get back", node->not_held, "partition");
+    add_to_do(text, "get", node->not_held, "partition");
     uint32_t compared = node->to_compare > node->differing ? node->to_compare : node->differing;
     if (node->hints_due == 0 && node->not_held == 0) /* else they differ for that */
         add_to_do(text, "compare", compared, "partition");
 }
 
 static void print_node(const struct screen *screen, const struct node_view *node, int width) {
-    char bytes[CELL_SIZE] = "-", hints[CELL_SIZE] = "-", to_do[TO_DO_SIZE];
+    struct amount bytes = {"-"}, progress = {""};
+    char hints[CELL_SIZE] = "-", to_do[TO_DO_SIZE];
     if (node->answers) {
-        write_bytes(node->bytes, bytes);
+        bytes = amount_of_bytes(node->bytes);
         snprintf(hints, sizeof hints, "%llu", (unsigned long long)node->hints_kept);
     }
     write_to_do(node, to_do);
+    if (node->not_held > 0 || node->to_compare > 0)
+        progress = amount_of_progress(node->filled_percent, node->seconds_left);
     fprintf(screen->file, "%-*.*s  ", width, width, node->name);
     print_cell(screen, node_state_name(node->state), 10, node->state == STATE_UP ? NULL : RED);
-    fprintf(screen->file, " %6.1f %%  %9s  %7s%s%s\n", node->share / 100.0, bytes, hints,
-            to_do[0] == 0 ? "" : "  ", to_do);
+    fprintf(screen->file, " %6.1f %%  %9s  %7s%s%s%s\n", node->share / 100.0, bytes.text, hints,
+            to_do[0] == 0 ? "" : "  ", to_do, progress.text);
 }
 
 /* One line for all nodes that are well: how evenly they share the data. */
@@ -107,11 +101,9 @@ static void print_well_nodes(const struct screen *screen, const struct cluster_v
         shares[0] = node->share < shares[0] ? node->share : shares[0];
         shares[1] = node->share > shares[1] ? node->share : shares[1];
     }
-    char least[CELL_SIZE], most[CELL_SIZE];
-    write_bytes(bytes[0], least);
-    write_bytes(bytes[1], most);
     fprintf(screen->file, "%u nodes are well, with shares of %.1f to %.1f %%, %s to %s\n", count,
-            shares[0] / 100.0, shares[1] / 100.0, least, most);
+            shares[0] / 100.0, shares[1] / 100.0, amount_of_bytes(bytes[0]).text,
+            amount_of_bytes(bytes[1]).text);
 }
 
 static void print_nodes(const struct screen *screen, const struct cluster_view *view,

@@ -4,6 +4,7 @@
 #include "engine/data/slot.h"
 #include "engine/node/client/session_node.h"
 #include "engine/node/coordinator/reach.h"
+#include "engine/node/repair/filling.h"
 #include "engine/node/replica/horizon_progress.h"
 
 #include <stdio.h>
@@ -510,6 +511,11 @@ struct node_neighbour node_neighbour(struct node *node, uint32_t member) {
 
 void node_figures(const struct node *node, struct node_figures *figures) {
     *figures = (struct node_figures){.reads = node->operations, .clients = 1, .actor = FAKE_ACTOR};
+}
+
+struct filling_progress filling_progress(const struct node *node) {
+    (void)node;
+    return (struct filling_progress){0};
 }
 
 void horizon_explain(const struct node *node, struct buffer *to) {

@@ -114,7 +114,7 @@ static void an_emptied_disk_counts_again_once_all_is_back(void **state) {
     cluster_replace_disk(&cluster, 2);
     cluster_start_node(&cluster, 2);
     redisFree(cluster_connect(&cluster, 2));
-    await_state(&cluster, 2, AT_RISK, "get back 1024 partitions");
+    await_state(&cluster, 2, AT_RISK, "get 1024 partitions");
     cluster_resume_node(&cluster, 0);
     assert_int_equal(ask(&cluster, 1, "health", "--wait", NULL), HEALTHY);
     await_calm(&cluster);

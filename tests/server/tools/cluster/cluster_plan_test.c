@@ -1,5 +1,9 @@
 /* A plan says what it makes worse, and `dunlin cluster` with --now begins what it was asked for,
  * and nothing that somebody else has planned. */
+#include "engine/base/prng.h"
+#include "server/tools/cluster/amounts.h"
+#include "server/tools/cluster/change_sizes.h"
+#include "server/tools/cluster/node_answer.h"
 #include "tests/server/support/conversation.h"
 
 #include <setjmp.h>
@@ -7,6 +11,7 @@
 #include <stddef.h>
 #include <stdint.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include <cmocka.h>
@@ -136,8 +141,81 @@ static void what_cannot_be_planned_is_refused_with_the_reason(void **state) {
     cluster_stop(&cluster);
 }
 
+static void write_random_values(const struct test_cluster *cluster) {
+    redisContext *client = cluster_connect(cluster, 0);
+    struct prng prng;
+    prng_init(&prng, 1, 1);
+    for (int key = 0; key < 2000; key++) {
+        char value[4000] = "";
+        for (size_t i = 0; i + 1 < sizeof value; i++)
+            value[i] = (char)('A' + prng_below(&prng, 58));
+        expect(client, "OK", "SET k%d %s", key, value);
+    }
+    redisFree(client);
+}
+
+/* Of the first node in the plan. */
+static uint64_t planned(const char *field) {
+    expect_words(field);
+    return strtoull(strstr(output, field) + strlen(field), NULL, 10);
+}
+
+static void a_plan_tells_the_bytes_that_then_move(void **state) {
+    (void)state;
+    struct test_cluster cluster;
+    cluster_start(&cluster, 3,
+                  "partitions: 64\nstore: {memtable: 256KiB}\n" TEST_NOBODY_FAILS
+                  "keyspaces:\n  - {name: default, n: 2, r: 1, w: 2}\n");
+    await_calm(&cluster);
+    write_random_values(&cluster);
+    assert_int_equal(run(&cluster, (char *[WORDS_MAX]){"remove", "n3"}, "--json"), 0);
+    uint64_t bytes = planned("\"bytes_to_get\":");
+    assert_true(planned("\"free_bytes\":") > bytes);
+    expect_words("\"from\":[\"n2\",\"n3\"]},{\"name\":\"n2\"");
+    assert_int_equal(run(&cluster, (char *[WORDS_MAX]){"commit"}, "--wait"), 0);
+    expect_words(" MiB from n1, n3; it has ");
+    redisContext *client = cluster_connect(&cluster, 0);
+    redisReply *info = redisCommand(client, "INFO");
+    assert_in_range(info_number(info, "tree_data_bytes"), bytes * 4 / 5, bytes * 6 / 5);
+    freeReplyObject(info);
+    redisFree(client);
+    cluster_stop(&cluster);
+}
+
+static void a_node_needs_half_as_much_again_as_is_still_to_come(void **state) {
+    (void)state;
+    static const struct {
+        uint64_t free_bytes, percent_got;
+        bool warns;
+    } NODES[] = {{0, 0, false},    {1, 0, true},      {14999, 0, true}, {15000, 0, false},
+                 {7499, 50, true}, {7500, 50, false}, {1, 100, false}};
+    struct map_member member = {.name = bytes_of_text("n4")};
+    for (size_t i = 0; i < sizeof NODES / sizeof *NODES; i++) {
+        struct plan_member row = {.member = &member,
+                                  .to_get = 10,
+                                  .free_bytes = NODES[i].free_bytes,
+                                  .percent_got = NODES[i].percent_got};
+        struct buffer warning = {0};
+        change_sizes_warn(&(struct change_plan){.copy_bytes = 1000}, &row, &warning);
+        assert_int_equal(warning.size > 0, NODES[i].warns);
+        buffer_deinit(&warning);
+    }
+}
+
+static void the_time_left_is_told_in_a_unit_that_fits(void **state) {
+    (void)state;
+    assert_string_equal(amount_of_progress(0, 0).text, "");
+    assert_string_equal(amount_of_progress(100, 0).text, " (100 %)");
+    assert_string_equal(amount_of_progress(7, 119).text, " (7 %, about 119 s left)");
+    assert_string_equal(amount_of_progress(7, 170).text, " (7 %, about 3 min left)");
+    assert_string_equal(amount_of_progress(0, 720000).text, " (0 %, about 200 h left)");
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_plan_tells_the_bytes_that_then_move),
+        cmocka_unit_test(a_node_needs_half_as_much_again_as_is_still_to_come),
+        cmocka_unit_test(the_time_left_is_told_in_a_unit_that_fits),
         cmocka_unit_test(now_begins_nothing_that_was_planned_beside_it),
         cmocka_unit_test(a_plan_warns_of_what_it_makes_worse),
         cmocka_unit_test(what_cannot_be_planned_is_refused_with_the_reason),

@@ -256,6 +256,7 @@ static void each_figure_comes_under_its_name(void **state) {
     fakes[1].says = "serves_clients:yes\r\nstore_state:ok\r\nuptime_in_seconds:11\r\n"
                     "connected_clients:12\r\nkeys_held:13\r\ntable_bytes:1400\r\n"
                     "memtable_bytes:15\r\nhints_pending:16\r\npartitions_not_held:2\r\n"
+                    "filled_percent:22\r\nfilled_in_seconds:23\r\n"
                     "damages:18\r\ndamages_beyond_healing:19\r\n";
     fakes[0].hints[1] = 20;
     fakes[2].hints[1] = 1;
@@ -264,7 +265,8 @@ static void each_figure_comes_under_its_name(void **state) {
     static const char WANTED[] =
         "\"state\":\"up\",\"problem\":\"\",\"share\":0.2500,\"bytes\":1415,\"keys\":13,"
         "\"clients\":12,\"uptime_seconds\":11,\"hints_kept\":16,\"hints_due\":21,"
-        "\"partitions_to_fetch\":2,\"partitions_to_compare\":0,\"damages\":18,"
+        "\"partitions_to_fetch\":2,\"partitions_to_compare\":0,"
+        "\"filled_percent\":22,\"filled_in_seconds\":23,\"damages\":18,"
         "\"damages_beyond_healing\":19}";
     if (strstr(output, WANTED) == NULL)
         fail_msg("%s is not in\n%s", WANTED, output);

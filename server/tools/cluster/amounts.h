@@ -1,0 +1,19 @@
+/* amounts: sizes and times as people read them.
+ *
+ *     printf("%s", amount_of_bytes(1572864).text);        // "1.5 MiB"
+ *     printf("%s", amount_of_progress(40, 180).text);     // " (40 %, about 3 min left)"
+ */
+#ifndef DUNLIN_SERVER_AMOUNTS_H
+#define DUNLIN_SERVER_AMOUNTS_H
+
+#include <stdint.h>
+
+struct amount {
+    char text[64];
+};
+
+struct amount amount_of_bytes(uint64_t bytes);
+/* Empty when nothing is known yet. `seconds_left` 0: not known. */
+struct amount amount_of_progress(uint64_t percent, uint64_t seconds_left);
+
+#endif

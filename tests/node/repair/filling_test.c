@@ -1,0 +1,91 @@
+/* What a node says of its progress, beside the keys that it has and the time that it takes. */
+#include "engine/node/core/core.h"
+#include "engine/store/work/work.h"
+#include "tests/node/support/whole/small_cluster.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#include <cmocka.h>
+
+enum { KEYS = 3000, SECONDS_MAX = 600 };
+
+static void slow_repairs(struct node_config *config) {
+    config->partition_count = 64;
+    config->repair_rate = 1; /* a piece a second */
+}
+
+static struct small_cluster *create_full(void) {
+    struct small_cluster_options options = {
+        .nodes = 3, .n = 3, .r = 2, .w = 2, .configure = slow_repairs};
+    struct small_cluster *cluster = small_cluster_create(&options);
+    small_cluster_start_all(cluster);
+    for (int i = 0; i < KEYS; i++) {
+        char key[16], value[512];
+        snprintf(key, sizeof key, "k%d", i);
+        snprintf(value, sizeof value, "%500d", i);
+        assert_string_equal(small_cluster_ask(cluster, 0, "SET", key, value, NULL), "+OK");
+    }
+    return cluster;
+}
+
+static void serve_for_a_second(struct small_cluster *cluster) {
+    for (int i = 0; i < 2; i++) {
+        (void)small_cluster_ask(cluster, 0, "SET", "k0", "v", NULL);
+        small_cluster_run(cluster, duration_of_milliseconds(500));
+    }
+}
+
+static uint64_t told(struct small_cluster *cluster, const char *name) {
+    const char *line = strstr(small_cluster_ask(cluster, 2, "INFO", NULL), name);
+    assert_non_null(line);
+    return strtoull(line + strlen(name), NULL, 10);
+}
+
+static void progress_follows_the_keys_and_foretells_the_end(void **state) {
+    (void)state;
+    struct small_cluster *cluster = create_full();
+    small_cluster_crash(cluster, 2, LOSE_DISK);
+    small_cluster_start(cluster, 2);
+    uint64_t seconds = 0, foretold = 0, percent = 0;
+    while (percent < 100) {
+        assert_in_range(++seconds, 1, SECONDS_MAX);
+        serve_for_a_second(cluster);
+        percent = told(cluster, "filled_percent:");
+        int64_t has = 100 * (int64_t)told(cluster, "keys_held:") / KEYS;
+        assert_in_range(llabs(has - (int64_t)percent), 0, 6);
+        if (foretold == 0 && percent >= 40)
+            foretold = seconds + told(cluster, "filled_in_seconds:");
+    }
+    assert_in_range(seconds, 20, SECONDS_MAX);
+    assert_in_range(foretold, seconds * 3 / 4, seconds * 5 / 4);
+    small_cluster_destroy(cluster);
+}
+
+static bool gives_way(struct small_cluster *cluster, uint32_t index) {
+    const struct node *node = small_cluster_node(cluster, index);
+    return instant_before(node->now, node->store->work->gives_way_until);
+}
+
+static void the_stores_of_all_replicas_give_way_until_requests_cease(void **state) {
+    (void)state;
+    struct small_cluster *cluster = create_full();
+    for (uint32_t i = 0; i < 3; i++)
+        assert_true(gives_way(cluster, i));
+    small_cluster_run(cluster, duration_of_seconds(2));
+    for (uint32_t i = 0; i < 3; i++)
+        assert_false(gives_way(cluster, i));
+    small_cluster_destroy(cluster);
+}
+
+int main(void) {
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(progress_follows_the_keys_and_foretells_the_end),
+        cmocka_unit_test(the_stores_of_all_replicas_give_way_until_requests_cease),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
