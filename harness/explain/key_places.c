@@ -31,8 +31,7 @@ void key_places_forget(struct key_places *places, uint32_t node) {
     memset(partitions_of(places, node), 0, places->keys * sizeof *places->partitions);
 }
 
-/* False when the name is an entry's. */
-static bool read_partition(struct bytes name, uint16_t *partition) {
+bool key_places_read_partition(struct bytes name, uint16_t *partition) {
     struct buffer prefix = {0};
     if (name.size < sizeof *partition)
         return false;
@@ -63,11 +62,8 @@ static uint32_t drop_keys(struct key_places *places, struct recording *recording
     return count;
 }
 
-bool key_places_drop(struct key_places *places, struct recording *recording, struct instant at,
-                     uint32_t node, struct bytes name) {
-    uint16_t partition;
-    if (!read_partition(name, &partition))
-        return false;
+void key_places_drop(struct key_places *places, struct recording *recording, struct instant at,
+                     uint32_t node, uint16_t partition) {
     struct buffer text = {0};
     append_format(&text, "drops partition %u", partition);
     struct fact fact = {.at = at.nanoseconds,
@@ -84,5 +80,4 @@ bool key_places_drop(struct key_places *places, struct recording *recording, str
     if (count > 0)
         recording_add(recording, &fact);
     buffer_deinit(&text);
-    return true;
 }

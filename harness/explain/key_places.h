@@ -4,7 +4,7 @@
  *     -->  "n2 drops partition 5 with k3, k7", and n2 holds nothing of either key
  *
  *     key_places_note(&places, host, key, partition);
- *     if (key_places_drop(&places, &recording, at, host, name)) -> it was no entry, but a partition
+ *     key_places_drop(&places, &recording, at, host, partition);
  */
 #ifndef DUNLIN_HARNESS_KEY_PLACES_H
 #define DUNLIN_HARNESS_KEY_PLACES_H
@@ -23,7 +23,8 @@ void key_places_note(struct key_places *places, uint32_t node, uint32_t key, uin
 /* The node starts: what it has is noted anew. */
 void key_places_forget(struct key_places *places, uint32_t node);
 /* False when the name is not what a partition's entries begin with (entry_key.h). */
-bool key_places_drop(struct key_places *places, struct recording *recording, struct instant at,
-                     uint32_t node, struct bytes name);
+bool key_places_read_partition(struct bytes name, uint16_t *partition);
+void key_places_drop(struct key_places *places, struct recording *recording, struct instant at,
+                     uint32_t node, uint16_t partition);
 
 #endif

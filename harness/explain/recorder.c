@@ -9,6 +9,8 @@
 #include "harness/clients/written_value.h"
 #include "harness/explain/disk_watch.h"
 #include "harness/explain/key_places.h"
+#include "harness/explain/standing_watch.h"
+#include "harness/explain/tree_watch.h"
 #include "harness/explain/wire.h"
 #include "harness/run/narrator.h"
 #include "harness/run/run_internal.h"
@@ -23,9 +25,12 @@ struct recorder {
     struct recording recording;
     struct wire *wire;
     struct disk_watch disks;
+    struct tree_watch trees;
+    struct standing_watch standings;
     /* The step that a node has not ended yet: what it does, and 0 when there is none. */
     const char *step;
     uint32_t step_host;
+    struct instant step_at;
     uint32_t *faults;      /* [instance]: the place of the fact that began it, and one */
     struct id_map keys;    /* hash of a name -> key + 1 */
     struct id_map deletes; /* hash of a tombstone's dot -> the write's id */
@@ -95,13 +100,23 @@ static void note_entry(void *context, struct instant at, uint32_t host, struct b
                        struct bytes value) {
     struct recorder *recorder = context;
     struct entry_key entry;
-    if (key_places_drop(&recorder->places, &recorder->recording, at, host, name) ||
-        !entry_key_decode(name, &entry) || (entry.space != ENTRY_DATA && entry.space != ENTRY_HINT))
+    uint16_t partition;
+    if (key_places_read_partition(name, &partition)) {
+        key_places_drop(&recorder->places, &recorder->recording, at, host, partition);
+        tree_watch_drop(&recorder->trees, host, partition);
+        return;
+    }
+    if (!entry_key_decode(name, &entry) || (entry.space != ENTRY_DATA && entry.space != ENTRY_HINT))
         return;
     uint32_t key = key_of_name(recorder, entry.key);
+    bool is_hint = entry.space == ENTRY_HINT;
+    if (!is_hint) {
+        bool exists = value.size > 0 && object_decode(value, &recorder->object);
+        tree_watch_note(&recorder->trees, host, key, &entry,
+                        exists ? object_digest(&recorder->object, entry.key) : 0);
+    }
     if (key == KEY_NONE)
         return;
-    bool is_hint = entry.space == ENTRY_HINT;
     read_object(recorder, key, host, value);
     if (!is_hint)
         key_places_note(&recorder->places, host, key, entry.partition);
@@ -143,16 +158,38 @@ static void on_disk_work(void *context, struct instant at, uint32_t host, enum n
     add_text(context, at, FACT_NOTE, host, sentence)->level = level;
 }
 
+/* What the last step has made of its node. */
+static void look_at_node(struct recorder *recorder) {
+    uint32_t host = recorder->step_host;
+    bool is_node = recorder->step != NULL && host < recorder->run->scenario->cluster.node_count;
+    const struct node *node = is_node ? recorder->run->nodes[host].node : NULL;
+    if (node == NULL || node_phase(node) != NODE_SERVING)
+        return;
+    struct fact like = {.at = recorder->step_at.nanoseconds,
+                        .until = NOT_YET,
+                        .kind = FACT_NOTE,
+                        .host = host,
+                        .other = HOST_NONE,
+                        .key = KEY_NONE,
+                        .level = NOTE_DETAIL};
+    standing_watch_look(&recorder->standings, node, like, &recorder->recording);
+    like.level = NOTE_WARNING;
+    tree_watch_look(&recorder->trees, node, like, &recorder->recording);
+}
+
 static void on_event(void *context, struct instant at, uint32_t host, const struct event *event) {
     struct recorder *recorder = context;
+    look_at_node(recorder);
     wire_on_event(recorder->wire, at, host, event);
     disk_watch_event(&recorder->disks, at, host, event);
     recorder->step = event_kind_name(event->kind);
     recorder->step_host = host;
+    recorder->step_at = at;
     if (host >= recorder->run->scenario->cluster.node_count || event->kind != EVENT_START)
         return;
     add_text(recorder, at, FACT_UP, host, (struct bytes){0});
     key_places_forget(&recorder->places, host);
+    tree_watch_start(&recorder->trees, host);
     survey_disk(recorder->run, host, recorder, note_entry);
 }
 
@@ -383,6 +420,8 @@ void recorder_finish(struct recorder *recorder, const struct run_result *result,
 void recorder_destroy(struct recorder *recorder) {
     wire_destroy(recorder->wire);
     disk_watch_deinit(&recorder->disks);
+    tree_watch_deinit(&recorder->trees);
+    standing_watch_deinit(&recorder->standings);
     free(recorder->faults);
     key_places_deinit(&recorder->places);
     id_map_deinit(&recorder->keys);

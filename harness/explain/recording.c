@@ -1,5 +1,7 @@
 #include "harness/explain/recording.h"
 
+#include "engine/data/slot.h"
+
 #include <stdlib.h>
 
 uint32_t recording_add(struct recording *recording, const struct fact *fact) {
@@ -74,4 +76,14 @@ uint32_t recording_find_key(const struct recording *recording, struct bytes name
     }
     buffer_deinit(&text);
     return found;
+}
+
+uint32_t recording_partition(const struct recording *recording, uint32_t key) {
+    struct buffer name = {0};
+    if (key == KEY_NONE)
+        return 0;
+    history_key_text(recording->history, key, &name);
+    uint16_t slot = slot_of_key(buffer_bytes(&name));
+    buffer_deinit(&name);
+    return partition_of_slot(slot, recording->scenario->cluster.node.partition_count) + 1u;
 }

@@ -43,11 +43,12 @@ struct fact {
     enum fact_kind kind;
     uint32_t host, other;
     uint32_t key;
+    uint32_t partition;          /* of a note about one: its number, and one; else 0 */
     uint32_t order;              /* among the facts of one instant; recording_add() gives it */
     uint32_t until_order;        /* how many facts there were at `until`, for messages */
     uint32_t ids_from, id_count; /* into the recording's ids */
     const char *text;            /* null: there is nothing to add */
-    bool has_failed;             /* of a read, or an answer between nodes; the text says why */
+    bool has_failed;             /* of a read, an answer, or a tree; the text says why */
     enum note_level level;       /* of a note */
 };
 
@@ -75,5 +76,7 @@ void recording_deinit(struct recording *recording);
 bool fact_has_id(const struct recording *recording, const struct fact *fact, uint32_t id);
 /* KEY_NONE when no client has a key of this name. */
 uint32_t recording_find_key(const struct recording *recording, struct bytes name);
+/* As facts have it: the number, and one. 0 for KEY_NONE. */
+uint32_t recording_partition(const struct recording *recording, uint32_t key);
 
 #endif

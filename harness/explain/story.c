@@ -277,6 +277,7 @@ static void learn(struct teller *teller, const struct fact *fact) {
 
 static void gather_lines(struct teller *teller) {
     const struct recording *recording = teller->recording;
+    teller->partition = recording_partition(recording, teller->options->key);
     for (uint32_t i = 0; i < recording->count; i++) {
         if (story_tells(teller, &recording->facts[i]))
             tell(teller, &recording->facts[i]);
@@ -300,6 +301,7 @@ void story_append_failure(const struct recording *recording, struct buffer *to) 
     struct turning_points *points = turning_points_find(recording, &subject);
     struct subject told = subject;
     turning_points_add_culprits(points, &told);
+    subject_add_contexts(&told, recording->history);
     options.subject = &told;
     struct teller teller = {
         .recording = recording, .options = &options, .points = points, .verdict = &subject};

@@ -50,6 +50,10 @@ bool story_tells(const struct teller *teller, const struct fact *fact) {
     case FACT_DOWN:
         return fact->at >= since;
     case FACT_NOTE:
+        if (fact->partition != 0)
+            return fact->at >= since && fact->partition == teller->partition;
+        if (fact->key != KEY_NONE && options->key != KEY_NONE)
+            return is_of_key;
         return fact->at >= since && tells_note(teller, fact);
     case FACT_MESSAGE:
         if (options->messages)

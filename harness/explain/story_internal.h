@@ -15,6 +15,7 @@ struct saying {
 };
 
 struct teller {
+    uint32_t partition; /* of the key: recording_partition() */
     const struct recording *recording;
     const struct story_options *options;
     const struct turning_points *points;          /* null: none are looked for */

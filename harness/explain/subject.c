@@ -31,6 +31,17 @@ void subject_add(struct subject *subject, const struct history *history, uint32_
     subject->key = write->key;
 }
 
+void subject_add_contexts(struct subject *subject, const struct history *history) {
+    for (uint32_t i = 0, count = subject->id_count; i < count; i++) {
+        const struct write_record *write = &history->writes[subject->ids[i]];
+        uint32_t id = write->blind ? 0 : write->previous;
+        while (id != 0 && history->writes[id].client != write->client)
+            id = history->writes[id].previous;
+        if (id != 0 && history->writes[id].begun >= subject->since)
+            subject_add(subject, history, id);
+    }
+}
+
 static uint32_t find_node(const struct scenario *scenario, struct bytes name) {
     for (uint32_t i = 0; i < scenario->cluster.node_count; i++) {
         if (bytes_equal(name, bytes_of_text(scenario->cluster.nodes[i].name)))

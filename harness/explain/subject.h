@@ -23,6 +23,9 @@ struct subject {
 struct subject subject_of(const struct recording *recording);
 /* Nothing happens when it has so many already. */
 void subject_add(struct subject *subject, const struct history *history, uint32_t id);
+/* Adds the writes with which the writers had got their contexts: each one's last of the key, if the
+ * subject's first write had begun by then. */
+void subject_add_contexts(struct subject *subject, const struct history *history);
 bool subject_has(const struct subject *subject, uint32_t id);
 /* Whether the fact names one of the subject's writes. */
 bool subject_meets(const struct subject *subject, const struct recording *recording,

@@ -160,6 +160,9 @@ struct turning_points *turning_points_find(const struct recording *recording,
     const struct fact *last = NULL;
     for (uint32_t i = 0; i < recording->count; i++) {
         const struct fact *fact = &recording->facts[i];
+        if (fact->kind == FACT_NOTE && fact->has_failed &&
+            (subject->key == KEY_NONE || fact->key == subject->key))
+            add(points, fact, "the tree is wrong from here on", 0, 0);
         if (!concerns(subject, fact))
             continue;
         if (last != NULL && last->at != fact->at)

@@ -1,6 +1,7 @@
 /* A recorder sees what happens and changes nothing. */
 #include "harness/explain/explained_run.h"
 #include "harness/explain/story.h"
+#include "harness/explain/tree_watch.h"
 #include "harness/run/run_internal.h"
 
 #include <setjmp.h>
@@ -209,8 +210,77 @@ static void a_node_holds_nothing_more_of_a_partition_that_it_drops(void **state)
     scenario_destroy(scenario);
 }
 
+static void blames_no_tree(const struct recording *recording, uint64_t seed) {
+    (void)seed;
+    for (uint32_t i = 0; i < recording->count; i++)
+        assert_false(recording->facts[i].kind == FACT_NOTE && recording->facts[i].has_failed);
+}
+
+static void no_tree_of_a_sound_node_is_blamed(void **state) {
+    (void)state;
+    each_seed(blames_no_tree);
+}
+
+/* The node's leaf stays empty, whatever the watch is told. */
+static void a_wrong_tree_is_told_with_what_its_node_took_for_the_old_entry(void **state) {
+    (void)state;
+    static const struct {
+        uint64_t digest;
+        const char *words;
+    } WRITES[] = {{5, "has recovered"},
+                  {9, "after this write"},
+                  {5, "an earlier version"},
+                  {0, "did not hold"}};
+    static struct tree_watch watch;
+    struct scenario *scenario = load(AWAY);
+    struct explained_run explained;
+    struct recording facts = {0};
+    explained_run_begin(&explained, scenario, 1);
+    explained_run_execute(&explained, INSTANT_NEVER);
+    for (uint32_t i = 0; i < sizeof WRITES / sizeof *WRITES; i++) {
+        tree_watch_note(&watch, 0, 0, &(struct entry_key){.key = bytes_of_text("other")},
+                        WRITES[i].digest);
+        tree_watch_look(&watch, explained.run->nodes[0].node, (struct fact){0}, &facts);
+        assert_int_equal(facts.count, i + 1);
+        assert_non_null(strstr(facts.facts[i].text, WRITES[i].words));
+    }
+    tree_watch_deinit(&watch);
+    recording_deinit(&facts);
+    explained_run_end(&explained);
+    scenario_destroy(scenario);
+}
+
+static void the_story_of_a_key_follows_its_partition_through_a_move(void **state) {
+    (void)state;
+    static const char *const STEPS[] = {"(filling); it has yet to get it",
+                                        "(filling); its copy counts", "(joint); its copy counts",
+                                        "belongs to"};
+    struct scenario *scenario = load("name: grows\nduration: 4s\ncluster: {nodes: 3, founders: 2}\n"
+                                     "clients: [{nodes: n1, rate: 5, keys: 1, mix: {set: 1}}]\n"
+                                     "faults: [{at: 1s, kind: join, nodes: n3}]\n");
+    struct explained_run explained;
+    struct buffer story = {0};
+    explained_run_begin(&explained, scenario, 1);
+    explained_run_execute(&explained, INSTANT_NEVER);
+    story_append(&explained.recording, &(struct story_options){.node = 2, .until = NOT_YET},
+                 &story);
+    buffer_put_u8(&story, 0);
+    const char *rest = (const char *)story.data;
+    for (size_t i = 0; i < sizeof STEPS / sizeof *STEPS; i++) {
+        rest = strstr(rest, STEPS[i]);
+        assert_non_null(rest);
+    }
+    assert_null(strstr(rest, "> partition")); /* of no other key */
+    buffer_deinit(&story);
+    explained_run_end(&explained);
+    scenario_destroy(scenario);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(no_tree_of_a_sound_node_is_blamed),
+        cmocka_unit_test(a_wrong_tree_is_told_with_what_its_node_took_for_the_old_entry),
+        cmocka_unit_test(the_story_of_a_key_follows_its_partition_through_a_move),
         cmocka_unit_test(a_recorded_run_is_the_same_run),
         cmocka_unit_test(what_is_acknowledged_was_seen_on_so_many_nodes),
         cmocka_unit_test(messages_arrive_after_they_were_sent),

@@ -200,8 +200,22 @@ static void a_long_story_keeps_its_turning_point_and_what_came_right_before(void
     end(&told);
 }
 
+static void the_story_has_the_write_with_which_a_writer_got_its_context(void **state) {
+    (void)state;
+    struct told told;
+    begin(&told);
+    recorded_put(&told.recorded, 0, 2, NULL, 0, 10, 20);
+    uint32_t before = recorded_put(&told.recorded, 1, 2, NULL, 0, 30, 40);
+    recorded_put(&told.recorded, 1, 2, &before, 1, 50, 60);
+    add(&told, 30, FACT_WRITE, 0, 2, before);
+    fail_with(&told, "a read of k2 gave #3 and missed #1", 90);
+    assert_true(tells(&told, "sets k2 to #2"));
+    end(&told);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(the_story_has_the_write_with_which_a_writer_got_its_context),
         cmocka_unit_test(the_story_names_the_moment_at_which_the_last_copy_vanished),
         cmocka_unit_test(a_copy_that_one_node_finds_again_has_not_vanished),
         cmocka_unit_test(the_story_names_the_moment_at_which_an_older_write_came_back),
