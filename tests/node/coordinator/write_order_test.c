@@ -157,8 +157,45 @@ static void what_a_late_write_gives_back_covers_it(void **state) {
     }
 }
 
+static void n0_alone_waits_for_all(struct node_config *config) {
+    static struct keyspace_config all;
+    if (!bytes_equal(config->name, bytes_of_text("n0")))
+        return;
+    all = config->keyspaces[0];
+    all.w = 3;
+    config->keyspaces = &all;
+}
+
+/* Two replicas have a write of their own each. The clocks are so many milliseconds ahead. */
+static void write_after_two_others(const int64_t ahead[3]) {
+    struct small_cluster *cluster = small_cluster_create(&(struct small_cluster_options){
+        .nodes = 3, .n = 3, .r = 3, .w = 1, .configure = n0_alone_waits_for_all});
+    small_cluster_start_all(cluster);
+    for (uint32_t node = 0; node < 3; node++) {
+        small_cluster_set_clock(cluster, node, ahead[node]);
+        small_cluster_cut(cluster, node, (node + 1) % 3);
+    }
+    for (uint32_t node = 1; node < 3; node++)
+        assert_string_equal(small_cluster_ask(cluster, node, "SET", "k", "earlier", NULL), "+OK");
+    for (uint32_t node = 0; node < 3; node++)
+        small_cluster_join(cluster, node, (node + 1) % 3);
+    small_cluster_run(cluster, duration_of_seconds(2));
+    assert_string_equal(small_cluster_ask(cluster, 0, "SET", "k", "last", NULL), "+OK");
+    assert_everywhere(cluster, 3, "k", "last");
+    small_cluster_destroy(cluster);
+}
+
+/* Also by clocks that are too far ahead to drag the others along. */
+static void a_write_comes_after_all_that_its_replicas_hold_whichever_answers_first(void **state) {
+    (void)state;
+    static const int64_t AHEAD[] = {0, 60000, 2 * 86400000, 4 * 86400000};
+    for (uint32_t i = 0; i < 4 * 4 * 4; i++)
+        write_after_two_others((const int64_t[]){AHEAD[i % 4], AHEAD[i / 4 % 4], AHEAD[i / 16]});
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_write_comes_after_all_that_its_replicas_hold_whichever_answers_first),
         cmocka_unit_test(a_write_that_a_frozen_owner_carries_out_later_stays_behind_the_delete),
         cmocka_unit_test(a_write_that_lay_in_a_stalled_link_stays_behind_the_delete),
         cmocka_unit_test(what_came_during_a_long_recovery_may_be_old),
