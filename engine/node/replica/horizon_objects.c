@@ -39,15 +39,18 @@ bool horizon_is_closed(const struct node *node, struct timestamp at) {
 /* So many actors are a replica's each, and some that were replaced: not worth a thought. */
 enum { ACTORS_FEW = 2 * NODE_REPLICAS_MAX };
 
-void horizon_fold(struct node *node, struct object *object) {
-    struct horizon *horizon = &node->replica->horizon;
+void horizon_fold(const struct node *node, struct object *object) {
+    const struct horizon *horizon = &node->replica->horizon;
     if (object->vector.count <= ACTORS_FEW)
         return;
     /* What is left out is remembered by what is known here, so the store must say so already. */
     object_fold(object, node->identity.actor, timestamp_earlier(horizon->reached, horizon->saved));
+}
+
+void horizon_prepare_fold(struct node *node, const struct object *object) {
     if (object->vector.count <= ACTORS_FEW)
         return;
-    horizon->wants_to_fold = true;
+    node->replica->horizon.wants_to_fold = true;
     for (uint32_t i = 0; i < object->sibling_count; i++)
         horizon_want(node, object->siblings[i].at);
 }

@@ -85,6 +85,8 @@ static enum peer_status merge_objects(struct node *node, struct merge *merge) {
             return PEER_FULL;
     }
     object_settle(received);
+    if (merge->write->target == 0)
+        horizon_prepare_fold(node, received);
     uint64_t digest = object_digest(received, merge->write->key);
     merge->changed = digest != old_digest;
     merge->is_gone = received->sibling_count == 0;

@@ -139,6 +139,7 @@ static enum mint_outcome write_and_store(struct node *node, struct replica_mint 
     if (outcome != MINT_DONE)
         return outcome;
     object_settle(object);
+    horizon_prepare_fold(node, object);
     struct tally_change tally = {
         .digest = old_digest ^ object_digest(object, mint->key),
         .count = (int64_t)(object_live_count(object) > 0) - (int64_t)mint->existed,

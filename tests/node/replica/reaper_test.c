@@ -310,6 +310,7 @@ static void keys_forget_actors_that_are_gone(void **state) {
     for (uint32_t i = 0; i < 3; i++) {
         wait_for_removal(cluster);
         (void)small_cluster_ask(cluster, i, "DSET", "k", "", "v", NULL);
+        assert_true(strlen(small_cluster_context(cluster, i, "k")) < 120);
     }
     wait_for_removal(cluster);
     assert_true(small_cluster_has_converged(cluster));
