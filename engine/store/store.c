@@ -239,10 +239,6 @@ void store_set_wall(struct store *store, struct wall_time wall) {
         store->wall = wall;
 }
 
-void store_give_way(struct store *store, struct instant until) {
-    store->work->gives_way_until = until;
-}
-
 bool store_next_ready(struct store *store, uint64_t *waiter) {
     return block_reads_next_ready(&store->cache->reads, waiter);
 }

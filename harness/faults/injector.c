@@ -144,7 +144,7 @@ void injector_watch(struct injector *injector) {
 }
 
 void injector_let_in(struct injector *injector, uint32_t node) {
-    /* A lost member is let in again when it cannot be given up. It may have been replaced by then. */
+    /* A lost member is let in again when it cannot be given up. It may run again by then. */
     if (injector->meant_down[node] || world_host_is_up(injector->world, node))
         return;
     injector->started_at[node] = world_now(injector->world);

@@ -1,7 +1,7 @@
 /* INFO [section...]: figures about this node, in the lines that Redis tools read. */
 #include "engine/base/hash.h"
 #include "engine/node/client/command_internal.h"
-#include "engine/node/repair/filling.h"
+#include "engine/node/repair/repair.h"
 #include "engine/node/replica/replica.h"
 
 enum { DAY_SECONDS = 86400, SECOND_NANOSECONDS = 1000000000 };

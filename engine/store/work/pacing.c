@@ -32,6 +32,10 @@ bool pacing_may_merge(const struct store *store, struct instant now) {
            pacing_slice_bytes(store) > PACING_SLICE_BYTES;
 }
 
+void store_give_way(struct store *store, struct instant until) {
+    store->work->gives_way_until = until;
+}
+
 bool pacing_pauses(const struct store *store) {
     const struct work *work = store->work;
     return instant_before(store->now, work->turn_ends) && work->turn_bytes >= PACING_SLICE_BYTES &&

@@ -51,18 +51,14 @@ static void nobody_waits_for_a_node_that_was_removed(void **state) {
     recorded_end(&recorded);
 }
 
-/* That it was refused is no matter of chance. */
-static void a_new_map_excuses_a_write_in_doubt(void **state) {
+static void a_new_map_excuses_no_write_in_doubt(void **state) {
     (void)state;
     struct recorded recorded;
     recorded_begin(&recorded, RECORDED_PLAIN);
     recorded.history->newest_map = 2;
-    recorded.history->newest_map_at = 20 * (uint64_t)SECOND;
     struct failed_request failed = {.begun = 20 * (uint64_t)SECOND,
                                     .why = bytes_of_text("-INDOUBT")};
     oracle_check_failure(recorded.history, &failed, (struct instant){21 * (uint64_t)SECOND});
-    assert_oracle_silent(&recorded);
-    fail_at(&recorded, failed.begun);
     assert_oracle_speaks(&recorded, ORACLE_AVAILABILITY);
     recorded_end(&recorded);
 }
@@ -215,7 +211,7 @@ int main(void) {
         cmocka_unit_test(a_request_that_fails_when_nothing_is_wrong_is_the_clusters_own_fault),
         cmocka_unit_test(a_fault_excuses_what_fails_during_it_and_soon_after_it),
         cmocka_unit_test(nobody_waits_for_a_node_that_was_removed),
-        cmocka_unit_test(a_new_map_excuses_a_write_in_doubt),
+        cmocka_unit_test(a_new_map_excuses_no_write_in_doubt),
         cmocka_unit_test(only_a_lost_disk_excuses_that_a_founder_refuses_a_context),
         cmocka_unit_test(a_fault_may_keep_a_newcomer_from_knowing_a_context),
         cmocka_unit_test(nobody_can_ask_more_replicas_than_there_are_machines),
