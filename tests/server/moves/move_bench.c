@@ -1,5 +1,6 @@
 /* Measures on real processes how fast partitions move, and what clients feel of it. */
 #include "engine/base/check.h"
+#include "tests/server/moves/distance.h"
 #include "tests/server/moves/paced_load.h"
 #include "tests/server/support/conversation.h"
 
@@ -10,14 +11,16 @@
 #include <time.h>
 #include <unistd.h>
 
-enum { FOUNDERS = 3, CALM_SECONDS = 8, REST_SECONDS = 3, TEXT_SIZE = 1 << 16 };
+enum { CALM_SECONDS = 8, REST_SECONDS = 3, TEXT_SIZE = 1 << 16 };
 
 static const char USAGE[] =
     "usage: scripts/move-benchmark [OPTIONS]\n"
     "\n"
-    "Fills three nodes on loopback. One loses its disk and gets its data back, without load.\n"
-    "Then a fourth node joins and leaves while clients read and write.\n"
+    "Fills some nodes on loopback. One loses its disk and gets its data back, without load.\n"
+    "Then another node joins and leaves while clients read and write.\n"
     "\n"
+    "  --nodes N        2 or 3 (default), each with every key\n"
+    "  --round-trip MS  loses the disk once more, with so many milliseconds between the nodes\n"
     "  --keys N         default 300000\n"
     "  --value-size N   bytes, up to 65536 (default 1000)\n"
     "  --rate N         requests a second (default 1000); 0: measures the lost disk only\n"
@@ -27,20 +30,23 @@ static const char USAGE[] =
     "exit code: 0 no request failed, 1 some did, 2 wrong usage\n";
 
 static const struct option OPTIONS[] = {
-    {"keys", required_argument, NULL, 'k'}, {"value-size", required_argument, NULL, 'v'},
-    {"rate", required_argument, NULL, 'r'}, {"settings", required_argument, NULL, 's'},
-    {"help", no_argument, NULL, 'h'},       {NULL, 0, NULL, 0},
+    {"keys", required_argument, NULL, 'k'},  {"value-size", required_argument, NULL, 'v'},
+    {"rate", required_argument, NULL, 'r'},  {"settings", required_argument, NULL, 's'},
+    {"nodes", required_argument, NULL, 'n'}, {"round-trip", required_argument, NULL, 't'},
+    {"help", no_argument, NULL, 'h'},        {NULL, 0, NULL, 0},
 };
 
 struct bench {
     struct test_cluster cluster;
     struct paced_load load;
     char settings[TEXT_SIZE];
+    int round_trip;
     uint64_t failed;
 };
 
 static bool parse(int argc, char **argv, struct bench *bench) {
     struct paced_load *load = &bench->load;
+    const char *settings = "";
     for (int option; (option = getopt_long(argc, argv, "", OPTIONS, NULL)) != -1;) {
         if (option == 'k')
             load->keys = atoi(optarg);
@@ -48,16 +54,34 @@ static bool parse(int argc, char **argv, struct bench *bench) {
             load->value_size = atoi(optarg);
         else if (option == 'r')
             load->rate = atoi(optarg);
+        else if (option == 'n')
+            load->nodes = atoi(optarg);
+        else if (option == 't')
+            bench->round_trip = atoi(optarg);
         else if (option == 's')
-            snprintf(bench->settings, sizeof bench->settings, "%s\n", optarg);
+            settings = optarg;
         else
             return false;
     }
+    bool names_keyspaces = strstr(settings, "keyspaces:") != NULL;
+    snprintf(bench->settings, sizeof bench->settings, "%s\n%s", settings,
+             load->nodes == 2 && !names_keyspaces ? "keyspaces: [{name: default, n: 2}]\n" : "");
     return optind == argc && load->keys > 0 && load->rate >= 0 && load->value_size > 0 &&
-           load->value_size <= PACED_VALUE_MAX;
+           load->value_size <= PACED_VALUE_MAX && (load->nodes == 2 || load->nodes == 3) &&
+           bench->round_trip >= 0;
 }
 
 /* --- what happens to the cluster -------------------------------------------------------------- */
+
+static void start(struct bench *bench) {
+    cluster_prepare(&bench->cluster, bench->load.nodes, NULL);
+    if (bench->round_trip > 0)
+        distance_begin(&bench->cluster);
+    for (int i = 0; i < bench->load.nodes; i++) {
+        cluster_configure(&bench->cluster, i, bench->settings);
+        cluster_start_node(&bench->cluster, i);
+    }
+}
 
 /* `dunlin cluster` with one or two words. Returns what it printed. */
 static const char *operate(struct bench *bench, char *first, char *second) {
@@ -77,14 +101,14 @@ static void stay_calm(struct bench *bench) {
 }
 
 static void join(struct bench *bench) {
-    cluster_join_node(&bench->cluster, FOUNDERS, 0, bench->settings);
-    for (uint64_t until = 0; strstr(operate(bench, "plan", NULL), "add n4") == NULL;)
+    cluster_join_node(&bench->cluster, bench->load.nodes, 0, bench->settings);
+    for (uint64_t until = 0; strstr(operate(bench, "plan", NULL), "add n") == NULL;)
         CHECK(keeps_waiting(&until));
     operate(bench, "commit", "--wait");
 }
 
 static void leave(struct bench *bench) {
-    operate(bench, "remove", "n4");
+    operate(bench, "remove", bench->load.nodes == 2 ? "n3" : "n4");
     operate(bench, "commit", "--wait");
 }
 
@@ -100,7 +124,7 @@ static double megabytes(const struct bench *bench) {
 
 static double processor_seconds(const struct bench *bench) {
     double seconds = 0;
-    for (int i = 0; i < FOUNDERS; i++) {
+    for (int i = 0; i < bench->load.nodes; i++) {
         clockid_t clock;
         struct timespec used;
         CHECK(clock_getcpuclockid(bench->cluster.processes[i], &clock) == 0);
@@ -117,14 +141,17 @@ static void await_rest(const struct bench *bench) {
         before = processor_seconds(bench);
 }
 
-static void measure_lost_disk(struct bench *bench) {
-    cluster_replace_disk(&bench->cluster, FOUNDERS - 1);
+static void measure_lost_disk(struct bench *bench, int round_trip) {
+    await_rest(bench);
+    cluster_replace_disk(&bench->cluster, bench->load.nodes - 1);
+    distance_set(round_trip);
     uint64_t began = paced_nanoseconds_now();
-    cluster_start_node(&bench->cluster, FOUNDERS - 1);
+    cluster_start_node(&bench->cluster, bench->load.nodes - 1);
     await_calm(&bench->cluster);
     double seconds = seconds_since(began);
-    printf("a lost disk is full again after %.1f s: %.0f MB/s, %.0f keys/s\n", seconds,
-           megabytes(bench) / seconds, bench->load.keys / seconds);
+    distance_set(0);
+    printf("round trip %d ms: a lost disk is full again after %.1f s: %.0f MB/s, %.0f keys/s\n",
+           round_trip, seconds, megabytes(bench) / seconds, bench->load.keys / seconds);
 }
 
 static void print_times(const struct histogram *times) {
@@ -150,20 +177,20 @@ static void measure(struct bench *bench, const char *name, void (*happen)(struct
 }
 
 static void measure_changes(struct bench *bench) {
-    static const double SHARE = FOUNDERS / (FOUNDERS + 1.0);
+    double share = bench->load.nodes / (bench->load.nodes + 1.0);
     await_rest(bench);
     puts("\n                                  reads, in ms               writes, in ms\n"
          "             seconds   MB/s     50 %     99 %   99.9 %     50 %     99 %   99.9 %"
          "  failed");
-    measure(bench, "three nodes", stay_calm, 0);
-    measure(bench, "one joins", join, SHARE);
-    measure(bench, "four nodes", stay_calm, 0);
-    measure(bench, "it leaves", leave, SHARE);
+    measure(bench, "before", stay_calm, 0);
+    measure(bench, "one joins", join, share);
+    measure(bench, "one more", stay_calm, 0);
+    measure(bench, "it leaves", leave, share);
 }
 
 int main(int argc, char **argv) {
     static struct bench bench = {.load = {.cluster = &bench.cluster,
-                                          .nodes = FOUNDERS,
+                                          .nodes = 3,
                                           .keys = 300000,
                                           .value_size = 1000,
                                           .rate = 1000}};
@@ -172,13 +199,14 @@ int main(int argc, char **argv) {
         return 2;
     }
     setlinebuf(stdout);
-    cluster_start(&bench.cluster, FOUNDERS, bench.settings);
+    start(&bench);
     printf("writing %d keys, %.0f MB for each node\n", bench.load.keys, megabytes(&bench));
     await_calm(&bench.cluster);
     paced_load_fill(&bench.load);
     await_calm(&bench.cluster);
-    await_rest(&bench);
-    measure_lost_disk(&bench);
+    measure_lost_disk(&bench, 0);
+    if (bench.round_trip > 0)
+        measure_lost_disk(&bench, bench.round_trip);
     if (bench.load.rate > 0)
         measure_changes(&bench);
     cluster_stop(&bench.cluster);

@@ -96,6 +96,8 @@ void cluster_configure(const struct test_cluster *cluster, int node, const char 
             cluster->asks[node] != 0 ? "" : "members:\n");
     for (int i = 0; i < cluster->nodes && cluster->asks[node] == 0; i++) {
         char host[32] = "127.0.0.1";
+        if (cluster->peer_host != NULL)
+            snprintf(host, sizeof host, "%s", cluster->peer_host);
         if (cluster->by_name)
             snprintf(host, sizeof host, "n%d", i + 1);
         fprintf(file, "  - {name: n%d, address: \"%s:%d\", client_address: \"127.0.0.1:%d\"}\n",

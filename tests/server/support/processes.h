@@ -27,8 +27,9 @@ struct test_cluster {
      * that it reads (faulty_files.h) come from the file "faults" in the directory, names and clocks
      * (other_host.c) from "names" and "clock". */
     const char *program;
-    bool by_name;        /* the members' addresses are n1:PORT and so on, not 127.0.0.1:PORT */
-    int descriptors_max; /* that the system allows a node; 0: as many as the test */
+    bool by_name;          /* the members' addresses are n1:PORT and so on, not 127.0.0.1:PORT */
+    const char *peer_host; /* where members dial each other, instead of 127.0.0.1; may be null */
+    int descriptors_max;   /* that the system allows a node; 0: as many as the test */
     /* Of a node that has joined: the one that it asks, counted from 1. Its file names no others. */
     int asks[TEST_NODES_MAX];
     int notes; /* where the nodes' notes go; 0: to n1.notes and so on in the directory */
