@@ -85,7 +85,8 @@ void world_start_host(struct world *world, uint32_t host) {
 }
 
 void world_end_process(struct world *world, struct simulated_host *host, enum crash_kind kind) {
-    simulated_host_end(host);
+    if (host->instance != NULL)
+        simulated_host_end(host);
     if (kind == CRASH_POWER) {
         host->disk_changes++;
         network_power_lost(&world->network, host->index);
@@ -97,7 +98,7 @@ void world_end_process(struct world *world, struct simulated_host *host, enum cr
 }
 
 void world_crash_host(struct world *world, uint32_t host, enum crash_kind kind) {
-    CHECK(host_at(world, host)->instance != NULL);
+    CHECK(host_at(world, host)->instance != NULL || kind == CRASH_POWER);
     world_end_process(world, host_at(world, host), kind);
 }
 

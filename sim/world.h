@@ -142,7 +142,8 @@ uint32_t world_add_host(struct world *world, const char *name, const struct prog
 uint32_t world_host_count(const struct world *world);
 const char *world_host_name(const struct world *world, uint32_t host);
 
-/* The host must be down to be started, and up to be crashed or stopped. */
+/* The host must be down to be started, and up to be killed or stopped. It can lose its power at any
+ * time: what an ended process has not synced is still in the page cache. */
 void world_start_host(struct world *world, uint32_t host);
 void world_crash_host(struct world *world, uint32_t host, enum crash_kind kind);
 /* The host refuses new links from now on. A host that is told to stop does this first. */

@@ -154,6 +154,8 @@ void injector_let_in(struct injector *injector, uint32_t node) {
 }
 
 void injector_note_phase(struct injector *injector, uint32_t node, bool serves) {
+    if (serves)
+        injector_note_killed(injector, node, false);
     if (!serves)
         injector->serves_since[node] = INSTANT_NEVER;
     else if (injector->serves_since[node].nanoseconds == INSTANT_NEVER.nanoseconds)

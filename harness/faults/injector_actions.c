@@ -17,7 +17,8 @@ void injector_pause(struct injector *injector, uint32_t node, bool paused) {
         return;
     injector->stop_asked[node] = INSTANT_NEVER;
     injector->paused[node] = paused;
-    history_note_pause(injector->history, node, paused, world_now(injector->world));
+    if (!injector->killed[node])
+        history_note_pause(injector->history, node, paused, world_now(injector->world));
     if (paused) {
         world_pause_host(injector->world, node);
         return;
@@ -38,20 +39,29 @@ static void note_whose(struct injector *injector, uint32_t node) {
         injector->blank[node] = false;
 }
 
-/* What a process had only in memory is gone, even when it had shown it to others. */
+void injector_note_killed(struct injector *injector, uint32_t node, bool killed) {
+    if (injector->killed[node] != killed)
+        history_note_pause(injector->history, node, killed, world_now(injector->world));
+    injector->killed[node] = killed;
+}
+
+/* What a process had only in memory is gone, even when it had shown it to others. A node that has
+ * stopped gracefully has synced all, so a loss of power excuses nothing then. */
 static void crash(struct injector *injector, uint32_t node, enum crash_kind kind) {
     note_whose(injector, node);
     injector->meant_down[node] = true;
     injector->halted_at[node] = 0;
     injector->stop_asked[node] = INSTANT_NEVER;
-    if (!world_host_is_up(injector->world, node))
+    bool is_up = world_host_is_up(injector->world, node);
+    if (!is_up && kind == CRASH_KILL)
         return;
     replica_samples_forget(injector->samples, node, world_now(injector->world));
     injector_pause(injector, node, false);
     injector->serves_since[node] = INSTANT_NEVER;
     world_crash_host(injector->world, node, kind);
-    if (kind == CRASH_POWER)
+    if (kind == CRASH_POWER && (is_up || injector->killed[node]))
         lose(injector, node, LOSS_UNSYNCED);
+    injector_note_killed(injector, node, kind == CRASH_KILL);
 }
 
 static void end_node(struct injector *injector, const struct action *action, uint32_t node) {

@@ -25,6 +25,7 @@ struct injector {
     void (*change_settings)(void *context, uint32_t node, const struct scenario_cluster *cluster);
     LIST_OF(struct block) blocks;
     bool meant_down[SCENARIO_NODES_MAX], paused[SCENARIO_NODES_MAX];
+    bool killed[SCENARIO_NODES_MAX]; /* until it serves again, nothing syncs what it had written */
     struct instant stop_asked[SCENARIO_NODES_MAX]; /* INSTANT_NEVER: not, or it has ended */
     uint32_t absences; /* of the active faults: those that only keep nodes down */
     uint64_t halted_at[SCENARIO_NODES_MAX]; /* 0: it has not given up */
@@ -45,6 +46,7 @@ void injector_apply(struct injector *injector, const struct action *action);
 /* injector_actions.c: what one node lives through. */
 void injector_start(struct injector *injector, uint32_t node);
 void injector_pause(struct injector *injector, uint32_t node, bool paused);
+void injector_note_killed(struct injector *injector, uint32_t node, bool killed);
 void injector_set_disk(struct injector *injector, uint32_t node, const struct disk_settings *disk);
 void injector_give_disks_back(struct injector *injector);
 

@@ -124,7 +124,7 @@ struct loss_record {
     uint32_t machines; /* that served then */
 };
 
-/* How long a process stood still: it synced nothing then. */
+/* How long a process stood still, or was killed and did not serve yet: it synced nothing then. */
 struct pause_record {
     uint64_t from, to; /* UINT64_MAX: it still stands */
     uint32_t host;

@@ -64,7 +64,12 @@ static void check_killed(const struct story *story) {
     check_down(story);
     assert_int_equal(story->beginning.hosts[N1].stops + story->beginning.hosts[N1].halts, 0);
     assert_true(story->beginning.closed[N2][N1] > 0);
-    assert_true(story->end.hosts[N1].files > 0);
+    assert_true(story->end.hosts[N1].files > 0 && story->end.hosts[N1].boot == 1);
+}
+
+static void check_powerless_after_its_end(const struct story *story) {
+    check_down(story);
+    assert_true(story->end.hosts[N1].boot > 1);
 }
 
 /* Nothing tells the others that its connections are gone. */
@@ -298,6 +303,10 @@ static const struct fault_case CASES[] = {
     {FAULT_CUT, "{at: 4s, kind: cut, from: n1, to: n2}", check_connections_cut},
     {FAULT_CRASH, "{at: 4s, for: 3s, kind: crash, nodes: n1}", check_killed},
     {FAULT_CRASH, "{at: 4s, for: 3s, kind: crash, nodes: n1, how: power}", check_powerless},
+    {FAULT_CRASH,
+     "{at: 4s, for: 3s, kind: crash, nodes: n1}, "
+     "{at: 5s, for: 2s, kind: crash, nodes: n1, how: power}",
+     check_powerless_after_its_end},
     {FAULT_RESTART, "{at: 4s, kind: crash, nodes: n1}, {at: 7s, kind: restart, nodes: n1}",
      check_killed},
     {FAULT_STOP, "{at: 4s, for: 3s, kind: stop, nodes: n1}", check_stopped},

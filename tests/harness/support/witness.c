@@ -102,6 +102,7 @@ static void on_event(void *context, struct instant instant, uint32_t host,
     struct host_seen *seen = &witness->seen.hosts[host];
     see_time(witness, at, host, event);
     seen->starts += event->kind == EVENT_START;
+    seen->boot = event->kind == EVENT_START ? event->boot : seen->boot;
     seen->stops += event->kind == EVENT_STOP;
     if (event->kind == EVENT_LINK_ACCEPTED)
         remember_peer(witness, host, event->link, event->remote);

@@ -22,6 +22,7 @@ enum { WITNESS_NODES = 3 };
 
 struct host_seen {
     uint64_t events, starts, stops, halts;
+    uint64_t boot;                      /* of its machine, as its last start told */
     uint64_t shortest_gap, longest_gap; /* between two events: nanoseconds of virtual time */
     int64_t wall_ahead;                 /* of virtual time, at the last event: milliseconds */
     uint64_t wall_passed;               /* from the first event to the last: milliseconds */
