@@ -113,9 +113,20 @@ void simulated_host_fill_event(struct simulated_host *host, const struct deliver
     }
 }
 
-struct instant simulated_host_spend(struct simulated_host *host) {
-    uint64_t cost = distribution_sample(&host->step_cost,
-                                        moment_stream_at(&host->cost_stream, host->timeline->now));
+/* Questions go out on links that the program has dialled, and these have odd numbers. */
+static bool asks_others(const struct effects *effects) {
+    for (size_t i = 0; i < effects->count; i++) {
+        if (effects->items[i].kind == EFFECT_SEND && effects->items[i].link.value % 2 == 1)
+            return true;
+    }
+    return false;
+}
+
+struct instant simulated_host_spend(struct simulated_host *host, const struct effects *effects) {
+    struct prng *prng = moment_stream_at(&host->cost_stream, host->timeline->now);
+    uint64_t cost = distribution_sample(&host->step_cost, prng);
+    if (!distribution_is_zero(&host->asking_cost) && asks_others(effects))
+        cost += distribution_sample(&host->asking_cost, prng);
     uint64_t limit = (uint64_t)1 << 60;
     host->busy_until =
         instant_after(host->timeline->now, (struct duration){cost < limit ? cost : limit});

@@ -34,7 +34,7 @@ struct simulated_host {
     struct delivery_queue inbox;
     struct instant busy_until;
     bool wake_scheduled;
-    struct distribution step_cost;
+    struct distribution step_cost, asking_cost;
 
     struct instant deadline;       /* the last one that the program told, on its monotonic clock */
     struct instant due;            /* the same in virtual time */
@@ -72,8 +72,8 @@ void simulated_host_wake(struct simulated_host *host);
 /* Fills in all of the event that the host itself knows. */
 void simulated_host_fill_event(struct simulated_host *host, const struct delivery *delivery,
                                struct event *event);
-/* A step begins: draws its cost and returns when its effects begin. */
-struct instant simulated_host_spend(struct simulated_host *host);
+/* Draws the cost of the step that gave these effects, and returns when they begin. */
+struct instant simulated_host_spend(struct simulated_host *host, const struct effects *effects);
 /* A step is over, or the clock was set: asks the program for its deadline and sets the timer. */
 void simulated_host_set_timer(struct simulated_host *host);
 void simulated_host_clock_changed(struct simulated_host *host);

@@ -185,6 +185,10 @@ void world_set_step_cost(struct world *world, uint32_t host, const struct distri
     host_at(world, host)->step_cost = *cost;
 }
 
+void world_set_asking_cost(struct world *world, uint32_t host, const struct distribution *cost) {
+    host_at(world, host)->asking_cost = *cost;
+}
+
 void world_set_clock(struct world *world, uint32_t host, const struct clock_settings *settings) {
     host_clock_set(&host_at(world, host)->clock, world->timeline.now, settings);
     simulated_host_clock_changed(host_at(world, host));

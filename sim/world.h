@@ -179,6 +179,8 @@ void *world_program(const struct world *world, uint32_t host);
 struct link_settings *world_link(struct world *world, uint32_t from, uint32_t to);
 struct disk_settings *world_disk(struct world *world, uint32_t host);
 void world_set_step_cost(struct world *world, uint32_t host, const struct distribution *cost);
+/* What a step costs beyond that when it sends on a link that the host has dialled. */
+void world_set_asking_cost(struct world *world, uint32_t host, const struct distribution *cost);
 void world_set_clock(struct world *world, uint32_t host, const struct clock_settings *settings);
 void world_step_wall_clock(struct world *world, uint32_t host, int64_t milliseconds);
 /* When a frozen wall clock thaws, it steps forward to the time that it would have shown

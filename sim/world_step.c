@@ -118,7 +118,7 @@ static bool step(struct world *world, struct simulated_host *host,
                                             host->index, &event);
         effects_clear(&world->effects);
         host->program.step(host->instance, &event, &world->effects);
-        perform_effects(world, host, simulated_host_spend(host));
+        perform_effects(world, host, simulated_host_spend(host, &world->effects));
         if (host->halting)
             world_end_process(world, host, CRASH_KILL);
         else

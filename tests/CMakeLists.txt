@@ -87,10 +87,13 @@ endforeach()
 add_dependencies(run_command_test dunlin-sim)
 add_dependencies(cluster_probe_test dunlin-sim)
 
-# Programs on real processes that are run by hand: scripts/torture, scripts/move-benchmark.
+# Programs on real processes that are run by hand: scripts/torture, scripts/move-benchmark,
+# scripts/probe-benchmark.
 file(GLOB torture CONFIGURE_DEPENDS server/torture/*.c)
-file(GLOB move_bench CONFIGURE_DEPENDS server/moves/*.c ../harness/judge/histogram.c)
-foreach(name torture move_bench)
+set(paced_load server/bench/paced_load.c ../harness/judge/histogram.c)
+set(move_bench server/bench/move_bench.c server/bench/distance.c ${paced_load})
+set(probe_bench server/bench/probe_bench.c ${paced_load})
+foreach(name torture move_bench probe_bench)
     add_executable(${name} ${${name}})
     target_compile_definitions(${name} PRIVATE _GNU_SOURCE)
     target_link_libraries(${name} PRIVATE dunlin_server_test_helpers dunlin_server

@@ -138,6 +138,7 @@ void run_add_nodes(struct run *run) {
         world_stream(run->world, i, "lies", &node_host->liar.prng);
         *world_disk(run->world, i) = cluster->nodes[i].disk;
         world_set_step_cost(run->world, i, &cluster->nodes[i].step_cost);
+        world_set_asking_cost(run->world, i, &cluster->nodes[i].asking_cost);
         world_set_clock(run->world, i, &cluster->nodes[i].clock);
     }
 }

@@ -42,7 +42,7 @@ struct scenario_node {
     bool only_coordinates; /* its copies count as no replicas */
     struct clock_settings clock;
     struct disk_settings disk;
-    struct distribution step_cost;
+    struct distribution step_cost, asking_cost;
 };
 
 struct datacentre_link {

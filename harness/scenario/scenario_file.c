@@ -130,10 +130,12 @@ static const cyaml_schema_field_t MEASURED_DISK[] = {
     PART(measured_disk_file, write_latency, DISTRIBUTION),
     PART(measured_disk_file, sync_latency, DISTRIBUTION), CYAML_FIELD_END};
 static const cyaml_schema_value_t MEASURED_DISK_ENTRY = ENTRY(measured_disk_file, MEASURED_DISK);
-static const cyaml_schema_field_t MEASURED[] = {
-    PART(measured_file, step_cost, DISTRIBUTION), PART(measured_file, clients, DISTRIBUTION),
-    LIST(measured_file, links, MEASURED_LINK_ENTRY),
-    LIST(measured_file, disks, MEASURED_DISK_ENTRY), CYAML_FIELD_END};
+static const cyaml_schema_field_t MEASURED[] = {PART(measured_file, step_cost, DISTRIBUTION),
+                                                PART(measured_file, asking_cost, DISTRIBUTION),
+                                                PART(measured_file, clients, DISTRIBUTION),
+                                                LIST(measured_file, links, MEASURED_LINK_ENTRY),
+                                                LIST(measured_file, disks, MEASURED_DISK_ENTRY),
+                                                CYAML_FIELD_END};
 
 static const cyaml_schema_field_t MIX[] = {NUMBER(mix_file, get),   NUMBER(mix_file, read),
                                            NUMBER(mix_file, put),   NUMBER(mix_file, delete),

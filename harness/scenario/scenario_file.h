@@ -95,7 +95,7 @@ struct measured_disk_file {
 };
 
 struct measured_file {
-    struct distribution_file *step_cost, *clients;
+    struct distribution_file *step_cost, *asking_cost, *clients;
     struct measured_link_file *links;
     uint32_t links_count;
     struct measured_disk_file *disks;

@@ -98,9 +98,11 @@ void scenario_load_measured(struct loader *loader, const struct scenario_file *f
         return;
     loader_enter(loader, "measured");
     loader_distribution(loader, "clients", measured->clients, &scenario->world.link.latency);
-    for (uint32_t i = 0; i < scenario->cluster.node_count; i++)
-        loader_distribution(loader, "step_cost", measured->step_cost,
-                            &scenario->cluster.nodes[i].step_cost);
+    for (uint32_t i = 0; i < scenario->cluster.node_count; i++) {
+        struct scenario_node *node = &scenario->cluster.nodes[i];
+        loader_distribution(loader, "step_cost", measured->step_cost, &node->step_cost);
+        loader_distribution(loader, "asking_cost", measured->asking_cost, &node->asking_cost);
+    }
     if (measured->links_count > 0)
         load_links(loader, measured, scenario_measured_members(file));
     if (measured->disks_count > 0)

@@ -198,6 +198,23 @@ static void a_busy_host_takes_one_event_at_a_time(void **state) {
     stage_close(&stage);
 }
 
+static void a_step_that_asks_costs_more_than_one_that_answers(void **state) {
+    (void)state;
+    struct stage stage;
+    stage_open(&stage, 1, 2, NULL);
+    (void)stage_connect(&stage, 0, 1);
+    struct distribution cost = {.kind = DISTRIBUTION_CONSTANT, .low = 300000};
+    world_set_asking_cost(stage.world, 0, &cost);
+    world_set_asking_cost(stage.world, 1, &cost);
+    stage.actors[1].echoes = true;
+    uint64_t begin = stage_microseconds(&stage);
+    stage_send(&stage, 0, 1, "question");
+    stage_run(&stage, SECOND);
+    assert_int_equal(stage_last(&stage, 0, EVENT_LINK_BYTES)->at_microseconds,
+                     begin + 300 + 2 * MILLISECOND);
+    stage_close(&stage);
+}
+
 static void timeouts_come_at_the_deadline(void **state) {
     (void)state;
     struct stage stage;
@@ -350,6 +367,7 @@ int main(void) {
         cmocka_unit_test(a_paused_host_hears_everything_when_it_resumes),
         cmocka_unit_test(a_paused_host_that_is_killed_restarts_unpaused),
         cmocka_unit_test(a_busy_host_takes_one_event_at_a_time),
+        cmocka_unit_test(a_step_that_asks_costs_more_than_one_that_answers),
         cmocka_unit_test(timeouts_come_at_the_deadline),
         cmocka_unit_test(a_deadline_in_the_past_does_not_stop_time),
         cmocka_unit_test(a_later_deadline_replaces_an_earlier_one),

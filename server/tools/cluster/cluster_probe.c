@@ -31,8 +31,8 @@ static void follow(double *usual, double microseconds) {
     *usual += microseconds > *usual ? 1 : -1;
 }
 
-/* What delays all answers alike has happened at the member that asks. So it belongs to the client's
- * way and not to the links: else a simulated request would wait for the quickest of its peers, and
+/* What delays all answers alike has happened at the member that asks. So it belongs to that
+ * member and not to the links: else a simulated request would wait for the quickest of its peers, and
  * never meet it. */
 static void take_peers(struct probe_member *member, const redisReply *reply, double took) {
     double longest = 0, alike = took;

@@ -65,3 +65,32 @@ void one_way_find(const double *round_trips, uint32_t count, double one_ways[ONE
         qsort(one_ways, ONE_WAYS, sizeof *one_ways, compare);
     }
 }
+
+static double share_within(const double *times, uint32_t count, double limit) {
+    uint32_t low = 0, high = count;
+    while (low < high) {
+        uint32_t middle = low + (high - low) / 2;
+        if (times[middle] <= limit)
+            low = middle + 1;
+        else
+            high = middle;
+    }
+    return (double)low / count;
+}
+
+/* The medians tell the usual delay. Long times are rare, so a sum is short when both its parts are:
+ * the share of short delays is that of short sums, divided by that of short plain times. */
+void one_way_find_delay(const double *plain, uint32_t plain_count, const double *delayed,
+                        uint32_t delayed_count, double delays[ONE_WAYS]) {
+    double median = delayed[delayed_count / 2], usual = median - plain[plain_count / 2];
+    usual = usual > 0 ? usual : 0;
+    uint32_t filled = ONE_WAYS;
+    for (uint32_t i = delayed_count; i-- > delayed_count / 2;) {
+        double share = (double)i / delayed_count;
+        double plain_share = share_within(plain, plain_count, delayed[i] - usual);
+        while (filled > 0 && (filled - 0.5) / ONE_WAYS * plain_share > share)
+            delays[--filled] = usual + delayed[i] - median;
+    }
+    while (filled > 0)
+        delays[--filled] = usual;
+}

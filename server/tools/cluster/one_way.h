@@ -16,5 +16,9 @@ enum { ONE_WAYS = 1000 };
 
 /* All sorted, in the same unit. `count` is not 0. */
 void one_way_find(const double *round_trips, uint32_t count, double one_ways[ONE_WAYS]);
+/* A delay that turns the `plain` times into the `delayed` ones when it is drawn and added to them.
+ * All sorted; neither count is 0. */
+void one_way_find_delay(const double *plain, uint32_t plain_count, const double *delayed,
+                        uint32_t delayed_count, double delays[ONE_WAYS]);
 
 #endif

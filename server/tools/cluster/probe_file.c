@@ -9,6 +9,10 @@
 /* The slowest hundredth is written out, the rest in steps of a hundredth. */
 enum { RAREST = ONE_WAYS / 100 };
 
+struct sorted_times {
+    struct probe_times ways, pings, reads;
+};
+
 static void show(const char *what, const struct probe_times *times) {
     printf("%-28s %8.0f us %8.0f us %8.0f us %9u\n", what, probe_times_at(times, 0.5),
            probe_times_at(times, 0.9), probe_times_at(times, 0.99), times->count);
@@ -81,51 +85,71 @@ static void write_disk(FILE *file, const struct probe_member *member, double ste
     probe_times_deinit(&synced);
 }
 
-/* What a step costs beyond that of a message that asks for nothing: the way has that one in it. */
-static double step_cost(const struct probe_times *pings, const struct probe_times *reads) {
-    double work = probe_times_at(reads, 0.5) - probe_times_at(pings, 0.5);
-    return work > 0 ? work : 0;
+/* The `left_out` longest of the thousand delays are cut to the one before them. */
+static void write_delay(FILE *file, const struct probe_times *plain,
+                        const struct probe_times *delayed, uint32_t left_out) {
+    double times[ONE_WAYS];
+    one_way_find_delay(plain->items, plain->count, delayed->items, delayed->count, times);
+    for (uint32_t i = ONE_WAYS - left_out; i < ONE_WAYS; i++)
+        times[i] = times[i - 1];
+    write_times(file, times);
 }
 
-static bool write_all(FILE *file, const struct cluster_probe *probe, const struct probe_times *ways,
-                      double step) {
-    bool good = ways->count > 0;
+/* A PING meets only the way to a node and back. A step that reads costs more than one that answers
+ * it. A node that asks others wakes them, and may have to wait for a processor afterwards. */
+static void write_nodes(FILE *file, const struct sorted_times *times) {
+    show("client - node and back", &times->pings);
+    show("  when the node asks others", &times->ways);
+    fputs("  clients: ", file);
+    write_one_way(file, &times->pings);
+    fputs("\n  step_cost: ", file);
+    /* Whether the rarest stalls hit a read or a PING is chance, and a request has many steps. */
+    write_delay(file, &times->pings, &times->reads, 2 * RAREST);
+    fputs("\n  asking_cost: ", file);
+    write_delay(file, &times->pings, &times->ways, 0);
+    fputs("\n", file);
+}
+
+static bool write_all(FILE *file, const struct cluster_probe *probe,
+                      const struct sorted_times *times) {
+    double step = probe_times_at(&times->reads, 0.5) - probe_times_at(&times->pings, 0.5);
+    bool good = true;
     printf("%-28s %11s %11s %11s %9s\n", "", "median", "90 %", "99 %", "measured");
-    show("client - node and back", ways);
-    fputs("# What dunlin cluster probe has measured: for dunlin-sim tradeoff --measured, or to "
-          "append "
-          "to a\n# scenario.\n",
+    fputs("# What dunlin cluster probe has measured: for dunlin-sim tradeoff --measured, or to\n"
+          "# append to a scenario.\nmeasured:\n",
           file);
-    fprintf(file, "measured:\n  step_cost: {low: %.1fus}\n  clients: ", step);
-    if (good)
-        write_one_way(file, ways);
-    fputs("\n  links:\n", file);
+    write_nodes(file, times);
+    fputs("  links:\n", file);
     for (uint32_t i = 0; good && i < probe->count; i++) {
         for (uint32_t j = i + 1; good && j < probe->count; j++)
             good = write_link(file, probe, i, j);
     }
     fputs("  disks:\n", file);
     for (uint32_t i = 0; good && i < probe->count; i++)
-        write_disk(file, &probe->members[i], step);
+        write_disk(file, &probe->members[i], step > 0 ? step : 0);
     return good;
 }
 
 bool cluster_probe_write(const struct cluster_probe *probe, const char *path) {
-    struct probe_times ways = {0}, pings = {0}, reads = {0};
-    probe_times_merge(&ways, &probe->ways);
-    probe_times_merge(&pings, &probe->pings);
-    probe_times_merge(&reads, &probe->reads);
+    if (probe->ways.count == 0 || probe->pings.count == 0 || probe->reads.count == 0) {
+        fputs("dunlin: too few questions were answered; try more --seconds\n", stderr);
+        return false;
+    }
+    struct sorted_times times = {0};
+    probe_times_merge(&times.ways, &probe->ways);
+    probe_times_merge(&times.pings, &probe->pings);
+    probe_times_merge(&times.reads, &probe->reads);
     FILE *file = fopen(path, "w");
-    bool good = file != NULL && write_all(file, probe, &ways, step_cost(&pings, &reads));
+    bool good = file != NULL && write_all(file, probe, &times);
     if (file == NULL || fclose(file) != 0) {
         perror(path);
         good = false;
     }
-    probe_times_deinit(&ways);
-    probe_times_deinit(&pings);
-    probe_times_deinit(&reads);
+    probe_times_deinit(&times.ways);
+    probe_times_deinit(&times.pings);
+    probe_times_deinit(&times.reads);
     if (good)
-        printf("\nThe 99 %% of the first line are known to %.0f %%.\n",
+        printf("\nThe 99 %% of the second line are known to %.0f %%.\n",
                100 * cluster_probe_error(probe));
     return good;
 }

@@ -44,6 +44,26 @@ static void two_ways_make_the_round_trips_that_were_measured(void **state) {
     assert_true(ways[ONE_WAYS - 1] > 800);
 }
 
+static void a_delay_is_found_from_times_with_it_and_times_without(void **state) {
+    (void)state;
+    static double plain[MEASURED], delayed[MEASURED], delays[ONE_WAYS];
+    struct prng prng;
+    prng_init(&prng, 1, 1);
+    for (uint32_t i = 0; i < MEASURED; i++) {
+        plain[i] = draw(&prng);
+        delayed[i] = draw(&prng) + (prng_below(&prng, 20) == 0 ? 330 : 30);
+    }
+    qsort(plain, MEASURED, sizeof(double), compare);
+    qsort(delayed, MEASURED, sizeof(double), compare);
+    one_way_find_delay(plain, MEASURED, delayed, MEASURED, delays);
+    assert_near(delays[ONE_WAYS / 2], 30, 5);
+    assert_near(delays[ONE_WAYS * 97 / 100], 330, 5);
+    assert_true(delays[ONE_WAYS * 94 / 100] < 60);
+
+    one_way_find_delay(plain, MEASURED, plain, MEASURED, delays);
+    assert_true(delays[ONE_WAYS * 99 / 100] < 1);
+}
+
 static void one_measurement_is_enough_to_go_on_with(void **state) {
     (void)state;
     double ways[ONE_WAYS], round_trip = 100;
@@ -55,6 +75,7 @@ static void one_measurement_is_enough_to_go_on_with(void **state) {
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(two_ways_make_the_round_trips_that_were_measured),
+        cmocka_unit_test(a_delay_is_found_from_times_with_it_and_times_without),
         cmocka_unit_test(one_measurement_is_enough_to_go_on_with),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,7 +1,7 @@
 /* Measures on real processes how fast partitions move, and what clients feel of it. */
 #include "engine/base/check.h"
-#include "tests/server/moves/distance.h"
-#include "tests/server/moves/paced_load.h"
+#include "tests/server/bench/distance.h"
+#include "tests/server/bench/paced_load.h"
 #include "tests/server/support/conversation.h"
 
 #include <getopt.h>
@@ -191,6 +191,7 @@ static void measure_changes(struct bench *bench) {
 int main(int argc, char **argv) {
     static struct bench bench = {.load = {.cluster = &bench.cluster,
                                           .nodes = 3,
+                                          .prefix = "key:",
                                           .keys = 300000,
                                           .value_size = 1000,
                                           .rate = 1000}};

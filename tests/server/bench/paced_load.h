@@ -38,9 +38,11 @@ struct paced_client {
 
 struct paced_load {
     const struct test_cluster *cluster;
-    int nodes; /* the clients speak to the first ones */
+    int nodes;          /* the clients speak to the first ones */
+    const char *prefix; /* of the keys */
     int keys, value_size;
     int rate; /* requests a second, of all clients together */
+    bool has_random_gaps;
     atomic_bool end;
     struct paced_client clients[PACED_CLIENTS];
 };

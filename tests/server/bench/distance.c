@@ -1,7 +1,7 @@
-#include "tests/server/moves/distance.h"
+#include "tests/server/bench/distance.h"
 
 #include "engine/base/check.h"
-#include "tests/server/moves/paced_load.h"
+#include "tests/server/bench/paced_load.h"
 
 #include <arpa/inet.h>
 #include <netinet/tcp.h>

@@ -1,7 +1,8 @@
-#include "tests/server/moves/paced_load.h"
+#include "tests/server/bench/paced_load.h"
 
 #include "engine/base/check.h"
 
+#include <math.h>
 #include <stdio.h>
 #include <time.h>
 
@@ -18,7 +19,8 @@ static void append_set(const struct paced_load *load, redisContext *connection, 
     uint32_t value[PACED_VALUE_MAX / 4];
     for (int i = 0; 4 * i < load->value_size; i++)
         value[i] = prng_u32(prng);
-    redisAppendCommand(connection, "SET key:%d %b", key, value, (size_t)load->value_size);
+    redisAppendCommand(connection, "SET %s%d %b", load->prefix, key, value,
+                       (size_t)load->value_size);
 }
 
 /* Sends what was appended. False for an error, which it prints, and for a key that is absent. */
@@ -55,6 +57,12 @@ static uint64_t wait_until(uint64_t due) {
     return paced_nanoseconds_now();
 }
 
+static uint64_t next_gap(struct paced_client *client) {
+    double mean = (double)SECOND * PACED_CLIENTS / client->load->rate;
+    double draw = (prng_u32(&client->prng) + 1.0) / (UINT32_MAX + 1.0);
+    return (uint64_t)(client->load->has_random_gaps ? -log(draw) * mean : mean);
+}
+
 static void *run_client(void *context) {
     struct paced_client *client = context;
     const struct paced_load *load = client->load;
@@ -64,12 +72,12 @@ static void *run_client(void *context) {
         if (writes)
             append_set(load, client->connection, key, &client->prng);
         else
-            redisAppendCommand(client->connection, "GET key:%d", key);
+            redisAppendCommand(client->connection, "GET %s%d", load->prefix, key);
         uint64_t began = wait_until(client->due);
         client->times.failed += !take_answer(client->connection);
         histogram_add(writes ? &client->times.writes : &client->times.reads,
                       paced_nanoseconds_now() - began);
-        client->due += (uint64_t)SECOND * PACED_CLIENTS / (uint64_t)load->rate;
+        client->due += next_gap(client);
     }
     return NULL;
 }
