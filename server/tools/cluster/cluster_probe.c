@@ -32,8 +32,8 @@ static void follow(double *usual, double microseconds) {
 }
 
 /* What delays all answers alike has happened at the member that asks. So it belongs to that
- * member and not to the links: else a simulated request would wait for the quickest of its peers, and
- * never meet it. */
+ * member and not to the links: else a simulated request would wait for the quickest of its peers,
+ * and never meet it. */
 static void take_peers(struct probe_member *member, const redisReply *reply, double took) {
     double longest = 0, alike = took;
     uint32_t asked[PROBE_MEMBERS_MAX], count = 0;

@@ -1,6 +1,6 @@
 /* distance: makes the way between the nodes of one machine as long as a real one.
  *
- *     a node dials 127.0.0.2:PORT --> here the bytes wait --> 127.0.0.1:PORT, where its peer listens
+ *     a node dials 127.0.0.2:PORT --> here the bytes wait --> its peer at 127.0.0.1:PORT
  *
  * The kernel's own way to delay packets needs root, and not every kernel has it. Bytes are only
  * held back here: any number may be under way, and none is lost.
