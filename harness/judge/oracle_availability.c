@@ -141,6 +141,12 @@ static bool names_too_many(const struct history *history, const struct client_gr
     return too_many;
 }
 
+/* The copy on a node that only coordinates counts for no quorum. */
+static bool is_there(const struct history *history, uint32_t owner) {
+    return (history->nodes_down >> owner & 1) == 0 &&
+           !history->scenario->cluster.nodes[owner].only_coordinates;
+}
+
 /* Whether most owners are up in each data centre of which the key's quorums may speak. */
 static bool centres_have_most(const struct history *history, uint32_t key, const uint8_t *owners) {
     const struct scenario_cluster *cluster = &history->scenario->cluster;
@@ -151,7 +157,7 @@ static bool centres_have_most(const struct history *history, uint32_t key, const
     for (uint32_t i = 0; i < centres->count; i++) {
         uint32_t there = 0;
         for (uint32_t j = 0; j < NODE_REPLICAS_MAX && owners[j] < SCENARIO_NODES_MAX; j++)
-            there += (history->nodes_down >> owners[j] & 1) == 0 &&
+            there += is_there(history, owners[j]) &&
                      bytes_equal(bytes_of_text(cluster->nodes[owners[j]].datacentre),
                                  centres->list[i].name);
         if (there < most_of(centres->list[i].n))
@@ -174,7 +180,7 @@ static bool has_what_it_needs(const struct history *history, const struct client
     const uint8_t *owners = &history->owners[(size_t)failed->key * NODE_REPLICAS_MAX];
     uint32_t there = 0;
     for (uint32_t i = 0; i < NODE_REPLICAS_MAX && owners[i] < SCENARIO_NODES_MAX; i++)
-        there += (history->nodes_down >> owners[i] & 1) == 0;
+        there += is_there(history, owners[i]);
     return there >= most_wanted(history, group, failed->key) &&
            centres_have_most(history, failed->key, owners);
 }
