@@ -316,7 +316,7 @@ bool run_converge(struct run *run, struct instant until) {
         run->counts_wrongly = false;
         run->map_is_stuck = run->roll != NULL && map_is_stuck(run);
         if (!clients_rest(run) || !nodes_serve(run, false) || !map_rests(run) ||
-            !run_holds_nothing(run) || !trees_agree(run))
+            !run_holds_nothing(run) || !run_keeps_no_moved_keys(run) || !trees_agree(run))
             continue;
         uint64_t agreed_at = world_now(run->world).nanoseconds;
         if (!inspect(run, until))

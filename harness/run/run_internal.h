@@ -79,6 +79,8 @@ void run_on(struct run *run, struct instant until);
 bool run_converge(struct run *run, struct instant until);
 /* False, with the reason in why_not, while a node holds anything for operations. */
 bool run_holds_nothing(struct run *run);
+/* The same while a node has keys of which the map gives it no copy. */
+bool run_keeps_no_moved_keys(struct run *run);
 /* After an inspection: false while the nodes together count other keys than there are. */
 bool run_counts_keys(struct run *run);
 /* Appends the keys of the hints that a running node has on its disk, and for whom it keeps them: ":

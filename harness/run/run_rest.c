@@ -1,5 +1,7 @@
 /* What must be true of a cluster that rests: no node holds memory for an operation that is over
- * or room for a hint that is gone, and all nodes together count each key once. */
+ * or room for a hint that is gone, none keeps keys that have moved away, and all nodes together
+ * count each key once. */
+#include "engine/node/core/key_class.h"
 #include "harness/run/run_internal.h"
 
 #include <stdio.h>
@@ -23,6 +25,34 @@ bool run_holds_nothing(struct run *run) {
                  i + 1, (unsigned long long)figures.requests_under_way,
                  (unsigned long long)figures.operation_bytes);
         return false;
+    }
+    return true;
+}
+
+/* What is left of the sum over a partition without the copies that the node is to have. */
+static uint64_t left_over(const struct node *node, uint16_t partition) {
+    uint64_t rest = node_partition_root(node, partition);
+    struct node_copy copy;
+    for (uint32_t key_class = 0; key_class < KEY_CLASSES; key_class++)
+        rest ^= node_copy(node, partition, key_class, &copy) ? copy.digest : 0;
+    return rest;
+}
+
+/* No exchange repairs such keys and no delete reaches them, so they would return with the
+ * partition. */
+bool run_keeps_no_moved_keys(struct run *run) {
+    for (uint32_t i = 0; i < run->scenario->cluster.node_count && !run->map_is_stuck; i++) {
+        const struct node *node = run->nodes[i].node;
+        if (!run_has_node(run, i) || node_map_version(node) <= 1)
+            continue;
+        for (uint32_t partition = 0; partition < node_ring(node)->partition_count; partition++) {
+            if (left_over(node, (uint16_t)partition) == 0)
+                continue;
+            snprintf(run->why_not, sizeof run->why_not,
+                     "n%u keeps keys of partition %u that are not its own any more", i + 1,
+                     partition);
+            return false;
+        }
     }
     return true;
 }

@@ -305,6 +305,11 @@ struct replica_answer replica_read(struct node *node, const struct replica_read 
     return answer;
 }
 
+/* The partition was dropped while the write waited. Nothing would remove this copy again. */
+static bool has_moved_away(const struct node *node, const struct replica_write *write) {
+    return write->target == 0 && !placement_of(node, write->key).self_is_owner;
+}
+
 struct replica_answer replica_wake(struct node *node, uint64_t number) {
     struct replica *replica = node->replica;
     struct replica_answer answer = {0};
@@ -321,7 +326,10 @@ struct replica_answer replica_wake(struct node *node, uint64_t number) {
                                       .dot = job->dot,
                                       .comes_again = job->comes_again,
                                       .origin = job->origin};
-        attempt = merge_write(node, &write, number, &answer);
+        if (has_moved_away(node, &write))
+            replica_refuse_write(node, &write.origin, PEER_OTHER_MAP, &answer);
+        else
+            attempt = merge_write(node, &write, number, &answer);
     } else {
         struct replica_read read = {.key = buffer_bytes(&job->key),
                                     .target = job->target,
