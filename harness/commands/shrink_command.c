@@ -42,6 +42,16 @@ static int usage(const char *why) {
     return EXIT_USAGE;
 }
 
+/* Cases are run with seed 1, so one that needs another seed has the difference in its file. */
+static void keep_seed(struct shrinking *shrinking) {
+    const char *before = tree_text(shrinking->tree, "seed_offset");
+    uint64_t offset = (before == NULL ? 0 : strtoull(before, NULL, 10)) + shrinking->seed - 1;
+    char number[24];
+    snprintf(number, sizeof number, "%" PRIu64, offset);
+    tree_set(shrinking->tree, "seed_offset", offset == 0 ? NULL : number);
+    shrinking->seed = 1;
+}
+
 /* Reports call a case by its file. */
 static void name_case(struct tree *tree, const char *path) {
     static const char ALLOWED[] = "abcdefghijklmnopqrstuvwxyz0123456789_-";
@@ -114,6 +124,7 @@ static int shrink_scenario(const struct scenario *scenario, const struct shrink_
     if (fails) {
         trial_obey_interrupts();
         shrink(&shrinking);
+        keep_seed(&shrinking);
         name_case(shrinking.tree, options->out);
         append_case(&shrinking, scenario, options, &text);
         tell_result(&shrinking, options);

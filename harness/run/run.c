@@ -94,7 +94,7 @@ struct run *run_create_with(const struct scenario *scenario, uint64_t seed,
     run->scenario = scenario;
     run->seed = seed;
     run->setup = *setup;
-    run->world = world_create(seed, &scenario->world);
+    run->world = world_create(seed + scenario->seed_offset, &scenario->world);
     run->history = history_create(scenario);
     if (setup->keeps_log)
         history_keep_log(run->history);

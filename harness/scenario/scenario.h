@@ -218,6 +218,7 @@ struct scenario {
     const char *name;
     const char *proves;
     struct duration duration, converge_within;
+    uint64_t seed_offset; /* added to the seed of each run */
     struct world_defaults world;
     struct scenario_cluster cluster;
     uint32_t datacentre_link_count;

@@ -166,7 +166,7 @@ struct tradeoff_file {
 };
 
 struct scenario_file {
-    char *name, *proves, *duration, *converge_within;
+    char *name, *proves, *duration, *converge_within, *seed_offset;
     struct cluster_file *cluster;
     struct network_file *network;
     struct disk_file *disk;

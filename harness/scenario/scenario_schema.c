@@ -34,6 +34,7 @@ static const char A_DURATION[] = OR_ZERO ONE(DURATION) HINT("for instance 250us,
                   A_CHANCE[] = OR_NUMBER "\"maximum\": 1000000, " ONE("[0-9]+(/[0-9]+)?")
                       HINT("for instance 1/1000, or 500 (per million)"),
                   A_RATE[] = OR_NUMBER ONE("[0-9]+(/[0-9]+)?") HINT("for instance 100 or 1/10"),
+                  A_SEED[] = OR_NUMBER ONE("[0-9]+") HINT("a whole number"),
                   A_NAME[] = "\"type\": \"string\", " ONE("[a-z0-9_-]+")
                       HINT("lower-case letters, digits, _ and -"),
                   ANY_TEXT[] = "\"type\": [\"string\", \"number\"]";
@@ -47,6 +48,7 @@ static const struct {
     {"scenario", "proves", ANY_TEXT, NULL},
     {"scenario", "duration", A_DURATION, NULL},
     {"scenario", "converge_within", A_DURATION, NULL},
+    {"scenario", "seed_offset", A_SEED, NULL},
     {"cluster", "restart_after_halt", A_DURATION, NULL},
     {"node_settings.entry", "datacentre", ANY_TEXT, NULL},
     {"node_settings.entry", "rack", ANY_TEXT, NULL},

@@ -34,6 +34,14 @@ duration: 1s
 clients: [{rate: 20, keys: 3, mix: {read: 1}}]
 expect: {figures: [{figure: operations, at_most: %d}]}
 """
+# Whether a disk refuses anything is up to the seed, however small the case gets.
+RARE = """name: rare
+duration: 1s
+cluster: {nodes: 1, keyspace: {n: 1}}
+disk: {write_error: 1/2000}
+clients: [{rate: 5, keys: 1, mix: {set: 1}}]
+expect: {figures: [{figure: disk_errors, at_most: 0}]}
+"""
 QUORUMS = """name: quorums
 duration: 6s
 cluster: {nodes: 4, request_timeout: 250ms%s}
@@ -165,6 +173,16 @@ class Commands(unittest.TestCase):
         self.write("good.yaml", GOOD)
         self.run_sim("shrink", "good.yaml", "--seed", "1", "-o", "none.yaml", code=1)
         self.assertFalse(os.path.exists("none.yaml"))
+
+    def test_a_case_fails_without_being_told_the_seed(self):
+        self.write("rare.yaml", RARE)
+        ran = map(json.loads, self.run_sim("run", "rare.yaml", "--seeds", "1..1000", "--jsonl",
+                                           code=1).splitlines())
+        seed = next(run["seed"] for run in ran if run["result"] != "passed" and run["seed"] > 1)
+        self.run_sim("shrink", "rare.yaml", "--seed", str(seed), "-o", "case.yaml", "--quiet")
+        self.run_sim("run", "case.yaml", code=1)
+        self.run_sim("shrink", "case.yaml", "-o", "again.yaml", "--quiet")
+        self.run_sim("run", "again.yaml", code=1)
 
     def test_a_failure_is_certain_when_all_that_leads_to_it_was_replayed(self):
         self.write("any.yaml", COIN % 1000)
