@@ -57,6 +57,8 @@ uint32_t node_self(const struct node *node);
 /* The Merkle root of a partition as this node has it; 0 when empty. */
 uint64_t node_partition_root(const struct node *node, uint16_t partition);
 bool node_holds_partition(const struct node *node, uint16_t partition);
+/* Also as a next owner. */
+bool node_owns(const struct node *node, struct bytes key);
 const struct keyspace_config *node_keyspace_of(const struct node *node, struct bytes key);
 
 /* What this node has of a partition's keys in one class (core/key_class.h). */

@@ -10,10 +10,6 @@
 #include "engine/node/reshape.h"
 #include "engine/node/shape/shape.h"
 
-static bool is_owned(const struct node *node, struct bytes key) {
-    return placement_of(node, key).self_is_owner;
-}
-
 /* Whether the member that asks goes by a map from before the key got other owners. This node sends
  * it the newer map first, and refuses afterwards. */
 static bool is_outdated(struct node *node, const struct node_link *link,
@@ -58,7 +54,7 @@ static void take_write(struct node *node, struct node_link *sender,
         refuse(node, link, message, PEER_WRITE_REPLY, PEER_OTHER_MAP);
         return;
     }
-    bool wanted = is_hint ? target_is_valid(node, message) : is_owned(node, message->key);
+    bool wanted = is_hint ? target_is_valid(node, message) : node_owns(node, message->key);
     if (!wanted || message->payload.size == 0) {
         refuse(node, link, message, PEER_WRITE_REPLY, PEER_REFUSED);
         return;
@@ -89,7 +85,7 @@ static void take_read(struct node *node, struct node_link *link,
         refuse(node, link, message, PEER_READ_REPLY, PEER_OTHER_MAP);
         return;
     }
-    bool held = is_hint ? target_is_valid(node, message) : is_owned(node, message->key);
+    bool held = is_hint ? target_is_valid(node, message) : node_owns(node, message->key);
     if (!held) {
         refuse(node, link, message, PEER_READ_REPLY, PEER_REFUSED);
         return;

@@ -258,8 +258,9 @@ static void take_answer(struct inspector *inspector, uint32_t node, struct bytes
                      "n%u answered DLOCAL with what is no reply to it", node + 1);
         return;
     }
-    oracle_check_sample(inspector->setup.history, inspector->setup.samples, node, question.key,
-                        &inspector->state, question.asked, now);
+    if (!inspector->setup.has_given_away(inspector->setup.context, node, question.key))
+        oracle_check_sample(inspector->setup.history, inspector->setup.samples, node, question.key,
+                            &inspector->state, question.asked, now);
     if (!question.sample && inspector->inspecting)
         keep_final(inspector, &question);
 }

@@ -24,6 +24,9 @@ struct inspector_setup {
     struct replica_samples *samples;
     const uint8_t
         *owners; /* [key][NODE_REPLICAS_MAX]: the nodes that hold a key, 0xff behind the last */
+    /* Whether the node has given the key away since; it may clear it away at any time then. */
+    bool (*has_given_away)(const void *context, uint32_t node, uint32_t key);
+    const void *context;
 };
 
 struct inspector *inspector_create(const struct inspector_setup *setup);

@@ -61,7 +61,9 @@ static void add_clients(struct run *run) {
     struct inspector_setup setup = {.history = run->history,
                                     .world = run->world,
                                     .samples = run->samples,
-                                    .owners = run->owners};
+                                    .owners = run->owners,
+                                    .has_given_away = run_has_given_away,
+                                    .context = run};
     run->inspector = inspector_create(&setup);
     struct program program = inspector_program(run->inspector);
     add_observing_host(run, nodes + client, &program);

@@ -31,6 +31,18 @@ static struct node *any_member(const struct run *run) {
     return NULL;
 }
 
+bool run_has_given_away(const void *context, uint32_t node, uint32_t key) {
+    const struct run *run = context;
+    const struct node *asked = run->nodes[node].node;
+    if (asked == NULL || node_map_version(asked) <= 1)
+        return false;
+    struct buffer text = {0};
+    history_key_text(run->history, key, &text);
+    bool owns = node_owns(asked, buffer_bytes(&text));
+    buffer_deinit(&text);
+    return !owns;
+}
+
 void run_place_keys(struct run *run) {
     /* Until the map changes, the placement is a pure function of the members, so any node that
      * never runs can tell it. */

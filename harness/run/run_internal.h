@@ -71,6 +71,8 @@ void run_start_newcomers(struct run *run);
 void run_change_settings(void *context, uint32_t node, const struct scenario_cluster *cluster);
 /* Fills run->owners from the ring, which is a pure function of the members. */
 void run_place_keys(struct run *run);
+/* Whether the node is no owner of the key by the map that it has now. `context` is the run. */
+bool run_has_given_away(const void *context, uint32_t node, uint32_t key);
 /* Lets the world go on until then; a run in which too much happens for that fails, and its time
  * stands still. */
 void run_on(struct run *run, struct instant until);

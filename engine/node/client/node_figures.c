@@ -18,6 +18,10 @@ bool node_holds_partition(const struct node *node, uint16_t partition) {
     return held_partition(node, partition);
 }
 
+bool node_owns(const struct node *node, struct bytes key) {
+    return placement_of(node, key).self_is_owner;
+}
+
 bool node_copy(const struct node *node, uint16_t partition, uint32_t key_class,
                struct node_copy *copy) {
     uint32_t tree = key_class << TREE_PARTITION_BITS | partition;
