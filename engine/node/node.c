@@ -25,6 +25,7 @@ static void serve(struct node *node) {
     horizon_tell(node, coordinator_settled_map(node));
     membership_start(node->membership, node->identity.incarnation, node->now);
     peers_start(node);
+    reshape_clean_up(node);
     opening_begin(node);
     link_events_take_waiting(node, LINK_PEER);
 }

@@ -226,6 +226,13 @@ static void take(struct node *node, const struct cluster_map *next) {
     narrate(node, NOTE_INFO, "goes by a newer map of the cluster");
 }
 
+void reshape_clean_up(struct node *node) {
+    if (!held_drop_left_overs(node))
+        return;
+    draw_new_actor(node);
+    healing_kick(node);
+}
+
 void reshape_settle(struct node *node) {
     const struct cluster_map *map;
     while ((map = shape_next_map(node)) != NULL)

@@ -132,6 +132,41 @@ static void a_change_ends_after_a_loss_of_power(void **state) {
     }
 }
 
+/* Gives the node a copy, as if its store had been too busy to drop it. */
+static uint16_t leave_copy_behind(struct small_cluster *cluster, uint32_t owner, uint32_t other) {
+    struct node *from = small_cluster_node(cluster, owner);
+    struct node *to = small_cluster_node(cluster, other);
+    struct effects effects = {0};
+    struct replica_write write = {.key = bytes_of_text("k")};
+    struct placement place = placement_of(from, write.key);
+    from->effects = to->effects = &effects;
+    assert_int_equal(replica_find(from, &place, 0, write.key, 1, &write.object), STORE_OK);
+    assert_int_equal(replica_write(to, &write).status, PEER_OK);
+    assert_int_equal(effects.count, 0);
+    from->effects = to->effects = NULL;
+    return place.partition;
+}
+
+static void a_node_that_starts_drops_what_it_has_given_away(void **state) {
+    (void)state;
+    struct small_cluster *cluster = create_in(MOVING_JOINT, 0);
+    expect_end_of_moves(cluster);
+    assert_string_equal(small_cluster_ask(cluster, 0, "SET", "k", "w", NULL), "+OK");
+    uint32_t other = 0;
+    while (placement_of(small_cluster_node(cluster, other), bytes_of_text("k")).self_is_owner)
+        other++;
+    uint16_t partition = leave_copy_behind(cluster, (other + 1) % LEAVER, other);
+    assert_int_not_equal(node_partition_root(small_cluster_node(cluster, other), partition), 0);
+    uint64_t actor = small_cluster_figures(cluster, other).actor;
+    small_cluster_stop(cluster, other);
+    small_cluster_start(cluster, other);
+    small_cluster_run(cluster, duration_of_seconds(5));
+    assert_int_equal(node_partition_root(small_cluster_node(cluster, other), partition), 0);
+    assert_int_not_equal(small_cluster_figures(cluster, other).actor, actor);
+    assert_string_equal(small_cluster_ask(cluster, other, "GET", "k", NULL), "w");
+    small_cluster_destroy(cluster);
+}
+
 static void expect_same_members(const uint16_t *left, uint32_t left_places, const uint16_t *right,
                                 uint32_t right_places) {
     bool is_left[NODES] = {false}, is_right[NODES] = {false};
@@ -249,6 +284,7 @@ int main(void) {
         cmocka_unit_test(a_change_ends_without_a_member_that_dies_meanwhile),
         cmocka_unit_test(keys_are_filed_anew_although_the_power_fails_meanwhile),
         cmocka_unit_test(a_change_ends_after_a_loss_of_power),
+        cmocka_unit_test(a_node_that_starts_drops_what_it_has_given_away),
         cmocka_unit_test(a_node_with_other_partitions_than_the_map_ends_and_says_so),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -3,6 +3,7 @@
 #include "engine/base/hash.h"
 #include "engine/base/memory.h"
 #include "engine/data/entry_key.h"
+#include "engine/data/merkle.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
 #include "engine/node/peers/peers.h"
@@ -234,6 +235,26 @@ static void drop(struct node *node, uint16_t partition) {
         narrate(node, NOTE_WARNING, "cannot drop a partition that has moved away");
     buffer_deinit(&prefix);
     recount_want(node, partition);
+}
+
+static bool has_keys(const struct node *node, uint16_t partition) {
+    for (uint32_t i = 0; i < KEY_CLASSES; i++) {
+        if (merkle_root(tree_leaves(node, i << TREE_PARTITION_BITS | partition)) != 0)
+            return true;
+    }
+    return false;
+}
+
+bool held_drop_left_overs(struct node *node) {
+    bool drops = false;
+    for (uint32_t i = 0; node->map > 1 && i < node->config.partition_count; i++) {
+        uint16_t partition = (uint16_t)i;
+        if (member_owns(node, partition, KEYS_ANY, node->self) || !has_keys(node, partition))
+            continue;
+        drop(node, partition);
+        drops = true;
+    }
+    return drops;
 }
 
 void held_owners_changed(struct node *node, uint16_t partition, bool owned, bool stayed) {
