@@ -76,6 +76,7 @@ static void check_powerless_after_its_end(const struct story *story) {
 static void check_powerless(const struct story *story) {
     check_down(story);
     assert_int_equal(story->beginning.closed[N2][N1], 0);
+    assert_true(story->end.hosts[N1].boot > 1);
 }
 
 static void check_stopped(const struct story *story) {
@@ -314,6 +315,12 @@ static const struct fault_case CASES[] = {
      "{at: 4s, kind: settings, nodes: n1, cluster: {partitions: 128}}, "
      "{at: 7s, kind: settings, nodes: n1, cluster: {partitions: 64}}",
      check_reconfigured},
+    {FAULT_SETTINGS,
+     "{at: 4s, for: 3s, kind: settings, nodes: n1, how: kill, cluster: {hedge_after: 9ms}}",
+     check_killed},
+    {FAULT_SETTINGS,
+     "{at: 4s, for: 3s, kind: settings, nodes: n1, how: power, cluster: {hedge_after: 9ms}}",
+     check_powerless},
     {FAULT_PAUSE, "{at: 4s, for: 3s, kind: pause, nodes: n1}", check_paused},
     {FAULT_RESUME, "{at: 4s, kind: pause, nodes: n1}, {at: 7s, kind: resume, nodes: n1}",
      check_paused},
@@ -365,6 +372,8 @@ static const struct fault_case CASES[] = {
      check_cut_off},
     {FAULT_DATACENTRE_OUTAGE,
      "{at: 4s, for: 3s, kind: datacentre_outage, datacentre: east, how: power}", check_powerless},
+    {FAULT_DATACENTRE_OUTAGE,
+     "{at: 4s, for: 3s, kind: datacentre_outage, datacentre: east, how: kill}", check_killed},
     {FAULT_FLAP, "{at: 4s, for: 3s, kind: flap, from: n1, to: n2, period: 1s}", check_flapping},
     {FAULT_FLAP, "{at: 4s, for: 3s, kind: flap, from: n1, to: n2, one_way: true, period: 1s}",
      check_flapping_one_way},

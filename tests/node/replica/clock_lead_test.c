@@ -10,7 +10,7 @@
 
 #include <cmocka.h>
 
-enum { NODES = 3, RESTARTS = 5, MILLISECONDS_AHEAD_MAX = 10 };
+enum { NODES = 3, RESTARTS = 5, MILLISECONDS_AHEAD_MAX = 10, HOUR_MILLISECONDS = 3600000 };
 
 static void restarts_put_no_timestamps_ahead_of_right_clocks(void **state) {
     (void)state;
@@ -32,9 +32,38 @@ static void restarts_put_no_timestamps_ahead_of_right_clocks(void **state) {
     small_cluster_destroy(cluster);
 }
 
+/* No node runs that could remind the others of the time. */
+static void nodes_go_on_where_they_were_when_all_clocks_were_set_back_meanwhile(void **state) {
+    (void)state;
+    struct small_cluster_options options = {
+        .nodes = NODES, .n = 3, .r = 1, .w = 3, .sync = STORE_SYNC_ALWAYS};
+    struct small_cluster *cluster = small_cluster_create(&options);
+    struct node_figures before[NODES];
+    small_cluster_start_all(cluster);
+    small_cluster_run(cluster, duration_of_seconds(5));
+    struct timestamp written = timestamp_of(small_cluster_node(cluster, 0)->wall, 0);
+    assert_string_equal(small_cluster_ask(cluster, 0, "SET", "k", "v", NULL), "+OK");
+    for (uint32_t i = 0; i < NODES; i++) {
+        before[i] = small_cluster_figures(cluster, i);
+        small_cluster_stop(cluster, i);
+        small_cluster_set_clock(cluster, i, -HOUR_MILLISECONDS);
+    }
+    for (uint32_t i = 0; i < NODES; i++) {
+        small_cluster_start(cluster, i);
+        small_cluster_run(cluster, duration_of_seconds(2));
+        struct node_figures after = small_cluster_figures(cluster, i);
+        assert_true(small_cluster_node(cluster, i)->clock.last.value >= written.value);
+        assert_true(after.incarnation > before[i].incarnation);
+        assert_int_equal(after.actor, before[i].actor);
+        assert_string_equal(small_cluster_ask(cluster, i, "GET", "k", NULL), "v");
+    }
+    small_cluster_destroy(cluster);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(restarts_put_no_timestamps_ahead_of_right_clocks),
+        cmocka_unit_test(nodes_go_on_where_they_were_when_all_clocks_were_set_back_meanwhile),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

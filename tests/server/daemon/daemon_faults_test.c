@@ -184,6 +184,21 @@ static void a_table_that_cannot_be_synced_is_named(void **state) {
     live_through("fdatasync EIO .table 0 2\n", ".table: the disk reports an error");
 }
 
+static void no_checkpoint_is_complete_before_its_own_directory_is_synced(void **state) {
+    (void)state;
+    char output[4096];
+    cluster_start_with(&cluster, 1, SETTINGS, "dunlin_faulty");
+    assert_int_equal(set_all(0), KEYS);
+    char *create[] = {"dunlin", "checkpoint", "create", "--address", cluster_address(&cluster, 0),
+                      NULL};
+    set_faults("fsync EIO point-000001 0 1000\n");
+    assert_int_not_equal(run_program(create, output, sizeof output), 0);
+    set_faults("");
+    if (run_program(create, output, sizeof output) != 0)
+        fail_msg("%s", output);
+    cluster_stop(&cluster);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_log_that_cannot_be_synced_is_named),
@@ -192,6 +207,7 @@ int main(void) {
         cmocka_unit_test(a_table_that_cannot_be_synced_is_named),
         cmocka_unit_test(a_node_that_starts_on_a_full_disk_answers_reads_and_gets_well),
         cmocka_unit_test(a_node_whose_disk_errs_while_it_starts_takes_its_time),
+        cmocka_unit_test(no_checkpoint_is_complete_before_its_own_directory_is_synced),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

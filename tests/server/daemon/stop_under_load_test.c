@@ -62,9 +62,26 @@ static void a_pipeline_that_meets_a_stop_is_answered_as_far_as_it_was_begun(void
     cluster_stop(&cluster);
 }
 
+/* The stop lasts, because a peer stands still and does not answer the farewell. */
+static void a_node_that_stops_refuses_connections_so_that_clients_go_elsewhere(void **state) {
+    (void)state;
+    struct test_cluster cluster;
+    cluster_start(&cluster, 3, TEST_NOBODY_FAILS);
+    await_calm(&cluster);
+    cluster_pause_node(&cluster, 1);
+    assert_int_equal(kill(cluster.processes[0], SIGTERM), 0);
+    cluster_await_note(&cluster, 0, "info: stops");
+    redisContext *client = redisConnect("127.0.0.1", cluster.port);
+    assert_string_equal(client->errstr, "Connection refused");
+    assert_int_equal(waitpid(cluster.processes[0], NULL, WNOHANG), 0);
+    redisFree(client);
+    cluster_stop(&cluster);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_pipeline_that_meets_a_stop_is_answered_as_far_as_it_was_begun),
+        cmocka_unit_test(a_node_that_stops_refuses_connections_so_that_clients_go_elsewhere),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,5 +1,6 @@
 /* A backup is put back: real nodes, a checkpoint made under load, and a disk that goes back in
  * time. */
+#include "engine/base/prng.h"
 #include "tests/server/support/processes.h"
 
 #include <setjmp.h>
@@ -13,8 +14,9 @@
 
 #include <cmocka.h>
 
-enum { KEYS = 400, OUTPUT_SIZE = 8192 };
+enum { KEYS = 400, LARGE_SIZE = 20000, OUTPUT_SIZE = 8192 };
 
+static const char ALONE[] = "keyspaces:\n  - {name: default, n: 1, r: 1, w: 1}\n";
 /* A read asks one replica only, the nearest: the node's own, when that counts. */
 static const char READ_ONE[] = "keyspaces:\n  - {name: default, n: 3, r: 1, w: 3, sloppy: false}\n";
 
@@ -143,7 +145,7 @@ static void a_restored_node_is_another_actor_and_never_shows_what_was_overwritte
 static void a_lone_node_goes_on_from_its_checkpoint(void **state) {
     (void)state;
     struct test_cluster cluster;
-    cluster_start(&cluster, 1, "keyspaces:\n  - {name: default, n: 1, r: 1, w: 1}\n");
+    cluster_start(&cluster, 1, ALONE);
     set_all(&cluster, 0, "old");
     make_checkpoint(&cluster, 0);
     set_all(&cluster, 0, "new");
@@ -159,10 +161,40 @@ static void a_lone_node_goes_on_from_its_checkpoint(void **state) {
     cluster_stop(&cluster);
 }
 
+/* Letters that no compression shortens by much. */
+static const char *large_value(int key) {
+    static char value[LARGE_SIZE + 1];
+    struct prng prng;
+    prng_init(&prng, 1, (uint64_t)key);
+    for (int i = 0; i < LARGE_SIZE; i++)
+        value[i] = (char)('a' + prng_below(&prng, 26));
+    return value;
+}
+
+static void tables_of_many_megabytes_are_restored_whole(void **state) {
+    (void)state;
+    struct test_cluster cluster;
+    cluster_start(&cluster, 1, ALONE);
+    redisContext *connection = cluster_connect(&cluster, 0);
+    for (int key = 0; key < KEYS; key++)
+        set(connection, key, large_value(key));
+    redisFree(connection);
+    make_checkpoint(&cluster, 0);
+    (void)cluster_end_node(&cluster, 0, SIGKILL);
+    restore(&cluster, 0);
+    cluster_start_node(&cluster, 0);
+    connection = cluster_connect(&cluster, 0);
+    for (int key = 0; key < KEYS; key++)
+        assert_true(holds(connection, key, large_value(key)));
+    redisFree(connection);
+    cluster_stop(&cluster);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_restored_node_is_another_actor_and_never_shows_what_was_overwritten),
         cmocka_unit_test(a_lone_node_goes_on_from_its_checkpoint),
+        cmocka_unit_test(tables_of_many_megabytes_are_restored_whole),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
