@@ -363,6 +363,33 @@ static void no_accident_shifts_when_and_how_anything_else_happens(void **state) 
     assert_int_not_equal(fingerprint(&other), expected);
 }
 
+static void a_bad_sector_fails_every_read_until_it_is_written_itself(void **state) {
+    (void)state;
+    enum { SECTORS = 6 };
+    static const uint8_t zeros[SECTORS * SECTOR];
+    for (uint64_t seed = 1; seed <= 20; seed++) {
+        struct stage stage;
+        struct buffer read = {0};
+        stage_open(&stage, seed, 1, NULL);
+        put(&stage, LOG, 0, bytes_of(zeros, sizeof zeros));
+        world_wear_disk(stage.world, 0, 1u << FILE_LOG);
+        uint64_t bad = 0;
+        while (bad < SECTORS && stage_read(&stage, 0, LOG, bad * SECTOR, SECTOR, &read) == DISK_OK)
+            bad++;
+        assert_true(bad < SECTORS);
+        for (uint64_t other = 0; other <= SECTORS; other++) {
+            if (other != bad)
+                put(&stage, LOG, other * SECTOR, bytes_of(zeros, SECTOR));
+        }
+        stage_bounce(&stage, 0, CRASH_POWER);
+        assert_int_not_equal(stage_read(&stage, 0, LOG, 0, sizeof zeros, &read), DISK_OK);
+        put(&stage, LOG, bad * SECTOR, bytes_of(zeros, SECTOR));
+        assert_int_equal(stage_read(&stage, 0, LOG, 0, sizeof zeros, &read), DISK_OK);
+        buffer_deinit(&read);
+        stage_close(&stage);
+    }
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(now_and_then_everything_takes_longer_for_a_while),
@@ -377,6 +404,7 @@ int main(void) {
         cmocka_unit_test(after_a_failed_sync_the_cache_may_go_on_showing_what_the_disk_has_not),
         cmocka_unit_test(swapped_disks_keep_their_files_and_lose_what_was_not_synced),
         cmocka_unit_test(no_accident_shifts_when_and_how_anything_else_happens),
+        cmocka_unit_test(a_bad_sector_fails_every_read_until_it_is_written_itself),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
