@@ -365,7 +365,6 @@ static void no_accident_shifts_when_and_how_anything_else_happens(void **state) 
 
 static void a_bad_sector_fails_every_read_until_it_is_written_itself(void **state) {
     (void)state;
-    enum { SECTORS = 6 };
     static const uint8_t zeros[SECTORS * SECTOR];
     for (uint64_t seed = 1; seed <= 20; seed++) {
         struct stage stage;

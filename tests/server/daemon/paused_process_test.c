@@ -23,7 +23,7 @@ static const char SETTINGS[] =
     "         reconnect_after: 50ms, handoff_interval: 100ms, anti_entropy_interval: 200ms}\n";
 
 /* On a busy machine a read may take longer than these timeouts. It never shows another value. */
-static void expect_value(redisContext *client, int key, const char *value) {
+static void expect_read(redisContext *client, int key, const char *value) {
     for (uint64_t until = 0; keeps_waiting(&until);) {
         redisReply *reply = redisCommand(client, "GET key:%d", key);
         assert_non_null(reply);
@@ -50,12 +50,12 @@ static void clients_go_on_while_a_node_stands_still_and_it_knows_all_when_it_wak
         await_answer(client, "OK", "SET key:%d new", key);
     cluster_await_note(&cluster, 0, "n3 is dead");
     for (int key = 0; key < KEYS; key++)
-        expect_value(client, key, "new");
+        expect_read(client, key, "new");
     cluster_resume_node(&cluster, 2);
     await_calm(&cluster);
     redisContext *woken = cluster_connect(&cluster, 2);
     for (int key = 0; key < KEYS; key++)
-        expect_value(woken, key, "new");
+        expect_read(woken, key, "new");
     redisFree(woken);
     redisFree(client);
     cluster_stop(&cluster);
@@ -81,7 +81,7 @@ static void a_write_that_is_made_late_beats_none_that_its_client_made_after_it(v
     for (int i = 0; i < 5; i++) {
         redisContext *other = cluster_connect(&cluster, i);
         for (int key = 0; key < KEYS; key++)
-            expect_value(other, key, "nothing");
+            expect_read(other, key, "nothing");
         redisFree(other);
     }
     redisFree(client);
