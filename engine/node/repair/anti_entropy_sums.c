@@ -95,16 +95,16 @@ static void look_for_leaves(struct node *node, uint32_t member) {
     exchange_next_set(node, member);
 }
 
-/* Whether one side lacks most of the keys that the other has in a tree. A node that has lost
+/* Whether this node lacks most of the keys that the peer has in a tree. A node that has lost
  * everything saves a round trip for each set of small trees, too. */
 static bool is_poor(const struct exchange *exchange, uint64_t keys, uint64_t of_other) {
     return (of_other >= EXCHANGE_MANY_KEYS || exchange->eager) && keys * 2 < of_other;
 }
 
 /* Reads which trees differ. True when some of them are to be fetched whole: then their leaves are
- * noted. `peer_is_poor` is set when the peer lacks most of one. */
+ * noted. `peer_has_less` is set when the peer has fewer keys in a large one. */
 static bool read_differing(struct node *node, uint32_t member, struct reader *from,
-                           bool *peer_is_poor) {
+                           bool *peer_has_less) {
     struct exchange *exchange = exchange_at(node, member);
     uint32_t asked = exchange->tree_next - exchange->tree_batch;
     uint32_t batch = exchange->tree_batch;
@@ -123,7 +123,7 @@ static bool read_differing(struct node *node, uint32_t member, struct reader *fr
             exchange->tree_batch = place;
         exchange->differing[i] = tree;
         uint64_t theirs = reader_varint(from), own = tree_keys(node, tree);
-        *peer_is_poor |= is_poor(exchange, theirs, own);
+        *peer_has_less |= own >= EXCHANGE_MANY_KEYS && theirs < own;
         bool is_whole = is_poor(exchange, own, theirs) && place >= exchange->tree_fetched;
         for (uint32_t leaf = 0; is_whole && leaf < MERKLE_LEAVES; leaf++)
             *LIST_ADD(&exchange->leaves) = i << 8 | leaf;
@@ -180,7 +180,8 @@ void exchange_yield(struct node *node, uint32_t member) {
                   instant_after(node->now, duration_of_milliseconds(EXCHANGE_YIELD_MILLISECONDS)));
 }
 
-/* A peer that knows of partitions which it lacks fetches them itself. */
+/* A peer that knows of partitions which it lacks fetches them itself, also the rest of a tree of
+ * which most has come. */
 static bool leaves_it_to_peer(struct node *node, uint32_t member) {
     struct exchange *exchange = exchange_at(node, member);
     return !exchange->eager && membership_horizon(node->membership, member)->missing > 0 &&
@@ -191,9 +192,9 @@ static void take_trees(struct node *node, uint32_t member, const struct peer_mes
     struct exchange *exchange = exchange_at(node, member);
     struct reader reader = reader_of(message->payload);
     exchange->is_whole = false;
-    bool peer_is_poor = false;
-    bool fetches = read_differing(node, member, &reader, &peer_is_poor);
-    if (reader.failed || (!fetches && peer_is_poor && leaves_it_to_peer(node, member))) {
+    bool peer_has_less = false;
+    bool fetches = read_differing(node, member, &reader, &peer_has_less);
+    if (reader.failed || (!fetches && peer_has_less && leaves_it_to_peer(node, member))) {
         exchange_fail(node, member);
         return;
     }
