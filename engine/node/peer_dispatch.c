@@ -14,8 +14,9 @@
  * it the newer map first, and refuses afterwards. */
 static bool is_outdated(struct node *node, const struct node_link *link,
                         const struct peer_message *message) {
-    uint16_t partition = placement_of(node, message->key).partition;
-    bool is_outdated = node->history != NULL && message->map < node->history[partition].since;
+    bool is_outdated =
+        node->history != NULL && message->map < node->map &&
+        message->map < node->history[placement_of(node, message->key).partition].since;
     if (is_outdated)
         shape_tell(node, link->member);
     return is_outdated;

@@ -256,6 +256,10 @@ int64_t store_tally_count(const struct store *store, uint32_t tally) {
     return tallies_count(&store->memtables->tallies, tally);
 }
 
+void store_tally_prefetch(const struct store *store, uint32_t tally) {
+    tallies_prefetch(&store->memtables->tallies, tally);
+}
+
 int64_t store_count_total(const struct store *store) {
     return store->memtables->tallies.total;
 }

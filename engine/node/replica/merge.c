@@ -240,6 +240,7 @@ enum attempt merge_write(struct node *node, const struct replica_write *write, u
         .write = write, .received = &received, .place = placement_of(node, write->key)};
     if (write->origin.kind == ORIGIN_SYNC && replica_is_unwritten(node, merge.place.leaf, waiter))
         return ATTEMPT_NEEDS_BLOCK;
+    store_tally_prefetch(node->store, tally_of(node, &merge.place));
     merge.entry = replica_entry(node->replica, &merge.place, write->target, write->key);
     return attempt(node, &merge, waiter, answer);
 }

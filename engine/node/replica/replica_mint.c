@@ -171,6 +171,7 @@ enum mint_outcome replica_mint(struct node *node, struct replica_mint *mint) {
     CHECK(mint->is_second || mint->blind == (mint->context == NULL));
     if (replica_gives_way(node, place.leaf, mint->waiter))
         return MINT_NEEDS_BLOCK;
+    store_tally_prefetch(node->store, tally_of(node, &place));
     struct bytes entry = replica_entry(node->replica, &place, 0, mint->key);
     struct bytes old = {0};
     enum store_status status = replica_get(node, entry, mint->waiter, &old);

@@ -162,7 +162,10 @@ void replica_note_change(struct node *node, const struct placement *place, uint6
 }
 
 bool replica_may_lose(const struct node *node, const struct placement *place) {
-    return node->replica->changed[index_of(place)] > store_written(node->store);
+    uint64_t written = store_written(node->store);
+    /* The table is too large for the processor's cache, and mostly the log has everything. */
+    return node->replica->last_sequence > written &&
+           node->replica->changed[index_of(place)] > written;
 }
 
 bool replica_waits_to_keep(struct node *node, const struct placement *place, uint64_t waiter) {

@@ -79,6 +79,17 @@ const uint64_t *tallies_digests(const struct tallies *tallies, uint32_t page) {
     return tallies->pages[page]->digests;
 }
 
+void tallies_prefetch(const struct tallies *tallies, uint32_t tally) {
+    uint32_t number = tally / STORE_TALLIES_PER_PAGE;
+    CHECK(number < tallies->page_count);
+    const struct tally_page *page = tallies->pages == NULL ? NULL : tallies->pages[number];
+    if (page == NULL)
+        return;
+    __builtin_prefetch(&page->digests[tally % STORE_TALLIES_PER_PAGE]);
+    __builtin_prefetch(&page->counts[tally % STORE_TALLIES_PER_PAGE]);
+    __builtin_prefetch(&page->dirty);
+}
+
 int64_t tallies_count(const struct tallies *tallies, uint32_t tally) {
     uint32_t number = tally / STORE_TALLIES_PER_PAGE;
     CHECK(number < tallies->page_count);
