@@ -4,7 +4,7 @@
  *         DPROBE PEERS    the node measures the way to other members; the rest of the time that the
  *                         answer takes is the way between this machine and the node
  *         DPROBE DISK     ... and how long its log takes
- *         PING, DLOCAL    the difference is the work of a small read
+ *         PING, DLOCAL    that way when the node asks no other; the work of a small read
  *
  * A question of the first kind goes the way of a request: client, node, its peers, and back. So
  * what is measured waits for processors as requests would.
