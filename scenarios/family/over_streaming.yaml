@@ -1,13 +1,15 @@
 # ScyllaDB: replicas compared checksums of about a hundred partitions each. When one row differed,
 # all hundred were sent. https://github.com/scylladb/scylladb/issues/3033
 # Dunlin: below a leaf that differs it compares the digests of keys, and sends only what differs.
+# One node misses 20 writes at most. Each of their keys moves three times at most: its peer fetches
+# it before it learns to push, and the node's own exchange may fetch it in the same moment.
 name: over_streaming
 proves: an exchange sends the keys that differ, and not their neighbours
 duration: 8s
 cluster:
-  nodes: 3
+  nodes: 2
   partitions: 1
-  keyspace: {w: 3, sloppy: false}
+  keyspace: {n: 2, r: 1, w: 2, sloppy: false}
   handoff_interval: 0
   anti_entropy_interval: 1s
   read_repair: false
