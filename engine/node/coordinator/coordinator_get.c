@@ -253,6 +253,13 @@ static bool is_being_filled(const struct node *node, const struct request *reque
            moving_list_of(&node->moving, request->partition, request->keyspace->key_class) != NULL;
 }
 
+/* A former owner that has yet to hear of the joint phase still answers. Writes need not have
+ * reached it, so its answer must not take the place of a next owner's. */
+static bool is_no_reader(const struct request *request, const struct request_slot *slot) {
+    return request_slot_is_primary(request, slot) &&
+           (request->readers >> (slot - request->slots) & 1) == 0;
+}
+
 void coordinator_get_take(struct node *node, struct request *request, uint32_t member,
                           enum peer_status status, struct bytes payload, struct timestamp known) {
     struct request_slot *slot = request_asked_slot(request, member);
@@ -262,6 +269,10 @@ void coordinator_get_take(struct node *node, struct request *request, uint32_t m
         ask(node, request, slot);
         if (slot->state == SLOT_ASKED)
             return;
+    }
+    if ((status == PEER_OK || status == PEER_UNWRITTEN) && is_no_reader(request, slot)) {
+        status = PEER_NOT_HELD;
+        payload = (struct bytes){0};
     }
     slot->is_unlogged = status == PEER_UNWRITTEN;
     if (slot->is_unlogged)
