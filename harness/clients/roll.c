@@ -32,6 +32,10 @@ void roll_destroy(struct roll *roll) {
     free(roll);
 }
 
+uint64_t roll_version(const struct roll *roll) {
+    return roll->version;
+}
+
 bool roll_is_current(const struct roll *roll, const struct cluster_map *map) {
     return cluster_map_contents(map)->version >= roll->version;
 }

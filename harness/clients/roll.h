@@ -39,5 +39,7 @@ bool roll_lets_run(const struct roll *roll, uint32_t node);
 bool roll_next_newcomer(struct roll *roll, uint32_t *node);
 /* The newest that was noted; empty: none yet. */
 struct bytes roll_map(const struct roll *roll);
+/* Of the newest map that was seen. */
+uint64_t roll_version(const struct roll *roll);
 
 #endif

@@ -216,6 +216,11 @@ static bool map_is_changing(struct run *run) {
         return true;
     }
     uint64_t version = node_map_version(any_member(run));
+    if (!run->map_is_stuck && version < roll_version(run->roll)) {
+        snprintf(run->why_not, sizeof run->why_not, "map %llu was agreed on, and is not in force",
+                 (unsigned long long)roll_version(run->roll));
+        return true;
+    }
     for (uint32_t i = 0; i < run->scenario->cluster.node_count; i++) {
         if (!run_has_node(run, i))
             continue;

@@ -224,9 +224,21 @@ bool shape_propose(struct node *node, struct bytes bytes, struct buffer *problem
     return is_proposed;
 }
 
-/* Of a proposal of its own the node learns by the map itself. */
+/* The first map follows from the settings, and cannot be forgotten. */
+static bool may_forget_map(const struct node *node) {
+    const struct shape *shape = node->shape;
+    if (version_of(node) <= 1 || version_of(node) <= node->map_durable)
+        return false;
+    return agreement_is_unsaved(shape->agreement) || shape_is_unsaved(node) ||
+           store_durable(node->store) < shape->save_sequence;
+}
+
+/* Of a proposal of its own the node learns by the map itself. A client is answered only when the
+ * map is on disk: no other node knows yet that it was chosen, and a restart would forget that. */
 bool shape_next_outcome(struct node *node, enum agreement_outcome *outcome) {
     struct shape *shape = node->shape;
+    if (shape->is_awaited && may_forget_map(node))
+        return false;
     while (shape->agreement != NULL && agreement_next_outcome(shape->agreement, outcome)) {
         bool was_awaited = shape->is_awaited;
         shape->is_awaited = false;
