@@ -266,17 +266,21 @@ void object_leave_out_overtaken(struct object *object) {
     object->sibling_count = kept;
 }
 
-struct timestamp object_newer_than(const struct object *object, struct timestamp at,
-                                   struct dot dot) {
-    struct sibling newest = {.dot = dot, .at = at};
-    bool found = false;
+static bool is_copy(const struct sibling *sibling, const struct object_write *write) {
+    return sibling->at.value == write->at.value &&
+           ((sibling->flags & SIBLING_BLIND) != 0) == write->blind &&
+           ((sibling->flags & SIBLING_TOMBSTONE) != 0) == write->tombstone &&
+           (write->tombstone || bytes_equal(sibling->value, write->value));
+}
+
+struct timestamp object_newer_than(const struct object *object, const struct object_write *write) {
+    struct timestamp newest = {0};
     for (uint32_t i = 0; i < object->sibling_count; i++) {
-        if (is_older(&newest, &object->siblings[i])) {
-            newest = object->siblings[i];
-            found = true;
-        }
+        const struct sibling *sibling = &object->siblings[i];
+        if (!timestamp_is_later(write->at, sibling->at) && !is_copy(sibling, write))
+            newest = later_of(newest, sibling->at);
     }
-    return found ? newest.at : (struct timestamp){0};
+    return newest;
 }
 
 /* Those of actors that have been left out. */

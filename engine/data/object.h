@@ -109,10 +109,10 @@ struct timestamp sibling_reach(const struct sibling *sibling);
  * because the reader's next write must not supersede what the reader was not shown. The vector is
  * then what the reader has seen, with its reach. */
 void object_leave_out_overtaken(struct object *object);
-/* The greatest timestamp of a sibling that is newer than a write with this timestamp and dot; 0
- * when there is none. */
-struct timestamp object_newer_than(const struct object *object, struct timestamp at,
-                                   struct dot dot);
+/* The greatest timestamp of a sibling that is not older than the write; 0 when there is none. Two
+ * owners may have minted one write, so dots decide nothing here: a sibling with the write's own
+ * timestamp and value is the write itself, and every other one of that timestamp counts. */
+struct timestamp object_newer_than(const struct object *object, const struct object_write *write);
 
 /* Shortens the vector. All replicas must know every write up to `known`. When no sibling is later
  * than that, no replica holds what the siblings superseded, so the vector need not say so. It keeps

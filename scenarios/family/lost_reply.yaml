@@ -1,8 +1,8 @@
 # Riak: a node handed a write to another one, heard nothing for three seconds and handed it to the
 # next, and so on. Each of them wrote it, and one write became several siblings.
 # https://github.com/basho/riak_kv/issues/1188, https://github.com/basho/riak_kv/issues/1754
-# Dunlin: a write goes to another owner only when the first said that it did nothing. Otherwise the
-# client is told that it is in doubt.
+# Dunlin: a write with a context goes to another owner only when the first said that it did nothing.
+# Otherwise the client is told that it is in doubt. For SET and DEL see write_handed_twice.yaml.
 name: lost_reply
 proves: a write whose answer is lost is not written twice
 duration: 6s

@@ -53,6 +53,29 @@ static void keep_log(cyaml_log_t level, void *context, const char *format, va_li
         log->line = strtoul(at + strlen("(line: "), NULL, 10);
 }
 
+/* The library speaks of its own types and events. The user has written a file. */
+static void say_in_words_of_the_file(const char *sentence, struct config_problem *problem) {
+    static const struct {
+        const char *beginning, *words;
+    } SENTENCES[] = {
+        {"Expecting MAPPING", "must be a mapping: {key: value, ...}"},
+        {"Expecting SEQUENCE", "must be a list: [first, second, ...]"},
+        {"Expecting ", "must be one value, not a list or a mapping"},
+        {"Invalid uint64_t", " is not a whole number, or too large"},
+        {"Invalid UINT", " is negative, or too large"},
+        {"Mapping field already seen", "is given twice"},
+    };
+    const char *quoted = strchr(sentence, '\'');
+    snprintf(problem->why, sizeof problem->why, "%s", sentence);
+    for (size_t i = 0; i < sizeof SENTENCES / sizeof SENTENCES[0]; i++) {
+        if (strncmp(sentence, SENTENCES[i].beginning, strlen(SENTENCES[i].beginning)) != 0)
+            continue;
+        snprintf(problem->why, sizeof problem->why, "%.100s%s", quoted == NULL ? "" : quoted,
+                 SENTENCES[i].words);
+        return;
+    }
+}
+
 static void describe(const struct load_log *log, struct bytes text,
                      struct config_problem *problem) {
     static const char UNKNOWN[] = "Unexpected key: ";
@@ -68,7 +91,7 @@ static void describe(const struct load_log *log, struct bytes text,
     } else if (strncmp(sentence, "libyaml", 7) == 0) {
         problem->line = config_line_of(text, "");
     }
-    snprintf(problem->why, sizeof problem->why, "%s", sentence);
+    say_in_words_of_the_file(sentence, problem);
 }
 
 static cyaml_config_t settings_of(struct load_log *log, cyaml_cfg_flags_t flags) {

@@ -401,6 +401,28 @@ static void digests_tell_clocks_and_keys_apart(void **state) {
     assert_true(object_digest(&object, key) == object_digest(&other, key));
 }
 
+/* Another write of the same timestamp may lie between the two dots, so it counts whatever its
+ * dot. */
+static void a_write_that_two_owners_minted_is_not_newer_than_itself(void **state) {
+    (void)state;
+    const struct object_write held = {.value = bytes_of_text("a"), .at = {7}, .blind = true};
+    struct object object;
+    struct dot dot;
+    object_clear(&object);
+    assert_int_equal(object_write(&object, 5, NULL, &held, &dot), OBJECT_OK);
+    assert_int_equal(object_newer_than(&object, &held).value, 0);
+    struct object_write others[] = {held, held, held, held};
+    others[0].value = bytes_of_text("b");
+    others[1].blind = false;
+    others[2].tombstone = true;
+    others[3].at.value = 6;
+    for (size_t i = 0; i < sizeof others / sizeof others[0]; i++) {
+        assert_int_equal(object_newer_than(&object, &others[i]).value, 7);
+        others[i].at.value = 8;
+        assert_int_equal(object_newer_than(&object, &others[i]).value, 0);
+    }
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_example_of_the_dynamo_paper_holds),
@@ -420,6 +442,7 @@ int main(void) {
         cmocka_unit_test(a_counter_that_cannot_grow_is_refused),
         cmocka_unit_test(the_newest_value_wins_whatever_was_deleted_beside_it),
         cmocka_unit_test(digests_tell_clocks_and_keys_apart),
+        cmocka_unit_test(a_write_that_two_owners_minted_is_not_newer_than_itself),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -2,9 +2,11 @@
 
 enum { HAND_TRIES_MAX = 16 };
 
-/* A put is handed to one replica at a time. The next one is tried only when the former said that
- * nothing was done. When its link closes instead, the put is in doubt. An owner whose own disk is
- * full hands on what it was asked to coordinate. */
+/* A put is handed to one replica at a time. The next one is tried when the former said that nothing
+ * was done. When its link closes instead, the put may have been done. A blind one goes to the next
+ * replica all the same: two copies with one timestamp count as one write. A put with a context
+ * would be its own sibling, so it is in doubt. An owner whose own disk is full hands on what it was
+ * asked to coordinate. */
 
 static void complete_put(struct node *node, struct request *request,
                          const struct peer_message *message) {
@@ -23,7 +25,11 @@ static void complete_put(struct node *node, struct request *request,
 
 static void fail(struct node *node, struct request *request, enum operation_status status,
                  const char *reason) {
-    coordinator_fail(node, request, status, reason);
+    if (request->may_be_done)
+        coordinator_fail(node, request, OPERATION_IN_DOUBT,
+                         "the replica that took the write was lost");
+    else
+        coordinator_fail(node, request, status, reason);
     request_release(node, request);
 }
 
@@ -219,7 +225,8 @@ static void take_reply(struct node *node, struct request *request, uint32_t memb
         complete_and_release(node, request, message);
         return;
     }
-    if (message->status == PEER_OVERTAKEN && !request->is_second) {
+    /* What is newer may have seen the lost replica's copy, so this one keeps its timestamp. */
+    if (message->status == PEER_OVERTAKEN && !request->is_second && !request->may_be_done) {
         go_behind(node, request, member, message);
         return;
     }
@@ -246,8 +253,13 @@ void coordinator_hand_reply(struct node *node, struct request *request, uint32_t
 }
 
 void coordinator_hand_lost(struct node *node, struct request *request, uint32_t member) {
-    if (request_asked_slot(request, member) != NULL)
-        fail(node, request, OPERATION_IN_DOUBT, "the replica that took the write was lost");
+    struct request_slot *slot = request_asked_slot(request, member);
+    if (slot == NULL)
+        return;
+    slot->state = SLOT_FAILED;
+    request->may_be_done = true;
+    if (!request->blind || request->is_second || !hand_on(node, request))
+        fail_by_status(node, request, PEER_IN_DOUBT);
 }
 
 void coordinator_hand_expire(struct node *node, struct request *request) {

@@ -45,7 +45,13 @@ static bool meets_unknown_value(const struct object *received, const struct obje
 static struct timestamp find_newer(const struct object *received, const struct object *local,
                                    struct dot dot) {
     const struct sibling *written = dot.counter == 0 ? NULL : object_sibling(received, dot);
-    return written == NULL ? (struct timestamp){0} : object_newer_than(local, written->at, dot);
+    if (written == NULL)
+        return (struct timestamp){0};
+    struct object_write write = {.value = written->value,
+                                 .at = written->at,
+                                 .tombstone = (written->flags & SIBLING_TOMBSTONE) != 0,
+                                 .blind = (written->flags & SIBLING_BLIND) != 0};
+    return object_newer_than(local, &write);
 }
 
 /* This node has told others that it takes nothing so old from clients any more. */

@@ -37,9 +37,8 @@ static void claim_context(struct replica_mint *mint, const struct object *object
  * that the client speaks to decides. When it has done so once, others may go on writing: the write
  * is taken, and only its timestamp has to come again. */
 static bool settle_timestamp(struct node *node, struct replica_mint *mint,
-                             const struct object *object) {
-    static const struct dot NONE = {0};
-    mint->newer = object_newer_than(object, mint->at, NONE);
+                             const struct object *object, struct object_write *write) {
+    mint->newer = object_newer_than(object, write);
     /* What was promised to be the last may have been deleted and forgotten. */
     bool is_closed = horizon_is_closed(node, mint->at);
     if (is_closed && mint->newer.value < node->replica->horizon.promising.value)
@@ -48,7 +47,7 @@ static bool settle_timestamp(struct node *node, struct replica_mint *mint,
         return true;
     if (!mint->client_waits)
         return mint->comes_again && !is_closed;
-    mint->at = logical_clock_tick_behind(&node->clock, mint->newer, node->wall);
+    write->at = mint->at = logical_clock_tick_behind(&node->clock, mint->newer, node->wall);
     mint->newer = (struct timestamp){0};
     return true;
 }
@@ -83,14 +82,14 @@ static enum mint_outcome change_object(struct node *node, struct replica_mint *m
             raise_successor(node, object, mint);
         return MINT_DONE;
     }
-    if (!settle_timestamp(node, mint, object))
-        return MINT_OVERTAKEN;
     struct object_write write = {.counter =
                                      node->identity.counter_base + store_next_sequence(node->store),
                                  .value = mint->value,
                                  .at = mint->at,
                                  .tombstone = mint->tombstone,
                                  .blind = mint->blind};
+    if (!settle_timestamp(node, mint, object, &write))
+        return MINT_OVERTAKEN;
     enum object_status status =
         object_write(object, node->identity.actor, mint->context, &write, &mint->dot);
     return status == OBJECT_OK ? MINT_DONE : MINT_FULL;
