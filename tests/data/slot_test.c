@@ -49,12 +49,33 @@ static void partitions_group_the_slots_evenly(void **state) {
     }
 }
 
+static uint16_t divide_bit_by_bit(const uint8_t *bytes, size_t size) {
+    uint32_t rest = 0;
+    for (size_t bit = 0; bit < 8 * size; bit++) {
+        rest ^= (uint32_t)(bytes[bit / 8] >> (7 - bit % 8) & 1) << 15;
+        rest = (rest & 0x8000) != 0 ? rest << 1 ^ 0x11021 : rest << 1;
+    }
+    return (uint16_t)rest;
+}
+
+static void every_byte_at_every_place_has_the_checksum_of_the_polynomial(void **state) {
+    (void)state;
+    for (size_t size = 1; size <= 12; size++) {
+        for (size_t i = 0; i < 256 * size; i++) {
+            uint8_t key[] = "any key at all";
+            key[i / 256] = (uint8_t)i;
+            assert_int_equal(slot_crc16(bytes_of(key, size)), divide_bit_by_bit(key, size));
+        }
+    }
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_checksum_is_the_one_of_the_cluster_specification),
         cmocka_unit_test(only_the_first_tag_that_is_not_empty_counts),
         cmocka_unit_test(without_a_tag_the_whole_key_counts),
         cmocka_unit_test(partitions_group_the_slots_evenly),
+        cmocka_unit_test(every_byte_at_every_place_has_the_checksum_of_the_polynomial),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

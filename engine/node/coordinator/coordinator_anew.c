@@ -40,7 +40,7 @@ void coordinator_owners_changed(struct node *node, uint64_t former) {
     for (uint32_t i = 0; i < capacity; i++) {
         struct request *request = request_at(node, i);
         if (request != NULL && request->keyspace != NULL)
-            request->keyspace = placement_of(node, buffer_bytes(&request->key)).keyspace;
+            request->keyspace = keyspace_of(node, buffer_bytes(&request->key));
         bool has_owners = request != NULL && request->kind != REQUEST_LOCAL &&
                           request->kind != REQUEST_SCAN && request->phase != REQUEST_ANSWERED;
         if (!has_owners || node->history[request->partition].since <= former)

@@ -80,7 +80,7 @@ struct operation_result {
     const struct object
         *object; /* of get and local: merged siblings, never null when OK (may be empty) */
     const struct version_vector
-        *context;             /* of put and delete: covers the new write and what it superseded */
+        *context;             /* of a causal put or delete: covers it and what it superseded */
     bool existed;             /* of put and delete: the key had a live value */
     bool has_company;         /* of put and delete: other values stand beside it */
     uint64_t cursor;          /* of a scan: where to go on; 0 at the end */

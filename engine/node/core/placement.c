@@ -4,7 +4,7 @@
 #include "engine/data/slot.h"
 #include "engine/node/core/core.h"
 
-static const struct keyspace *keyspace_of(const struct node *node, struct bytes key) {
+const struct keyspace *keyspace_of(const struct node *node, struct bytes key) {
     uint32_t last = node->keyspace_count - 1;
     for (uint32_t i = 0; i < last; i++) {
         if (bytes_start_with(key, node->keyspaces[i].config.prefix))

@@ -37,6 +37,7 @@ struct placement {
     bool self_is_reader; /* a read may count what this node holds */
 };
 
+const struct keyspace *keyspace_of(const struct node *node, struct bytes key);
 struct placement placement_of(const struct node *node, struct bytes key);
 /* The same for the keys of one keyspace in a partition; without a leaf. */
 struct placement placement_in(const struct node *node, const struct keyspace *keyspace,

@@ -113,7 +113,7 @@ struct replica_mint {
     bool existed;
     bool has_company;      /* other values stand beside it */
     struct buffer *object; /* appended to: the object as it is now */
-    /* replaced when it is done: what the client may claim to have seen */
+    /* replaced when it is done: what the client may claim to have seen; nothing when blind */
     struct buffer *context_after;
 };
 

@@ -8,7 +8,12 @@ enum { CLAIMED_GAPS_MAX = 32 };
  * deleted there is nothing to see. */
 static void claim_context(struct replica_mint *mint, const struct object *object, uint64_t last) {
     static const struct version_vector NOTHING;
-    const struct version_vector *before = mint->blind ? &NOTHING : mint->context;
+    if (mint->blind) { /* its client gets no context */
+        buffer_clear(mint->context_after);
+        vector_encode(&NOTHING, mint->context_after);
+        return;
+    }
+    const struct version_vector *before = mint->context;
     struct version_vector claimed;
     vector_copy(&claimed, before);
     bool fits = true;

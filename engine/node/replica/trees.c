@@ -33,7 +33,7 @@ uint64_t tree_keys(const struct node *node, uint32_t tree) {
 }
 
 bool tree_has_key(const struct node *node, uint32_t tree, struct bytes key) {
-    return placement_of(node, key).keyspace->key_class == class_of_tree(tree);
+    return keyspace_of(node, key)->key_class == class_of_tree(tree);
 }
 
 bool tree_has_owner(const struct node *node, uint32_t tree, uint32_t member) {

@@ -58,7 +58,7 @@ static struct scan_state *choose_scan(struct store *store, struct bytes prefix, 
         if (scan_continues(scan, prefix, from, after, waiter))
             return scan;
         if (scan->cursor == NULL) {
-            free = scan;
+            free = free == NULL ? scan : free; /* the first: it is found again soonest */
         } else if (scan->waits) {
             waiting = older(waiting, scan);
         } else {

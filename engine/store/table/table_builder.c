@@ -14,6 +14,9 @@
 
 enum { TABLE_BLOCK_BYTES_MAX = 64 << 20 };
 
+/* After so many blocks in a row that did not compress, only one of so many is tried. */
+enum { PLAIN_BLOCKS_PER_TRY = 8 };
+
 struct table_builder {
     struct table_options options;
     struct table_context own_context; /* for want of a lent one */
@@ -26,8 +29,9 @@ struct table_builder {
     struct removed_ranges ranges;
     struct expiries expiries;
     struct buffer output;
-    size_t drained;     /* bytes of output handed on, still lying at its front */
-    uint64_t output_at; /* offset in the file of the output's front */
+    size_t drained;        /* bytes of output handed on, still lying at its front */
+    uint64_t output_at;    /* offset in the file of the output's front */
+    uint64_t plain_blocks; /* since the last one that was compressed */
     bool finished;
 };
 
@@ -86,8 +90,14 @@ static void end_block(struct table_builder *builder) {
         return;
     CHECK(builder->waiting.size == 0);
     builder->waiting.offset = file_end(builder);
-    block_pack(&builder->options.context->codec, block_builder_finish(&builder->block),
-               builder->options.compression, &builder->output, &builder->waiting);
+    bool tries = builder->plain_blocks < PLAIN_BLOCKS_PER_TRY ||
+                 builder->plain_blocks % PLAIN_BLOCKS_PER_TRY == 0;
+    struct bytes contents = block_builder_finish(&builder->block);
+    block_pack(&builder->options.context->codec, contents,
+               tries ? builder->options.compression : COMPRESSION_NONE, &builder->output,
+               &builder->waiting);
+    bool is_plain = builder->waiting.size == contents.size + BLOCK_TRAILER_SIZE;
+    builder->plain_blocks = is_plain ? builder->plain_blocks + 1 : 0;
     block_builder_reset(&builder->block);
     builder->properties.block_count++;
 }

@@ -273,6 +273,27 @@ static void a_large_table_keeps_only_its_top_level_index(void **state) {
     buffer_deinit(&value);
 }
 
+static void compression_begins_again_soon_after_blocks_of_noise(void **state) {
+    (void)state;
+    enum { BLOCK = 4096, TEXTS = 100, MISSED_MAX = 7 };
+    struct prng prng;
+    prng_init(&prng, 9, 2);
+    for (size_t noises = 0; noises < 30; noises++) {
+        struct fixture_entry *entries = calloc(noises + TEXTS, sizeof *entries);
+        struct buffer file = {0};
+        for (size_t i = 0; i < noises + TEXTS; i++) {
+            buffer_put_u8(&entries[i].key, (uint8_t)i);
+            for (size_t at = 0; at < BLOCK; at++)
+                buffer_put_u8(&entries[i].value, i < noises ? (uint8_t)prng_u32(&prng) : 'v');
+        }
+        struct table_options options = {.block_bytes = BLOCK, .compression = COMPRESSION_LZ4};
+        table_fixture_build(&options, entries, noises + TEXTS, 70000, &file);
+        assert_true(file.size < (noises + MISSED_MAX) * BLOCK + (noises + TEXTS) * 100);
+        table_fixture_free(entries, noises + TEXTS);
+        buffer_deinit(&file);
+    }
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_table_holds_what_a_sorted_array_holds),
@@ -283,6 +304,7 @@ int main(void) {
         cmocka_unit_test(values_may_have_every_size_up_to_a_mebibyte),
         cmocka_unit_test(index_keys_are_shortened),
         cmocka_unit_test(a_large_table_keeps_only_its_top_level_index),
+        cmocka_unit_test(compression_begins_again_soon_after_blocks_of_noise),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
