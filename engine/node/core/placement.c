@@ -73,9 +73,13 @@ struct placement placement_in(const struct node *node, const struct keyspace *ke
     };
 }
 
+uint16_t partition_of_key(const struct node *node, struct bytes key) {
+    return partition_of_slot(slot_of_key(key), node->config.partition_count);
+}
+
 struct placement placement_of(const struct node *node, struct bytes key) {
-    uint16_t partition = partition_of_slot(slot_of_key(key), node->config.partition_count);
-    struct placement place = placement_in(node, keyspace_of(node, key), partition);
+    struct placement place =
+        placement_in(node, keyspace_of(node, key), partition_of_key(node, key));
     place.leaf = merkle_leaf_of_key(key);
     return place;
 }

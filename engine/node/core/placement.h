@@ -38,6 +38,7 @@ struct placement {
 };
 
 const struct keyspace *keyspace_of(const struct node *node, struct bytes key);
+uint16_t partition_of_key(const struct node *node, struct bytes key);
 struct placement placement_of(const struct node *node, struct bytes key);
 /* The same for the keys of one keyspace in a partition; without a leaf. */
 struct placement placement_in(const struct node *node, const struct keyspace *keyspace,

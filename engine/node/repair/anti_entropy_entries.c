@@ -348,27 +348,76 @@ void exchange_begin_fetching_all(struct node *node, uint32_t member) {
 
 /* Whatever a peer sends, it lies in one of the leaves that were asked about. The leaves come in
  * their order, so the search goes on where the last one has ended. */
-static bool is_in_set(const struct node *node, struct exchange *exchange, struct bytes key) {
-    struct placement place = placement_of(node, key);
+static bool is_in_set(const struct node *node, struct exchange *exchange, struct bytes key,
+                      const struct placement *place) {
     for (uint32_t i = 0; i < exchange->set_count; i++) {
         uint32_t position = exchange->set[exchange->place];
-        if (partition_of_tree(position >> 8) == place.partition && (position & 255) == place.leaf &&
-            tree_has_key(node, position >> 8, key))
+        if (partition_of_tree(position >> 8) == place->partition &&
+            (position & 255) == place->leaf && tree_has_key(node, position >> 8, key))
             return true;
         exchange->place = (exchange->place + 1) % exchange->set_count;
     }
     return false;
 }
 
-static bool take_entry(struct node *node, uint32_t member) {
-    struct exchange *exchange = exchange_at(node, member);
-    struct bytes key = reader_bytes(&exchange->reader);
-    struct bytes object = reader_bytes(&exchange->reader);
-    if (exchange->reader.failed || key.size > PEER_KEY_MAX || object.size == 0 ||
-        !is_in_set(node, exchange, key))
+/* Moves the reader on only when there is an entry. */
+static bool read_entry(struct reader *from, struct store_entry *entry) {
+    struct reader reader = *from;
+    entry->key = reader_bytes(&reader);
+    entry->value = reader_bytes(&reader);
+    if (reader.failed || entry->key.size > PEER_KEY_MAX || entry->value.size == 0)
         return false;
-    count_entry(node, member, key, object);
-    return merge(node, member, key, object);
+    *from = reader;
+    return true;
+}
+
+/* Returns how many of the next entries went into the leaf with one write. */
+static uint32_t fill_batch(struct node *node, uint32_t member, struct empty_leaf *leaf) {
+    struct exchange *exchange = exchange_at(node, member);
+    struct store_entry entries[STORE_BATCH_MAX + 1], *entry = entries;
+    struct reader taken = exchange->reader, ahead = taken;
+    for (; read_entry(&ahead, entry) && empty_leaf_add(node, leaf, entry->key, entry->value);
+         entry++)
+        taken = ahead;
+    struct origin origin = {.kind = ORIGIN_EXCHANGE, .number = exchange_waiter(node, member)};
+    if (!empty_leaf_write(node, leaf, &origin))
+        return 0;
+    exchange->reader = taken;
+    exchange->merging++;
+    for (const struct store_entry *stored = entries; stored < entry; stored++)
+        count_entry(node, member, stored->key, stored->value);
+    return (uint32_t)(entry - entries);
+}
+
+/* Returns how many of the next entries needed no merge. */
+static uint32_t fill_leaf(struct node *node, uint32_t member, const struct placement *place) {
+    struct empty_leaf leaf;
+    uint32_t count = 0;
+    bool goes_on = empty_leaf_begin(node, place, &leaf);
+    while (goes_on && count < EXCHANGE_LEAF_SLICE) {
+        uint32_t stored = fill_batch(node, member, &leaf);
+        count += stored;
+        goes_on = stored == STORE_BATCH_MAX;
+    }
+    return count;
+}
+
+/* Takes the next entry, or several. Returns how many; 0 when the exchange has failed. */
+static uint32_t take_entries(struct node *node, uint32_t member) {
+    struct exchange *exchange = exchange_at(node, member);
+    struct reader behind = exchange->reader;
+    struct store_entry entry;
+    if (!read_entry(&behind, &entry))
+        return 0;
+    struct placement place = placement_of(node, entry.key);
+    if (!is_in_set(node, exchange, entry.key, &place))
+        return 0;
+    uint32_t count = fill_leaf(node, member, &place);
+    if (count > 0)
+        return count;
+    exchange->reader = behind;
+    count_entry(node, member, entry.key, entry.value);
+    return merge(node, member, entry.key, entry.value);
 }
 
 /* What has come since the last turn. */
@@ -382,7 +431,7 @@ static void turn_page(struct exchange *exchange) {
 
 void exchange_fetch(struct node *node, uint32_t member) {
     struct exchange *exchange = exchange_at(node, member);
-    for (uint32_t i = 0; i < EXCHANGE_SLICE; i++) {
+    for (uint32_t count = 0; count < EXCHANGE_SLICE;) {
         if (exchange->reader.left == 0)
             turn_page(exchange);
         if (exchange->merging >= EXCHANGE_MERGES_MAX)
@@ -394,10 +443,12 @@ void exchange_fetch(struct node *node, uint32_t member) {
                 end_pages(node, member);
             return;
         }
-        if (!take_entry(node, member)) {
+        uint32_t taken = take_entries(node, member);
+        if (taken == 0) {
             exchange_fail(node, member);
             return;
         }
+        count += taken;
     }
     ask_for_more(node, member);
     exchange_pause(node, member);

@@ -25,6 +25,7 @@
 #include "engine/node/core/core.h"
 #include "engine/node/replica/answered_writes.h"
 #include "engine/node/replica/clock_lead.h"
+#include "engine/node/replica/empty_leaf.h"
 #include "engine/node/replica/filing.h"
 #include "engine/node/replica/former_layout.h"
 #include "engine/node/replica/held.h"

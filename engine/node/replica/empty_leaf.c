@@ -1,0 +1,89 @@
+#include "engine/node/replica/empty_leaf.h"
+
+#include "engine/data/entry_key.h"
+#include "engine/node/replica/replica.h"
+
+/* Larger objects gain nothing by a common write. */
+enum { OBJECT_BYTES_MAX = 4096 };
+
+static void begin_batch(const struct node *node, struct empty_leaf *leaf) {
+    leaf->batch.count = 0;
+    leaf->batch.has_tally = true;
+    leaf->batch.tally = (struct tally_change){.tally = tally_of(node, &leaf->place)};
+}
+
+bool empty_leaf_begin(const struct node *node, const struct placement *place,
+                      struct empty_leaf *leaf) {
+    const uint64_t *digests =
+        store_tally_digests(node->store, tally_of(node, place) / STORE_TALLIES_PER_PAGE);
+    struct store_damage damage;
+    /* After a damage, and until a recount is over, digests do not tell what is there. */
+    if ((digests != NULL && digests[place->leaf] != 0) || recount_is_due(node, place->partition) ||
+        store_next_damage(node->store, 0, &damage))
+        return false;
+    leaf->place = *place;
+    leaf->has_last = false;
+    begin_batch(node, leaf);
+    return true;
+}
+
+static bool comes_next(const struct node *node, const struct empty_leaf *leaf, struct bytes key) {
+    return merkle_leaf_of_key(key) == leaf->place.leaf &&
+           partition_of_key(node, key) == leaf->place.partition &&
+           keyspace_of(node, key)->key_class == leaf->place.keyspace->key_class &&
+           (!leaf->has_last || bytes_compare(key, leaf->last) > 0);
+}
+
+/* One value. A delete needs a grave, and what is older than all that is known here was deleted. */
+static bool is_plain(const struct node *node, const struct empty_leaf *leaf,
+                     const struct object *object) {
+    return object->sibling_count == 1 && object_live_count(object) == 1 &&
+           timestamp_is_later(object->siblings[0].at,
+                              node->replica->horizon.known[leaf->place.partition]);
+}
+
+bool empty_leaf_add(struct node *node, struct empty_leaf *leaf, struct bytes key,
+                    struct bytes object) {
+    struct store_batch *batch = &leaf->batch;
+    struct object decoded;
+    if (batch->count == STORE_BATCH_MAX || object.size > OBJECT_BYTES_MAX ||
+        !comes_next(node, leaf, key) || !object_decode(object, &decoded) ||
+        !is_plain(node, leaf, &decoded))
+        return false;
+    horizon_prepare_fold(node, &decoded);
+    batch->entries[batch->count++] = (struct store_entry){.key = key, .value = object};
+    batch->tally.digest ^= object_digest(&decoded, key);
+    batch->tally.count++;
+    leaf->last = key;
+    leaf->has_last = true;
+    return true;
+}
+
+/* Gives the entries the keys that they have in the store. */
+static void name_entries(struct replica *replica, struct empty_leaf *leaf) {
+    struct store_batch *batch = &leaf->batch;
+    struct buffer *names = &replica->entry;
+    size_t ends[STORE_BATCH_MAX];
+    buffer_clear(names);
+    for (uint32_t i = 0; i < batch->count; i++) {
+        struct entry_key name = {.space = ENTRY_DATA,
+                                 .partition = leaf->place.partition,
+                                 .leaf = leaf->place.leaf,
+                                 .key = batch->entries[i].key};
+        entry_key_encode(&name, names);
+        ends[i] = names->size;
+    }
+    for (size_t i = 0, from = 0; i < batch->count; from = ends[i++])
+        batch->entries[i].key = bytes_slice(buffer_bytes(names), from, ends[i] - from);
+}
+
+bool empty_leaf_write(struct node *node, struct empty_leaf *leaf, const struct origin *origin) {
+    uint64_t sequence;
+    name_entries(node->replica, leaf);
+    if (leaf->batch.count == 0 || replica_store_write(node, &leaf->batch, &sequence) != STORE_OK)
+        return false;
+    replica_note_change(node, &leaf->place, sequence);
+    replica_acknowledge(node, origin, sequence);
+    begin_batch(node, leaf);
+    return true;
+}
