@@ -15,6 +15,7 @@ option(DUNLIN_SANITIZE "Build with the address and undefined-behaviour sanitizer
 option(DUNLIN_SANITIZE_THREADS "Build with the thread sanitizer" OFF)
 option(DUNLIN_FUZZ "Build the libFuzzer targets (needs clang)" OFF)
 option(DUNLIN_WHOLE_PROGRAM "Optimize dunlin and dunlin-sim across files (gcc)" ON)
+option(DUNLIN_CHECK_EACH_STEP "An optimized simulator checks the rooms after each step too" OFF)
 
 add_compile_options(-Wall -Wextra -Wpedantic -Wswitch-enum -Wconversion -Wshadow -Werror
                     -fno-strict-aliasing -ffp-contract=off)

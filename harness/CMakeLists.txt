@@ -30,3 +30,7 @@ target_link_libraries(dunlin_harness PUBLIC dunlin_config dunlin_world m)
 add_executable(dunlin-sim main.c)
 target_link_libraries(dunlin-sim PRIVATE dunlin_harness)
 set_target_properties(dunlin-sim PROPERTIES WHOLE_PROGRAM ON)
+
+if(DUNLIN_CHECK_EACH_STEP)
+    set_property(SOURCE run/run_nodes.c APPEND PROPERTY COMPILE_DEFINITIONS DUNLIN_CHECK_EACH_STEP)
+endif()

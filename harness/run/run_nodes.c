@@ -6,8 +6,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-/* The checks take three times as long as the steps, so a release build makes them now and then. */
-#ifdef NDEBUG
+/* The checks take about as long as the steps, so a release build makes them now and then. */
+#if defined NDEBUG && !defined DUNLIN_CHECK_EACH_STEP
 enum { STEPS_PER_CHECK = 1024 };
 #else
 enum { STEPS_PER_CHECK = 1 };

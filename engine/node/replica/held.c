@@ -167,8 +167,8 @@ void held_look_again(struct node *node) {
 }
 
 bool held_misses(const struct node *node, uint16_t partition) {
-    return member_owns(node, partition, KEYS_ANY, node->self) &&
-           !get_bit(&node->replica->held, partition);
+    return !get_bit(&node->replica->held, partition) &&
+           member_owns(node, partition, KEYS_ANY, node->self);
 }
 
 void held_owe(struct node *node, uint16_t partition) {

@@ -164,6 +164,6 @@ void horizon_check(const struct node *node) {
     CHECK(horizon->promised.value <= horizon->promising.value);
     CHECK(horizon->saved.value <= horizon->known_least.value);
     for (uint32_t partition = 0; partition < node->config.partition_count; partition++)
-        CHECK(!horizon_owns(node, partition) ||
-              horizon->known_least.value <= horizon->known[partition].value);
+        CHECK(horizon->known_least.value <= horizon->known[partition].value ||
+              !horizon_owns(node, partition));
 }

@@ -35,10 +35,20 @@ static struct tally_page *page_at(struct tallies *tallies, uint32_t number) {
 
 static void mark_dirty(struct tallies *tallies, uint32_t number) {
     struct tally_page *page = tallies->pages[number];
+    tallies->changed = number;
     if (page->dirty)
         return;
     page->dirty = true;
     tallies->dirty[tallies->dirty_count++] = number;
+}
+
+/* Counts are unsigned here, so that nonsense from a disk wraps instead of being undefined. */
+static void add_to_totals(struct tallies *tallies, struct tally_page *page, uint64_t digest,
+                          uint64_t count) {
+    page->digest ^= digest;
+    page->total += count;
+    tallies->digest ^= digest;
+    tallies->total = (int64_t)((uint64_t)tallies->total + count);
 }
 
 bool tallies_apply(struct tallies *tallies, const struct tally_change *change) {
@@ -48,10 +58,8 @@ bool tallies_apply(struct tallies *tallies, const struct tally_change *change) {
     struct tally_page *page = page_at(tallies, number);
     uint32_t index = change->tally % STORE_TALLIES_PER_PAGE;
     page->digests[index] ^= change->digest;
-    tallies->digest ^= change->digest;
-    /* Unsigned, so that nonsense from a disk wraps instead of being undefined. */
     page->counts[index] = (int64_t)((uint64_t)page->counts[index] + (uint64_t)change->count);
-    tallies->total = (int64_t)((uint64_t)tallies->total + (uint64_t)change->count);
+    add_to_totals(tallies, page, change->digest, (uint64_t)change->count);
     mark_dirty(tallies, number);
     return true;
 }
@@ -62,10 +70,7 @@ bool tallies_reset(struct tallies *tallies, uint32_t number) {
     if (tallies->pages == NULL || tallies->pages[number] == NULL)
         return true;
     struct tally_page *page = tallies->pages[number];
-    for (uint32_t i = 0; i < STORE_TALLIES_PER_PAGE; i++) {
-        tallies->digest ^= page->digests[i];
-        tallies->total = (int64_t)((uint64_t)tallies->total - (uint64_t)page->counts[i]);
-    }
+    add_to_totals(tallies, page, page->digest, 0 - page->total);
     memset(page->digests, 0, sizeof page->digests);
     memset(page->counts, 0, sizeof page->counts);
     mark_dirty(tallies, number);
@@ -161,11 +166,18 @@ bool tallies_load(struct tallies *tallies, struct bytes key, struct bytes value)
     struct tally_page *page = page_at(tallies, number);
     if (!decode_page(value, page))
         return false;
-    for (uint32_t i = 0; i < STORE_TALLIES_PER_PAGE; i++) {
-        tallies->digest ^= page->digests[i];
-        tallies->total = (int64_t)((uint64_t)tallies->total + (uint64_t)page->counts[i]);
-    }
+    for (uint32_t i = 0; i < STORE_TALLIES_PER_PAGE; i++)
+        add_to_totals(tallies, page, page->digests[i], (uint64_t)page->counts[i]);
     return true;
+}
+
+static void check_page(const struct tally_page *page) {
+    uint64_t total = 0, digest = 0;
+    for (uint32_t i = 0; i < STORE_TALLIES_PER_PAGE; i++) {
+        total += (uint64_t)page->counts[i];
+        digest ^= page->digests[i];
+    }
+    CHECK(page->total == total && page->digest == digest);
 }
 
 void tallies_check(const struct tallies *tallies) {
@@ -173,11 +185,13 @@ void tallies_check(const struct tallies *tallies) {
     uint32_t dirty = 0;
     for (uint32_t number = 0; tallies->pages != NULL && number < tallies->page_count; number++) {
         const struct tally_page *page = tallies->pages[number];
-        for (uint32_t i = 0; page != NULL && i < STORE_TALLIES_PER_PAGE; i++) {
-            total += (uint64_t)page->counts[i];
-            digest ^= page->digests[i];
-        }
-        dirty += page != NULL && page->dirty;
+        if (page == NULL)
+            continue;
+        if (number == tallies->changed)
+            check_page(page);
+        total += page->total;
+        digest ^= page->digest;
+        dirty += page->dirty;
     }
     CHECK((uint64_t)tallies->total == total && tallies->digest == digest);
     CHECK(tallies->dirty_count == dirty);

@@ -19,6 +19,7 @@ enum { TALLIES_KEY_SIZE = 6, TALLIES_KEY_PREFIX_SIZE = 2 };
 struct tally_page {
     uint64_t digests[STORE_TALLIES_PER_PAGE];
     int64_t counts[STORE_TALLIES_PER_PAGE];
+    uint64_t digest, total; /* of all its tallies */
     bool dirty;
 };
 
@@ -27,6 +28,7 @@ struct tallies {
     struct tally_page **pages; /* null until something changed */
     uint32_t *dirty;           /* numbers of the dirty pages, in the order of their first change */
     uint32_t dirty_count;
+    uint32_t changed; /* the page that changed last */
     int64_t total;   /* sum of all counts */
     uint64_t digest; /* XOR of all digests */
 };
@@ -48,7 +50,7 @@ int64_t tallies_count(const struct tallies *tallies, uint32_t tally);
 void tallies_freeze(struct tallies *tallies, struct memtable *table);
 /* Takes a page as it was read back. False when it is malformed. */
 MUST_USE bool tallies_load(struct tallies *tallies, struct bytes key, struct bytes value);
-/* The totals are those of the pages. */
+/* The totals are those of the pages. Only the page that changed last is summed up anew. */
 void tallies_check(const struct tallies *tallies);
 
 #endif
