@@ -10,7 +10,7 @@
  *     struct empty_leaf leaf;
  *     if (empty_leaf_begin(node, &place, &leaf)) {
  *         while (empty_leaf_add(node, &leaf, key, object)) ...      // the next key
- *         if (!empty_leaf_write(node, &leaf, &origin)) ...          // leave them to replica_write()
+ *         if (!empty_leaf_write(node, &leaf, &origin)) ...          // then: replica_write()
  *     }
  */
 #ifndef DUNLIN_NODE_EMPTY_LEAF_H
@@ -34,8 +34,8 @@ MUST_USE bool empty_leaf_begin(const struct node *node, const struct placement *
  * the object needs more than to be stored. */
 MUST_USE bool empty_leaf_add(struct node *node, struct empty_leaf *leaf, struct bytes key,
                              struct bytes object);
-/* Stores what was added, and the origin gets one answer for all of it. Then more may be added. False
- * when nothing was added, or the store takes nothing now: that is the end of this leaf. */
+/* Stores what was added, and the origin gets one answer for all of it. Then more may be added.
+ * False when nothing was added, or the store takes nothing now: that is the end of this leaf. */
 MUST_USE bool empty_leaf_write(struct node *node, struct empty_leaf *leaf,
                                const struct origin *origin);
 

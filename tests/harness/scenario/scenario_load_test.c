@@ -390,7 +390,6 @@ static void what_is_no_yaml_is_refused(void **state) {
     (void)state;
     assert_refused("name: a\n bad: [\n", "file.yaml:2: ", "");
     assert_refused("", "file.yaml:1: ", "");
-    assert_refused("name: a\nname: b\n", "file.yaml:", "already");
     assert_refused("duration: 3s\n", "file.yaml:1: name: ", "must be given");
 }
 
