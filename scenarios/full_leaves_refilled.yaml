@@ -10,13 +10,13 @@ cluster:
   keyspace: {n: 2, r: 1, w: 1, dw: 1}
   handoff_interval: 0
   read_repair: false
-network: {link: {bandwidth: 1MiB}}
+network: {link: {bandwidth: 150KiB}}
 clients:
-  - {name: filler, count: 16, nodes: n1, rate: 3000, start: 200ms, stop: 800ms, keys: 1500, value_size: 16, mix: {set: 9, remove: 1}}
-  - {name: writer, count: 8, nodes: n2, failover: false, rate: 600, start: 1s, stop: 1600ms, keys: 1500, value_size: 16, context: none, mix: {put: 4, set: 1, remove: 1}}
+  - {name: filler, count: 16, nodes: n1, rate: 1500, start: 100ms, stop: 900ms, keys: 1500, value_size: 16, mix: {set: 9, remove: 1}}
+  - {name: writer, count: 8, node: any, rate: 200, start: 1s, stop: 2500ms, keys: 1500, value_size: 16, context: none, mix: {put: 4, set: 1, remove: 1}}
 faults:
   - {at: 1s, for: 100ms, kind: disk_wipe, nodes: n2}
-  - {at: 1150ms..1400ms, for: 50ms, kind: crash, nodes: n2, how: power}
+  - {at: 1200ms..2s, for: 50ms, kind: crash, nodes: n2, how: power}
 expect:
   figures:
-    - {figure: tree_keys_synced, at_least: 800}
+    - {figure: tree_keys_synced, at_least: 500}

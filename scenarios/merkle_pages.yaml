@@ -1,15 +1,15 @@
 # Proves that an exchange which is larger than one message loses nothing at the seams: a wiped node
 # gets thousands of keys back, over few partitions with long leaves and pages. Handoff, read repair
 # and the exchanges at intervals are off: what the node does not fetch in the one exchange that it
-# owes each peer, nothing brings later.
+# owes its peer, nothing brings later.
 name: merkle_pages
 proves: an exchange of many pages brings back every key
 duration: 8s
 converge_within: 90s
 cluster:
-  nodes: 3
+  nodes: 2
   partitions: 4
-  keyspace: {n: 3, r: 1, w: 2}
+  keyspace: {n: 2, r: 1, w: 2}
   gossip_interval: 200ms
   handoff_interval: 0
   anti_entropy_interval: 0

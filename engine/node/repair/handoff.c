@@ -5,6 +5,7 @@
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
 #include "engine/node/peers/peers.h"
+#include "engine/node/repair/heirs.h"
 #include "engine/node/repair/repair.h"
 #include "engine/node/replica/replica.h"
 
@@ -16,11 +17,6 @@ static struct handoff *handoff_at(struct node *node, uint32_t member) {
 
 static bool is_switched_off(const struct node *node) {
     return node->config.handoff_interval.nanoseconds == 0;
-}
-
-/* What is kept for a member that leaves is for those who have its keys next. */
-static bool is_inherited(const struct node *node, uint32_t member) {
-    return member_parting(node, member) != MEMBER_STAYS;
 }
 
 /* What has been passed on stays here until the heirs take over: others may take their place. */
@@ -113,7 +109,8 @@ static bool deliver(struct node *node, uint32_t member, const struct store_entry
         return false;
     struct handoff_slot *slot = &handoff->slots[place];
     slot->state = inherited ? HANDOFF_SLOT_REMOVING : HANDOFF_SLOT_SENT;
-    slot->changes_hands = inherited;
+    struct placement owners = placement_of(node, key->key);
+    slot->changes_hands = heirs_are_needed(node, member, &owners, handoff->passed_map);
     slot->heirs = 0;
     buffer_clear(&slot->entry);
     buffer_append(&slot->entry, entry->key);
@@ -156,7 +153,7 @@ static void go_on(struct node *node, uint32_t member) {
             replica_is_unwritten(node, key.leaf, waiter_of(handoff, member, NUMBER_PLACE_NONE)))
             break;
         if (!handoff->exhausted && !deliver(node, member, &entry, &key))
-            handoff->exhausted = true;
+            handoff->exhausted = handoff->leaves_any = true;
         if (handoff->exhausted)
             break;
         buffer_clear(&handoff->cursor);
@@ -168,6 +165,8 @@ static void go_on(struct node *node, uint32_t member) {
         return;
     if (is_inherited(node, member) && !handoff->leaves_any)
         hints_are_passed_on(node, member);
+    else if (!handoff->leaves_any)
+        handoff->passed_map = handoff->map;
     end_pass(node, member);
 }
 
@@ -196,9 +195,9 @@ static enum store_status keep_for(struct node *node, const struct placement *pla
     return replica_get(node, replica_entry(node->replica, place, heir, key), waiter, &found);
 }
 
-/* Keeps for all owners of the key that stay what was kept for a member that owns it no more, or not
- * for long. They may have nobody else to get it from. */
-static enum store_status change_hands(struct node *node, struct handoff_slot *slot,
+/* Keeps for other owners of the key what was kept for a member that owns it no more, or not for
+ * sure. They may have nobody else to get it from. */
+static enum store_status change_hands(struct node *node, uint32_t member, struct handoff_slot *slot,
                                       struct bytes value, uint64_t waiter) {
     struct entry_key key;
     bool valid = entry_key_decode(buffer_bytes(&slot->entry), &key);
@@ -207,9 +206,10 @@ static enum store_status change_hands(struct node *node, struct handoff_slot *sl
     struct buffer object = {0};
     buffer_append(&object, value);
     enum store_status status = STORE_OK;
+    uint32_t heirs = heirs_of(node, member, &place);
     while (slot->heirs < place.n && status == STORE_OK) {
         uint32_t heir = place.list[slot->heirs];
-        if (!is_inherited(node, heir))
+        if ((heirs >> slot->heirs & 1) != 0)
             status = keep_for(node, &place, heir, key.key, buffer_bytes(&object), waiter);
         slot->heirs = (uint8_t)(slot->heirs + (status == STORE_OK));
     }
@@ -254,7 +254,7 @@ static void remove_hint(struct node *node, uint32_t member, uint32_t place) {
     /* Later writes have reached enough heirs by themselves. */
     bool heirs_have_it = is_inherited(node, member) && !hints_are_old(node, member);
     if (unchanged && slot->changes_hands && !heirs_have_it) {
-        enum store_status kept = change_hands(node, slot, value, waiter);
+        enum store_status kept = change_hands(node, member, slot, value, waiter);
         /* For heirs it is tried again soon, by pass_on(): what is kept until they take over would
          * be passed on from the beginning otherwise. */
         if (kept == STORE_NEED_BLOCK || (kept != STORE_OK && is_inherited(node, member)))
@@ -308,6 +308,7 @@ void handoff_on_timer(struct node *node, uint32_t member) {
         return;
     }
     handoff->phase = HANDOFF_RUNNING;
+    handoff->map = node->map;
     handoff->exhausted = handoff->leaves_any = false;
     handoff->cursor_is_taken = false;
     buffer_clear(&handoff->cursor);
@@ -328,15 +329,17 @@ void handoff_on_reply(struct node *node, uint32_t member, const struct peer_mess
                   node->now);
     struct handoff_slot *slot = &handoff->slots[place];
     bool durable = message->status == PEER_OK && (message->flags & PEER_FLAG_DURABLE) != 0;
-    slot->changes_hands = (message->status == PEER_REFUSED || message->status == PEER_OTHER_MAP) &&
-                          !owns_hint(node, member, slot);
-    if (durable || slot->changes_hands) {
+    bool is_no_owner = (message->status == PEER_REFUSED || message->status == PEER_OTHER_MAP) &&
+                       !owns_hint(node, member, slot);
+    if (durable || is_no_owner) {
+        struct placement owners = placement_of_hint(node, slot);
+        slot->changes_hands |= heirs_are_needed(node, member, &owners, handoff->passed_map);
         handoff->slots[place].state = HANDOFF_SLOT_REMOVING;
         remove_hint(node, member, place);
         return;
     }
     /* It has trouble of its own: the rest can wait for the next pass. */
-    handoff->exhausted = true;
+    handoff->exhausted = handoff->leaves_any = true;
     free_slot(node, member, &handoff->slots[place]);
 }
 

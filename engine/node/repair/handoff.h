@@ -29,7 +29,7 @@ struct handoff_slot {
     struct buffer entry; /* the hint's key in the store */
     uint64_t hash;       /* of the value that was sent */
     uint64_t size;       /* bytes that its removal gives back */
-    bool changes_hands;  /* the member owns the key no more: it is kept for another one */
+    bool changes_hands;  /* the member does not keep the key: it is kept for others */
     uint8_t heirs;       /* so many owners of the key have it by then */
     struct instant sent_at;
 };
@@ -44,6 +44,8 @@ struct handoff {
     bool cursor_is_taken; /* the entry at the cursor was sent already */
     bool exhausted;
     bool leaves_any; /* what was chosen, and could not be delivered */
+    /* the version of the map when this pass began; and when the last one did that left nothing */
+    uint64_t map, passed_map;
     uint32_t in_flight;
     uint64_t bytes_in_flight;
     struct pace pace;
