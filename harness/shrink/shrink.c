@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-enum { OPERATIONS_SOME = 40, OPERATIONS_FEW = 10, SEEDS_TRIED = 200 };
+enum { SEEDS_TRIED = 200 };
 
 #define SECOND ((uint64_t)1000000000)
 
@@ -76,7 +76,9 @@ static bool is_the_failure(const struct shrinking *shrinking, const struct outco
  * another seed too. */
 static uint32_t count_asked(const struct tree *tree) {
     uint32_t operations = entries_under(tree, "operations");
-    return operations > OPERATIONS_SOME ? 0 : operations > OPERATIONS_FEW ? 1 : SHRINK_WORLDS;
+    return operations > SHRINK_OPERATIONS_MANY  ? 0
+           : operations > SHRINK_OPERATIONS_FEW ? 1
+                                                : SHRINK_WORLDS;
 }
 
 /* In how many of these it fails as well; stops when `wanted` is out of reach. */
@@ -221,35 +223,12 @@ static size_t text_size(const struct shrinking *shrinking) {
     return size;
 }
 
-static struct tree *with_larger_values(const struct tree *tree, uint32_t factor) {
-    struct tree *changed = tree_copy(tree);
-    const struct tree *operations = tree_find(changed, "operations");
-    for (uint32_t i = 0; operations != NULL && i < operations->count; i++) {
-        struct tree *operation = operations->children[i];
-        bool writes = tree_text(operation, "put") != NULL || tree_text(operation, "set") != NULL;
-        char size[24];
-        snprintf(size, sizeof size, "%llu",
-                 (unsigned long long)(number_under(operation, "size", 100) * factor));
-        if (writes)
-            tree_set(operation, "size", size);
-    }
-    return changed;
+struct shrink_stand shrink_stand(const struct shrinking *shrinking) {
+    return (struct shrink_stand){tree_copy(shrinking->tree), shrinking->outcome, shrinking->seed,
+                                 shrinking->held};
 }
 
-/* To come back to when a way leads nowhere. */
-struct stand {
-    struct tree *tree;
-    struct outcome outcome;
-    uint64_t seed;
-    uint32_t held;
-};
-
-static struct stand stand_of(const struct shrinking *shrinking) {
-    return (struct stand){tree_copy(shrinking->tree), shrinking->outcome, shrinking->seed,
-                          shrinking->held};
-}
-
-static void go_back(struct shrinking *shrinking, const struct stand *stand) {
+void shrink_go_back(struct shrinking *shrinking, const struct shrink_stand *stand) {
     tree_free(shrinking->tree);
     shrinking->tree = stand->tree;
     shrinking->outcome = stand->outcome;
@@ -260,40 +239,24 @@ static void go_back(struct shrinking *shrinking, const struct stand *stand) {
 /* To ask the other build takes longer than a trial. So it is asked after a pass; when it fails
  * too, the pass is done again from where it began, and the other build is asked at each step. */
 static void run_pass(struct shrinking *shrinking, void (*pass)(struct shrinking *)) {
-    struct stand before = stand_of(shrinking);
+    struct shrink_stand before = shrink_stand(shrinking);
     pass(shrinking);
     if (others_pass(shrinking, shrinking->tree)) {
         tree_free(before.tree);
         return;
     }
-    go_back(shrinking, &before);
+    shrink_go_back(shrinking, &before);
     shrinking->asks_others = true;
     pass(shrinking);
     shrinking->asks_others = false;
 }
 
-/* What needs a full disk or a flush needs many writes, or a few large ones. */
-static void enlarge_values(struct shrinking *shrinking) {
-    static const uint32_t FACTORS[] = {64, 16, 4};
-    for (size_t i = 0; i < sizeof FACTORS / sizeof FACTORS[0]; i++) {
-        uint64_t operations = shrink_size(shrinking).operations;
-        if (operations <= OPERATIONS_FEW || shrink_is_over(shrinking))
-            return;
-        struct stand before = stand_of(shrinking);
-        if (shrink_try(shrinking, with_larger_values(shrinking->tree, FACTORS[i])))
-            shrink_parts(shrinking);
-        if (shrink_size(shrinking).operations < operations)
-            tree_free(before.tree);
-        else
-            go_back(shrinking, &before);
-    }
-}
-
 /* Each pass makes room for the others, so they take turns for as long as the text gets shorter. */
 void shrink(struct shrinking *shrinking) {
     static void (*const PASSES[])(struct shrinking *) = {
-        shrink_chance,  shrink_parts, enlarge_values,  shrink_times,
-        shrink_clients, shrink_nodes, shrink_settings, shrink_waiting};
+        shrink_limits,           shrink_chance, shrink_coarsely,       shrink_by_longer_latencies,
+        shrink_by_larger_values, shrink_parts,  shrink_by_other_seeds, shrink_times,
+        shrink_clients,          shrink_nodes,  shrink_settings,       shrink_waiting};
     size_t size = SIZE_MAX;
     while (text_size(shrinking) < size && !shrink_is_over(shrinking)) {
         size = text_size(shrinking);

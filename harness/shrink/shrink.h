@@ -24,6 +24,10 @@ enum { SHRINK_WORLDS = 2 };
 /* Other seeds that are tried when a host has gone. */
 enum { SHRINK_SEEDS = 8 };
 
+/* With no more than a few operations, no costly way to take some away is tried. Many go in large
+ * shares before they are tried one by one. */
+enum { SHRINK_OPERATIONS_FEW = 10, SHRINK_OPERATIONS_MANY = 40 };
+
 /* What a run consists of. */
 struct run_size {
     uint64_t operations, faults, nodes, clients, deliveries;
@@ -59,7 +63,18 @@ bool shrink_try(struct shrinking *shrinking, struct tree *changed);
 bool shrink_try_seeds(struct shrinking *shrinking, struct tree *changed, uint64_t seeds);
 bool shrink_is_over(const struct shrinking *shrinking);
 
+/* To come back to when a way leads nowhere. Who does not come back frees the tree. */
+struct shrink_stand {
+    struct tree *tree;
+    struct outcome outcome;
+    uint64_t seed;
+    uint32_t held;
+};
+struct shrink_stand shrink_stand(const struct shrinking *shrinking);
+void shrink_go_back(struct shrinking *shrinking, const struct shrink_stand *stand);
+
 void shrink_parts(struct shrinking *shrinking);    /* operations and faults (shrink_parts.c) */
+void shrink_limits(struct shrinking *shrinking);   /* of figures */
 void shrink_settings(struct shrinking *shrinking); /* whatever else the file says */
 void shrink_clients(struct shrinking *shrinking);  /* (shrink_clients.c) */
 void shrink_nodes(struct shrinking *shrinking);    /* (shrink_nodes.c) */
@@ -67,6 +82,16 @@ void shrink_times(struct shrinking *shrinking);    /* shorter and rounder (shrin
 void shrink_waiting(struct shrinking *shrinking);  /* an entry less, at another time */
 /* The world draws no latencies any more (shrink_chance.c). */
 void shrink_chance(struct shrinking *shrinking);
+/* Where many operations are left (shrink_detours.c). */
+void shrink_by_larger_values(struct shrinking *shrinking);
+void shrink_by_longer_latencies(struct shrinking *shrinking);
+/* Large shares of the operations (shrink_coarsely.c); the second asks many other seeds. */
+void shrink_coarsely(struct shrinking *shrinking);
+void shrink_by_other_seeds(struct shrinking *shrinking);
+/* Parts of the passes above that are cheap enough for long runs. */
+void shrink_to_named_keys(struct shrinking *shrinking, uint64_t seeds);
+void shrink_faults(struct shrinking *shrinking);
+void shrink_long_gaps(struct shrinking *shrinking);
 
 /* The part of an operation that says what it does, and to which key. */
 const struct tree *shrink_key_of(const struct tree *operation);

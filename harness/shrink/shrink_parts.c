@@ -121,7 +121,7 @@ static bool says(const char *text, const char *word) {
 }
 
 /* One guess that often spares most of the work: nothing matters but the keys of the verdict. */
-static void keep_named_keys(struct shrinking *shrinking) {
+void shrink_to_named_keys(struct shrinking *shrinking, uint64_t seeds) {
     struct tree *less = tree_copy(shrinking->tree);
     struct tree *operations = tree_find(less, "operations");
     uint32_t before = operations == NULL ? 0 : operations->count;
@@ -130,18 +130,26 @@ static void keep_named_keys(struct shrinking *shrinking) {
             tree_remove(operations, i - 1);
     }
     if (before > 0 && operations->count > 0 && operations->count < before)
-        (void)shrink_try(shrinking, less);
+        (void)shrink_try_seeds(shrinking, less, seeds);
     else
         tree_free(less);
 }
 
+void shrink_faults(struct shrinking *shrinking) {
+    reduce_list(shrinking, "faults", NULL);
+}
+
+/* A limit that asks for so many operations would be broken first, and hide the failure. */
+void shrink_limits(struct shrinking *shrinking) {
+    reduce_list(shrinking, "expect.figures", NULL);
+}
+
 void shrink_parts(struct shrinking *shrinking) {
-    keep_named_keys(shrinking);
+    shrink_to_named_keys(shrinking, 0);
     reduce_list(shrinking, "operations", key_of);
     reduce_list(shrinking, "operations", client_of);
-    reduce_list(shrinking, "faults", NULL);
+    shrink_faults(shrinking);
     reduce_list(shrinking, "operations", NULL);
-    reduce_list(shrinking, "expect.figures", NULL);
 }
 
 /* --- settings --------------------------------------------------------------------------------- */

@@ -1,4 +1,5 @@
 /* Makes times short and round. */
+#include "engine/base/list.h"
 #include "engine/base/quantity.h"
 #include "harness/shrink/shrink.h"
 #include "harness/shrink/written_run.h"
@@ -9,7 +10,7 @@
 #define SECOND (1000 * MILLISECOND)
 
 static const char *const LISTS[] = {"operations", "faults"};
-enum { LIST_COUNT = 2, ENTRIES_MAX = 30, MOMENTS_MAX = 2 * LIST_COUNT * ENTRIES_MAX + 2 };
+enum { LIST_COUNT = 2, ENTRIES_MAX = 30 };
 
 static uint64_t time_under(const struct tree *tree, const char *key) {
     const char *text = tree_text(tree, key);
@@ -64,39 +65,44 @@ static int compare_times(const void *left, const void *right) {
     return (a > b) - (a < b);
 }
 
+typedef LIST_OF(uint64_t) moment_list;
+
 /* When anything begins or ends, in order, from 0 to the whole duration. */
-static uint32_t list_moments(const struct tree *tree, uint64_t moments[MOMENTS_MAX]) {
-    uint32_t count = 0;
-    moments[count++] = 0;
-    moments[count++] = time_under(tree, "duration");
+static void list_moments(const struct tree *tree, moment_list *moments) {
+    *LIST_ADD(moments) = 0;
+    *LIST_ADD(moments) = time_under(tree, "duration");
     for (size_t i = 0; i < LIST_COUNT; i++) {
         const struct tree *list = tree_find(tree, LISTS[i]);
         for (uint32_t j = 0; list != NULL && j < list->count; j++) {
             uint64_t at = time_under(list->children[j], "at");
             uint64_t lasts = time_under(list->children[j], "for");
-            moments[count++] = at;
+            *LIST_ADD(moments) = at;
             if (lasts > 0)
-                moments[count++] = at + lasts;
+                *LIST_ADD(moments) = at + lasts;
         }
     }
-    qsort(moments, count, sizeof moments[0], compare_times);
-    return count;
+    qsort(moments->items, moments->count, sizeof moments->items[0], compare_times);
 }
 
 /* Lets less time pass between two moments: a hundredth, a tenth, half of it. */
-static void close_gaps(struct shrinking *shrinking) {
+static void close_gaps(struct shrinking *shrinking, uint64_t least) {
     static const uint64_t PARTS[] = {100, 10, 2};
-    uint64_t moments[MOMENTS_MAX];
-    uint32_t count = list_moments(shrinking->tree, moments);
-    for (uint32_t i = count - 1; i > 0; i--) {
-        uint64_t gap = moments[i] - moments[i - 1];
-        bool closed = gap < 20 * MILLISECOND;
+    moment_list moments = {0};
+    list_moments(shrinking->tree, &moments);
+    for (uint32_t i = moments.count - 1; i > 0; i--) {
+        uint64_t gap = moments.items[i] - moments.items[i - 1];
+        bool closed = gap < least;
         for (size_t j = 0; j < sizeof PARTS / sizeof PARTS[0] && !closed; j++) {
-            struct cut cut = {moments[i - 1], gap - gap / PARTS[j]};
+            struct cut cut = {moments.items[i - 1], gap - gap / PARTS[j]};
             closed =
                 shrink_is_over(shrinking) || shrink_try(shrinking, with_cut(shrinking->tree, &cut));
         }
     }
+    LIST_DEINIT(&moments);
+}
+
+void shrink_long_gaps(struct shrinking *shrinking) {
+    close_gaps(shrinking, SECOND);
 }
 
 /* --- waiting ---------------------------------------------------------------------------------- */
@@ -219,6 +225,6 @@ static void round_all(struct shrinking *shrinking) {
 void shrink_times(struct shrinking *shrinking) {
     if (!is_short(shrinking->tree))
         return;
-    close_gaps(shrinking);
+    close_gaps(shrinking, 20 * MILLISECOND);
     round_all(shrinking);
 }

@@ -74,8 +74,8 @@ static void note_reason(struct outcome *outcome) {
     outcome->reason.oracle = result->oracle;
     memcpy(outcome->sentence, result->sentence, sizeof outcome->sentence);
     if (outcome->fails && result->oracle == ORACLE_FIGURES)
-        snprintf(outcome->reason.what, REASON_MAX, "%.*s", (int)strcspn(result->sentence, " "),
-                 result->sentence);
+        snprintf(outcome->reason.what, REASON_MAX, "%.*s %s", (int)strcspn(result->sentence, " "),
+                 result->sentence, strstr(result->sentence, "at least") != NULL ? "least" : "most");
 }
 
 /* The child's part. */

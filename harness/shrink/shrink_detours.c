@@ -1,0 +1,82 @@
+/* Makes the rule of what is rare. A failure that needs a full disk or a rare draw keeps many
+ * operations; with larger values or longer latencies a few of them do. */
+#include "engine/base/quantity.h"
+#include "harness/shrink/shrink.h"
+#include "harness/shrink/written_run.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+/* Keeps the changed tree only when operations can go afterwards. */
+static void try_detour(struct shrinking *shrinking, struct tree *changed, uint64_t seeds) {
+    uint64_t operations = shrink_size(shrinking).operations;
+    if (operations <= SHRINK_OPERATIONS_FEW || shrink_is_over(shrinking)) {
+        tree_free(changed);
+        return;
+    }
+    struct shrink_stand before = shrink_stand(shrinking);
+    if (shrink_try_seeds(shrinking, changed, seeds)) {
+        shrink_coarsely(shrinking);
+        if (shrink_size(shrinking).operations <= SHRINK_OPERATIONS_MANY)
+            shrink_parts(shrinking);
+    }
+    if (shrink_size(shrinking).operations < operations)
+        tree_free(before.tree);
+    else
+        shrink_go_back(shrinking, &before);
+}
+
+/* --- larger values ---------------------------------------------------------------------------- */
+
+static struct tree *with_larger_values(const struct tree *tree, uint32_t factor) {
+    struct tree *changed = tree_copy(tree);
+    const struct tree *operations = tree_find(changed, "operations");
+    for (uint32_t i = 0; operations != NULL && i < operations->count; i++) {
+        struct tree *operation = operations->children[i];
+        const char *before = tree_text(operation, "size");
+        char size[24];
+        snprintf(size, sizeof size, "%llu",
+                 (before == NULL ? 100 : strtoull(before, NULL, 10)) * factor);
+        if (tree_text(operation, "put") != NULL || tree_text(operation, "set") != NULL)
+            tree_set(operation, "size", size);
+    }
+    return changed;
+}
+
+/* What needs a full disk or a flush needs many writes, or a few large ones. */
+void shrink_by_larger_values(struct shrinking *shrinking) {
+    for (uint32_t factor = 64; factor > 1; factor /= 4)
+        try_detour(shrinking, with_larger_values(shrinking->tree, factor), 0);
+}
+
+/* --- longer latencies ------------------------------------------------------------------------- */
+
+/* The longest time that is named in a distribution. */
+static uint64_t longest_in(const struct tree *tree) {
+    struct duration longest = {0};
+    if (tree->kind == TREE_TEXT && !quantity_parse_duration(bytes_of_text(tree->text), &longest))
+        return 0;
+    for (uint32_t i = 0; i < tree->count; i++) {
+        uint64_t inside = longest_in(tree->children[i]);
+        longest.nanoseconds = inside > longest.nanoseconds ? inside : longest.nanoseconds;
+    }
+    return longest.nanoseconds;
+}
+
+void shrink_by_longer_latencies(struct shrinking *shrinking) {
+    static const char *const PATHS[] = {"disk.read_latency", "disk.write_latency",
+                                        "disk.sync_latency", "network.link.latency"};
+    for (size_t i = 0; i < sizeof PATHS / sizeof PATHS[0]; i++) {
+        for (uint64_t part = 1; part <= 16; part *= 4) {
+            const struct tree *drawn = tree_find(shrinking->tree, PATHS[i]);
+            if (drawn == NULL || (drawn->count == 1 && tree_text(drawn, "low") != NULL))
+                break;
+            char low[64];
+            snprintf(low, sizeof low, "%s.low", PATHS[i]);
+            struct tree *changed = tree_copy(shrinking->tree);
+            tree_set(changed, PATHS[i], NULL);
+            tree_set_duration(changed, low, (struct duration){longest_in(drawn) / part});
+            try_detour(shrinking, changed, SHRINK_SEEDS);
+        }
+    }
+}
