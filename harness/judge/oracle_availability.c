@@ -170,7 +170,9 @@ static bool centres_have_most(const struct history *history, uint32_t key, const
  * move, the next owner of one may be down. */
 static bool has_what_it_needs(const struct history *history, const struct client_group *group,
                               const struct failed_request *failed) {
-    uint64_t gone = history->nodes_down | history->nodes_removed;
+    /* A node that was removed closes its connections. What it answers before that must be good. */
+    bool is_error = bytes_start_with(failed->why, bytes_of_text("-"));
+    uint64_t gone = history->nodes_down | (is_error ? 0 : history->nodes_removed);
     if (names_too_many(history, group) || (gone >> failed->node & 1) != 0)
         return false;
     if (history->nodes_missed == 0)

@@ -13,6 +13,10 @@ bool coordinator_gives_map(struct node *node, struct request_slot *slot) {
     return true;
 }
 
+bool coordinator_awaits_map(const struct node *node) {
+    return member_parting(node, node->self) != MEMBER_STAYS;
+}
+
 /* A read begins from the start: its client still waits, and learns nothing of it. */
 static void read_anew(struct node *node, struct request *request) {
     struct operation operation = request_operation(request);
@@ -53,6 +57,8 @@ void coordinator_owners_changed(struct node *node, uint64_t former) {
         replan(node, request);
         if (request->kind == REQUEST_PUT)
             coordinator_put_anew(node, request);
+        else
+            coordinator_hand_anew(node, request);
     }
 }
 

@@ -269,6 +269,8 @@ void coordinator_get_take(struct node *node, struct request *request, uint32_t m
         ask(node, request, slot);
         if (slot->state == SLOT_ASKED)
             return;
+    } else if (status == PEER_OTHER_MAP && coordinator_awaits_map(node)) {
+        return;
     }
     if ((status == PEER_OK || status == PEER_UNWRITTEN) && is_no_reader(request, slot)) {
         status = PEER_NOT_HELD;

@@ -242,8 +242,21 @@ static void take_reply(struct node *node, struct request *request, uint32_t memb
     bool nothing_was_done = !request->is_second &&
                             (message->status == PEER_BUSY || message->status == PEER_UNAVAILABLE ||
                              message->status == PEER_NO_SPACE || message->status == PEER_OTHER_MAP);
-    if (!nothing_was_done || !hand_on(node, request))
+    if (nothing_was_done && hand_on(node, request))
+        return;
+    request->awaits_map =
+        nothing_was_done && message->status == PEER_OTHER_MAP && coordinator_awaits_map(node);
+    if (!request->awaits_map)
         fail_by_status(node, request, message->status);
+}
+
+void coordinator_hand_anew(struct node *node, struct request *request) {
+    if (!request->awaits_map)
+        return;
+    request->awaits_map = false;
+    request->tries = request->slot_count = 0;
+    if (!hand_on(node, request))
+        fail_by_status(node, request, PEER_OTHER_MAP);
 }
 
 void coordinator_hand_reply(struct node *node, struct request *request, uint32_t member,
@@ -264,7 +277,10 @@ void coordinator_hand_lost(struct node *node, struct request *request, uint32_t 
 
 void coordinator_hand_expire(struct node *node, struct request *request) {
     uint32_t last = request->slots[request->slot_count - 1].member;
-    fail(node, request, OPERATION_IN_DOUBT, "the replica that took the write did not answer");
+    if (request->awaits_map)
+        fail_by_status(node, request, PEER_OTHER_MAP);
+    else
+        fail(node, request, OPERATION_IN_DOUBT, "the replica that took the write did not answer");
     farewell_settle(node, last);
 }
 

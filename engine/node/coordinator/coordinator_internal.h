@@ -137,6 +137,9 @@ MUST_USE bool coordinator_put_ask_behind(struct node *node, struct request *requ
  * one or will soon be replaced. True when the member is to be asked again; false when it has
  * refused too often. */
 MUST_USE bool coordinator_gives_map(struct node *node, struct request_slot *slot);
+/* Whether a request that is refused again and again waits for the newer map. A leaver is told the
+ * map that removes it only when the other node has that on disk. */
+bool coordinator_awaits_map(const struct node *node);
 
 /* --- coordinator_full.c: sentences about those that are missing, or have no space, borrowed for
  * this step */
@@ -158,6 +161,8 @@ void coordinator_hand(struct node *node, struct request *request,
 MUST_USE bool coordinator_hand_over(struct node *node, struct request *request);
 void coordinator_hand_reply(struct node *node, struct request *request, uint32_t member,
                             const struct peer_message *message);
+/* Its key has other owners now. */
+void coordinator_hand_anew(struct node *node, struct request *request);
 void coordinator_hand_lost(struct node *node, struct request *request, uint32_t member);
 void coordinator_hand_expire(struct node *node, struct request *request);
 /* Whether a put that was handed to this member waits for its answer. */
