@@ -30,12 +30,16 @@ static void often(struct node_config *config) {
     config->dead_after = duration_of_seconds(1);
 }
 
-static struct small_cluster *create(void) {
+static struct small_cluster *create_with(uint8_t r, uint8_t w) {
     struct small_cluster_options options = {
-        .nodes = NODES, .n = 3, .r = 2, .w = 2, .sync = STORE_SYNC_ALWAYS, .configure = often};
+        .nodes = NODES, .n = 3, .r = r, .w = w, .sync = STORE_SYNC_ALWAYS, .configure = often};
     struct small_cluster *cluster = small_cluster_create(&options);
     small_cluster_start_all(cluster);
     return cluster;
+}
+
+static struct small_cluster *create(void) {
+    return create_with(2, 2);
 }
 
 /* Ends the map. */
@@ -90,8 +94,7 @@ static void every_node_goes_by_the_place_that_a_member_has_now(void **state) {
 }
 
 /* Removes the last node, and goes on until the change is in this phase. */
-static struct small_cluster *create_in(enum moving_phase phase, uint32_t asked) {
-    struct small_cluster *cluster = create();
+static void remove_until(struct small_cluster *cluster, enum moving_phase phase, uint32_t asked) {
     struct map_change change = {.kind = MAP_REMOVE, .name = bytes_of_text("n4")};
     assert_string_equal(small_cluster_ask(cluster, 0, "SET", "k", "v", NULL), "+OK");
     begin(cluster, asked, &change);
@@ -99,6 +102,11 @@ static struct small_cluster *create_in(enum moving_phase phase, uint32_t asked) 
     for (uint32_t i = 0; i < 20000 && node->moving.phase != phase; i++)
         small_cluster_run(cluster, duration_of_milliseconds(1));
     assert_int_equal(node->moving.phase, phase);
+}
+
+static struct small_cluster *create_in(enum moving_phase phase, uint32_t asked) {
+    struct small_cluster *cluster = create();
+    remove_until(cluster, phase, asked);
     return cluster;
 }
 
@@ -277,6 +285,24 @@ static void a_node_with_other_partitions_than_the_map_ends_and_says_so(void **st
     small_cluster_destroy(cluster);
 }
 
+static void cut_off_leaver(void *cluster, struct node *node) {
+    for (uint32_t other = 0; node->moving.phase == MOVING_JOINT && other < LEAVER; other++)
+        small_cluster_cut(cluster, LEAVER, other);
+}
+
+/* It is cut off as soon as any node knows of that phase. */
+static void the_joint_phase_waits_for_a_leaver_that_may_answer_reads_alone(void **state) {
+    (void)state;
+    for (uint8_t r = 1; r <= 3; r++) {
+        struct small_cluster *cluster = create_with(r, (uint8_t)(4 - r));
+        small_cluster_watch(cluster, cut_off_leaver, cluster);
+        remove_until(cluster, MOVING_JOINT, 0);
+        small_cluster_run(cluster, duration_of_seconds(30));
+        assert_int_equal(node_moves(small_cluster_node(cluster, 0)), r == 1);
+        small_cluster_destroy(cluster);
+    }
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(every_node_goes_by_the_place_that_a_member_has_now),
@@ -286,6 +312,7 @@ int main(void) {
         cmocka_unit_test(a_change_ends_after_a_loss_of_power),
         cmocka_unit_test(a_node_that_starts_drops_what_it_has_given_away),
         cmocka_unit_test(a_node_with_other_partitions_than_the_map_ends_and_says_so),
+        cmocka_unit_test(the_joint_phase_waits_for_a_leaver_that_may_answer_reads_alone),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

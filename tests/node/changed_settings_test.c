@@ -397,6 +397,20 @@ static void quorums_may_differ(void **state) {
     small_cluster_destroy(cluster);
 }
 
+static void no_member_may_come_by_the_settings_where_keys_have_one_copy(void **state) {
+    (void)state;
+    set_keyspaces(1, NULL, 0);
+    struct small_cluster_options options = {
+        .nodes = 3, .n = 1, .r = 1, .w = 1, .configure = with_exchanges};
+    struct small_cluster *cluster = small_cluster_create(&options);
+    restart_with_members(cluster, 0, 2);
+    set_keys(cluster, 0, KEYS);
+    restart_with_members(cluster, 2, 3);
+    for (uint32_t i = 0; i < 2; i++)
+        assert_non_null(strstr(small_cluster_halt_reason(cluster, i), "would lose"));
+    small_cluster_destroy(cluster);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(raising_n_loses_nothing_when_disks_are_lost_later),
@@ -411,6 +425,7 @@ int main(void) {
         cmocka_unit_test(a_node_that_is_outvoted_serves_again_when_the_others_are_put_right),
         cmocka_unit_test(of_two_that_differ_neither_serves),
         cmocka_unit_test(quorums_may_differ),
+        cmocka_unit_test(no_member_may_come_by_the_settings_where_keys_have_one_copy),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -345,7 +345,10 @@ static void a_failure_counts_as_what_it_was(void **state) {
 static void a_write_gets_what_it_asks_for_through_whichever_node(void **state) {
     (void)state;
     for (uint32_t there = 3; there > 0; there--) {
-        struct small_cluster *cluster = create(5, 3, 1, 1, true);
+        struct small_cluster_options options = {
+            .nodes = 5, .n = 3, .r = 1, .w = 1, .sloppy = true, .sync = STORE_SYNC_NEVER};
+        struct small_cluster *cluster = small_cluster_create(&options);
+        small_cluster_start_all(cluster);
         for (uint32_t place = there; place < 3; place++)
             small_cluster_crash(cluster, small_cluster_owner(cluster, "k", place), KEEP_WRITTEN);
         small_cluster_run(cluster, duration_of_milliseconds(1));
@@ -472,6 +475,33 @@ static void a_read_that_asks_all_takes_the_first_answer(void **state) {
     small_cluster_destroy(cluster);
 }
 
+/* The read begins with all owners alive, so it is not refused beforehand. */
+static void a_stand_in_that_has_the_value_does_not_count_for_silent_owners(void **state) {
+    (void)state;
+    for (uint32_t owners = 1; owners <= 3; owners++) {
+        struct small_cluster_options options = {
+            .nodes = 5, .n = 3, .r = 1, .w = 3, .sloppy = true, .configure = without_any_repair};
+        struct small_cluster *cluster = small_cluster_create(&options);
+        small_cluster_start_all(cluster);
+        uint32_t first = small_cluster_owner(cluster, "k", 0);
+        uint32_t silent[] = {small_cluster_owner(cluster, "k", 1),
+                             small_cluster_owner(cluster, "k", 2)};
+        for (uint32_t i = 0; i < 2; i++)
+            small_cluster_cut(cluster, first, silent[i]);
+        assert_string_equal(small_cluster_ask(cluster, first, "SET", "k", "v", NULL), "+OK");
+        for (uint32_t i = 0; i < 2; i++)
+            small_cluster_join(cluster, first, silent[i]);
+        small_cluster_run(cluster, duration_of_seconds(10));
+        for (uint32_t i = 0; i < 2; i++)
+            small_cluster_freeze(cluster, silent[i], true);
+        char number[2] = {(char)('0' + owners), 0};
+        const char *reply =
+            small_cluster_ask(cluster, first, "DGET", "k", "R", "3", "PR", number, NULL);
+        assert_int_equal(reply[0] != '-', owners == 1);
+        small_cluster_destroy(cluster);
+    }
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(every_node_coordinates_every_key_at_every_quorum),
@@ -497,6 +527,7 @@ int main(void) {
         cmocka_unit_test(a_copy_of_a_coordinator_makes_up_for_no_other),
         cmocka_unit_test(a_read_that_asks_all_takes_the_first_answer),
         cmocka_unit_test(a_slow_replica_does_not_hold_up_a_quorum),
+        cmocka_unit_test(a_stand_in_that_has_the_value_does_not_count_for_silent_owners),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,5 +1,6 @@
 /* Two blind writes that a client made one after the other never change places, whichever nodes mint
  * them, however late, and whatever the clocks say. */
+#include "engine/node/coordinator/request.h"
 #include "tests/node/support/whole/small_cluster.h"
 
 #include <setjmp.h>
@@ -193,6 +194,35 @@ static void a_write_comes_after_all_that_its_replicas_hold_whichever_answers_fir
         write_after_two_others((const int64_t[]){AHEAD[i % 4], AHEAD[i / 4 % 4], AHEAD[i / 16]});
 }
 
+static void hold_disks_in_second_round(void *cluster, struct node *node) {
+    for (uint32_t i = 0; i < request_capacity(node); i++) {
+        const struct request *request = request_at(node, i);
+        for (uint32_t other = 1; request != NULL && request->is_second && other < 3; other++)
+            small_cluster_hold_disk(cluster, other, true);
+    }
+}
+
+static void without_repairs(struct node_config *config) {
+    config->handoff_interval = config->anti_entropy_interval = (struct duration){0};
+}
+
+/* Only the other two hold the newer write, and no clock follows one that is two days ahead. */
+static void the_later_timestamp_is_on_as_many_disks_as_the_write_asks_for(void **state) {
+    (void)state;
+    struct small_cluster_options options = {
+        .nodes = 3, .n = 3, .r = 1, .w = 1, .sync = STORE_SYNC_NEVER, .configure = without_repairs};
+    struct small_cluster *cluster = small_cluster_create(&options);
+    small_cluster_start_all(cluster);
+    small_cluster_set_clock(cluster, 1, 2 * 24 * 3600 * 1000);
+    small_cluster_cut(cluster, 0, 1);
+    assert_string_equal(small_cluster_ask(cluster, 1, "SET", "k", "a", NULL), "+OK");
+    small_cluster_run(cluster, duration_of_milliseconds(1));
+    small_cluster_watch(cluster, hold_disks_in_second_round, cluster);
+    const char *reply = small_cluster_ask(cluster, 0, "DSET", "k", "", "b", "DW", "2", NULL);
+    assert_true(begins_with(reply, "-INDOUBT"));
+    small_cluster_destroy(cluster);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_write_comes_after_all_that_its_replicas_hold_whichever_answers_first),
@@ -202,6 +232,7 @@ int main(void) {
         cmocka_unit_test(a_node_that_stood_still_refuses_what_lay_in_its_sockets),
         cmocka_unit_test(the_later_write_wins_through_whatever_nodes_and_clocks),
         cmocka_unit_test(what_a_late_write_gives_back_covers_it),
+        cmocka_unit_test(the_later_timestamp_is_on_as_many_disks_as_the_write_asks_for),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
