@@ -1,0 +1,19 @@
+# A local quorum waits for every data centre.
+#
+# Made by dunlin-sim shrink from scenarios/local_quorums.yaml, seed 1. It failed by availability:
+# nothing has been wrong for 30.200 s, and requests still fail through n1, a read: -UNAVAILABLE
+# too few replicas can be reached: too few in data centre west
+name: centres_local_is_each
+duration: 11ms
+converge_within: 60s
+cluster:
+  nodes: 5
+  keyspace: {n: {east: 3, west: 2}, r: local}
+  node_settings:
+    - {nodes: "n1 n2 n3", datacentre: east}
+    - {nodes: "n4 n5", datacentre: west}
+clients:
+  - {name: east, count: 1}
+operations:
+  - {at: 10ms, client: east1, read: k8}
+disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}

@@ -1,0 +1,24 @@
+# Under sync: always, writes are acknowledged when they are written.
+#
+# Made by dunlin-sim shrink from scenarios/crash_restart.yaml, seed 1. It failed by
+# lost_concurrency: write #1 to single:0 (acknowledged at 0.173282 s) is gone, and #2, whose
+# writer had not seen it, is there alone
+name: durable_always_ignored
+duration: 200ms
+converge_within: 60s
+cluster: {nodes: 2, store: {sync: always}}
+disk:
+  read_latency: {low: 100us}
+  write_latency: {low: 50us}
+  sync_latency: {low: 20ms}
+  unsynced: lost
+clients:
+  - {name: single, count: 1, key_prefix: "single:"}
+operations:
+  - {at: 170ms, client: single1, node: n2, put: "single:0"}
+  - {at: 190ms, client: single1, put: "single:0"}
+faults:
+  - {at: 180ms, kind: crash, nodes: "n1 n2", for: 10ms, how: power}
+reaches:
+  - {figure: reads, at_least: 1}
+  - {figure: restarts, at_least: 2}

@@ -1,0 +1,26 @@
+# The oldest segment of the log is synced instead of the open one.
+#
+# Made by dunlin-sim shrink from scenarios/single_copy.yaml, seed 1. It failed by lost_writes:
+# write #1 to p:0 was acknowledged at 0.130485 s and is gone, and nothing superseded it
+name: durable_sync_of_first_segment
+duration: 139ms
+converge_within: 60s
+cluster:
+  nodes: 1
+  keyspace: {n: 1, r: 1, w: 1}
+  store: {sync: always, memtable: 4KiB, block: 1KiB, table: 8KiB, log_segment: 4KiB}
+disk:
+  write_latency: {low: 6ms}
+  read_latency: {low: 100us}
+  sync_latency: {low: 20ms}
+  unsynced: lost
+clients:
+  - {name: plain, count: 1, key_prefix: "p:"}
+operations:
+  - {at: 76ms, client: plain1, set: "p:0", size: 6400}
+faults:
+  - {at: 135ms, kind: crash, nodes: n1, for: 3ms, how: power}
+network: {link: {latency: {low: 300us}}}
+reaches:
+  - {figure: writes, at_least: 1}
+  - {figure: restarts, at_least: 1}

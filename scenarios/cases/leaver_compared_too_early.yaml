@@ -1,0 +1,26 @@
+# Owners compare a partition with one that has yet to hear that it leaves.
+#
+# Made by dunlin-sim shrink from scenarios/leaver_has_the_last_copy.yaml, seed 5. It failed by
+# convergence: the cluster did not converge within 60.000 s after the last fault: n3 and n4 have
+# different trees over partition 6; their owners differ on k100
+name: leaver_compared_too_early
+duration: 5892ms
+converge_within: 60s
+cluster: {nodes: 4, keyspace: {w: 1, sloppy: false}, anti_entropy_interval: 600s}
+clients:
+  - {name: client, count: 1, keys: 200}
+operations:
+  - {at: 5890ms, client: client1, set: k100}
+faults:
+  - at: 1s
+    kind: link
+    from: n1
+    to: "n2 n3 n4"
+    for: 3s
+    link: {loss: 700/1000, latency: {low: 1ms, high: 300ms}}
+  - {at: 2s, kind: leave, nodes: "n1 n2"}
+disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
+reaches:
+  - {figure: writes, at_least: 1}
+  - {figure: flushes, at_least: 3}
+seed_offset: 6

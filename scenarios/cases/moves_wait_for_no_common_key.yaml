@@ -1,0 +1,23 @@
+# A node waits to be compared with an owner with which it has no key in common: the change never
+# ends.
+#
+# Made by dunlin-sim shrink from scenarios/owners_without_common_keys.yaml, seed 2. It failed by
+# convergence: the cluster did not converge within 60.000 s after the last fault: partitions still
+# move, by map 5 of n1
+name: moves_wait_for_no_common_key
+duration: 2ms
+converge_within: 60s
+cluster: {nodes: 4, keyspaces: [{name: two, prefix: "two:", n: 2}]}
+clients:
+  - {name: two, count: 1, key_prefix: "two:"}
+operations:
+  - {at: 1ms, client: two1, set: "two:3"}
+faults:
+  - {at: 1ms, kind: keyspaces, cluster: {keyspace: {n: 1, r: 1, w: 1}}}
+disk:
+  read_latency: {low: 100us}
+  write_latency: {low: 50us}
+  sync_latency: {low: 20ms}
+  unsynced: lost
+reaches:
+  - {figure: writes, at_least: 1}

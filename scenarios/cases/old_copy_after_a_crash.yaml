@@ -1,0 +1,33 @@
+# A node that has drawn a new actor does not hear that its disk is an old copy.
+#
+# Made by dunlin-sim shrink from scenarios/disk_rolled_back_after_a_crash.yaml, seed 1. It failed
+# by regular_reads: a read of k0 that began at 3.214100 s gave nothing and missed write #1, which
+# had been acknowledged at 0.601925 s
+name: old_copy_after_a_crash
+duration: 3213900us
+converge_within: 90s
+cluster:
+  nodes: 2
+  keyspace: {n: 2, r: 1, w: 2, sloppy: false}
+  handoff_interval: 500ms
+  anti_entropy_interval: 10s
+  read_repair: false
+clients:
+  - {name: writer, count: 1}
+  - {name: reader, count: 1}
+operations:
+  - {at: 600ms, client: writer1, set: k0}
+  - {at: 3213500us, client: reader1, read: k0}
+faults:
+  - {at: 300ms, kind: disk_snapshot, nodes: n2, for: 100ms}
+  - {at: 3200ms, kind: disk_rollback, nodes: n2, for: 10ms}
+network: {link: {latency: {low: 300us}}}
+disk:
+  read_latency: {low: 100us}
+  write_latency: {low: 50us}
+  sync_latency: {low: 20ms}
+  unsynced: lost
+reaches:
+  - {figure: writes, at_least: 1}
+  - {figure: reads, at_least: 1}
+  - {figure: restarts, at_least: 1}

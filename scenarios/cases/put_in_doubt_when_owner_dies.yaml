@@ -1,0 +1,24 @@
+# A SET whose replica was lost is in doubt, although the next one could take it.
+#
+# Made by dunlin-sim shrink from scenarios/owner_dies_with_a_write.yaml, seed 1. It failed by
+# figures: writes_in_doubt of the run is 1, and at most 0 is expected
+name: put_in_doubt_when_owner_dies
+duration: 130ms
+cluster: {nodes: 4}
+clients:
+  - {name: a, count: 1, key_prefix: a}
+  - {name: c, count: 1, key_prefix: c}
+operations:
+  - {at: 100ms, client: c1, remove: c1}
+  - {at: 127ms, client: a1, node: n3, remove: a29}
+faults:
+  - {at: 128ms, kind: crash, nodes: n2}
+expect: {figures: [{figure: writes_in_doubt, at_most: 0}]}
+disk:
+  read_latency: {low: 100us}
+  write_latency: {low: 50us}
+  sync_latency: {low: 20ms}
+  unsynced: lost
+reaches:
+  - {figure: writes, at_least: 1}
+  - {figure: restarts, at_least: 1}

@@ -1,0 +1,25 @@
+# That a stand-in keeps nothing for an owner counts as an answer that there is nothing.
+#
+# Made by dunlin-sim shrink from scenarios/absence_needs_owners.yaml, seed 1. It failed by
+# false_absence: a read of k8 that began at 5.700620 s gave nothing, but 2 of its owners hold a
+# value that nobody deleted
+name: read_absent_by_stand_in
+duration: 5702ms
+converge_within: 60s
+cluster: {nodes: 5, store: {sync_interval: 100ms}}
+clients:
+  - {name: writer, count: 1, keys: 40}
+  - {name: reader, count: 1, keys: 40}
+operations:
+  - {at: 100ms, client: writer1, set: k8}
+  - {at: 5700ms, client: reader1, read: k8}
+faults:
+  - {at: 5700ms, kind: crash, nodes: "n1 n3 n5"}
+expect: {sample_every: 10ms}
+disk:
+  read_latency: {low: 100us}
+  write_latency: {low: 50us}
+  sync_latency: {low: 20ms}
+  unsynced: lost
+reaches:
+  - {figure: writes, at_least: 1}

@@ -1,0 +1,25 @@
+# A member that was removed while it was cut off is not told, and goes on to serve.
+#
+# Made by dunlin-sim shrink from scenarios/removed_while_away.yaml, seed 3. It failed by
+# convergence: the owners of every key agree, but DBSIZE of all nodes together is 2, and there are
+# 1 keys
+name: removed_member_not_told
+duration: 4800ms
+cluster:
+  nodes: 4
+  partitions: 16
+  keyspace: {n: 3, r: 2, w: 2}
+  suspect_after: 500ms
+  dead_after: 500ms
+clients:
+  - {name: client, count: 1, keys: 200}
+operations:
+  - {at: 1100ms, client: client1, set: k106}
+faults:
+  - {at: 100ms, kind: partition, for: 4800ms, groups: ["n1 n2 n3 client1", n4]}
+  - {at: 1300ms, kind: leave, nodes: n4}
+network: {link: {latency: {low: 300us}}}
+disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
+reaches:
+  - {figure: writes, at_least: 1}
+  - {figure: hints_stored, at_least: 1}

@@ -1,0 +1,22 @@
+# A node that stops says farewell and does not wait for what its peers had sent before.
+#
+# Made by dunlin-sim shrink from scenarios/farewells.yaml, seed 1. It failed by figures:
+# writes_in_doubt of the run is 1, and at most 0 is expected
+name: stop_ends_before_the_last_word
+duration: 293ms
+converge_within: 60s
+cluster: {nodes: 5, keyspace: {n: 3, r: 2, w: 2, sloppy: false}, store: {sync: always}}
+network: {link: {latency: {low: 10ms, high: 40ms}}}
+disk: {sync_latency: {low: 500us}, read_latency: {low: 100us}, write_latency: {low: 50us}}
+clients:
+  - {name: client, count: 1, keys: 2000}
+operations:
+  - {at: 100ms, client: client1, node: n4, put: k1200}
+faults:
+  - {at: 290ms, kind: stop, nodes: n5, for: 10ms}
+expect: {figures: [{figure: writes_in_doubt, at_most: 0}]}
+reaches:
+  - {figure: reads, at_least: 1}
+  - {figure: flushes, at_least: 1}
+  - {figure: restarts, at_least: 1}
+seed_offset: 5
