@@ -1,6 +1,6 @@
-# Moves follow each other, and take each other's place, while nodes crash all the time. Keys have few
-# copies and quorums are sloppy, so that a hint is often all that is left of a write. Some disks are
-# so slow that a move ends while a write waits for a block.
+# Moves follow each other, and take each other's place, while nodes crash all the time. Keys have
+# few copies and quorums are sloppy, so that a hint is often all that is left of a write. Some disks
+# are so slow that a move ends while a write waits for a block.
 name: moves_and_crashes
 proves: no write is lost, whichever move its hint meets when it is delivered
 duration: 7s

@@ -1,6 +1,6 @@
 /* Takes away large shares of the operations at once. A long run is costly to try, and a share of it
- * is cheap: all sixteenths together cost about as much as the whole. Where the failure hangs on what
- * the world draws, each share is tried with other seeds too. */
+ * is cheap: all sixteenths together cost about as much as the whole. Where the failure hangs on
+ * what the world draws, each share is tried with other seeds too. */
 #include "engine/base/hash.h"
 #include "harness/shrink/shrink.h"
 
