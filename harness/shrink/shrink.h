@@ -63,7 +63,7 @@ bool shrink_try(struct shrinking *shrinking, struct tree *changed);
 bool shrink_try_seeds(struct shrinking *shrinking, struct tree *changed, uint64_t seeds);
 bool shrink_is_over(const struct shrinking *shrinking);
 
-/* To come back to when a way leads nowhere. Who does not come back frees the tree. */
+/* A copy of the search, to undo an attempt. The caller goes back to it, or frees its tree. */
 struct shrink_stand {
     struct tree *tree;
     struct outcome outcome;

@@ -121,8 +121,8 @@ struct request {
     bool is_second; /* of a put: it was overtaken, and gets a later timestamp */
     /* of a put that was handed over: how often it was overtaken before it was minted */
     uint8_t tries;
-    bool awaits_map;  /* of a put to hand over: all owners have refused it for a newer one */
-    bool may_be_done; /* of a put that was handed over: by an owner that was lost */
+    bool awaits_map;  /* of a handed put: all owners refused it because they have a newer map */
+    bool may_be_done; /* of a handed put: an owner took it, and was lost before it answered */
     struct buffer key;
     struct buffer value;   /* of a put that waits; in the second round, the object of the first */
     struct buffer context; /* encoded: of a put that waits, then of its result */

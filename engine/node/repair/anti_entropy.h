@@ -59,7 +59,7 @@ enum {
     EXCHANGE_MEMORY_PARTS = 16,      /* of limits.memory, one is for pages of all exchanges */
     EXCHANGE_MERGES_MAX = 4096,      /* writes of fetched entries that wait for the log */
     EXCHANGE_SLICE = 256,            /* entries looked at in one step */
-    EXCHANGE_LEAF_SLICE = 512,       /* the same of an empty leaf: afterwards it is not empty */
+    EXCHANGE_LEAF_SLICE = 512,       /* entries that go into one empty leaf in one step */
     EXCHANGE_MANY_KEYS = 64,         /* in a tree: fewer are not worth fetching whole */
     EXCHANGE_LARGE_BYTES = 16 << 10, /* of an object: better waited for than moved twice */
     EXCHANGE_PRECEDENCE = 8,         /* request timeouts for which it is waited for */
@@ -144,7 +144,7 @@ struct exchange {
     uint32_t asked_first, asked;
     uint64_t page_bytes; /* of each of these */
     uint32_t place;      /* of the last entry's leaf in the set */
-    uint32_t merging;    /* writes of what came that the log does not hold yet */
+    uint32_t merging;    /* writes of fetched entries that the log does not hold yet */
     struct pace pace;
     uint64_t synced;
 };

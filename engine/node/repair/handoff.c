@@ -195,8 +195,7 @@ static enum store_status keep_for(struct node *node, const struct placement *pla
     return replica_get(node, replica_entry(node->replica, place, heir, key), waiter, &found);
 }
 
-/* Keeps for other owners of the key what was kept for a member that owns it no more, or not for
- * sure. They may have nobody else to get it from. */
+/* Keeps the member's hint for its heirs (heirs.h). It may be the last copy of a write. */
 static enum store_status change_hands(struct node *node, uint32_t member, struct handoff_slot *slot,
                                       struct bytes value, uint64_t waiter) {
     struct entry_key key;

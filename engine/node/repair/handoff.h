@@ -43,9 +43,9 @@ struct handoff {
     struct buffer cursor;
     bool cursor_is_taken; /* the entry at the cursor was sent already */
     bool exhausted;
-    bool leaves_any; /* what was chosen, and could not be delivered */
-    /* the version of the map when this pass began; and when the last one did that left nothing */
-    uint64_t map, passed_map;
+    bool leaves_any;     /* what was chosen, and could not be delivered */
+    uint64_t map;        /* the version of the map when this pass began */
+    uint64_t passed_map; /* the same of the last pass that delivered every hint */
     uint32_t in_flight;
     uint64_t bytes_in_flight;
     struct pace pace;

@@ -1,9 +1,9 @@
 /* heirs: who else must get a hint, because the member that it is for may not keep it.
  *
  *     the member                           its hint goes to
- *     owns the key, and goes on so         the member alone
+ *     owns the key, and keeps it           the member alone
  *     gives the partition away             the member, then the next owners
- *     gets the partition                   the member; one from before the move to the owners too
+ *     gets the partition                   the member; if older than the move, the owners too
  *     owns the key no more                 all owners
  *     leaves the cluster                   the owners that stay
  *

@@ -5,7 +5,7 @@
  *
  * There is nothing to merge them with, so no key is looked up, and many go into one write. That is
  * how a new or wiped node gets most of its keys. The keys must rise, so that none comes twice. A
- * leaf is known to be empty only within one step: then clients may write to it.
+ * leaf is known to be empty only within one step, because clients may write in the next.
  *
  *     struct empty_leaf leaf;
  *     if (empty_leaf_begin(node, &place, &leaf)) {

@@ -43,7 +43,12 @@ static void an_unknown_key_is_named_with_its_line(void **state) {
 static void a_wrong_type_is_named_with_its_line(void **state) {
     (void)state;
     assert_refused("name: a\ncluster:\n  nodes: three\n", "file.yaml:3: cluster.nodes: ", "three");
-    assert_refused("name: a\ncluster: 3\n", "file.yaml:2: cluster: ", "");
+    assert_refused("name: a\ncluster: 3\n", "file.yaml:2: cluster: ", "must be a mapping");
+    assert_refused("name: a\nclients: {count: 1}\n", "file.yaml:2: clients: ", "must be a list");
+    assert_refused("name: a\nduration: [1s]\n", "file.yaml:2: duration: ", "must be one value");
+    assert_refused("name: a\ncluster: {nodes: x}\n", "file.yaml:2: ", "'x' is not a whole number");
+    assert_refused("name: a\ncluster: {nodes: -1}\n", "file.yaml:2: ", "'-1' is negative");
+    assert_refused("name: a\nname: b\n", "file.yaml:", "name: is given twice");
     assert_refused("name: a\nfaults: {at: 1s}\n", "file.yaml:2: faults: ", "");
     assert_refused("name: [a, b]\n", "file.yaml:1: name: ", "");
     assert_refused("name: a\nclients:\n  - {failover: perhaps}\n",
@@ -448,16 +453,6 @@ static void units_and_defaults_are_filled_in(void **state) {
     scenario_destroy(scenario);
 }
 
-static void a_value_of_the_wrong_form_is_named_in_the_words_of_the_file(void **state) {
-    (void)state;
-    assert_refused("name: a\ncluster: 3\n", "file.yaml:2: cluster: ", "must be a mapping");
-    assert_refused("name: a\nclients: {count: 1}\n", "file.yaml:2: clients: ", "must be a list");
-    assert_refused("name: a\nduration: [1s]\n", "file.yaml:2: duration: ", "must be one value");
-    assert_refused("name: a\ncluster: {nodes: x}\n", "file.yaml:2: ", "'x' is not a whole number");
-    assert_refused("name: a\ncluster: {nodes: -1}\n", "file.yaml:2: ", "'-1' is negative");
-    assert_refused("name: a\nname: b\n", "file.yaml:", "name: is given twice");
-}
-
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(an_unknown_key_is_named_with_its_line),
@@ -480,7 +475,6 @@ int main(void) {
         cmocka_unit_test(a_missing_file_is_named),
         cmocka_unit_test(every_cut_of_a_file_loads_or_is_refused),
         cmocka_unit_test(units_and_defaults_are_filled_in),
-        cmocka_unit_test(a_value_of_the_wrong_form_is_named_in_the_words_of_the_file),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
