@@ -38,13 +38,24 @@ static void a_fault_excuses_what_fails_during_it_and_soon_after_it(void **state)
     recorded_end(&recorded);
 }
 
-static void nobody_waits_for_a_node_that_was_removed(void **state) {
+static void a_removed_node_may_close_a_connection_but_not_answer_an_error(void **state) {
     (void)state;
     struct recorded recorded;
     recorded_begin(&recorded, RECORDED_PLAIN);
     recorded.history->nodes_removed = 1;
-    fail_at(&recorded, 20 * (uint64_t)SECOND);
+    struct failed_request closed = {.begun = 20 * (uint64_t)SECOND,
+                                    .why = bytes_of_text("the connection closed")};
+    oracle_check_failure(recorded.history, &closed, (struct instant){21 * (uint64_t)SECOND});
     assert_oracle_silent(&recorded);
+    fail_at(&recorded, 20 * (uint64_t)SECOND);
+    assert_oracle_speaks(&recorded, ORACLE_AVAILABILITY);
+    recorded_end(&recorded);
+}
+
+static void nobody_waits_for_a_node_that_was_removed(void **state) {
+    (void)state;
+    struct recorded recorded;
+    recorded_begin(&recorded, RECORDED_PLAIN);
     recorded.history->nodes_down = recorded.history->nodes_removed = 2;
     fail_at(&recorded, 20 * (uint64_t)SECOND);
     assert_oracle_speaks(&recorded, ORACLE_AVAILABILITY);
@@ -210,6 +221,7 @@ int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_request_that_fails_when_nothing_is_wrong_is_the_clusters_own_fault),
         cmocka_unit_test(a_fault_excuses_what_fails_during_it_and_soon_after_it),
+        cmocka_unit_test(a_removed_node_may_close_a_connection_but_not_answer_an_error),
         cmocka_unit_test(nobody_waits_for_a_node_that_was_removed),
         cmocka_unit_test(a_new_map_excuses_no_write_in_doubt),
         cmocka_unit_test(only_a_lost_disk_excuses_that_a_founder_refuses_a_context),
