@@ -8,8 +8,10 @@ cluster:
   nodes: 5
   partitions: 16
   keyspace: {n: 1}
+  suspect_after: 500ms
+  dead_after: 500ms
 clients:
-  - {count: 2, node: any, rate: 100, keys: 100, mix: {set: 1}}
+  - {count: 2, node: any, rate: 100, keys: 1000, mix: {set: 1}}
 faults:
   - {at: 1s, for: 6s, kind: crash, nodes: n1}
   - {at: 2500ms, for: 4s, kind: crash, nodes: n5}

@@ -3,7 +3,7 @@
 #
 # Made by dunlin-sim shrink from scenarios/impatient_readers.yaml, seed 1. It failed by a check of
 # the engine: check failed: taken.rooms[kind] == budget->rooms[kind].taken
-# (/tmp/pl/src/engine/node/client/clients_check.c:74)
+# (engine/node/client/clients_check.c:74)
 name: budget_kept_by_who_left
 duration: 201400us
 cluster: {nodes: 3, keyspace: {n: 3, r: 2, w: 2}}

@@ -23,3 +23,4 @@ faults:
 expect:
   figures:
     - {figure: hints_stored, at_least: 1}
+    - {figure: stale_reads, at_most: 0}
