@@ -104,7 +104,7 @@ static void drop_members(struct map_contents *draft, const uint8_t *ties) {
 }
 
 void map_draft_settle(struct map_contents *draft) {
-    uint32_t moving = 0;
+    uint32_t moving = 0, unfinished = 0;
     uint8_t *ties = memory_allocate_zeroed(draft->member_count, sizeof *ties);
     for (uint32_t i = 0; i < draft->partition_count; i++) {
         const struct map_partition *partition = &draft->partitions[i];
@@ -113,9 +113,11 @@ void map_draft_settle(struct map_contents *draft) {
         for (uint32_t j = 0; j < partition->next.count; j++)
             ties[partition->next.members[j]] |= AWAITS;
         moving += map_partition_moves(draft, partition);
+        unfinished += partition->next.count > 0;
     }
     draft->is_joint = draft->is_joint && moving > 0;
-    if (moving == 0)
+    /* A partition that waits for a newcomer has not been compared for the next keyspaces yet. */
+    if (unfinished == 0)
         map_draft_take_next_keyspaces(draft);
     for (uint32_t i = 0; i < draft->member_count; i++) {
         struct map_member *member = &draft->members[i];

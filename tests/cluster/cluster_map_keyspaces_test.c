@@ -154,6 +154,18 @@ static void more_kinds_of_keys_than_can_be_filed_are_refused(void **state) {
     cluster_map_destroy(map);
 }
 
+static void other_promises_wait_while_all_partitions_wait_for_a_newcomer(void **state) {
+    (void)state;
+    struct cluster_map *map = changed(sample_map(3), keyspace("", 4, 2, 3));
+    struct map_change add = {.kind = MAP_ADD, .member = sample_member(3)};
+    add.member.life = 0;
+    map = changed(map, add);
+    assert_int_equal(now(map, "k")->n, 3);
+    map = sample_finish(sample_renew(map, 3, 1));
+    assert_int_equal(now(map, "k")->n, 4);
+    cluster_map_destroy(map);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(other_promises_come_only_when_all_partitions_have_gone_through_the_phases),
@@ -165,6 +177,7 @@ int main(void) {
         cmocka_unit_test(a_new_keyspace_with_the_same_promises_moves_nothing),
         cmocka_unit_test(a_key_finds_its_keyspace_in_whatever_order_they_were_made),
         cmocka_unit_test(more_kinds_of_keys_than_can_be_filed_are_refused),
+        cmocka_unit_test(other_promises_wait_while_all_partitions_wait_for_a_newcomer),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

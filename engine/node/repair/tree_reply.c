@@ -39,10 +39,17 @@ void tree_reply_answer(struct node *node, uint32_t member, struct peer_message *
 
 /* --- which trees differ ----------------------------------------------------------------------- */
 
+/* A leaver is always answered, or leavers would wait for each other. */
+static bool can_compare(const struct node *node, uint32_t member, uint16_t partition) {
+    return !recount_is_due(node, partition) &&
+           (member_parting(node, member) != MEMBER_STAYS || !held_awaits_leaver(node, partition));
+}
+
 /* Notes the trees of the question that differ, and writes their places in it. False when it makes
  * no sense, or the answer would not. */
-static bool compare_roots(struct node *node, struct tree_reply *reply,
-                          const struct peer_message *message, struct buffer *payload) {
+static bool compare_roots(struct node *node, uint32_t member, const struct peer_message *message,
+                          struct buffer *payload) {
+    struct tree_reply *reply = tree_reply_at(node, member);
     uint32_t places[EXCHANGE_TREES_MAX];
     reply->tree_count = 0;
     /* Both must know which of them own what, or what was compared would count for too much. */
@@ -51,7 +58,7 @@ static bool compare_roots(struct node *node, struct tree_reply *reply,
     for (uint32_t i = 0; i < message->item_count; i++) {
         struct peer_tree_item item = peer_tree_item_at(message, i);
         if (!tree_is_valid(node, item.position) ||
-            recount_is_due(node, partition_of_tree(item.position)))
+            !can_compare(node, member, partition_of_tree(item.position)))
             return false;
         uint64_t root = merkle_root(tree_leaves(node, item.position));
         if (difference_digest(root) == difference_digest(item.digest))
@@ -73,7 +80,7 @@ void tree_reply_roots(struct node *node, uint32_t member, struct link_id link,
     difference_deinit(&reply->sums);
     reply->sums_sent = 0;
     reply->leaf_count = 0;
-    if (compare_roots(node, reply, message, &payload)) {
+    if (compare_roots(node, member, message, &payload)) {
         if (reply->tree_count > 0)
             tree_sum_up_leaves(node, reply->trees, reply->tree_count, &reply->sums);
         difference_put(&reply->sums, 0, reply->tree_count, &payload);

@@ -105,20 +105,27 @@ bool held_is_compared(const struct node *node, uint16_t partition, uint32_t memb
 }
 
 /* So many owners may be missed by a comparison, and one that has each write is among the others.
- * With w = 1 a write may be on the missing member alone. Where reads are to meet each write, none
- * is spared then: it may only be cut off, and answer its clients. */
+ * With w = 1 a write may be on the missing member alone, and none is spared. */
 static uint32_t copies_to_spare(const struct node *node) {
     uint32_t least = NODE_REPLICAS_MAX;
     for (uint32_t i = 0; i < node->keyspace_count; i++) {
-        const struct keyspace_config *config = &node->keyspaces[i].config;
-        bool is_promised = config->r + config->w > config->n;
-        least = (is_promised || config->w > 1) && config->w < least ? config->w : least;
+        uint32_t w = node->keyspaces[i].before.w;
+        least = w < least ? w : least;
     }
-    return least == NODE_REPLICAS_MAX ? 1 : least - 1;
+    return least - 1;
+}
+
+/* This node is an owner from before any move, and cannot show what it has acknowledged. */
+static bool has_lost_its_copy(const struct node *node, uint16_t partition) {
+    const struct moving_list *list = moving_list_of(&node->moving, partition, KEYS_ANY);
+    return held_misses(node, partition) &&
+           (list == NULL ||
+            (list->was >> owner_place(node, partition, KEYS_ANY, node->self) & 1) != 0);
 }
 
 /* With whom the partition must have been compared: all other owners of the same keys, but for those
- * that leave the cluster and are lost, or dead and not too many. */
+ * that leave the cluster and are lost, or dead and not too many. A node that has lost its own copy
+ * spares none of the dead: it may have shared a write with them alone. */
 static uint32_t to_compare_with(const struct node *node, uint16_t partition) {
     struct preference preference = preference_of(node, partition, KEYS_ANY);
     uint32_t places = 0, dead = 0, dead_count = 0;
@@ -134,7 +141,20 @@ static uint32_t to_compare_with(const struct node *node, uint16_t partition) {
         dead |= is_dead ? 1u << i : 0;
         dead_count += is_dead;
     }
-    return dead_count > copies_to_spare(node) ? places | dead : places;
+    bool spares = dead_count <= copies_to_spare(node) && !has_lost_its_copy(node, partition);
+    return spares ? places : places | dead;
+}
+
+bool held_awaits_leaver(const struct node *node, uint16_t partition) {
+    if (!has_lost_its_copy(node, partition))
+        return false;
+    struct preference preference = preference_of(node, partition, KEYS_ANY);
+    uint32_t awaited = to_compare_with(node, partition) & ~node->replica->held.compared[partition];
+    for (uint32_t i = 0; i < preference.owners; i++) {
+        if ((awaited >> i & 1) != 0 && member_parting(node, preference.list[i]) == MEMBER_LEAVES)
+            return true;
+    }
+    return false;
 }
 
 static void hold_if_compared(struct node *node, uint16_t partition) {

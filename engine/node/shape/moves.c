@@ -57,15 +57,15 @@ static bool refuses_old_requests(const struct map_contents *map,
 }
 
 /* No write may miss the next owners when reads begin to ask them alone. No read may ask the former
- * ones alone when writes cease to wait for these. */
+ * ones alone when writes cease to wait for these, where reads are to meet writes. */
 static bool all_refuse_old_requests(const struct map_contents *map, const bool *is_deaf) {
     uint32_t count;
     const struct map_keyspace *targets = map_target_keyspaces(map, &count);
     for (uint32_t i = 0; i < count; i++) {
         const struct map_keyspace *now =
             map_keyspace_of(map->keyspaces, map->keyspace_count, targets[i].prefix);
-        if ((reads_meet_writes(now) || reads_meet_writes(&targets[i])) &&
-            !refuses_old_requests(map, now, map->is_joint ? now->r : now->w, is_deaf))
+        bool matters = !map->is_joint || reads_meet_writes(now) || reads_meet_writes(&targets[i]);
+        if (matters && !refuses_old_requests(map, now, map->is_joint ? now->r : now->w, is_deaf))
             return false;
     }
     return true;
