@@ -111,6 +111,10 @@ void map_draft_place(struct map_contents *draft, const struct map_contents *befo
         members = memory_allocate(before->member_count * sizeof *members);
         former = former_owners(draft, before, members);
     }
+    /* Also when a change of promises is taken back: next owners lose the keys that it gave them. */
+    bool has_other_promises =
+        any_keyspace_is_staged(draft) &&
+        (promises_change(draft) || (before != NULL && promises_change(before)));
     struct spread spread = spread_of(draft);
     spread_decide(&spread, &next, staying, count, draft->partition_count, owners_wanted(draft),
                   before == NULL ? NULL : &former);
@@ -122,8 +126,7 @@ void map_draft_place(struct map_contents *draft, const struct map_contents *befo
             target.members[j] = places[list[j]];
         bool stays = owners_are_equal(&target, &partition->owners) && !promises_change(draft);
         struct map_owners wanted = stays ? (struct map_owners){0} : target;
-        if (!owners_are_equal(&wanted, &partition->next) ||
-            (promises_change(draft) && any_keyspace_is_staged(draft)))
+        if (!owners_are_equal(&wanted, &partition->next) || has_other_promises)
             partition->since = draft->version;
         partition->next = wanted;
     }

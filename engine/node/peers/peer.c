@@ -31,8 +31,10 @@ static void dial(struct node *node, struct peer *peer) {
                   instant_after(node->now, peer_greeting_time(node)));
 }
 
-void peer_has_come(struct node *node, uint32_t member) {
+void peer_has_come(struct node *node, uint32_t member, bool was_cut_off) {
     struct peer *peer = node->peers->members[member];
+    if (was_cut_off && peer->phase != PEER_READY)
+        peer_drop(node, member);
     if (peer->phase == PEER_AWAY && node->phase == NODE_SERVING)
         dial(node, peer);
 }
