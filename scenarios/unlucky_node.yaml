@@ -36,6 +36,7 @@ cluster:
   limits: {hints: {one_of: [~, 4KiB], weights: [4, 1]}}
   node_settings:
     - {one_of: [~, {nodes: n1, clock: {offset: {between: -3s..3s}}}]}
+    - {one_of: [~, {nodes: {one_of: [n1 n2, n2 n3, all]}, host: h1}], weights: [4, 1]}
 network:
   link: {latency: {low: 200us, high: {between: 1ms..10ms}}}
 disk:

@@ -75,14 +75,15 @@ static bool gains_keys(const struct node *node, uint16_t partition) {
     return false;
 }
 
-/* Whether owners that go may be the only ones that have acknowledged a write. */
+/* Whether owners that go may be the only ones that have acknowledged a write; or may be so in the
+ * next change, because nobody takes their place and their copy. */
 static bool may_miss_writes(const struct node *node, uint16_t partition) {
     for (uint32_t i = 0; i < node->keyspace_count; i++) {
         const struct keyspace *keyspace = &node->keyspaces[i];
         const struct moving_list *list =
             moving_list_of(&node->moving, partition, keyspace->key_class);
         uint32_t gone = list == NULL ? 0 : bits_count(list->was & ~(uint32_t)list->will);
-        if (gone > 0 && gone >= keyspace->before.w)
+        if (gone > 0 && (gone >= keyspace->before.w || list->after < list->before))
             return true;
     }
     return false;

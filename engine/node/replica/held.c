@@ -105,9 +105,10 @@ bool held_is_compared(const struct node *node, uint16_t partition, uint32_t memb
 }
 
 /* So many owners may be missed by a comparison, and one that has each write is among the others.
- * With w = 1 a write may be on the missing member alone, and none is spared. */
-static uint32_t copies_to_spare(const struct node *node) {
-    uint32_t least = NODE_REPLICAS_MAX;
+ * With w = 1, or with one owner, a write may be on the missing member alone, and none is spared. */
+static uint32_t copies_to_spare(const struct node *node, uint16_t partition) {
+    const struct moving_list *list = moving_list_of(&node->moving, partition, KEYS_ANY);
+    uint32_t least = list != NULL ? list->before : preference_of(node, partition, KEYS_ANY).owners;
     for (uint32_t i = 0; i < node->keyspace_count; i++) {
         uint32_t w = node->keyspaces[i].before.w;
         least = w < least ? w : least;
@@ -141,7 +142,8 @@ static uint32_t to_compare_with(const struct node *node, uint16_t partition) {
         dead |= is_dead ? 1u << i : 0;
         dead_count += is_dead;
     }
-    bool spares = dead_count <= copies_to_spare(node) && !has_lost_its_copy(node, partition);
+    bool spares =
+        dead_count <= copies_to_spare(node, partition) && !has_lost_its_copy(node, partition);
     return spares ? places : places | dead;
 }
 
