@@ -137,7 +137,7 @@ struct cluster_map *cluster_map_commit(const struct cluster_map *map, struct buf
     if (!draft.is_joint)
         map_draft_place(&draft, cluster_map_contents(map));
     draft.staged_count = 0;
-    map_draft_settle(&draft);
+    map_draft_settle(&draft, false);
     return make(&draft, problem);
 }
 
@@ -190,11 +190,11 @@ struct cluster_map *cluster_map_finish(const struct cluster_map *map, const uint
         }
         finish(&draft.partitions[partitions[i]], draft.version);
     }
-    map_draft_settle(&draft);
+    map_draft_settle(&draft, true);
     /* One of the new owners was given up while they took over: the next change begins at once. */
     if (!draft.is_joint && is_owned_by_lost(&draft)) {
         map_draft_place(&draft, cluster_map_contents(map));
-        map_draft_settle(&draft);
+        map_draft_settle(&draft, false);
     }
     return make(&draft, problem);
 }
@@ -227,7 +227,7 @@ struct cluster_map *cluster_map_renew_all(const struct cluster_map *map, const u
             map_partition_moves(before, &before->partitions[i]))
             draft.partitions[i].since = draft.version;
     }
-    map_draft_settle(&draft);
+    map_draft_settle(&draft, false);
     return make(&draft, problem);
 }
 

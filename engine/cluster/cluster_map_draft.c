@@ -85,12 +85,15 @@ static void ban(struct map_contents *draft, uint64_t id) {
 }
 
 /* No partition names those who go, so the others only close ranks. */
-static void drop_members(struct map_contents *draft, const uint8_t *ties) {
+static void drop_members(struct map_contents *draft, const uint8_t *ties, bool moves_end) {
     uint16_t *places = memory_allocate(draft->member_count * sizeof *places);
     uint32_t left = 0;
     for (uint32_t i = 0; i < draft->member_count; i++) {
         places[i] = (uint16_t)left;
-        if (map_member_leaves(&draft->members[i]) && ties[i] == 0)
+        enum member_standing standing = draft->members[i].standing;
+        bool keeps_no_hints =
+            standing == STANDING_LOST || (standing == STANDING_LEAVING && moves_end);
+        if (keeps_no_hints && ties[i] == 0)
             ban(draft, draft->members[i].id);
         else
             draft->members[left++] = draft->members[i];
@@ -103,7 +106,7 @@ static void drop_members(struct map_contents *draft, const uint8_t *ties) {
     memory_release(places);
 }
 
-void map_draft_settle(struct map_contents *draft) {
+void map_draft_settle(struct map_contents *draft, bool moves_end) {
     uint32_t moving = 0, unfinished = 0;
     uint8_t *ties = memory_allocate_zeroed(draft->member_count, sizeof *ties);
     for (uint32_t i = 0; i < draft->partition_count; i++) {
@@ -124,6 +127,6 @@ void map_draft_settle(struct map_contents *draft) {
         if (member->standing == STANDING_JOINING && member->life != 0 && (ties[i] & AWAITS) == 0)
             member->standing = STANDING_SERVING;
     }
-    drop_members(draft, ties);
+    drop_members(draft, ties, moves_end);
     memory_release(ties);
 }

@@ -20,7 +20,8 @@ void map_draft_deinit(struct map_contents *draft);
 /* Sorts members by id and keyspaces by prefix. */
 void map_draft_arrange(struct map_contents *draft);
 /* After moves have begun or ended: newcomers that are there, own something and wait for nothing
- * more serve. Leavers that own nothing any more are gone, and their ids banned. */
-void map_draft_settle(struct map_contents *draft);
+ * more serve. Leavers that own nothing any more are gone, and their ids banned: at once when
+ * they are lost, else when moves end, which have waited for their hints. */
+void map_draft_settle(struct map_contents *draft, bool moves_end);
 
 #endif

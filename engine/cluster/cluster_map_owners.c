@@ -95,6 +95,20 @@ static bool any_keyspace_is_staged(const struct map_contents *draft) {
     return i < draft->staged_count;
 }
 
+/* A leaver that owns nothing may still keep hints, and only the phases of a move wait for these.
+ * So one partition goes through them, and stays where it is. */
+static void move_for_idle_leavers(struct map_contents *draft) {
+    bool leaves = false, moves = false;
+    for (uint32_t i = 0; i < draft->member_count; i++)
+        leaves |= draft->members[i].standing == STANDING_LEAVING;
+    for (uint32_t i = 0; i < draft->partition_count; i++)
+        moves |= draft->partitions[i].next.count > 0;
+    if (!leaves || moves)
+        return;
+    draft->partitions[0].next = draft->partitions[0].owners;
+    draft->partitions[0].since = draft->version;
+}
+
 void map_draft_place(struct map_contents *draft, const struct map_contents *before) {
     struct ring_member *staying = memory_allocate(draft->member_count * sizeof *staying);
     uint16_t *places = memory_allocate(draft->member_count * sizeof *places);
@@ -130,6 +144,7 @@ void map_draft_place(struct map_contents *draft, const struct map_contents *befo
             partition->since = draft->version;
         partition->next = wanted;
     }
+    move_for_idle_leavers(draft);
     placement_deinit(&next);
     memory_release(former.lists);
     memory_release(places);

@@ -54,6 +54,11 @@ static bool give_up(struct map_contents *draft, struct bytes name, struct buffer
     return true;
 }
 
+/* Nobody waits for a newcomer that was never there. */
+static void let_leave(struct map_member *member) {
+    member->standing = map_member_is_absent(member) ? STANDING_LOST : STANDING_LEAVING;
+}
+
 static bool apply(struct map_contents *draft, const struct map_change *change,
                   struct buffer *problem) {
     if (change->kind == MAP_ADD)
@@ -69,10 +74,10 @@ static bool apply(struct map_contents *draft, const struct map_change *change,
         return false;
     switch (change->kind) {
     case MAP_REMOVE:
-        member->standing = STANDING_LEAVING;
+        let_leave(member);
         return true;
     case MAP_REPLACE:
-        member->standing = STANDING_LEAVING;
+        let_leave(member);
         return add(draft, &change->member, problem);
     case MAP_WEIGHT:
         member->weight = change->member.weight;

@@ -30,16 +30,21 @@ static void often(struct node_config *config) {
     config->dead_after = duration_of_seconds(1);
 }
 
-static struct small_cluster *create_with(uint8_t r, uint8_t w) {
-    struct small_cluster_options options = {
-        .nodes = NODES, .n = 3, .r = r, .w = w, .sync = STORE_SYNC_ALWAYS, .configure = often};
+static struct small_cluster *create_with(uint8_t r, uint8_t w, bool sloppy) {
+    struct small_cluster_options options = {.nodes = NODES,
+                                            .n = 3,
+                                            .r = r,
+                                            .w = w,
+                                            .sloppy = sloppy,
+                                            .sync = STORE_SYNC_ALWAYS,
+                                            .configure = often};
     struct small_cluster *cluster = small_cluster_create(&options);
     small_cluster_start_all(cluster);
     return cluster;
 }
 
 static struct small_cluster *create(void) {
-    return create_with(2, 2);
+    return create_with(2, 2, false);
 }
 
 /* Ends the map. */
@@ -291,14 +296,16 @@ static void cut_off_leaver(void *cluster, struct node *node) {
 }
 
 /* It is cut off as soon as any node knows of that phase. */
-static void the_joint_phase_waits_for_a_leaver_that_may_answer_reads_alone(void **state) {
+static void the_joint_phase_waits_for_a_leaver_that_may_be_a_quorum_alone(void **state) {
     (void)state;
-    for (uint8_t r = 1; r <= 3; r++) {
-        struct small_cluster *cluster = create_with(r, (uint8_t)(4 - r));
+    for (uint32_t i = 0; i < 6; i++) {
+        uint8_t r = (uint8_t)(1 + i / 2), w = (uint8_t)(4 - r);
+        bool sloppy = i % 2 == 1;
+        struct small_cluster *cluster = create_with(r, w, sloppy);
         small_cluster_watch(cluster, cut_off_leaver, cluster);
         remove_until(cluster, MOVING_JOINT, 0);
         small_cluster_run(cluster, duration_of_seconds(30));
-        assert_int_equal(node_moves(small_cluster_node(cluster, 0)), r == 1);
+        assert_int_equal(node_moves(small_cluster_node(cluster, 0)), r == 1 || (sloppy && w == 1));
         small_cluster_destroy(cluster);
     }
 }
@@ -312,7 +319,7 @@ int main(void) {
         cmocka_unit_test(a_change_ends_after_a_loss_of_power),
         cmocka_unit_test(a_node_that_starts_drops_what_it_has_given_away),
         cmocka_unit_test(a_node_with_other_partitions_than_the_map_ends_and_says_so),
-        cmocka_unit_test(the_joint_phase_waits_for_a_leaver_that_may_answer_reads_alone),
+        cmocka_unit_test(the_joint_phase_waits_for_a_leaver_that_may_be_a_quorum_alone),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -87,11 +87,28 @@ static bool is_awaited(const struct node *node, const struct map_contents *map, 
     return (!leaves && !map->is_joint) || (member != MEMBER_NONE && !is_dead(node, member));
 }
 
+/* Hints count for the quorum of the next owners. Whether dead leavers may keep all of these. */
+static bool dead_leavers_may_keep_a_write(const struct node *node, const struct map_contents *map) {
+    uint32_t keepers = 0;
+    for (uint32_t i = 0; i < map->member_count; i++) {
+        uint32_t member = member_of_id(node, map->members[i].id);
+        bool holds = false;
+        keepers += map->members[i].standing == STANDING_LEAVING && member != MEMBER_NONE &&
+                   !(has_map(node, map, member, &holds) && holds);
+    }
+    for (uint32_t i = 0; i < map->keyspace_count; i++) {
+        if (map->keyspaces[i].sloppy && keepers >= map->keyspaces[i].w)
+            return true;
+    }
+    return false;
+}
+
 static bool phase_is_over(const struct node *node, const struct map_contents *map) {
     bool *is_deaf = memory_allocate_zeroed(map->member_count, sizeof *is_deaf), is_over = true;
     for (uint32_t i = 0; i < map->member_count && is_over; i++)
         is_over = !is_awaited(node, map, i, &is_deaf[i]);
-    is_over = is_over && all_refuse_old_requests(map, is_deaf);
+    is_over = is_over && all_refuse_old_requests(map, is_deaf) &&
+              !(map->is_joint && dead_leavers_may_keep_a_write(node, map));
     memory_release(is_deaf);
     return is_over;
 }
