@@ -102,6 +102,9 @@ static void attempt(struct client *client, struct instant now, struct effects *e
  * a new one, with an id of its own: the first may still come to pass. */
 static void finish(struct client *client, bool failed, struct instant now,
                    struct effects *effects) {
+    struct written_operations *log = client->setup->log;
+    if (failed && log != NULL && log->failed_count < WRITTEN_FAILURES_MAX)
+        log->failed[log->failed_count++] = client->logged;
     if (failed && client->group->failover)
         client_change_node(client);
     if (failed && client->retries_left > 0) {

@@ -19,9 +19,11 @@
 
 /* What clients did, as a scenario can write it out: one entry for each attempt, as long as there is
  * room. */
+enum { WRITTEN_FAILURES_MAX = 64 };
 struct written_operations {
     uint32_t count, capacity;
     struct scenario_operation *operations;
+    uint32_t failed[WRITTEN_FAILURES_MAX], failed_count; /* places of the first that failed */
 };
 
 struct client_setup {

@@ -6,7 +6,8 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-enum { SEEDS_TRIED = 200 };
+/* Before a costly run is tried again, guesses get the time of a few such runs. */
+enum { SEEDS_TRIED = 200, COSTLY_NANOSECONDS = 100000000 };
 
 #define SECOND ((uint64_t)1000000000)
 
@@ -211,8 +212,29 @@ bool shrink_begin(struct shrinking *shrinking, const struct scenario *scenario) 
     struct tree *written =
         written_run(scenario, shrinking->seed, trial_operations(shrinking->laboratory), end);
     shrinking->before = size_of(written, outcome);
-    (void)shrink_try_seeds(shrinking, written, SEEDS_TRIED);
+    shrink_drop_other_limits(shrinking, written);
+    bool is_costly = outcome->cpu_nanoseconds > COSTLY_NANOSECONDS;
+    if (is_costly && shrink_guess(shrinking, written, 4 * outcome->cpu_nanoseconds, 0))
+        tree_free(written);
+    else
+        (void)shrink_try_seeds(shrinking, written, SEEDS_TRIED);
     return true;
+}
+
+struct tree *shrink_write_anew(struct shrinking *shrinking) {
+    struct buffer text = {0}, problem = {0};
+    struct outcome outcome;
+    tree_write(shrinking->tree, &text);
+    run_text(shrinking, buffer_bytes(&text), 0, &outcome);
+    struct scenario *scenario = scenario_load_bytes(buffer_bytes(&text), "case", &problem);
+    CHECK(scenario != NULL);
+    struct tree *tree = tree_copy(shrinking->tree);
+    written_operations_put(scenario, trial_operations(shrinking->laboratory),
+                           tree_find(tree, "operations"));
+    scenario_destroy(scenario);
+    buffer_deinit(&text);
+    buffer_deinit(&problem);
+    return tree;
 }
 
 static size_t text_size(const struct shrinking *shrinking) {
@@ -254,9 +276,9 @@ static void run_pass(struct shrinking *shrinking, void (*pass)(struct shrinking 
 /* Each pass makes room for the others, so they take turns for as long as the text gets shorter. */
 void shrink(struct shrinking *shrinking) {
     static void (*const PASSES[])(struct shrinking *) = {
-        shrink_limits,           shrink_chance, shrink_coarsely,       shrink_by_longer_latencies,
-        shrink_by_larger_values, shrink_parts,  shrink_by_other_seeds, shrink_times,
-        shrink_clients,          shrink_nodes,  shrink_settings,       shrink_waiting};
+        shrink_chance,           shrink_coarsely, shrink_by_guesses,     shrink_by_longer_latencies,
+        shrink_by_larger_values, shrink_parts,    shrink_by_other_seeds, shrink_times,
+        shrink_clients,          shrink_nodes,    shrink_settings,       shrink_waiting};
     size_t size = SIZE_MAX;
     while (text_size(shrinking) < size && !shrink_is_over(shrinking)) {
         size = text_size(shrinking);

@@ -74,7 +74,6 @@ struct shrink_stand shrink_stand(const struct shrinking *shrinking);
 void shrink_go_back(struct shrinking *shrinking, const struct shrink_stand *stand);
 
 void shrink_parts(struct shrinking *shrinking);    /* operations and faults (shrink_parts.c) */
-void shrink_limits(struct shrinking *shrinking);   /* of figures */
 void shrink_settings(struct shrinking *shrinking); /* whatever else the file says */
 void shrink_clients(struct shrinking *shrinking);  /* (shrink_clients.c) */
 void shrink_nodes(struct shrinking *shrinking);    /* (shrink_nodes.c) */
@@ -93,6 +92,26 @@ void shrink_to_named_keys(struct shrinking *shrinking, uint64_t seeds);
 void shrink_faults(struct shrinking *shrinking);
 void shrink_long_gaps(struct shrinking *shrinking);
 
+/* A few operations, drawn from many (shrink_guesses.c). */
+void shrink_by_guesses(struct shrinking *shrinking);
+/* `written` is the last trial, written out. So many nanoseconds go to guesses that leave the world
+ * as it is, and then to bold ones, with larger values and longer latencies. */
+bool shrink_guess(struct shrinking *shrinking, const struct tree *written, uint64_t mild,
+                  uint64_t bold);
+/* Runs the tree, and returns a copy whose operations have the times at which they began. */
+struct tree *shrink_write_anew(struct shrinking *shrinking);
+
+/* --- changes of a tree that is not tried yet -------------------------------------------------- */
+
+/* Of the limits of figures only the one that is broken stays. */
+void shrink_drop_other_limits(const struct shrinking *shrinking, struct tree *tree);
+void shrink_enlarge_values(struct tree *tree, uint32_t factor);
+/* One latency is always a part of the longest that it draws. False: it draws none. */
+enum { SHRINK_LATENCIES = 4 };
+bool shrink_prolong_latency(struct tree *tree, uint32_t which, uint64_t part);
+
+/* Whether the text has this word. */
+bool shrink_says(const char *text, const char *word);
 /* The part of an operation that says what it does, and to which key. */
 const struct tree *shrink_key_of(const struct tree *operation);
 

@@ -28,9 +28,8 @@ static void try_detour(struct shrinking *shrinking, struct tree *changed, uint64
 
 /* --- larger values ---------------------------------------------------------------------------- */
 
-static struct tree *with_larger_values(const struct tree *tree, uint32_t factor) {
-    struct tree *changed = tree_copy(tree);
-    const struct tree *operations = tree_find(changed, "operations");
+void shrink_enlarge_values(struct tree *tree, uint32_t factor) {
+    const struct tree *operations = tree_find(tree, "operations");
     for (uint32_t i = 0; operations != NULL && i < operations->count; i++) {
         struct tree *operation = operations->children[i];
         const char *before = tree_text(operation, "size");
@@ -40,13 +39,15 @@ static struct tree *with_larger_values(const struct tree *tree, uint32_t factor)
         if (tree_text(operation, "put") != NULL || tree_text(operation, "set") != NULL)
             tree_set(operation, "size", size);
     }
-    return changed;
 }
 
 /* What needs a full disk or a flush needs many writes, or a few large ones. */
 void shrink_by_larger_values(struct shrinking *shrinking) {
-    for (uint32_t factor = 64; factor > 1; factor /= 4)
-        try_detour(shrinking, with_larger_values(shrinking->tree, factor), 0);
+    for (uint32_t factor = 64; factor > 1; factor /= 4) {
+        struct tree *changed = tree_copy(shrinking->tree);
+        shrink_enlarge_values(changed, factor);
+        try_detour(shrinking, changed, 0);
+    }
 }
 
 /* --- longer latencies ------------------------------------------------------------------------- */
@@ -63,20 +64,28 @@ static uint64_t longest_in(const struct tree *tree) {
     return longest.nanoseconds;
 }
 
+bool shrink_prolong_latency(struct tree *tree, uint32_t which, uint64_t part) {
+    static const char *const PATHS[SHRINK_LATENCIES] = {
+        "disk.read_latency", "disk.write_latency", "disk.sync_latency", "network.link.latency"};
+    const struct tree *drawn = tree_find(tree, PATHS[which]);
+    if (drawn == NULL || (drawn->count == 1 && tree_text(drawn, "low") != NULL))
+        return false;
+    struct duration latency = {longest_in(drawn) / part};
+    char low[64];
+    snprintf(low, sizeof low, "%s.low", PATHS[which]);
+    tree_set(tree, PATHS[which], NULL);
+    tree_set_duration(tree, low, latency);
+    return true;
+}
+
 void shrink_by_longer_latencies(struct shrinking *shrinking) {
-    static const char *const PATHS[] = {"disk.read_latency", "disk.write_latency",
-                                        "disk.sync_latency", "network.link.latency"};
-    for (size_t i = 0; i < sizeof PATHS / sizeof PATHS[0]; i++) {
+    for (uint32_t i = 0; i < SHRINK_LATENCIES; i++) {
         for (uint64_t part = 1; part <= 16; part *= 4) {
-            const struct tree *drawn = tree_find(shrinking->tree, PATHS[i]);
-            if (drawn == NULL || (drawn->count == 1 && tree_text(drawn, "low") != NULL))
-                break;
-            char low[64];
-            snprintf(low, sizeof low, "%s.low", PATHS[i]);
             struct tree *changed = tree_copy(shrinking->tree);
-            tree_set(changed, PATHS[i], NULL);
-            tree_set_duration(changed, low, (struct duration){longest_in(drawn) / part});
-            try_detour(shrinking, changed, SHRINK_SEEDS);
+            if (shrink_prolong_latency(changed, i, part))
+                try_detour(shrinking, changed, SHRINK_SEEDS);
+            else
+                tree_free(changed);
         }
     }
 }

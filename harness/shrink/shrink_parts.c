@@ -110,8 +110,7 @@ static void reduce_list(struct shrinking *shrinking, const char *path,
     end(&items);
 }
 
-/* Whether the text has this word. */
-static bool says(const char *text, const char *word) {
+bool shrink_says(const char *text, const char *word) {
     size_t size = strlen(word);
     for (const char *at = text; size > 0 && (at = strstr(at, word)) != NULL; at += size) {
         if ((at == text || !isalnum((unsigned char)at[-1])) && !isalnum((unsigned char)at[size]))
@@ -126,7 +125,7 @@ void shrink_to_named_keys(struct shrinking *shrinking, uint64_t seeds) {
     struct tree *operations = tree_find(less, "operations");
     uint32_t before = operations == NULL ? 0 : operations->count;
     for (uint32_t i = before; i > 0; i--) {
-        if (!says(shrinking->outcome.sentence, key_of(operations->children[i - 1])))
+        if (!shrink_says(shrinking->outcome.sentence, key_of(operations->children[i - 1])))
             tree_remove(operations, i - 1);
     }
     if (before > 0 && operations->count > 0 && operations->count < before)
@@ -140,8 +139,15 @@ void shrink_faults(struct shrinking *shrinking) {
 }
 
 /* A limit that asks for so many operations would be broken first, and hide the failure. */
-void shrink_limits(struct shrinking *shrinking) {
-    reduce_list(shrinking, "expect.figures", NULL);
+void shrink_drop_other_limits(const struct shrinking *shrinking, struct tree *tree) {
+    struct tree *limits = tree_find(tree, "expect.figures");
+    const struct reason *reason = &shrinking->outcome.reason;
+    for (uint32_t i = limits == NULL ? 0 : limits->count; i-- > 0;) {
+        const char *figure = tree_text(limits->children[i], "figure");
+        struct bytes broken = bytes_of(reason->what, strcspn(reason->what, " "));
+        if (reason->is_check || !bytes_equal(broken, bytes_of_text(figure)))
+            tree_remove(limits, i);
+    }
 }
 
 void shrink_parts(struct shrinking *shrinking) {
@@ -157,7 +163,7 @@ void shrink_parts(struct shrinking *shrinking) {
 /* A crash without them takes the power away, and a fault never ends: that is more than the run had,
  * and may break what is sound. */
 static bool spares_cluster(const struct items *items, const char *key) {
-    return items->shrinking->passes_with == NULL && says("how for", key);
+    return items->shrinking->passes_with == NULL && shrink_says("how for", key);
 }
 
 /* Each key and each entry so deep below this node that may be missing. */
@@ -170,7 +176,7 @@ static void add_keys(struct items *items, const struct tree *tree, uint32_t at, 
         const struct tree *child = tree->children[i];
         bool may_go = child->key == NULL
                           ? child->kind == TREE_MAPPING
-                          : !says(NEEDED, child->key) && !spares_cluster(items, child->key);
+                          : !shrink_says(NEEDED, child->key) && !spares_cluster(items, child->key);
         if (depth == 1 && may_go)
             items->item_of[at] = items->count++;
         if (depth > 1)

@@ -1,6 +1,5 @@
 /* Makes times short and round. */
 #include "engine/base/list.h"
-#include "engine/base/quantity.h"
 #include "harness/shrink/shrink.h"
 #include "harness/shrink/written_run.h"
 
@@ -11,14 +10,6 @@
 
 static const char *const LISTS[] = {"operations", "faults"};
 enum { LIST_COUNT = 2, ENTRIES_MAX = 30 };
-
-static uint64_t time_under(const struct tree *tree, const char *key) {
-    const char *text = tree_text(tree, key);
-    struct duration time = {0};
-    if (text != NULL && !quantity_parse_duration(bytes_of_text(text), &time))
-        return 0;
-    return time.nanoseconds;
-}
 
 static void set_time(struct tree *tree, const char *key, uint64_t nanoseconds) {
     tree_set_duration(tree, key, (struct duration){nanoseconds});
@@ -50,13 +41,13 @@ static struct tree *with_cut(const struct tree *tree, const struct cut *cut) {
         const struct tree *list = tree_find(changed, LISTS[i]);
         for (uint32_t j = 0; list != NULL && j < list->count; j++) {
             struct tree *entry = list->children[j];
-            uint64_t at = time_under(entry, "at"), lasts = time_under(entry, "for");
+            uint64_t at = tree_nanoseconds(entry, "at"), lasts = tree_nanoseconds(entry, "for");
             set_time(entry, "at", moved(cut, at));
             if (lasts > 0)
                 set_time(entry, "for", moved(cut, at + lasts) - moved(cut, at));
         }
     }
-    set_time(changed, "duration", moved(cut, time_under(changed, "duration")));
+    set_time(changed, "duration", moved(cut, tree_nanoseconds(changed, "duration")));
     return changed;
 }
 
@@ -70,12 +61,12 @@ typedef LIST_OF(uint64_t) moment_list;
 /* When anything begins or ends, in order, from 0 to the whole duration. */
 static void list_moments(const struct tree *tree, moment_list *moments) {
     *LIST_ADD(moments) = 0;
-    *LIST_ADD(moments) = time_under(tree, "duration");
+    *LIST_ADD(moments) = tree_nanoseconds(tree, "duration");
     for (size_t i = 0; i < LIST_COUNT; i++) {
         const struct tree *list = tree_find(tree, LISTS[i]);
         for (uint32_t j = 0; list != NULL && j < list->count; j++) {
-            uint64_t at = time_under(list->children[j], "at");
-            uint64_t lasts = time_under(list->children[j], "for");
+            uint64_t at = tree_nanoseconds(list->children[j], "at");
+            uint64_t lasts = tree_nanoseconds(list->children[j], "for");
             *LIST_ADD(moments) = at;
             if (lasts > 0)
                 *LIST_ADD(moments) = at + lasts;
@@ -120,7 +111,7 @@ static struct tree *entry_at(const struct tree *tree, uint32_t number, struct tr
 }
 
 static void delay(struct tree *tree, const char *key, uint64_t by) {
-    set_time(tree, key, time_under(tree, key) + by);
+    set_time(tree, key, tree_nanoseconds(tree, key) + by);
 }
 
 /* Without one entry, and with another so much later than the rest, or earlier. */
@@ -162,7 +153,7 @@ void shrink_waiting(struct shrinking *shrinking) {
 /* --- round numbers ---------------------------------------------------------------------------- */
 
 static bool round_time(struct tree *tree, const char *key, uint64_t unit) {
-    uint64_t time = time_under(tree, key);
+    uint64_t time = tree_nanoseconds(tree, key);
     uint64_t rounded = (time + unit / 2) / unit * unit;
     if (time == 0 || rounded == time)
         return false;
@@ -179,8 +170,8 @@ static bool round_entry(struct tree *entry, uint64_t unit) {
 static bool is_in_order(const struct tree *tree) {
     const struct tree *operations = tree_find(tree, "operations");
     for (uint32_t i = 1; operations != NULL && i < operations->count; i++) {
-        if (time_under(operations->children[i - 1], "at") >
-            time_under(operations->children[i], "at"))
+        if (tree_nanoseconds(operations->children[i - 1], "at") >
+            tree_nanoseconds(operations->children[i], "at"))
             return false;
     }
     return true;

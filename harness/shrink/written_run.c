@@ -16,6 +16,14 @@ void tree_set_duration(struct tree *tree, const char *key, struct duration durat
     buffer_deinit(&text);
 }
 
+uint64_t tree_nanoseconds(const struct tree *tree, const char *key) {
+    const char *text = tree_text(tree, key);
+    struct duration time = {0};
+    if (text != NULL && !quantity_parse_duration(bytes_of_text(text), &time))
+        return 0;
+    return time.nanoseconds;
+}
+
 static void set_number(struct tree *tree, const char *key, uint64_t number) {
     char text[24];
     snprintf(text, sizeof text, "%llu", (unsigned long long)number);
@@ -62,6 +70,14 @@ static struct tree *write_operation(const struct scenario *scenario,
     return tree;
 }
 
+void written_operations_put(const struct scenario *scenario, const struct written_operations *log,
+                            struct tree *list) {
+    while (list->count > 0)
+        tree_remove(list, list->count - 1);
+    for (uint32_t i = 0; i < log->count; i++)
+        tree_append(list, write_operation(scenario, &log->operations[i]));
+}
+
 struct tree *written_run(const struct scenario *scenario, uint64_t seed,
                          const struct written_operations *log, struct instant end) {
     static const char *const KEPT[] = {"name",    "duration", "converge_within",
@@ -78,8 +94,7 @@ struct tree *written_run(const struct scenario *scenario, uint64_t seed,
     struct tree *faults = tree_new(TREE_LIST, "faults", NULL);
     if (scenario->group_count > 0)
         write_clients(scenario, tree_find(from, "clients"), clients);
-    for (uint32_t i = 0; i < log->count; i++)
-        tree_append(operations, write_operation(scenario, &log->operations[i]));
+    written_operations_put(scenario, log, operations);
     struct run *run = run_create(scenario, seed);
     write_faults(scenario, tree_find(from, "faults"), run_schedule(run), end, faults);
     run_destroy(run);

@@ -18,6 +18,10 @@
 struct tree *written_run(const struct scenario *scenario, uint64_t seed,
                          const struct written_operations *log, struct instant end);
 
+/* In the place of those that the list has. */
+void written_operations_put(const struct scenario *scenario, const struct written_operations *log,
+                            struct tree *list);
+
 /* Appends to the list what the faults of this seed came to (written_faults.c). */
 struct schedule;
 void write_faults(const struct scenario *scenario, const struct tree *faults,
@@ -25,5 +29,7 @@ void write_faults(const struct scenario *scenario, const struct tree *faults,
 
 /* Puts a duration, as short as it can be written. */
 void tree_set_duration(struct tree *tree, const char *key, struct duration duration);
+/* Of the duration under a key; 0 when there is none. */
+uint64_t tree_nanoseconds(const struct tree *tree, const char *key);
 
 #endif
