@@ -53,6 +53,8 @@
     X("coordinator_check.c", node->budget.asked++)                                                 \
     X("coordinator_check.c", deadlines_cancel(&node->deadlines, &request->timer))                  \
     X("coordinator_check.c", request->answers++)                                                   \
+    X("coordinator_check.c", request->primary_answers++)                                           \
+    X("coordinator_check.c", request->durable_answers += 2)                                        \
     X("coordinator_check.c", request->slots[2].stands_for = 3)                                     \
     X("clients_check.c", session->is_running = true)                                               \
     X("clients_check.c", session->wait = SESSION_WAITS_FOR_ROOM)                                   \

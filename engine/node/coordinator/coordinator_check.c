@@ -7,16 +7,29 @@ struct counted {
     uint64_t tail_bytes, asked_bytes;
 };
 
-static void check_slots(const struct request *request) {
-    uint32_t answered = 0;
-    CHECK(request->slot_count <= REQUEST_SLOTS_MAX);
+/* Quorums are judged by these counts, so each answer is in them once. This node's own sync has no
+ * slot. */
+static void check_answers(const struct request *request) {
+    uint32_t answers = 0, primary = 0, durable = 0;
     for (uint32_t i = 0; i < request->slot_count; i++) {
-        CHECK(request->slots[i].stands_for == i || request->slots[i].stands_for < request->n);
-        answered += request->slots[i].state == SLOT_ANSWERED &&
-                    request_slot_counts(request, &request->slots[i]);
+        const struct request_slot *slot = &request->slots[i];
+        if (slot->state != SLOT_ANSWERED || !request_slot_counts(request, slot))
+            continue;
+        answers += !slot->keeps_nothing;
+        primary += i < request->n;
+        durable += slot->is_durable;
     }
-    if (request->kind == REQUEST_PUT && request->phase == REQUEST_COLLECTING)
-        CHECK(request->answers == answered);
+    uint32_t own = request->own_is_durable && !request->awaits_own_durability;
+    CHECK(request->answers == answers && request->primary_answers == primary);
+    CHECK(request->durable_answers >= durable && request->durable_answers <= durable + own);
+}
+
+static void check_slots(const struct request *request) {
+    CHECK(request->slot_count <= REQUEST_SLOTS_MAX);
+    for (uint32_t i = 0; i < request->slot_count; i++)
+        CHECK(request->slots[i].stands_for == i || request->slots[i].stands_for < request->n);
+    if (request->phase == REQUEST_COLLECTING)
+        check_answers(request);
 }
 
 /* Whatever becomes of its replicas, a request ends at its deadline at the latest. */

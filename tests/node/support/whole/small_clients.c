@@ -1,5 +1,7 @@
 #include "tests/node/support/whole/small_cluster_parts.h"
 
+#include "engine/node/client/resp.h"
+
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stdio.h>
@@ -7,25 +9,10 @@
 /* cmocka wants these before it. */
 #include <cmocka.h>
 
-static void put_command(struct buffer *to, va_list words) {
-    char line[32];
-    struct buffer body = {0};
-    uint32_t count = 0;
-    for (const char *word = va_arg(words, const char *); word != NULL;
-         word = va_arg(words, const char *)) {
-        (void)snprintf(line, sizeof line, "$%zu\r\n", strlen(word));
-        buffer_append(&body, bytes_of_text(line));
-        buffer_append(&body, bytes_of_text(word));
-        buffer_append(&body, bytes_of_text("\r\n"));
-        count++;
-    }
-    (void)snprintf(line, sizeof line, "*%u\r\n", count);
-    buffer_append(to, bytes_of_text(line));
-    buffer_append(to, buffer_bytes(&body));
-    buffer_deinit(&body);
-}
+enum { WORDS_MAX = 32 };
 
-static void send_command(struct small_cluster *cluster, uint32_t index, va_list words) {
+void small_cluster_send_words(struct small_cluster *cluster, uint32_t index,
+                              const struct bytes *words, uint32_t count) {
     struct small_node *small = &cluster->nodes[index];
     assert_non_null(small->node);
     if (small->client.value == 0) {
@@ -34,7 +21,19 @@ static void send_command(struct small_cluster *cluster, uint32_t index, va_list 
     }
     struct queued_event *queued = small_queue_add(cluster, index, EVENT_LINK_BYTES);
     queued->event.link = small->client;
-    put_command(&queued->bytes, words);
+    resp_put_array(&queued->bytes, count);
+    for (uint32_t i = 0; i < count; i++)
+        resp_put_bulk(&queued->bytes, words[i]);
+}
+
+static void send_command(struct small_cluster *cluster, uint32_t index, va_list texts) {
+    struct bytes words[WORDS_MAX];
+    uint32_t count = 0;
+    for (const char *text; (text = va_arg(texts, const char *)) != NULL;) {
+        assert_true(count < WORDS_MAX);
+        words[count++] = bytes_of_text(text);
+    }
+    small_cluster_send_words(cluster, index, words, count);
 }
 
 static struct bytes take_line(struct reader *reader) {

@@ -62,6 +62,8 @@ void small_cluster_freeze(struct small_cluster *cluster, uint32_t node, bool fro
 void small_cluster_set_clock(struct small_cluster *cluster, uint32_t node, int64_t offset);
 /* Disk operations of the node wait until released. */
 void small_cluster_hold_disk(struct small_cluster *cluster, uint32_t node, bool held);
+/* The same for syncs of files alone: what is written stays in the cache of the system. */
+void small_cluster_hold_syncs(struct small_cluster *cluster, uint32_t node, bool held);
 /* Flips a bit in every `distance` bytes of the node's files of this kind, from `from` on. Returns
  * how many files there were. */
 uint32_t small_cluster_damage(struct small_cluster *cluster, uint32_t node, enum file_kind kind,
@@ -83,6 +85,9 @@ void small_cluster_run_events(struct small_cluster *cluster, uint32_t count);
 const char *small_cluster_ask(struct small_cluster *cluster, uint32_t node, ...);
 /* The same without waiting; take the reply later. */
 void small_cluster_send(struct small_cluster *cluster, uint32_t node, ...);
+/* The same for words that may have any bytes. */
+void small_cluster_send_words(struct small_cluster *cluster, uint32_t node,
+                              const struct bytes *words, uint32_t count);
 const char *small_cluster_reply(struct small_cluster *cluster, uint32_t node);
 /* The first element of an array reply: DGET's context. */
 const char *small_cluster_context(struct small_cluster *cluster, uint32_t node, const char *key);

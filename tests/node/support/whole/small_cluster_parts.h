@@ -48,7 +48,7 @@ struct small_node {
     struct node_config config;
     uint32_t life;
     uint64_t links_accepted;
-    bool disk_is_held, disk_is_broken, memory_is_short, is_frozen;
+    bool disk_is_held, syncs_are_held, disk_is_broken, memory_is_short, is_frozen;
     int64_t clock_offset; /* milliseconds */
     uint32_t disk_changes;
     struct memory_file files[FILES_MAX], saved[FILES_MAX];

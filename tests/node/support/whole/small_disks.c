@@ -209,6 +209,10 @@ void small_cluster_hold_disk(struct small_cluster *cluster, uint32_t node, bool 
     cluster->nodes[node].disk_is_held = held;
 }
 
+void small_cluster_hold_syncs(struct small_cluster *cluster, uint32_t node, bool held) {
+    cluster->nodes[node].syncs_are_held = held;
+}
+
 void small_disk_free(struct small_node *small) {
     for (uint32_t i = 0; i < FILES_MAX; i++) {
         buffer_deinit(&small->files[i].bytes);
