@@ -334,7 +334,11 @@ static void of_three_the_one_that_differs_refuses_and_names_the_difference(void 
     const char *reply = small_cluster_ask(cluster, 2, "GET", "key:1", NULL);
     assert_true(begins_with(reply, "-UNAVAILABLE"));
     assert_non_null(strstr(reply, "has partitions: 16, this node 32"));
-    assert_true(begins_with(small_cluster_ask(cluster, 2, "SET", "k", "v", NULL), "-UNAVAILABLE"));
+    static const char *const OTHERS[][3] = {{"SET", "k", "v"}, {"DEL", "k"}, {"SCAN", "0"}};
+    for (uint32_t i = 0; i < 3; i++) {
+        reply = small_cluster_ask(cluster, 2, OTHERS[i][0], OTHERS[i][1], OTHERS[i][2], NULL);
+        assert_true(begins_with(reply, "-UNAVAILABLE") && strstr(reply, "other settings") != NULL);
+    }
     assert_non_null(strstr(small_cluster_ask(cluster, 2, "INFO", NULL), "serves_clients:no"));
     for (uint32_t i = 0; i < 2; i++) {
         assert_int_equal(count_keys(cluster, i, KEYS), KEYS);

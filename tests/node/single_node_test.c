@@ -131,6 +131,33 @@ static void a_scan_visits_every_key_once(void **state) {
     small_cluster_destroy(cluster);
 }
 
+static void a_deleted_key_is_in_no_answer(void **state) {
+    (void)state;
+    struct small_cluster *cluster = one_node(STORE_SYNC_NEVER);
+    assert_string_equal(small_cluster_ask(cluster, 0, "MSET", "a", "v", "b", "v", NULL), "+OK");
+    assert_string_equal(small_cluster_ask(cluster, 0, "DEL", "a", NULL), ":1");
+    assert_string_equal(small_cluster_ask(cluster, 0, "SCAN", "0", NULL), "[0, [b]]");
+    assert_string_equal(small_cluster_ask(cluster, 0, "SCAN", "0", "HELD", NULL), "[0, [b]]");
+    assert_string_equal(small_cluster_ask(cluster, 0, "MGET", "a", "b", NULL), "[(nil), v]");
+    assert_string_equal(small_cluster_ask(cluster, 0, "EXISTS", "a", "b", NULL), ":1");
+    small_cluster_destroy(cluster);
+}
+
+static void a_checkpoint_is_there_from_its_answer_until_its_own_number_is_removed(void **state) {
+    (void)state;
+    struct small_cluster *cluster = one_node(STORE_SYNC_NEVER);
+    assert_string_equal(small_cluster_ask(cluster, 0, "SET", "k", "v", NULL), "+OK");
+    assert_string_equal(small_cluster_ask(cluster, 0, "SAVE", NULL), "+OK");
+    small_cluster_crash(cluster, 0, LOSE_UNSYNCED);
+    small_cluster_start_all(cluster);
+    static const char *const NUMBERS[] = {"2", "4294967297", "1"};
+    for (uint32_t i = 0; i < 3; i++)
+        assert_int_equal(
+            small_cluster_ask(cluster, 0, "DCHECKPOINT", "REMOVE", NUMBERS[i], NULL)[0],
+            i == 2 ? '+' : '-');
+    small_cluster_destroy(cluster);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_value_that_was_set_is_read_back),
@@ -140,6 +167,8 @@ int main(void) {
         cmocka_unit_test(a_node_that_is_stopped_while_it_starts_ends_and_keeps_everything),
         cmocka_unit_test(a_broken_disk_fails_the_write_and_halts_the_node),
         cmocka_unit_test(a_scan_visits_every_key_once),
+        cmocka_unit_test(a_deleted_key_is_in_no_answer),
+        cmocka_unit_test(a_checkpoint_is_there_from_its_answer_until_its_own_number_is_removed),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -99,7 +99,8 @@ static void a_context_that_fails_its_check_writes_nothing(void **state) {
                    context_in(transcript_reply(&client, "DSET k \"\" v\r\n")));
     uint64_t before = fake_core_operation_count(client.core);
     static const char *const WRONG[] = {"DSET other %s v\r\n", "DSET k %sA v\r\n",
-                                        "DSET k x%s v\r\n", "DDEL other %s\r\n", "DDEL k %s!\r\n"};
+                                        "DSET k x%s v\r\n",    "DDEL other %s\r\n",
+                                        "DDEL k %s!\r\n",      "DSET k %.1s v\r\n"};
     for (size_t i = 0; i < sizeof WRONG / sizeof WRONG[0]; i++) {
         const char *reply = reply_with(&client, WRONG[i], context);
         assert_true(bytes_start_with(bytes_of_text(reply), bytes_of_text("-BADCONTEXT ")));
@@ -132,12 +133,96 @@ static void quorums_that_make_no_sense_are_refused(void **state) {
         "DGET k R\r\n",          "DGET k R 0\r\n",           "DGET k R 4\r\n",
         "DGET k W 1\r\n",        "DGET k R 1 R 1\r\n",       "DGET k R -1\r\n",
         "DSET k \"\" v R 1\r\n", "DSET k \"\" v W 1 PW\r\n", "DSET k \"\" v DW 4\r\n",
-        "DDEL k \"\" W 255\r\n", "DDEL k \"\" X 1\r\n",
+        "DDEL k \"\" W 255\r\n", "DDEL k \"\" X 1\r\n",      "DGET lone:k R 2\r\n",
     };
     for (size_t i = 0; i < sizeof WRONG / sizeof WRONG[0]; i++)
         transcript_says_begin(&client, WRONG[i], "-ERR the option '");
     assert_int_equal(fake_core_operation_count(client.core), 0);
     transcript_close(&client);
+}
+
+/* The reply to a command with the word in the place of each @. */
+static const char *reply_about(struct transcript *client, const char *command, const char *word) {
+    struct buffer text = {0};
+    for (const char *at = command; *at != 0; at++)
+        buffer_append(&text, *at == '@' ? bytes_of_text(word) : bytes_of(at, 1));
+    buffer_append(&text, bytes_of("\r\n", 3));
+    const char *reply = transcript_reply(client, (const char *)text.data);
+    buffer_deinit(&text);
+    return reply;
+}
+
+/* Only its place makes a word an option. */
+static void every_word_can_be_a_key_and_a_value(void **state) {
+    (void)state;
+    static const char *const WORDS[] = {"SIBLINGS", "siblings", "W",     "DW",      "PW",   "R",
+                                        "PR",       "1",        "NX",    "EX",      "HELD", "EXEC",
+                                        "MULTI",    "POST",     "Host:", "HTTP/1.1"};
+    /* A write, how its reply begins, and whether the key has the word afterwards. */
+    static const struct {
+        const char *command, *reply;
+        bool sets;
+    } WRITES[] = {
+        {"SET @ @", "+OK", true},
+        {"MSET @ @", "+OK", true},
+        {"DSET @ \"\" @", "$", true},
+        {"DSET @ \"\" @ W 1", "$", true},
+        {"DSET @ \"\" @ SIBLINGS", "*2", true},
+        {"DSET @ \"\" @ W 1 SIBLINGS", "*2", true},
+        {"DDEL @ \"\"", "$", false},
+        {"DDEL @ \"\" SIBLINGS", "*2", false},
+        {"DDEL @ \"\" W 1 SIBLINGS", "*2", false},
+        {"DEL @", ":0", false},
+    };
+    for (size_t i = 0; i < sizeof WORDS / sizeof WORDS[0]; i++) {
+        char value[32];
+        (void)snprintf(value, sizeof value, "$%zu\r\n%s\r\n", strlen(WORDS[i]), WORDS[i]);
+        for (size_t j = 0; j < sizeof WRITES / sizeof WRITES[0]; j++) {
+            struct transcript client = transcript_open(&USUAL);
+            const char *reply = reply_about(&client, WRITES[j].command, WORDS[i]);
+            if (strncmp(reply, WRITES[j].reply, strlen(WRITES[j].reply)) != 0)
+                fail_msg("%s with %s is answered by %s", WRITES[j].command, WORDS[i], reply);
+            assert_string_equal(reply_about(&client, "GET @", WORDS[i]),
+                                WRITES[j].sets ? value : "$-1\r\n");
+            assert_int_equal(strstr(reply_about(&client, "DGET @", WORDS[i]), value) != NULL,
+                             WRITES[j].sets);
+            transcript_close(&client);
+        }
+    }
+}
+
+/* Any two writes, each of which may end in doubt: then only one node may have it. */
+static void wait_tells_the_fewest_copies_of_the_writes_before_it(void **state) {
+    (void)state;
+    static const struct {
+        const char *command;
+        uint32_t copies;
+    } WRITES[] = {
+        {"SET k v\r\n", 2},
+        {"SET lone:k v\r\n", 1},
+        {"MSET a v b v\r\n", 2},
+        {"DEL k lone:k\r\n", 1},
+        {"DSET k \"\" v W 3\r\n", 3},
+        {"DDEL k \"\" W 1\r\n", 1},
+        {"DSET k \"\" v SIBLINGS\r\n", 2},
+    };
+    enum { KINDS = 2 * sizeof WRITES / sizeof WRITES[0] };
+    for (uint32_t i = 0; i < KINDS * KINDS; i++) {
+        struct transcript client = transcript_open(&(struct fake_options){.member_count = 3});
+        uint32_t kinds[] = {i / KINDS, i % KINDS}, fewest = 3;
+        for (uint32_t j = 0; j < 2; j++) {
+            bool fails = kinds[j] % 2 == 1;
+            uint32_t copies = fails ? 1 : WRITES[kinds[j] / 2].copies;
+            fake_core_fail(client.core, 0, fails ? OPERATION_IN_DOUBT : OPERATION_OK, "");
+            (void)transcript_reply(&client, WRITES[kinds[j] / 2].command);
+            fewest = copies < fewest ? copies : fewest;
+        }
+        assert_int_equal(transcript_reply(&client, "WAIT 2 0\r\n")[1], '0' + fewest - 1);
+        transcript_close(&client);
+    }
+    struct transcript alone = transcript_open(&USUAL);
+    transcript_says(&alone, "SET k v\r\nWAIT 1 0\r\n", "+OK\r\n:0\r\n");
+    transcript_close(&alone);
 }
 
 int main(void) {
@@ -149,6 +234,8 @@ int main(void) {
         cmocka_unit_test(a_context_that_fails_its_check_writes_nothing),
         cmocka_unit_test(quorums_may_be_asked_for),
         cmocka_unit_test(quorums_that_make_no_sense_are_refused),
+        cmocka_unit_test(every_word_can_be_a_key_and_a_value),
+        cmocka_unit_test(wait_tells_the_fewest_copies_of_the_writes_before_it),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -175,6 +175,7 @@ static void a_scan_walks_over_every_key(void **state) {
     (void)fake_core_output(client.core, 1);
     transcript_says(&client, "SCAN 0 MATCH *:1\r\n",
                     "*2\r\n$1\r\n0\r\n*2\r\n$3\r\na:1\r\n$3\r\nb:1\r\n");
+    transcript_says(&client, "SCAN 0 MATCH A*\r\n", "*2\r\n$1\r\n0\r\n*0\r\n");
     transcript_says(&client, "SCAN 0 TYPE string COUNT 1\r\nSCAN 0 TYPE hash COUNT 3\r\n",
                     "*2\r\n$1\r\n1\r\n*1\r\n$3\r\na:1\r\n*2\r\n$1\r\n3\r\n*0\r\n");
     transcript_says(&client, "SCAN x\r\nSCAN 0 COUNT 0\r\nSCAN 0 MATCH\r\nSCAN 0 COUNT x\r\n",
