@@ -108,9 +108,11 @@ static void check_scan(struct fixture *fixture) {
 
 /* The keys from the last down, as they were when the cursor was opened, while all of them are
  * written anew. */
-static void check_reverse_snapshot(struct fixture *fixture) {
+static void check_reverse_snapshot(struct fixture *fixture, struct blocking_snapshot *given) {
     struct store_range range = {.reverse = true};
-    struct blocking_cursor *cursor = blocking_cursor_open(fixture->place.store, &range, true);
+    struct blocking_cursor *cursor = given != NULL
+                                         ? blocking_snapshot_cursor(given, &range)
+                                         : blocking_cursor_open(fixture->place.store, &range, true);
     uint32_t seen[KEYS];
     memcpy(seen, fixture->version, sizeof seen);
     char key[LIBRARY_KEY_SIZE], expected[VALUE_SIZE + 1];
@@ -130,9 +132,13 @@ static void check_reverse_snapshot(struct fixture *fixture) {
 static void a_cursor_with_a_snapshot_does_not_see_later_writes(void **state) {
     struct fixture *fixture = *state;
     write_rounds(fixture, ROUNDS);
-    check_reverse_snapshot(fixture);
+    check_reverse_snapshot(fixture, NULL);
     check_keys(fixture);
-    check_reverse_snapshot(fixture);
+    check_reverse_snapshot(fixture, NULL);
+    write_rounds(fixture, 1);
+    struct blocking_snapshot *snapshot = blocking_snapshot_acquire(fixture->place.store);
+    check_reverse_snapshot(fixture, snapshot);
+    blocking_snapshot_release(snapshot);
 }
 
 static void a_clean_close_keeps_every_write(void **state) {

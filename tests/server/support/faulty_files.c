@@ -151,6 +151,18 @@ static size_t copy_of(ino_t inode) {
     return at;
 }
 
+/* Also through a descriptor that is open for writing only. */
+static bool read_whole(int descriptor, uint8_t *bytes, off_t size) {
+    if (syscall(SYS_pread64, descriptor, bytes, size, 0L) == size)
+        return true;
+    char link[32];
+    snprintf(link, sizeof link, "/proc/self/fd/%d", descriptor);
+    long other = syscall(SYS_openat, AT_FDCWD, link, O_RDONLY | O_CLOEXEC);
+    bool is_read = syscall(SYS_pread64, other, bytes, size, 0L) == size;
+    syscall(SYS_close, other);
+    return is_read;
+}
+
 static void keep_copy(int descriptor) {
     struct stat facts;
     if (fstat(descriptor, &facts) != 0)
@@ -161,8 +173,7 @@ static void keep_copy(int descriptor) {
     copies[at].inode = facts.st_ino;
     copies[at].size = facts.st_size;
     copies[at].bytes = malloc((size_t)facts.st_size + 1);
-    if (copies[at].bytes != NULL &&
-        syscall(SYS_pread64, descriptor, copies[at].bytes, facts.st_size, 0L) != facts.st_size)
+    if (copies[at].bytes != NULL && !read_whole(descriptor, copies[at].bytes, facts.st_size))
         abort();
     pthread_mutex_unlock(&mutex);
 }
