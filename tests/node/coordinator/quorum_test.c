@@ -350,12 +350,46 @@ static void a_write_keeps_its_quorums_when_a_move_begins_meanwhile(void **state)
     sweep(SILENT_BEFORE_MOVE);
 }
 
+/* The first round is on the disk of the owner that mints. The second one is on one other disk, and
+ * then on its own: that makes two. */
+static void the_own_sync_of_a_first_round_does_not_count_in_the_second(void **state) {
+    (void)state;
+    static const struct setting ALL_DISKS = {{.n = "3", .r = "1", .w = "1", .dw = "3"},
+                                             {.n = "3", .r = "2", .w = "1", .dw = "3"},
+                                             MOVING_FILLING};
+    trial = (struct trial){.setting = &ALL_DISKS, .failure = SILENT_BEFORE_MOVE};
+    create();
+    struct small_cluster *cluster = trial.cluster;
+    uint32_t mints = small_cluster_owner(cluster, "k", 0),
+             second = small_cluster_owner(cluster, "k", 1),
+             third = small_cluster_owner(cluster, "k", 2);
+    /* The other two get a write with a later timestamp, and the first hears nothing of it. */
+    for (uint32_t node = 0; node < NODES; node++)
+        small_cluster_stall(cluster, node, mints, true);
+    small_cluster_set_clock(cluster, second, 500);
+    assert_true(small_cluster_ask(cluster, second, "DSET", "k", "", "old", "DW", "2", NULL)[0] !=
+                '-');
+    small_cluster_send(cluster, mints, "SET", "k", "new", NULL);
+    small_cluster_run(cluster, duration_of_milliseconds(1));
+    small_cluster_hold_disk(cluster, third, true);
+    small_cluster_hold_syncs(cluster, mints, true);
+    for (uint32_t node = 0; node < NODES; node++)
+        small_cluster_stall(cluster, node, mints, false);
+    small_cluster_run(cluster, duration_of_milliseconds(1));
+    assert_true(request_at(small_cluster_node(cluster, mints), 0)->is_second);
+    propose(second, NULL);
+    small_cluster_hold_syncs(cluster, mints, false);
+    assert_int_equal(small_cluster_reply(cluster, mints)[0], '-');
+    small_cluster_destroy(cluster);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_request_succeeds_if_and_only_if_enough_owners_are_up),
         cmocka_unit_test(a_silent_owner_counts_for_no_quorum),
         cmocka_unit_test(a_write_whose_owner_ends_meanwhile_is_not_called_unwritten),
         cmocka_unit_test(a_write_keeps_its_quorums_when_a_move_begins_meanwhile),
+        cmocka_unit_test(the_own_sync_of_a_first_round_does_not_count_in_the_second),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
