@@ -114,6 +114,7 @@ static void begin_second_round(struct node *node, struct request *request) {
     buffer_clear(&request->object);
     request->answers = 0;
     request->durable_answers = 0;
+    request->own_is_durable = false;
     request->primary_answers = 0;
     request->slot_count = 0;
     request->next_fallback = request->n;
