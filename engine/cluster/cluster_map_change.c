@@ -90,11 +90,20 @@ static bool plan_is_sound(const struct cluster_map *map, struct buffer *problem)
     return sound;
 }
 
-struct cluster_map *cluster_map_stage(const struct cluster_map *map,
-                                      const struct map_change *change, struct buffer *problem) {
+/* `dropped`: what is staged of the member with this name is left out; null: nothing is. */
+static struct cluster_map *stage(const struct cluster_map *map, const struct map_change *change,
+                                 const struct bytes *dropped, struct buffer *problem) {
     if (!plan_is_sound(map, problem))
         return NULL;
     struct map_contents draft = map_draft_of(map);
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < draft.staged_count; i++) {
+        const struct map_change *old = &draft.staged[i];
+        struct bytes name = old->kind == MAP_ADD ? old->member.name : old->name;
+        if (dropped == NULL || !bytes_equal(name, *dropped))
+            draft.staged[kept++] = *old;
+    }
+    draft.staged_count = kept;
     struct map_change *staged = &draft.staged[draft.staged_count++];
     *staged = *change;
     staged->member.standing = STANDING_JOINING;
@@ -106,6 +115,17 @@ struct cluster_map *cluster_map_stage(const struct cluster_map *map,
         return next;
     cluster_map_destroy(next);
     return NULL;
+}
+
+struct cluster_map *cluster_map_stage(const struct cluster_map *map,
+                                      const struct map_change *change, struct buffer *problem) {
+    return stage(map, change, NULL, problem);
+}
+
+struct cluster_map *cluster_map_stage_anew(const struct cluster_map *map,
+                                           const struct map_change *change,
+                                           struct buffer *problem) {
+    return stage(map, change, &change->member.name, problem);
 }
 
 struct cluster_map *cluster_map_cancel(const struct cluster_map *map, struct buffer *problem) {

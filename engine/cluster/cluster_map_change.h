@@ -31,6 +31,10 @@ MUST_USE struct cluster_map *cluster_map_found(const struct map_contents *foundi
 MUST_USE struct cluster_map *cluster_map_stage(const struct cluster_map *map,
                                                const struct map_change *change,
                                                struct buffer *problem);
+/* The same for a change that brings a newcomer, instead of all that is staged of that newcomer. */
+MUST_USE struct cluster_map *cluster_map_stage_anew(const struct cluster_map *map,
+                                                    const struct map_change *change,
+                                                    struct buffer *problem);
 MUST_USE struct cluster_map *cluster_map_cancel(const struct cluster_map *map,
                                                 struct buffer *problem);
 /* False while the last change is about to end. But it may be a lost member that it waits for, so

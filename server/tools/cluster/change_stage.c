@@ -22,12 +22,12 @@ static const struct map_member *find(const struct cluster_map *map, const char *
 }
 
 /* The planned change that brings this newcomer, or null. */
-static const struct map_member *find_planned(const struct map_contents *map, const char *name) {
+static const struct map_change *find_planned(const struct map_contents *map, const char *name) {
     for (uint32_t i = 0; i < map->staged_count; i++) {
         const struct map_change *change = &map->staged[i];
         if ((change->kind == MAP_ADD || change->kind == MAP_REPLACE) &&
             bytes_equal(change->member.name, bytes_of_text(name)))
-            return &change->member;
+            return change;
     }
     return NULL;
 }
@@ -86,41 +86,15 @@ static struct cluster_map *give_up(const struct cluster_map *map, const char *na
     return cluster_map_stage(map, &change, problem);
 }
 
-/* A node that was started with --join has planned itself: then its addresses are known. */
-static struct cluster_map *bring(const struct cluster_map *map,
-                                 const struct change_request *request, const char *name,
-                                 struct buffer *problem) {
-    bool replaces = request->kind == MAP_REPLACE;
-    const struct map_member *planned = find_planned(cluster_map_contents(map), name);
-    if (planned != NULL && !agrees(request, planned))
-        return refuse(problem, name,
-                      " is planned already, but with other addresses, weight or place: `dunlin "
-                      "cluster plan` shows them, `dunlin cluster cancel` drops the plan");
-    if (planned != NULL)
-        return replaces ? remove_member(map, request->name, problem) : NULL;
-    if (find(map, name) != NULL)
-        return refuse(problem, name, " is a member already");
-    if (request->peers == NULL || request->clients == NULL)
-        return refuse(problem, name,
-                      " is not known yet: give its addresses with --peers and --clients, or start "
-                      "it first with `dunlin serve --join`");
-    struct map_change change = {
-        .kind = request->kind,
-        .name = replaces ? bytes_of_text(request->name) : (struct bytes){0},
-        .member = newcomer_of(request, name, replaces ? find(map, request->name) : NULL)};
-    return cluster_map_stage(map, &change, problem);
-}
-
 /* What the plan makes of a member, or of a newcomer. False: there is none of this name. */
 static bool find_target(const struct cluster_map *map, const char *name,
                         struct map_member *target) {
     const struct map_contents *now = cluster_map_contents(map);
     const struct map_member *member = find(map, name);
-    if (member == NULL)
-        member = find_planned(now, name);
-    if (member == NULL)
+    const struct map_change *planned = find_planned(now, name);
+    if (member == NULL && planned == NULL)
         return false;
-    *target = *member;
+    *target = member != NULL ? *member : planned->member;
     for (uint32_t i = 0; i < now->staged_count; i++) {
         const struct map_change *change = &now->staged[i];
         if (!bytes_equal(change->name, bytes_of_text(name)))
@@ -134,6 +108,79 @@ static bool find_target(const struct cluster_map *map, const char *name,
         target->datacentre = change->member.datacentre;
     }
     return true;
+}
+
+/* The newcomer was planned to be added, and replaces `old` instead. The request counts first, then
+ * what is planned, then `old`. A planned weight of 1 cannot be told from none. */
+static struct cluster_map *let_replace(const struct cluster_map *map,
+                                       const struct change_request *request,
+                                       const struct map_member *old, struct buffer *problem) {
+    struct map_change change = {.kind = MAP_REPLACE, .name = old->name};
+    struct map_member *member = &change.member;
+    CHECK(find_target(map, request->newcomer, member));
+    member->host = text_or(request->host, member->host);
+    member->rack = text_or(request->rack, member->rack.size > 0 ? member->rack : old->rack);
+    member->datacentre = text_or(
+        request->datacentre, member->datacentre.size > 0 ? member->datacentre : old->datacentre);
+    uint32_t weight = member->weight > 1 ? member->weight : old->weight;
+    member->weight = request->weight != 0 ? request->weight : weight;
+    return cluster_map_stage_anew(map, &change, problem);
+}
+
+/* A node that was started with --join has planned itself: then its addresses are known. */
+static struct cluster_map *bring_planned(const struct cluster_map *map,
+                                         const struct change_request *request, const char *name,
+                                         const struct map_change *planned, struct buffer *problem) {
+    bool replaces = request->kind == MAP_REPLACE;
+    const struct map_member *old = replaces ? find(map, request->name) : NULL;
+    struct change_request addresses = {.peers = request->peers, .clients = request->clients};
+    if (old != NULL && planned->kind == MAP_ADD && agrees(&addresses, &planned->member))
+        return let_replace(map, request, old, problem);
+    if (!agrees(request, &planned->member))
+        return refuse(problem, name,
+                      " is planned already, but with other addresses, weight or place: `dunlin "
+                      "cluster plan` shows them, `dunlin cluster cancel` drops the plan");
+    return replaces ? remove_member(map, request->name, problem) : NULL;
+}
+
+/* Whether a member that stays has one of the newcomer's addresses; then a sentence says which. */
+static bool takes_address(const struct map_contents *map, const struct map_change *change,
+                          struct buffer *problem) {
+    for (uint32_t i = 0; i < map->member_count; i++) {
+        const struct map_member *member = &map->members[i];
+        bool has_peers = bytes_equal(member->address, change->member.address);
+        if (map_member_leaves(member) || bytes_equal(member->name, change->name) ||
+            !(has_peers || bytes_equal(member->client_address, change->member.client_address)))
+            continue;
+        buffer_append(problem, has_peers ? member->address : member->client_address);
+        text_append(problem, " is an address of ");
+        buffer_append(problem, member->name);
+        text_append(problem, ": a new node needs its own");
+        return true;
+    }
+    return false;
+}
+
+static struct cluster_map *bring(const struct cluster_map *map,
+                                 const struct change_request *request, const char *name,
+                                 struct buffer *problem) {
+    bool replaces = request->kind == MAP_REPLACE;
+    const struct map_change *planned = find_planned(cluster_map_contents(map), name);
+    if (planned != NULL)
+        return bring_planned(map, request, name, planned, problem);
+    if (find(map, name) != NULL)
+        return refuse(problem, name, " is a member already");
+    if (request->peers == NULL || request->clients == NULL)
+        return refuse(problem, name,
+                      " is not known yet: give its addresses with --peers and --clients, or start "
+                      "it first with `dunlin serve --join`");
+    struct map_change change = {
+        .kind = request->kind,
+        .name = replaces ? bytes_of_text(request->name) : (struct bytes){0},
+        .member = newcomer_of(request, name, replaces ? find(map, request->name) : NULL)};
+    if (takes_address(cluster_map_contents(map), &change, problem))
+        return NULL;
+    return cluster_map_stage(map, &change, problem);
 }
 
 /* What is not given stays as it is, or as it is planned. */

@@ -207,8 +207,71 @@ static void what_was_said_last_holds_and_the_rest_stays(void **state) {
     }
 }
 
+/* n1 has weight 2, and stands in rack1 of centre1. */
+static void a_replacement_that_has_planned_itself_inherits_what_nobody_has_stated(void **state) {
+    (void)state;
+    static const struct {
+        struct change_request own, later, given; /* its settings, a plan for it, and `replace` */
+        struct wanted wanted;
+    } CASES[] = {
+        {.wanted = {true, false, "n5", "rack1", "centre1", 2}},
+        {.own = {.host = "h", .rack = "r", .weight = 5},
+         .wanted = {true, false, "h", "r", "centre1", 5}},
+        {.own = {.datacentre = "d", .weight = 5},
+         .given = {.datacentre = "e", .weight = 1},
+         .wanted = {true, false, "n5", "rack1", "e", 1}},
+        {.later = {.rack = "r"}, .wanted = {true, false, "n5", "r", "centre1", 2}},
+    };
+    for (size_t i = 0; i < sizeof CASES / sizeof *CASES; i++) {
+        struct wanted wanted[MEMBERS] = {0};
+        struct cluster_map *map = found(wanted);
+        struct buffer problem = {0};
+        struct change_request own = CASES[i].own, later = CASES[i].later, given = CASES[i].given;
+        own.kind = MAP_ADD;
+        later.kind = MAP_PLACE;
+        given.kind = MAP_REPLACE;
+        own.name = own.peers = own.clients = later.name = given.newcomer = "n5";
+        given.name = "n1";
+        map = step(map, change_stage(map, &own, &problem), &problem);
+        map = step(map, change_stage(map, &later, &problem), &problem);
+        map = step(map, change_stage(map, &given, &problem), &problem);
+        assert_null(change_stage(map, &given, &problem));
+        assert_int_equal(problem.size, 0);
+        map = step(map, cluster_map_commit(map, &problem), &problem);
+        wanted[1].leaves = true;
+        wanted[5] = CASES[i].wanted;
+        check_members(map, wanted);
+        cluster_map_destroy(map);
+    }
+}
+
+static void only_its_replacement_may_have_an_address_of_a_member(void **state) {
+    (void)state;
+    static const struct {
+        struct change_request request;
+        bool is_planned;
+    } CASES[] = {
+        {{MAP_ADD, "n5", .peers = "n1", .clients = "n5"}, false},
+        {{MAP_ADD, "n5", .peers = "n5", .clients = "n1"}, false},
+        {{MAP_REPLACE, "n2", "n5", .peers = "n1", .clients = "n1"}, false},
+        {{MAP_REPLACE, "n1", "n5", .peers = "n1", .clients = "n1"}, true},
+    };
+    struct cluster_map *map = found((struct wanted[MEMBERS]){0});
+    for (size_t i = 0; i < sizeof CASES / sizeof *CASES; i++) {
+        struct buffer problem = {0};
+        struct cluster_map *next = change_stage(map, &CASES[i].request, &problem);
+        assert_int_equal(next != NULL, CASES[i].is_planned);
+        assert_int_equal(problem.size == 0, CASES[i].is_planned);
+        cluster_map_destroy(next);
+        buffer_deinit(&problem);
+    }
+    cluster_map_destroy(map);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_replacement_that_has_planned_itself_inherits_what_nobody_has_stated),
+        cmocka_unit_test(only_its_replacement_may_have_an_address_of_a_member),
         cmocka_unit_test(what_was_said_last_holds_and_the_rest_stays),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
