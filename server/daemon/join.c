@@ -3,6 +3,7 @@
 #include "engine/base/hash.h"
 #include "engine/base/text.h"
 #include "engine/cluster/cluster_map_change.h"
+#include "server/daemon/address.h"
 #include "server/files/store_directory.h"
 #include "server/tools/cluster/change_client.h"
 #include "server/tools/cluster/change_sizes.h"
@@ -102,6 +103,38 @@ static bool await_membership(struct change_client *client, const struct server_c
     return true;
 }
 
+/* False for a name, and for all addresses of a machine: these may mean any other one. */
+static bool is_definite(struct bytes address) {
+    char text[ADDRESS_TEXT_SIZE], host[ADDRESS_TEXT_SIZE];
+    struct sockaddr_storage parsed;
+    int port;
+    snprintf(text, sizeof text, "%.*s", (int)address.size, (const char *)address.data);
+    return address_split(text, host, &port) && address_parse(host, port, &parsed) &&
+           strcmp(host, "0.0.0.0") != 0 && strcmp(host, "::") != 0;
+}
+
+/* A second process under a member's name would push the first one out. This one does not listen
+ * yet, so who answers is another. A newcomer that was never there has nothing to lose. */
+static bool is_twin(const struct change_client *client, const struct member_config *self,
+                    struct buffer *problem) {
+    uint16_t place = cluster_map_find(client->map, hash64(self->name));
+    const struct map_member *member = &cluster_map_contents(client->map)->members[place];
+    bool answers = change_member_answers(member, client->access->password);
+    bool is_elsewhere = !map_member_is_absent(member) && is_definite(member->address) &&
+                        is_definite(self->address) && !bytes_equal(member->address, self->address);
+    if (!answers && !is_elsewhere)
+        return false;
+    text_append(problem, "cannot join: ");
+    buffer_append(problem, self->name);
+    text_append(problem, " is a member already, ");
+    text_append(problem, answers ? "and answers at " : "with peers at ");
+    buffer_append(problem, answers ? member->client_address : member->address);
+    text_append(problem, answers ? ": give this node another name"
+                                 : ": give this node that address, or another name and let it "
+                                   "take the member's place with `dunlin cluster replace`");
+    return true;
+}
+
 /* --- later starts ----------------------------------------------------------------------------- */
 
 /* The map with which the node has joined lies beside its data. */
@@ -153,7 +186,8 @@ static struct cluster_map *ask_to_join(const struct server_config *config, const
     if (!change_client_read(&client)) {
         text_append(problem, "cannot join: ");
         text_append(problem, client.problem.sentence);
-    } else if (await_membership(&client, config, problem)) {
+    } else if (await_membership(&client, config, problem) &&
+               !is_twin(&client, self_of(config), problem)) {
         map = client.map;
         client.map = NULL;
         keep(config, map);

@@ -5,6 +5,8 @@
  *                                                         no:  plans to add it, and waits until an
  *                                                              operator has committed the plan
  *
+ * It is refused when that member answers, or has another address.
+ *
  * At later starts it asks nobody, because the node that it asked then may be gone: it has kept the
  * map beside its data, and hears of newer ones from the members.
  *

@@ -1,6 +1,7 @@
 #include "server/tools/cluster/change_client.h"
 
 #include "server/daemon/address.h"
+#include "server/tools/cluster/node_answer.h"
 
 #include <poll.h>
 #include <stdio.h>
@@ -8,8 +9,8 @@
 #include <time.h>
 
 enum {
-    ANSWER_SECONDS = 15, /* a node gives a proposal up after ten */
-    ROUNDS = 20,         /* over all members, before it is sure that none answers */
+    DMAP_SECONDS = 15, /* a node gives a proposal up after ten */
+    ROUNDS = 20,       /* over all members, before it is sure that none answers */
     EDITS = 30,
     PROPOSE_MILLISECONDS = 25000,
     PAUSE_MILLISECONDS = 300,
@@ -80,7 +81,7 @@ static bool take_map(struct change_client *client) {
 
 static bool ask_at(struct change_client *client, const char *address) {
     const struct client_options options = {
-        .address = address, .password = client->access->password, .answer_seconds = ANSWER_SECONDS};
+        .address = address, .password = client->access->password, .answer_seconds = DMAP_SECONDS};
     hang_up(client);
     client->connection = client_try_to_open(&options, &client->problem);
     return client->connection != NULL && take_map(client);
@@ -210,4 +211,13 @@ redisReply *change_member_info(const struct map_member *member, const char *pass
         client_try_to_ask(connection, 1, (const char *[]){"INFO"}, (const size_t[]){4}, &problem);
     redisFree(connection);
     return info;
+}
+
+bool change_member_answers(const struct map_member *member, const char *password) {
+    char name[MAP_NAME_MAX + 2];
+    redisReply *info = change_member_info(member, password);
+    bool answers = info != NULL && info_text(info, "node_name", name, sizeof name) &&
+                   bytes_equal(bytes_of_text(name), member->name);
+    freeReplyObject(info);
+    return answers;
 }

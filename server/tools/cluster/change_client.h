@@ -38,6 +38,8 @@ redisReply *change_client_ask(struct change_client *client, int count, const cha
 void change_client_close(struct change_client *client);
 /* What this member answers to INFO; null when it does not answer. */
 redisReply *change_member_info(const struct map_member *member, const char *password);
+/* Whether a node of the member's name answers at its address for clients. */
+bool change_member_answers(const struct map_member *member, const char *password);
 /* On a clock that never steps. */
 uint64_t change_milliseconds_now(void);
 

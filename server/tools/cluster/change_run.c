@@ -1,9 +1,11 @@
 #include "server/tools/cluster/change_run.h"
 
+#include "engine/base/hash.h"
 #include "engine/base/text.h"
 #include "engine/cluster/cluster_map_change.h"
 #include "server/subcommand.h"
 #include "server/tools/cluster/change_keyspace.h"
+#include "server/tools/cluster/change_leavers.h"
 #include "server/tools/cluster/change_print.h"
 #include "server/tools/cluster/change_sizes.h"
 #include "server/tools/cluster/change_wait.h"
@@ -47,6 +49,7 @@ static void warn_of_down_nodes(struct change_client *client, struct change_plan 
         text_append_quoted(&plan->warnings, row->member->name, MAP_NAME_MAX);
         text_append(&plan->warnings, " is down: the moves end only when it is there, or removed\n");
     }
+    change_leavers_ask(client, cluster_map_contents(plan->then), &plan->warnings);
 }
 
 /* False when the plan has become impossible; then `problem` in the client says why. */
@@ -150,7 +153,25 @@ static uint32_t count_others(const struct change_options *options) {
     return count;
 }
 
+/* Nobody would wait for what only that node has, and after --now a warning would come too late. */
+static bool gives_up_the_living(const struct change_options *options) {
+    if (options->request.kind != MAP_GIVE_UP)
+        return false;
+    const struct cluster_map *map = options->client.map;
+    uint16_t member = cluster_map_find(map, hash64(bytes_of_text(options->request.name)));
+    return member != MAP_MEMBER_NONE &&
+           change_member_answers(&cluster_map_contents(map)->members[member],
+                                 options->client.access->password);
+}
+
 int change_run_stage(struct change_options *options) {
+    if (gives_up_the_living(options)) {
+        fprintf(stderr,
+                "dunlin: %s answers, so it is not lost: `dunlin cluster remove %s` lets it hand "
+                "its data over. To give it up all the same, stop it first\n",
+                options->request.name, options->request.name);
+        return EXIT_FAILED;
+    }
     if (options->now && count_others(options) > 0) {
         fputs("dunlin: nothing has changed, because --now would commit other changes that are "
               "planned, too: `dunlin cluster plan` shows them. Commit or cancel them first, or "

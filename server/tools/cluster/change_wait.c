@@ -2,6 +2,7 @@
 
 #include "engine/base/text.h"
 #include "server/tools/cluster/amounts.h"
+#include "server/tools/cluster/change_leavers.h"
 #include "server/tools/cluster/change_plan.h"
 #include "server/tools/cluster/node_answer.h"
 
@@ -31,10 +32,7 @@ static void describe_member(const struct map_member *member, const redisReply *i
     uint64_t missing = count_missing(info);
     append_name(to, (const char *)member->name.data, member->name.size);
     if (info == NULL) {
-        text_append(to,
-                    map_member_is_absent(member)
-                        ? " has not come yet"
-                        : " does not answer (`dunlin cluster give-up` when it is lost for good)");
+        text_append(to, map_member_is_absent(member) ? " has not come yet" : " does not answer");
         return;
     }
     text_append(to, " has yet to get or compare ");
@@ -50,20 +48,23 @@ static int compare_members(const void *left, const void *right) {
                                 (*(const struct map_member *const *)right)->name);
 }
 
-static void describe_progress(const struct change_client *client, struct buffer *to) {
+/* False when a node that stays does not answer. */
+static bool describe_progress(const struct change_client *client, bool leaver_is_awaited,
+                              struct buffer *to) {
     const struct map_contents *map = cluster_map_contents(client->map);
     const struct map_member *members[MAP_MEMBERS_MAX];
     uint32_t count = 0, told = 0, others = 0;
+    bool all_answer = true;
     for (uint32_t i = 0; i < map->member_count; i++) {
-        if (map->members[i].standing != STANDING_LOST && map->members[i].client_address.size > 0)
+        /* A leaver gets nothing any more. */
+        if (!map_member_leaves(&map->members[i]) && map->members[i].client_address.size > 0)
             members[count++] = &map->members[i];
     }
     qsort(members, count, sizeof *members, compare_members);
     for (uint32_t i = 0; i < count; i++) {
         redisReply *info = change_member_info(members[i], client->access->password);
-        /* A leaver gets nothing any more. */
-        bool is_awaited =
-            info == NULL || (!map_member_leaves(members[i]) && count_missing(info) > 0);
+        bool is_awaited = info == NULL || count_missing(info) > 0;
+        all_answer &= info != NULL;
         if (is_awaited && told++ < TOLD_MAX)
             describe_member(members[i], info, to);
         else
@@ -76,7 +77,9 @@ static void describe_progress(const struct change_client *client, struct buffer 
         text_append(to, " more wait");
     }
     if (to->size == 0)
-        text_append(to, "all copies are there, and the nodes hand over");
+        text_append(to, leaver_is_awaited ? "the nodes wait for one that is down"
+                                          : "all copies are there, and the nodes hand over");
+    return all_answer;
 }
 
 /* --- waiting ---------------------------------------------------------------------------------- */
@@ -92,15 +95,42 @@ static void tell(uint32_t moving, const struct buffer *progress, struct buffer *
     buffer_append(told, buffer_bytes(progress));
 }
 
+/* On lines of its own, and once for as long as it stays the same. */
+static void tell_of_leavers(struct change_client *client, bool ends_line, struct buffer *told) {
+    struct buffer text = {0};
+    change_leavers_ask(client, cluster_map_contents(client->map), &text);
+    if (text.size > 0 && !bytes_equal(buffer_bytes(&text), buffer_bytes(told)))
+        fprintf(stderr, "%s%.*s", ends_line && isatty(STDERR_FILENO) == 1 ? "\n" : "",
+                (int)text.size, (const char *)text.data);
+    buffer_deinit(told);
+    *told = text;
+}
+
+/* What the operator reads last when the time is over. */
+static void conclude(struct change_client *client, uint32_t moving, bool all_answer,
+                     const struct buffer *leavers, const struct buffer *progress) {
+    char *sentence = client->problem.sentence;
+    size_t room = sizeof client->problem.sentence;
+    if (leavers->size > 0) {
+        fprintf(stderr, "%.*s", (int)leavers->size, (const char *)leavers->data);
+        snprintf(sentence, room, "%u partitions still move, and will not end before that", moving);
+        return;
+    }
+    snprintf(sentence, room, "%u partitions still move, and %s: %.*s", moving,
+             all_answer ? "go on by themselves" : "wait for nodes to be started or removed",
+             (int)(progress->size < 400 ? progress->size : 400), (const char *)progress->data);
+}
+
 bool change_wait(struct change_client *client, struct duration patience) {
     uint64_t until = change_milliseconds_now() + patience.nanoseconds / 1000000;
-    struct buffer told = {0}, progress = {0};
-    bool answers = change_client_read(client), is_over = false;
+    struct buffer told = {0}, progress = {0}, leavers = {0};
+    bool answers = change_client_read(client), is_over = false, all_answer = true;
     uint32_t moving = 0;
     while (answers && !is_over &&
            (moving = change_partitions_moving(cluster_map_contents(client->map))) > 0) {
         buffer_clear(&progress);
-        describe_progress(client, &progress);
+        tell_of_leavers(client, told.size > 0, &leavers);
+        all_answer = describe_progress(client, leavers.size > 0, &progress);
         tell(moving, &progress, &told);
         is_over = patience.nanoseconds > 0 && change_milliseconds_now() >= until;
         if (!is_over)
@@ -110,9 +140,8 @@ bool change_wait(struct change_client *client, struct duration patience) {
     if (told.size > 0 && isatty(STDERR_FILENO) == 1)
         fputs("\n", stderr);
     if (answers && moving > 0)
-        snprintf(client->problem.sentence, sizeof client->problem.sentence,
-                 "%u partitions still move, and go on by themselves: %.*s", moving,
-                 (int)(progress.size < 400 ? progress.size : 400), (const char *)progress.data);
+        conclude(client, moving, all_answer, &leavers, &progress);
+    buffer_deinit(&leavers);
     buffer_deinit(&progress);
     buffer_deinit(&told);
     return answers && moving == 0;

@@ -354,6 +354,7 @@ void cluster_view_free(struct cluster_view *view) {
         node_answer_free(&view->answers[i]);
     node_answer_free(&view->lists);
     cluster_copies_free(&view->copies);
+    buffer_deinit(&view->moves_wait);
     free(view->nodes);
     free(view->by_name);
     free(view->answers);

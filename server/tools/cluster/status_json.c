@@ -73,6 +73,8 @@ void status_json_print(const struct cluster_view *view) {
     print_text("state", cluster_state_name(view->state));
     putchar(',');
     print_text("problem", view->problem);
+    fputs(",\"moves_wait\":", stdout);
+    client_print_json((const char *)view->moves_wait.data, view->moves_wait.size);
     fputs(",\"keyspaces\":[", stdout);
     for (uint32_t i = 0; i < view->keyspace_count; i++) {
         fputs(i > 0 ? "," : "", stdout);

@@ -169,4 +169,7 @@ void status_screen_print(const struct screen *screen, const struct cluster_view 
                 : screen->rows > used ? screen->rows - used
                                       : 1);
     print_problems(screen, view);
+    if (view->moves_wait.size > 0)
+        fprintf(screen->file, "\n%.*s", (int)view->moves_wait.size,
+                (const char *)view->moves_wait.data);
 }

@@ -221,27 +221,97 @@ static void no_request_fails_and_nothing_is_lost_while_all_nodes_are_exchanged(v
     cluster_stop(&cluster);
 }
 
+/* --- dead nodes, and false ones --------------------------------------------------------------- */
+
+/* Asks n1, and returns what the command has said. */
+static const char *expect_said(const struct test_cluster *cluster, char *const words[WORDS_MAX],
+                               int code, const char *said) {
+    static char output[OUTPUT_SIZE];
+    char *arguments[ARGUMENTS_MAX];
+    fill_arguments(cluster, &(struct phase){.first = 1}, words, arguments);
+    int found = run_program(arguments, output, sizeof output);
+    if (found != code || strstr(output, said) == NULL)
+        fail_msg("the command ended with %d, not with %d and '%s':\n%s", found, code, said, output);
+    return output;
+}
+
+static void start_with_dead_n4(struct test_cluster *cluster, const char *keyspaces) {
+    char settings[256];
+    snprintf(settings, sizeof settings,
+             "partitions: 16\ntiming: {request_timeout: 60s, suspect_after: 2s, dead_after: 2s}\n"
+             "keyspaces: %s\n",
+             keyspaces);
+    cluster_start(cluster, 4, settings);
+    await_calm(cluster);
+    cluster_end_node(cluster, 3, SIGKILL);
+    cluster_await_note(cluster, 0, "n4 is dead");
+}
+
 /* With r = 1 the dead node might be cut off and answer reads alone, so its removal waits until the
  * operator says that it is lost. */
 static void the_removal_of_a_dead_node_ends_when_it_is_given_up(void **state) {
     (void)state;
-    static char output[OUTPUT_SIZE];
+    const char *why = "the moves wait for n4, which is down: keyspace default has r = 1";
     struct test_cluster cluster;
-    cluster_start(&cluster, 4,
-                  "partitions: 16\n"
-                  "timing: {request_timeout: 60s, suspect_after: 2s, dead_after: 2s}\n"
-                  "keyspaces: [{name: default, n: 3, r: 1, w: 3}]\n");
+    start_with_dead_n4(&cluster, "[{name: default, n: 3, r: 1, w: 3}]");
+    expect_said(&cluster, (char *[WORDS_MAX]){"remove", "n4"}, 0, why);
+    expect_said(&cluster, (char *[WORDS_MAX]){"commit"}, 0, "`dunlin cluster give-up n4 --now`");
+    const char *said =
+        expect_said(&cluster, (char *[WORDS_MAX]){"commit", "--wait", "15s"}, 3, why);
+    assert_null(strstr(said, "go on by themselves"));
+    expect_said(&cluster, (char *[WORDS_MAX]){"status"}, 4, why);
+    expect_said(&cluster, (char *[WORDS_MAX]){"give-up", "n4", "--now", "--wait", "100s"}, 0, "");
+    expect_status(&cluster, 1, 3);
+    cluster_stop(&cluster);
+}
+
+static void nobody_is_told_to_give_up_a_dead_node_that_is_passed_over(void **state) {
+    (void)state;
+    struct test_cluster cluster;
+    start_with_dead_n4(&cluster, "[{name: default, n: 3, r: 2, w: 2}]");
+    char *remove[WORDS_MAX] = {"remove", "n4", "--now", "--wait", "100s"};
+    assert_null(strstr(expect_said(&cluster, remove, 0, "have moved"), "give-up"));
+    cluster_stop(&cluster);
+}
+
+static void a_plan_tells_that_an_owner_without_its_copy_waits_for_a_dead_leaver(void **state) {
+    (void)state;
+    struct test_cluster cluster;
+    start_with_dead_n4(&cluster, "[{name: default, n: 3, r: 2, w: 2}]");
+    expect_said(&cluster, (char *[WORDS_MAX]){"remove", "n4"}, 0, "remove n4");
+    cluster_replace_disk(&cluster, 2);
+    cluster_start_node(&cluster, 2);
+    redisFree(cluster_connect(&cluster, 2));
+    expect_said(&cluster, (char *[WORDS_MAX]){"plan"}, 0, "n4, which is down: n3 has lost copies");
+    cluster_stop(&cluster);
+}
+
+static void expect_no_twin(struct test_cluster *cluster, const char *why) {
+    char directory[TEST_PATH_SIZE + 8], notes[TEST_PATH_SIZE + 32], peers[32];
+    snprintf(directory, sizeof directory, "%s/twin", cluster->directory);
+    snprintf(notes, sizeof notes, "%s/twin%zu", cluster->directory, strlen(why));
+    snprintf(peers, sizeof peers, "127.0.0.1:%d", cluster->port + TEST_NODES_MAX + 7);
+    char *known = cluster_address(cluster, 0), *clients = cluster_address(cluster, 7);
+    char *twin[] = {"dunlin", "serve",    "--node", "n2",    "--join",  known, "--listen-peers",
+                    peers,    "--listen", clients,  "--dir", directory, NULL};
+    pid_t process = start_program(twin, notes);
+    int status = 0;
+    for (uint64_t until = 0; keeps_waiting(&until) && waitpid(process, &status, WNOHANG) == 0;)
+        assert_null(strstr(read_output(notes), "is linked"));
+    assert_int_equal(WEXITSTATUS(status), 1);
+    assert_non_null(strstr(read_output(notes), why));
+}
+
+static void only_the_member_itself_joins_under_its_name(void **state) {
+    (void)state;
+    struct test_cluster cluster;
+    cluster_start(&cluster, 3, SETTINGS);
     await_calm(&cluster);
-    cluster_end_node(&cluster, 3, SIGKILL);
-    cluster_await_note(&cluster, 0, "n4 is dead");
-    char *address = cluster_address(&cluster, 0);
-    char *remove[] = {"dunlin", "cluster", "remove",    "n4",    "--now",
-                      "--wait", "15s",     "--address", address, NULL};
-    assert_int_equal(run_program(remove, output, sizeof output), 3);
-    assert_non_null(strstr(output, "n4 does not answer (`dunlin cluster give-up`"));
-    char *give_up[] = {"dunlin", "cluster", "give-up",   "n4",    "--now",
-                       "--wait", "100s",    "--address", address, NULL};
-    expect_done(run_program(give_up, output, sizeof output), output);
+    expect_said(&cluster, (char *[WORDS_MAX]){"weight", "n1", "2", "--now", "--wait"}, 0, "");
+    expect_no_twin(&cluster, "n2 is a member already, and answers at");
+    cluster_replace_disk(&cluster, 1);
+    expect_no_twin(&cluster, "n2 is a member already, with peers at");
+    cluster_join_node(&cluster, 1, 0, TIMING);
     expect_status(&cluster, 1, 3);
     cluster_stop(&cluster);
 }
@@ -250,6 +320,9 @@ int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(no_request_fails_and_nothing_is_lost_while_all_nodes_are_exchanged),
         cmocka_unit_test(the_removal_of_a_dead_node_ends_when_it_is_given_up),
+        cmocka_unit_test(nobody_is_told_to_give_up_a_dead_node_that_is_passed_over),
+        cmocka_unit_test(a_plan_tells_that_an_owner_without_its_copy_waits_for_a_dead_leaver),
+        cmocka_unit_test(only_the_member_itself_joins_under_its_name),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

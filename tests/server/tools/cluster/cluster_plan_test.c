@@ -121,6 +121,7 @@ static void what_cannot_be_planned_is_refused_with_the_reason(void **state) {
         {{"add", "n1"}, 1, "n1 is a member already"},
         {{"replace", "n9", "n8"}, 1, "n8 is not known yet"},
         {{"remove", "n9"}, 1, "n9 is only planned"},
+        {{"give-up", "n1"}, 1, "n1 answers, so it is not lost: `dunlin cluster remove n1`"},
         {{"remove", "n7"}, 1, "it is no member"},
         {{"place", "n7", "--rack", "r"}, 1, "n7 is no member"},
         {{"place", "n1"}, 2, "needs --host, --rack or --datacentre"},
