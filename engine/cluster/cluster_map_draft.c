@@ -17,8 +17,8 @@ struct map_contents map_draft_of(const struct cluster_map *map) {
     draft.members = copy_list(draft.members, draft.member_count, more, sizeof *draft.members);
     draft.partitions =
         copy_list(draft.partitions, draft.partition_count, 0, sizeof *draft.partitions);
-    draft.keyspaces =
-        copy_list(draft.keyspaces, draft.keyspace_count, more, sizeof *draft.keyspaces);
+    draft.keyspaces = copy_list(draft.keyspaces, draft.keyspace_count,
+                                draft.next_keyspace_count + more, sizeof *draft.keyspaces);
     draft.next_keyspaces = copy_list(draft.next_keyspaces, draft.next_keyspace_count,
                                      draft.keyspace_count + more, sizeof *draft.next_keyspaces);
     draft.staged = copy_list(draft.staged, draft.staged_count, 1, sizeof *draft.staged);

@@ -97,9 +97,9 @@ static void owe(struct node *node, const struct map_contents *map, uint16_t part
         moving_list_of(&node->moving, partition, KEYS_ANY) == NULL)
         return;
     bool gains = gains_keys(node, partition);
-    if (gains)
-        horizon_doubt(node, partition);
-    if (gains || map->next_keyspace_count > 0 || may_miss_writes(node, partition))
+    horizon_gain(node, partition, gains);
+    if (gains || map->next_keyspace_count > 0 || may_miss_writes(node, partition) ||
+        leavers_may_have_more_of(node, partition))
         held_owe(node, partition);
 }
 

@@ -30,7 +30,7 @@ static void put_members(struct session *session, struct buffer *out) {
         uint32_t i = members_at(node, place);
         const struct member_config *member = node_member(node, i);
         struct node_neighbour neighbour = node_neighbour(node, i);
-        resp_put_map(out, session->protocol, 9);
+        resp_put_map(out, session->protocol, 10);
         put_field(out, "name", member->name);
         put_field(out, "address", member->client_address);
         put_field(out, "host", member->host);
@@ -41,6 +41,7 @@ static void put_members(struct session *session, struct buffer *out) {
         put_figure(out, "reached", neighbour.is_reached);
         put_figure(out, "hints", neighbour.hints);
         put_figure(out, "hint_bytes", neighbour.hint_bytes);
+        put_figure(out, "may_have_more", neighbour.may_have_more);
     }
 }
 

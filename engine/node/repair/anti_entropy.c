@@ -98,6 +98,7 @@ static void collect_trees(struct node *node, uint32_t member) {
                 *LIST_ADD(&exchange->trees) = tree;
         }
     }
+    exchange->covers_all = is_whole;
     horizon_exchange_begins(node, member, is_whole);
 }
 
@@ -139,6 +140,8 @@ static void complete(struct node *node, uint32_t member) {
         exchange->trees.count = 0;
     for (uint32_t i = 0; i < exchange->trees.count; i++)
         held_compared(node, partition_of_tree(exchange->trees.items[i]), member);
+    node->replica->horizon.partners[member].is_caught_up |=
+        exchange->covers_all && exchange->trees.count > 0;
     held_save(node);
     exchange->left_to_peer = 0;
     filling_note(node);

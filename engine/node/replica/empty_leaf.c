@@ -38,8 +38,7 @@ static bool comes_next(const struct node *node, const struct empty_leaf *leaf, s
 static bool is_plain(const struct node *node, const struct empty_leaf *leaf,
                      const struct object *object) {
     return object->sibling_count == 1 && object_live_count(object) == 1 &&
-           timestamp_is_later(object->siblings[0].at,
-                              node->replica->horizon.known[leaf->place.partition]);
+           timestamp_is_later(object->siblings[0].at, horizon_known(node, &leaf->place));
 }
 
 bool empty_leaf_add(struct node *node, struct empty_leaf *leaf, struct bytes key,

@@ -104,64 +104,9 @@ bool held_is_compared(const struct node *node, uint16_t partition, uint32_t memb
             1) != 0;
 }
 
-/* So many owners may be missed by a comparison, and one that has each write is among the others.
- * With w = 1, or with one owner, a write may be on the missing member alone, and none is spared. */
-static uint32_t copies_to_spare(const struct node *node, uint16_t partition) {
-    const struct moving_list *list = moving_list_of(&node->moving, partition, KEYS_ANY);
-    uint32_t least = list != NULL ? list->before : preference_of(node, partition, KEYS_ANY).owners;
-    for (uint32_t i = 0; i < node->keyspace_count; i++) {
-        uint32_t w = node->keyspaces[i].before.w;
-        least = w < least ? w : least;
-    }
-    return least - 1;
-}
-
-/* This node is an owner from before any move, and cannot show what it has acknowledged. */
-static bool has_lost_its_copy(const struct node *node, uint16_t partition) {
-    const struct moving_list *list = moving_list_of(&node->moving, partition, KEYS_ANY);
-    return held_misses(node, partition) &&
-           (list == NULL ||
-            (list->was >> owner_place(node, partition, KEYS_ANY, node->self) & 1) != 0);
-}
-
-/* With whom the partition must have been compared: all other owners of the same keys, but for those
- * that leave the cluster and are lost, or dead and not too many. A node that has lost its own copy
- * spares none of the dead: it may have shared a write with them alone. */
-static uint32_t to_compare_with(const struct node *node, uint16_t partition) {
-    struct preference preference = preference_of(node, partition, KEYS_ANY);
-    uint32_t places = 0, dead = 0, dead_count = 0;
-    for (uint32_t i = 0; i < preference.owners; i++) {
-        uint32_t member = preference.list[i];
-        enum member_parting parting = member_parting(node, member);
-        if (is_self(node, member) || parting == MEMBER_IS_LOST ||
-            !trees_are_shared(node, partition, member))
-            continue;
-        bool is_dead =
-            parting == MEMBER_LEAVES && membership_status(node->membership, member) == MEMBER_DEAD;
-        places |= is_dead ? 0 : 1u << i;
-        dead |= is_dead ? 1u << i : 0;
-        dead_count += is_dead;
-    }
-    bool spares =
-        dead_count <= copies_to_spare(node, partition) && !has_lost_its_copy(node, partition);
-    return spares ? places : places | dead;
-}
-
-bool held_awaits_leaver(const struct node *node, uint16_t partition) {
-    if (!has_lost_its_copy(node, partition))
-        return false;
-    struct preference preference = preference_of(node, partition, KEYS_ANY);
-    uint32_t awaited = to_compare_with(node, partition) & ~node->replica->held.compared[partition];
-    for (uint32_t i = 0; i < preference.owners; i++) {
-        if ((awaited >> i & 1) != 0 && member_parting(node, preference.list[i]) == MEMBER_LEAVES)
-            return true;
-    }
-    return false;
-}
-
 static void hold_if_compared(struct node *node, uint16_t partition) {
     struct held *held = &node->replica->held;
-    uint32_t wanted = to_compare_with(node, partition);
+    uint32_t wanted = leavers_to_compare_with(node, partition);
     if (!held_must_compare(node, partition) || (held->compared[partition] & wanted) != wanted)
         return;
     pay(held, partition);

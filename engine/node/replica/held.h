@@ -37,9 +37,6 @@ void held_load(struct node *node, struct bytes saved);
 void held_compared(struct node *node, uint16_t partition, uint32_t member);
 /* A member that leaves may have died: others need not be compared with it. */
 void held_look_again(struct node *node);
-/* This node has lost its copy, and has yet to compare with an owner that leaves. A comparison with
- * this node must not count for others: they may pass that leaver over, and trust this copy. */
-bool held_awaits_leaver(const struct node *node, uint16_t partition);
 /* Something of the partition may be lost: it is not held until it was compared anew with all other
  * owners. */
 void held_doubt(struct node *node, uint16_t partition);

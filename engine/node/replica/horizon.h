@@ -41,11 +41,13 @@
 #include "engine/store/store.h"
 
 struct node;
+struct placement;
 struct object;
 
 /* What was compared with another member. A timestamp of 0 is none. */
 struct horizon_partner {
     bool shares;                  /* some partition with this node */
+    bool is_caught_up;            /* all that they share was compared since this node started */
     uint64_t incarnation;         /* that answered last; 0: none yet */
     struct timestamp base;        /* the least promise when the exchange under way began */
     struct timestamp known;       /* the least that it said it knows of this exchange's trees */
@@ -68,7 +70,8 @@ struct horizon {
     /* Knowledge: learned by exchanges, then durable and known. */
     struct timestamp learned;
     uint64_t learned_sequence;
-    struct timestamp *known;      /* by partition */
+    struct timestamp *known; /* by partition */
+    bool *gains; /* by partition: `known` says nothing yet of the keys that a move brings */
     struct timestamp known_least; /* over the partitions that this node owns */
     struct timestamp saved;       /* the same, as the store has it */
     /* something is known no more, or from others, and the store does not say so yet */
@@ -94,6 +97,11 @@ enum store_status horizon_save(struct node *node, uint64_t *sequence);
 void horizon_forget(struct node *node);
 /* Something of the partition may be lost here. */
 void horizon_doubt(struct node *node, uint16_t partition);
+/* Whether a move brings this node keys of the partition that it did not own. It goes on knowing the
+ * others, and knows these when it has compared. */
+void horizon_gain(struct node *node, uint16_t partition, bool gains);
+/* This node holds every write of such a key up to then, or what superseded it. */
+struct timestamp horizon_known(const struct node *node, const struct placement *place);
 
 /* A hint for this member was stored, or found at the start. */
 void horizon_note_hint(struct node *node, uint32_t member, const struct object *object);

@@ -1,6 +1,24 @@
 #include "engine/node/core/core.h"
 #include "engine/node/replica/replica.h"
 
+/* --- what is known ---------------------------------------------------------------------------- */
+
+void horizon_gain(struct node *node, uint16_t partition, bool gains) {
+    node->replica->horizon.gains[partition] = gains;
+}
+
+static bool awaits_keys(const struct node *node, uint16_t partition) {
+    return node->replica->horizon.gains[partition] && held_must_compare(node, partition);
+}
+
+struct timestamp horizon_known(const struct node *node, const struct placement *place) {
+    if (awaits_keys(node, place->partition) &&
+        (place->was >> owner_place(node, place->partition, place->keyspace->key_class, node->self) &
+         1) == 0)
+        return (struct timestamp){0};
+    return node->replica->horizon.known[place->partition];
+}
+
 /* --- exchanges -------------------------------------------------------------------------------- */
 
 void horizon_exchange_begins(struct node *node, uint32_t member, bool is_whole) {
@@ -31,6 +49,8 @@ struct timestamp horizon_known_of(const struct node *node, const struct peer_mes
     struct timestamp least = {UINT64_MAX};
     for (uint32_t i = 0; i < roots->item_count; i++) {
         uint16_t partition = partition_of_tree(peer_tree_item_at(roots, i).position);
+        if (awaits_keys(node, partition))
+            return (struct timestamp){0};
         least = timestamp_earlier(least, node->replica->horizon.known[partition]);
     }
     return least;
@@ -50,8 +70,11 @@ static void adopt_knowledge(struct node *node, uint32_t member, const uint32_t *
     struct timestamp known = horizon->partners[member].known;
     for (uint32_t i = 0; i < count; i++) {
         uint16_t partition = partition_of_tree(trees[i]);
-        if (!timestamp_is_later(known, horizon->known[partition]) ||
+        if (timestamp_is_later(horizon->known[partition], known) ||
             !horizon_owns_all(node, partition, member))
+            continue;
+        horizon->gains[partition] = false;
+        if (!timestamp_is_later(known, horizon->known[partition]))
             continue;
         horizon->known[partition] = known;
         horizon->unsaved = true;                  /* no tombstone here would tell the next life */

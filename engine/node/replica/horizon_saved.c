@@ -41,6 +41,7 @@ void horizon_init(struct node *node) {
     horizon->timer.kind = TIMER_HORIZON;
     horizon->partners = memory_allocate_zeroed(node->member_places, sizeof *horizon->partners);
     horizon->known = memory_allocate_zeroed(node->config.partition_count, sizeof *horizon->known);
+    horizon->gains = memory_allocate_zeroed(node->config.partition_count, sizeof *horizon->gains);
     horizon_owners_changed(node);
 }
 
@@ -59,7 +60,8 @@ void horizon_owners_changed(struct node *node) {
 void horizon_add(struct node *node, uint32_t member) {
     struct horizon *horizon = &node->replica->horizon;
     horizon->partners = memory_resize(horizon->partners, (member + 1) * sizeof *horizon->partners);
-    horizon->partners[member] = (struct horizon_partner){0};
+    horizon->partners[member] =
+        (struct horizon_partner){.is_caught_up = node->phase == NODE_SERVING};
 }
 
 void horizon_remove(struct node *node, uint32_t member) {
@@ -69,6 +71,7 @@ void horizon_remove(struct node *node, uint32_t member) {
 void horizon_deinit(struct horizon *horizon) {
     memory_release(horizon->partners);
     memory_release(horizon->known);
+    memory_release(horizon->gains);
     *horizon = (struct horizon){0};
 }
 

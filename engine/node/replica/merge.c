@@ -80,8 +80,7 @@ static enum peer_status merge_objects(struct node *node, struct merge *merge) {
         return PEER_OK;
     merge->old_tombstone = reaper_newest_tombstone(local);
     if (merge->write->target == 0) {
-        object_drop_superseded(received, local,
-                               node->replica->horizon.known[merge->place.partition]);
+        object_drop_superseded(received, local, horizon_known(node, &merge->place));
         horizon_fold(node, local);
     }
     if (merge->found && old_digest != received_digest) {

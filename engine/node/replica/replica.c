@@ -200,7 +200,7 @@ static enum attempt attempt_read(struct node *node, const struct replica_read *r
     /* What is held on behalf of others is never all that there is. */
     struct timestamp known = {0};
     if (read->target == 0)
-        known = node->replica->horizon.known[place.partition];
+        known = horizon_known(node, &place);
     if (read->target == 0 &&
         !(place.self_is_reader && held_answers(node, place.partition, place.keyspace->key_class))) {
         refuse_read(node, read, PEER_NOT_HELD, answer);

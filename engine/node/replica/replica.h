@@ -32,6 +32,7 @@
 #include "engine/node/replica/hints.h"
 #include "engine/node/replica/horizon.h"
 #include "engine/node/replica/horizon_progress.h"
+#include "engine/node/replica/leavers.h"
 #include "engine/node/replica/reaper.h"
 #include "engine/node/replica/recount.h"
 #include "engine/node/replica/trees.h"

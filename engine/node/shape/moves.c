@@ -50,7 +50,7 @@ static bool refuses_old_requests(const struct map_contents *map,
             continue;
         for (uint32_t j = 0; j < owners->count; j++)
             deaf += (j < keyspace->n || keyspace->centres.count > 0) && is_deaf[owners->members[j]];
-        if (deaf >= quorum)
+        if (deaf >= quorum || deaf == owners->count)
             return false;
     }
     return true;
@@ -89,15 +89,16 @@ static bool is_awaited(const struct node *node, const struct map_contents *map, 
 
 /* Hints count for the quorum of the next owners. Whether dead leavers may keep all of these. */
 static bool dead_leavers_may_keep_a_write(const struct node *node, const struct map_contents *map) {
-    uint32_t keepers = 0;
+    uint32_t keepers = 0, lost = 0;
     for (uint32_t i = 0; i < map->member_count; i++) {
         uint32_t member = member_of_id(node, map->members[i].id);
         bool holds = false;
         keepers += map->members[i].standing == STANDING_LEAVING && member != MEMBER_NONE &&
                    !(has_map(node, map, member, &holds) && holds);
+        lost += map->members[i].standing == STANDING_LOST;
     }
     for (uint32_t i = 0; i < map->keyspace_count; i++) {
-        if (map->keyspaces[i].sloppy && keepers >= map->keyspaces[i].w)
+        if (map->keyspaces[i].sloppy && keepers > 0 && keepers + lost >= map->keyspaces[i].w)
             return true;
     }
     return false;

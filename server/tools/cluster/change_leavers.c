@@ -61,14 +61,17 @@ static bool has_all_owners(const struct map_contents *map, const bool *is_down, 
 bool change_leavers_explain(const struct map_contents *map, const bool *is_down, uint32_t place,
                             struct buffer *why) {
     uint32_t count, leavers = 0;
-    for (uint32_t i = 0; i < map->member_count; i++)
-        leavers += is_down[i] && map_member_leaves(&map->members[i]);
+    bool is_gone[MAP_MEMBERS_MAX];
+    for (uint32_t i = 0; i < map->member_count; i++) {
+        is_gone[i] = is_down[i] || map->members[i].standing == STANDING_LOST;
+        leavers += is_gone[i] && map_member_leaves(&map->members[i]);
+    }
     const struct map_keyspace *targets = map_target_keyspaces(map, &count);
     for (uint32_t i = 0; i < count; i++) {
         const struct map_keyspace *now =
             map_keyspace_of(map->keyspaces, map->keyspace_count, targets[i].prefix);
         /* Next owners compare with all former ones, and in a sloppy keyspace any may keep hints. */
-        if ((!map->is_joint && most_down(map, MAP_OWNERS_MAX, is_down, place) >= now->w) ||
+        if ((!map->is_joint && most_down(map, MAP_OWNERS_MAX, is_gone, place) >= now->w) ||
             (now->sloppy && leavers >= now->w && map_member_leaves(&map->members[place])))
             return blame(now, false, why);
         uint32_t readers = now->centres.count > 0 ? MAP_OWNERS_MAX : now->n;
@@ -84,10 +87,11 @@ bool change_leavers_explain(const struct map_contents *map, const bool *is_down,
 
 /* --- what the nodes say ----------------------------------------------------------------------- */
 
-static bool is_unreached(const redisReply *members, struct bytes name) {
-    for (size_t i = 0; i < members->elements; i++) {
+/* Whether a reply to CLUSTER MEMBERS has this value in a field of the member. */
+static bool says(const redisReply *members, struct bytes name, const char *field, uint64_t value) {
+    for (size_t i = 0; members != NULL && i < members->elements; i++) {
         if (bytes_equal(bytes_of_text(map_text(members->element[i], "name")), name))
-            return map_number(members->element[i], "reached") == 0;
+            return map_number(members->element[i], field) == value;
     }
     return false;
 }
@@ -101,19 +105,22 @@ static void find_down(struct change_client *client, const struct map_contents *m
         bool counts = map->is_joint
                           ? member->standing != STANDING_LOST && !map_member_is_absent(member)
                           : member->standing == STANDING_LEAVING;
-        is_down[i] = counts && is_unreached(members, member->name) &&
+        is_down[i] = counts && says(members, member->name, "reached", 0) &&
                      !change_member_answers(member, client->access->password);
     }
     freeReplyObject(members);
 }
 
-/* Whether the owner lacks a partition that it has owned together with the leaver. */
-static bool lacks_shared(const struct map_contents *map, const struct pages *copies, uint32_t owner,
-                         uint32_t leaver) {
+/* Whether the owner may lack writes of a partition that it has owned together with the leaver. */
+static bool lacks_shared(const struct map_contents *map, const struct node_answer *answer,
+                         uint32_t owner, uint32_t leaver) {
+    const struct pages *copies = &answer->copies[0];
+    bool is_behind = says(answer->members, map->members[leaver].name, "may_have_more", 1);
     for (uint32_t page = 0; page < copies->count; page++) {
         for (size_t i = 0; i < copies->replies[page]->elements; i++) {
             redisReply **copy = copies->replies[page]->element[i]->element;
-            if (copy[2]->integer != 0 || (uint64_t)copy[0]->integer >= map->partition_count)
+            if ((copy[2]->integer != 0 && !is_behind) ||
+                (uint64_t)copy[0]->integer >= map->partition_count)
                 continue;
             const struct map_owners *owners = &map->partitions[copy[0]->integer].owners;
             uint32_t both = 0;
@@ -126,7 +133,7 @@ static bool lacks_shared(const struct map_contents *map, const struct pages *cop
     return false;
 }
 
-/* An owner that has lost its copy passes no leaver over. */
+/* An owner that does not vouch for what it has acknowledged passes no leaver over. */
 static bool blame_lost_copies(const struct map_contents *map, const char *password, uint32_t leaver,
                               struct buffer *why) {
     char(*texts)[MAP_TEXT_MAX + 1] = memory_allocate_zeroed(map->member_count, sizeof *texts);
@@ -143,9 +150,11 @@ static bool blame_lost_copies(const struct map_contents *map, const char *passwo
     if (count > 0)
         ask_nodes(addresses, count, password, false, answers);
     for (uint32_t i = 0; i < count; i++) {
-        if (why->size == 0 && lacks_shared(map, &answers[i].copies[0], places[i], leaver)) {
+        if (why->size == 0 && lacks_shared(map, &answers[i], places[i], leaver)) {
             text_append_quoted(why, map->members[places[i]].name, MAP_NAME_MAX);
-            text_append(why, " has lost copies, and may have shared writes with it alone");
+            text_append(
+                why,
+                " has lost copies or was restarted, and may lack writes that only the two had");
         }
         node_answer_free(&answers[i]);
     }

@@ -2,7 +2,7 @@
  *
  * The nodes pass such a leaver over where the quorums allow it (docs/map.md). They do not tell when
  * they wait, so this module works it out by their rules: those of engine/node/shape/moves.c, and of
- * to_compare_with() in engine/node/replica/held.c.
+ * engine/node/replica/leavers.h.
  *
  *     change_leavers_ask(&client, map, &text);
  *
