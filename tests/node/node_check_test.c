@@ -35,6 +35,7 @@
     X("settings_match.c", node->peers->settings_match.agreeing++)                                  \
     X("replica_check.c", node->replica->jobs_in_use++)                                             \
     X("replica_check.c", node->replica->job_bytes++)                                               \
+    X("replica_check.c", node->replica->log_is_late = true)                                        \
     X("replica_wait.c", node->replica->last_sequence = UINT64_MAX)                                 \
     X("replica_wait.c", node->replica->to_release++)                                               \
     X("hints.c", node->replica->hints.count++)                                                     \
@@ -45,6 +46,8 @@
     X("horizon_saved.c", node->replica->horizon.known_least.value = UINT64_MAX)                    \
     X("repair.c", node->repair->partners[other]->handoff.in_flight++)                              \
     X("repair.c", node->repair->partners[other]->exchange.bytes_in_flight++)                       \
+    X("repair.c", (hints_count(node, other, 0, 1), node->config.handoff_interval.nanoseconds++))   \
+    X("core_check.c", node->classes[KEYS_ALL].after++)                                             \
     X("coordinator_check.c", node->coordinator->requests.under_way++)                              \
     X("coordinator_check.c", node->coordinator->requests.tails++)                                  \
     X("coordinator_check.c", node->coordinator->requests.tail_first = 1)                           \

@@ -4,6 +4,12 @@
 static void check_keyspaces(const struct node *node) {
     for (uint32_t i = 1; i < node->keyspace_count; i++)
         CHECK(node->keyspaces[i - 1].config.prefix.size >= node->keyspaces[i].config.prefix.size);
+    struct key_class most = node->classes[KEYS_ANY], fewest = node->classes[KEYS_ALL];
+    for (uint32_t i = 0; i < node->keyspace_count; i++) {
+        struct key_class n = node->classes[node->keyspaces[i].key_class];
+        CHECK(fewest.before <= n.before && n.before <= most.before);
+        CHECK(fewest.after <= n.after && n.after <= most.after);
+    }
 }
 
 /* What each room has taken, it adds up itself. */

@@ -2,6 +2,8 @@
 
 #include "engine/base/memory.h"
 #include "engine/node/core/core.h"
+#include "engine/node/peers/peers.h"
+#include "engine/node/repair/heirs.h"
 #include "engine/node/replica/replica.h"
 
 /* Each has its own memory, because its timers must not move. */
@@ -97,9 +99,26 @@ static void check_exchange(const struct exchange *exchange) {
     CHECK(exchange->tree_batch <= exchange->tree_next || exchange->phase == EXCHANGE_IDLE);
 }
 
+/* Work that no timer is set for would wait for ever, and other repairs would hide that. */
+static void check_timers(const struct node *node, uint32_t member) {
+    const struct partner *partner = node->repair->partners[member];
+    const struct peer *peer = node->peers->members[member];
+    CHECK(partner->exchange.phase == EXCHANGE_IDLE || partner->exchange.timer.position != 0);
+    if (peer->phase != PEER_READY || peer->stops || is_inherited(node, member) ||
+        !membership_is_usable(node->membership, member))
+        return;
+    if (node->config.anti_entropy_interval.nanoseconds > 0)
+        CHECK(partner->exchange.timer.position != 0);
+    if (node->config.handoff_interval.nanoseconds > 0 && hints_are_kept(node, member))
+        CHECK(partner->handoff.phase == HANDOFF_RUNNING || partner->handoff.timer.position != 0 ||
+              node->replica->hints.members[member].is_fresh);
+}
+
 void repair_check(const struct node *node) {
     for (uint32_t member = 0; members_next(node, &member); member++) {
         check_handoff(&node->repair->partners[member]->handoff);
         check_exchange(&node->repair->partners[member]->exchange);
+        if (node->phase == NODE_SERVING && !is_self(node, member))
+            check_timers(node, member);
     }
 }

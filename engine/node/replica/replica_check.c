@@ -7,7 +7,9 @@ static void check_jobs(const struct replica *replica) {
     for (uint32_t i = 0; i < replica->jobs.count; i++) {
         const struct replica_job *job = replica->jobs.items[i];
         CHECK(number_index(job->number) == i);
-        CHECK(job->in_use || job->object.size == 0);
+        /* Whoever takes a job sets all else. */
+        CHECK(job->in_use ||
+              (job->key.size == 0 && job->object.size == 0 && job->until.nanoseconds == 0));
         in_use += job->in_use;
         bytes += job->object.size;
     }
@@ -17,6 +19,8 @@ static void check_jobs(const struct replica *replica) {
 void replica_check(const struct node *node) {
     check_jobs(node->replica);
     replica_queues_check(node);
+    /* It would vouch for dots that others have seen and a kill takes away. */
+    CHECK(!node->replica->log_is_late || node->replica->voucher.phase == VOUCHER_GONE);
     hints_check(node);
     held_check(node);
     recount_check(node);
