@@ -400,6 +400,10 @@ static void a_rolled_back_disk_does_not_reissue_dots(void **state) {
     small_cluster_destroy(cluster);
 }
 
+static void in_another_cluster(struct node_config *config) {
+    config->cluster = bytes_of_text("other");
+}
+
 static void a_node_refuses_the_disk_of_another(void **state) {
     (void)state;
     struct small_cluster *cluster = create(3, false, false, anti_entropy_only);
@@ -418,6 +422,11 @@ static void a_node_refuses_the_disk_of_another(void **state) {
         small_cluster_start(cluster, i);
     small_cluster_run(cluster, duration_of_seconds(5));
     assert_non_null(strstr(small_cluster_values(cluster, 0, "k"), "v"));
+    small_cluster_crash(cluster, 0, KEEP_WRITTEN);
+    small_cluster_configure(cluster, 0, in_another_cluster);
+    small_cluster_start(cluster, 0);
+    small_cluster_run(cluster, duration_of_seconds(1));
+    assert_non_null(strstr(small_cluster_halt_reason(cluster, 0), "n0 of cluster test"));
     small_cluster_destroy(cluster);
 }
 

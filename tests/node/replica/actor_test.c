@@ -77,10 +77,32 @@ static void a_node_that_lost_what_others_have_draws_a_new_actor(void **state) {
     small_cluster_destroy(cluster);
 }
 
+/* The voucher goes while the log is late, and comes back afterwards. replica_check() sees to it
+ * that it does not come before. */
+static void a_kill_costs_no_actor_once_a_disk_that_stood_still_has_caught_up(void **state) {
+    (void)state;
+    struct small_cluster *cluster = create(3);
+    uint64_t actor = small_cluster_figures(cluster, 0).actor;
+    for (uint32_t seconds = 1; seconds <= 16; seconds *= 2) {
+        for (uint32_t i = 0; i < 3; i++) {
+            small_cluster_hold_disk(cluster, 0, true);
+            (void)small_cluster_ask(cluster, 0, "SET", "k", "v", NULL);
+            small_cluster_run(cluster, duration_of_seconds(seconds));
+            small_cluster_hold_disk(cluster, 0, false);
+            small_cluster_run(cluster, duration_of_seconds(1));
+        }
+        small_cluster_run(cluster, duration_of_seconds(10));
+        restart(cluster, 0, KEEP_WRITTEN);
+        assert_int_equal(small_cluster_figures(cluster, 0).actor, actor);
+    }
+    small_cluster_destroy(cluster);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_key_does_not_grow_with_the_kills_of_its_owners),
         cmocka_unit_test(a_node_that_lost_what_others_have_draws_a_new_actor),
+        cmocka_unit_test(a_kill_costs_no_actor_once_a_disk_that_stood_still_has_caught_up),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -7,7 +7,8 @@
 /* cmocka wants these before it. */
 #include <cmocka.h>
 
-enum { STEPS_MAX = 4000000 };
+/* A check takes as long as a few steps, and most contradictions last. */
+enum { STEPS_MAX = 4000000, CHECK_EVERY = 17 };
 
 static void configure(struct small_cluster *cluster, uint32_t index) {
     struct node_config *config = &cluster->nodes[index].config;
@@ -123,6 +124,8 @@ static void step(struct small_cluster *cluster, uint32_t index, struct event *ev
         1700000000000 + cluster->now.nanoseconds / 1000000 + (uint64_t)small->clock_offset;
     event->memory_is_short = small->memory_is_short;
     node_step(small->node, event, &effects);
+    if (++small->steps % CHECK_EVERY == 0)
+        node_check(small->node);
     for (size_t i = 0; i < effects.count; i++)
         perform(cluster, index, &effects.items[i]);
     if (cluster->look != NULL)

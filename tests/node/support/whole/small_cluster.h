@@ -68,6 +68,8 @@ void small_cluster_hold_syncs(struct small_cluster *cluster, uint32_t node, bool
  * how many files there were. */
 uint32_t small_cluster_damage(struct small_cluster *cluster, uint32_t node, enum file_kind kind,
                               size_t from, size_t distance);
+/* Flips one bit, so many bytes into all its tables together. False when they are shorter. */
+bool small_cluster_damage_at(struct small_cluster *cluster, uint32_t node, size_t at);
 /* Whether the node's host has used up what memory it had in reserve. */
 void small_cluster_short_of_memory(struct small_cluster *cluster, uint32_t node, bool is_short);
 /* Every disk write of the node fails from now on. */
@@ -104,6 +106,9 @@ void small_cluster_send_raw(struct small_cluster *cluster, uint32_t node, struct
 typedef bool (*small_cluster_hear)(void *context, struct link_id link, struct bytes bytes);
 void small_cluster_listen(struct small_cluster *cluster, small_cluster_hear hear, void *context);
 void small_cluster_drain(struct small_cluster *cluster, uint32_t node, struct link_id link);
+/* Tells the node that so many bytes on the link have not left yet. */
+void small_cluster_congest(struct small_cluster *cluster, uint32_t node, struct link_id link,
+                           uint64_t left);
 /* `look` is called after every step of a node. */
 typedef void (*small_cluster_look)(void *context, struct node *node);
 void small_cluster_watch(struct small_cluster *cluster, small_cluster_look look, void *context);
@@ -137,6 +142,17 @@ uint32_t small_cluster_owner(struct small_cluster *cluster, const char *key, uin
 /* True when all running nodes have equal roots for every partition that they share. */
 bool small_cluster_has_converged(struct small_cluster *cluster);
 struct node_figures small_cluster_figures(struct small_cluster *cluster, uint32_t node);
+/* Shows `see` every entry of the node's store; false when some may be lost. The node must serve,
+ * and its disk must answer. */
+typedef void (*small_cluster_see)(void *context, const struct store_entry *entry);
+bool small_cluster_scan(struct small_cluster *cluster, uint32_t node, small_cluster_see see,
+                        void *context);
+/* Fails the test when the node's books (trees, counts of keys, hints and graves) say something else
+ * than its store holds. Returns what that is. The same conditions as for a scan. */
+struct small_stock {
+    uint64_t keys, tombstones, graves, hints;
+};
+struct small_stock small_cluster_audit(struct small_cluster *cluster, uint32_t node);
 /* Why it halted; empty while it has not. */
 const char *small_cluster_halt_reason(struct small_cluster *cluster, uint32_t node);
 

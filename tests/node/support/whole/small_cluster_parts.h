@@ -5,6 +5,7 @@
  *     small_disks.c      files in memory, written and durable
  *     small_clients.c    commands and replies
  *     small_views.c      what a test may see of the nodes
+ *     small_audit.c      what a node counts, against what its store holds
  */
 #ifndef DUNLIN_TESTS_SMALL_CLUSTER_PARTS_H
 #define DUNLIN_TESTS_SMALL_CLUSTER_PARTS_H
@@ -47,7 +48,7 @@ struct small_node {
     struct node *node;
     struct node_config config;
     uint32_t life;
-    uint64_t links_accepted;
+    uint64_t steps, links_accepted;
     bool disk_is_held, syncs_are_held, disk_is_broken, memory_is_short, is_frozen;
     int64_t clock_offset; /* milliseconds */
     uint32_t disk_changes;

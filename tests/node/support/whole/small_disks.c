@@ -180,6 +180,25 @@ void small_cluster_restore_disk(struct small_cluster *cluster, uint32_t node) {
     cluster->nodes[node].disk_changes++;
 }
 
+static void flip(struct memory_file *file, size_t at) {
+    file->bytes.data[at] ^= 0x10;
+    if (at < file->durable.size)
+        file->durable.data[at] ^= 0x10;
+}
+
+bool small_cluster_damage_at(struct small_cluster *cluster, uint32_t node, size_t at) {
+    for (uint32_t i = 0; i < FILES_MAX; i++) {
+        struct memory_file *file = &cluster->nodes[node].files[i];
+        size_t size = file->exists && file->file.kind == FILE_TABLE ? file->bytes.size : 0;
+        if (at < size) {
+            flip(file, at);
+            return true;
+        }
+        at -= size;
+    }
+    return false;
+}
+
 uint32_t small_cluster_damage(struct small_cluster *cluster, uint32_t node, enum file_kind kind,
                               size_t from, size_t distance) {
     uint32_t count = 0;
@@ -188,11 +207,8 @@ uint32_t small_cluster_damage(struct small_cluster *cluster, uint32_t node, enum
         if (!file->exists || file->file.kind != kind)
             continue;
         count++;
-        for (size_t at = from; at < file->bytes.size; at += distance) {
-            file->bytes.data[at] ^= 0x10;
-            if (at < file->durable.size)
-                file->durable.data[at] ^= 0x10;
-        }
+        for (size_t at = from; at < file->bytes.size; at += distance)
+            flip(file, at);
     }
     return count;
 }

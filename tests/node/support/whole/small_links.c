@@ -145,8 +145,15 @@ void small_links_send(struct small_cluster *cluster, uint32_t from, const struct
     small_cluster_drain(cluster, from, effect->link);
 }
 
+void small_cluster_congest(struct small_cluster *cluster, uint32_t index, struct link_id link,
+                           uint64_t left) {
+    struct queued_event *queued = small_queue_add(cluster, index, EVENT_LINK_DRAINED);
+    queued->event.link = link;
+    queued->event.left = left;
+}
+
 void small_cluster_drain(struct small_cluster *cluster, uint32_t index, struct link_id link) {
-    small_queue_add(cluster, index, EVENT_LINK_DRAINED)->event.link = link;
+    small_cluster_congest(cluster, index, link, 0);
 }
 
 void small_cluster_listen(struct small_cluster *cluster, small_cluster_hear hear, void *context) {
