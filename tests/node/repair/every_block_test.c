@@ -73,6 +73,7 @@ static bool is_healed_of_damage_at(size_t at, bool has_graves) {
     struct small_stock stock = small_cluster_audit(cluster, 0);
     assert_int_equal(stock.keys, KEYS / 2);
     assert_int_equal(stock.tombstones, 0);
+    assert_int_equal(small_cluster_figures(cluster, 0).tombstones, 0);
     notes = 0;
     assert_true(small_cluster_scan(cluster, 0, see_note, &notes));
     assert_int_equal(notes & notes_before, notes_before);
