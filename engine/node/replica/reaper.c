@@ -213,8 +213,8 @@ static enum store_status reap_next(struct node *node, struct timestamp horizon) 
     struct reaper *reaper = &node->replica->reaper;
     struct store_entry entry;
     enum store_status status = next_grave(node, &entry);
-    if (status == STORE_ABSENT && reaper->cursor.size == 0)
-        reaper->graves = 0; /* what the disk has lost was counted */
+    if (status == STORE_ABSENT)
+        reaper->graves = 0; /* some were counted twice, or lost with a part of the disk */
     if (status != STORE_OK)
         return status;
     buffer_clear(&reaper->grave);
