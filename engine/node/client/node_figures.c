@@ -39,7 +39,7 @@ struct node_neighbour node_neighbour(struct node *node, uint32_t member) {
         .is_reached = is_self(node, member) || peer_is_usable(node, member),
         .hints = hints->count,
         .hint_bytes = hints->bytes,
-        .may_have_more = leavers_may_have_more(node, member),
+        .may_have_more = leavers_may_have_more(node, member) || leavers_may_keep_more(node, member),
     };
 }
 

@@ -173,6 +173,8 @@ void held_doubt(struct node *node, uint16_t partition) {
     struct held *held = &node->replica->held;
     held->doubts++;
     horizon_doubt(node, partition);
+    for (uint32_t member = 0; members_next(node, &member); member++)
+        node->replica->horizon.partners[member].was_seen = false;
     if (is_alone(node, partition))
         return;
     held->compared[partition] = 0;

@@ -47,6 +47,7 @@ struct object;
 /* What was compared with another member. A timestamp of 0 is none. */
 struct horizon_partner {
     bool shares;                  /* some partition with this node */
+    bool was_seen;                /* since this node started, or found a damage */
     bool is_caught_up;            /* all that they share was compared since this node started */
     uint64_t incarnation;         /* that answered last; 0: none yet */
     struct timestamp base;        /* the least promise when the exchange under way began */

@@ -27,11 +27,14 @@ static bool owes_hints(struct node *node) {
 
 /* Nobody waits for partitions that a leaver lacks. */
 static uint32_t count_missing(struct node *node) {
-    return (leaves(node) ? 0 : held_left(node)) + owes_hints(node);
+    return (leaves(node) ? 0 : held_left(node)) + owes_hints(node) + leavers_count_unseen(node);
 }
 
 void horizon_tell(struct node *node, uint64_t map) {
-    const struct horizon *horizon = &node->replica->horizon;
+    struct horizon *horizon = &node->replica->horizon;
+    for (uint32_t member = 0; members_next(node, &member); member++)
+        horizon->partners[member].was_seen |=
+            !is_self(node, member) && peer_is_usable(node, member);
     struct member_horizon told = {.clock = node->clock.last,
                                   .promised = horizon->promised,
                                   .known = horizon->known_least,

@@ -59,9 +59,10 @@ void horizon_owners_changed(struct node *node) {
 
 void horizon_add(struct node *node, uint32_t member) {
     struct horizon *horizon = &node->replica->horizon;
+    bool is_new = node->phase == NODE_SERVING; /* else a saved map brings it */
     horizon->partners = memory_resize(horizon->partners, (member + 1) * sizeof *horizon->partners);
     horizon->partners[member] =
-        (struct horizon_partner){.is_caught_up = node->phase == NODE_SERVING};
+        (struct horizon_partner){.was_seen = is_new, .is_caught_up = is_new};
 }
 
 void horizon_remove(struct node *node, uint32_t member) {

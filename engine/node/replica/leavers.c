@@ -21,11 +21,37 @@ bool leavers_may_have_more_of(const struct node *node, uint16_t partition) {
 }
 
 /* A node that only gets the partition now has acknowledged nothing of it. */
-static bool vouches_for(const struct node *node, uint16_t partition, uint32_t member) {
+static bool was_owner(const struct node *node, uint16_t partition) {
     const struct moving_list *list = moving_list_of(&node->moving, partition, KEYS_ANY);
-    if (list != NULL && (list->was >> owner_place(node, partition, KEYS_ANY, node->self) & 1) == 0)
-        return true;
-    return !held_misses(node, partition) && !leavers_may_have_more(node, member);
+    return member_owns(node, partition, KEYS_ANY, node->self) &&
+           (list == NULL ||
+            (list->was >> owner_place(node, partition, KEYS_ANY, node->self) & 1) != 0);
+}
+
+static bool vouches_for(const struct node *node, uint16_t partition, uint32_t member) {
+    return !was_owner(node, partition) ||
+           (!held_misses(node, partition) && !leavers_may_have_more(node, member));
+}
+
+/* --- hints ------------------------------------------------------------------------------------ */
+
+bool leavers_may_keep_more(const struct node *node, uint32_t member) {
+    if (is_self(node, member) || node->replica->horizon.partners[member].was_seen)
+        return false;
+    bool is_sloppy = false, owns = false;
+    for (uint32_t i = 0; i < node->keyspace_count; i++)
+        is_sloppy |= node->keyspaces[i].before.sloppy;
+    for (uint32_t i = 0; is_sloppy && !owns && i < node->config.partition_count; i++)
+        owns = was_owner(node, (uint16_t)i);
+    return owns;
+}
+
+uint32_t leavers_count_unseen(const struct node *node) {
+    uint32_t count = 0;
+    for (uint32_t member = 0; members_next(node, &member); member++)
+        count +=
+            member_parting(node, member) == MEMBER_LEAVES && leavers_may_keep_more(node, member);
+    return count;
 }
 
 /* --- who is passed over ----------------------------------------------------------------------- */

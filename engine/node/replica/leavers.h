@@ -26,5 +26,10 @@ bool leavers_are_awaited(const struct node *node, uint16_t partition);
 bool leavers_may_have_more(const struct node *node, uint32_t member);
 /* The same for any leaver that owns the partition. */
 bool leavers_may_have_more_of(const struct node *node, uint16_t partition);
+/* Whether the member may keep a hint that is the last copy of a write which this node has lost: a
+ * keyspace is sloppy, and this node has not seen the member since its start or its last damage. */
+bool leavers_may_keep_more(const struct node *node, uint32_t member);
+/* For how many leavers that holds. The moves wait for them. */
+uint32_t leavers_count_unseen(const struct node *node);
 
 #endif
