@@ -213,7 +213,9 @@ struct cluster_map *cluster_map_finish(const struct cluster_map *map, const uint
     map_draft_settle(&draft, true);
     /* One of the new owners was given up while they took over: the next change begins at once. */
     if (!draft.is_joint && is_owned_by_lost(&draft)) {
+        draft.staged_count = 0; /* what is only planned has no part in that */
         map_draft_place(&draft, cluster_map_contents(map));
+        draft.staged_count = cluster_map_contents(map)->staged_count;
         map_draft_settle(&draft, false);
     }
     return make(&draft, problem);

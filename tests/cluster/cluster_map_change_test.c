@@ -223,6 +223,20 @@ static void a_member_that_dies_while_others_take_over_can_be_given_up(void **sta
     cluster_map_destroy(map);
 }
 
+static void a_planned_replacement_has_no_part_in_the_moves_from_a_lost_member(void **state) {
+    (void)state;
+    struct buffer problem = {0};
+    struct cluster_map *map = changed(sample_map(5), removing(3));
+    map = sample_step(map, cluster_map_join(map, &problem), &problem);
+    map = changed(map, (struct map_change){.kind = MAP_GIVE_UP, .name = sample_member(0).name});
+    struct map_change change = {
+        .kind = MAP_REPLACE, .name = sample_member(1).name, .member = sample_member(6)};
+    map = sample_finish(sample_stage(map, &change));
+    assert_int_equal(cluster_map_contents(map)->staged_count, 1);
+    assert_int_equal(partitions_of(map, 0, true), 0);
+    cluster_map_destroy(map);
+}
+
 static void partitions_leave_a_host_that_two_owners_share(void **state) {
     (void)state;
     struct map_change change = {.kind = MAP_PLACE,
@@ -343,6 +357,7 @@ int main(void) {
         cmocka_unit_test(a_newcomer_that_died_can_be_removed_while_partitions_move),
         cmocka_unit_test(a_leaver_can_be_given_up_while_others_take_over),
         cmocka_unit_test(a_member_that_dies_while_others_take_over_can_be_given_up),
+        cmocka_unit_test(a_planned_replacement_has_no_part_in_the_moves_from_a_lost_member),
         cmocka_unit_test(partitions_leave_a_host_that_two_owners_share),
         cmocka_unit_test(more_copies_give_each_partition_more_owners),
         cmocka_unit_test(a_change_that_makes_no_sense_is_refused_with_the_reason),
