@@ -68,8 +68,9 @@ struct cluster_map *agreement_successor(struct agreement *agreement, struct byte
     if (map == NULL)
         return NULL;
     const struct map_contents *contents = cluster_map_contents(map);
-    if (contents->version == agreement_version(agreement) + 1 &&
-        contents->lineage[0] == cluster_map_digest(agreement->map))
+    bool is_next = contents->version == agreement_version(agreement) + 1 ||
+                   cluster_map_is_forced(agreement->map, map);
+    if (is_next && contents->lineage[0] == cluster_map_digest(agreement->map))
         return map;
     cluster_map_destroy(map);
     return NULL;
@@ -259,7 +260,7 @@ static void hear(struct agreement *agreement, uint64_t from, uint64_t version, u
     if (version <= agreement_version(agreement))
         return;
     const struct cluster_map *accepted = agreement->vote.map;
-    if (accepted != NULL && version == agreement_version(agreement) + 1 &&
+    if (accepted != NULL && version == cluster_map_contents(accepted)->version &&
         digest == cluster_map_digest(accepted))
         agreement_learn(agreement, agreement_copy(agreement, accepted));
     else
@@ -335,6 +336,8 @@ static void deliver_to_self(struct agreement *agreement) {
 bool agreement_receive(struct agreement *agreement, uint64_t from,
                        const struct peer_message *message, struct instant now) {
     agreement->now = now;
+    if (force_shuts_out(agreement, from, message->kind))
+        return true;
     bool good = take(agreement, from, message->kind, message->request, message->payload);
     deliver_to_self(agreement);
     return good;

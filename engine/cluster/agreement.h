@@ -17,6 +17,10 @@
  * agreed on a map that names it (cluster_map_renew()). A founder of the cluster has life 0 on its
  * very first start, and only then. No member has the same life twice.
  *
+ * **Force.** When most voters are lost for good, an operator proposes a map that gives them up
+ * (cluster_map_force()). The steps are the same, but in place of a majority of the voters they need
+ * every member that this map keeps, with the life that it names.
+ *
  * **Durability.** A message that depends on something unsaved is held back until the node has saved
  * it. So the order cannot be got wrong; only delivery waits.
  *
@@ -62,8 +66,8 @@ enum agreement_outcome {
     /* Another change came first, and the proposed map will never be chosen. agreement_map() is the
      * new map: make the change again from that. */
     AGREEMENT_LOST,
-    /* Too few of the voters could be reached, or of those who would vote after the change. Nothing
-     * has changed, and nothing will. */
+    /* Too few of the voters could be reached, or of those who would vote after the change; or not
+     * all that a forced map keeps. Nothing has changed, and nothing will. */
     AGREEMENT_UNAVAILABLE,
     /* Too few voters have answered, but some may have accepted the map: then the next change that
      * anybody proposes completes it. Or so many maps came since that it is not known any more. */
@@ -96,6 +100,10 @@ bool agreement_is_asked(const struct agreement *agreement);
  * agreement_map(). The node need not be a voter, nor a member. */
 MUST_USE bool agreement_propose(struct agreement *agreement, const struct cluster_map *next,
                                 struct instant now);
+/* Whether a proposal is under way. */
+bool agreement_is_proposing(const struct agreement *agreement);
+/* Ends it without an outcome, as a restart would. */
+void agreement_withdraw(struct agreement *agreement);
 bool agreement_next_outcome(struct agreement *agreement, enum agreement_outcome *outcome);
 /* "no majority of the voters can be reached: nothing has changed" */
 const char *agreement_outcome_sentence(enum agreement_outcome outcome);

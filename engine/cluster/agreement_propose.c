@@ -39,6 +39,11 @@ static void ask(struct agreement *agreement) {
                                         .ballot = proposal->ballot};
     if (!prepares)
         message.map = cluster_map_bytes(value_of(proposal));
+    proposal->due = instant_after(agreement->now, agreement->options.answer_within);
+    if (force_is_proposed(agreement)) {
+        force_ask(agreement, prepares ? PEER_MAP_PREPARE : PEER_MAP_ACCEPT, &message);
+        return;
+    }
     for (uint32_t i = 0; i < voters->count; i++) {
         if ((proposal->votes >> i & 1) == 0)
             agreement_send(agreement, voters->ids[i], prepares ? PEER_MAP_PREPARE : PEER_MAP_ACCEPT,
@@ -48,7 +53,6 @@ static void ask(struct agreement *agreement) {
         if ((proposal->heirs_heard >> i & 1) == 0 && !is_among(voters, heirs->ids[i]))
             agreement_send(agreement, heirs->ids[i], PEER_MAP_PREPARE, 0, &message);
     }
-    proposal->due = instant_after(agreement->now, agreement->options.answer_within);
 }
 
 /* The round is durable before anybody hears of it (agreement_send()), so that no two maps are ever
@@ -70,6 +74,7 @@ static void prepare(struct agreement *agreement) {
         .round = agreement->round, .member = agreement->options.self, .life = agreement->life};
     proposal->phase = PROPOSAL_PREPARING;
     proposal->votes = proposal->answered = proposal->heirs_heard = 0;
+    memset(proposal->consents, 0, sizeof proposal->consents);
     proposal->attempts++;
     ask(agreement);
 }
@@ -78,6 +83,7 @@ static void ask_to_accept(struct agreement *agreement) {
     struct proposal *proposal = &agreement->proposal;
     proposal->phase = PROPOSAL_ACCEPTING;
     proposal->votes = proposal->answered = 0;
+    memset(proposal->consents, 0, sizeof proposal->consents);
     proposal->own_was_sent |= proposal->adopted == NULL;
     ask(agreement);
 }
@@ -175,6 +181,11 @@ bool proposal_on_promise(struct agreement *agreement, uint64_t from,
         proposal->adopted = map;
         proposal->adopted_with = message->accepted;
     }
+    if (force_is_proposed(agreement)) {
+        if (force_count(agreement, from, message->life))
+            ask_to_accept(agreement);
+        return true;
+    }
     note_answer(agreement, from, message->life);
     uint32_t promised = count(&agreement->voters, from, message->life, &proposal->votes);
     uint32_t heard = count(&proposal->heirs, from, message->life, &proposal->heirs_heard);
@@ -209,7 +220,8 @@ void proposal_on_accepted(struct agreement *agreement, uint64_t from,
     }
     note_answer(agreement, from, message->life);
     uint32_t accepted = count(&agreement->voters, from, message->life, &agreement->proposal.votes);
-    if (!suffices(agreement, accepted))
+    if (force_is_proposed(agreement) ? !force_count(agreement, from, message->life)
+                                     : !suffices(agreement, accepted))
         return;
     struct voters before = agreement->voters;
     agreement_learn(agreement, agreement_copy(agreement, value_of(&agreement->proposal)));
@@ -235,6 +247,14 @@ bool agreement_propose(struct agreement *agreement, const struct cluster_map *ne
     return true;
 }
 
+bool agreement_is_proposing(const struct agreement *agreement) {
+    return agreement->proposal.phase != PROPOSAL_NONE;
+}
+
+void agreement_withdraw(struct agreement *agreement) {
+    proposal_reset(&agreement->proposal);
+}
+
 void proposal_tick(struct agreement *agreement) {
     struct proposal *proposal = &agreement->proposal;
     if (proposal->phase == PROPOSAL_NONE)
@@ -250,19 +270,15 @@ void proposal_tick(struct agreement *agreement) {
 }
 
 void proposal_resolve(struct agreement *agreement) {
-    const struct proposal *proposal = &agreement->proposal;
-    if (proposal->phase == PROPOSAL_NONE)
+    const struct cluster_map *own = agreement->proposal.own;
+    if (agreement->proposal.phase == PROPOSAL_NONE)
         return;
-    const struct map_contents *known = cluster_map_contents(agreement->map);
-    uint64_t behind = known->version - cluster_map_contents(proposal->own)->version;
-    uint64_t own = cluster_map_digest(proposal->own);
-    if (behind > MAP_LINEAGE_MAX)
-        end(agreement, AGREEMENT_IN_DOUBT);
-    else if (behind == 0)
-        end(agreement,
-            cluster_map_digest(agreement->map) == own ? AGREEMENT_CHOSEN : AGREEMENT_LOST);
+    if (cluster_map_stems_from(agreement->map, cluster_map_digest(own)))
+        end(agreement, AGREEMENT_CHOSEN);
+    else if (cluster_map_stems_from(agreement->map, cluster_map_contents(own)->lineage[0]))
+        end(agreement, AGREEMENT_LOST);
     else
-        end(agreement, known->lineage[behind - 1] == own ? AGREEMENT_CHOSEN : AGREEMENT_LOST);
+        end(agreement, AGREEMENT_IN_DOUBT);
 }
 
 bool agreement_next_outcome(struct agreement *agreement, enum agreement_outcome *outcome) {

@@ -1,8 +1,9 @@
-/* agreement_state: what the three files of the agreement share. Only they use this.
+/* agreement_state: what the four files of the agreement share. Only they use this.
  *
  *     agreement.c           the map that is known, what is saved, messages that wait
  *     agreement_vote.c      what a voter promises and accepts
  *     agreement_propose.c   a proposal, from its first attempt to its outcome
+ *     agreement_force.c     who decides on a forced map, and who is not heard any more
  */
 #ifndef DUNLIN_CLUSTER_AGREEMENT_STATE_H
 #define DUNLIN_CLUSTER_AGREEMENT_STATE_H
@@ -47,8 +48,10 @@ struct proposal {
      * for each heir that agreed. */
     uint32_t votes, answered, heirs_heard;
     uint64_t lives[MAP_VOTERS_MAX]; /* of the voters that have answered */
-    bool own_was_sent;              /* some voter may have accepted it */
-    struct instant due;             /* the next attempt, or the same questions again */
+    /* Of a forced map: one bit for each of its members that agreed to the present step. */
+    uint64_t consents[MAP_MEMBERS_MAX / 64];
+    bool own_was_sent;  /* some voter may have accepted it */
+    struct instant due; /* the next attempt, or the same questions again */
     struct instant give_up_at;
 };
 
@@ -123,5 +126,17 @@ void proposal_on_accepted(struct agreement *agreement, uint64_t from,
 void proposal_resolve(struct agreement *agreement);
 void proposal_tick(struct agreement *agreement);
 void proposal_reset(struct proposal *proposal);
+
+/* --- agreement_force.c */
+
+/* Whether the node's own map is a forced one. The next two are only for such a proposal. */
+bool force_is_proposed(const struct agreement *agreement);
+/* Asks the members that the map keeps, and that have not agreed to the present step yet. */
+void force_ask(struct agreement *agreement, enum peer_message_kind kind,
+               const struct agreement_message *message);
+/* Notes that the member agrees, and returns whether all of them do. */
+bool force_count(struct agreement *agreement, uint64_t from, uint64_t life);
+/* Whether the message must be ignored, because a forced map does not keep its sender. */
+bool force_shuts_out(const struct agreement *agreement, uint64_t from, enum peer_message_kind kind);
 
 #endif

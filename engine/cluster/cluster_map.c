@@ -63,6 +63,13 @@ uint64_t cluster_map_digest(const struct cluster_map *map) {
     return map->digest;
 }
 
+bool cluster_map_stems_from(const struct cluster_map *map, uint64_t digest) {
+    bool stems = map->digest == digest;
+    for (uint32_t i = 0; i < MAP_LINEAGE_MAX; i++)
+        stems |= map->contents.lineage[i] == digest;
+    return stems;
+}
+
 uint16_t cluster_map_find(const struct cluster_map *map, uint64_t id) {
     const struct map_contents *contents = &map->contents;
     uint32_t low = 0;
@@ -83,6 +90,10 @@ bool cluster_map_is_banned(const struct cluster_map *map, uint64_t id) {
     while (index < map->contents.banned_count && map->contents.banned[index] < id)
         index++;
     return index < map->contents.banned_count && map->contents.banned[index] == id;
+}
+
+bool cluster_map_is_forced(const struct cluster_map *map, const struct cluster_map *next) {
+    return next->contents.version == map->contents.version + MAP_FORCED_LEAP;
 }
 
 const struct map_keyspace *map_keyspace_of(const struct map_keyspace *keyspaces, uint32_t count,

@@ -37,6 +37,9 @@ enum {
     MAP_BYTES_MAX = 4 << 20,
     /* A node that missed as many versions can still tell whether its own change is among them. */
     MAP_LINEAGE_MAX = 16,
+    /* A forced map is so many versions ahead of the one that it was made from: more than the
+     * members that it gives up can have added among themselves. */
+    MAP_FORCED_LEAP = 1000000,
     MAP_VOTERS_MAX = 7,
     MAP_MEMBER_NONE = UINT16_MAX,
 };
@@ -153,10 +156,14 @@ const struct map_contents *cluster_map_contents(const struct cluster_map *map);
 struct bytes cluster_map_bytes(const struct cluster_map *map);
 /* hash64() of the bytes. */
 uint64_t cluster_map_digest(const struct cluster_map *map);
+/* Whether it is the map with this digest, or has that one in its lineage. */
+bool cluster_map_stems_from(const struct cluster_map *map, uint64_t digest);
 
 /* The member's place, or MAP_MEMBER_NONE. */
 uint16_t cluster_map_find(const struct cluster_map *map, uint64_t id);
 bool cluster_map_is_banned(const struct cluster_map *map, uint64_t id);
+/* Whether `next`, which was made from `map`, was made by cluster_map_force(). */
+bool cluster_map_is_forced(const struct cluster_map *map, const struct cluster_map *next);
 /* Which of the keyspaces has the key, or has the keys that begin with it. */
 const struct map_keyspace *map_keyspace_of(const struct map_keyspace *keyspaces, uint32_t count,
                                            struct bytes key);

@@ -257,3 +257,29 @@ struct cluster_map *cluster_map_renew(const struct cluster_map *map, uint64_t id
                                       struct buffer *problem) {
     return cluster_map_renew_all(map, &id, &life, 1, problem);
 }
+
+/* A newcomer that has not reported its life does so itself: its partitions begin to move then. */
+struct cluster_map *cluster_map_force(const struct cluster_map *map, const struct map_fate *fates,
+                                      struct buffer *problem) {
+    const struct map_contents *before = cluster_map_contents(map);
+    struct map_contents draft = map_draft_of(map);
+    draft.version = before->version + MAP_FORCED_LEAP;
+    draft.staged_count = 0;
+    bool gives_up = false;
+    for (uint32_t i = 0; i < draft.member_count; i++) {
+        struct map_member *member = &draft.members[i];
+        gives_up |= fates[i].is_lost;
+        if (fates[i].is_lost)
+            member->standing = STANDING_LOST;
+        else if (member->standing != STANDING_LOST && !map_member_is_absent(member))
+            member->life = fates[i].life;
+    }
+    if (!map_terms_are_valid(&draft, problem)) {
+        map_draft_deinit(&draft);
+        return NULL;
+    }
+    if (gives_up && !draft.is_joint)
+        map_draft_place(&draft, before);
+    map_draft_settle(&draft, false);
+    return make(&draft, problem);
+}

@@ -64,4 +64,16 @@ MUST_USE struct cluster_map *cluster_map_renew_all(const struct cluster_map *map
                                                    const uint64_t *ids, const uint64_t *lives,
                                                    uint32_t count, struct buffer *problem);
 
+/* What an operator has found of a member. */
+struct map_fate {
+    bool is_lost;  /* for good */
+    uint64_t life; /* else: of the disk that it has now */
+};
+/* The last resort, when most voters are lost: gives the lost members up at once, however many they
+ * are, names the present lives of the others, and drops the plan. `fates` has one for each member,
+ * by its place. All that are not given up must agree on this map (agreement.h). */
+MUST_USE struct cluster_map *cluster_map_force(const struct cluster_map *map,
+                                               const struct map_fate *fates,
+                                               struct buffer *problem);
+
 #endif

@@ -89,6 +89,10 @@ struct node_figures {
     uint64_t operation_bytes;
     uint64_t requests_under_way, clients, clients_refused, siblings_created;
     uint64_t incarnation, actor;
+    /* Of the agreement on the map: the life of this disk; how many voters there are, 0 before the
+     * first change; whether this node is one of them, and whether the map names its life. */
+    uint64_t map_life, map_voters;
+    bool is_voter, is_outlived;
     uint64_t checkpoint_at; /* wall time in milliseconds; 0: none in this life */
     bool checkpoint_is_made, checkpoint_failed;
     uint64_t partitions_not_held;    /* owned, but reads do not count here yet */

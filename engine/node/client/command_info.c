@@ -228,6 +228,10 @@ static void section_cluster(const struct info *info) {
     text_append(info->text, "actor:");
     text_append_hex64(info->text, info->node.actor);
     text_append(info->text, "\r\n");
+    line_number(info, "map_life", info->node.map_life);
+    line_number(info, "map_voters", info->node.map_voters);
+    line_number(info, "map_voter", info->node.is_voter);
+    line_number(info, "map_outlived", info->node.is_outlived);
     line_number(info, "default_n", keyspace->n);
     line_number(info, "default_r", keyspace->r);
     line_number(info, "default_w", keyspace->w);

@@ -6,6 +6,7 @@
 #include "engine/node/peers/peers.h"
 #include "engine/node/repair/repair.h"
 #include "engine/node/replica/replica.h"
+#include "engine/node/shape/shape.h"
 
 uint64_t node_partition_root(const struct node *node, uint16_t partition) {
     uint64_t root = 0;
@@ -43,6 +44,18 @@ struct node_neighbour node_neighbour(struct node *node, uint32_t member) {
     };
 }
 
+static void count_voters(const struct node *node, struct node_figures *figures) {
+    const struct agreement *agreement = node_agreement(node);
+    if (node->map <= 1 || agreement == NULL)
+        return;
+    const struct cluster_map *map = agreement_map(agreement);
+    uint16_t voters[MAP_VOTERS_MAX], self = cluster_map_find(map, node->member_ids[node->self]);
+    figures->map_voters = cluster_map_voters(map, voters);
+    for (uint32_t i = 0; i < figures->map_voters; i++)
+        figures->is_voter |= voters[i] == self;
+    figures->is_outlived = agreement_is_outlived(agreement);
+}
+
 void node_figures(const struct node *node, struct node_figures *figures) {
     *figures = node->figures;
     figures->hints_pending = node->replica->hints.count;
@@ -52,6 +65,8 @@ void node_figures(const struct node *node, struct node_figures *figures) {
     figures->clients = node->peers->links.client_count;
     figures->incarnation = node->identity.incarnation;
     figures->actor = node->identity.actor;
+    figures->map_life = shape_life(node);
+    count_voters(node, figures);
     figures->checkpoint_at = node->coordinator->checkpoint.completed_at;
     figures->checkpoint_is_made = node->coordinator->checkpoint.number != 0;
     figures->checkpoint_failed = node->coordinator->checkpoint.failed;

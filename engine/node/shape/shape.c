@@ -68,17 +68,23 @@ void shape_join(struct node *node) {
     buffer_deinit(&problem);
 }
 
-/* Nobody has asked for the map before. A node whose disk was lost may have voted in an earlier
- * life: so it takes part with a new one. */
+/* A node whose disk was lost may have voted in an earlier life: so it takes part with a new one. */
+uint64_t shape_life(const struct node *node) {
+    if (node->shape->agreement != NULL)
+        return agreement_life(node->shape->agreement);
+    return node->shape->has_lived_before ? node->identity.actor : 0;
+}
+
+/* Nobody has asked for the map before. */
 static bool open(struct node *node, struct buffer *problem) {
     if (node->shape->agreement != NULL)
         return true;
     struct cluster_map *founding = founding_map(node, problem);
     if (founding == NULL)
         return false;
+    uint64_t life = shape_life(node);
     create(node);
-    agreement_begin(node->shape->agreement,
-                    node->shape->has_lived_before ? node->identity.actor : 0, founding);
+    agreement_begin(node->shape->agreement, life, founding);
     cluster_map_destroy(founding);
     return true;
 }
@@ -210,13 +216,20 @@ bool shape_propose(struct node *node, struct bytes bytes, struct buffer *problem
     struct cluster_map *next = cluster_map_decode(bytes, problem);
     if (next == NULL)
         return false;
-    /* Without its vote there may be no majority. Whoever asked makes the change anew after that. */
-    node->shape->renews = agreement_is_outlived(node->shape->agreement);
-    if (node->shape->renews) {
+    /* The node's own proposals would stand in the way of a forced map for ever. */
+    struct agreement *agreement = node->shape->agreement;
+    bool is_forced = cluster_map_is_forced(agreement_map(agreement), next);
+    if (is_forced)
+        agreement_withdraw(agreement);
+    /* Else one that is under way goes first, and so does a new life: without its vote there may be
+     * no majority. Whoever asked learns what became of that, and makes the change anew. */
+    bool is_proposed = agreement_is_proposing(agreement);
+    node->shape->yields = is_proposed || (!is_forced && agreement_is_outlived(agreement));
+    if (node->shape->yields) {
         cluster_map_destroy(next);
-        next = renewed(node, problem);
+        next = is_proposed ? NULL : renewed(node, problem);
     }
-    bool is_proposed = next != NULL && agreement_propose(node->shape->agreement, next, node->now);
+    is_proposed |= next != NULL && agreement_propose(agreement, next, node->now);
     if (!is_proposed && problem->size == 0)
         text_append(problem, "another change came first: begin anew from the new map");
     cluster_map_destroy(next);
@@ -242,7 +255,7 @@ bool shape_next_outcome(struct node *node, enum agreement_outcome *outcome) {
     while (shape->agreement != NULL && agreement_next_outcome(shape->agreement, outcome)) {
         bool was_awaited = shape->is_awaited;
         shape->is_awaited = false;
-        if (shape->renews && *outcome == AGREEMENT_CHOSEN)
+        if (shape->yields && *outcome == AGREEMENT_CHOSEN)
             *outcome = AGREEMENT_LOST;
         if (was_awaited)
             return true;

@@ -38,7 +38,7 @@ struct shape {
     uint64_t save_version; /* of the map in it */
 
     bool is_awaited; /* what becomes of a proposal that shape_propose() took */
-    bool renews;     /* in its place: the node's new life, which the others have yet to agree on */
+    bool yields;     /* in its place: the node's own proposal, such as that of its new life */
 };
 
 void shape_init(struct node *node);
@@ -62,6 +62,8 @@ void shape_settle(struct node *node);
 /* A map that is newer than the last one that this gave. Valid until the next call. */
 const struct cluster_map *shape_next_map(struct node *node);
 
+/* With which life of its disk the node votes, or will when it is asked (agreement.h). */
+uint64_t shape_life(const struct node *node);
 /* The newest map; null: it cannot be made, for the reason that is appended. */
 const struct cluster_map *shape_map(struct node *node, struct buffer *problem);
 /* Asks the others to agree on this map, in place of the one that it was made from. False when that

@@ -120,16 +120,13 @@ bool change_client_read(struct change_client *client) {
 
 enum outcome { MADE, OVERTAKEN, FAILED };
 
-static bool stems_from(const struct cluster_map *map, const struct cluster_map *earlier) {
-    uint64_t digest = cluster_map_digest(earlier);
-    if (cluster_map_digest(map) == digest)
-        return true;
-    for (uint32_t i = 0; i < MAP_LINEAGE_MAX; i++) {
-        if (cluster_map_contents(map)->lineage[i] == digest)
-            return true;
-    }
-    return false;
-}
+static const char NO_MAJORITY[] =
+    "too few nodes can vote on a change, so nothing has changed: start those that are down "
+    "(`dunlin cluster status` shows them). A node with a new disk has no vote until the others "
+    "agree. When most nodes or their disks are lost for good, `dunlin cluster give-up [NAME ...] "
+    "--force` is the last resort";
+static const char NOT_ALL[] = "--force needs every node that is not given up, and they do not all "
+                              "reach one another: nothing has changed";
 
 static bool is_unavailable(const struct change_client *client) {
     return strncmp(client->problem.sentence, "UNAVAILABLE", 11) == 0;
@@ -149,7 +146,7 @@ static void send_proposal(struct change_client *client, const struct cluster_map
 /* What the node answers does not tell everything: it may end, or be in doubt. The next map does. So
  * the same proposal is sent until there is a newer map, and that does no harm. */
 static enum outcome propose(struct change_client *client, const struct cluster_map *next) {
-    uint64_t version = cluster_map_contents(next)->version;
+    uint64_t version = cluster_map_contents(client->map)->version;
     uint64_t until = change_milliseconds_now() + PROPOSE_MILLISECONDS;
     while (change_milliseconds_now() < until) {
         client->problem.sentence[0] = 0;
@@ -157,14 +154,13 @@ static enum outcome propose(struct change_client *client, const struct cluster_m
         struct client_problem problem = client->problem;
         if (!change_client_read(client))
             return FAILED;
-        if (stems_from(client->map, next))
+        if (cluster_map_stems_from(client->map, cluster_map_digest(next)))
             return MADE;
-        if (cluster_map_contents(client->map)->version >= version)
+        if (cluster_map_contents(client->map)->version > version)
             return OVERTAKEN;
         client->problem = problem;
         if (is_unavailable(client)) {
-            say(client, "too few nodes can be reached to agree on a change, so nothing has "
-                        "changed: start those that are down (`dunlin cluster status` shows them)");
+            say(client, cluster_map_is_forced(client->map, next) ? NOT_ALL : NO_MAJORITY);
             return FAILED;
         }
         poll(NULL, 0, PAUSE_MILLISECONDS);

@@ -3,6 +3,7 @@
 #include "engine/base/text.h"
 #include "server/daemon/address.h"
 #include "server/subcommand.h"
+#include "server/tools/cluster/change_force.h"
 #include "server/tools/cluster/change_keyspace.h"
 #include "server/tools/cluster/change_run.h"
 
@@ -14,6 +15,7 @@ static const char USAGE[] =
     "usage: dunlin cluster add NAME [--peers HOST:PORT --clients HOST:PORT] [OPTIONS]\n"
     "       dunlin cluster remove NAME [OPTIONS]\n"
     "       dunlin cluster give-up NAME [OPTIONS]\n"
+    "       dunlin cluster give-up [NAME ...] --force [OPTIONS]\n"
     "       dunlin cluster replace OLD NEW [--peers HOST:PORT --clients HOST:PORT] [OPTIONS]\n"
     "       dunlin cluster weight NAME N [OPTIONS]\n"
     "       dunlin cluster place NAME [--host NAME] [--rack NAME] [--datacentre NAME] [OPTIONS]\n"
@@ -29,6 +31,9 @@ static const char USAGE[] =
     "of something, the others wait for it until you give it up.\n"
     "\n"
     "  --now                commits at once, if nothing else is planned\n"
+    "  --force              the last resort, when most nodes or their disks are lost for good:\n"
+    "                       gives these up at once, lets new disks vote, and drops the plan. All\n"
+    "                       other nodes must answer. What only the lost ones had is lost\n"
     "  --wait [TIME]        after a commit: until all partitions have moved, but no longer than "
     "TIME.\n"
     "                       The moves go on without this command, too\n"
@@ -66,7 +71,8 @@ enum {
     TAKES_NEWCOMER = 2,
     TAKES_NOW = 4,
     TAKES_WAIT = 8,
-    TAKES_ALL = 15,
+    TAKES_ALL = 15, /* of the above */
+    TAKES_FORCE = 16,
 };
 
 static const struct command {
@@ -78,7 +84,7 @@ static const struct command {
 } COMMANDS[] = {
     {"add", 1, TAKES_ALL, MAP_ADD, change_run_stage},
     {"remove", 1, TAKES_NOW | TAKES_WAIT, MAP_REMOVE, change_run_stage},
-    {"give-up", 1, TAKES_NOW | TAKES_WAIT, MAP_GIVE_UP, change_run_stage},
+    {"give-up", 1, TAKES_NOW | TAKES_WAIT | TAKES_FORCE, MAP_GIVE_UP, change_run_stage},
     {"replace", 2, TAKES_ALL, MAP_REPLACE, change_run_stage},
     {"weight", 2, TAKES_NOW | TAKES_WAIT, MAP_WEIGHT, change_run_stage},
     {"place", 1, TAKES_PLACE | TAKES_NOW | TAKES_WAIT, MAP_PLACE, change_run_stage},
@@ -110,6 +116,7 @@ enum option_name {
     OPTION_RACK,
     OPTION_DATACENTRE,
     OPTION_NOW,
+    OPTION_FORCE,
 };
 
 static const struct option OPTIONS[] = {
@@ -121,6 +128,7 @@ static const struct option OPTIONS[] = {
     {"rack", required_argument, NULL, OPTION_RACK},
     {"datacentre", required_argument, NULL, OPTION_DATACENTRE},
     {"now", no_argument, NULL, OPTION_NOW},
+    {"force", no_argument, NULL, OPTION_FORCE},
     {NULL, 0, NULL, 0},
 };
 
@@ -136,6 +144,8 @@ static unsigned set_of(int option) {
         return TAKES_PLACE;
     case OPTION_NOW:
         return TAKES_NOW;
+    case OPTION_FORCE:
+        return TAKES_FORCE;
     case OPTION_WAIT:
         return TAKES_WAIT;
     default:
@@ -174,6 +184,9 @@ static bool take_option(struct change_options *options, int option, int argc, ch
         return true;
     case OPTION_WEIGHT:
         return take_weight(options, optarg);
+    case OPTION_FORCE:
+        options->forces = options->now = true;
+        return true;
     case OPTION_NOW:
         options->now = true;
         return true;
@@ -230,7 +243,7 @@ static int run(struct change_options *options, const struct command *command, ch
     options->client.access = &options->common.access;
     int code = EXIT_FAILED;
     if (change_client_read(&options->client))
-        code = command->run(options);
+        code = options->forces ? change_force(options, words, count) : command->run(options);
     else
         fprintf(stderr, "dunlin: %s\n", options->client.problem.sentence);
     change_client_close(&options->client);
@@ -258,7 +271,8 @@ int run_cluster_change(int argc, char **argv) {
         return EXIT_USAGE;
     }
     int words = argc - optind - 1;
-    if (command->words == WORDS_ANY ? words == 0 : words != command->words)
+    bool takes_any = options.forces && command->kind == MAP_GIVE_UP;
+    if (!takes_any && (command->words == WORDS_ANY ? words == 0 : words != command->words))
         return refuse_usage(command->words == WORDS_ANY ? "needs a setting, for instance n=5"
                             : command->words == 0       ? "takes no name"
                             : command->words == 1       ? "takes the name of one node"

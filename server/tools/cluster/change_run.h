@@ -16,7 +16,7 @@ struct change_options {
     struct cluster_options common;
     struct change_client client; /* has the map */
     struct change_request request;
-    bool now;
+    bool now, forces;
 };
 
 /* They return the exit code. */

@@ -1,6 +1,7 @@
 #include "server/tools/cluster/cluster_view.h"
 
 #include "server/tools/cluster/cluster_copies.h"
+#include "server/tools/cluster/map_votes.h"
 
 #include <poll.h>
 #include <stdio.h>
@@ -263,7 +264,7 @@ bool node_view_is_well(const struct node_view *node) {
 }
 
 static enum cluster_state judge(const struct cluster_view *view) {
-    enum cluster_state state = CLUSTER_HEALTHY;
+    enum cluster_state state = view->map_is_stuck ? CLUSTER_DEGRADED : CLUSTER_HEALTHY;
     for (uint32_t i = 0; i < view->node_count; i++) {
         if (!node_view_is_well(&view->nodes[i]))
             state = CLUSTER_DEGRADED;
@@ -321,6 +322,7 @@ static void take_once(struct cluster_view *view, const char *const *seeds, uint3
     }
     find_units(view);
     judge_keyspaces(view);
+    view->map_is_stuck = map_votes_are_too_few(view);
     view->state = judge(view);
 }
 

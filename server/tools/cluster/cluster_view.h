@@ -64,6 +64,7 @@ struct cluster_view {
     enum cluster_state state;
     char problem[512]; /* of an unreachable cluster */
     bool is_changing;  /* nodes told of different members */
+    bool map_is_stuck; /* too few nodes can vote on a change */
     uint32_t node_count, partition_count, keyspace_count;
     struct node_view *nodes; /* as the nodes number them */
     uint32_t *by_name;       /* the numbers, in the order of the names: n2 before n10 */

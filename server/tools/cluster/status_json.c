@@ -75,6 +75,7 @@ void status_json_print(const struct cluster_view *view) {
     print_text("problem", view->problem);
     fputs(",\"moves_wait\":", stdout);
     client_print_json((const char *)view->moves_wait.data, view->moves_wait.size);
+    printf(",\"map_is_stuck\":%s", view->map_is_stuck ? "true" : "false");
     fputs(",\"keyspaces\":[", stdout);
     for (uint32_t i = 0; i < view->keyspace_count; i++) {
         fputs(i > 0 ? "," : "", stdout);

@@ -98,6 +98,11 @@ void status_verdict_print(const struct screen *screen, const struct cluster_view
     for (uint32_t i = 0; i < view->node_count; i++)
         up += view->copies.members[i].serves;
     fprintf(screen->file, "  %u of %u nodes serve\n", up, view->node_count);
+    if (view->map_is_stuck)
+        fputs(
+            "The map cannot change: too few nodes can vote. Start those that are down. When they "
+            "or their\ndisks are lost for good, see --force in `dunlin cluster give-up --help`.\n",
+            screen->file);
     enum loss loss = LOSES_READS;
     const struct keyspace_view *weakest = find_weakest(view, &loss);
     const struct tolerance *tolerance = &weakest->now[FAILS_NODE][loss];

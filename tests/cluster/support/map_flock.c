@@ -8,7 +8,6 @@
 #include <stddef.h>
 
 #include <cmocka.h>
-#include <stdio.h>
 
 enum { ANSWER_WITHIN = 100, GIVE_UP_AFTER = 2000, SAVE_MAX = 10, GOSSIP_INTERVAL = 20 };
 
@@ -43,6 +42,16 @@ uint16_t flock_place(const struct cluster_map *map, uint32_t node) {
 
 /* --- what must always hold -------------------------------------------------------------------- */
 
+/* A forced map takes the turn of the next one: they must not both be chosen. */
+static uint64_t turn_of(const struct cluster_map *map) {
+    uint64_t version = cluster_map_contents(map)->version;
+    return version / MAP_FORCED_LEAP + version % MAP_FORCED_LEAP;
+}
+
+static bool is_lost(const struct flock *flock, uint32_t node) {
+    return (flock->lost >> node & 1) != 0;
+}
+
 static void check_chosen(struct flock *flock, uint64_t version, uint64_t digest) {
     CLAIM(flock, version < FLOCK_VERSIONS);
     CLAIM(flock, flock->chosen[version] == 0 || flock->chosen[version] == digest);
@@ -59,9 +68,9 @@ static void check_map(struct flock *flock, struct flock_node *node) {
         return;
     CLAIM(flock, contents->version > node->version);
     node->version = contents->version;
-    check_chosen(flock, contents->version, cluster_map_digest(map));
-    for (uint64_t i = 0; i < MAP_LINEAGE_MAX && i + 1 < contents->version; i++)
-        check_chosen(flock, contents->version - 1 - i, contents->lineage[i]);
+    check_chosen(flock, turn_of(map), cluster_map_digest(map));
+    for (uint64_t i = 0; i < MAP_LINEAGE_MAX && i + 1 < turn_of(map); i++)
+        check_chosen(flock, turn_of(map) - 1 - i, contents->lineage[i]);
     if (flock->newest != NULL && contents->version <= cluster_map_contents(flock->newest)->version)
         return;
     cluster_map_destroy(flock->newest);
@@ -75,6 +84,8 @@ static void check_outcome(struct flock *flock, struct flock_node *node,
     uint64_t chosen = flock->chosen[node->proposed_version];
     CLAIM(flock, node->outcome == FLOCK_PENDING);
     node->outcome = (int)outcome;
+    if (is_lost(flock, (uint32_t)(node - flock->nodes)))
+        return;
     if (outcome == AGREEMENT_CHOSEN)
         CLAIM(flock, chosen == node->proposed);
     if (outcome == AGREEMENT_LOST)
@@ -111,7 +122,8 @@ static void send(struct flock *flock, uint32_t from, uint64_t target,
 /* Does what a node asks for after a call. */
 static void serve(struct flock *flock, uint32_t index) {
     struct flock_node *node = &flock->nodes[index];
-    check_map(flock, node);
+    if (!is_lost(flock, index))
+        check_map(flock, node);
     if (agreement_is_unsaved(node->agreement)) {
         struct buffer bytes = {0};
         uint64_t number = agreement_save(node->agreement, &bytes);
@@ -152,7 +164,7 @@ static void happen(struct flock *flock, struct flock_event *event) {
         event->message.payload = bytes;
         bool good = agreement_receive(node->agreement, flock_member(event->from).id,
                                       &event->message, instant_of(flock));
-        CLAIM(flock, good);
+        CLAIM(flock, good || is_lost(flock, event->to));
         serve(flock, event->to);
     }
     buffer_deinit(&event->bytes);
@@ -311,12 +323,32 @@ void flock_wipe(struct flock *flock, uint32_t index) {
     flock_start(flock, index);
 }
 
+void flock_lose(struct flock *flock, uint32_t dead, uint32_t wiped) {
+    flock->lost = dead;
+    for (uint32_t i = 0; i < FLOCK_NODES; i++) {
+        if (is_lost(flock, i))
+            flock_crash(flock, i);
+        else if ((wiped >> i & 1) != 0)
+            flock_wipe(flock, i);
+        else
+            flock_start(flock, i);
+    }
+    memset(flock->chosen, 0, sizeof flock->chosen);
+    cluster_map_destroy(flock->newest);
+    flock->newest = NULL;
+    for (uint32_t i = 0; i < FLOCK_NODES; i++) {
+        flock->nodes[i].version = 0;
+        if (!is_lost(flock, i))
+            check_map(flock, &flock->nodes[i]);
+    }
+}
+
 bool flock_propose(struct flock *flock, uint32_t index, struct cluster_map *map) {
     struct flock_node *node = &flock->nodes[index];
     bool taken = map != NULL && node->agreement != NULL && node->outcome != FLOCK_PENDING;
     if (taken) {
         node->proposed = cluster_map_digest(map);
-        node->proposed_version = cluster_map_contents(map)->version;
+        node->proposed_version = turn_of(map);
         node->proposed_alone = node->proposed == flock->new_name;
         node->outcome = FLOCK_PENDING;
         taken = agreement_propose(node->agreement, map, instant_of(flock));
@@ -326,66 +358,4 @@ bool flock_propose(struct flock *flock, uint32_t index, struct cluster_map *map)
     }
     cluster_map_destroy(map);
     return taken;
-}
-
-/* --- changes ---------------------------------------------------------------------------------- */
-
-struct cluster_map *flock_stage(const struct cluster_map *map, enum map_change_kind kind,
-                                uint32_t old, uint32_t new) {
-    struct map_change change = {
-        .kind = kind, .name = flock_member(old).name, .member = flock_member(new)};
-    struct buffer problem = {0};
-    struct cluster_map *next = cluster_map_stage(map, &change, &problem);
-    buffer_deinit(&problem);
-    return next;
-}
-
-struct cluster_map *flock_commit(const struct cluster_map *map) {
-    struct buffer problem = {0};
-    struct cluster_map *next = cluster_map_commit(map, &problem);
-    buffer_deinit(&problem);
-    return next;
-}
-
-struct cluster_map *flock_cancel(const struct cluster_map *map) {
-    struct buffer problem = {0};
-    struct cluster_map *next = cluster_map_cancel(map, &problem);
-    buffer_deinit(&problem);
-    return next;
-}
-
-struct cluster_map *flock_finish(const struct cluster_map *map, uint32_t partitions) {
-    const struct map_contents *contents = cluster_map_contents(map);
-    uint16_t moved[32];
-    uint32_t count = 0;
-    for (uint32_t i = 0; i < contents->partition_count; i++) {
-        if (map_partition_moves(contents, &contents->partitions[i]) && (partitions >> i & 1) != 0)
-            moved[count++] = (uint16_t)i;
-    }
-    struct buffer problem = {0};
-    struct cluster_map *next = count == 0 ? NULL : cluster_map_finish(map, moved, count, &problem);
-    buffer_deinit(&problem);
-    return next;
-}
-
-struct cluster_map *flock_renew(const struct flock *flock, uint32_t node) {
-    const struct agreement *agreement = flock->nodes[node].agreement;
-    struct buffer problem = {0};
-    struct cluster_map *next = cluster_map_renew(agreement_map(agreement), flock_member(node).id,
-                                                 agreement_life(agreement), &problem);
-    buffer_deinit(&problem);
-    return next;
-}
-
-struct cluster_map *flock_new_name(struct flock *flock, const struct cluster_map *map) {
-    char name[32];
-    (void)snprintf(name, sizeof name, "all %llu", (unsigned long long)++flock->names);
-    struct map_change change = {.kind = MAP_KEYSPACE,
-                                .keyspace = cluster_map_contents(map)->keyspaces[0]};
-    change.keyspace.name = bytes_of_text(name);
-    struct buffer problem = {0};
-    struct cluster_map *next = cluster_map_stage(map, &change, &problem);
-    buffer_deinit(&problem);
-    flock->new_name = next == NULL ? 0 : cluster_map_digest(next);
-    return next;
 }

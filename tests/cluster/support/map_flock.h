@@ -53,9 +53,10 @@ struct flock {
     uint32_t loss_percent, twice_percent;
     uint64_t delay_max;
     uint32_t side; /* one bit for each node: the network is parted between ones and zeros */
+    uint32_t lost; /* one bit for each node that is to be given up: it may believe what it likes */
     uint64_t orders;
     LIST_OF(struct flock_event) events;
-    uint64_t chosen[FLOCK_VERSIONS];        /* the digest of each version's map; 0: none known */
+    uint64_t chosen[FLOCK_VERSIONS];        /* the digest of each map in turn; 0: none known */
     struct cluster_map *newest;             /* that any node ever knew */
     LIST_OF(struct flock_refusal) refusals; /* maps of which the proposer was told: never */
     uint64_t names, new_name; /* how many were given; the digest of the last map with one */
@@ -72,6 +73,9 @@ bool flock_propose(struct flock *flock, uint32_t node, struct cluster_map *map);
 void flock_crash(struct flock *flock, uint32_t node);
 void flock_start(struct flock *flock, uint32_t node);
 void flock_wipe(struct flock *flock, uint32_t node);
+/* Some nodes die and others lose their disks, one bit for each; the rest runs. The flock forgets
+ * the maps that none of the rest knows. */
+void flock_lose(struct flock *flock, uint32_t dead, uint32_t wiped);
 
 const struct cluster_map *flock_map(const struct flock *flock, uint32_t node);
 /* The place of the node in its own map, or MAP_MEMBER_NONE. */
@@ -87,6 +91,9 @@ struct cluster_map *flock_cancel(const struct cluster_map *map);
 struct cluster_map *flock_finish(const struct cluster_map *map, uint32_t partitions);
 /* The map that names the node's present life. */
 struct cluster_map *flock_renew(const struct flock *flock, uint32_t node);
+/* Gives these nodes up, one bit for each. The others get the lives that they have. */
+struct cluster_map *flock_force(const struct flock *flock, const struct cluster_map *map,
+                                uint32_t lost);
 /* A map that only this call makes: a keyspace gets a new name. */
 struct cluster_map *flock_new_name(struct flock *flock, const struct cluster_map *map);
 
