@@ -1,5 +1,5 @@
-# With w = 2 the others pass one dead leaver over: another owner has each write, too. Here that other
-# owner has lost its disk. The leaver has the last copies, and comes back with them.
+# With w = 2 the others pass one dead leaver over: another owner has each write, too. Here that
+# other owner has lost its disk. The leaver has the last copies, and comes back with them.
 name: leaver_and_a_lost_disk
 proves: a dead leaver is waited for when the owner that shared its writes has lost them
 duration: 7s
