@@ -140,8 +140,8 @@ static void complete(struct node *node, uint32_t member) {
         exchange->trees.count = 0;
     for (uint32_t i = 0; i < exchange->trees.count; i++)
         held_compared(node, partition_of_tree(exchange->trees.items[i]), member);
-    node->replica->horizon.partners[member].is_caught_up |=
-        exchange->covers_all && exchange->trees.count > 0;
+    if (exchange->covers_all && exchange->trees.count > 0)
+        leavers_note_compared(node, member);
     held_save(node);
     exchange->left_to_peer = 0;
     filling_note(node);

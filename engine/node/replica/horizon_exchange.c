@@ -39,6 +39,7 @@ static void forget_exchanges(struct node *node, uint32_t but) {
 
 void horizon_exchange_answered(struct node *node, uint32_t member, uint64_t incarnation) {
     struct horizon_partner *partner = &node->replica->horizon.partners[member];
+    partner->was_seen = true;
     if (partner->incarnation == incarnation)
         return;
     partner->incarnation = incarnation;

@@ -5,6 +5,10 @@
 
 /* --- who vouches ------------------------------------------------------------------------------ */
 
+void leavers_note_compared(struct node *node, uint32_t member) {
+    node->replica->horizon.partners[member].is_caught_up = true;
+}
+
 bool leavers_may_have_more(const struct node *node, uint32_t member) {
     return !is_self(node, member) && node->config.store.sync != STORE_SYNC_ALWAYS &&
            !store_was_born(node->store) && !node->replica->horizon.partners[member].is_caught_up;

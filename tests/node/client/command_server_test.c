@@ -329,7 +329,7 @@ static void programs_are_told_where_copies_lie_and_which_are_complete(void **sta
     (void)state;
     struct transcript client = transcript_open(&(struct fake_options){.member_count = 2});
     const char *members = transcript_reply(&client, "CLUSTER MEMBERS\r\n");
-    assert_non_null(strstr(members, "*2\r\n*18\r\n$4\r\nname\r\n"));
+    assert_non_null(strstr(members, "*2\r\n*20\r\n$4\r\nname\r\n"));
     assert_int_equal(number_after(members, "$7\r\nreached\r\n:") +
                          number_after(strstr(members, "reached") + 8, "$7\r\nreached\r\n:"),
                      1);
