@@ -1,9 +1,9 @@
 # Others keep writes for n1, which is down and leaves. n2 is one of its heirs and gets some of them.
-# The partitions do not change hands yet, because n5 is down. Then n2 leaves as well, and others are
-# the heirs: they must get these writes, too.
+# The partitions do not change hands yet, because n5 is down. Weights change, and each time the hints
+# are passed on anew. Then n2 leaves as well, and others are the heirs: they must get these writes.
 name: heirs_change
 proves: a write that is kept for a member that leaves reaches its heirs, also when these change
-duration: 6s
+duration: 7s
 cluster:
   nodes: 5
   partitions: 16
@@ -14,6 +14,8 @@ clients:
   - {count: 2, node: any, rate: 100, keys: 1000, mix: {set: 1}}
 faults:
   - {at: 1s, for: 6s, kind: crash, nodes: n1}
-  - {at: 2500ms, for: 4s, kind: crash, nodes: n5}
+  - {at: 2500ms, for: 5s, kind: crash, nodes: n5}
   - {at: 3s, kind: leave, nodes: n1}
-  - {at: 4500ms, kind: leave, nodes: n2}
+  - {at: 4s, kind: reweigh, nodes: n5}
+  - {at: 4500ms, kind: reweigh, nodes: n3}
+  - {at: 5500ms, kind: leave, nodes: n2}

@@ -3,7 +3,7 @@
 # https://github.com/scylladb/scylladb/issues/20558
 # Dunlin: what is kept for a node that leaves goes to those who have its keys next, before they take
 # over. Here such hints are the last copies: n4 is down when its keys are written, the other owner
-# loses its disk, and n4 never comes back.
+# loses its disk, and n4 is given up.
 name: hints_of_a_leaver
 proves: writes that others keep for a node that leaves reach the next owners
 duration: 12s
@@ -19,7 +19,7 @@ clients:
 faults:
   - {at: 1s, for: 11s, kind: crash, nodes: n4}
   - {at: 5s, for: 500ms, kind: disk_wipe, nodes: n2}
-  - {at: 7s, kind: leave, nodes: n4}
+  - {at: 7s, kind: lose, nodes: n4}
 expect:
   figures:
     - {figure: hints_stored, at_least: 1}
