@@ -273,12 +273,27 @@ static void run_pass(struct shrinking *shrinking, void (*pass)(struct shrinking 
     shrinking->asks_others = false;
 }
 
+/* Fewer go more cheaply one by one. */
+static void guess_where_many_are_left(struct shrinking *shrinking) {
+    if (shrink_size(shrinking).operations > SHRINK_OPERATIONS_MANY)
+        shrink_by_guesses(shrinking);
+}
+
 /* Each pass makes room for the others, so they take turns for as long as the text gets shorter. */
 void shrink(struct shrinking *shrinking) {
-    static void (*const PASSES[])(struct shrinking *) = {
-        shrink_chance,           shrink_coarsely, shrink_by_guesses,     shrink_by_longer_latencies,
-        shrink_by_larger_values, shrink_parts,    shrink_by_other_seeds, shrink_times,
-        shrink_clients,          shrink_nodes,    shrink_settings,       shrink_waiting};
+    static void (*const PASSES[])(struct shrinking *) = {shrink_chance,
+                                                         shrink_coarsely,
+                                                         guess_where_many_are_left,
+                                                         shrink_by_longer_latencies,
+                                                         shrink_by_larger_values,
+                                                         shrink_parts,
+                                                         shrink_by_guesses,
+                                                         shrink_by_other_seeds,
+                                                         shrink_times,
+                                                         shrink_clients,
+                                                         shrink_nodes,
+                                                         shrink_settings,
+                                                         shrink_waiting};
     size_t size = SIZE_MAX;
     while (text_size(shrinking) < size && !shrink_is_over(shrinking)) {
         size = text_size(shrinking);

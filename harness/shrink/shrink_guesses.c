@@ -60,7 +60,7 @@ static int compare_places(const void *left, const void *right) {
     return (a > b) - (a < b);
 }
 
-/* The focus, earlier operations on its key, and its neighbours in time. Returns how many; some may
+/* The focus, earlier operations on its key and on others, and its neighbours in time. Returns how many; some may
  * be there twice. */
 static uint32_t draw_places(struct guessing *guessing, uint32_t places[GUESSED_MAX]) {
     uint32_t focus = draw_focus(guessing), count = 0;
@@ -76,6 +76,8 @@ static uint32_t draw_places(struct guessing *guessing, uint32_t places[GUESSED_M
         places[count++] = focus - i;
     for (uint32_t i = 1; i <= before / 2 && focus + i < guessing->operations->count; i++)
         places[count++] = focus + i;
+    for (uint32_t others = draw(guessing, 2) << draw(guessing, 3); others > 0; others--)
+        places[count++] = draw(guessing, focus + 1);
     qsort(places, count, sizeof *places, compare_places);
     return count;
 }
@@ -88,10 +90,14 @@ static int64_t draw_span(struct guessing *guessing) {
     return (int64_t)prng_between(&guessing->prng, least, 2 * least);
 }
 
+static int64_t draw_either_way(struct guessing *guessing) {
+    return draw(guessing, 2) == 0 ? -draw_span(guessing) : draw_span(guessing);
+}
+
 /* Earlier, later, or so that the last operation comes shortly before a fault or after it. */
 static int64_t draw_shift(struct guessing *guessing, const struct tree *last) {
     const struct tree *faults = tree_find(guessing->frame, "faults");
-    int64_t shift = draw(guessing, 2) == 0 ? -draw_span(guessing) : draw_span(guessing);
+    int64_t shift = draw_either_way(guessing);
     if (faults == NULL || faults->count == 0 || draw(guessing, 3) > 0)
         return shift;
     const struct tree *fault = faults->children[draw(guessing, faults->count)];
@@ -111,6 +117,16 @@ static void shift_some(struct guessing *guessing, struct tree *operations) {
     }
 }
 
+/* Fewer operations make repairs and moves end sooner, so a fault may have to come sooner, too. */
+static void shift_fault(struct guessing *guessing, struct tree *guess) {
+    const struct tree *faults = tree_find(guess, "faults");
+    if (faults == NULL || faults->count == 0)
+        return;
+    struct tree *fault = faults->children[draw(guessing, faults->count)];
+    int64_t at = (int64_t)tree_nanoseconds(fault, "at") + draw_either_way(guessing);
+    tree_set_duration(fault, "at", (struct duration){at > 0 ? (uint64_t)at : 0});
+}
+
 static struct tree *draw_guess(struct guessing *guessing) {
     uint32_t places[GUESSED_MAX], count = draw_places(guessing, places);
     struct tree *guess = tree_copy(guessing->frame), *operations = tree_find(guess, "operations");
@@ -118,13 +134,16 @@ static struct tree *draw_guess(struct guessing *guessing) {
         if (i == 0 || places[i] != places[i - 1])
             tree_append(operations, tree_copy(guessing->operations->children[places[i]]));
     }
-    if (draw(guessing, 3) > 0)
+    if (draw(guessing, 2) == 0)
         shift_some(guessing, operations);
+    if (draw(guessing, 3) == 0)
+        shift_fault(guessing, guess);
     if (guessing->is_bold && draw(guessing, 2) == 0)
         shrink_enlarge_values(guess, 16u << 2 * draw(guessing, 3));
-    if (guessing->is_bold && draw(guessing, 2) == 0)
-        (void)shrink_prolong_latency(guess, draw(guessing, SHRINK_LATENCIES),
-                                     1u << 2 * draw(guessing, 2));
+    for (uint32_t i = 0; guessing->is_bold && i < SHRINK_LATENCIES; i++) {
+        if (draw(guessing, 2) == 0)
+            (void)shrink_prolong_latency(guess, i, 1u << 2 * draw(guessing, 2));
+    }
     return guess;
 }
 
@@ -175,7 +194,7 @@ void shrink_by_guesses(struct shrinking *shrinking) {
     if (shrink_size(shrinking).operations <= SHRINK_OPERATIONS_FEW)
         return;
     struct tree *written = shrink_write_anew(shrinking);
-    uint64_t share = shrinking->cpu_seconds_max * SECOND / 12;
+    uint64_t share = shrinking->cpu_seconds_max * SECOND / 8;
     if (shrink_guess(shrinking, written, share / 2, share))
         tree_free(written);
     else

@@ -1,9 +1,7 @@
-# A merge of runs takes the oldest entry of a key.
-#
 # Made by dunlin-sim shrink from scenarios/bit_rot.yaml, seed 1. It failed by replica_monotone: n1
-# held #11 of k3, and holds neither it nor what superseded it any more, but #8
+# held #5 of k18, and holds neither it nor what superseded it any more, but nothing
 name: compaction_keeps_older
-duration: 781194443ns
+duration: 190ms
 converge_within: 90s
 cluster:
   nodes: 4
@@ -20,20 +18,14 @@ cluster:
     log_segment: 16KiB
     cache: 16KiB
 clients:
-  - {name: client, count: 4, keys: 150, context: last}
+  - {name: client, count: 3, keys: 150, context: last}
 operations:
-  - {at: 238350777ns, client: client3, node: n2, put: k71, size: 102400}
-  - {at: 243548408ns, client: client2, node: n1, put: k0, size: 102400}
-  - {at: 261777381ns, client: client1, node: n4, put: k46, size: 102400}
-  - {at: 268817842ns, client: client4, node: n3, put: k127, size: 102400}
-  - {at: 294848910ns, client: client1, node: n2, delete: k32}
-  - {at: 309573400ns, client: client4, node: n1, put: k104, size: 102400}
-  - {at: 337294030ns, client: client1, node: n1, put: k18, size: 102400}
-  - {at: 342487361ns, client: client3, node: n3, put: k3, size: 102400}
-  - {at: 347198503ns, client: client1, node: n1, delete: k37}
-  - {at: 388960533ns, client: client1, node: n4, put: k3, size: 102400}
-  - {at: 417836270ns, client: client4, node: n3, put: k99, size: 102400}
-  - {at: 453296813ns, client: client3, node: n3, delete: k18}
+  - {at: 70ms, client: client2, put: k56, size: 25600}
+  - {at: 147ms, client: client1, put: k30, size: 25600}
+  - {at: 150ms, client: client2, node: n3, delete: k18}
+  - {at: 167ms, client: client3, put: k123, size: 25600}
+  - {at: 180ms, client: client1, put: k18, size: 25600}
+  - {at: 187ms, client: client2, node: n3, put: k28}
 network: {link: {latency: {low: 300us}}}
 disk:
   read_latency: {low: 100us}

@@ -1,26 +1,27 @@
-# A table is named in the manifest, and its log removed, before it is synced.
-#
-# Made by dunlin-sim shrink from scenarios/single_copy.yaml, seed 1. It failed by availability: n1
-# refuses a context that a node had given: -BADCONTEXT the context was changed, cut, or belongs to
-# another key: nothing was written
+# Made by dunlin-sim shrink from scenarios/single_copy.yaml, seed 1. It failed by convergence: the
+# cluster did not converge within 60.000 s after the last fault: not every owner said what it
+# holds
 name: flush_table_not_synced
-duration: 284ms
+duration: 2130ms
 converge_within: 60s
-cluster: {nodes: 2, store: {sync: always, memtable: 4KiB}}
+cluster:
+  nodes: 3
+  keyspace: {n: 1, r: 1, w: 1}
+  store: {sync: always, memtable: 4KiB, block: 1KiB, table: 8KiB, log_segment: 4KiB}
 disk:
+  write_latency: {low: 6ms}
+  sync_latency: {low: 1562500ns}
   read_latency: {low: 100us}
-  write_latency: {low: 50us}
-  sync_latency: {low: 20ms}
   unsynced: lost
 clients:
-  - {name: client, count: 1, key_prefix: "c:", context: last}
+  - {name: client, count: 1, key_prefix: "c:"}
 operations:
-  - {at: 10ms, client: client1, put: "c:0", size: 6912}
-  - {at: 270ms, client: client1, put: "c:2"}
-  - {at: 280ms, client: client1, put: "c:0"}
+  - {at: 1900ms, client: client1, put: "c:9", size: 12032}
 faults:
-  - {at: 270ms, kind: crash, nodes: "n1 n2", for: 10ms, how: power}
+  - {at: 2100ms, kind: crash, nodes: "n1 n2 n3", for: 100ms, how: power}
+network: {link: {latency: {low: 300us}}}
 reaches:
   - {figure: writes, at_least: 1}
-  - {figure: flushes, at_least: 2}
-  - {figure: restarts, at_least: 2}
+  - {figure: reads, at_least: 1}
+  - {figure: flushes, at_least: 1}
+  - {figure: restarts, at_least: 1}

@@ -1,10 +1,8 @@
-# The memtable that is being flushed is not looked into.
-#
 # Made by dunlin-sim shrink from scenarios/single_copy.yaml, seed 1. It failed by
-# replica_monotone: n1 held #6 of c:3, and holds neither it nor what superseded it any more, but
-# nothing
+# replica_monotone: n3 held #5 of c:8, and holds neither it nor what superseded it any more, but
+# #1
 name: memtable_frozen_forgotten
-duration: 1200ms
+duration: 1150ms
 converge_within: 60s
 cluster:
   nodes: 3
@@ -16,23 +14,20 @@ disk:
   sync_latency: {low: 20ms}
   unsynced: lost
 clients:
-  - {name: client, count: 2, key_prefix: "c:", context: last}
-  - {name: plain, count: 1, key_prefix: "p:"}
+  - {name: client, count: 6, key_prefix: "c:", keys: 40}
+  - {name: plain, count: 2, key_prefix: "p:", keys: 20}
 operations:
-  - {at: 400ms, client: client1, put: "c:19", size: 532}
-  - {at: 500ms, client: client2, put: "c:11", size: 752}
-  - {at: 500ms, client: plain1, set: "p:5", size: 400}
-  - {at: 500ms, client: client1, put: "c:0", size: 748}
-  - {at: 600ms, client: client1, delete: "c:1"}
-  - {at: 660ms, client: client1, put: "c:3", size: 548}
-  - {at: 680ms, client: client1, put: "c:21"}
-  - {at: 680ms, client: client1, put: "c:28", size: 572}
-  - {at: 700ms, client: client1, delete: "c:9"}
-  - {at: 700ms, client: client1, put: "c:0"}
-  - {at: 700ms, client: client2, put: "c:12", size: 288}
-  - {at: 700ms, client: client1, put: "c:32"}
-  - {at: 700ms, client: client2, put: "c:19"}
+  - {at: 800ms, client: client1, put: "c:8", size: 960}
+  - {at: 800ms, client: client1, put: "c:25", size: 2016}
+  - {at: 900ms, client: client1, delete: "c:2"}
+  - {at: 900ms, client: client1, delete: "c:14"}
+  - {at: 900ms, client: client1, put: "c:8", size: 1328}
+  - {at: 1s, client: plain1, set: "p:4", size: 1600}
+faults:
+  - {at: 1140ms, kind: crash, nodes: "n1 n2 n3", for: 10ms, how: power}
 network: {link: {latency: {low: 300us}}}
 reaches:
   - {figure: writes, at_least: 1}
+  - {figure: reads, at_least: 1}
   - {figure: flushes, at_least: 1}
+  - {figure: restarts, at_least: 1}

@@ -1,71 +1,43 @@
-# Made by dunlin-sim shrink from scenarios/anything.yaml, seed 710087578. It failed by
-# replica_monotone: n2 held #3 of k{a}0, and holds neither it nor what superseded it any more, but
-# nothing
+# Made by dunlin-sim shrink from scenarios/write_waits_while_key_moves.yaml, seed 11. It failed by
+# convergence: the cluster did not converge within 60.000 s after the last fault: n2 keeps keys of
+# partition 12 that are not its own any more
 name: move_waiting_write_is_kept
-seed_offset: 710087577
-duration: 7086ms
-converge_within: 180s
+duration: 4754391099ns
+converge_within: 60s
 cluster:
-  nodes: 4
-  keyspace: {n: 3, r: 3, w: 1, pr: 2, pw: 1, sloppy: true, strict: true, siblings: error}
-  keyspaces: []
-  node_settings:
-    - {nodes: all, datacentre: west}
-    - {nodes: "random:3", datacentre: east}
-    - {nodes: "random:2", rack: r2}
-  partitions: 8
-  vnodes: 57
-  request_timeout: 607ms
-  hedge_after: 62ms
-  gossip_interval: 52ms
-  suspect_after: 1887ms
-  dead_after: 242ms
-  reconnect_after: 193ms
-  handoff_interval: 649ms
-  anti_entropy_interval: 2294ms
-  read_repair: false
-  ask_all: true
-  store:
-    sync: never
-    sync_interval: 333ms
-    memtable: 16KiB
-    cache: 128KiB
-    table: 8KiB
-    log_segment: 1MiB
-    log_spares: 0
-    filter_bits_per_key: 0
-    compression: lz4
-  limits: {hints: 64KiB}
-network:
-  connection_timeout: 664ms
-  link:
-    messages:
-      - {kinds: "write read_reply", latency: {kind: exponential, mean: 45ms}}
-    bandwidth: 4MiB
-    stall: {low: 1ms, high: 761ms}
-    segment: 2242B
-disk:
-  read_latency: {low: 50us, high: 12ms}
-  sync_latency: {low: 500us, high: 27ms}
-  after_sync_error: forgets
+  nodes: 5
+  founders: 3
+  partitions: 16
+  keyspace: {n: 3, r: 3, w: 1, sloppy: false}
+  gossip_interval: 50ms
+  store: {memtable: 16KiB, cache: 16KiB, block: 1KiB}
+disk: {read_latency: {parts: [{weight: 50, low: 100us}, {weight: 1, low: 1s}]}}
 clients:
-  - {name: client, count: 3, key_prefix: "k{a}", keys: 1, context: last}
+  - {name: client, count: 30, keys: 100}
 operations:
-  - {at: 2400ms, client: client2, node: n1, put: "k{a}0"}
-  - {at: 3426ms, client: client2, node: n1, put: "k{a}0"}
-  - {at: 4688ms, client: client1, set: "k{a}0", size: 3462}
-  - {at: 6500ms, client: client1, put: "k{a}0", size: 3135}
-  - {at: 6621ms, client: client1, put: "k{a}0", size: 1940}
+  - {at: 1172885703ns, client: client21, node: n3, set: k3, size: 500}
+  - {at: 1198819601ns, client: client3, node: n3, set: k98, size: 500}
+  - {at: 1216628570ns, client: client30, node: n3, set: k19, size: 500}
+  - {at: 1229732334ns, client: client11, node: n2, set: k7, size: 500}
+  - {at: 1253200696ns, client: client5, node: n2, set: k3, size: 500}
+  - {at: 2759889421ns, client: client21, node: n3, set: k82, size: 500}
+  - {at: 2793079048ns, client: client5, node: n2, set: k12, size: 500}
+  - {at: 2828435087ns, client: client8, node: n2, set: k42, size: 500}
+  - {at: 2878714542ns, client: client22, node: n1, set: k91, size: 500}
+  - {at: 2921310010ns, client: client11, node: n2, set: k70, size: 500}
+  - {at: 3000237768ns, client: client25, node: n1, set: k95, size: 500}
+  - {at: 3030347094ns, client: client9, node: n3, set: k95, size: 500}
+  - {at: 3062877851ns, client: client3, node: n3, set: k77, size: 500}
+  - {at: 3065980339ns, client: client27, node: n1, set: k93, size: 500}
+  - {at: 3080781509ns, client: client22, node: n3, set: k86, size: 500}
+  - {at: 3111477141ns, client: client21, node: n1, set: k70, size: 500}
+  - {at: 3159492439ns, client: client8, node: n3, set: k11, size: 500}
+  - {at: 3177644576ns, client: client22, node: n2, set: k33, size: 500}
+  - {at: 3189881246ns, client: client26, node: n1, set: k86, size: 500}
+  - {at: 3190162476ns, client: client30, node: n2, set: k14, size: 500}
 faults:
-  - at: 600ms
-    kind: link
-    from: n3
-    to: "n1 n2 n3 n4"
-    for: 4700ms
-    link: {latency: {low: 1ms, high: 553ms}}
-  - {at: 500ms, kind: reweigh, nodes: "n3 n4"}
-expect: {activity: measured}
+  - {at: 2s, kind: join, nodes: "n4 n5"}
 reaches:
   - {figure: writes, at_least: 1}
-  - {figure: hints_stored, at_least: 1}
   - {figure: flushes, at_least: 1}
+seed_offset: 1

@@ -1,0 +1,24 @@
+# Made by dunlin-sim shrink from scenarios/slow_links.yaml, seed 1. It failed by convergence: the
+# cluster did not converge within 90.000 s after the last fault: n2 still keeps 2 hints: k47 for
+# n3, k64 for n3
+name: hint_window_without_bytes
+duration: 19ms
+converge_within: 90s
+cluster:
+  nodes: 3
+  keyspace: {n: 2, w: 1}
+  node_settings:
+    - {nodes: n2, datacentre: b}
+    - {nodes: n3, datacentre: c}
+network: {datacentres: [{from: b, to: c, link: {bandwidth: 20KiB}}], link: {latency: {low: 300us}}}
+clients:
+  - {name: client, count: 1}
+operations:
+  - {at: 10ms, client: client1, node: n2, set: k64, size: 65536}
+  - {at: 10ms, client: client1, set: k47, size: 65536}
+  - {at: 10ms, client: client1, node: n3, set: k66, size: 65536}
+  - {at: 18ms, client: client1, set: k18, size: 65536}
+disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
+reaches:
+  - {figure: writes, at_least: 4}
+  - {figure: hints_stored, at_least: 4}

@@ -1,0 +1,14 @@
+# Made by dunlin-sim shrink from scenarios/two_new_keyspaces.yaml, seed 1. It failed by a check of
+# the engine: free(): invalid next size (normal)
+name: map_draft_lacks_room
+duration: 12ms
+cluster: {nodes: 1}
+clients:
+  - {name: client, count: 1}
+operations:
+  - {at: 10ms, client: client1, get: k0}
+faults:
+  - at: 10ms
+    kind: keyspaces
+    cluster: {keyspaces: [{name: a, prefix: "a:", n: 2}, {name: b, prefix: "b:", n: 2}]}
+disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}

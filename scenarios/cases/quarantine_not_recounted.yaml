@@ -1,0 +1,31 @@
+# Made by dunlin-sim shrink from scenarios/corrupt_table_restart.yaml, seed 1. It failed by
+# convergence: the cluster did not converge within 60.000 s after the last fault: k20: n2 holds
+# the same, n3 holds something else, n1 holds the same
+name: quarantine_not_recounted
+duration: 2282ms
+converge_within: 60s
+cluster:
+  nodes: 3
+  keyspace: {n: 3, r: 1, w: 2}
+  gossip_interval: 200ms
+  handoff_interval: 0
+  anti_entropy_interval: 500ms
+  read_repair: false
+  store: {sync: always, memtable: 16KiB, block: 1KiB, table: 16KiB, log_segment: 16KiB}
+clients:
+  - {name: writer, count: 1}
+operations:
+  - {at: 100ms, client: writer1, put: k20, size: 25600}
+faults:
+  - {at: 2280ms, kind: bit_rot, nodes: n3, bits: 60}
+network: {link: {latency: {low: 300us}}}
+disk:
+  read_latency: {low: 100us}
+  write_latency: {low: 50us}
+  sync_latency: {low: 20ms}
+  unsynced: lost
+reaches:
+  - {figure: writes, at_least: 1}
+  - {figure: reads, at_least: 1}
+  - {figure: flushes, at_least: 1}
+seed_offset: 2
