@@ -1,24 +1,23 @@
-# An exchange waits for a large value only as long as an operator gives to some requests, and
-# begins anew for ever.
-#
 # Made by dunlin-sim shrink from scenarios/narrow_links_trees.yaml, seed 1. It failed by
 # convergence: the cluster did not converge within 300.000 s after the last fault: n2 and n1 have
-# different trees over partition 33
+# different trees over partition 49; their owners differ on k1
 name: exchange_gives_up_a_slow_value
 duration: 13700ms
 converge_within: 300s
 cluster:
-  nodes: 2
-  keyspace: {r: 1, w: 1, sloppy: false}
+  nodes: 3
+  keyspace: {n: 3, r: 1, w: 1, sloppy: false}
   request_timeout: 200ms
+  handoff_interval: 0
   anti_entropy_interval: 4s
+  read_repair: false
 network: {link: {latency: {low: 5ms}, bandwidth: 100KiB}}
 clients:
   - {name: client, count: 1}
 operations:
-  - {at: 100ms, client: client1, put: k0, size: 1024000}
+  - {at: 100ms, client: client1, put: k1, size: 1024000}
 faults:
-  - {at: 100ms, kind: partition, groups: ["n1 client1", n2]}
+  - {at: 100ms, kind: partition, for: 13600ms, groups: ["n1 client1", "n2 n3"]}
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
 reaches:
   - {figure: reads, at_least: 1}

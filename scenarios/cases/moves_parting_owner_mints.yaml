@@ -1,11 +1,9 @@
-# An owner that is about to give a key away still mints its writes.
-#
 # Made by dunlin-sim shrink from scenarios/writes_meet_while_moving.yaml, seed 17. It failed by
-# availability: a write of k1 through n2, begun at 6.128496 s, failed although nothing had been
-# wrong for 3.017 s: -INDOUBT the write may or may not have happened: this node stood still or
+# availability: a write of k1 through n2, begun at 5.050503 s, failed although nothing had been
+# wrong for 3.021 s: -INDOUBT the write may or may not have happened: this node stood still or
 # owns the key no more, and something newer was written
 name: moves_parting_owner_mints
-duration: 6129ms
+duration: 5047718593ns
 converge_within: 60s
 cluster:
   nodes: 6
@@ -19,14 +17,14 @@ network: {link: {latency: {low: 200us, high: 11ms}}}
 clients:
   - {name: client, count: 20}
 operations:
-  - {at: 6120ms, client: client5, node: n3, set: k1}
-  - {at: 6124ms, client: client1, node: n2, set: k1}
+  - {at: 5040ms, client: client5, node: n3, set: k1}
+  - {at: 5042863671ns, client: client1, node: n2, set: k1}
 faults:
-  - {at: 2360ms, kind: reweigh, nodes: "n1 n2"}
-  - {at: 2400ms, kind: join, nodes: n5}
-  - {at: 2400ms, kind: leave, nodes: n4}
-  - {at: 2611ms, kind: join, nodes: n6}
-  - {at: 4500ms, kind: reweigh, nodes: "n2 n3"}
+  - {at: 1180ms, kind: reweigh, nodes: "n1 n2"}
+  - {at: 1200ms, kind: join, nodes: n5}
+  - {at: 1300ms, kind: leave, nodes: n4}
+  - {at: 1529863671ns, kind: join, nodes: n6}
+  - {at: 3420ms, kind: reweigh, nodes: "n2 n3"}
 expect: {figures: []}
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
 reaches:
