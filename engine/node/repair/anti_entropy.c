@@ -77,6 +77,8 @@ static uint32_t partition_at(const struct node *node, bool is_reversed, uint32_t
     return is_reversed ? (count - 1 - place) ^ (group - 1) : place;
 }
 
+/* A peer refuses a whole question while it awaits a leaver for one of its trees (leavers.h). So the
+ * exchange after a failed one leaves such partitions out, and the others get their turn. */
 static void collect_trees(struct node *node, uint32_t member) {
     struct exchange *exchange = exchange_at(node, member);
     bool is_whole = !exchange->eager;
@@ -86,7 +88,8 @@ static void collect_trees(struct node *node, uint32_t member) {
         uint32_t partition = partition_at(node, is_reversed, i);
         bool done = !held_must_compare(node, (uint16_t)partition) ||
                     held_is_compared(node, (uint16_t)partition, member);
-        if (recount_is_due(node, (uint16_t)partition)) {
+        if (recount_is_due(node, (uint16_t)partition) ||
+            (exchange->has_failed && leavers_share(node, (uint16_t)partition, member))) {
             is_whole = false;
             continue;
         }
@@ -130,6 +133,7 @@ void exchange_stop(struct node *node, uint32_t member) {
 
 void exchange_fail(struct node *node, uint32_t member) {
     reset(exchange_at(node, member));
+    exchange_at(node, member)->has_failed = true;
     schedule_next(node, member, true);
 }
 
@@ -143,6 +147,7 @@ static void complete(struct node *node, uint32_t member) {
     if (exchange->covers_all && exchange->trees.count > 0)
         leavers_note_compared(node, member);
     held_save(node);
+    exchange->has_failed = false;
     exchange->left_to_peer = 0;
     filling_note(node);
     horizon_exchange_ends(node, member, exchange->trees.items, exchange->trees.count);

@@ -103,6 +103,7 @@ struct exchange {
     struct deadline slice_timer; /* more than one step's work */
     bool eager;                  /* to learn what this node should hold */
     bool covers_all;             /* trees that the two share */
+    bool has_failed;             /* the last one did */
     uint32_t postponed;          /* times in a row, for the peer's own exchange */
     uint32_t left_to_peer;       /* times in a row, because the peer fetches whole trees itself */
     uint64_t doubts;             /* held.h, when it began */

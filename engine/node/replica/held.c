@@ -110,6 +110,10 @@ static void hold_if_compared(struct node *node, uint16_t partition) {
     if (!held_must_compare(node, partition) || (held->compared[partition] & wanted) != wanted)
         return;
     pay(held, partition);
+    if (node->moving.phase == MOVING_FILLING) {
+        held->compared_sequence = node->replica->last_sequence;
+        store_want_durable(node->store, held->compared_sequence);
+    }
     if (!held_misses(node, partition))
         return;
     set_bit(held, partition);
@@ -153,6 +157,10 @@ bool held_must_compare(const struct node *node, uint16_t partition) {
 
 uint32_t held_left(const struct node *node) {
     return node->replica->held.missing + node->replica->held.owed_count;
+}
+
+bool held_awaits_disk(const struct node *node) {
+    return store_durable(node->store) < node->replica->held.compared_sequence;
 }
 
 uint32_t held_count_to_compare(const struct node *node) {

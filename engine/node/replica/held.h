@@ -21,8 +21,9 @@ struct held {
     uint16_t *compared; /* per partition: places of the preference list that were compared */
     uint8_t *owed;      /* one bit per partition: held, and to be compared nevertheless */
     uint32_t owed_count;
-    uint32_t missing; /* owned and not held */
-    uint64_t doubts;  /* how often it came up that something may be lacking */
+    uint32_t missing;           /* owned and not held */
+    uint64_t doubts;            /* how often it came up that something may be lacking */
+    uint64_t compared_sequence; /* of the store, when a partition of a move was last compared */
     bool unsaved;
 };
 
@@ -50,6 +51,9 @@ bool held_must_compare(const struct node *node, uint16_t partition);
 uint32_t held_count_to_compare(const struct node *node);
 /* The same without a walk, but a partition that is both missing and owed counts twice. */
 uint32_t held_left(const struct node *node);
+/* What the comparisons of a move have brought is not durable yet. The move must not go on: after a
+ * loss of power this node would own keys that it lacks, and call their writes superseded. */
+bool held_awaits_disk(const struct node *node);
 /* Whether reads of keys in this class count here: this node holds the partition, and is no new
  * owner of these keys that has yet to compare them. */
 bool held_answers(const struct node *node, uint16_t partition, uint32_t key_class);

@@ -27,7 +27,8 @@ static bool owes_hints(struct node *node) {
 
 /* Nobody waits for partitions that a leaver lacks. */
 static uint32_t count_missing(struct node *node) {
-    return (leaves(node) ? 0 : held_left(node)) + owes_hints(node) + leavers_count_unseen(node);
+    return (leaves(node) ? 0 : held_left(node) + held_awaits_disk(node)) + owes_hints(node) +
+           leavers_count_unseen(node);
 }
 
 void horizon_tell(struct node *node, uint64_t map) {

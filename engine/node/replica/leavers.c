@@ -91,6 +91,16 @@ uint32_t leavers_to_compare_with(const struct node *node, uint16_t partition) {
     return gone > copies_to_spare(node, partition) ? all : all & ~spared;
 }
 
+bool leavers_share(const struct node *node, uint16_t partition, uint32_t but) {
+    struct preference preference = preference_of(node, partition, KEYS_ANY);
+    for (uint32_t i = 0; i < preference.owners; i++) {
+        if (preference.list[i] != but && !is_self(node, preference.list[i]) &&
+            member_parting(node, preference.list[i]) == MEMBER_LEAVES)
+            return true;
+    }
+    return false;
+}
+
 bool leavers_are_awaited(const struct node *node, uint16_t partition) {
     if (!held_must_compare(node, partition))
         return false;

@@ -22,6 +22,8 @@ uint32_t leavers_to_compare_with(const struct node *node, uint16_t partition);
 /* This node has yet to compare with a leaver for which it does not vouch. A comparison with this
  * node must not count for others until then: they may pass that leaver over. */
 bool leavers_are_awaited(const struct node *node, uint16_t partition);
+/* Whether a leaver other than this node and `but` owns the partition. */
+bool leavers_share(const struct node *node, uint16_t partition, uint32_t but);
 /* An exchange of all that this node shares with the member is complete. */
 void leavers_note_compared(struct node *node, uint32_t member);
 /* Whether a restart may have cost this node writes that it shared with the member alone. */

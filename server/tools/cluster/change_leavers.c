@@ -111,16 +111,17 @@ static void find_down(struct change_client *client, const struct map_contents *m
     freeReplyObject(members);
 }
 
-/* Whether the owner may lack writes of a partition that it has owned together with the leaver. */
+/* Whether the owner may lack writes that it has shared with the leaver. In the joint phase only
+ * another leaver waits for that. */
 static bool lacks_shared(const struct map_contents *map, const struct node_answer *answer,
                          uint32_t owner, uint32_t leaver) {
     const struct pages *copies = &answer->copies[0];
-    bool is_behind = says(answer->members, map->members[leaver].name, "may_have_more", 1);
-    for (uint32_t page = 0; page < copies->count; page++) {
+    if (says(answer->members, map->members[leaver].name, "may_have_more", 1))
+        return !map->is_joint || map_member_leaves(&map->members[owner]);
+    for (uint32_t page = 0; page < copies->count && !map->is_joint; page++) {
         for (size_t i = 0; i < copies->replies[page]->elements; i++) {
             redisReply **copy = copies->replies[page]->element[i]->element;
-            if ((copy[2]->integer != 0 && !is_behind) ||
-                (uint64_t)copy[0]->integer >= map->partition_count)
+            if (copy[2]->integer != 0 || (uint64_t)copy[0]->integer >= map->partition_count)
                 continue;
             const struct map_owners *owners = &map->partitions[copy[0]->integer].owners;
             uint32_t both = 0;
@@ -181,9 +182,8 @@ void change_leavers_ask(struct change_client *client, const struct map_contents 
         find_down(client, map, is_down);
     for (uint32_t i = 0; i < map->member_count; i++) {
         struct buffer why = {0};
-        if (is_down[i] &&
-            (change_leavers_explain(map, is_down, i, &why) ||
-             (!map->is_joint && blame_lost_copies(map, client->access->password, i, &why))))
+        if (is_down[i] && (change_leavers_explain(map, is_down, i, &why) ||
+                           blame_lost_copies(map, client->access->password, i, &why)))
             tell(map->members[i].name, buffer_bytes(&why), to);
         buffer_deinit(&why);
     }
