@@ -10,6 +10,12 @@ bool relay_is_near(const struct node *node, uint32_t member) {
     return are_near(node, member, node->self);
 }
 
+/* A relay that is a map behind would leave the next owners out. */
+static bool knows_owners(const struct node *node, uint32_t relay, uint16_t partition) {
+    return node->moving.phase != MOVING_FILLING ||
+           membership_horizon(node->membership, relay)->map >= node->history[partition].since;
+}
+
 uint32_t relay_place(const struct node *node, const struct request *request, uint32_t place,
                      uint32_t usable) {
     uint32_t member = request->list[place];
@@ -19,7 +25,7 @@ uint32_t relay_place(const struct node *node, const struct request *request, uin
     uint32_t first = 0;
     while ((relays >> first & 1) == 0 || !are_near(node, request->list[first], member))
         first++;
-    return first;
+    return knows_owners(node, request->list[first], request->partition) ? first : place;
 }
 
 void relay_pass_on(struct node *node, uint32_t from, const struct peer_message *message) {

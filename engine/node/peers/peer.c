@@ -35,6 +35,10 @@ void peer_has_come(struct node *node, uint32_t member, bool was_cut_off) {
     struct peer *peer = node->peers->members[member];
     if (was_cut_off && peer->phase != PEER_READY)
         peer_drop(node, member);
+    /* It is there, so a dial that it does not answer soon has gone to an earlier life of it. */
+    if (peer->phase == PEER_DIALLING || peer->phase == PEER_GREETING)
+        deadlines_set(&node->deadlines, &peer->timer,
+                      instant_after(node->now, node->config.request_timeout));
     if (peer->phase == PEER_AWAY && node->phase == NODE_SERVING)
         dial(node, peer);
 }
