@@ -110,8 +110,7 @@ static bool take_hello(struct node *node, struct node_link *link,
     }
     settings_match_hears(node, member, true);
     struct peer *peer = node->peers->members[member];
-    bool was_cut_off = peer->accepted != NULL;
-    if (was_cut_off)
+    if (peer->accepted != NULL)
         link_close(node, peer->accepted);
     peer->accepted = link;
     link->member = member;
@@ -119,7 +118,7 @@ static bool take_hello(struct node *node, struct node_link *link,
     welcome(node, link, PEER_OK);
     peer_note_dot(peer, message->dot);
     peer_hear_seal(node, message);
-    peer_has_come(node, member, was_cut_off);
+    peer_has_come(node, member);
     return true;
 }
 

@@ -31,11 +31,9 @@ static void dial(struct node *node, struct peer *peer) {
                   instant_after(node->now, peer_greeting_time(node)));
 }
 
-void peer_has_come(struct node *node, uint32_t member, bool was_cut_off) {
+void peer_has_come(struct node *node, uint32_t member) {
     struct peer *peer = node->peers->members[member];
-    if (was_cut_off && peer->phase != PEER_READY)
-        peer_drop(node, member);
-    /* It is there, so a dial that it does not answer soon has gone to an earlier life of it. */
+    /* It is there, so a dial that it does not answer soon was lost with a partition or its power. */
     if (peer->phase == PEER_DIALLING || peer->phase == PEER_GREETING)
         deadlines_set(&node->deadlines, &peer->timer,
                       instant_after(node->now, node->config.request_timeout));

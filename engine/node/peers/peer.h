@@ -61,9 +61,8 @@ void peer_hear_seal(struct node *node, const struct peer_message *message);
 struct duration peer_greeting_time(const struct node *node);
 /* Dials all; when the node begins to serve. */
 void peers_start(struct node *node);
-/* It has dialled this node: it need not wait until it would be dialled again. `was_cut_off`: the
- * end of its former link never arrived, so a dial from that time may get no answer either. */
-void peer_has_come(struct node *node, uint32_t member, bool was_cut_off);
+/* It has dialled this node: it need not wait until it would be dialled again. */
+void peer_has_come(struct node *node, uint32_t member);
 void peer_on_timer(struct node *node, uint32_t member);
 void peer_on_opened(struct node *node, struct node_link *link);
 void peer_on_closed(struct node *node, struct node_link *link);

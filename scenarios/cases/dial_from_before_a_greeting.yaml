@@ -1,7 +1,7 @@
 # Made by dunlin-sim shrink from scenarios/anything.yaml, seed 45650. It failed by availability: a
 # write of k2 through n1, begun at 3.490600 s, failed although nothing had been wrong for 3.441 s:
 # -UNAVAILABLE nothing was written, too few replicas can be reached
-name: peer_waits_for_its_first_dial
+name: dial_from_before_a_greeting
 duration: 3496ms
 converge_within: 180s
 cluster:
