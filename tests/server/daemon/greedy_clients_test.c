@@ -1,8 +1,10 @@
 /* Clients that want more than a node has memory for, on real sockets: all get their answers, and
  * these are right. */
+#include "engine/base/prng.h"
 #include "tests/server/support/conversation.h"
 
 #include <setjmp.h>
+#include <signal.h>
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -17,9 +19,12 @@ enum { VALUE = 1000000, KEYS = 20, READS = 150, WRITERS = 24 };
 static const char SETTINGS[] = "keyspaces:\n  - {name: default, n: 3, r: 2, w: 2}\n"
                                "limits: {memory: 16MiB}\n" TEST_NOBODY_FAILS;
 
-/* Each key has its own letter. */
+/* Each key has its own bytes, and no piece of a value is like another. */
 static void fill(char *value, int key) {
-    memset(value, 'a' + key % 26, VALUE);
+    struct prng prng;
+    prng_init(&prng, (uint64_t)key, 0);
+    for (size_t i = 0; i < VALUE; i += sizeof(uint32_t))
+        memcpy(value + i, &(uint32_t){prng_u32(&prng)}, sizeof(uint32_t));
 }
 
 static void expect_ok(redisContext *connection) {
@@ -40,14 +45,18 @@ static void read_back(redisContext *connection, const char *value, int key) {
     freeReplyObject(reply);
 }
 
-/* Ten times as much as the node may hold, asked for at once. */
-static void a_pipeline_of_large_reads_is_answered(const struct test_cluster *cluster, char *value) {
-    redisContext *connection = cluster_connect(cluster, 0);
+static void set_large_values(redisContext *connection, char *value) {
     for (int i = 0; i < KEYS; i++) {
         fill(value, i);
         redisAppendCommand(connection, "SET k%d %b", i, value, (size_t)VALUE);
         expect_ok(connection);
     }
+}
+
+/* Ten times as much as the node may hold, asked for at once. */
+static void a_pipeline_of_large_reads_is_answered(const struct test_cluster *cluster, char *value) {
+    redisContext *connection = cluster_connect(cluster, 0);
+    set_large_values(connection, value);
     for (int i = 0; i < READS; i++)
         redisAppendCommand(connection, "GET k%d", i % KEYS);
     for (int i = 0; i < READS; i++) {
@@ -109,9 +118,60 @@ static void greedy_clients_are_answered_by_a_cluster_with_little_memory(void **s
     cluster_stop(&cluster);
 }
 
+static bool has_one_client(redisContext *connection) {
+    redisReply *info = redisCommand(connection, "INFO clients");
+    assert_non_null(info);
+    bool has_one = strstr(info->str, "connected_clients:1\r\n") != NULL;
+    freeReplyObject(info);
+    return has_one;
+}
+
+/* The node stands still meanwhile, so it finds more of them gone than it ends in one turn. */
+static void a_crowd_that_leaves_at_once_leaves_nothing_behind(void **state) {
+    (void)state;
+    enum { CROWD = 300 };
+    struct test_cluster cluster;
+    cluster_start(&cluster, 1, "");
+    redisContext *crowd[CROWD], *watcher = cluster_connect(&cluster, 0);
+    for (int i = 0; i < CROWD; i++)
+        crowd[i] = cluster_connect(&cluster, 0);
+    assert_int_equal(kill(cluster.processes[0], SIGSTOP), 0);
+    for (int i = 0; i < CROWD; i++)
+        redisFree(crowd[i]);
+    assert_int_equal(kill(cluster.processes[0], SIGCONT), 0);
+    for (int asked = 0; !has_one_client(watcher); asked++)
+        assert_true(asked < 100 * CROWD);
+    redisFree(watcher);
+    cluster_stop(&cluster);
+}
+
+static void a_reply_that_no_socket_holds_arrives_whole(void **state) {
+    (void)state;
+    struct test_cluster cluster;
+    cluster_start(&cluster, 1, TEST_NOBODY_FAILS);
+    redisContext *connection = cluster_connect(&cluster, 0);
+    char *value = malloc(VALUE);
+    assert_non_null(value);
+    set_large_values(connection, value);
+    redisReply *reply = redisCommand(connection, "MGET k0 k1 k2 k3 k4 k5 k6 k7 k8 k9 k10 k11");
+    assert_non_null(reply);
+    assert_int_equal(reply->elements, 12);
+    for (int i = 0; i < 12; i++) {
+        fill(value, i);
+        assert_int_equal(reply->element[i]->len, VALUE);
+        assert_true(memcmp(reply->element[i]->str, value, VALUE) == 0);
+    }
+    freeReplyObject(reply);
+    free(value);
+    redisFree(connection);
+    cluster_stop(&cluster);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(greedy_clients_are_answered_by_a_cluster_with_little_memory),
+        cmocka_unit_test(a_crowd_that_leaves_at_once_leaves_nothing_behind),
+        cmocka_unit_test(a_reply_that_no_socket_holds_arrives_whole),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
