@@ -1,6 +1,7 @@
 # Others keep writes for n1, which is down and leaves. n2 is one of its heirs and gets some of them.
-# The partitions do not change hands yet, because n5 is down. Weights change, and each time the hints
-# are passed on anew. Then n2 leaves as well, and others are the heirs: they must get these writes.
+# The partitions do not change hands yet, because n5 is down. Weights change, and each time the
+# hints are passed on anew. Then n2 leaves as well, and others are the heirs: they must get these
+# writes.
 name: heirs_change
 proves: a write that is kept for a member that leaves reaches its heirs, also when these change
 duration: 7s

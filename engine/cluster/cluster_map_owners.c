@@ -101,15 +101,12 @@ static void move_for_idle_leavers(struct map_contents *draft) {
     bool leaves = false, moves = false;
     for (uint32_t i = 0; i < draft->member_count; i++)
         leaves |= draft->members[i].standing == STANDING_LEAVING;
-    struct map_partition *idle = NULL;
-    for (uint32_t i = draft->partition_count; i-- > 0;) {
-        moves |= map_partition_moves(draft, &draft->partitions[i]);
-        idle = draft->partitions[i].next.count == 0 ? &draft->partitions[i] : idle;
-    }
-    if (!leaves || moves || idle == NULL)
+    for (uint32_t i = 0; i < draft->partition_count; i++)
+        moves |= draft->partitions[i].next.count > 0;
+    if (!leaves || moves)
         return;
-    idle->next = idle->owners;
-    idle->since = draft->version;
+    draft->partitions[0].next = draft->partitions[0].owners;
+    draft->partitions[0].since = draft->version;
 }
 
 void map_draft_place(struct map_contents *draft, const struct map_contents *before) {

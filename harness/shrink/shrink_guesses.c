@@ -60,8 +60,8 @@ static int compare_places(const void *left, const void *right) {
     return (a > b) - (a < b);
 }
 
-/* The focus, earlier operations on its key and on others, and its neighbours in time. Returns how many; some may
- * be there twice. */
+/* The focus, earlier operations on its key and on others, and its neighbours in time.
+ * Returns how many; some may be there twice. */
 static uint32_t draw_places(struct guessing *guessing, uint32_t places[GUESSED_MAX]) {
     uint32_t focus = draw_focus(guessing), count = 0;
     uint32_t of_key = 1u << draw(guessing, 5), one_in = 1u << 2 * draw(guessing, 2);

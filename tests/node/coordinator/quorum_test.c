@@ -150,6 +150,7 @@ static void propose(uint32_t index, const struct map_change *change) {
     if (next == NULL || !shape_propose(node, cluster_map_bytes(next), &problem))
         fail_msg("%.*s", (int)problem.size, (const char *)problem.data);
     cluster_map_destroy(next);
+    buffer_deinit(&problem);
     /* It is sent at the node's next step, whatever that is for. */
     (void)small_cluster_open(trial.cluster, index, LINK_CLIENT);
     small_cluster_run(trial.cluster, duration_of_milliseconds(1));

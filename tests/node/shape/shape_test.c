@@ -62,6 +62,7 @@ static void propose(struct small_cluster *cluster, uint32_t node, uint32_t weigh
                             cluster_map_bytes(next)};
     small_cluster_send_words(cluster, node, words, 3);
     cluster_map_destroy(next);
+    buffer_deinit(&problem);
 }
 
 static bool is_agreed(struct small_cluster *cluster, uint32_t node) {
