@@ -154,7 +154,11 @@ static uint16_t leave_copy_behind(struct small_cluster *cluster, uint32_t owner,
     struct placement place = placement_of(from, write.key);
     from->effects = to->effects = &effects;
     assert_int_equal(replica_find(from, &place, 0, write.key, 1, &write.object), STORE_OK);
+    assert_int_equal(replica_write(to, &write).status, PEER_OTHER_MAP);
+    uint64_t map = to->map;
+    to->map = 1; /* as before any change, when it took the key */
     assert_int_equal(replica_write(to, &write).status, PEER_OK);
+    to->map = map;
     assert_int_equal(effects.count, 0);
     from->effects = to->effects = NULL;
     return place.partition;

@@ -248,10 +248,18 @@ static bool is_put_off(const struct node *node, const struct replica_write *writ
     return node->memory_is_short && (kind == ORIGIN_PEER || kind == ORIGIN_SYNC);
 }
 
+/* The partition was dropped while the write waited, or the read that it repairs. Nothing would
+ * remove this copy again. */
+static bool has_moved_away(const struct node *node, const struct replica_write *write) {
+    return write->target == 0 && !placement_of(node, write->key).self_is_owner;
+}
+
 struct replica_answer replica_write(struct node *node, const struct replica_write *write) {
     struct replica_answer answer = {0};
     enum attempt attempt = ATTEMPT_ANSWERED;
-    if (is_put_off(node, write))
+    if (node->map > 1 && has_moved_away(node, write))
+        replica_refuse_write(node, &write->origin, PEER_OTHER_MAP, &answer);
+    else if (is_put_off(node, write))
         replica_refuse_write(node, &write->origin, PEER_BUSY, &answer);
     else
         attempt = merge_write(node, write, next_job_number(node->replica), &answer);
@@ -303,11 +311,6 @@ struct replica_answer replica_read(struct node *node, const struct replica_read 
     job->origin = read->origin;
     park(node, job, attempt);
     return answer;
-}
-
-/* The partition was dropped while the write waited. Nothing would remove this copy again. */
-static bool has_moved_away(const struct node *node, const struct replica_write *write) {
-    return write->target == 0 && !placement_of(node, write->key).self_is_owner;
 }
 
 struct replica_answer replica_wake(struct node *node, uint64_t number) {
