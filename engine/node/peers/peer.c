@@ -33,7 +33,7 @@ static void dial(struct node *node, struct peer *peer) {
 
 void peer_has_come(struct node *node, uint32_t member) {
     struct peer *peer = node->peers->members[member];
-    /* It is there, so a dial without an answer soon was lost with a partition or its power. */
+    /* The member runs, so it answers a dial soon, unless a partition or a crash has lost it. */
     if (peer->phase == PEER_DIALLING || peer->phase == PEER_GREETING)
         deadlines_set(&node->deadlines, &peer->timer,
                       instant_after(node->now, node->config.request_timeout));

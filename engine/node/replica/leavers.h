@@ -28,12 +28,12 @@ bool leavers_share(const struct node *node, uint16_t partition, uint32_t but);
 void leavers_note_compared(struct node *node, uint32_t member);
 /* Whether a restart may have cost this node writes that it shared with the member alone. */
 bool leavers_may_have_more(const struct node *node, uint32_t member);
-/* The same for any leaver that owns the partition. */
+/* Whether leavers_may_have_more() holds for a leaver that owns the partition. */
 bool leavers_may_have_more_of(const struct node *node, uint16_t partition);
 /* Whether the member may keep a hint that is the last copy of a write which this node has lost: a
  * keyspace is sloppy, and this node has not seen the member since its start or its last damage. */
 bool leavers_may_keep_more(const struct node *node, uint32_t member);
-/* For how many leavers that holds. The moves wait for them. */
+/* Counts the leavers for which leavers_may_keep_more() holds. The moves wait for them. */
 uint32_t leavers_count_unseen(const struct node *node);
 
 #endif

@@ -87,7 +87,7 @@ static bool is_awaited(const struct node *node, const struct map_contents *map, 
     return (!leaves && !map->is_joint) || (member != MEMBER_NONE && !is_dead(node, member));
 }
 
-/* Hints count for the quorum of the next owners. Whether dead leavers may keep all of these. */
+/* A sloppy write may reach the next owners by hints alone. Dead leavers may keep all of them. */
 static bool dead_leavers_may_keep_a_write(const struct node *node, const struct map_contents *map) {
     uint32_t keepers = 0, lost = 0;
     for (uint32_t i = 0; i < map->member_count; i++) {
