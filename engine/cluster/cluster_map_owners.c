@@ -95,6 +95,20 @@ static bool any_keyspace_is_staged(const struct map_contents *draft) {
     return i < draft->staged_count;
 }
 
+/* Whether one of these owners leaves now, and did not before. The others may pass it over from now
+ * on, so a move that is under way begins anew: they look again whether they vouch for it. */
+static bool any_begins_to_leave(const struct map_contents *draft, const struct map_contents *before,
+                                const struct map_owners *owners) {
+    for (uint32_t i = 0; before != NULL && i < owners->count; i++) {
+        const struct map_member *owner = &draft->members[owners->members[i]];
+        for (uint32_t j = 0; owner->standing == STANDING_LEAVING && j < before->member_count; j++) {
+            if (before->members[j].id == owner->id && !map_member_leaves(&before->members[j]))
+                return true;
+        }
+    }
+    return false;
+}
+
 /* A leaver that owns nothing may still keep hints, and only the phases of a move wait for these.
  * So one partition goes through them, and stays where it is. */
 static void move_for_idle_leavers(struct map_contents *draft) {
@@ -140,7 +154,8 @@ void map_draft_place(struct map_contents *draft, const struct map_contents *befo
             target.members[j] = places[list[j]];
         bool stays = owners_are_equal(&target, &partition->owners) && !promises_change(draft);
         struct map_owners wanted = stays ? (struct map_owners){0} : target;
-        if (!owners_are_equal(&wanted, &partition->next) || has_other_promises)
+        if (!owners_are_equal(&wanted, &partition->next) || has_other_promises ||
+            any_begins_to_leave(draft, before, &partition->owners))
             partition->since = draft->version;
         partition->next = wanted;
     }
