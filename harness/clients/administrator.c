@@ -14,7 +14,15 @@
 
 enum { AGAIN_MILLISECONDS = 100, PATIENCE_SECONDS = 15, WEIGHT_DRAWN_MAX = 6 };
 
-enum administrator_state { AWAY, CONNECTING, READING_MAP, ENDING_PLAN, STAGING, COMMITTING };
+enum administrator_state {
+    AWAY,
+    CONNECTING,
+    READING_MAP,
+    ENDING_PLAN,
+    STAGING,
+    COMMITTING,
+    FORCING
+};
 
 struct order {
     enum map_change_kind kind;
@@ -214,13 +222,26 @@ static struct cluster_map *stage(struct administrator *administrator, struct byt
     return next;
 }
 
+/* No order can be carried out while the map is stuck. */
+static struct cluster_map *force(struct administrator *administrator, struct bytes bytes) {
+    struct buffer problem = {0};
+    struct cluster_map *map = cluster_map_decode(bytes, &problem);
+    CHECK(map != NULL);
+    struct cluster_map *next = roll_force(administrator->roll, map);
+    administrator->state = FORCING;
+    cluster_map_destroy(map);
+    return next;
+}
+
 static void take_reply(struct administrator *administrator, const struct reply *reply,
                        struct instant now, struct effects *effects) {
     struct buffer problem = {0};
     struct cluster_map *next = NULL;
     bool is_map = administrator->state == READING_MAP && reply->kind == REPLY_BULK;
     bool is_agreed = administrator->state != READING_MAP && reply->kind == REPLY_STATUS;
-    if (is_map)
+    if (is_map && roll_is_stuck(administrator->roll))
+        next = force(administrator, reply->text);
+    else if (is_map && !administrator_is_done(administrator))
         next = stage(administrator, reply->text);
     else if (is_agreed && administrator->state == STAGING)
         next = cluster_map_commit(administrator->next, &problem);
@@ -279,7 +300,8 @@ static void on_time(struct administrator *administrator, struct instant now,
         return;
     if (administrator->state == AWAY)
         put_losses_first(administrator);
-    if (administrator_is_done(administrator)) {
+    if (administrator->state == AWAY && administrator_is_done(administrator) &&
+        !roll_is_stuck(administrator->roll)) {
         wait_until(administrator, now, AGAIN_MILLISECONDS);
         return;
     }

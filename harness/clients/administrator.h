@@ -4,6 +4,8 @@
  *     any node that answers:  DMAP --> the map --> the next one --> DMAP PROPOSE --> OK
  *          ^----- an error, no answer, or another change came first: again a little later ---'
  *
+ * When most voters have lost their disks it forces a map, as `dunlin cluster give-up --force` does.
+ *
  *     struct administrator *administrator = administrator_create(scenario, world, roll, 0);
  *     administrator_ask(administrator, MAP_WEIGHT, node);        // the weight is drawn
  */

@@ -2,6 +2,7 @@
 
 #include "engine/base/hash.h"
 #include "engine/base/text.h"
+#include "engine/cluster/cluster_map_change.h"
 
 #include <stdlib.h>
 
@@ -14,6 +15,8 @@ struct roll {
     struct buffer map; /* the newest that was noted, or removed somebody */
     uint64_t version;
     uint64_t version_heard; /* of the newest that any node has gone by */
+    bool is_stuck;
+    uint64_t lives[SCENARIO_NODES_MAX]; /* of the nodes' disks, while the map is stuck */
 };
 
 struct roll *roll_create(const struct scenario *scenario) {
@@ -99,6 +102,30 @@ void roll_hear(struct roll *roll, const struct cluster_map *map) {
     }
     if (removes)
         keep(roll, map);
+}
+
+void roll_note_stuck(struct roll *roll, const uint64_t *lives) {
+    roll->is_stuck = lives != NULL;
+    for (uint32_t i = 0; roll->is_stuck && i < roll->scenario->cluster.node_count; i++)
+        roll->lives[i] = lives[i];
+}
+
+bool roll_is_stuck(const struct roll *roll) {
+    return roll->is_stuck;
+}
+
+struct cluster_map *roll_force(const struct roll *roll, const struct cluster_map *map) {
+    struct map_fate fates[SCENARIO_NODES_MAX] = {0};
+    struct buffer problem = {0};
+    for (uint32_t i = 0; i < roll->scenario->cluster.node_count; i++) {
+        uint64_t id = hash64(bytes_of_text(roll->scenario->cluster.nodes[i].name));
+        uint16_t member = cluster_map_find(map, id);
+        if (member != MAP_MEMBER_NONE)
+            fates[member].life = roll->lives[i];
+    }
+    struct cluster_map *forced = cluster_map_force(map, fates, &problem);
+    buffer_deinit(&problem);
+    return forced;
 }
 
 bool roll_has_member(const struct roll *roll, uint32_t node) {

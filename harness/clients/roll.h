@@ -27,6 +27,12 @@ void roll_hear(struct roll *roll, const struct cluster_map *map);
 void roll_lose(struct roll *roll, uint32_t node);
 bool roll_has_lost(const struct roll *roll, uint32_t node);
 void roll_replace_lost(struct roll *roll);
+/* Most voters have lost their disks, so only a forced map can follow. `lives` has the life of each
+ * node's disk; null: the map is not stuck. */
+void roll_note_stuck(struct roll *roll, const uint64_t *lives);
+bool roll_is_stuck(const struct roll *roll);
+/* The forced map that names these lives, and gives no member up. */
+struct cluster_map *roll_force(const struct roll *roll, const struct cluster_map *map);
 /* Whether no newer map has been noted. */
 bool roll_is_current(const struct roll *roll, const struct cluster_map *map);
 /* A founder, or one that was let in, and nobody has asked to remove it. */

@@ -79,7 +79,7 @@ static const struct agreement *agreement_of(const struct run *run, uint32_t node
 }
 
 /* Whether most of those who decide on the next map have lost their disks since they decided on this
- * one. Then no protocol can change it any more. The founding map all founders together can change,
+ * one. Then only a forced map can follow. The founding map all founders together can change,
  * whatever disks they have. */
 static bool map_is_stuck(const struct run *run) {
     const struct node *member = any_member(run);
@@ -100,16 +100,19 @@ static bool map_is_stuck(const struct run *run) {
     return lost * 2 > count;
 }
 
-/* Hints that the node still has to deliver. What it keeps for a member that leaves goes to those
- * who take over, and when the map is stuck nobody does. */
-static uint64_t hints_due(const struct run *run, struct node *node) {
-    struct node_figures figures;
-    node_figures(node, &figures);
-    for (uint32_t member = 0; run->map_is_stuck && members_next(node, &member); member++) {
-        if (member_parting(node, member) != MEMBER_STAYS)
-            figures.hints_pending -= node_neighbour(node, member).hints;
+/* The administrators force a map then. They ask each node for the life of its disk. */
+static void watch_voters(struct run *run) {
+    uint64_t lives[SCENARIO_NODES_MAX] = {0};
+    if (run->roll == NULL)
+        return;
+    bool is_stuck = map_is_stuck(run);
+    for (uint32_t i = 0; is_stuck && i < run->scenario->cluster.node_count; i++) {
+        struct node_figures figures = {0};
+        if (run->nodes[i].node != NULL)
+            node_figures(run->nodes[i].node, &figures);
+        lives[i] = figures.map_life;
     }
-    return figures.hints_pending;
+    roll_note_stuck(run->roll, is_stuck ? lives : NULL);
 }
 
 /* Their keys are named only when the time is over, because that takes a look at the disk. */
@@ -138,7 +141,9 @@ static bool nodes_serve(struct run *run, bool is_over) {
             snprintf(run->why_not, sizeof run->why_not, "n%u does not serve yet", i + 1);
             return false;
         }
-        uint64_t hints = hints_due(run, node);
+        struct node_figures figures;
+        node_figures(node, &figures);
+        uint64_t hints = figures.hints_pending;
         /* With handoff off, hints are never delivered. Then the run waits only until the owners
          * agree. */
         if (hints > 0 && run->cluster->node.handoff_interval.nanoseconds > 0) {
@@ -205,7 +210,12 @@ static bool members_change(struct run *run) {
 /* The cluster changes for as long as somebody wants it to, a member has yet to hear of a map, or
  * partitions move. */
 static bool map_is_changing(struct run *run) {
-    for (uint32_t i = 0; i < ADMINISTRATORS && !run->map_is_stuck; i++) {
+    if (roll_is_stuck(run->roll)) {
+        snprintf(run->why_not, sizeof run->why_not,
+                 "most voters have lost their disks, and no map could be forced");
+        return true;
+    }
+    for (uint32_t i = 0; i < ADMINISTRATORS; i++) {
         if (administrator_is_done(run->administrators[i]))
             continue;
         struct buffer wish = {0};
@@ -216,7 +226,7 @@ static bool map_is_changing(struct run *run) {
         return true;
     }
     uint64_t version = node_map_version(any_member(run));
-    if (!run->map_is_stuck && version < roll_version(run->roll)) {
+    if (version < roll_version(run->roll)) {
         snprintf(run->why_not, sizeof run->why_not, "map %llu was agreed on, and is not in force",
                  (unsigned long long)roll_version(run->roll));
         return true;
@@ -229,7 +239,7 @@ static bool map_is_changing(struct run *run) {
             return true;
         }
         uint64_t own = node_map_version(run->nodes[i].node);
-        if (own == version && (run->map_is_stuck || !node_moves(run->nodes[i].node)))
+        if (own == version && !node_moves(run->nodes[i].node))
             continue;
         snprintf(run->why_not, sizeof run->why_not,
                  own == version ? "partitions still move, by map %llu of n%u"
@@ -237,7 +247,7 @@ static bool map_is_changing(struct run *run) {
                  (unsigned long long)own, i + 1);
         return true;
     }
-    return !run->map_is_stuck && members_change(run);
+    return members_change(run);
 }
 
 /* When the map rests, the keys are placed by it. */
@@ -331,7 +341,7 @@ bool run_converge(struct run *run, struct instant until) {
         /* First, because the others keep hints for them. */
         run_start_newcomers(run);
         run->counts_wrongly = false;
-        run->map_is_stuck = run->roll != NULL && map_is_stuck(run);
+        watch_voters(run);
         if (!clients_rest(run) || !nodes_serve(run, false) || !map_rests(run) ||
             !run_holds_nothing(run) || !run_keeps_no_moved_keys(run) || !trees_agree(run))
             continue;

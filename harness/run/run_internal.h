@@ -42,7 +42,6 @@ struct run {
     struct visitor *visitor;
     struct administrator *administrators[ADMINISTRATORS]; /* null: the map stays, and so roll */
     struct roll *roll;
-    bool map_is_stuck; /* most of those who would decide on another one have lost their disks */
     struct schedule schedule;
     uint32_t next_action;
     struct node_host nodes[SCENARIO_NODES_MAX];

@@ -90,8 +90,7 @@ void run_judge(struct run *run) {
             continue;
         oracle_check_end(history, key, &end, world_now(run->world));
         judge_agreement(run, key);
-        if (!run->map_is_stuck)
-            judge_placement(run, key);
+        judge_placement(run, key);
     }
     if (run->counts_wrongly)
         history_fail(history, ORACLE_CONVERGENCE, world_now(run->world),

@@ -41,7 +41,7 @@ static uint64_t left_over(const struct node *node, uint16_t partition) {
 /* No exchange repairs such keys and no delete reaches them, so they would return with the
  * partition. */
 bool run_keeps_no_moved_keys(struct run *run) {
-    for (uint32_t i = 0; i < run->scenario->cluster.node_count && !run->map_is_stuck; i++) {
+    for (uint32_t i = 0; i < run->scenario->cluster.node_count; i++) {
         const struct node *node = run->nodes[i].node;
         if (!run_has_node(run, i) || node_map_version(node) <= 1)
             continue;
