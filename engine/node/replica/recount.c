@@ -1,5 +1,6 @@
 #include "engine/node/replica/recount.h"
 
+#include "engine/base/bits.h"
 #include "engine/base/memory.h"
 #include "engine/data/entry_key.h"
 #include "engine/data/merkle.h"
@@ -215,8 +216,8 @@ enum store_status recount_advance(struct node *node) {
 void recount_check(const struct node *node) {
     const struct recount *recount = &node->replica->recount;
     uint32_t left = 0;
-    for (uint32_t partition = 0; partition < node->config.partition_count; partition++)
-        left += get_bit(recount->wanted, partition);
+    for (uint32_t i = 0; i <= node->config.partition_count / 8; i++)
+        left += bits_count(recount->wanted[i]);
     CHECK(left == recount->left);
     CHECK(recount->phase == RECOUNT_IDLE || get_bit(recount->wanted, recount->partition));
 }

@@ -11,9 +11,10 @@ void tallies_init(struct tallies *tallies, uint32_t tally_count) {
 }
 
 void tallies_deinit(struct tallies *tallies) {
-    for (uint32_t i = 0; tallies->pages != NULL && i < tallies->page_count; i++)
-        memory_release(tallies->pages[i]);
+    for (uint32_t i = 0; i < tallies->made_count; i++)
+        memory_release(tallies->made[i]);
     memory_release(tallies->pages);
+    memory_release(tallies->made);
     memory_release(tallies->dirty);
     *tallies = (struct tallies){0};
 }
@@ -25,10 +26,12 @@ struct bytes tallies_key_prefix(void) {
 static struct tally_page *page_at(struct tallies *tallies, uint32_t number) {
     if (tallies->pages == NULL) {
         tallies->pages = memory_allocate_zeroed(tallies->page_count, sizeof *tallies->pages);
+        tallies->made = memory_allocate_zeroed(tallies->page_count, sizeof *tallies->made);
         tallies->dirty = memory_allocate_zeroed(tallies->page_count, sizeof *tallies->dirty);
     }
     if (tallies->pages[number] == NULL) {
         tallies->pages[number] = memory_allocate_zeroed(1, sizeof **tallies->pages);
+        tallies->made[tallies->made_count++] = tallies->pages[number];
     }
     return tallies->pages[number];
 }
@@ -183,12 +186,10 @@ static void check_page(const struct tally_page *page) {
 void tallies_check(const struct tallies *tallies) {
     uint64_t total = 0, digest = 0;
     uint32_t dirty = 0;
-    for (uint32_t number = 0; tallies->pages != NULL && number < tallies->page_count; number++) {
-        const struct tally_page *page = tallies->pages[number];
-        if (page == NULL)
-            continue;
-        if (number == tallies->changed)
-            check_page(page);
+    if (tallies->pages != NULL && tallies->pages[tallies->changed] != NULL)
+        check_page(tallies->pages[tallies->changed]);
+    for (uint32_t i = 0; i < tallies->made_count; i++) {
+        const struct tally_page *page = tallies->made[i];
         total += page->total;
         digest ^= page->digest;
         dirty += page->dirty;

@@ -26,11 +26,13 @@ struct tally_page {
 struct tallies {
     uint32_t page_count;
     struct tally_page **pages; /* null until something changed */
-    uint32_t *dirty;           /* numbers of the dirty pages, in the order of their first change */
+    struct tally_page **made;  /* the few that are not null */
+    uint32_t made_count;
+    uint32_t *dirty; /* numbers of the dirty pages, in the order of their first change */
     uint32_t dirty_count;
     uint32_t changed; /* the page that changed last */
-    int64_t total;   /* sum of all counts */
-    uint64_t digest; /* XOR of all digests */
+    int64_t total;    /* sum of all counts */
+    uint64_t digest;  /* XOR of all digests */
 };
 
 void tallies_init(struct tallies *tallies, uint32_t tally_count);
