@@ -251,6 +251,8 @@ static void take_reply(struct node *node, struct request *request, uint32_t memb
 }
 
 void coordinator_hand_anew(struct node *node, struct request *request) {
+    /* A refusal of the former map may be on its way. It must find tries left. */
+    request->tries = request->tries > 0;
     if (!request->awaits_map)
         return;
     request->awaits_map = false;
