@@ -103,6 +103,16 @@ static void owe(struct node *node, const struct map_contents *map, uint16_t part
         held_owe(node, partition);
 }
 
+/* Also of partitions that stay where they are. */
+static void owe_for_hints(struct node *node) {
+    if (node->moving.phase != MOVING_FILLING || !leavers_may_take_hints_along(node))
+        return;
+    for (uint32_t i = 0; i < node->config.partition_count; i++) {
+        if (member_owns(node, (uint16_t)i, KEYS_ANY, node->self))
+            held_owe(node, (uint16_t)i);
+    }
+}
+
 bool holdings_follow(struct node *node, const struct holdings *before,
                      const struct map_contents *map, uint64_t former) {
     bool forgets_dots = false;
@@ -121,6 +131,7 @@ bool holdings_follow(struct node *node, const struct holdings *before,
             recount_want(node, partition);
         owe(node, map, partition);
     }
+    owe_for_hints(node);
     if (map->filed > former)
         healing_recount_all(node);
     held_count(node);
@@ -131,4 +142,5 @@ bool holdings_follow(struct node *node, const struct holdings *before,
 void holdings_begin(struct node *node, const struct map_contents *map) {
     for (uint32_t i = 0; i < map->partition_count; i++)
         owe(node, map, (uint16_t)i);
+    owe_for_hints(node);
 }

@@ -43,6 +43,8 @@ static void take_members(struct node *node, const struct map_contents *map) {
             member_change(node, member, &config);
         }
         enum member_standing standing = map->members[i].standing;
+        if (is_self(node, member))
+            node->is_newcomer = standing == STANDING_JOINING;
         member_set_parting(node, member,
                            standing == STANDING_LOST      ? MEMBER_IS_LOST
                            : standing == STANDING_LEAVING ? MEMBER_LEAVES

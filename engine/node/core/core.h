@@ -93,6 +93,7 @@ struct node {
     uint64_t *member_ids;
     bool *member_is_gone;
     enum member_parting *member_partings;
+    bool is_newcomer; /* this node has yet to get its first partitions */
     uint32_t member_places;
     struct id_order members_by_id;
     uint32_t self;

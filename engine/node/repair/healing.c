@@ -85,8 +85,10 @@ static void take_damage(struct node *node, const struct store_damage *damage) {
         replica_save_again(node);
         shape_save_again(node);
     }
-    if (meets_space(damage, ENTRY_HINT))
+    if (meets_space(damage, ENTRY_HINT)) {
+        leavers_note_loss(node);
         narrate(node, NOTE_WARNING, "may have lost hints that it kept for others");
+    }
 }
 
 bool healing_begins_with_loss(struct node *node) {

@@ -147,6 +147,8 @@ void held_owe(struct node *node, uint16_t partition) {
     held->doubts++;
     if (is_in(held->owed, partition) || is_alone(node, partition))
         return;
+    if (!held_misses(node, partition))
+        held->compared[partition] = 0; /* what is noted there is from an earlier debt */
     put_in(held->owed, partition);
     held->owed_count++;
 }
@@ -165,7 +167,9 @@ bool held_awaits_disk(const struct node *node) {
 
 uint32_t held_count_to_compare(const struct node *node) {
     uint32_t count = 0;
-    for (uint16_t i = 0; held_left(node) > 0 && i < node->config.partition_count; i++)
+    if (node->replica->held.missing == 0)
+        return node->replica->held.owed_count;
+    for (uint16_t i = 0; i < node->config.partition_count; i++)
         count += held_must_compare(node, i);
     return count;
 }
@@ -181,8 +185,7 @@ void held_doubt(struct node *node, uint16_t partition) {
     struct held *held = &node->replica->held;
     held->doubts++;
     horizon_doubt(node, partition);
-    for (uint32_t member = 0; members_next(node, &member); member++)
-        node->replica->horizon.partners[member].was_seen = false;
+    leavers_note_loss(node);
     if (is_alone(node, partition))
         return;
     held->compared[partition] = 0;

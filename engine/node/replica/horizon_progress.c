@@ -25,10 +25,12 @@ static bool owes_hints(struct node *node) {
     return false;
 }
 
-/* Nobody waits for partitions that a leaver lacks. */
+/* Nobody waits for partitions that a leaver lacks. Those that it holds and owes it compares: the
+ * others may have passed it over while it was away. */
 static uint32_t count_missing(struct node *node) {
-    return (leaves(node) ? 0 : held_left(node) + held_awaits_disk(node)) + owes_hints(node) +
-           leavers_count_unseen(node);
+    uint32_t left = leaves(node) ? held_count_to_compare(node) - node->replica->held.missing
+                                 : held_left(node) + held_awaits_disk(node);
+    return left + owes_hints(node) + leavers_count_unseen(node);
 }
 
 void horizon_tell(struct node *node, uint64_t map) {

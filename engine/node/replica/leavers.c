@@ -39,15 +39,31 @@ static bool vouches_for(const struct node *node, uint16_t partition, uint32_t me
 
 /* --- hints ------------------------------------------------------------------------------------ */
 
+static bool any_keyspace_is_sloppy(const struct node *node) {
+    for (uint32_t i = 0; i < node->keyspace_count; i++) {
+        if (node->keyspaces[i].before.sloppy)
+            return true;
+    }
+    return false;
+}
+
+bool leavers_may_take_hints_along(const struct node *node) {
+    for (uint32_t member = 0; members_next(node, &member); member++) {
+        if (member_parting(node, member) == MEMBER_LEAVES)
+            return any_keyspace_is_sloppy(node);
+    }
+    return false;
+}
+
+void leavers_note_loss(struct node *node) {
+    for (uint32_t member = 0; members_next(node, &member); member++)
+        node->replica->horizon.partners[member].was_seen = false;
+}
+
+/* This node may have had its copy as an owner, or as a hint. A newcomer has had neither. */
 bool leavers_may_keep_more(const struct node *node, uint32_t member) {
-    if (is_self(node, member) || node->replica->horizon.partners[member].was_seen)
-        return false;
-    bool is_sloppy = false, owns = false;
-    for (uint32_t i = 0; i < node->keyspace_count; i++)
-        is_sloppy |= node->keyspaces[i].before.sloppy;
-    for (uint32_t i = 0; is_sloppy && !owns && i < node->config.partition_count; i++)
-        owns = was_owner(node, (uint16_t)i);
-    return owns;
+    return !is_self(node, member) && !node->replica->horizon.partners[member].was_seen &&
+           !node->is_newcomer && any_keyspace_is_sloppy(node);
 }
 
 uint32_t leavers_count_unseen(const struct node *node) {

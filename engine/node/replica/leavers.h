@@ -30,6 +30,11 @@ void leavers_note_compared(struct node *node, uint32_t member);
 bool leavers_may_have_more(const struct node *node, uint32_t member);
 /* Whether leavers_may_have_more() holds for a leaver that owns the partition. */
 bool leavers_may_have_more_of(const struct node *node, uint16_t partition);
+/* A member leaves, and a keyspace is sloppy. Its hints may be the second copies of writes, in any
+ * partition. So all owners compare before it goes. */
+bool leavers_may_take_hints_along(const struct node *node);
+/* This node may have lost keys or hints. */
+void leavers_note_loss(struct node *node);
 /* Whether the member may keep a hint that is the last copy of a write which this node has lost: a
  * keyspace is sloppy, and this node has not seen the member since its start or its last damage. */
 bool leavers_may_keep_more(const struct node *node, uint32_t member);

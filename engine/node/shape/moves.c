@@ -71,9 +71,9 @@ static bool all_refuse_old_requests(const struct map_contents *map, const bool *
     return true;
 }
 
-/* FILLING waits until all that stay hold what they will own, and JOINT until those that leave keep
- * no hints. Apart from that, who is dead is not waited for. What waits for a newcomer that is not
- * there yet holds nothing else up. */
+/* FILLING waits until all that stay hold what they will own. Both phases wait until living leavers
+ * keep no hints, and need no word from a dead one. Apart from that, who is dead is not waited for.
+ * What waits for a newcomer that is not there yet holds nothing else up. */
 static bool is_awaited(const struct node *node, const struct map_contents *map, uint32_t place,
                        bool *is_deaf) {
     const struct map_member *listed = &map->members[place];
@@ -82,7 +82,7 @@ static bool is_awaited(const struct node *node, const struct map_contents *map, 
     if (map_member_is_absent(listed) || listed->standing == STANDING_LOST)
         return false;
     *is_deaf = member == MEMBER_NONE || !has_map(node, map, member, &holds);
-    if (!*is_deaf && (holds || leaves != map->is_joint))
+    if (!*is_deaf && (holds || (!leaves && map->is_joint)))
         return false;
     return (!leaves && !map->is_joint) || (member != MEMBER_NONE && !is_dead(node, member));
 }
@@ -109,7 +109,7 @@ static bool phase_is_over(const struct node *node, const struct map_contents *ma
     for (uint32_t i = 0; i < map->member_count && is_over; i++)
         is_over = !is_awaited(node, map, i, &is_deaf[i]);
     is_over = is_over && all_refuse_old_requests(map, is_deaf) &&
-              !(map->is_joint && dead_leavers_may_keep_a_write(node, map));
+              !dead_leavers_may_keep_a_write(node, map);
     memory_release(is_deaf);
     return is_over;
 }

@@ -1,0 +1,40 @@
+# Made by dunlin-sim shrink from scenarios/leaver_and_its_hints.yaml, seed 807. It failed by
+# lost_writes: write #1 to k115 was acknowledged at 0.802930 s and is gone, and nothing superseded
+# it
+name: leaver_back_compares_nothing
+duration: 4390ms
+cluster:
+  nodes: 4
+  founders: 4
+  keyspace: {sloppy: true, n: 2, r: 1, w: 2}
+  partitions: 4
+  request_timeout: 150ms
+  gossip_interval: 80ms
+  suspect_after: 250ms
+  dead_after: 250ms
+  handoff_interval: 300ms
+  anti_entropy_interval: 30s
+  read_repair: false
+  store: {sync: always, sync_interval: 1s, block: 1KiB, log_segment: 16KiB}
+disk:
+  unsynced: lost
+  read_latency: {low: 100us}
+  write_latency: {low: 50us}
+  sync_latency: {low: 1ms}
+clients:
+  - {name: loyal, count: 1, keys: 1000}
+operations:
+  - {at: 800ms, client: loyal1, set: k115}
+faults:
+  - {at: 100ms, kind: partition, for: 800ms, groups: ["n1 n2 loyal1", "n3 n4"]}
+  - {at: 840ms, kind: stop, nodes: n1, for: 3550ms}
+  - {at: 800ms, kind: leave, nodes: n1}
+  - {at: 840ms, kind: disk_wipe, nodes: n2, for: 300ms}
+expect: {activity: measured, availability: measured}
+network: {link: {latency: {low: 300us}}}
+reaches:
+  - {figure: writes, at_least: 1}
+  - {figure: hints_stored, at_least: 1}
+  - {figure: flushes, at_least: 1}
+  - {figure: restarts, at_least: 1}
+seed_offset: 7
