@@ -187,12 +187,15 @@ static enum store_status keep_for(struct node *node, const struct placement *pla
     struct replica_write write = {
         .key = key, .object = object, .target = heir, .changes_hands = true};
     struct bytes found;
-    enum peer_status kept = replica_write(node, &write).status;
+    struct replica_answer kept = replica_write(node, &write);
     if (heir != 0)
         handoff_kick(node, owner);
-    if (kept == PEER_BUSY || kept == PEER_NO_SPACE)
+    if (kept.status == PEER_BUSY || kept.status == PEER_NO_SPACE)
         return STORE_BUSY;
-    return replica_get(node, replica_entry(node->replica, place, heir, key), waiter, &found);
+    enum store_status status =
+        replica_get(node, replica_entry(node->replica, place, heir, key), waiter, &found);
+    /* While the write waits, what is found is an older one. */
+    return status == STORE_OK && kept.waits ? STORE_BUSY : status;
 }
 
 /* Keeps the member's hint for its heirs (heirs.h). It may be the last copy of a write. */

@@ -274,9 +274,11 @@ struct replica_answer replica_write(struct node *node, const struct replica_writ
     job->target = write->target;
     job->dot = write->dot;
     job->comes_again = write->comes_again;
+    job->changes_hands = write->changes_hands;
     job->origin = write->origin;
     if (attempt == ATTEMPT_NEEDS_ROOM)
         replica_wait_for_room(node, job->number);
+    answer.waits = true;
     return answer;
 }
 
@@ -328,6 +330,7 @@ struct replica_answer replica_wake(struct node *node, uint64_t number) {
                                       .target = job->target,
                                       .dot = job->dot,
                                       .comes_again = job->comes_again,
+                                      .changes_hands = job->changes_hands,
                                       .origin = job->origin};
         if (has_moved_away(node, &write))
             replica_refuse_write(node, &write.origin, PEER_OTHER_MAP, &answer);

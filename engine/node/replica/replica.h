@@ -85,8 +85,9 @@ struct replica_answer {
     struct origin origin; /* ORIGIN_NONE: there is no answer, or it comes later */
     enum peer_status status;
     bool is_read;
-    bool durable_part;      /* see struct acknowledgement */
-    struct bytes object;    /* borrowed until the replica is asked for something else */
+    bool waits;          /* of a write: for a block or for room. The store does not have it yet */
+    bool durable_part;   /* see struct acknowledgement */
+    struct bytes object; /* borrowed until the replica is asked for something else */
     struct timestamp known; /* of a read: all writes up to then that are not in it are superseded */
     uint64_t moved;         /* of a sync: bytes that went either way */
     uint64_t digest_before; /* of a sync: of what was held; 0: nothing */
@@ -140,7 +141,7 @@ struct replica_job {
     struct buffer key, object;
     uint64_t target;
     struct dot dot;
-    bool comes_again;
+    bool comes_again, changes_hands;
     struct origin origin;
     struct instant until; /* of a read that waits for its link: the peer has given up by then */
     uint32_t next_free;   /* index + 1 */
