@@ -97,7 +97,7 @@ static void a_node_that_is_stopped_while_it_starts_ends_and_keeps_everything(voi
 static void a_broken_disk_fails_the_write_and_halts_the_node(void **state) {
     (void)state;
     struct small_cluster *cluster = one_node(STORE_SYNC_INTERVAL);
-    small_cluster_break_disk(cluster, 0);
+    small_cluster_fail_writes(cluster, 0, DISK_ERROR);
     small_cluster_send(cluster, 0, "SET", "k", "v", NULL);
     const char *reply = small_cluster_reply(cluster, 0);
     assert_int_equal(reply[0], '-');

@@ -220,9 +220,13 @@ void small_cluster_start_all(struct small_cluster *cluster) {
     assert_true(small_cluster_is_ready(cluster));
 }
 
-void small_cluster_stop(struct small_cluster *cluster, uint32_t index) {
+void small_cluster_begin_stop(struct small_cluster *cluster, uint32_t index) {
     struct event stop = {.kind = EVENT_STOP};
     step(cluster, index, &stop);
+}
+
+void small_cluster_stop(struct small_cluster *cluster, uint32_t index) {
+    small_cluster_begin_stop(cluster, index);
     for (uint32_t i = 0; i < 1000 && cluster->nodes[index].node != NULL; i++)
         small_cluster_run(cluster, duration_of_milliseconds(10));
     assert_null(cluster->nodes[index].node);

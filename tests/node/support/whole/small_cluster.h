@@ -44,12 +44,17 @@ void small_cluster_start_all(struct small_cluster *cluster);
 void small_cluster_crash(struct small_cluster *cluster, uint32_t node, enum crash_mode mode);
 /* EVENT_STOP, and runs until it has halted. */
 void small_cluster_stop(struct small_cluster *cluster, uint32_t node);
+/* EVENT_STOP alone. */
+void small_cluster_begin_stop(struct small_cluster *cluster, uint32_t node);
 /* Saves the disk as it is now. small_cluster_restore_disk() puts it back; the node must be down
  * then. */
 void small_cluster_save_disk(struct small_cluster *cluster, uint32_t node);
 /* Both must be down. */
 void small_cluster_swap_disks(struct small_cluster *cluster, uint32_t left, uint32_t right);
 void small_cluster_restore_disk(struct small_cluster *cluster, uint32_t node);
+/* The files of this checkpoint take the place of all others. The node must be down. */
+void small_cluster_restore_checkpoint(struct small_cluster *cluster, uint32_t node,
+                                      uint32_t checkpoint);
 
 /* Open links between the two close, and none opens, until they are joined again. */
 void small_cluster_cut(struct small_cluster *cluster, uint32_t left, uint32_t right);
@@ -64,6 +69,9 @@ void small_cluster_set_clock(struct small_cluster *cluster, uint32_t node, int64
 void small_cluster_hold_disk(struct small_cluster *cluster, uint32_t node, bool held);
 /* The same for syncs of files alone: what is written stays in the cache of the system. */
 void small_cluster_hold_syncs(struct small_cluster *cluster, uint32_t node, bool held);
+/* The same for the files of one kind. */
+void small_cluster_hold_files(struct small_cluster *cluster, uint32_t node, enum file_kind kind,
+                              bool held);
 /* Flips a bit in every `distance` bytes of the node's files of this kind, from `from` on. Returns
  * how many files there were. */
 uint32_t small_cluster_damage(struct small_cluster *cluster, uint32_t node, enum file_kind kind,
@@ -72,8 +80,11 @@ uint32_t small_cluster_damage(struct small_cluster *cluster, uint32_t node, enum
 bool small_cluster_damage_at(struct small_cluster *cluster, uint32_t node, size_t at);
 /* Whether the node's host has used up what memory it had in reserve. */
 void small_cluster_short_of_memory(struct small_cluster *cluster, uint32_t node, bool is_short);
-/* Every disk write of the node fails from now on. */
-void small_cluster_break_disk(struct small_cluster *cluster, uint32_t node);
+/* What the disk answers to every write from now on. DISK_FULL: to those that need space. */
+void small_cluster_fail_writes(struct small_cluster *cluster, uint32_t node,
+                               enum disk_status status);
+/* The host tells the node how much space is left. */
+void small_cluster_tell_space(struct small_cluster *cluster, uint32_t node, uint64_t free_bytes);
 
 /* From now on bytes are delivered in pieces of random size. */
 void small_cluster_cut_bytes(struct small_cluster *cluster, uint64_t seed);

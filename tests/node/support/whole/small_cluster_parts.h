@@ -49,7 +49,9 @@ struct small_node {
     struct node_config config;
     uint32_t life;
     uint64_t steps, links_accepted;
-    bool disk_is_held, syncs_are_held, disk_is_broken, memory_is_short, is_frozen;
+    bool disk_is_held, syncs_are_held, memory_is_short, is_frozen;
+    bool files_are_held[FILE_VOUCHER + 1]; /* by kind */
+    enum disk_status status_of_writes;
     int64_t clock_offset; /* milliseconds */
     uint32_t disk_changes;
     struct memory_file files[FILES_MAX], saved[FILES_MAX];

@@ -92,6 +92,15 @@ static void sync_names(struct small_node *small, uint32_t checkpoint) {
     }
 }
 
+static bool write_fails(const struct small_node *small, const struct memory_file *file,
+                        const struct effect *effect) {
+    uint64_t end =
+        effect->kind == EFFECT_WRITE ? effect->offset + effect->bytes.size : effect->size;
+    if (small->status_of_writes == DISK_FULL)
+        return end > file->bytes.size;
+    return small->status_of_writes != DISK_OK;
+}
+
 void small_disk_perform(struct small_cluster *cluster, uint32_t index,
                         const struct effect *effect) {
     struct small_node *small = &cluster->nodes[index];
@@ -109,8 +118,8 @@ void small_disk_perform(struct small_cluster *cluster, uint32_t index,
         /* Done when it is delivered, as a sync: a crash before that loses what it was to save. */
     } else if (file == NULL) {
         done->event.disk.status = DISK_NO_FILE;
-    } else if (creates && small->disk_is_broken) {
-        done->event.disk.status = DISK_ERROR;
+    } else if (creates && write_fails(small, file, effect)) {
+        done->event.disk.status = small->status_of_writes;
     } else if (effect->kind == EFFECT_WRITE) {
         write_file(file, effect->offset, effect->bytes);
     } else if (effect->kind == EFFECT_ALLOCATE) {
@@ -180,6 +189,17 @@ void small_cluster_restore_disk(struct small_cluster *cluster, uint32_t node) {
     cluster->nodes[node].disk_changes++;
 }
 
+void small_cluster_restore_checkpoint(struct small_cluster *cluster, uint32_t node,
+                                      uint32_t checkpoint) {
+    assert_null(cluster->nodes[node].node);
+    for (uint32_t i = 0; i < FILES_MAX; i++) {
+        struct memory_file *file = &cluster->nodes[node].files[i];
+        file->exists = file->durable_exists = file->exists && file->file.checkpoint == checkpoint;
+        file->file.checkpoint = 0;
+    }
+    cluster->nodes[node].disk_changes++;
+}
+
 static void flip(struct memory_file *file, size_t at) {
     file->bytes.data[at] ^= 0x10;
     if (at < file->durable.size)
@@ -213,8 +233,13 @@ uint32_t small_cluster_damage(struct small_cluster *cluster, uint32_t node, enum
     return count;
 }
 
-void small_cluster_break_disk(struct small_cluster *cluster, uint32_t node) {
-    cluster->nodes[node].disk_is_broken = true;
+void small_cluster_fail_writes(struct small_cluster *cluster, uint32_t node,
+                               enum disk_status status) {
+    cluster->nodes[node].status_of_writes = status;
+}
+
+void small_cluster_tell_space(struct small_cluster *cluster, uint32_t node, uint64_t free_bytes) {
+    small_queue_add(cluster, node, EVENT_TIMEOUT)->event.disk_free_bytes = free_bytes;
 }
 
 void small_cluster_short_of_memory(struct small_cluster *cluster, uint32_t node, bool is_short) {
@@ -227,6 +252,11 @@ void small_cluster_hold_disk(struct small_cluster *cluster, uint32_t node, bool 
 
 void small_cluster_hold_syncs(struct small_cluster *cluster, uint32_t node, bool held) {
     cluster->nodes[node].syncs_are_held = held;
+}
+
+void small_cluster_hold_files(struct small_cluster *cluster, uint32_t node, enum file_kind kind,
+                              bool held) {
+    cluster->nodes[node].files_are_held[kind] = held;
 }
 
 void small_disk_free(struct small_node *small) {

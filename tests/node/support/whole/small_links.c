@@ -32,6 +32,7 @@ static bool must_wait(struct small_cluster *cluster, const struct queued_event *
         return true;
     if (queued->is_disk)
         return cluster->nodes[queued->node].disk_is_held ||
+               cluster->nodes[queued->node].files_are_held[queued->file.kind] ||
                (cluster->nodes[queued->node].syncs_are_held && queued->performed == EFFECT_SYNC);
     return queued->sender != NO_NODE && cluster->stalled[queued->sender][queued->node];
 }
