@@ -23,6 +23,8 @@
 #define CONTRADICTIONS(X)                                                                          \
     X("node_check.c", node->lifecycle->start.phase = START_READ_HELD)                              \
     X("core_check.c", node->close_began = true)                                                    \
+    X("core_check.c",                                                                              \
+      (node->phase = NODE_STOPPING, node->close_began = node->identity.is_unsaved = true))         \
     X("members.c", node->member_ids[1] = node->member_ids[0])                                      \
     X("core_check.c", node->budget.rooms[BUDGET_INPUT].count = 1000)                               \
     X("seals.c", node->seals.known[1] = node->seals.known[0])                                      \
@@ -60,6 +62,7 @@
     X("coordinator_check.c", request->durable_answers += 2)                                        \
     X("coordinator_check.c", request->slots[2].stands_for = 3)                                     \
     X("clients_check.c", session->is_running = true)                                               \
+    X("clients_check.c", node->phase = NODE_STOPPING)                                              \
     X("clients_check.c", session->wait = SESSION_WAITS_FOR_ROOM)                                   \
     X("clients_check.c", session->larges.is_in_line = true)                                        \
     X("clients_check.c", session->waits_for_input = true)                                          \

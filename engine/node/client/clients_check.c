@@ -66,6 +66,8 @@ static void check_sessions(const struct node *node) {
     const struct session *session;
     while ((session = node_next_session(node, &link)) != NULL) {
         CHECK(session->link.value == link.value && !session->is_running && session->direct == NULL);
+        /* A client that could begin commands would keep the node from stopping. */
+        CHECK(node->phase != NODE_STOPPING || session->phase != SESSION_OPEN);
         check_waiting(budget, session);
         check_queue(session);
         add(&taken, session);

@@ -1,5 +1,6 @@
 /* A key's vector stays as short as the number of its replicas, however often processes end; and no
  * dot is given twice. */
+#include "engine/node/replica/replica.h"
 #include "tests/node/support/whole/small_cluster.h"
 
 #include <setjmp.h>
@@ -98,11 +99,60 @@ static void a_kill_costs_no_actor_once_a_disk_that_stood_still_has_caught_up(voi
     small_cluster_destroy(cluster);
 }
 
+static enum voucher_phase voucher_phase(struct small_cluster *cluster) {
+    return small_cluster_node(cluster, 0)->replica->voucher.phase;
+}
+
+/* Leaves the voucher of the first node in this phase. The disk does not answer for it. */
+static void bring_voucher_to(struct small_cluster *cluster, enum voucher_phase phase) {
+    if (phase != VOUCHER_STANDS) {
+        small_cluster_hold_files(cluster, 0, FILE_VOUCHER, phase == VOUCHER_GOES);
+        small_cluster_hold_files(cluster, 0, FILE_LOG, true);
+        (void)small_cluster_ask(cluster, 0, "SET", "k", "v", NULL);
+        small_cluster_hold_files(cluster, 0, FILE_LOG, false);
+    }
+    small_cluster_hold_files(cluster, 0, FILE_VOUCHER, true);
+    small_cluster_run(cluster, duration_of_seconds(phase == VOUCHER_COMES ? 10 : 1));
+    assert_int_equal(voucher_phase(cluster), phase);
+}
+
+static void a_write_gets_past_a_log_that_stands_still_whatever_the_voucher_is_doing(void **state) {
+    (void)state;
+    for (enum voucher_phase phase = VOUCHER_STANDS; phase <= VOUCHER_COMES; phase++) {
+        struct small_cluster *cluster = create(3);
+        bring_voucher_to(cluster, phase);
+        small_cluster_hold_files(cluster, 0, FILE_LOG, true);
+        small_cluster_send(cluster, 0, "SET", "other", "v", NULL);
+        small_cluster_run(cluster, duration_of_milliseconds(500));
+        small_cluster_hold_files(cluster, 0, FILE_VOUCHER, false);
+        assert_string_equal(small_cluster_reply(cluster, 0), "+OK");
+        small_cluster_destroy(cluster);
+    }
+}
+
+/* After an error the system may drop what it had taken for the log. */
+static void a_kill_costs_an_actor_until_a_log_that_failed_is_made_anew(void **state) {
+    (void)state;
+    struct small_cluster *cluster = create(3);
+    uint64_t actor = small_cluster_figures(cluster, 0).actor;
+    small_cluster_hold_files(cluster, 0, FILE_TABLE, true);
+    small_cluster_fail_writes(cluster, 0, DISK_ERROR);
+    assert_string_equal(small_cluster_ask(cluster, 1, "SET", "k", "v", NULL), "+OK");
+    small_cluster_run(cluster, duration_of_milliseconds(1));
+    small_cluster_fail_writes(cluster, 0, DISK_OK);
+    small_cluster_hold_files(cluster, 0, FILE_TABLE, false);
+    restart(cluster, 0, KEEP_WRITTEN);
+    assert_int_not_equal(small_cluster_figures(cluster, 0).actor, actor);
+    small_cluster_destroy(cluster);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_key_does_not_grow_with_the_kills_of_its_owners),
         cmocka_unit_test(a_node_that_lost_what_others_have_draws_a_new_actor),
         cmocka_unit_test(a_kill_costs_no_actor_once_a_disk_that_stood_still_has_caught_up),
+        cmocka_unit_test(a_write_gets_past_a_log_that_stands_still_whatever_the_voucher_is_doing),
+        cmocka_unit_test(a_kill_costs_an_actor_until_a_log_that_failed_is_made_anew),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
