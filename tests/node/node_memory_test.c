@@ -1,4 +1,5 @@
 /* A node whose host can lend little more memory takes no write in, and goes on with all else. */
+#include "engine/node/core/core.h"
 #include "tests/node/support/whole/small_cluster.h"
 
 #include <setjmp.h>
@@ -46,10 +47,27 @@ static void what_a_replica_short_of_memory_put_off_reaches_it_later(void **state
     small_cluster_destroy(cluster);
 }
 
+static void a_node_short_of_memory_moves_its_memtable_to_the_disk_once(void **state) {
+    (void)state;
+    struct small_cluster_options options = {.nodes = 1, .n = 1, .r = 1, .w = 1};
+    struct small_cluster *cluster = small_cluster_create(&options);
+    struct store_figures before, after;
+    small_cluster_start_all(cluster);
+    assert_string_equal(small_cluster_ask(cluster, 0, "SET", "k", "v", NULL), "+OK");
+    store_figures(small_cluster_node(cluster, 0)->store, &before);
+    small_cluster_short_of_memory(cluster, 0, true);
+    small_cluster_run(cluster, duration_of_seconds(3));
+    store_figures(small_cluster_node(cluster, 0)->store, &after);
+    assert_int_equal(after.flushes, before.flushes + 1);
+    assert_int_equal(after.frozen_count, 0);
+    small_cluster_destroy(cluster);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_node_short_of_memory_refuses_writes_and_answers_reads),
         cmocka_unit_test(what_a_replica_short_of_memory_put_off_reaches_it_later),
+        cmocka_unit_test(a_node_short_of_memory_moves_its_memtable_to_the_disk_once),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

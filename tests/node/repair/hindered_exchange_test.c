@@ -1,5 +1,6 @@
 /* An exchange counts only when it has left nothing out, whatever hinders it at whichever step. The
  * next one would make up for it, but by then the node has answered reads without those keys. */
+#include "engine/data/entry_key.h"
 #include "engine/node/repair/repair.h"
 #include "engine/node/replica/replica.h"
 #include "tests/node/support/whole/small_cluster.h"
@@ -14,7 +15,16 @@
 
 enum { KEYS = 24, ASKS = 0, ANSWERS = 1 };
 
-enum hindrance { PEER_FORGETS, PEER_LACKS_MEMORY, PEER_IS_CROWDED, NODE_IS_CROWDED, HINDRANCES };
+enum hindrance {
+    PEER_FORGETS,
+    PEER_LACKS_MEMORY,
+    PEER_IS_CROWDED,
+    NODE_IS_CROWDED,
+    PEER_LACKS_SPACE,
+    NODE_LACKS_SPACE,
+    NODE_CANNOT_READ,
+    HINDRANCES,
+};
 
 struct fixture {
     struct small_cluster *cluster;
@@ -29,17 +39,69 @@ static void small_tables(struct node_config *config) {
     config->store.memtable_bytes = 1024;
     config->store.block_bytes = 128;
     config->store.cache_bytes = 1;
+    config->store.log_allocates = false;
+}
+
+/* Puts something that is no object into the leaves of the keys, as far as the store has room. Or
+ * takes it all away. */
+static void strew_rubbish(struct fixture *fixture, bool removes) {
+    struct node *node = fixture->nodes[ASKS];
+    struct buffer key = {0};
+    for (uint32_t i = 0; i < KEYS; i++) {
+        char text[16];
+        (void)snprintf(text, sizeof text, "key:%u", i);
+        buffer_clear(&key);
+        entry_key_encode(&(struct entry_key){.space = ENTRY_DATA,
+                                             .leaf = placement_of(node, bytes_of_text(text)).leaf,
+                                             .key = bytes_of_text("a")},
+                         &key);
+        struct store_batch batch = {.count = 1,
+                                    .entries = {{.key = buffer_bytes(&key),
+                                                 .value = bytes_of_text(removes ? "" : "?"),
+                                                 .removed = removes}}};
+        uint64_t sequence;
+        while (store_write(node->store, &batch, node->now, &sequence) != STORE_OK && removes)
+            small_cluster_run(fixture->cluster, duration_of_milliseconds(10));
+    }
+    buffer_deinit(&key);
+}
+
+/* The node finds that out by a note of its own, while its merges wait for blocks. So they fail after
+ * it has taken them on. */
+static void fill_disk(struct fixture *fixture, uint32_t node, bool is_full) {
+    small_cluster_hold_files(fixture->cluster, node, FILE_TABLE, is_full);
+    if (is_full)
+        replica_save_again(fixture->nodes[node]);
+    else
+        small_cluster_run(fixture->cluster, duration_of_milliseconds(1));
+    small_cluster_fail_writes(fixture->cluster, node, is_full ? DISK_FULL : DISK_OK);
 }
 
 /* A crowded node refuses what would have to wait for its disk. */
-static void hinder(struct fixture *fixture) {
-    struct node *peer = fixture->nodes[ANSWERS];
-    if (fixture->hindrance == PEER_FORGETS)
-        tree_reply_stop(peer, fixture->nodes[ASKS]->self);
-    else if (fixture->hindrance == PEER_LACKS_MEMORY)
-        small_cluster_short_of_memory(fixture->cluster, ANSWERS, true);
-    else
-        fixture->nodes[fixture->hindrance == PEER_IS_CROWDED]->config.requests_max = 1;
+static void hinder(struct fixture *fixture, bool begins) {
+    enum hindrance hindrance = fixture->hindrance;
+    switch (hindrance) {
+    case PEER_FORGETS:
+        if (begins)
+            tree_reply_stop(fixture->nodes[ANSWERS], fixture->nodes[ASKS]->self);
+        break;
+    case PEER_LACKS_MEMORY:
+        small_cluster_short_of_memory(fixture->cluster, ANSWERS, begins);
+        break;
+    case PEER_IS_CROWDED:
+    case NODE_IS_CROWDED:
+        fixture->nodes[hindrance == PEER_IS_CROWDED]->config.requests_max = begins ? 1 : 1000;
+        break;
+    case PEER_LACKS_SPACE:
+    case NODE_LACKS_SPACE:
+        fill_disk(fixture, hindrance == PEER_LACKS_SPACE ? ANSWERS : ASKS, begins);
+        break;
+    case NODE_CANNOT_READ:
+        strew_rubbish(fixture, !begins);
+        break;
+    case HINDRANCES:
+        fail();
+    }
 }
 
 static void look(void *context, struct node *node) {
@@ -50,7 +112,7 @@ static void look(void *context, struct node *node) {
         assert_int_equal(node_partition_root(asks, 0), node_partition_root(answers, 0));
     else if (exchange_at(asks, answers->self)->phase != EXCHANGE_IDLE &&
              ++fixture->steps == fixture->hindered_step)
-        hinder(fixture);
+        hinder(fixture, true);
 }
 
 /* Each side has keys of its own, and both have written others. */
@@ -80,9 +142,7 @@ static bool hinder_at(enum hindrance hindrance, uint32_t step) {
     small_cluster_watch(cluster, look, &fixture);
     small_cluster_join(cluster, ASKS, ANSWERS);
     small_cluster_run(cluster, duration_of_milliseconds(500));
-    small_cluster_short_of_memory(cluster, ANSWERS, false);
-    for (uint32_t i = 0; i < 2; i++)
-        fixture.nodes[i]->config.requests_max = 1000;
+    hinder(&fixture, false);
     for (uint32_t i = 0; i < 300 && !node_holds_partition(fixture.nodes[ASKS], 0); i++)
         small_cluster_run(cluster, duration_of_seconds(1));
     assert_true(node_holds_partition(fixture.nodes[ASKS], 0));

@@ -251,6 +251,69 @@ static void a_node_knows_no_more_than_every_answer_of_an_exchange(void **state) 
     }
 }
 
+/* A promise covers its own timestamp. */
+static void a_promise_stays_below_every_write_in_a_hint(void **state) {
+    (void)state;
+    struct small_cluster *cluster = create(3, hints_stay);
+    small_cluster_crash(cluster, 2, KEEP_WRITTEN);
+    delete_a_key(cluster);
+    small_cluster_start(cluster, 2);
+    small_cluster_run(cluster, duration_of_seconds(30));
+    const struct node *keeper = small_cluster_node(cluster, 0);
+    const struct node *owner = small_cluster_node(cluster, 2);
+    struct timestamp oldest = keeper->replica->horizon.partners[owner->self].hint_oldest;
+    assert_int_equal(small_cluster_audit(cluster, 0).hints, 1);
+    assert_true(timestamp_is_later(keeper->replica->horizon.promised, oldest));
+    assert_true(
+        timestamp_is_later(oldest, membership_horizon(owner->membership, keeper->self)->promised));
+    small_cluster_destroy(cluster);
+}
+
+/* The first node has saved what it knows, and is alone: no other can tell it anything again. */
+static struct small_cluster *create_one_that_knows(void) {
+    struct small_cluster *cluster = create(3, often);
+    delete_a_key(cluster);
+    small_cluster_run(cluster, duration_of_seconds(15));
+    small_cluster_crash(cluster, 1, KEEP_WRITTEN);
+    small_cluster_crash(cluster, 2, KEEP_WRITTEN);
+    return cluster;
+}
+
+static bool knows_after_start(struct small_cluster *cluster, uint16_t partition) {
+    small_cluster_start(cluster, 0);
+    small_cluster_run(cluster, duration_of_milliseconds(10));
+    assert_int_equal(small_cluster_node(cluster, 0)->phase, NODE_SERVING);
+    return small_cluster_node(cluster, 0)->replica->horizon.known[partition].value != 0;
+}
+
+/* It would take the keys that it has lost for deleted ones when others give them back. */
+static void what_a_node_has_doubted_it_does_not_know_again_after_a_kill(void **state) {
+    (void)state;
+    for (uint16_t doubted = 0; doubted < 2; doubted++) {
+        struct small_cluster *cluster = create_one_that_knows();
+        held_doubt(small_cluster_node(cluster, 0), doubted);
+        small_cluster_run(cluster, duration_of_milliseconds(200));
+        small_cluster_crash(cluster, 0, KEEP_WRITTEN);
+        assert_int_equal(knows_after_start(cluster, 0), doubted != 0);
+        small_cluster_destroy(cluster);
+    }
+}
+
+/* A store that was repaired is marked as such a copy is, and may lack keys of any age. */
+static void a_node_that_starts_from_a_copy_knows_and_holds_nothing_at_any_start(void **state) {
+    (void)state;
+    struct small_cluster *cluster = create_one_that_knows();
+    assert_string_equal(small_cluster_ask(cluster, 0, "SAVE", NULL), "+OK");
+    small_cluster_stop(cluster, 0);
+    small_cluster_restore_checkpoint(cluster, 0, 1);
+    for (uint32_t start = 0; start < 2; start++) {
+        assert_false(knows_after_start(cluster, 0));
+        assert_false(node_holds_partition(small_cluster_node(cluster, 0), 0));
+        small_cluster_stop(cluster, 0);
+    }
+    small_cluster_destroy(cluster);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(it_passes_a_delete_within_seconds),
@@ -261,6 +324,9 @@ int main(void) {
         cmocka_unit_test(a_promise_is_durable_before_it_is_told),
         cmocka_unit_test(a_delete_that_was_forgotten_is_remembered_after_a_kill),
         cmocka_unit_test(a_node_knows_no_more_than_every_answer_of_an_exchange),
+        cmocka_unit_test(a_promise_stays_below_every_write_in_a_hint),
+        cmocka_unit_test(what_a_node_has_doubted_it_does_not_know_again_after_a_kill),
+        cmocka_unit_test(a_node_that_starts_from_a_copy_knows_and_holds_nothing_at_any_start),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
