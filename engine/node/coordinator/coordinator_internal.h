@@ -6,7 +6,8 @@
  *     read_repair.c              its answers as one object
  *     quorum.c                   how many must answer, and where
  *     coordinator_large.c        an answer that there is no room for
- *     coordinator_put_begin.c, coordinator_put.c, coordinator_put_ask.c     a write
+ *     coordinator_put_begin.c, coordinator_put_mint.c, coordinator_put_ask.c, coordinator_put.c
+ *                                a write: it begins, gets its dot, is sent, and is answered
  *     coordinator_hand.c         a write that another replica coordinates
  *     relay.c                    a write that crosses the distance once
  *     scan.c                     the keys of this node
@@ -97,9 +98,11 @@ bool coordinator_put_reaches_enough(struct node *node, const struct request *pla
 /* The same for a put. */
 bool coordinator_put_is_possible(struct node *node, const struct request *plan);
 void coordinator_put_anew(struct node *node, struct request *request);
-void coordinator_put_mint(struct node *node, struct request *request, struct bytes value,
-                          const struct version_vector *context);
-void coordinator_put_wake(struct node *node, struct request *request);
+/* Whether the client that asked here still waits for this very write. */
+bool coordinator_put_client_waits(const struct node *node, const struct request *request);
+/* Nothing was written, unless there was a first round. The request is gone afterwards. */
+void coordinator_put_refuse(struct node *node, struct request *request,
+                            enum operation_status status, const char *reason);
 /* This node's log holds what was minted: now others may know of it. */
 void coordinator_put_written(struct node *node, uint64_t number);
 void coordinator_put_take(struct node *node, struct request *request, uint32_t member,
@@ -114,6 +117,11 @@ void coordinator_put_expire(struct node *node, struct request *request);
 MUST_USE bool coordinator_put_catches_up(struct node *node, struct request *request);
 /* Ends the tail: replicas that have not acknowledged will get a hint. */
 void coordinator_put_finish(struct node *node, struct request *request);
+
+/* --- coordinator_put_mint.c */
+void coordinator_put_mint(struct node *node, struct request *request, struct bytes value,
+                          const struct version_vector *context);
+void coordinator_put_wake(struct node *node, struct request *request);
 
 /* --- coordinator_put_ask.c */
 /* Sends what was minted to all replicas, or to those that stand in for them. */
