@@ -1,47 +1,13 @@
 #include "engine/cluster/peer_kind.h"
+#include "tests/cluster/support/sample_message.h"
 
 #include "engine/base/hash.h"
-#include "engine/base/prng.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
 
 #include <cmocka.h>
-#include <stdlib.h>
-
-static const struct version_vector CONTEXT = {
-    .count = 2, .dots = {{.actor = 3, .counter = 300}, {.actor = UINT64_MAX, .counter = 1}}};
-static const struct peer_tree_item ITEMS[] = {
-    {.position = 1, .digest = 2},
-    {.position = (1u << 24) - 1, .digest = ((uint64_t)1 << 48) - 1},
-    {0}};
-
-/* Every field has a value, whatever the kind. */
-static struct peer_message full_message(uint32_t kind) {
-    return (struct peer_message){
-        .kind = (enum peer_message_kind)kind,
-        .request = 0x0123456789abcdef,
-        .clock = {0xfedcba9876543210},
-        .status = PEER_FULL,
-        .flags = PEER_FLAG_DURABLE | PEER_FLAG_EXISTED,
-        .version = PEER_PROTOCOL_VERSION,
-        .cluster = bytes_of_text("flock"),
-        .secret = bytes_of_text("tide"),
-        .member = 0xfeedfacecafebeef,
-        .incarnation = 41,
-        .key = bytes_of_text("cart:17"),
-        .payload = bytes_of_text("two eggs"),
-        .dot = {.actor = 99, .counter = 128},
-        .at = {0x0198765432100007},
-        .seal = {{5, 0xfedcba9876543210}},
-        .digest = 0x5555aaaa5555aaaa,
-        .quorum = {.w = 3, .dw = 2, .pw = 1, .timeout_milliseconds = 70000},
-        .context = &CONTEXT,
-        .items = ITEMS,
-        .item_count = 3,
-    };
-}
 
 /* What decoding should give back: the kind's own fields and nothing else. */
 static void assert_carries(const struct peer_message *sent, const struct peer_message *came) {
@@ -136,7 +102,7 @@ static void assert_round_trip(const struct peer_message *message) {
 static void every_kind_comes_back_with_its_own_fields_and_no_other(void **state) {
     (void)state;
     for (uint32_t kind = PEER_HELLO; kind < PEER_KIND_COUNT; kind++) {
-        struct peer_message message = full_message(kind);
+        struct peer_message message = sample_message(kind);
         assert_round_trip(&message);
     }
 }
@@ -170,7 +136,7 @@ static void the_largest_context_and_the_most_items_fit(void **state) {
     static struct version_vector vector = {.count = VECTOR_ENTRIES_MAX};
     for (uint32_t i = 0; i < VECTOR_ENTRIES_MAX; i++)
         vector.dots[i] = (struct dot){.actor = i, .counter = UINT64_MAX};
-    struct peer_message put = full_message(PEER_PUT);
+    struct peer_message put = sample_message(PEER_PUT);
     put.context = &vector;
     assert_round_trip(&put);
     static struct peer_tree_item items[PEER_TREE_ITEMS_MAX];
@@ -186,7 +152,7 @@ static void a_payload_made_in_the_frame_gives_the_same_frame(void **state) {
     for (uint32_t kind = PEER_HELLO; kind < PEER_KIND_COUNT; kind++) {
         if ((peer_kind_fields(kind) & PEER_FIELD_PAYLOAD) == 0)
             continue;
-        struct peer_message message = full_message(kind);
+        struct peer_message message = sample_message(kind);
         struct buffer whole = {0};
         struct buffer grown = {0};
         peer_message_encode(&message, &whole);
@@ -198,156 +164,6 @@ static void a_payload_made_in_the_frame_gives_the_same_frame(void **state) {
         buffer_deinit(&whole);
         buffer_deinit(&grown);
     }
-}
-
-/* In memory of exactly this size, so that the sanitizer sees every byte read too many. */
-static enum peer_frame_status decode_exactly(struct bytes bytes) {
-    uint8_t *copy = malloc(bytes.size == 0 ? 1 : bytes.size);
-    assert_non_null(copy);
-    if (bytes.size > 0)
-        memcpy(copy, bytes.data, bytes.size);
-    struct peer_message message;
-    size_t used;
-    enum peer_frame_status status =
-        peer_message_decode(bytes_of(copy, bytes.size), &used, &message);
-    free(copy);
-    return status;
-}
-
-static void a_frame_cut_anywhere_waits_for_the_rest(void **state) {
-    (void)state;
-    for (uint32_t kind = PEER_HELLO; kind < PEER_KIND_COUNT; kind++) {
-        struct peer_message message = full_message(kind);
-        struct buffer frame = {0};
-        peer_message_encode(&message, &frame);
-        for (size_t size = 0; size < frame.size; size++)
-            assert_int_equal(decode_exactly(bytes_of(frame.data, size)), PEER_FRAME_PARTIAL);
-        buffer_deinit(&frame);
-    }
-}
-
-static void a_bit_flipped_anywhere_is_never_taken_for_a_message(void **state) {
-    (void)state;
-    for (uint32_t kind = PEER_HELLO; kind < PEER_KIND_COUNT; kind++) {
-        struct peer_message message = full_message(kind);
-        struct buffer frame = {0};
-        peer_message_encode(&message, &frame);
-        for (size_t bit = 0; bit < frame.size * 8; bit++) {
-            frame.data[bit / 8] ^= (uint8_t)(1u << bit % 8);
-            assert_int_equal(decode_exactly(buffer_bytes(&frame)), PEER_FRAME_CORRUPT);
-            frame.data[bit / 8] ^= (uint8_t)(1u << bit % 8);
-        }
-        buffer_deinit(&frame);
-    }
-}
-
-static void put_size(uint8_t *frame, uint32_t size) {
-    uint32_t inverted = ~size;
-    memcpy(frame, &size, sizeof size);
-    memcpy(frame + 4, &inverted, sizeof inverted);
-}
-
-static void seal(struct buffer *frame) {
-    struct bytes body = bytes_of(frame->data + PEER_PREFIX_SIZE, frame->size - PEER_PREFIX_SIZE);
-    uint32_t check = checksum32(body);
-    put_size(frame->data, (uint32_t)body.size);
-    memcpy(frame->data + 8, &check, sizeof check);
-}
-
-static void a_body_cut_anywhere_under_a_right_checksum_is_corrupt(void **state) {
-    (void)state;
-    for (uint32_t kind = PEER_HELLO; kind < PEER_KIND_COUNT; kind++) {
-        struct peer_message message = full_message(kind);
-        message.payload = (struct bytes){0};
-        message.item_count = 0;
-        struct buffer frame = {0};
-        peer_message_encode(&message, &frame);
-        while (frame.size > PEER_PREFIX_SIZE + 1) {
-            frame.size--;
-            seal(&frame);
-            assert_int_equal(decode_exactly(buffer_bytes(&frame)), PEER_FRAME_CORRUPT);
-        }
-        buffer_deinit(&frame);
-    }
-}
-
-static void bytes_left_over_are_corrupt(void **state) {
-    (void)state;
-    for (uint32_t kind = PEER_HELLO; kind < PEER_KIND_COUNT; kind++) {
-        struct peer_message message = full_message(kind);
-        struct buffer frame = {0};
-        peer_message_encode(&message, &frame);
-        buffer_put_u8(&frame, 0);
-        seal(&frame);
-        bool takes_any = (peer_kind_fields(kind) & PEER_FIELD_PAYLOAD) != 0;
-        assert_int_equal(decode_exactly(buffer_bytes(&frame)),
-                         takes_any ? PEER_FRAME_OK : PEER_FRAME_CORRUPT);
-        buffer_deinit(&frame);
-    }
-}
-
-static void bodies_flipped_under_a_right_checksum_never_read_too_far(void **state) {
-    (void)state;
-    struct prng prng;
-    prng_init(&prng, 1, 2);
-    for (uint32_t kind = PEER_HELLO; kind < PEER_KIND_COUNT; kind++) {
-        struct peer_message message = full_message(kind);
-        for (uint32_t round = 0; round < 500; round++) {
-            struct buffer frame = {0};
-            peer_message_encode(&message, &frame);
-            size_t body_bits = (frame.size - PEER_PREFIX_SIZE) * 8;
-            for (uint32_t flips = 1 + prng_below(&prng, 4); flips > 0; flips--) {
-                size_t bit = PEER_PREFIX_SIZE * 8 + prng_below_u64(&prng, body_bits);
-                frame.data[bit / 8] ^= (uint8_t)(1u << bit % 8);
-            }
-            seal(&frame);
-            (void)decode_exactly(buffer_bytes(&frame));
-            buffer_deinit(&frame);
-        }
-    }
-}
-
-/* A frame's beginning as a hostile peer may write it. */
-static enum peer_frame_status decode_beginning(uint32_t size, uint8_t kind) {
-    uint8_t beginning[PEER_PREFIX_SIZE + 1] = {0};
-    put_size(beginning, size);
-    beginning[PEER_PREFIX_SIZE] = kind;
-    return decode_exactly(bytes_of(beginning, sizeof beginning));
-}
-
-static void a_size_that_no_frame_has_is_corrupt_before_the_bytes_come(void **state) {
-    (void)state;
-    assert_int_equal(decode_beginning(PEER_HEADER_SIZE - 1, PEER_GOSSIP), PEER_FRAME_CORRUPT);
-    assert_int_equal(decode_beginning(PEER_HEADER_SIZE, PEER_GOSSIP), PEER_FRAME_PARTIAL);
-    uint32_t most = PEER_FRAME_MAX - PEER_PREFIX_SIZE;
-    assert_int_equal(decode_beginning(most, PEER_WRITE), PEER_FRAME_PARTIAL);
-    assert_int_equal(decode_beginning(most + 1, PEER_WRITE), PEER_FRAME_CORRUPT);
-    assert_int_equal(decode_beginning(UINT32_MAX, PEER_WRITE), PEER_FRAME_CORRUPT);
-    /* A greeting from a stranger must not make the node wait for megabytes. */
-    assert_int_equal(decode_beginning(most, PEER_HELLO), PEER_FRAME_CORRUPT);
-    assert_int_equal(decode_beginning(PEER_SMALL_FRAME_MAX - PEER_PREFIX_SIZE, PEER_HELLO),
-                     PEER_FRAME_PARTIAL);
-}
-
-static void unknown_kinds_and_statuses_and_too_many_items_are_corrupt(void **state) {
-    (void)state;
-    assert_int_equal(decode_beginning(100, 0), PEER_FRAME_CORRUPT);
-    assert_int_equal(decode_beginning(100, PEER_KIND_COUNT), PEER_FRAME_CORRUPT);
-    assert_int_equal(decode_beginning(100, 255), PEER_FRAME_CORRUPT);
-    struct peer_message message = {.kind = PEER_WRITE_REPLY};
-    struct buffer frame = {0};
-    peer_message_encode(&message, &frame);
-    frame.data[PEER_PREFIX_SIZE + PEER_HEADER_SIZE] = PEER_STATUS_COUNT;
-    seal(&frame);
-    assert_int_equal(decode_exactly(buffer_bytes(&frame)), PEER_FRAME_CORRUPT);
-    buffer_clear(&frame);
-    message.kind = PEER_TREE_ROOTS;
-    peer_message_encode(&message, &frame);
-    for (size_t i = 0; i < PEER_TREE_ITEM_SIZE * ((size_t)PEER_TREE_ITEMS_MAX + 1); i++)
-        buffer_put_u8(&frame, 0);
-    seal(&frame);
-    assert_int_equal(decode_exactly(buffer_bytes(&frame)), PEER_FRAME_CORRUPT);
-    buffer_deinit(&frame);
 }
 
 static void the_bytes_are_those_of_the_protocol_page(void **state) {
@@ -388,13 +204,6 @@ int main(void) {
         cmocka_unit_test(a_context_that_covers_nothing_differs_from_no_context),
         cmocka_unit_test(the_largest_context_and_the_most_items_fit),
         cmocka_unit_test(a_payload_made_in_the_frame_gives_the_same_frame),
-        cmocka_unit_test(a_frame_cut_anywhere_waits_for_the_rest),
-        cmocka_unit_test(a_bit_flipped_anywhere_is_never_taken_for_a_message),
-        cmocka_unit_test(a_body_cut_anywhere_under_a_right_checksum_is_corrupt),
-        cmocka_unit_test(bytes_left_over_are_corrupt),
-        cmocka_unit_test(bodies_flipped_under_a_right_checksum_never_read_too_far),
-        cmocka_unit_test(a_size_that_no_frame_has_is_corrupt_before_the_bytes_come),
-        cmocka_unit_test(unknown_kinds_and_statuses_and_too_many_items_are_corrupt),
         cmocka_unit_test(the_bytes_are_those_of_the_protocol_page),
         cmocka_unit_test(every_kind_and_status_has_a_name),
     };
