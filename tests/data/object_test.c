@@ -1,43 +1,11 @@
 #include "engine/data/object.h"
+#include "tests/data/support/objects.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
 
 #include <cmocka.h>
-
-static const struct version_vector NOTHING = {0};
-
-/* A put of a text with what the client had seen; gives back the dot. */
-static struct dot put(struct object *object, uint64_t actor, const struct version_vector *seen,
-                      const char *value, uint64_t at) {
-    struct object_write write = {.value = bytes_of_text(value), .at = {at}};
-    struct dot dot;
-    assert_int_equal(object_write(object, actor, seen, &write, &dot), OBJECT_OK);
-    return dot;
-}
-
-static void merge(struct object *object, const struct object *other) {
-    assert_int_equal(object_merge(object, other), OBJECT_OK);
-}
-
-static bool holds(const struct object *object, const char *value) {
-    for (uint32_t i = 0; i < object->sibling_count; i++) {
-        if (bytes_equal(object->siblings[i].value, bytes_of_text(value)))
-            return true;
-    }
-    return false;
-}
-
-static void assert_same(const struct object *left, const struct object *right) {
-    struct buffer left_bytes = {0};
-    struct buffer right_bytes = {0};
-    object_encode(left, &left_bytes);
-    object_encode(right, &right_bytes);
-    assert_true(bytes_equal(buffer_bytes(&left_bytes), buffer_bytes(&right_bytes)));
-    buffer_deinit(&left_bytes);
-    buffer_deinit(&right_bytes);
-}
 
 /* DeCandia et al., figure 3: the history of one object over time. */
 static void the_example_of_the_dynamo_paper_holds(void **state) {
@@ -46,51 +14,51 @@ static void the_example_of_the_dynamo_paper_holds(void **state) {
     struct object d1;
     struct object d2;
     object_clear(&d1);
-    (void)put(&d1, SX, &NOTHING, "D1", 1);
+    (void)objects_put(&d1, SX, &NOTHING, "D1", 1);
     assert_int_equal(vector_counter(&d1.vector, SX), 1);
     d2 = d1;
-    (void)put(&d2, SX, &d1.vector, "D2", 2);
+    (void)objects_put(&d2, SX, &d1.vector, "D2", 2);
     assert_int_equal(vector_counter(&d2.vector, SX), 2);
     assert_int_equal(d2.sibling_count, 1);
     struct object d3 = d2;
-    (void)put(&d3, SY, &d2.vector, "D3", 3);
+    (void)objects_put(&d3, SY, &d2.vector, "D3", 3);
     struct object d4 = d2;
-    (void)put(&d4, SZ, &d2.vector, "D4", 4);
+    (void)objects_put(&d4, SZ, &d2.vector, "D4", 4);
 
     /* A replica that knows D1 or D2 and receives D4 can tell that it is newer. */
     struct object old = d1;
-    merge(&old, &d4);
-    assert_same(&old, &d4);
+    objects_merge(&old, &d4);
+    objects_assert_same(&old, &d4);
     /* A replica that knows D3 and receives D4 finds no causal relation: both stay. */
     struct object both = d3;
-    merge(&both, &d4);
+    objects_merge(&both, &d4);
     assert_int_equal(both.sibling_count, 2);
-    assert_true(holds(&both, "D3") && holds(&both, "D4"));
+    assert_true(objects_hold(&both, "D3") && objects_hold(&both, "D4"));
 
     struct object d5 = both;
-    (void)put(&d5, SX, &both.vector, "D5", 5);
+    (void)objects_put(&d5, SX, &both.vector, "D5", 5);
     assert_int_equal(d5.sibling_count, 1);
     assert_int_equal(d5.vector.count, 3);
     assert_int_equal(vector_counter(&d5.vector, SX), 3);
     assert_int_equal(vector_counter(&d5.vector, SY), 1);
     assert_int_equal(vector_counter(&d5.vector, SZ), 1);
-    merge(&d5, &d3);
-    merge(&d5, &d4);
+    objects_merge(&d5, &d3);
+    objects_merge(&d5, &d4);
     assert_int_equal(d5.sibling_count, 1);
-    assert_true(holds(&d5, "D5"));
+    assert_true(objects_hold(&d5, "D5"));
 }
 
 static void concurrent_updates_become_siblings(void **state) {
     (void)state;
     struct object object;
     object_clear(&object);
-    (void)put(&object, 1, &NOTHING, "a", 1);
+    (void)objects_put(&object, 1, &NOTHING, "a", 1);
     struct version_vector seen = object.vector;
-    (void)put(&object, 1, &seen, "b", 2);
-    (void)put(&object, 1, &seen, "c", 3);
+    (void)objects_put(&object, 1, &seen, "b", 2);
+    (void)objects_put(&object, 1, &seen, "c", 3);
     assert_int_equal(object.sibling_count, 2);
-    assert_true(holds(&object, "b") && holds(&object, "c"));
-    (void)put(&object, 1, NULL, "d", 4);
+    assert_true(objects_hold(&object, "b") && objects_hold(&object, "c"));
+    (void)objects_put(&object, 1, NULL, "d", 4);
     assert_int_equal(object.sibling_count, 3);
 }
 
@@ -113,67 +81,28 @@ static void a_context_from_elsewhere_keeps_late_arrivals_out(void **state) {
     struct object there;
     object_clear(&here);
     object_clear(&there);
-    (void)put(&there, 2, &NOTHING, "old", 1);
-    (void)put(&here, 1, &there.vector, "new", 2);
-    merge(&here, &there);
+    (void)objects_put(&there, 2, &NOTHING, "old", 1);
+    (void)objects_put(&here, 1, &there.vector, "new", 2);
+    objects_merge(&here, &there);
     assert_int_equal(here.sibling_count, 1);
-    assert_true(holds(&here, "new"));
-}
-
-static void a_full_object_refuses_writes_and_stays_as_it_was(void **state) {
-    (void)state;
-    struct object object;
-    object_clear(&object);
-    for (uint32_t i = 0; i < OBJECT_SIBLINGS_WRITE_MAX; i++)
-        (void)put(&object, 1, &NOTHING, "v", i);
-    struct object before = object;
-    struct object_write write = {.value = bytes_of_text("more")};
-    struct dot dot;
-    assert_int_equal(object_write(&object, 1, &NOTHING, &write, &dot), OBJECT_FULL);
-    assert_same(&object, &before);
-    /* A write that supersedes makes room again. */
-    (void)put(&object, 1, &before.vector, "last", 9);
-    assert_int_equal(object.sibling_count, 1);
-}
-
-/* More replicas than there can be, each with as many siblings as it takes: they agree whatever the
- * order of merging. */
-static void merging_never_refuses_siblings_and_keeps_the_newest(void **state) {
-    (void)state;
-    enum { SIDES = 10 };
-    static struct object sides[SIDES];
-    static struct object up;
-    static struct object down;
-    object_clear(&up);
-    object_clear(&down);
-    for (uint32_t side = 0; side < SIDES; side++) {
-        object_clear(&sides[side]);
-        for (uint32_t i = 0; i < OBJECT_SIBLINGS_WRITE_MAX; i++)
-            (void)put(&sides[side], side + 1, &NOTHING, "v", 1 + (i * 7 + side) % 300);
-    }
-    for (uint32_t side = 0; side < SIDES; side++) {
-        merge(&up, &sides[side]);
-        merge(&down, &sides[SIDES - 1 - side]);
-    }
-    assert_int_equal(up.sibling_count, OBJECT_SIBLINGS_MAX);
-    assert_same(&up, &down);
+    assert_true(objects_hold(&here, "new"));
 }
 
 static void a_timestamp_that_was_raised_stays_raised(void **state) {
     (void)state;
     struct object here;
     object_clear(&here);
-    struct dot dot = put(&here, 1, &NOTHING, "v", 5);
+    struct dot dot = objects_put(&here, 1, &NOTHING, "v", 5);
     struct object there = here;
     assert_true(object_raise(&there, dot, (struct timestamp){9}));
     assert_true(object_digest(&here, bytes_of_text("k")) !=
                 object_digest(&there, bytes_of_text("k")));
     struct object both = here;
-    merge(&both, &there);
-    merge(&there, &here);
-    assert_same(&both, &there);
+    objects_merge(&both, &there);
+    objects_merge(&there, &here);
+    objects_assert_same(&both, &there);
     assert_int_equal(both.siblings[0].at.value, 9);
-    (void)put(&both, 1, &both.vector, "w", 10);
+    (void)objects_put(&both, 1, &both.vector, "w", 10);
     assert_false(object_raise(&both, dot, (struct timestamp){11}));
 }
 
@@ -191,19 +120,19 @@ static void what_may_come_again_outlives_a_write_that_has_not_seen_it(void **sta
     struct dot dot;
     assert_int_equal(object_write(&here, 1, NULL, &early, &overtaken), OBJECT_OK);
     assert_int_equal(object_write(&there, 2, NULL, &late, &dot), OBJECT_OK);
-    merge(&here, &there);
+    objects_merge(&here, &there);
     object_settle(&here);
-    merge(&there, &here);
+    objects_merge(&there, &here);
     assert_int_equal(object_live_count(&here), 1);
 
     struct object seen = here;
     object_leave_out_overtaken(&seen);
     assert_false(vector_covers(&seen.vector, overtaken));
-    (void)put(&there, 2, &seen.vector, "with context", 8);
+    (void)objects_put(&there, 2, &seen.vector, "with context", 8);
     assert_true(object_raise(&here, overtaken, (struct timestamp){9}));
     object_settle(&here);
-    merge(&here, &there);
-    assert_true(holds(&here, "early"));
+    objects_merge(&here, &there);
+    assert_true(objects_hold(&here, "early"));
     assert_int_equal(object_winner(&here)->at.value, 9);
 }
 
@@ -229,7 +158,7 @@ what_a_blind_write_took_the_place_of_stays_away_when_a_context_supersedes_that_w
     for (uint32_t first = 0; first < 3; first++) {
         struct object all = replicas[first];
         for (uint32_t i = 1; i < 3; i++) {
-            merge(&all, &replicas[(first + i) % 3]);
+            objects_merge(&all, &replicas[(first + i) % 3]);
             object_settle(&all);
         }
         assert_int_equal(object_live_count(&all), 0);
@@ -262,98 +191,10 @@ static void what_has_been_superseded_hides_nothing(void **state) {
     object_settle(&there);
     assert_true(bytes_equal(object_winner(&there)->value, bytes_of_text("first")));
 
-    merge(&here, &there);
+    objects_merge(&here, &there);
     object_settle(&here);
     assert_int_equal(object_live_count(&here), 1);
     assert_true(bytes_equal(object_winner(&here)->value, bytes_of_text("third")));
-}
-
-static void too_many_actors_are_refused(void **state) {
-    (void)state;
-    struct object object;
-    object_clear(&object);
-    for (uint64_t actor = 0; actor < VECTOR_ENTRIES_MAX; actor++) {
-        struct version_vector seen = object.vector;
-        (void)put(&object, actor, &seen, "v", actor);
-    }
-    struct object before = object;
-    struct object_write write = {.value = bytes_of_text("more")};
-    struct dot dot;
-    assert_int_equal(object_write(&object, 9999, &before.vector, &write, &dot), OBJECT_FULL);
-    struct object other;
-    object_clear(&other);
-    (void)put(&other, 9999, &NOTHING, "w", 1);
-    assert_int_equal(object_merge(&object, &other), OBJECT_FULL);
-    assert_same(&object, &before);
-}
-
-static void the_oldest_actors_are_left_out(void **state) {
-    (void)state;
-    struct object object;
-    object_clear(&object);
-    for (uint64_t actor = 1; actor <= 9; actor++) {
-        struct version_vector seen = object.vector;
-        (void)put(&object, actor, &seen, "v", actor);
-    }
-    struct object beside;
-    object_clear(&beside);
-    (void)put(&beside, 2, &NOTHING, "superseded", 1);
-    struct version_vector lasting = {0};
-    assert_true(vector_raise(&lasting, (struct dot){.actor = 4, .counter = 1}));
-
-    object_leave_out_oldest(&object, &beside, &lasting, 5);
-
-    assert_int_equal(object.vector.count, 5);
-    static const uint64_t STAYS[] = {2, 4, 7, 8, 9};
-    for (uint32_t i = 0; i < 5; i++)
-        assert_int_equal(object.vector.dots[i].actor, STAYS[i]);
-    merge(&object, &beside);
-    assert_int_equal(object.sibling_count, 1);
-    assert_true(holds(&object, "v"));
-    object_leave_out_oldest(&object, NULL, &NOTHING, 0);
-    assert_int_equal(object.vector.count, 1); /* the sibling's */
-}
-
-/* The actors 2 and 3 have a sibling each, and of each actor there is a dot that is not known. */
-static void folding_keeps_all_that_is_known_of_the_actors_that_stay(void **state) {
-    (void)state;
-    enum { OWN = 1, GOES = 4, ACTORS = 4, WRITES = 9 };
-    struct object object;
-    object_clear(&object);
-    (void)put(&object, OWN, &NOTHING, "first", 1);
-    (void)put(&object, GOES, &object.vector, "second", 2);
-    const struct version_vector seen = object.vector;
-    (void)put(&object, 2, &seen, "left", 3);
-    (void)put(&object, 3, &seen, "right", 4);
-    assert_int_equal(object.sibling_count, 2);
-    for (uint64_t actor = 1; actor <= ACTORS; actor++) {
-        assert_true(vector_raise(&object.vector, (struct dot){actor, WRITES}));
-        assert_true(vector_remove(&object.vector, (struct dot){actor, 2 + actor}));
-    }
-    const struct object before = object;
-    object_fold(&object, OWN, (struct timestamp){3});
-    assert_same(&object, &before);
-    object_fold(&object, OWN, (struct timestamp){4});
-    for (uint64_t actor = 1; actor <= ACTORS; actor++) {
-        for (uint64_t counter = 1; counter <= WRITES; counter++) {
-            struct dot dot = {actor, counter};
-            assert_int_equal(vector_covers(&object.vector, dot),
-                             actor != GOES && vector_covers(&before.vector, dot));
-        }
-    }
-    assert_int_equal(object.vector.gap_count, ACTORS - 1);
-}
-
-static void a_counter_that_cannot_grow_is_refused(void **state) {
-    (void)state;
-    struct object object;
-    object_clear(&object);
-    struct version_vector forged = {0};
-    assert_true(vector_raise(&forged, (struct dot){.actor = 1, .counter = UINT64_MAX}));
-    struct object_write write = {.value = bytes_of_text("v")};
-    struct dot dot;
-    assert_int_equal(object_write(&object, 1, &forged, &write, &dot), OBJECT_FULL);
-    assert_true(object_is_empty(&object));
 }
 
 static void the_newest_value_wins_whatever_was_deleted_beside_it(void **state) {
@@ -361,9 +202,9 @@ static void the_newest_value_wins_whatever_was_deleted_beside_it(void **state) {
     struct object object;
     object_clear(&object);
     assert_null(object_winner(&object));
-    (void)put(&object, 5, &NOTHING, "early", 10);
-    (void)put(&object, 1, &NOTHING, "late", 20);
-    (void)put(&object, 7, &NOTHING, "late too", 20);
+    (void)objects_put(&object, 5, &NOTHING, "early", 10);
+    (void)objects_put(&object, 1, &NOTHING, "late", 20);
+    (void)objects_put(&object, 7, &NOTHING, "late too", 20);
     assert_true(bytes_equal(object_winner(&object)->value, bytes_of_text("late too")));
     struct object_write removal = {
         .value = bytes_of_text("ignored"), .at = {30}, .tombstone = true};
@@ -372,7 +213,7 @@ static void the_newest_value_wins_whatever_was_deleted_beside_it(void **state) {
     assert_true(bytes_equal(object_winner(&object)->value, bytes_of_text("late too")));
     assert_int_equal(object_live_count(&object), 3);
     assert_int_equal(object.sibling_count, 4);
-    (void)put(&object, 2, &NOTHING, "after", 40);
+    (void)objects_put(&object, 2, &NOTHING, "after", 40);
     assert_true(bytes_equal(object_winner(&object)->value, bytes_of_text("after")));
 }
 
@@ -384,20 +225,20 @@ static void digests_tell_clocks_and_keys_apart(void **state) {
     object_clear(&object);
     object_clear(&other);
     assert_int_equal(object_digest(&object, key), 0);
-    (void)put(&object, 1, &NOTHING, "a", 1);
-    (void)put(&other, 1, &NOTHING, "whatever", 1);
+    (void)objects_put(&object, 1, &NOTHING, "a", 1);
+    (void)objects_put(&other, 1, &NOTHING, "whatever", 1);
     uint64_t digest = object_digest(&object, key);
     assert_true(digest != 0);
     assert_true(digest == object_digest(&other, key));
     assert_true(digest != object_digest(&object, bytes_of_text("l")));
-    (void)put(&object, 1, &NOTHING, "b", 2);
+    (void)objects_put(&object, 1, &NOTHING, "b", 2);
     struct version_vector seen = other.vector;
-    (void)put(&other, 1, &seen, "b", 2);
+    (void)objects_put(&other, 1, &seen, "b", 2);
     /* The vectors are equal now, the siblings are not. */
     assert_true(vector_descends(&object.vector, &other.vector));
     assert_true(vector_descends(&other.vector, &object.vector));
     assert_true(object_digest(&object, key) != object_digest(&other, key));
-    merge(&object, &other);
+    objects_merge(&object, &other);
     assert_true(object_digest(&object, key) == object_digest(&other, key));
 }
 
@@ -429,17 +270,11 @@ int main(void) {
         cmocka_unit_test(concurrent_updates_become_siblings),
         cmocka_unit_test(a_sequence_of_blind_writes_leaves_one_value),
         cmocka_unit_test(a_context_from_elsewhere_keeps_late_arrivals_out),
-        cmocka_unit_test(a_full_object_refuses_writes_and_stays_as_it_was),
-        cmocka_unit_test(merging_never_refuses_siblings_and_keeps_the_newest),
         cmocka_unit_test(a_timestamp_that_was_raised_stays_raised),
         cmocka_unit_test(what_may_come_again_outlives_a_write_that_has_not_seen_it),
         cmocka_unit_test(
             what_a_blind_write_took_the_place_of_stays_away_when_a_context_supersedes_that_write),
         cmocka_unit_test(what_has_been_superseded_hides_nothing),
-        cmocka_unit_test(too_many_actors_are_refused),
-        cmocka_unit_test(the_oldest_actors_are_left_out),
-        cmocka_unit_test(folding_keeps_all_that_is_known_of_the_actors_that_stay),
-        cmocka_unit_test(a_counter_that_cannot_grow_is_refused),
         cmocka_unit_test(the_newest_value_wins_whatever_was_deleted_beside_it),
         cmocka_unit_test(digests_tell_clocks_and_keys_apart),
         cmocka_unit_test(a_write_that_two_owners_minted_is_not_newer_than_itself),
