@@ -1,82 +1,70 @@
 #include "engine/cluster/peer_message.h"
 #include "harness/scenario/name_set.h"
 #include "harness/scenario/scenario_source.h"
+#include "tests/harness/support/scenario_text.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <stdio.h>
-#include <stdlib.h>
 
 #include <cmocka.h>
 
-static struct scenario *load(const char *text, char *problem, size_t size) {
-    struct buffer why = {0};
-    struct scenario *scenario = scenario_load_bytes(bytes_of_text(text), "file.yaml", &why);
-    snprintf(problem, size, "%.*s", (int)why.size, (const char *)why.data);
-    buffer_deinit(&why);
-    return scenario;
-}
-
-static void assert_refused(const char *text, const char *begin, const char *within) {
-    char problem[1024];
-    struct scenario *scenario = load(text, problem, sizeof problem);
-    if (scenario != NULL || strncmp(problem, begin, strlen(begin)) != 0 ||
-        strstr(problem, within) == NULL)
-        print_error("for\n%sgot '%s'\n", text, problem);
-    assert_null(scenario);
-    assert_int_equal(strncmp(problem, begin, strlen(begin)), 0);
-    assert_non_null(strstr(problem, within));
-}
-
 static void an_unknown_key_is_named_with_its_line(void **state) {
     (void)state;
-    assert_refused("name: a\nclutser: {nodes: 3}\n", "file.yaml:2: clutser: ", "unknown key");
-    assert_refused("name: a\ncluster:\n  nodes: 3\n  store:\n    memtabel: 1KiB\n",
-                   "file.yaml:5: cluster.store.memtabel: ", "unknown key");
-    assert_refused(
+    scenario_text_assert_refused("name: a\nclutser: {nodes: 3}\n",
+                                 "file.yaml:2: clutser: ", "unknown key");
+    scenario_text_assert_refused("name: a\ncluster:\n  nodes: 3\n  store:\n    memtabel: 1KiB\n",
+                                 "file.yaml:5: cluster.store.memtabel: ", "unknown key");
+    scenario_text_assert_refused(
         "name: a\nfaults:\n  - {at: 1s, kind: heal}\n  - at: 2s\n    kind: heal\n    knid: x\n",
         "file.yaml:6: faults[1].knid: ", "unknown key");
 }
 
 static void a_wrong_type_is_named_with_its_line(void **state) {
     (void)state;
-    assert_refused("name: a\ncluster:\n  nodes: three\n", "file.yaml:3: cluster.nodes: ", "three");
-    assert_refused("name: a\ncluster: 3\n", "file.yaml:2: cluster: ", "must be a mapping");
-    assert_refused("name: a\nclients: {count: 1}\n", "file.yaml:2: clients: ", "must be a list");
-    assert_refused("name: a\nduration: [1s]\n", "file.yaml:2: duration: ", "must be one value");
-    assert_refused("name: a\ncluster: {nodes: x}\n", "file.yaml:2: ", "'x' is not a whole number");
-    assert_refused("name: a\ncluster: {nodes: -1}\n", "file.yaml:2: ", "'-1' is negative");
-    assert_refused("name: a\nname: b\n", "file.yaml:", "name: is given twice");
-    assert_refused("name: a\nfaults: {at: 1s}\n", "file.yaml:2: faults: ", "");
-    assert_refused("name: [a, b]\n", "file.yaml:1: name: ", "");
-    assert_refused("name: a\nclients:\n  - {failover: perhaps}\n",
-                   "file.yaml:3: clients[0].failover: ", "perhaps");
+    scenario_text_assert_refused("name: a\ncluster:\n  nodes: three\n",
+                                 "file.yaml:3: cluster.nodes: ", "three");
+    scenario_text_assert_refused("name: a\ncluster: 3\n",
+                                 "file.yaml:2: cluster: ", "must be a mapping");
+    scenario_text_assert_refused("name: a\nclients: {count: 1}\n",
+                                 "file.yaml:2: clients: ", "must be a list");
+    scenario_text_assert_refused("name: a\nduration: [1s]\n",
+                                 "file.yaml:2: duration: ", "must be one value");
+    scenario_text_assert_refused("name: a\ncluster: {nodes: x}\n",
+                                 "file.yaml:2: ", "'x' is not a whole number");
+    scenario_text_assert_refused("name: a\ncluster: {nodes: -1}\n",
+                                 "file.yaml:2: ", "'-1' is negative");
+    scenario_text_assert_refused("name: a\nname: b\n", "file.yaml:", "name: is given twice");
+    scenario_text_assert_refused("name: a\nfaults: {at: 1s}\n", "file.yaml:2: faults: ", "");
+    scenario_text_assert_refused("name: [a, b]\n", "file.yaml:1: name: ", "");
+    scenario_text_assert_refused("name: a\nclients:\n  - {failover: perhaps}\n",
+                                 "file.yaml:3: clients[0].failover: ", "perhaps");
 }
 
 static void requests_for_more_replicas_than_there_are_machines_are_refused(void **state) {
     (void)state;
-    assert_refused("name: a\n"
-                   "cluster:\n"
-                   "  nodes: 3\n"
-                   "  node_settings: [{nodes: n1 n2, host: h}]\n"
-                   "clients:\n"
-                   "  - request: {r: 3}\n",
-                   "file.yaml:6: clients[0].request", "more replicas than the 2");
+    scenario_text_assert_refused("name: a\n"
+                                 "cluster:\n"
+                                 "  nodes: 3\n"
+                                 "  node_settings: [{nodes: n1 n2, host: h}]\n"
+                                 "clients:\n"
+                                 "  - request: {r: 3}\n",
+                                 "file.yaml:6: clients[0].request", "more replicas than the 2");
 }
 
 static void messages_with_latencies_of_their_own_are_read_by_kind(void **state) {
     (void)state;
     char problem[1024];
-    struct scenario *scenario =
-        load("name: a\n"
-             "network:\n"
-             "  link:\n"
-             "    messages:\n"
-             "      - {kinds: write, latency: {low: 5ms}}\n"
-             "      - {kinds: read read_reply, latency: {parts: [{low: 1ms}], plus: 75ms}}\n",
-             problem, sizeof problem);
+    struct scenario *scenario = scenario_text_load(
+        "name: a\n"
+        "network:\n"
+        "  link:\n"
+        "    messages:\n"
+        "      - {kinds: write, latency: {low: 5ms}}\n"
+        "      - {kinds: read read_reply, latency: {parts: [{low: 1ms}], plus: 75ms}}\n",
+        problem, sizeof problem);
     assert_non_null(scenario);
     const struct link_settings *link = &scenario->world.link;
     assert_int_equal(link->message_count, 3);
@@ -93,80 +81,87 @@ static void messages_with_latencies_of_their_own_are_read_by_kind(void **state) 
 static void messages_that_cannot_have_a_latency_are_refused(void **state) {
     (void)state;
     const char *place = "file.yaml:4: network.link.messages[0]";
-    assert_refused(MESSAGES("{kinds: hello, latency: {low: 1ms}}"), place, "'hello' is none of");
-    assert_refused(MESSAGES("{kinds: ' ', latency: {low: 1ms}}"), place, "names no kind");
-    assert_refused(MESSAGES("{kinds: read}"), place, "needs kinds and latency");
-    assert_refused(MESSAGES("{kinds: read read, latency: {low: 1ms}}"), place, "two latencies");
-    assert_refused(MESSAGES("{kinds: read, latency: {kind: pareto}}"), place, "needs low");
+    scenario_text_assert_refused(MESSAGES("{kinds: hello, latency: {low: 1ms}}"), place,
+                                 "'hello' is none of");
+    scenario_text_assert_refused(MESSAGES("{kinds: ' ', latency: {low: 1ms}}"), place,
+                                 "names no kind");
+    scenario_text_assert_refused(MESSAGES("{kinds: read}"), place, "needs kinds and latency");
+    scenario_text_assert_refused(MESSAGES("{kinds: read read, latency: {low: 1ms}}"), place,
+                                 "two latencies");
+    scenario_text_assert_refused(MESSAGES("{kinds: read, latency: {kind: pareto}}"), place,
+                                 "needs low");
 }
 
 static void clients_read_after_writes_that_they_draw(void **state) {
     (void)state;
-    assert_refused("name: a\nclients:\n  - {mix: {get: 1}, read_after: {low: 1ms}}\n",
-                   "file.yaml:3: clients[0].read_after: ", "the mix has none");
-    assert_refused("name: a\nclients:\n  - {read_after: {low: 1ms}}\n"
-                   "operations:\n  - {at: 1s, client: client1, set: k1}\n",
-                   "file.yaml:3: clients[0].read_after: ", "written out");
-    assert_refused("name: a\nclients:\n  - {gaps: even}\n",
-                   "file.yaml:3: clients[0].gaps: ", "goes with a rate");
+    scenario_text_assert_refused("name: a\nclients:\n  - {mix: {get: 1}, read_after: {low: 1ms}}\n",
+                                 "file.yaml:3: clients[0].read_after: ", "the mix has none");
+    scenario_text_assert_refused("name: a\nclients:\n  - {read_after: {low: 1ms}}\n"
+                                 "operations:\n  - {at: 1s, client: client1, set: k1}\n",
+                                 "file.yaml:3: clients[0].read_after: ", "written out");
+    scenario_text_assert_refused("name: a\nclients:\n  - {gaps: even}\n",
+                                 "file.yaml:3: clients[0].gaps: ", "goes with a rate");
 }
 
 static void quorums_that_need_a_coordinators_copy_are_refused(void **state) {
     (void)state;
-    assert_refused("name: a\n"
-                   "cluster:\n"
-                   "  node_settings: [{nodes: n1 n2, only_coordinates: true}]\n"
-                   "  keyspace: {n: 3, r: 1, w: 2}\n",
-                   "file.yaml:4: cluster.keyspace: ", "must not be above 1");
-    assert_refused("name: a\n"
-                   "cluster:\n"
-                   "  node_settings:\n"
-                   "    - {nodes: all, datacentre: west}\n"
-                   "    - {nodes: n1, datacentre: east, only_coordinates: true}\n"
-                   "  keyspace: {n: {west: 2, east: 1}, r: local, w: local}\n",
-                   "file.yaml:6: cluster.keyspace: ", "must be numbers");
+    scenario_text_assert_refused("name: a\n"
+                                 "cluster:\n"
+                                 "  node_settings: [{nodes: n1 n2, only_coordinates: true}]\n"
+                                 "  keyspace: {n: 3, r: 1, w: 2}\n",
+                                 "file.yaml:4: cluster.keyspace: ", "must not be above 1");
+    scenario_text_assert_refused("name: a\n"
+                                 "cluster:\n"
+                                 "  node_settings:\n"
+                                 "    - {nodes: all, datacentre: west}\n"
+                                 "    - {nodes: n1, datacentre: east, only_coordinates: true}\n"
+                                 "  keyspace: {n: {west: 2, east: 1}, r: local, w: local}\n",
+                                 "file.yaml:6: cluster.keyspace: ", "must be numbers");
 }
 
 static void an_impossible_value_is_named_with_its_line(void **state) {
     (void)state;
-    assert_refused("name: a\nduration: soon\n",
-                   "file.yaml:2: duration: ", "'soon' is not a duration");
-    assert_refused("name: a\nduration: 0\n", "file.yaml:2: duration: ", "is 0");
-    assert_refused("name: a\ncluster:\n  nodes: 0\n", "file.yaml:3: cluster.nodes: ", "from 1 to");
-    assert_refused("name: a\ncluster:\n  partitions: 100\n",
-                   "file.yaml:3: cluster.partitions: ", "power of two");
-    assert_refused("name: a\ncluster:\n  keyspace:\n    n: 3\n    w: 4\n",
-                   "file.yaml:5: cluster.keyspace.w: ", "4 is not from 1 to 3");
-    assert_refused("name: a\nnetwork:\n  link:\n    loss: 3/2\n",
-                   "file.yaml:4: network.link.loss: ", "chance");
-    assert_refused(
+    scenario_text_assert_refused("name: a\nduration: soon\n",
+                                 "file.yaml:2: duration: ", "'soon' is not a duration");
+    scenario_text_assert_refused("name: a\nduration: 0\n", "file.yaml:2: duration: ", "is 0");
+    scenario_text_assert_refused("name: a\ncluster:\n  nodes: 0\n",
+                                 "file.yaml:3: cluster.nodes: ", "from 1 to");
+    scenario_text_assert_refused("name: a\ncluster:\n  partitions: 100\n",
+                                 "file.yaml:3: cluster.partitions: ", "power of two");
+    scenario_text_assert_refused("name: a\ncluster:\n  keyspace:\n    n: 3\n    w: 4\n",
+                                 "file.yaml:5: cluster.keyspace.w: ", "4 is not from 1 to 3");
+    scenario_text_assert_refused("name: a\nnetwork:\n  link:\n    loss: 3/2\n",
+                                 "file.yaml:4: network.link.loss: ", "chance");
+    scenario_text_assert_refused(
         "name: a\nnetwork:\n  link:\n    latency: {kind: uniform, low: 5ms, high: 1ms}\n",
         "file.yaml:4: network.link.latency.high: ", "below low");
-    assert_refused("name: a\nclients:\n  - {rate: 0}\n", "file.yaml:3: clients[0].rate: ", "");
-    assert_refused("name: a\nclients:\n  - {mix: {get: 0}}\n",
-                   "file.yaml:3: clients[0].mix: ", "0");
-    assert_refused("name: a\nclients:\n  - {value_size: 3}\n",
-                   "file.yaml:3: clients[0].value_size: ", "below");
+    scenario_text_assert_refused("name: a\nclients:\n  - {rate: 0}\n",
+                                 "file.yaml:3: clients[0].rate: ", "");
+    scenario_text_assert_refused("name: a\nclients:\n  - {mix: {get: 0}}\n",
+                                 "file.yaml:3: clients[0].mix: ", "0");
+    scenario_text_assert_refused("name: a\nclients:\n  - {value_size: 3}\n",
+                                 "file.yaml:3: clients[0].value_size: ", "below");
 }
 
 static void faults_are_held_to_their_kind(void **state) {
     (void)state;
-    assert_refused("name: a\nfaults:\n  - {at: 1s}\n", "file.yaml:3: faults[0]: ", "needs kind");
-    assert_refused("name: a\nfaults:\n  - {at: 1s, kind: earthquake}\n",
-                   "file.yaml:3: faults[0].kind: ", "none of");
-    assert_refused("name: a\nfaults:\n  - {at: 1s, kind: crash}\n",
-                   "file.yaml:3: faults[0]: ", "needs nodes");
-    assert_refused("name: a\nfaults:\n  - {at: 1s, kind: heal, nodes: n1}\n",
-                   "file.yaml:3: faults[0].nodes: ", "does not go with");
-    assert_refused("name: a\nfaults:\n  - {at: 1s, kind: crash, nodes: n9}\n",
-                   "file.yaml:3: faults[0].nodes: ", "'n9' names no");
-    assert_refused("name: a\nfaults:\n  - {at: 31s, kind: crash, nodes: n1}\n",
-                   "file.yaml:3: faults[0].at: ", "beyond");
-    assert_refused("name: a\nfaults:\n  - {at: 9s..3s, kind: crash, nodes: n1}\n",
-                   "file.yaml:3: faults[0].at: ", "before it begins");
-    assert_refused("name: a\nfaults:\n  - {at: 1s, kind: partition, groups: [n1]}\n",
-                   "file.yaml:3: faults[0].groups: ", "two groups");
-    assert_refused(
+    scenario_text_assert_refused("name: a\nfaults:\n  - {at: 1s}\n",
+                                 "file.yaml:3: faults[0]: ", "needs kind");
+    scenario_text_assert_refused("name: a\nfaults:\n  - {at: 1s, kind: earthquake}\n",
+                                 "file.yaml:3: faults[0].kind: ", "none of");
+    scenario_text_assert_refused("name: a\nfaults:\n  - {at: 1s, kind: crash}\n",
+                                 "file.yaml:3: faults[0]: ", "needs nodes");
+    scenario_text_assert_refused("name: a\nfaults:\n  - {at: 1s, kind: heal, nodes: n1}\n",
+                                 "file.yaml:3: faults[0].nodes: ", "does not go with");
+    scenario_text_assert_refused("name: a\nfaults:\n  - {at: 1s, kind: crash, nodes: n9}\n",
+                                 "file.yaml:3: faults[0].nodes: ", "'n9' names no");
+    scenario_text_assert_refused("name: a\nfaults:\n  - {at: 31s, kind: crash, nodes: n1}\n",
+                                 "file.yaml:3: faults[0].at: ", "beyond");
+    scenario_text_assert_refused("name: a\nfaults:\n  - {at: 9s..3s, kind: crash, nodes: n1}\n",
+                                 "file.yaml:3: faults[0].at: ", "before it begins");
+    scenario_text_assert_refused("name: a\nfaults:\n  - {at: 1s, kind: partition, groups: [n1]}\n",
+                                 "file.yaml:3: faults[0].groups: ", "two groups");
+    scenario_text_assert_refused(
         "name: a\nfaults:\n  - {at: 1s, for: 2s, kind: random, every: 1s, kinds: [random]}\n",
         "file.yaml:3: faults[0].kinds: ", "cannot be drawn");
 }
@@ -196,131 +191,8 @@ static void what_cannot_all_be_so_is_refused(void **state) {
     for (size_t i = 0; i < sizeof WRONG / sizeof WRONG[0]; i++) {
         char text[256];
         snprintf(text, sizeof text, "name: a\n%s", WRONG[i].text);
-        assert_refused(text, WRONG[i].begin, WRONG[i].why);
+        scenario_text_assert_refused(text, WRONG[i].begin, WRONG[i].why);
     }
-}
-
-static void disks_are_held_to_what_can_be(void **state) {
-    (void)state;
-    static const struct {
-        const char *disk, *key, *why;
-    } WRONG[] = {
-        {"{lost_write: 3/2}", "disk.lost_write: ", "chance"},
-        {"{misdirected_write: often}", "disk.misdirected_write: ", "chance"},
-        {"{after_sync_error: hopes}", "disk.after_sync_error: ", "none of: forgets, shows"},
-        {"{unsynced: kept}", "disk.unsynced: ", "none of: drawn, lost"},
-        {"{slow_factor: 5}", "disk.slow_factor: ", "needs slow_every and slow_lasting"},
-        {"{slow_factor: 0}", "disk.slow_factor: ", "from 1 to"},
-        {"{slow_every: {low: 1s}}", "disk: ", "need a slow_factor"},
-        {"{rot_every: {kind: exponential}}", "disk.rot_every: ", "needs mean"},
-        {"{sector: 1}", "disk.sector: ", "from 64"},
-        {"{read_latency: {kind: mixture}}", "disk.read_latency: ", "needs parts"},
-        {"{read_latency: {parts: [{low: 1ms}], low: 3ms}}",
-         "disk.read_latency: ", "do not go with kind: mixture"},
-        {"{read_latency: {kind: constant, low: 1ms, samples: [1ms]}}",
-         "disk.read_latency: ", "samples do not go"},
-        {"{read_latency: {parts: [{low: 1ms, weight: 0}]}}",
-         "disk.read_latency.parts[0].weight: ", "0 is not from 1"},
-        {"{read_latency: {parts: [{low: 1ms}, {high: soon}]}}",
-         "disk.read_latency.parts[1].high: ", "'soon' is not a duration"},
-        {"{read_latency: {parts: [{low: 1ms}, {kind: mixture}]}}",
-         "disk.read_latency.parts[1]: ", "no mixture itself"},
-        {"{read_latency: {samples: [1ms, 2]}}",
-         "disk.read_latency.samples[1]: ", "'2' is not a duration"},
-        {"{read_latency: {kind: samples}}", "disk.read_latency: ", "need samples"},
-    };
-    for (size_t i = 0; i < sizeof WRONG / sizeof WRONG[0]; i++) {
-        char text[256], begin[128];
-        snprintf(text, sizeof text, "name: a\ndisk: %s\n", WRONG[i].disk);
-        snprintf(begin, sizeof begin, "file.yaml:2: %s", WRONG[i].key);
-        assert_refused(text, begin, WRONG[i].why);
-    }
-    assert_refused("name: a\nfaults:\n  - {at: 1s, kind: disk_swap, nodes: n1}\n",
-                   "file.yaml:3: faults[0].nodes: ", "between two nodes, not 1");
-    assert_refused("name: a\nfaults:\n  - {at: 1s, kind: bit_rot, nodes: n1, files: song}\n",
-                   "file.yaml:3: faults[0].files: ", "none of: log, table, manifest");
-    assert_refused("name: a\nfaults:\n  - {at: 1s, kind: bit_rot, nodes: n1, files: \" \"}\n",
-                   "file.yaml:3: faults[0].files: ", "no kind of file");
-    assert_refused("name: a\nfaults:\n  - {at: 1s, kind: bit_rot, nodes: n1, bits: 0}\n",
-                   "file.yaml:3: faults[0].bits: ", "0 is not from 1");
-    assert_refused("name: a\nfaults:\n  - {at: 1s, kind: crash, nodes: n1, bits: 1}\n",
-                   "file.yaml:3: faults[0].bits: ", "does not go with");
-    assert_refused(
-        "name: a\nfaults:\n  - {at: 1s, for: 9s, kind: random, every: 1s, kinds: [disk]}\n",
-        "file.yaml:3: faults[0].kinds: ", "needs the key disk");
-}
-
-static void what_a_disk_does_is_read_with_its_units(void **state) {
-    (void)state;
-    char problem[1024];
-    struct scenario *scenario =
-        load("name: disks\n"
-             "disk:\n"
-             "  read_latency: {parts: [{weight: 9, low: 1ms}, {kind: pareto, low: 2ms}]}\n"
-             "  sync_latency: {samples: [1ms, 3ms, 2ms]}\n"
-             "  slow_every: {kind: exponential, mean: 5s}\n"
-             "  slow_lasting: {low: 1s}\n"
-             "  slow_factor: 20\n"
-             "  lost_write: 1/1000\n"
-             "  misdirected_write: 7\n"
-             "  after_sync_error: shows\n"
-             "  rot_every: {low: 1s}\n"
-             "faults: [{at: 1s, kind: bit_rot, nodes: n1, files: log  table, bits: 3}]\n",
-             problem, sizeof problem);
-    assert_string_equal(problem, "");
-    const struct disk_settings *disk = &scenario->cluster.nodes[2].disk;
-    assert_int_equal(disk->read_latency.kind, DISTRIBUTION_MIXTURE);
-    assert_int_equal(disk->read_latency.count, 2);
-    assert_int_equal(disk->read_latency.parts[0].weight, 9);
-    assert_int_equal(disk->read_latency.parts[1].weight, 1);
-    assert_int_equal(disk->read_latency.parts[1].distribution.kind, DISTRIBUTION_PARETO);
-    assert_int_equal(disk->sync_latency.kind, DISTRIBUTION_SAMPLES);
-    assert_int_equal(disk->sync_latency.samples[1], 3000000);
-    assert_int_equal(disk->slow_every.mean, 5000000000);
-    assert_int_equal(disk->slow_factor, 20);
-    assert_int_equal(disk->lost_write_per_million, 1000);
-    assert_int_equal(disk->misdirected_write_per_million, 7);
-    assert_int_equal(disk->sync_error_aftermath, AFTERMATH_SHOWS);
-    assert_int_equal(disk->rot_every.low, 1000000000);
-    assert_true(disk_settings_harm(disk));
-    assert_int_equal(scenario->faults[0].file_kinds, 1u << FILE_LOG | 1u << FILE_TABLE);
-    assert_int_equal(scenario->faults[0].bits, 3);
-    scenario_destroy(scenario);
-}
-
-static void what_was_measured_takes_the_place_of_latencies(void **state) {
-    (void)state;
-    char problem[1024];
-    struct scenario *scenario =
-        load("name: a\n"
-             "cluster: {nodes: 4}\n"
-             "network: {link: {latency: {low: 1ms}, bandwidth: 1MiB}}\n"
-             "measured:\n"
-             "  step_cost: {low: 3us}\n"
-             "  clients: {low: 50us}\n"
-             "  links: [{nodes: [1, 2], latency: {low: 12us}}, {nodes: [3, 1], latency: {low: "
-             "13us}},\n"
-             "          {nodes: [2, 3], latency: {low: 23us}}]\n"
-             "  disks: [{sync_latency: {low: 1us}}, {sync_latency: {low: 2us}}]\n",
-             problem, sizeof problem);
-    assert_non_null(scenario);
-    const struct link_settings *links = scenario->measured_links;
-    assert_int_equal(scenario->world.link.latency.low, 50000);
-    assert_int_equal(links[0 * 4 + 1].latency.low, 12000);
-    assert_int_equal(links[0 * 4 + 2].latency.low, 13000);
-    assert_int_equal(links[2 * 4 + 0].latency.low, 13000);
-    assert_int_equal(links[2 * 4 + 1].latency.low, 23000);
-    /* The fourth stands for the first; from there it is as far as to the nearest. */
-    assert_int_equal(links[3 * 4 + 2].latency.low, 13000);
-    assert_int_equal(links[3 * 4 + 0].latency.low, 12000);
-    assert_int_equal(links[1].bandwidth, 1 << 20);
-    assert_int_equal(scenario->cluster.nodes[3].disk.sync_latency.low, 2000);
-    assert_int_equal(scenario->cluster.nodes[0].step_cost.low, 3000);
-    scenario_destroy(scenario);
-    assert_refused("name: a\nmeasured:\n  links: [{nodes: [1, 3], latency: {low: 1us}}]\n",
-                   "file.yaml:3: measured.links", "has none between 1 and 2");
-    assert_refused("name: a\nmeasured:\n  links: [{nodes: [1], latency: {low: 1us}}]\n",
-                   "file.yaml:3: measured.links[0]", "two numbers");
 }
 
 static struct host_set named(const struct scenario *scenario, const char *text) {
@@ -349,7 +221,7 @@ static void a_cluster_can_be_as_large_as_the_measured_one(void **state) {
     for (size_t i = 0; i < sizeof CASES / sizeof CASES[0]; i++) {
         char text[512], problem[1024];
         snprintf(text, sizeof text, "%s%s", CASES[i].cluster, CASES[i].is_measured ? MEASURED : "");
-        struct scenario *scenario = load(text, problem, sizeof problem);
+        struct scenario *scenario = scenario_text_load(text, problem, sizeof problem);
         assert_string_equal(problem, "");
         assert_int_equal(scenario->cluster.node_count, CASES[i].nodes);
         assert_int_equal(scenario->cluster.founder_count, CASES[i].nodes);
@@ -362,7 +234,7 @@ static void thirds_hold_every_node_once(void **state) {
     for (uint32_t nodes = 2; nodes <= SCENARIO_NODES_MAX; nodes++) {
         char text[64], problem[1024];
         snprintf(text, sizeof text, "name: a\ncluster: {nodes: %u, keyspace: {n: 1}}\n", nodes);
-        struct scenario *scenario = load(text, problem, sizeof problem);
+        struct scenario *scenario = scenario_text_load(text, problem, sizeof problem);
         assert_string_equal(problem, "");
         struct host_set thirds[] = {named(scenario, "third:1"), named(scenario, "third:2"),
                                     named(scenario, "third:3")};
@@ -375,27 +247,27 @@ static void thirds_hold_every_node_once(void **state) {
         assert_true(host_set_has(&thirds[0], 0) && host_set_has(&thirds[2], nodes - 1));
         scenario_destroy(scenario);
     }
-    assert_refused("name: a\nfaults: [{at: 1s, kind: pause, nodes: \"third:4\"}]\n",
-                   "file.yaml:2: faults[0].nodes: ", "third:4");
+    scenario_text_assert_refused("name: a\nfaults: [{at: 1s, kind: pause, nodes: \"third:4\"}]\n",
+                                 "file.yaml:2: faults[0].nodes: ", "third:4");
 }
 
 static void expectations_must_make_sense(void **state) {
     (void)state;
-    assert_refused("name: a\nexpect: {stale_reads: perhaps}\n",
-                   "file.yaml:2: expect.stale_reads: ", "none of");
-    assert_refused("name: a\nexpect: {regular_reads: checked}\n",
-                   "file.yaml:2: expect.regular_reads: ", "promised only");
-    assert_refused("name: a\nexpect: {figures: [{figure: luck, at_least: 1}]}\n",
-                   "file.yaml:2: expect.figures[0].figure: ", "luck");
-    assert_refused("name: a\nexpect: {figures: [{figure: reads}]}\n",
-                   "file.yaml:2: expect.figures[0]: ", "at_least");
+    scenario_text_assert_refused("name: a\nexpect: {stale_reads: perhaps}\n",
+                                 "file.yaml:2: expect.stale_reads: ", "none of");
+    scenario_text_assert_refused("name: a\nexpect: {regular_reads: checked}\n",
+                                 "file.yaml:2: expect.regular_reads: ", "promised only");
+    scenario_text_assert_refused("name: a\nexpect: {figures: [{figure: luck, at_least: 1}]}\n",
+                                 "file.yaml:2: expect.figures[0].figure: ", "luck");
+    scenario_text_assert_refused("name: a\nexpect: {figures: [{figure: reads}]}\n",
+                                 "file.yaml:2: expect.figures[0]: ", "at_least");
 }
 
 static void what_is_no_yaml_is_refused(void **state) {
     (void)state;
-    assert_refused("name: a\n bad: [\n", "file.yaml:2: ", "");
-    assert_refused("", "file.yaml:1: ", "");
-    assert_refused("duration: 3s\n", "file.yaml:1: name: ", "must be given");
+    scenario_text_assert_refused("name: a\n bad: [\n", "file.yaml:2: ", "");
+    scenario_text_assert_refused("", "file.yaml:1: ", "");
+    scenario_text_assert_refused("duration: 3s\n", "file.yaml:1: name: ", "must be given");
 }
 
 static void a_missing_file_is_named(void **state) {
@@ -428,14 +300,14 @@ static void every_cut_of_a_file_loads_or_is_refused(void **state) {
 static void units_and_defaults_are_filled_in(void **state) {
     (void)state;
     char problem[1024];
-    struct scenario *scenario =
-        load("name: units\nduration: 1.5s\n"
-             "cluster:\n  keyspace: {n: 1}\n  node_settings: [{nodes: n2, datacentre: east, "
-             "weight: 3}]\n"
-             "network: {link: {latency: {low: 2ms}, loss: 1/1000, segment: 64KiB}}\n"
-             "clients: [{count: 2, rate: 1/2}]\n"
-             "faults: [{at: 500ms..1s, kind: clock_step, nodes: n1, by: -2s..1s}]\n",
-             problem, sizeof problem);
+    struct scenario *scenario = scenario_text_load(
+        "name: units\nduration: 1.5s\n"
+        "cluster:\n  keyspace: {n: 1}\n  node_settings: [{nodes: n2, datacentre: east, "
+        "weight: 3}]\n"
+        "network: {link: {latency: {low: 2ms}, loss: 1/1000, segment: 64KiB}}\n"
+        "clients: [{count: 2, rate: 1/2}]\n"
+        "faults: [{at: 500ms..1s, kind: clock_step, nodes: n1, by: -2s..1s}]\n",
+        problem, sizeof problem);
     assert_string_equal(problem, "");
     assert_non_null(scenario);
     assert_int_equal(scenario->duration.nanoseconds, 1500000000);
@@ -465,9 +337,6 @@ int main(void) {
         cmocka_unit_test(an_impossible_value_is_named_with_its_line),
         cmocka_unit_test(faults_are_held_to_their_kind),
         cmocka_unit_test(what_cannot_all_be_so_is_refused),
-        cmocka_unit_test(disks_are_held_to_what_can_be),
-        cmocka_unit_test(what_a_disk_does_is_read_with_its_units),
-        cmocka_unit_test(what_was_measured_takes_the_place_of_latencies),
         cmocka_unit_test(a_cluster_can_be_as_large_as_the_measured_one),
         cmocka_unit_test(thirds_hold_every_node_once),
         cmocka_unit_test(expectations_must_make_sense),
