@@ -1,6 +1,6 @@
-/* Settings that decide where a key lives, changed at a restart or different on one node: nothing is
- * lost, nothing is hidden, and a node that cannot know where keys are says so.
- */
+/* Settings that decide where a key lives, changed at a restart: nothing is lost, nothing is hidden,
+ * and a node that cannot know where keys are says so. */
+#include "tests/node/support/whole/keyed_cluster.h"
 #include "tests/node/support/whole/small_cluster.h"
 
 #include <setjmp.h>
@@ -8,66 +8,9 @@
 #include <stddef.h>
 #include <stdint.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include <cmocka.h>
-
-enum { KEYS = 100 };
-
-/* What all nodes are given next: the keyspaces of small_cluster are those of its options. */
-static struct keyspace_config keyspaces[2];
-static uint32_t keyspace_count;
-
-static void use_keyspaces(struct node_config *config) {
-    config->keyspaces = keyspaces;
-    config->keyspace_count = keyspace_count;
-}
-
-static void with_exchanges(struct node_config *config) {
-    config->anti_entropy_interval = duration_of_seconds(1);
-    config->read_repair = false;
-    use_keyspaces(config);
-}
-
-static void set_keyspaces(uint8_t n, const char *prefix, uint8_t prefix_n) {
-    keyspace_count = prefix == NULL ? 1 : 2;
-    keyspaces[0] = keyspace_config_default();
-    keyspaces[0].n = n;
-    keyspaces[0].r = keyspaces[0].w = (uint8_t)(n / 2 + 1);
-    if (prefix == NULL)
-        return;
-    keyspaces[1] = keyspaces[0];
-    keyspaces[1].name = keyspaces[1].prefix = bytes_of_text(prefix);
-    keyspaces[1].n = prefix_n;
-    keyspaces[1].r = keyspaces[1].w = (uint8_t)(prefix_n / 2 + 1);
-}
-
-static struct small_cluster *create(uint32_t nodes) {
-    struct small_cluster_options options = {
-        .nodes = nodes, .n = 1, .r = 1, .w = 1, .sloppy = true, .configure = with_exchanges};
-    struct small_cluster *cluster = small_cluster_create(&options);
-    small_cluster_start_all(cluster);
-    return cluster;
-}
-
-static void set_keys(struct small_cluster *cluster, uint32_t from, uint32_t to) {
-    for (uint32_t i = from; i < to; i++) {
-        char key[16];
-        (void)snprintf(key, sizeof key, "%s%u", i % 2 == 0 ? "cart:" : "key:", i);
-        assert_string_equal(small_cluster_ask(cluster, 0, "SET", key, "v", NULL), "+OK");
-    }
-}
-
-static uint32_t count_keys(struct small_cluster *cluster, uint32_t node, uint32_t to) {
-    uint32_t count = 0;
-    for (uint32_t i = 0; i < to; i++) {
-        char key[16];
-        (void)snprintf(key, sizeof key, "%s%u", i % 2 == 0 ? "cart:" : "key:", i);
-        count += strcmp(small_cluster_ask(cluster, node, "GET", key, NULL), "v") == 0;
-    }
-    return count;
-}
 
 /* From then on no member takes a client's write as old as the present keys. A new owner must take
  * these keys all the same. */
@@ -88,7 +31,7 @@ static void restart_all(struct small_cluster *cluster, uint32_t nodes) {
     for (uint32_t i = 0; i < nodes; i++)
         small_cluster_stop(cluster, i);
     for (uint32_t i = 0; i < nodes; i++)
-        small_cluster_configure(cluster, i, use_keyspaces);
+        small_cluster_configure(cluster, i, keyed_cluster_use_keyspaces);
     small_cluster_start_all(cluster);
 }
 
@@ -103,33 +46,27 @@ static void lose_disks(struct small_cluster *cluster, uint32_t nodes) {
     }
 }
 
-static void expect_all(struct small_cluster *cluster, uint32_t nodes, uint32_t keys) {
-    for (uint32_t i = 0; i < nodes; i++)
-        assert_int_equal(count_keys(cluster, i, keys), keys);
-    assert_true(small_cluster_has_converged(cluster));
-}
-
 static void raising_n_loses_nothing_when_disks_are_lost_later(void **state) {
     (void)state;
-    set_keyspaces(2, NULL, 0);
-    struct small_cluster *cluster = create(3);
-    set_keys(cluster, 0, KEYS);
-    set_keyspaces(3, NULL, 0);
+    keyed_cluster_set_keyspaces(2, NULL, 0);
+    struct small_cluster *cluster = keyed_cluster_create(3);
+    keyed_cluster_set_keys(cluster, 0, KEYS);
+    keyed_cluster_set_keyspaces(3, NULL, 0);
     restart_all(cluster, 3);
     lose_disks(cluster, 3);
-    expect_all(cluster, 3, KEYS);
+    keyed_cluster_expect_all(cluster, 3, KEYS);
     small_cluster_destroy(cluster);
 }
 
 static void a_new_owner_holds_nothing_until_it_has_compared(void **state) {
     (void)state;
-    set_keyspaces(2, NULL, 0);
-    struct small_cluster *cluster = create(3);
-    set_keys(cluster, 0, KEYS);
-    set_keyspaces(3, NULL, 0);
+    keyed_cluster_set_keyspaces(2, NULL, 0);
+    struct small_cluster *cluster = keyed_cluster_create(3);
+    keyed_cluster_set_keys(cluster, 0, KEYS);
+    keyed_cluster_set_keyspaces(3, NULL, 0);
     for (uint32_t i = 0; i < 3; i++) {
         small_cluster_stop(cluster, i);
-        small_cluster_configure(cluster, i, use_keyspaces);
+        small_cluster_configure(cluster, i, keyed_cluster_use_keyspaces);
     }
     small_cluster_start(cluster, 0);
     small_cluster_run(cluster, duration_of_seconds(1));
@@ -141,44 +78,44 @@ static void a_new_owner_holds_nothing_until_it_has_compared(void **state) {
 
 static void lowering_n_and_raising_it_again_loses_nothing(void **state) {
     (void)state;
-    set_keyspaces(3, NULL, 0);
-    struct small_cluster *cluster = create(3);
-    set_keys(cluster, 0, KEYS);
-    set_keyspaces(1, NULL, 0);
+    keyed_cluster_set_keyspaces(3, NULL, 0);
+    struct small_cluster *cluster = keyed_cluster_create(3);
+    keyed_cluster_set_keys(cluster, 0, KEYS);
+    keyed_cluster_set_keyspaces(1, NULL, 0);
     restart_all(cluster, 3);
-    set_keys(cluster, KEYS / 2, 2 * KEYS);
-    set_keyspaces(3, NULL, 0);
+    keyed_cluster_set_keys(cluster, KEYS / 2, 2 * KEYS);
+    keyed_cluster_set_keyspaces(3, NULL, 0);
     restart_all(cluster, 3);
     lose_disks(cluster, 3);
-    expect_all(cluster, 3, 2 * KEYS);
+    keyed_cluster_expect_all(cluster, 3, 2 * KEYS);
     small_cluster_destroy(cluster);
 }
 
 static void a_prefix_that_gets_a_keyspace_of_its_own_loses_nothing(void **state) {
     (void)state;
-    set_keyspaces(2, NULL, 0);
-    struct small_cluster *cluster = create(3);
-    set_keys(cluster, 0, KEYS);
-    set_keyspaces(2, "cart:", 3);
+    keyed_cluster_set_keyspaces(2, NULL, 0);
+    struct small_cluster *cluster = keyed_cluster_create(3);
+    keyed_cluster_set_keys(cluster, 0, KEYS);
+    keyed_cluster_set_keyspaces(2, "cart:", 3);
     restart_all(cluster, 3);
     lose_disks(cluster, 2);
-    expect_all(cluster, 3, KEYS);
-    set_keyspaces(3, "cart:", 2);
+    keyed_cluster_expect_all(cluster, 3, KEYS);
+    keyed_cluster_set_keyspaces(3, "cart:", 2);
     restart_all(cluster, 3);
     lose_disks(cluster, 2);
-    expect_all(cluster, 3, KEYS);
+    keyed_cluster_expect_all(cluster, 3, KEYS);
     small_cluster_destroy(cluster);
 }
 
 static void writes_while_the_sums_are_counted_anew_are_counted_once(void **state) {
     (void)state;
-    set_keyspaces(2, NULL, 0);
-    struct small_cluster *cluster = create(3);
-    set_keys(cluster, 0, KEYS);
-    set_keyspaces(3, NULL, 0);
+    keyed_cluster_set_keyspaces(2, NULL, 0);
+    struct small_cluster *cluster = keyed_cluster_create(3);
+    keyed_cluster_set_keys(cluster, 0, KEYS);
+    keyed_cluster_set_keyspaces(3, NULL, 0);
     for (uint32_t i = 0; i < 3; i++) {
         small_cluster_stop(cluster, i);
-        small_cluster_configure(cluster, i, use_keyspaces);
+        small_cluster_configure(cluster, i, keyed_cluster_use_keyspaces);
     }
     for (uint32_t i = 0; i < 3; i++)
         small_cluster_start(cluster, i);
@@ -193,23 +130,14 @@ static void writes_while_the_sums_are_counted_anew_are_counted_once(void **state
     small_cluster_start(cluster, 1);
     small_cluster_run(cluster, duration_of_seconds(10));
     lose_disks(cluster, 3);
-    expect_all(cluster, 3, 2 * KEYS);
+    keyed_cluster_expect_all(cluster, 3, 2 * KEYS);
     small_cluster_destroy(cluster);
 }
 
 /* --- what cannot change ----------------------------------------------------------------------- */
 
-static void other_partitions(struct node_config *config) {
-    config->partition_count = 32;
-}
-
 static void other_vnodes(struct node_config *config) {
     config->vnodes = 8;
-}
-
-static void first_settings(struct node_config *config) {
-    config->partition_count = 16;
-    config->vnodes = 16;
 }
 
 static void expect_end(struct small_cluster *cluster, uint32_t node, const char *begin) {
@@ -222,20 +150,20 @@ static void expect_end(struct small_cluster *cluster, uint32_t node, const char 
 
 static void settings_of_the_birth_end_a_start_that_changes_them(void **state) {
     (void)state;
-    set_keyspaces(3, NULL, 0);
-    struct small_cluster *cluster = create(1);
-    set_keys(cluster, 0, KEYS);
+    keyed_cluster_set_keyspaces(3, NULL, 0);
+    struct small_cluster *cluster = keyed_cluster_create(1);
+    keyed_cluster_set_keys(cluster, 0, KEYS);
     small_cluster_stop(cluster, 0);
-    small_cluster_configure(cluster, 0, other_partitions);
+    small_cluster_configure(cluster, 0, keyed_cluster_other_partitions);
     expect_end(cluster, 0,
                "the data in this directory has partitions: 16, the configuration 32: this is");
-    small_cluster_configure(cluster, 0, first_settings);
+    small_cluster_configure(cluster, 0, keyed_cluster_first_settings);
     small_cluster_configure(cluster, 0, other_vnodes);
     expect_end(cluster, 0,
                "the data in this directory has vnodes: 16, the configuration 8: this is");
-    small_cluster_configure(cluster, 0, first_settings);
+    small_cluster_configure(cluster, 0, keyed_cluster_first_settings);
     small_cluster_start(cluster, 0);
-    expect_all(cluster, 1, KEYS);
+    keyed_cluster_expect_all(cluster, 1, KEYS);
     small_cluster_destroy(cluster);
 }
 
@@ -263,17 +191,21 @@ static void restart_with_members(struct small_cluster *cluster, uint32_t running
 static void members_may_come_one_at_a_time_but_not_go_all_at_once(void **state) {
     (void)state;
     enum { FEWEST = 3, MOST = 5 };
-    set_keyspaces(3, NULL, 0);
-    struct small_cluster_options options = {
-        .nodes = MOST, .n = 1, .r = 1, .w = 1, .sloppy = true, .configure = with_exchanges};
+    keyed_cluster_set_keyspaces(3, NULL, 0);
+    struct small_cluster_options options = {.nodes = MOST,
+                                            .n = 1,
+                                            .r = 1,
+                                            .w = 1,
+                                            .sloppy = true,
+                                            .configure = keyed_cluster_with_exchanges};
     struct small_cluster *cluster = small_cluster_create(&options);
     restart_with_members(cluster, 0, FEWEST);
-    set_keys(cluster, 0, KEYS);
+    keyed_cluster_set_keys(cluster, 0, KEYS);
     for (uint32_t members = FEWEST + 1; members <= MOST; members++) {
         restart_with_members(cluster, members - 1, members);
         for (uint32_t i = 0; i < members; i++) {
             assert_int_equal(small_cluster_figures(cluster, i).partitions_not_held, 0);
-            assert_int_equal(count_keys(cluster, i, KEYS), KEYS);
+            assert_int_equal(keyed_cluster_count_keys(cluster, i, KEYS), KEYS);
         }
     }
     /* One after the other, because two nodes may be the only ones that acknowledged a write. */
@@ -291,124 +223,40 @@ static void members_may_come_one_at_a_time_but_not_go_all_at_once(void **state) 
 /* Its new companion has yet to start: nobody else can answer for what it holds. */
 static void a_lone_node_that_gets_a_companion_answers_for_all_that_it_holds(void **state) {
     (void)state;
-    set_keyspaces(3, NULL, 0);
-    keyspaces[0].r = keyspaces[0].w = 1;
-    struct small_cluster_options options = {
-        .nodes = 2, .n = 1, .r = 1, .w = 1, .sloppy = true, .configure = with_exchanges};
+    keyed_cluster_set_keyspaces(3, NULL, 0);
+    keyed_cluster_keyspaces[0].r = keyed_cluster_keyspaces[0].w = 1;
+    struct small_cluster_options options = {.nodes = 2,
+                                            .n = 1,
+                                            .r = 1,
+                                            .w = 1,
+                                            .sloppy = true,
+                                            .configure = keyed_cluster_with_exchanges};
     struct small_cluster *cluster = small_cluster_create(&options);
     restart_with_members(cluster, 0, 1);
-    set_keys(cluster, 0, KEYS);
+    keyed_cluster_set_keys(cluster, 0, KEYS);
     members_in_use = 2;
     small_cluster_stop(cluster, 0);
     small_cluster_configure(cluster, 0, use_members);
     small_cluster_start(cluster, 0);
     small_cluster_run(cluster, duration_of_seconds(1));
     assert_int_equal(small_cluster_figures(cluster, 0).partitions_not_held, 0);
-    assert_int_equal(count_keys(cluster, 0, KEYS), KEYS);
+    assert_int_equal(keyed_cluster_count_keys(cluster, 0, KEYS), KEYS);
     small_cluster_start(cluster, 1);
     small_cluster_run(cluster, duration_of_seconds(10));
-    expect_all(cluster, 2, KEYS);
+    keyed_cluster_expect_all(cluster, 2, KEYS);
     small_cluster_destroy(cluster);
 }
 
 /* --- nodes that differ ------------------------------------------------------------------------ */
 
-static bool begins_with(const char *text, const char *prefix) {
-    return strncmp(text, prefix, strlen(prefix)) == 0;
-}
-
-static void restart_emptied(struct small_cluster *cluster, uint32_t node,
-                            void (*configure)(struct node_config *config)) {
-    small_cluster_crash(cluster, node, LOSE_DISK);
-    small_cluster_configure(cluster, node, configure);
-    small_cluster_start(cluster, node);
-}
-
-static void of_three_the_one_that_differs_refuses_and_names_the_difference(void **state) {
-    (void)state;
-    set_keyspaces(3, NULL, 0);
-    struct small_cluster *cluster = create(3);
-    set_keys(cluster, 0, KEYS);
-    restart_emptied(cluster, 2, other_partitions);
-    small_cluster_run(cluster, duration_of_seconds(2));
-    const char *reply = small_cluster_ask(cluster, 2, "GET", "key:1", NULL);
-    assert_true(begins_with(reply, "-UNAVAILABLE"));
-    assert_non_null(strstr(reply, "has partitions: 16, this node 32"));
-    static const char *const OTHERS[][3] = {{"SET", "k", "v"}, {"DEL", "k"}, {"SCAN", "0"}};
-    for (uint32_t i = 0; i < 3; i++) {
-        reply = small_cluster_ask(cluster, 2, OTHERS[i][0], OTHERS[i][1], OTHERS[i][2], NULL);
-        assert_true(begins_with(reply, "-UNAVAILABLE") && strstr(reply, "other settings") != NULL);
-    }
-    assert_non_null(strstr(small_cluster_ask(cluster, 2, "INFO", NULL), "serves_clients:no"));
-    for (uint32_t i = 0; i < 2; i++) {
-        assert_int_equal(count_keys(cluster, i, KEYS), KEYS);
-        reply = small_cluster_ask(cluster, i, "INFO", NULL);
-        assert_non_null(strstr(reply, "serves_clients:yes"));
-        assert_non_null(strstr(reply, "settings_problem:n2 has partitions: 32, this node 16"));
-    }
-    /* With the right settings it is a member again. */
-    restart_emptied(cluster, 2, first_settings);
-    small_cluster_run(cluster, duration_of_seconds(10));
-    expect_all(cluster, 3, KEYS);
-    assert_non_null(strstr(small_cluster_ask(cluster, 0, "INFO", NULL), "settings_problem:\r\n"));
-    small_cluster_destroy(cluster);
-}
-
-/* Nobody restarts the one that was right all the time. */
-static void a_node_that_is_outvoted_serves_again_when_the_others_are_put_right(void **state) {
-    (void)state;
-    set_keyspaces(3, NULL, 0);
-    struct small_cluster *cluster = create(3);
-    set_keys(cluster, 0, KEYS);
-    for (uint32_t i = 1; i < 3; i++)
-        restart_emptied(cluster, i, other_partitions);
-    small_cluster_run(cluster, duration_of_seconds(2));
-    assert_true(begins_with(small_cluster_ask(cluster, 0, "GET", "key:1", NULL), "-UNAVAILABLE"));
-    for (uint32_t i = 1; i < 3; i++)
-        restart_emptied(cluster, i, first_settings);
-    small_cluster_run(cluster, duration_of_seconds(10));
-    expect_all(cluster, 3, KEYS);
-    assert_non_null(strstr(small_cluster_ask(cluster, 0, "INFO", NULL), "serves_clients:yes"));
-    small_cluster_destroy(cluster);
-}
-
-static void of_two_that_differ_neither_serves(void **state) {
-    (void)state;
-    set_keyspaces(2, NULL, 0);
-    struct small_cluster *cluster = create(2);
-    small_cluster_stop(cluster, 1);
-    set_keyspaces(1, NULL, 0);
-    small_cluster_configure(cluster, 1, use_keyspaces);
-    small_cluster_start(cluster, 1);
-    small_cluster_run(cluster, duration_of_seconds(2));
-    for (uint32_t i = 0; i < 2; i++)
-        assert_non_null(strstr(small_cluster_ask(cluster, i, "GET", "k", NULL), "with n: "));
-    small_cluster_destroy(cluster);
-}
-
-static void quorums_may_differ(void **state) {
-    (void)state;
-    set_keyspaces(3, NULL, 0);
-    struct small_cluster *cluster = create(3);
-    small_cluster_stop(cluster, 1);
-    keyspaces[0].r = 1;
-    keyspaces[0].w = 3;
-    small_cluster_configure(cluster, 1, use_keyspaces);
-    small_cluster_start(cluster, 1);
-    small_cluster_run(cluster, duration_of_seconds(2));
-    for (uint32_t i = 0; i < 3; i++)
-        assert_string_equal(small_cluster_ask(cluster, i, "SET", "k", "v", NULL), "+OK");
-    small_cluster_destroy(cluster);
-}
-
 static void no_member_may_come_by_the_settings_where_keys_have_one_copy(void **state) {
     (void)state;
-    set_keyspaces(1, NULL, 0);
+    keyed_cluster_set_keyspaces(1, NULL, 0);
     struct small_cluster_options options = {
-        .nodes = 3, .n = 1, .r = 1, .w = 1, .configure = with_exchanges};
+        .nodes = 3, .n = 1, .r = 1, .w = 1, .configure = keyed_cluster_with_exchanges};
     struct small_cluster *cluster = small_cluster_create(&options);
     restart_with_members(cluster, 0, 2);
-    set_keys(cluster, 0, KEYS);
+    keyed_cluster_set_keys(cluster, 0, KEYS);
     restart_with_members(cluster, 2, 3);
     for (uint32_t i = 0; i < 2; i++)
         assert_non_null(strstr(small_cluster_halt_reason(cluster, i), "would lose"));
@@ -425,10 +273,6 @@ int main(void) {
         cmocka_unit_test(settings_of_the_birth_end_a_start_that_changes_them),
         cmocka_unit_test(members_may_come_one_at_a_time_but_not_go_all_at_once),
         cmocka_unit_test(a_lone_node_that_gets_a_companion_answers_for_all_that_it_holds),
-        cmocka_unit_test(of_three_the_one_that_differs_refuses_and_names_the_difference),
-        cmocka_unit_test(a_node_that_is_outvoted_serves_again_when_the_others_are_put_right),
-        cmocka_unit_test(of_two_that_differ_neither_serves),
-        cmocka_unit_test(quorums_may_differ),
         cmocka_unit_test(no_member_may_come_by_the_settings_where_keys_have_one_copy),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
