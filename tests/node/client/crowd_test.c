@@ -9,6 +9,7 @@
 #include "engine/node/core/core.h"
 #include "engine/node/peers/peers.h"
 #include "engine/node/replica/replica.h"
+#include "tests/node/support/whole/little_memory.h"
 #include "tests/node/support/whole/small_cluster.h"
 
 #include <setjmp.h>
@@ -19,15 +20,12 @@
 #include <cmocka.h>
 
 enum {
-    MEMORY = 16 << 20,
-    VALUE_MAX = 200000,
     BEHAVED = 12,
     DEAF = 6,
     SLOW = 40,
     CLIENTS = BEHAVED + DEAF + SLOW,
     COMMANDS = 300, /* of each client that behaves */
     KEYS = 4,       /* of its own */
-    BIG_KEYS = 16,
     TICKS_MAX = 60000,
 };
 
@@ -289,37 +287,19 @@ static bool all_are_answered(const struct crowd *crowd) {
     return true;
 }
 
-static void little_memory(struct node_config *config) {
-    config->memory_bytes_max = MEMORY;
-    config->value_bytes_max = VALUE_MAX;
-    config->client_output_bytes_max = 2 << 20;
-    config->peer_output_bytes_max = 4 << 20;
-    config->clients_max = 1000;
-    config->pipeline_max = 64;
-}
-
-static void fill(struct small_cluster *cluster) {
-    char *value = malloc(VALUE_MAX);
-    assert_non_null(value);
-    memset(value, 'b', VALUE_MAX - 1);
-    value[VALUE_MAX - 1] = 0;
-    for (uint32_t i = 0; i < BIG_KEYS; i++) {
-        char key[16];
-        (void)snprintf(key, sizeof key, "big:%u", i);
-        assert_string_equal(small_cluster_ask(cluster, 0, "SET", key, value, NULL), "+OK");
-    }
-    free(value);
-}
-
 /* With `stalls`, one replica hears nothing any more, and no node has noticed yet. */
 static void everybody_who_behaves_is_answered(uint32_t nodes, uint8_t r, uint8_t w, bool stalls) {
-    struct small_cluster_options options = {
-        .nodes = nodes, .n = 3, .r = r, .w = w, .sloppy = true, .configure = little_memory};
+    struct small_cluster_options options = {.nodes = nodes,
+                                            .n = 3,
+                                            .r = r,
+                                            .w = w,
+                                            .sloppy = true,
+                                            .configure = little_memory_configure};
     struct crowd *crowd = calloc(1, sizeof *crowd);
     assert_non_null(crowd);
     crowd->cluster = small_cluster_create(&options);
     small_cluster_start_all(crowd->cluster);
-    fill(crowd->cluster);
+    little_memory_fill(crowd->cluster);
     small_cluster_listen(crowd->cluster, hear, crowd);
     small_cluster_watch(crowd->cluster, look, crowd);
     for (uint32_t i = 0; i < CLIENTS; i++)
@@ -347,112 +327,7 @@ static void everybody_who_behaves_is_answered(uint32_t nodes, uint8_t r, uint8_t
     free(crowd);
 }
 
-/* --- half-gathered replies -------------------------------------------------------------------- */
-
-static bool take_nothing(void *context, struct link_id link, struct bytes bytes) {
-    (void)context, (void)link, (void)bytes;
-    return false;
-}
-
-static void note_most_replies(void *context, struct node *node) {
-    uint64_t *most = context;
-    if (node->budget.replies > *most)
-        *most = node->budget.replies;
-}
-
-static void clients_that_take_nothing_get_one_large_reply_at_a_time(void **state) {
-    (void)state;
-    struct small_cluster_options options = {
-        .nodes = 3, .n = 3, .r = 2, .w = 2, .configure = little_memory};
-    struct small_cluster *cluster = small_cluster_create(&options);
-    small_cluster_start_all(cluster);
-    fill(cluster);
-    uint64_t most = 0;
-    small_cluster_listen(cluster, take_nothing, NULL);
-    small_cluster_watch(cluster, note_most_replies, &most);
-    for (uint32_t i = 0; i < 100; i++)
-        small_cluster_send_raw(
-            cluster, 0, small_cluster_open(cluster, 0, LINK_CLIENT),
-            bytes_of_text("MGET big:0 big:1 big:2 big:3 big:4 big:5 big:6 big:7\r\n"));
-    small_cluster_run(cluster, duration_of_seconds(25));
-    assert_in_range(most, MEMORY / BUDGET_PARTS, MEMORY / BUDGET_PARTS + 16 * VALUE_MAX);
-    small_cluster_destroy(cluster);
-}
-
-enum { LATE = 30 };
-
-struct latecomers {
-    struct link_id links[LATE];
-    size_t heard[LATE];
-};
-
-static bool take_later(void *context, struct link_id link, struct bytes bytes) {
-    struct latecomers *late = context;
-    for (uint32_t i = 0; i < LATE; i++)
-        late->heard[i] += late->links[i].value == link.value ? bytes.size : 0;
-    return false;
-}
-
-static bool all_have(const struct latecomers *late, size_t bytes) {
-    uint32_t i = 0;
-    while (i < LATE && late->heard[i] > bytes)
-        i++;
-    return i == LATE;
-}
-
-/* Their replies together are many times what the node may keep, and each is gathered from parts. */
-static void clients_that_take_their_replies_late_get_all_of_them(void **state) {
-    (void)state;
-    struct small_cluster_options options = {
-        .nodes = 3, .n = 3, .r = 2, .w = 2, .configure = little_memory};
-    struct small_cluster *cluster = small_cluster_create(&options);
-    struct latecomers late = {0};
-    small_cluster_start_all(cluster);
-    fill(cluster);
-    small_cluster_listen(cluster, take_later, &late);
-    for (uint32_t i = 0; i < LATE; i++) {
-        late.links[i] = small_cluster_open(cluster, 0, LINK_CLIENT);
-        small_cluster_send_raw(
-            cluster, 0, late.links[i],
-            bytes_of_text("MGET big:0 big:1 big:2 big:3 big:4 big:5 big:6 big:7\r\n"));
-    }
-    for (uint32_t i = 0; i < 300 && !all_have(&late, 8 * (VALUE_MAX - 1)); i++) {
-        small_cluster_run(cluster, duration_of_milliseconds(100));
-        for (uint32_t j = 0; j < LATE; j++)
-            small_cluster_drain(cluster, 0, late.links[j]);
-    }
-    assert_true(all_have(&late, 8 * (VALUE_MAX - 1)));
-    small_cluster_destroy(cluster);
-}
-
 /* --- large answers between nodes -------------------------------------------------------------- */
-
-static void note_most_for_peers(void *context, struct node *node) {
-    uint64_t *most = context;
-    if (node->budget.peers > *most)
-        *most = node->budget.peers;
-}
-
-/* What a replica sends at once, small answers and life signs must wait for. */
-static void large_answers_to_a_peer_follow_each_other(void **state) {
-    (void)state;
-    struct small_cluster_options options = {.nodes = 3, .n = 3, .r = 2, .w = 3};
-    struct small_cluster *cluster = small_cluster_create(&options);
-    small_cluster_start_all(cluster);
-    fill(cluster);
-    uint64_t most = 0;
-    small_cluster_watch(cluster, note_most_for_peers, &most);
-    struct buffer gets = {0};
-    for (uint32_t i = 0; i < 200; i++)
-        text_append(&gets, "GET big:3\r\n");
-    struct link_id link = small_cluster_open(cluster, 0, LINK_CLIENT);
-    small_cluster_send_raw(cluster, 0, link, buffer_bytes(&gets));
-    small_cluster_run(cluster, duration_of_seconds(5));
-    assert_in_range(most, VALUE_MAX, PEER_BEFORE_LARGE_MAX + 2 * VALUE_MAX);
-    assert_int_equal(small_cluster_figures(cluster, 0).reads, 200);
-    buffer_deinit(&gets);
-    small_cluster_destroy(cluster);
-}
 
 static void a_crowd_on_one_node(void **state) {
     (void)state;
@@ -471,9 +346,6 @@ static void a_crowd_while_a_replica_stands_still(void **state) {
 
 int main(void) {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(clients_that_take_their_replies_late_get_all_of_them),
-        cmocka_unit_test(clients_that_take_nothing_get_one_large_reply_at_a_time),
-        cmocka_unit_test(large_answers_to_a_peer_follow_each_other),
         cmocka_unit_test(a_crowd_on_one_node),
         cmocka_unit_test(a_crowd_on_a_cluster),
         cmocka_unit_test(a_crowd_while_a_replica_stands_still),
