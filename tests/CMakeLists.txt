@@ -101,7 +101,7 @@ foreach(name torture move_bench probe_bench)
 endforeach()
 
 # Tests that make memory scarce put themselves in the place of the C library's functions.
-foreach(name host_memory_test store_memory_test blocking_memory_test)
+foreach(name host_memory_test store_memory_test blocking_memory_test blocking_group_memory_test)
     if(TARGET ${name})
         target_link_options(${name} PRIVATE -Wl,--wrap=malloc,--wrap=calloc,--wrap=realloc)
     endif()
