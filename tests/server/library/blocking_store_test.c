@@ -2,53 +2,22 @@
  * life, however the one before ended. */
 #include "server/files/guarded_copy.h"
 #include "server/library/blocking_store.h"
-#include "server/library/shared_store.h"
+#include "tests/server/support/library_fixture.h"
 #include "tests/server/support/library_store.h"
 
 #include <dirent.h>
-#include <pthread.h>
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include <cmocka.h>
 
-enum { KEYS = 4000, VALUE_SIZE = 100, ROUNDS = 4, THREADS = 8, WRITES_PER_THREAD = 200 };
-
-struct fixture {
-    struct library_store place;
-    uint32_t version[KEYS]; /* of the value that the key holds; 0 for none */
-};
-
-/* So small that flushes and compactions are always under way. */
-static int set_up(void **state) {
-    struct fixture *fixture = calloc(1, sizeof *fixture);
-    struct store_config config = library_config(64 * 1024);
-    config.table_bytes = 32 * 1024;
-    config.log_segment_bytes = 128 * 1024;
-    library_store_make(&fixture->place, config);
-    library_store_open(&fixture->place);
-    *state = fixture;
-    return 0;
-}
-
-static int tear_down(void **state) {
-    struct fixture *fixture = *state;
-    library_store_remove(&fixture->place);
-    free(fixture);
-    return 0;
-}
-
-static struct bytes value_of(uint32_t number, uint32_t version, char text[VALUE_SIZE + 1]) {
-    snprintf(text, VALUE_SIZE + 1, "%0*u/%u", VALUE_SIZE - 12, (unsigned)number, (unsigned)version);
-    return bytes_of_text(text);
-}
+enum { ROUNDS = 4 };
 
 static void put(struct fixture *fixture, uint32_t number, uint32_t version, bool durable) {
     char key[LIBRARY_KEY_SIZE], value[VALUE_SIZE + 1];
@@ -56,7 +25,7 @@ static void put(struct fixture *fixture, uint32_t number, uint32_t version, bool
     batch.entries[0] =
         (struct store_entry){.key = library_key(number, key), .removed = version == 0};
     if (version > 0)
-        batch.entries[0].value = value_of(number, version, value);
+        batch.entries[0].value = library_fixture_value_of(number, version, value);
     assert_int_equal(blocking_store_write(fixture->place.store, &batch, durable), STORE_OK);
     fixture->version[number] = version;
 }
@@ -72,21 +41,6 @@ static void write_rounds(struct fixture *fixture, uint32_t rounds) {
     }
 }
 
-static void check_keys(struct fixture *fixture) {
-    char key[LIBRARY_KEY_SIZE], expected[VALUE_SIZE + 1];
-    for (uint32_t number = 0; number < KEYS; number++) {
-        struct bytes value;
-        enum store_status status =
-            blocking_store_get(fixture->place.store, library_key(number, key), &value);
-        if (fixture->version[number] == 0) {
-            assert_int_equal(status, STORE_ABSENT);
-            continue;
-        }
-        assert_int_equal(status, STORE_OK);
-        assert_true(bytes_equal(value, value_of(number, fixture->version[number], expected)));
-    }
-}
-
 static void check_scan(struct fixture *fixture) {
     char key[LIBRARY_KEY_SIZE], expected[VALUE_SIZE + 1];
     struct store_entry entry = {0};
@@ -98,7 +52,8 @@ static void check_scan(struct fixture *fixture) {
             blocking_store_scan(fixture->place.store, (struct bytes){0}, entry.key, after, &entry),
             STORE_OK);
         assert_true(bytes_equal(entry.key, library_key(number, key)));
-        assert_true(bytes_equal(entry.value, value_of(number, fixture->version[number], expected)));
+        assert_true(bytes_equal(
+            entry.value, library_fixture_value_of(number, fixture->version[number], expected)));
         after = true;
     }
     assert_int_equal(
@@ -123,7 +78,8 @@ static void check_reverse_snapshot(struct fixture *fixture, struct blocking_snap
             continue;
         assert_int_equal(blocking_cursor_next(cursor, &entry), STORE_OK);
         assert_true(bytes_equal(entry.key, library_key(number, key)));
-        assert_true(bytes_equal(entry.value, value_of(number, seen[number], expected)));
+        assert_true(
+            bytes_equal(entry.value, library_fixture_value_of(number, seen[number], expected)));
     }
     assert_int_equal(blocking_cursor_next(cursor, &entry), STORE_ABSENT);
     blocking_cursor_close(cursor);
@@ -133,7 +89,7 @@ static void a_cursor_with_a_snapshot_does_not_see_later_writes(void **state) {
     struct fixture *fixture = *state;
     write_rounds(fixture, ROUNDS);
     check_reverse_snapshot(fixture, NULL);
-    check_keys(fixture);
+    library_fixture_check_keys(fixture);
     check_reverse_snapshot(fixture, NULL);
     write_rounds(fixture, 1);
     struct blocking_snapshot *snapshot = blocking_snapshot_acquire(fixture->place.store);
@@ -144,11 +100,11 @@ static void a_cursor_with_a_snapshot_does_not_see_later_writes(void **state) {
 static void a_clean_close_keeps_every_write(void **state) {
     struct fixture *fixture = *state;
     write_rounds(fixture, ROUNDS);
-    check_keys(fixture);
+    library_fixture_check_keys(fixture);
     library_store_close(&fixture->place);
     library_store_open(&fixture->place);
     assert_true(store_was_closed_cleanly(blocking_store_engine(fixture->place.store)));
-    check_keys(fixture);
+    library_fixture_check_keys(fixture);
     check_scan(fixture);
 }
 
@@ -159,7 +115,7 @@ static void a_drop_without_a_close_keeps_every_write(void **state) {
         blocking_store_drop(fixture->place.store);
         library_store_open(&fixture->place);
         assert_false(store_was_closed_cleanly(blocking_store_engine(fixture->place.store)));
-        check_keys(fixture);
+        library_fixture_check_keys(fixture);
         check_scan(fixture);
     }
 }
@@ -178,7 +134,7 @@ static void settling_ends_with_nothing_left_to_do(void **state) {
     blocking_store_work(fixture->place.store);
     blocking_store_figures(fixture->place.store, &again, &host);
     assert_int_equal(again.compactions, figures.compactions);
-    check_keys(fixture);
+    library_fixture_check_keys(fixture);
     check_scan(fixture);
 }
 
@@ -205,7 +161,7 @@ static void tables_that_are_cut_under_the_store_are_damage_and_no_end(void **sta
     guarded_copy_install(); /* the test library has put a handler of its own in its place */
     write_rounds(fixture, 1);
     assert_int_equal(blocking_store_settle(fixture->place.store), STORE_OK);
-    check_keys(fixture);
+    library_fixture_check_keys(fixture);
     assert_true(cut_tables(fixture) > 1);
     uint32_t corrupt = 0, right = 0;
     for (uint32_t i = 0; i < KEYS; i++) {
@@ -218,7 +174,7 @@ static void tables_that_are_cut_under_the_store_are_damage_and_no_end(void **sta
             continue;
         assert_int_equal(status, fixture->version[i] == 0 ? STORE_ABSENT : STORE_OK);
         if (status == STORE_OK)
-            assert_true(bytes_equal(value, value_of(i, fixture->version[i], text)));
+            assert_true(bytes_equal(value, library_fixture_value_of(i, fixture->version[i], text)));
         right++;
     }
     assert_true(corrupt > KEYS / 8);
@@ -247,8 +203,9 @@ static void a_durable_write_returns_after_its_sync(void **state) {
 static void put_expiring(struct fixture *fixture, uint32_t number, uint64_t expires) {
     char key[LIBRARY_KEY_SIZE], value[VALUE_SIZE + 1];
     struct store_batch batch = {.count = 1};
-    batch.entries[0] = (struct store_entry){
-        .key = library_key(number, key), .value = value_of(number, 1, value), .expires = {expires}};
+    batch.entries[0] = (struct store_entry){.key = library_key(number, key),
+                                            .value = library_fixture_value_of(number, 1, value),
+                                            .expires = {expires}};
     assert_int_equal(blocking_store_write(fixture->place.store, &batch, false), STORE_OK);
     fixture->version[number] = 1;
 }
@@ -262,17 +219,17 @@ static void entries_expire_at_the_time_that_is_told_and_their_space_comes_back(v
     blocking_store_set_wall(fixture->place.store, (struct wall_time){noon});
     for (uint32_t number = 0; number < KEYS; number++)
         put_expiring(fixture, number, later);
-    check_keys(fixture);
+    library_fixture_check_keys(fixture);
     blocking_store_drop(fixture->place.store);
     library_store_open(&fixture->place);
     blocking_store_set_wall(fixture->place.store, (struct wall_time){later - 1});
-    check_keys(fixture);
+    library_fixture_check_keys(fixture);
     check_scan(fixture);
     assert_int_equal(blocking_store_flush(fixture->place.store), STORE_OK);
     struct blocking_snapshot *before = blocking_snapshot_acquire(fixture->place.store);
     blocking_store_set_wall(fixture->place.store, (struct wall_time){later});
     memset(fixture->version, 0, sizeof fixture->version);
-    check_keys(fixture);
+    library_fixture_check_keys(fixture);
     check_scan(fixture);
     char key[LIBRARY_KEY_SIZE];
     struct bytes value;
@@ -290,11 +247,11 @@ static void the_time_of_day_is_the_clocks_until_it_is_told(void **state) {
     put_expiring(fixture, 1, 1000);
     put_expiring(fixture, 2, 4000000000000);
     fixture->version[1] = 0;
-    check_keys(fixture);
+    library_fixture_check_keys(fixture);
     check_scan(fixture);
     /* Settling does not wait for that. */
     assert_int_equal(blocking_store_settle(fixture->place.store), STORE_OK);
-    check_keys(fixture);
+    library_fixture_check_keys(fixture);
 }
 
 static void a_second_host_on_the_directory_is_refused(void **state) {
@@ -316,56 +273,6 @@ static void a_directory_that_cannot_be_made_is_named(void **state) {
     buffer_put_u8(&problem, 0);
     assert_non_null(strstr((const char *)problem.data, path));
     buffer_deinit(&problem);
-}
-
-struct thread_work {
-    struct shared_store *shared;
-    uint32_t first;
-};
-
-static void *write_durably(void *argument) {
-    const struct thread_work *work = argument;
-    char key[LIBRARY_KEY_SIZE], value[VALUE_SIZE + 1];
-    struct buffer found = {0};
-    for (uint32_t number = work->first; number < work->first + WRITES_PER_THREAD; number++) {
-        struct store_batch batch = {.count = 1};
-        batch.entries[0] = (struct store_entry){.key = library_key(number, key),
-                                                .value = value_of(number, 1, value)};
-        if (shared_store_write(work->shared, &batch, true) != STORE_OK)
-            return "a write failed";
-        if (shared_store_get(work->shared, batch.entries[0].key, &found) != STORE_OK ||
-            !bytes_equal(buffer_bytes(&found), batch.entries[0].value))
-            return "a thread does not read what it wrote";
-    }
-    buffer_deinit(&found);
-    return NULL;
-}
-
-static void threads_that_wait_for_durability_share_their_syncs(void **state) {
-    struct fixture *fixture = *state;
-    struct shared_store *shared = shared_store_create(fixture->place.store);
-    pthread_t threads[THREADS];
-    struct thread_work work[THREADS];
-    for (uint32_t i = 0; i < THREADS; i++) {
-        work[i] = (struct thread_work){.shared = shared, .first = i * WRITES_PER_THREAD};
-        assert_int_equal(pthread_create(&threads[i], NULL, write_durably, &work[i]), 0);
-    }
-    for (uint32_t i = 0; i < THREADS; i++) {
-        void *problem;
-        assert_int_equal(pthread_join(threads[i], &problem), 0);
-        if (problem != NULL)
-            fail_msg("%s", (const char *)problem);
-    }
-    for (uint32_t number = 0; number < THREADS * WRITES_PER_THREAD; number++)
-        fixture->version[number] = 1;
-    struct store_figures figures;
-    struct blocking_figures host;
-    blocking_store_figures(fixture->place.store, &figures, &host);
-    assert_true(figures.log_syncs < THREADS * WRITES_PER_THREAD);
-    shared_store_destroy(shared);
-    blocking_store_drop(fixture->place.store);
-    library_store_open(&fixture->place);
-    check_keys(fixture);
 }
 
 static void checkpoints_are_listed_in_order_in_every_life(void **state) {
@@ -391,24 +298,9 @@ static void checkpoints_are_listed_in_order_in_every_life(void **state) {
     }
 }
 
-static void what_one_thread_removes_is_gone_for_all_in_every_life(void **state) {
-    struct fixture *fixture = *state;
-    struct shared_store *shared = shared_store_create(fixture->place.store);
-    struct bytes key = bytes_of_text("key"), found;
-    struct buffer value = {0};
-    assert_int_equal(shared_store_put(shared, key, key, false), STORE_OK);
-    assert_int_equal(shared_store_get(shared, key, &value), STORE_OK);
-    assert_int_equal(shared_store_remove(shared, key, true), STORE_OK);
-    assert_int_equal(shared_store_get(shared, key, &value), STORE_ABSENT);
-    buffer_deinit(&value);
-    shared_store_destroy(shared);
-    blocking_store_drop(fixture->place.store);
-    library_store_open(&fixture->place);
-    assert_int_equal(blocking_store_get(fixture->place.store, key, &found), STORE_ABSENT);
-}
-
 int main(void) {
-#define CLAIM(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
+#define CLAIM(name)                                                                                \
+    cmocka_unit_test_setup_teardown(name, library_fixture_set_up, library_fixture_tear_down)
     const struct CMUnitTest tests[] = {
         CLAIM(a_clean_close_keeps_every_write),
         CLAIM(a_cursor_with_a_snapshot_does_not_see_later_writes),
@@ -420,9 +312,7 @@ int main(void) {
         CLAIM(the_time_of_day_is_the_clocks_until_it_is_told),
         CLAIM(a_second_host_on_the_directory_is_refused),
         CLAIM(a_directory_that_cannot_be_made_is_named),
-        CLAIM(threads_that_wait_for_durability_share_their_syncs),
         CLAIM(checkpoints_are_listed_in_order_in_every_life),
-        CLAIM(what_one_thread_removes_is_gone_for_all_in_every_life),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
