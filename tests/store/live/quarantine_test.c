@@ -4,40 +4,12 @@
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stdio.h>
-#include <stdlib.h>
 
 #include <cmocka.h>
 
-#include "engine/base/hash.h"
 #include "engine/store/live/live.h"
 #include "tests/store/support/lossy_host.h"
-
-/* Breaks the data block with this key, which nothing in memory holds. */
-static struct file_id break_block_of(uint32_t key) {
-    struct buffer name = {0};
-    store_host_key(key, &name);
-    for (uint32_t level = 0; level < VERSION_LEVELS; level++) {
-        const struct version_level *tables = &lossy_host.store->live->version->levels[level];
-        for (uint32_t i = 0; i < tables->count; i++) {
-            struct table_file *file = tables->tables[i];
-            struct table_window window = {0};
-            uint32_t position;
-            struct block_handle handle;
-            if (!table_file_overlaps(file, buffer_bytes(&name), buffer_bytes(&name)) ||
-                table_may_contain(file->table, buffer_bytes(&name), hash64(buffer_bytes(&name)),
-                                  &handle) != TABLE_FILTER_PASSES ||
-                table_find_block(file->table, &window, buffer_bytes(&name), &position, &handle) !=
-                    TABLE_HAS_BLOCK)
-                continue;
-            memory_disk_find(&lossy_disk, table_file_id(file))
-                ->content->current.data[handle.offset + 7] ^= 4;
-            buffer_deinit(&name);
-            return table_file_id(file);
-        }
-    }
-    fail_msg("no table has key %u", key);
-    return (struct file_id){0};
-}
+#include "tests/store/support/lost_block.h"
 
 static uint32_t count_scanned(enum store_status *last) {
     struct buffer from = {0};
@@ -57,7 +29,7 @@ static void only_keys_of_a_lost_block_are_corrupt(void **state) {
     (void)state;
     lossy_host_write_all();
     lossy_host_reopen();
-    struct file_id broken = break_block_of(7);
+    struct file_id broken = lost_block_of(7);
     struct bytes value;
     assert_int_equal(store_host_get(&lossy_host, 7, &value), STORE_CORRUPT);
     uint32_t corrupt = lossy_host_corrupt();
@@ -76,7 +48,7 @@ static void what_is_written_after_a_loss_can_be_read(void **state) {
     (void)state;
     lossy_host_write_all();
     lossy_host_reopen();
-    break_block_of(7);
+    lost_block_of(7);
     uint32_t before = lossy_host_corrupt();
     lossy_host_write(7);
     assert_int_equal(lossy_host_corrupt(), before - 1);
@@ -89,7 +61,7 @@ static void what_is_written_after_a_loss_can_be_read_at_every_level(void **state
     (void)state;
     lossy_host_write_all();
     lossy_host_reopen();
-    break_block_of(7);
+    lost_block_of(7);
     uint32_t corrupt = lossy_host_corrupt();
     assert_true(corrupt > 0);
     lossy_host_write_all();
@@ -117,7 +89,7 @@ static void of_several_losses_the_last_decides(void **state) {
         }
         assert_int_equal(lossy_host_corrupt(), 0);
         lossy_host_reopen(); /* and the cache is empty */
-        break_block_of(7);
+        lost_block_of(7);
         assert_true(lossy_host_corrupt() > 0);
         struct store_figures figures;
         store_figures(lossy_host.store, &figures);
@@ -129,7 +101,7 @@ static void a_scan_does_not_pass_over_lost_keys_unseen(void **state) {
     bool salvages = *state != NULL;
     lossy_host_write_all();
     lossy_host_reopen();
-    break_block_of(7);
+    lost_block_of(7);
     uint32_t corrupt = lossy_host_corrupt();
     enum store_status last;
     uint32_t seen = count_scanned(&last);
@@ -163,7 +135,7 @@ static void a_cursor_does_not_pass_over_lost_keys_unseen_either_way(void **state
     bool salvages = *state != NULL;
     lossy_host_write_all();
     lossy_host_reopen();
-    break_block_of(7);
+    lost_block_of(7);
     uint32_t corrupt = lossy_host_corrupt(), met = 0;
     assert_true(corrupt > 0);
     for (int reverse = 0; reverse < 2; reverse++) {
@@ -184,7 +156,7 @@ static void quarantine_outlives_the_process(void **state) {
     (void)state;
     lossy_host_write_all();
     lossy_host_reopen();
-    break_block_of(7);
+    lost_block_of(7);
     uint32_t corrupt = lossy_host_corrupt();
     store_host_crash(&lossy_host, CRASH_LOSES);
     assert_true(store_host_start(&lossy_host));
@@ -195,110 +167,6 @@ static void quarantine_outlives_the_process(void **state) {
         assert_true(lossy_disk.files[i].file.kind != FILE_TABLE ||
                     lossy_disk.files[i].content->current.size > 0);
     assert_int_equal(lossy_host_corrupt(), corrupt);
-}
-
-/* The lost block must not hide the values that were written in its place, nor make them count
- * twice. */
-static void a_lost_block_that_can_be_read_again_stays_lost(void **state) {
-    (void)state;
-    lossy_host_write_all();
-    lossy_host_reopen();
-    struct file_id broken = break_block_of(7);
-    uint32_t corrupt = lossy_host_corrupt();
-    struct memory_file *file = memory_disk_find(&lossy_disk, broken);
-    struct store_damage damage;
-    assert_true(store_next_damage(lossy_host.store, 0, &damage));
-    file->content->current.data[damage.offset + 7] ^= 4;
-    assert_int_equal(lossy_host_corrupt(), corrupt);
-    lossy_host_reopen();
-    assert_int_equal(lossy_host_corrupt(), corrupt);
-}
-
-/* The bits are as they were once more, and the store has started with a new manifest since: what
- * peers answered for stays. */
-static void a_healed_block_that_can_be_read_again_stays_absent(void **state) {
-    (void)state;
-    lossy_host_write_all();
-    lossy_host_reopen();
-    struct file_id broken = break_block_of(7);
-    uint32_t corrupt = lossy_host_corrupt();
-    struct store_damage damage;
-    assert_true(store_next_damage(lossy_host.store, 0, &damage));
-    lossy_host_heal();
-    memory_disk_find(&lossy_disk, broken)->content->current.data[damage.offset + 7] ^= 4;
-    for (uint32_t life = 0; life < 3; life++) {
-        uint32_t absent = 0;
-        for (uint32_t key = 0; key < LOSSY_KEYS; key++) {
-            struct bytes value;
-            absent += store_host_get(&lossy_host, key, &value) == STORE_ABSENT;
-        }
-        assert_int_equal(absent, corrupt);
-        assert_true(lossy_host_restart());
-    }
-}
-
-static void what_is_healed_is_absent_or_written_anew(void **state) {
-    (void)state;
-    lossy_host_write_all();
-    lossy_host_reopen();
-    break_block_of(7);
-    uint32_t corrupt = lossy_host_corrupt();
-    lossy_host_write(7);
-    struct store_damage damage;
-    assert_true(store_next_damage(lossy_host.store, 0, &damage));
-    store_heal(lossy_host.store, damage.id);
-    store_host_pump(&lossy_host);
-    store_host_settle(&lossy_host);
-    for (uint32_t life = 0; life < 2; life++) {
-        assert_false(store_next_damage(lossy_host.store, 0, &damage));
-        uint32_t absent = 0;
-        for (uint32_t key = 0; key < LOSSY_KEYS; key++) {
-            struct bytes value;
-            enum store_status status = store_host_get(&lossy_host, key, &value);
-            absent += status == STORE_ABSENT;
-            assert_true(status == STORE_ABSENT ||
-                        (status == STORE_OK && lossy_host_is_right(key, value)));
-        }
-        assert_int_equal(absent, corrupt - 1);
-        store_host_crash(&lossy_host, CRASH_LOSES);
-        assert_true(store_host_start(&lossy_host));
-    }
-}
-
-/* A lost block is written anew and declared healed, and then the machine crashes after so many disk
- * operations. False when there are not so many. */
-static bool is_healed_up_to(uint32_t operations) {
-    lossy_host.config.sync = STORE_SYNC_NEVER;
-    lossy_host_write_all();
-    lossy_host_reopen();
-    break_block_of(7);
-    assert_true(lossy_host_corrupt() > 0);
-    for (uint32_t key = 0; key < LOSSY_KEYS; key++) {
-        struct bytes value;
-        if (store_host_get(&lossy_host, key, &value) == STORE_CORRUPT)
-            lossy_host_write(key);
-    }
-    struct store_damage damage = lossy_host_damage(STORE_DAMAGE_BLOCK);
-    store_heal(lossy_host.store, damage.id);
-    store_host_pump(&lossy_host);
-    bool goes_on = true;
-    for (uint32_t i = 0; i < operations && goes_on; i++)
-        goes_on = store_host_step(&lossy_host);
-    store_host_crash(&lossy_host, CRASH_LOSES);
-    assert_true(store_host_start(&lossy_host));
-    return goes_on;
-}
-
-/* Else nothing would say that the new values are missing, too. */
-static void no_crash_loses_the_new_values_and_keeps_the_healing(void **state) {
-    bool goes_on = true;
-    for (uint32_t operations = 0; goes_on; operations++) {
-        goes_on = is_healed_up_to(operations);
-        uint32_t corrupt = lossy_host_corrupt();
-        assert_true(goes_on || corrupt == 0);
-        lossy_host_close(state);
-        lossy_host_open(state);
-    }
 }
 
 /* The first block of every table is broken, also of those that compaction makes. */
@@ -399,14 +267,6 @@ int main(void) {
             lossy_host_close, salvage),
         cmocka_unit_test_setup_teardown(quarantine_outlives_the_process, lossy_host_open,
                                         lossy_host_close),
-        cmocka_unit_test_setup_teardown(a_lost_block_that_can_be_read_again_stays_lost,
-                                        lossy_host_open, lossy_host_close),
-        cmocka_unit_test_setup_teardown(a_healed_block_that_can_be_read_again_stays_absent,
-                                        lossy_host_open, lossy_host_close),
-        cmocka_unit_test_setup_teardown(what_is_healed_is_absent_or_written_anew, lossy_host_open,
-                                        lossy_host_close),
-        cmocka_unit_test_setup_teardown(no_crash_loses_the_new_values_and_keeps_the_healing,
-                                        lossy_host_open, lossy_host_close),
         cmocka_unit_test_setup_teardown(compaction_goes_around_what_is_lost, lossy_host_open,
                                         lossy_host_close),
         cmocka_unit_test_setup_teardown(a_compaction_does_not_end_before_what_it_reads,
