@@ -1,6 +1,4 @@
-#include "tests/store/support/memory_disk.h"
-
-#include "engine/base/check.h"
+#include "tests/store/support/memory_disk_parts.h"
 
 #include <stdlib.h>
 
@@ -9,7 +7,7 @@ void memory_disk_init(struct memory_disk *disk, uint64_t seed) {
     prng_init(&disk->prng, seed, 77);
 }
 
-static void release(struct memory_content *content) {
+void memory_disk_release(struct memory_content *content) {
     if (--content->references > 0)
         return;
     buffer_deinit(&content->current);
@@ -20,7 +18,7 @@ static void release(struct memory_content *content) {
 
 void memory_disk_deinit(struct memory_disk *disk) {
     for (size_t i = 0; i < disk->file_count; i++)
-        release(disk->files[i].content);
+        memory_disk_release(disk->files[i].content);
     for (size_t i = 0; i < MEMORY_DISK_QUEUE; i++)
         buffer_deinit(&disk->queue[i].bytes);
     buffer_deinit(&disk->read);
@@ -76,9 +74,8 @@ size_t memory_disk_count(const struct memory_disk *disk, enum file_kind kind) {
     return count;
 }
 
-/* A new name; `content` is null for an empty file. */
-static struct memory_file *add_name(struct memory_disk *disk, struct file_id file,
-                                    struct memory_content *content) {
+struct memory_file *memory_disk_add_name(struct memory_disk *disk, struct file_id file,
+                                         struct memory_content *content) {
     CHECK(disk->file_count < MEMORY_DISK_FILES);
     if (content == NULL)
         content = calloc(1, sizeof *content);
@@ -91,10 +88,10 @@ static struct memory_file *add_name(struct memory_disk *disk, struct file_id fil
 
 static struct memory_content *create(struct memory_disk *disk, struct file_id file) {
     struct memory_file *found = memory_disk_find(disk, file);
-    return found != NULL ? found->content : add_name(disk, file, NULL)->content;
+    return found != NULL ? found->content : memory_disk_add_name(disk, file, NULL)->content;
 }
 
-static void resize(struct buffer *buffer, size_t size) {
+void memory_disk_resize(struct buffer *buffer, size_t size) {
     if (size > buffer->size) {
         size_t more = size - buffer->size;
         memset(buffer_reserve(buffer, more), 0, more);
@@ -104,18 +101,17 @@ static void resize(struct buffer *buffer, size_t size) {
 
 static void put(struct buffer *to, uint64_t offset, struct bytes bytes) {
     if (to->size < offset + bytes.size)
-        resize(to, (size_t)(offset + bytes.size));
+        memory_disk_resize(to, (size_t)(offset + bytes.size));
     if (bytes.size > 0)
         memcpy(to->data + offset, bytes.data, bytes.size);
 }
 
-static void set(struct buffer *to, struct bytes bytes) {
+void memory_disk_set(struct buffer *to, struct bytes bytes) {
     buffer_clear(to);
     buffer_append(to, bytes);
 }
 
-/* Whether bytes of the sector at `at` are not what is durable of it. */
-static bool sector_differs(const struct memory_content *content, size_t at, size_t size) {
+bool memory_disk_sector_differs(const struct memory_content *content, size_t at, size_t size) {
     size_t durable = content->durable.size;
     size_t both = durable <= at ? 0 : durable - at < size ? durable - at : size;
     if (both > 0 && memcmp(content->current.data + at, content->durable.data + at, both) != 0)
@@ -127,7 +123,7 @@ static bool sector_differs(const struct memory_content *content, size_t at, size
     return false;
 }
 
-static bool is_stuck(const struct memory_content *content, size_t at) {
+bool memory_disk_is_stuck(const struct memory_content *content, size_t at) {
     size_t sector = at / MEMORY_DISK_SECTOR;
     return sector < content->stuck.size && content->stuck.data[sector] != 0;
 }
@@ -138,19 +134,19 @@ static size_t sector_size(const struct buffer *buffer, size_t at) {
 }
 
 static void fail_sync(struct memory_content *content) {
-    resize(&content->stuck, content->current.size / MEMORY_DISK_SECTOR + 1);
+    memory_disk_resize(&content->stuck, content->current.size / MEMORY_DISK_SECTOR + 1);
     for (size_t at = 0; at < content->current.size; at += MEMORY_DISK_SECTOR) {
-        if (sector_differs(content, at, sector_size(&content->current, at)))
+        if (memory_disk_sector_differs(content, at, sector_size(&content->current, at)))
             content->stuck.data[at / MEMORY_DISK_SECTOR] = 1;
     }
 }
 
 static void sync_content(struct memory_content *content, struct bytes seen) {
     if (content->durable.size < seen.size)
-        resize(&content->durable, seen.size);
+        memory_disk_resize(&content->durable, seen.size);
     for (size_t at = 0; at < seen.size; at += MEMORY_DISK_SECTOR) {
         size_t left = seen.size - at;
-        if (!is_stuck(content, at))
+        if (!memory_disk_is_stuck(content, at))
             memcpy(content->durable.data + at, seen.data + at,
                    left < MEMORY_DISK_SECTOR ? left : MEMORY_DISK_SECTOR);
     }
@@ -165,15 +161,14 @@ static void write(struct memory_content *content, uint64_t offset, struct bytes 
     }
 }
 
-/* Drops the files that no program can see again. */
-static void forget_gone(struct memory_disk *disk) {
+void memory_disk_forget_gone(struct memory_disk *disk) {
     size_t kept = 0;
     for (size_t i = 0; i < disk->file_count; i++) {
         struct memory_file *file = &disk->files[i];
         if (file->named || file->name_durable)
             disk->files[kept++] = *file;
         else
-            release(file->content);
+            memory_disk_release(file->content);
     }
     disk->file_count = kept;
 }
@@ -193,7 +188,7 @@ static void sync_directory(struct memory_disk *disk, uint32_t checkpoint) {
         if (file->file.checkpoint == checkpoint && !is_needed_elsewhere(disk, file))
             file->name_durable = file->named;
     }
-    forget_gone(disk);
+    memory_disk_forget_gone(disk);
 }
 
 static void list(struct memory_disk *disk, uint32_t checkpoint, struct disk_done *done) {
@@ -218,15 +213,15 @@ static void rename_file(struct memory_disk *disk, struct memory_file *file, stru
         replaced->named = false;
     file->named = false;
     file->moved_to = to;
-    add_name(disk, to, file->content);
-    forget_gone(disk);
+    memory_disk_add_name(disk, to, file->content);
+    memory_disk_forget_gone(disk);
 }
 
 static enum disk_status link_file(struct memory_disk *disk, const struct memory_file *file,
                                   struct file_id to) {
     if (memory_disk_find(disk, to) != NULL)
         return DISK_ERROR;
-    add_name(disk, to, file->content);
+    memory_disk_add_name(disk, to, file->content);
     return DISK_OK;
 }
 
@@ -234,8 +229,8 @@ static void read(struct memory_disk *disk, const struct buffer *current,
                  const struct effect *effect, struct disk_done *done) {
     size_t from = effect->offset < current->size ? (size_t)effect->offset : current->size;
     size_t left = current->size - from;
-    set(&disk->read, bytes_slice(buffer_bytes(current), from,
-                                 left < effect->size ? left : (size_t)effect->size));
+    memory_disk_set(&disk->read, bytes_slice(buffer_bytes(current), from,
+                                             left < effect->size ? left : (size_t)effect->size));
     done->bytes = buffer_bytes(&disk->read);
 }
 
@@ -260,7 +255,7 @@ static enum disk_status perform_on_file(struct memory_disk *disk, const struct e
         rename_file(disk, file, effect->to);
     } else if (effect->kind == EFFECT_REMOVE) {
         file->named = false;
-        forget_gone(disk);
+        memory_disk_forget_gone(disk);
     } else {
         read(disk, &file->content->current, effect, done);
     }
@@ -368,185 +363,4 @@ bool memory_disk_perform(struct memory_disk *disk, struct disk_done *done) {
             perform_on_file(disk, &operation.effect, buffer_bytes(&operation.bytes), done);
     buffer_deinit(&operation.bytes);
     return true;
-}
-
-static void settle_content(struct memory_content *content, const struct crash_choices *choices) {
-    const struct buffer *current = &content->current;
-    struct buffer *durable = &content->durable;
-    size_t before = durable->size;
-    size_t size = before;
-    size_t longest = current->size > before ? current->size : before;
-    resize(durable, longest);
-    for (size_t at = 0; at < current->size; at += MEMORY_DISK_SECTOR) {
-        size_t left = current->size - at;
-        size_t sector = left < MEMORY_DISK_SECTOR ? left : MEMORY_DISK_SECTOR;
-        if (!sector_differs(content, at, sector) || is_stuck(content, at))
-            continue;
-        size_t kept = choices->sector_keeps(choices->context, sector);
-        memcpy(durable->data + at, current->data + at, kept);
-        if (kept > 0 && at + kept > size)
-            size = at + kept;
-    }
-    bool keeps = current->size > before && choices->length_keeps(choices->context);
-    resize(durable, keeps ? longest : size);
-    set(&content->current, buffer_bytes(durable));
-    buffer_clear(&content->stuck);
-}
-
-/* The first entry of the same name, or of the same content: what happens to both is decided
- * there. */
-static size_t first_of_name(const struct memory_disk *disk, size_t index) {
-    size_t first = 0;
-    while (!file_equal(disk->files[first].file, disk->files[index].file))
-        first++;
-    return first;
-}
-
-static size_t first_of_content(const struct memory_disk *disk, size_t index) {
-    size_t first = 0;
-    while (disk->files[first].content != disk->files[index].content)
-        first++;
-    return first;
-}
-
-/* Whether a name is gone from one place without having come to the other. */
-static bool is_lost_on_the_way(const struct memory_disk *disk, size_t index,
-                               const bool happened[MEMORY_DISK_FILES]) {
-    const struct memory_file *file = &disk->files[index];
-    if (file->named || file->moved_to.kind == 0 || !happened[first_of_name(disk, index)])
-        return false;
-    for (size_t i = 0; i < disk->file_count; i++) {
-        if (file_equal(disk->files[i].file, file->moved_to))
-            return !happened[first_of_name(disk, i)];
-    }
-    return false;
-}
-
-static bool name_is_pending(const struct memory_disk *disk, size_t first) {
-    for (size_t i = first; i < disk->file_count; i++) {
-        if (disk->files[i].named != disk->files[i].name_durable &&
-            file_equal(disk->files[i].file, disk->files[first].file))
-            return true;
-    }
-    return false;
-}
-
-static void settle_names(struct memory_disk *disk, const struct crash_choices *choices) {
-    bool happened[MEMORY_DISK_FILES] = {0}; /* by the first entry of a name */
-    for (size_t i = 0; i < disk->file_count; i++) {
-        if (first_of_name(disk, i) == i && name_is_pending(disk, i))
-            happened[i] = choices->name_happens(choices->context);
-    }
-    /* Each turn takes one name back, which may take back another. */
-    for (size_t i = 0; i < disk->file_count;) {
-        if (is_lost_on_the_way(disk, i, happened)) {
-            happened[first_of_name(disk, i)] = false;
-            i = 0;
-        } else {
-            i++;
-        }
-    }
-    for (size_t i = 0; i < disk->file_count; i++) {
-        struct memory_file *file = &disk->files[i];
-        file->named = happened[first_of_name(disk, i)] ? file->named : file->name_durable;
-        file->name_durable = file->named;
-        file->moved_to = (struct file_id){0};
-    }
-}
-
-void memory_disk_crash_by(struct memory_disk *disk, const struct crash_choices *choices) {
-    disk->queued = 0;
-    settle_names(disk, choices);
-    for (size_t i = 0; i < disk->file_count; i++) {
-        if (first_of_content(disk, i) == i)
-            settle_content(disk->files[i].content, choices);
-    }
-    forget_gone(disk);
-}
-
-struct drawn_choices {
-    struct prng *prng;
-    enum crash_outcome outcome;
-};
-
-static bool draw_half(void *context) {
-    const struct drawn_choices *drawn = context;
-    return drawn->outcome == CRASH_KEEPS ||
-           (drawn->outcome == CRASH_TEARS && prng_chance(drawn->prng, 1, 2));
-}
-
-/* Lost, kept, or torn in the middle. */
-static size_t draw_sector(void *context, size_t size) {
-    const struct drawn_choices *drawn = context;
-    if (drawn->outcome != CRASH_TEARS)
-        return drawn->outcome == CRASH_KEEPS ? size : 0;
-    switch (prng_below(drawn->prng, 3)) {
-    case 0:
-        return 0;
-    case 1:
-        return size;
-    default:
-        return prng_below(drawn->prng, (uint32_t)size);
-    }
-}
-
-void memory_disk_crash(struct memory_disk *disk, enum crash_outcome outcome) {
-    struct disk_done done;
-    while (outcome == CRASH_TEARS && disk->queued > 0 && prng_chance(&disk->prng, 1, 2))
-        memory_disk_perform(disk, &done);
-    disk->queued = 0;
-    if (outcome == CRASH_KILLS)
-        return;
-    struct drawn_choices drawn = {.prng = &disk->prng, .outcome = outcome};
-    memory_disk_crash_by(disk, &(struct crash_choices){&drawn, draw_half, draw_sector, draw_half});
-}
-
-void memory_disk_forget(struct memory_disk *disk) {
-    for (size_t i = 0; i < disk->file_count; i++)
-        release(disk->files[i].content);
-    disk->file_count = disk->queued = 0;
-}
-
-void memory_disk_clone(struct memory_disk *disk, const struct memory_disk *from) {
-    memory_disk_forget(disk);
-    for (size_t i = 0; i < from->file_count; i++) {
-        size_t first = first_of_content(from, i);
-        struct memory_file *file =
-            add_name(disk, from->files[i].file, first < i ? disk->files[first].content : NULL);
-        file->named = from->files[i].named;
-        file->name_durable = from->files[i].name_durable;
-        file->moved_to = from->files[i].moved_to;
-        if (first < i)
-            continue;
-        set(&file->content->current, buffer_bytes(&from->files[i].content->current));
-        set(&file->content->durable, buffer_bytes(&from->files[i].content->durable));
-        set(&file->content->stuck, buffer_bytes(&from->files[i].content->stuck));
-    }
-}
-
-void memory_disk_copy(struct memory_disk *disk, const struct memory_disk *from) {
-    memory_disk_deinit(disk);
-    memory_disk_init(disk, 1);
-    struct memory_content *copies[MEMORY_DISK_FILES] = {0};
-    for (size_t i = 0; i < from->file_count; i++) {
-        if (!from->files[i].named)
-            continue;
-        size_t first = first_of_content(from, i);
-        struct memory_file *file = add_name(disk, from->files[i].file, copies[first]);
-        copies[first] = file->content;
-        set(&file->content->current, buffer_bytes(&from->files[i].content->current));
-        set(&file->content->durable, buffer_bytes(&from->files[i].content->current));
-        file->name_durable = true;
-    }
-}
-
-void memory_disk_restore(struct memory_disk *disk, const struct memory_disk *from,
-                         uint32_t checkpoint) {
-    memory_disk_copy(disk, from);
-    for (size_t i = 0; i < disk->file_count; i++) {
-        struct memory_file *file = &disk->files[i];
-        file->named = file->name_durable = file->file.checkpoint == checkpoint;
-        file->file.checkpoint = 0;
-    }
-    forget_gone(disk);
 }
