@@ -1,12 +1,11 @@
 #include "tests/store/support/trial.h"
 
-#include "engine/base/hash.h"
 #include "engine/base/memory.h"
 
 #include <stdarg.h>
 #include <stdio.h>
 
-enum { STEPS_MAX = 2000000, TIME_OF_STEP = 1000 /* nanoseconds */ };
+enum { TIME_OF_STEP = 1000 /* nanoseconds */ };
 
 struct trial *trial_create(const struct trial_options *options) {
     struct trial *trial = memory_allocate_zeroed(1, sizeof *trial);
@@ -47,7 +46,7 @@ void trial_take_effects(struct trial *trial) {
     effects_clear(&trial->effects);
 }
 
-static void end_step(struct trial *trial) {
+void trial_end_step(struct trial *trial) {
     store_pump(trial->store, trial->now, &trial->effects);
     store_check_rooms(trial->store);
     trial_take_effects(trial);
@@ -75,7 +74,7 @@ bool trial_step(struct trial *trial) {
     if (memory_disk_perform(&trial->disk, &done)) {
         TRIAL_REQUIRE(trial, store_on_disk(trial->store, &done, trial->now, &trial->effects),
                       "the store does not know a ticket that it drew");
-        end_step(trial);
+        trial_end_step(trial);
         if (trial->after_operation != NULL && !trial->after_operation(trial, trial->watcher)) {
             trial->stopped = true;
             longjmp(trial->door, 1);
@@ -89,14 +88,14 @@ bool trial_step(struct trial *trial) {
         return false;
     if (instant_before(trial->now, deadline))
         trial->now = deadline;
-    end_step(trial);
+    trial_end_step(trial);
     return true;
 }
 
 void trial_settle(struct trial *trial) {
     uint32_t steps = 0;
     while (trial_step(trial))
-        TRIAL_REQUIRE(trial, ++steps < STEPS_MAX, "the store never comes to rest");
+        TRIAL_REQUIRE(trial, ++steps < TRIAL_STEPS_MAX, "the store never comes to rest");
 }
 
 /* A store that starts or closes may fail for one operation; no other may. */
@@ -164,90 +163,6 @@ bool trial_check(struct trial *trial) {
     return true;
 }
 
-static void add_entry(struct trial *trial, struct store_batch *batch,
-                      const struct trial_write *write) {
-    struct buffer *value = &trial->values[batch->count];
-    buffer_clear(value);
-    if (!write->removed)
-        trial_write_value(write, value);
-    batch->entries[batch->count++] =
-        (struct store_entry){.key = buffer_bytes(&trial->model.names[write->key]),
-                             .value = buffer_bytes(value),
-                             .removed = write->removed,
-                             .expires = {write->expires}};
-    batch->has_tally = write->expires == 0;
-    trial_model_change(&trial->model, write, &batch->tally);
-}
-
-static enum store_status send(struct trial *trial, const struct store_batch *batch,
-                              const struct trial_write *range, uint64_t *sequence) {
-    if (range == NULL)
-        return store_write(trial->store, batch, trial->now, sequence);
-    return store_remove_prefix(trial->store, trial_model_prefix(&trial->model, range), range->page,
-                               trial->now, sequence);
-}
-
-/* Until the store takes it. */
-static void insist(struct trial *trial, const struct store_batch *batch,
-                   const struct trial_write *range) {
-    uint64_t sequence = 0;
-    enum store_status status;
-    uint32_t steps = 0;
-    while ((status = send(trial, batch, range, &sequence)) == STORE_BUSY || status == STORE_FULL) {
-        TRIAL_REQUIRE(trial, ++steps < STEPS_MAX, "the store stays busy");
-        end_step(trial);
-        TRIAL_REQUIRE(trial, trial_step(trial), "the store is busy and waits for nothing");
-    }
-    TRIAL_REQUIRE(trial, status == STORE_OK && sequence == trial->last + 1,
-                  "a write is answered %d with sequence %llu, expected %llu", (int)status,
-                  (unsigned long long)sequence, (unsigned long long)trial->last + 1);
-    trial->last = sequence;
-}
-
-/* All writes of a batch count for one tally; the same key may come twice. */
-static void write_batch(struct trial *trial, const struct trial_write *writes, uint32_t count) {
-    struct store_batch batch = {.count = 0};
-    for (uint32_t i = 0; i < count; i++) {
-        add_entry(trial, &batch, &writes[i]);
-        trial_model_apply(&trial->model, writes[i]);
-    }
-    insist(trial, &batch, NULL);
-}
-
-static void remove_range(struct trial *trial, const uint64_t *numbers) {
-    struct trial_write range = {.sequence = trial->last + 1,
-                                .key = (uint32_t)(numbers[0] % trial->model.keys),
-                                .size = (uint32_t)numbers[1] + (numbers[1] == 0),
-                                .range = true,
-                                .page = (uint32_t)numbers[2] - 1};
-    trial_model_apply(&trial->model, range);
-    insist(trial, NULL, &range);
-}
-
-static struct trial_write write_of(const struct trial *trial, uint64_t key, uint64_t size,
-                                   bool removed) {
-    return (struct trial_write){.sequence = trial->last + 1,
-                                .key = (uint32_t)(key % trial->model.keys),
-                                .size = removed ? 0 : (uint32_t)size,
-                                .removed = removed};
-}
-
-/* Keys of one tally: every eighth one. */
-static void write_drawn(struct trial *trial, uint64_t count, uint64_t seed) {
-    struct trial_write writes[TRIAL_BATCH_MAX];
-    struct prng prng;
-    prng_init(&prng, seed, 3);
-    uint32_t first = prng_below(&prng, trial->model.keys);
-    uint32_t taken = count < TRIAL_BATCH_MAX ? (uint32_t)count : TRIAL_BATCH_MAX;
-    for (uint32_t i = 0; i < taken; i++) {
-        uint32_t key = first % 8 + 8 * prng_below(&prng, trial->model.keys / 8 + 1);
-        key = key < trial->model.keys ? key : first;
-        uint32_t size = prng_below(&prng, (uint32_t)trial->options.values[TRIAL_VALUES] + 1);
-        writes[i] = write_of(trial, key, size, prng_chance(&prng, 1, 3));
-    }
-    write_batch(trial, writes, taken);
-}
-
 static void crash(struct trial *trial, const uint64_t *numbers) {
     enum crash_outcome outcome = (enum crash_outcome)(numbers[0] % 3);
     /* What a failed sync did not write is clean in the cache, and a crash that keeps what is dirty
@@ -283,7 +198,8 @@ static void reopen(struct trial *trial) {
     trial_take_effects(trial);
     uint32_t steps = 0;
     while (!store_is_closed(trial->store)) {
-        TRIAL_REQUIRE(trial, ++steps < STEPS_MAX && trial_step(trial), "the close never ends");
+        TRIAL_REQUIRE(trial, ++steps < TRIAL_STEPS_MAX && trial_step(trial),
+                      "the close never ends");
     }
     TRIAL_REQUIRE(trial, store_durable(trial->store) == trial->last,
                   "a clean close leaves something that is not durable");
@@ -294,12 +210,6 @@ static void reopen(struct trial *trial) {
     TRIAL_REQUIRE(trial, store_was_closed_cleanly(trial->store), "a clean close is not known");
     trial_recover(trial);
     trial_compare_all(trial);
-}
-
-static void put_expiring(struct trial *trial, const uint64_t *numbers) {
-    struct trial_write write = write_of(trial, numbers[0], numbers[1], false);
-    write.expires = trial->model.wall + numbers[2];
-    write_batch(trial, &write, 1);
 }
 
 /* A clock that is set back brings nothing back. */
@@ -314,24 +224,22 @@ static void move_clock(struct trial *trial, const uint64_t *numbers) {
 
 static void perform(struct trial *trial, const struct trial_operation *operation) {
     const uint64_t *numbers = operation->numbers;
-    struct trial_write write;
     switch (operation->kind) {
     case TRIAL_PUT:
     case TRIAL_DELETE:
-        write = write_of(trial, numbers[0], numbers[1], operation->kind == TRIAL_DELETE);
-        write_batch(trial, &write, 1);
+        trial_write_one(trial, numbers, operation->kind == TRIAL_DELETE);
         return;
     case TRIAL_EXPIRE:
-        put_expiring(trial, numbers);
+        trial_put_expiring(trial, numbers);
         return;
     case TRIAL_CLOCK:
         move_clock(trial, numbers);
         return;
     case TRIAL_BATCH:
-        write_drawn(trial, numbers[0], numbers[1]);
+        trial_write_drawn(trial, numbers[0], numbers[1]);
         return;
     case TRIAL_RANGE:
-        remove_range(trial, numbers);
+        trial_remove_range(trial, numbers);
         return;
     case TRIAL_GET:
         trial_get(trial, (uint32_t)(numbers[0] % trial->model.keys));
@@ -361,7 +269,7 @@ static void perform(struct trial *trial, const struct trial_operation *operation
         store_want_durable(trial->store, trial->last);
         return;
     case TRIAL_PUMP:
-        end_step(trial);
+        trial_end_step(trial);
         return;
     case TRIAL_STEP:
         for (uint64_t i = 0; i < numbers[0]; i++)

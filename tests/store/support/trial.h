@@ -90,6 +90,16 @@ void trial_compare_files(struct trial *trial);
 void trial_take_effects(struct trial *trial);
 
 void trial_recover(struct trial *trial);
+/* Lets the store go on after a call, and checks it. */
+void trial_end_step(struct trial *trial);
+enum { TRIAL_STEPS_MAX = 2000000 }; /* for which anything is waited for */
+
+/* trial_writes.c */
+void trial_write_one(struct trial *trial, const uint64_t *numbers, bool removed);
+void trial_put_expiring(struct trial *trial, const uint64_t *numbers);
+void trial_write_drawn(struct trial *trial, uint64_t count, uint64_t seed);
+void trial_remove_range(struct trial *trial, const uint64_t *numbers);
+
 /* trial_checkpoints.c */
 /* Every checkpoint that is listed holds what it should. */
 void trial_checkpoints_compare(struct trial *trial);
