@@ -66,8 +66,8 @@ static void strew_rubbish(struct fixture *fixture, bool removes) {
     buffer_deinit(&key);
 }
 
-/* The node finds that out by a note of its own, while its merges wait for blocks. So they fail after
- * it has taken them on. */
+/* The node finds that out by a note of its own, while its merges wait for blocks. So they fail
+ * after it has taken them on. */
 static void fill_disk(struct fixture *fixture, uint32_t node, bool is_full) {
     small_cluster_hold_files(fixture->cluster, node, FILE_TABLE, is_full);
     if (is_full)
