@@ -29,6 +29,7 @@ struct order {
     uint32_t node, weight;
     const struct scenario_cluster *cluster; /* of a keyspace: it is that number in there */
     uint32_t keyspace;
+    bool is_refused; /* the keyspace cannot have its copies: too few members are left, perhaps */
 };
 
 struct administrator {
@@ -86,12 +87,25 @@ void administrator_ask_keyspaces(struct administrator *administrator,
 const struct scenario_cluster *
 administrator_last_keyspaces(const struct administrator *administrator) {
     const struct scenario_cluster *last = NULL;
+    bool is_refused = false;
     for (uint32_t i = 0; i < administrator->done; i++) {
         const struct order *order = &administrator->orders.items[i];
-        if (order->cluster != NULL && order->keyspace + 1 == order->cluster->node.keyspace_count)
+        if (order->cluster == NULL)
+            continue;
+        is_refused = order->is_refused || (is_refused && order->keyspace > 0);
+        if (!is_refused && order->keyspace + 1 == order->cluster->node.keyspace_count)
             last = order->cluster;
     }
     return last;
+}
+
+/* Whether the keyspace has, or is getting, the copies that the order asks for. */
+static bool has_copies(const struct cluster_map *map, const struct order *order) {
+    struct map_keyspace wished = promises_for_map(&order->cluster->keyspaces[order->keyspace]);
+    uint32_t count;
+    const struct map_keyspace *targets = map_target_keyspaces(cluster_map_contents(map), &count);
+    const struct map_keyspace *found = map_keyspace_of(targets, count, wished.prefix);
+    return found->n == wished.n && centres_equal(&found->centres, &wished.centres);
 }
 
 /* `map` is the one that has what the present order asked for, or one that refuses it for good. */
@@ -204,7 +218,7 @@ static struct cluster_map *end_plan(const struct cluster_map *map) {
  * the rules refuse has been carried out before its answer got lost, or never can be; but a node
  * that lags behind shows an old map, which refuses for reasons of its own. */
 static struct cluster_map *stage(struct administrator *administrator, struct bytes bytes) {
-    const struct order *order = &administrator->orders.items[administrator->done];
+    struct order *order = &administrator->orders.items[administrator->done];
     struct buffer problem = {0};
     struct cluster_map *map = cluster_map_decode(bytes, &problem), *next = NULL;
     struct buffer addresses = {0};
@@ -214,8 +228,10 @@ static struct cluster_map *stage(struct administrator *administrator, struct byt
     administrator->state = now->staged_count > 0 ? ENDING_PLAN : STAGING;
     if (!now->is_joint || order->kind == MAP_GIVE_UP)
         next = now->staged_count > 0 ? end_plan(map) : cluster_map_stage(map, &change, &problem);
-    if (problem.size > 0 && roll_is_current(administrator->roll, map))
+    if (problem.size > 0 && roll_is_current(administrator->roll, map)) {
+        order->is_refused = order->kind == MAP_KEYSPACE && !has_copies(map, order);
         note_done(administrator, map);
+    }
     cluster_map_destroy(map);
     buffer_deinit(&addresses);
     buffer_deinit(&problem);

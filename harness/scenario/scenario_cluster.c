@@ -171,6 +171,7 @@ struct keyspace_config scenario_least_keyspace(const struct scenario *scenario, 
         least.w = other->w < least.w ? other->w : least.w;
         least.dw = other->dw < least.dw ? other->dw : least.dw;
         least.n = other->n > least.n ? other->n : least.n;
+        least.r_place = other->r_place == QUORUM_LOCAL ? QUORUM_LOCAL : least.r_place;
         least.sloppy |= other->sloppy;
         least.strict &= other->strict;
     }
