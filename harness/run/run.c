@@ -205,6 +205,14 @@ static void fill_result(const struct run *run, struct run_result *result) {
     snprintf(result->sentence, sizeof result->sentence, "%s", verdict->sentence);
 }
 
+/* A release build checks a node only now and then, and in a short run never. */
+static void check_nodes(const struct run *run) {
+    for (uint32_t i = 0; i < run->scenario->cluster.node_count; i++) {
+        if (run->nodes[i].node != NULL)
+            node_check(run->nodes[i].node);
+    }
+}
+
 void run_execute(struct run *run, struct instant until, struct run_result *result) {
     *result = (struct run_result){.status = RUN_PASSED};
     bool whole = run_workload(run, until);
@@ -215,6 +223,8 @@ void run_execute(struct run *run, struct instant until, struct run_result *resul
     run_finish_figures(run);
     if (whole)
         run_judge(run);
+    if (whole && !run->history->verdict.failed)
+        check_nodes(run);
     if (!whole && !run->history->verdict.failed)
         result->status = RUN_CUT_SHORT;
     else if (!run->history->verdict.failed)
