@@ -1,6 +1,7 @@
 #include "harness/shrink/shrink.h"
 
 #include "harness/shrink/written_run.h"
+#include "server/yaml/config_reader.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -72,6 +73,12 @@ static bool is_the_failure(const struct shrinking *shrinking, const struct outco
     return outcome->fails && reason_equals(&outcome->reason, &shrinking->outcome.reason);
 }
 
+bool shrink_fails_alike(struct shrinking *shrinking, const struct tree *tree,
+                        struct outcome *outcome) {
+    run_tree(shrinking, tree, 0, outcome);
+    return is_the_failure(shrinking, outcome);
+}
+
 /* How many slightly different worlds are asked: the less is left, the more, so that the way
  * there is not barred to a rare failure. First a node's steps take 1 us more, then there is
  * another seed too. */
@@ -94,16 +101,24 @@ static uint32_t count_held(struct shrinking *shrinking, const struct tree *tree,
     return held;
 }
 
-static bool others_pass(const struct shrinking *shrinking, const struct tree *tree) {
+/* A limit that was fitted to one run may be kept by luck, so there other seeds must pass too. */
+static bool others_pass(struct shrinking *shrinking, const struct tree *tree) {
     if (shrinking->passes_with == NULL)
         return true;
     struct buffer text = {0};
     tree_write(tree, &text);
+    /* The other build would not read so much. It is asked when less is left. */
+    if (text.size > CONFIG_FILE_BYTES_MAX) {
+        buffer_deinit(&text);
+        return true;
+    }
     FILE *stream = fopen(shrinking->path, "w");
     bool written = stream != NULL && fwrite(text.data, 1, text.size, stream) == text.size;
     written = stream != NULL && fclose(stream) == 0 && written;
     buffer_deinit(&text);
-    return written && trial_passes_with(shrinking->passes_with, shrinking->path, shrinking->seed);
+    uint32_t seeds = shrink_limit_moves(shrinking) && count_asked(tree) > 0 ? 1 + SHRINK_WORLDS : 1;
+    return written && trial_passes_with(shrinking->passes_with, shrinking->path, shrinking->seed,
+                                        seeds, &shrinking->cpu_nanoseconds);
 }
 
 /* An empty part says nothing; and clients for whom no operation is written out would draw some. */
@@ -120,16 +135,19 @@ static void tidy(struct tree *tree) {
 bool shrink_try(struct shrinking *shrinking, struct tree *changed) {
     struct outcome outcome;
     tidy(changed);
-    run_tree(shrinking, changed, 0, &outcome);
     uint32_t held = 0;
-    bool kept = is_the_failure(shrinking, &outcome);
+    bool kept = shrink_limit_moves(shrinking)
+                    ? shrink_fit_limit(shrinking, changed) && others_pass(shrinking, changed) &&
+                          shrink_fails_alike(shrinking, changed, &outcome)
+                    : shrink_fails_alike(shrinking, changed, &outcome) &&
+                          (!shrinking->asks_others || others_pass(shrinking, changed));
     if (kept) {
         uint32_t asked = count_asked(changed);
         uint32_t wanted = shrinking->held < asked ? shrinking->held : asked;
         held = count_held(shrinking, changed, asked, wanted);
         kept = held >= wanted;
     }
-    if (!kept || (shrinking->asks_others && !others_pass(shrinking, changed))) {
+    if (!kept) {
         tree_free(changed);
         return false;
     }
@@ -200,6 +218,19 @@ void shrink_end(struct shrinking *shrinking) {
 
 /* --- from a run to a case --------------------------------------------------------------------- */
 
+/* Written out, a run draws other latencies, and may pass. Other seeds of a cheap run are soon tried.
+ * For a costly one guesses are the better way. */
+static void take_written(struct shrinking *shrinking, struct tree *written) {
+    uint64_t cost = shrinking->outcome.cpu_nanoseconds;
+    uint64_t share = shrinking->cpu_seconds_max * SECOND / 8;
+    if (cost > COSTLY_NANOSECONDS && (shrink_guess(shrinking, written, 4 * cost, 0) ||
+                                      shrink_try(shrinking, tree_copy(written)) ||
+                                      shrink_guess(shrinking, written, share, share)))
+        tree_free(written);
+    else
+        (void)shrink_try_seeds(shrinking, written, SEEDS_TRIED);
+}
+
 bool shrink_begin(struct shrinking *shrinking, const struct scenario *scenario) {
     struct outcome *outcome = &shrinking->outcome;
     snprintf(shrinking->path, sizeof shrinking->path, "/tmp/dunlin-case-%d.yaml", (int)getpid());
@@ -208,16 +239,17 @@ bool shrink_begin(struct shrinking *shrinking, const struct scenario *scenario) 
     run_text(shrinking, buffer_bytes(&scenario->text), 0, outcome);
     if (!outcome->fails)
         return false;
+    shrinking->first = outcome->excess;
     struct instant end = outcome->reason.is_check ? INSTANT_NEVER : outcome->result.ended;
     struct tree *written =
         written_run(scenario, shrinking->seed, trial_operations(shrinking->laboratory), end);
     shrinking->before = size_of(written, outcome);
     shrink_drop_other_limits(shrinking, written);
-    bool is_costly = outcome->cpu_nanoseconds > COSTLY_NANOSECONDS;
-    if (is_costly && shrink_guess(shrinking, written, 4 * outcome->cpu_nanoseconds, 0))
-        tree_free(written);
-    else
-        (void)shrink_try_seeds(shrinking, written, SEEDS_TRIED);
+    /* What the other build fails from the start, no pass can mend. */
+    shrinking->asks_others = true;
+    take_written(shrinking, written);
+    /* A sound cluster, too, breaks a limit in many a run that it was not made for. */
+    shrinking->asks_others = shrink_is_about_a_limit(shrinking);
     return true;
 }
 
@@ -258,19 +290,18 @@ void shrink_go_back(struct shrinking *shrinking, const struct shrink_stand *stan
     shrinking->held = stand->held;
 }
 
-/* To ask the other build takes longer than a trial. So it is asked after a pass; when it fails
- * too, the pass is done again from where it began, and the other build is asked at each step. */
+/* To ask the other build takes longer than a trial. So it is asked after a pass. When it fails too,
+ * the pass is done again from where it began, and from then on it is asked at each step. */
 static void run_pass(struct shrinking *shrinking, void (*pass)(struct shrinking *)) {
     struct shrink_stand before = shrink_stand(shrinking);
     pass(shrinking);
-    if (others_pass(shrinking, shrinking->tree)) {
+    if (shrinking->asks_others || others_pass(shrinking, shrinking->tree)) {
         tree_free(before.tree);
         return;
     }
     shrink_go_back(shrinking, &before);
     shrinking->asks_others = true;
     pass(shrinking);
-    shrinking->asks_others = false;
 }
 
 /* Fewer go more cheaply one by one. */
@@ -285,7 +316,7 @@ void shrink(struct shrinking *shrinking) {
                                                          shrink_coarsely,
                                                          guess_where_many_are_left,
                                                          shrink_by_longer_latencies,
-                                                         shrink_by_larger_values,
+                                                         shrink_by_levers,
                                                          shrink_parts,
                                                          shrink_by_guesses,
                                                          shrink_by_other_seeds,
@@ -293,7 +324,8 @@ void shrink(struct shrinking *shrinking) {
                                                          shrink_clients,
                                                          shrink_nodes,
                                                          shrink_settings,
-                                                         shrink_waiting};
+                                                         shrink_waiting,
+                                                         shrink_steady};
     size_t size = SIZE_MAX;
     while (text_size(shrinking) < size && !shrink_is_over(shrinking)) {
         size = text_size(shrinking);

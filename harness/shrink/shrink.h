@@ -24,9 +24,9 @@ enum { SHRINK_WORLDS = 2 };
 /* Other seeds that are tried when a host has gone. */
 enum { SHRINK_SEEDS = 8 };
 
-/* With no more than a few operations, no costly way to take some away is tried. Many go in large
- * shares before they are tried one by one. */
-enum { SHRINK_OPERATIONS_FEW = 10, SHRINK_OPERATIONS_MANY = 40 };
+/* With no more than a few operations, no costly way to take some away is tried, and with a handful
+ * nothing is guessed. Many go in large shares before they are tried one by one. */
+enum { SHRINK_OPERATIONS_HANDFUL = 4, SHRINK_OPERATIONS_FEW = 10, SHRINK_OPERATIONS_MANY = 40 };
 
 /* What a run consists of. */
 struct run_size {
@@ -43,6 +43,7 @@ struct shrinking {
     struct outcome outcome; /* of the tree as it is */
     uint32_t held;          /* how many small changes leave it failing */
     struct run_size before;
+    struct excess first; /* of the first run */
     struct laboratory *laboratory;
     bool asks_others; /* the other build, at each step */
     uint64_t runs, cpu_nanoseconds;
@@ -61,6 +62,9 @@ bool shrink_try(struct shrinking *shrinking, struct tree *changed);
 /* With another host, or without what drew before, the world draws other things. So what hangs on
  * chance may need another seed: tries 1 to `seeds` as well. */
 bool shrink_try_seeds(struct shrinking *shrinking, struct tree *changed, uint64_t seeds);
+/* Runs the tree, and keeps nothing. */
+bool shrink_fails_alike(struct shrinking *shrinking, const struct tree *tree,
+                        struct outcome *outcome);
 bool shrink_is_over(const struct shrinking *shrinking);
 
 /* A copy of the search, to undo an attempt. The caller goes back to it, or frees its tree. */
@@ -81,8 +85,10 @@ void shrink_times(struct shrinking *shrinking);    /* shorter and rounder (shrin
 void shrink_waiting(struct shrinking *shrinking);  /* an entry less, at another time */
 /* The world draws no latencies any more (shrink_chance.c). */
 void shrink_chance(struct shrinking *shrinking);
+/* A case that hangs on its seed or on the speed of its nodes is made to hang on less. */
+void shrink_steady(struct shrinking *shrinking);
 /* Where many operations are left (shrink_detours.c). */
-void shrink_by_larger_values(struct shrinking *shrinking);
+void shrink_by_levers(struct shrinking *shrinking);
 void shrink_by_longer_latencies(struct shrinking *shrinking);
 /* Large shares of the operations (shrink_coarsely.c); the second asks many other seeds. */
 void shrink_coarsely(struct shrinking *shrinking);
@@ -94,8 +100,10 @@ void shrink_long_gaps(struct shrinking *shrinking);
 
 /* A few operations, drawn from many (shrink_guesses.c). */
 void shrink_by_guesses(struct shrinking *shrinking);
+/* Until one guess holds, for so long at most. */
+bool shrink_guess_anew(struct shrinking *shrinking, uint64_t nanoseconds);
 /* `written` is the last trial, written out. So many nanoseconds go to guesses that leave the world
- * as it is, and then to bold ones, with larger values and longer latencies. */
+ * as it is, and then to bold ones, which pull levers. */
 bool shrink_guess(struct shrinking *shrinking, const struct tree *written, uint64_t mild,
                   uint64_t bold);
 /* Runs the tree, and returns a copy whose operations have the times at which they began. */
@@ -103,12 +111,40 @@ struct tree *shrink_write_anew(struct shrinking *shrinking);
 
 /* --- changes of a tree that is not tried yet -------------------------------------------------- */
 
-/* Of the limits of figures only the one that is broken stays. */
-void shrink_drop_other_limits(const struct shrinking *shrinking, struct tree *tree);
-void shrink_enlarge_values(struct tree *tree, uint32_t factor);
+/* What lets each operation weigh more (shrink_levers.c). */
+enum lever {
+    LEVER_VALUES,        /* larger ones */
+    LEVER_STORE,         /* smaller memtables, caches and blocks */
+    LEVER_REQUESTS,      /* fewer may be under way */
+    LEVER_PARTITIONS,    /* fewer */
+    LEVER_READS,         /* slower ones, of the disks */
+    LEVER_WRITES,        /* the same */
+    LEVER_SYNCS,         /* the same */
+    LEVER_LINKS,         /* slower ones */
+    LEVER_SYNC_INTERVAL, /* a longer one */
+    LEVER_TIMEOUT,       /* a shorter one, of requests */
+    LEVER_SAMPLES,       /* the harness looks at replicas more often */
+    LEVER_COUNT
+};
+/* The factor is a power of two. False: this lever changes nothing here. */
+bool shrink_pull(const struct shrinking *shrinking, struct tree *tree, enum lever lever,
+                 uint32_t factor);
+
 /* One latency is always a part of the longest that it draws. False: it draws none. */
 enum { SHRINK_LATENCIES = 4 };
 bool shrink_prolong_latency(struct tree *tree, uint32_t which, uint64_t part);
+
+/* --- a limit of a figure (shrink_limit.c) ----------------------------------------------------- */
+
+bool shrink_is_about_a_limit(const struct shrinking *shrinking);
+/* Of the limits of figures only the bound that is broken stays. */
+void shrink_drop_other_limits(const struct shrinking *shrinking, struct tree *tree);
+/* Whether each tree that is tried gets a limit of its own. */
+bool shrink_limit_moves(const struct shrinking *shrinking);
+/* Runs the tree, and gives it a limit that it breaks. False: there is none. */
+bool shrink_fit_limit(struct shrinking *shrinking, struct tree *tree);
+
+/* --- words ------------------------------------------------------------------------------------ */
 
 /* Whether the text has this word. */
 bool shrink_says(const char *text, const char *word);

@@ -55,9 +55,14 @@ static bool try_divisions(struct shrinking *shrinking, uint64_t seeds) {
     return false;
 }
 
+/* Other seeds make the divisions several times as costly. So guesses come between, and get twice
+ * the time that the divisions took. */
 static bool divide(struct shrinking *shrinking, uint64_t left, uint64_t seeds) {
+    uint64_t begun = shrinking->cpu_nanoseconds;
     return shrink_size(shrinking).operations > left &&
-           (try_divisions(shrinking, 0) || try_divisions(shrinking, SEEDS_FEW) ||
+           (try_divisions(shrinking, 0) ||
+            shrink_guess_anew(shrinking, 2 * (shrinking->cpu_nanoseconds - begun)) ||
+            try_divisions(shrinking, SEEDS_FEW) ||
             (seeds > SEEDS_FEW && try_divisions(shrinking, seeds)));
 }
 

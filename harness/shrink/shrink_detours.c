@@ -1,11 +1,10 @@
 /* Makes the rule of what is rare. A failure that needs a full disk or a rare draw keeps many
- * operations; with larger values or longer latencies a few of them do. */
+ * operations; with less room, larger values or longer latencies a few of them do. */
 #include "engine/base/quantity.h"
 #include "harness/shrink/shrink.h"
 #include "harness/shrink/written_run.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 
 /* Keeps the changed tree only when operations can go afterwards. */
 static void try_detour(struct shrinking *shrinking, struct tree *changed, uint64_t seeds) {
@@ -26,27 +25,20 @@ static void try_detour(struct shrinking *shrinking, struct tree *changed, uint64
         shrink_go_back(shrinking, &before);
 }
 
-/* --- larger values ---------------------------------------------------------------------------- */
+/* --- levers ----------------------------------------------------------------------------------- */
 
-void shrink_enlarge_values(struct tree *tree, uint32_t factor) {
-    const struct tree *operations = tree_find(tree, "operations");
-    for (uint32_t i = 0; operations != NULL && i < operations->count; i++) {
-        struct tree *operation = operations->children[i];
-        const char *before = tree_text(operation, "size");
-        char size[24];
-        snprintf(size, sizeof size, "%llu",
-                 (before == NULL ? 100 : strtoull(before, NULL, 10)) * factor);
-        if (tree_text(operation, "put") != NULL || tree_text(operation, "set") != NULL)
-            tree_set(operation, "size", size);
-    }
-}
-
-/* What needs a full disk or a flush needs many writes, or a few large ones. */
-void shrink_by_larger_values(struct shrinking *shrinking) {
-    for (uint32_t factor = 64; factor > 1; factor /= 4) {
-        struct tree *changed = tree_copy(shrinking->tree);
-        shrink_enlarge_values(changed, factor);
-        try_detour(shrinking, changed, 0);
+/* What needs a flush or a full queue needs many writes, or less room, or a few large ones. Less room
+ * comes first: large values make each trial slow. */
+void shrink_by_levers(struct shrinking *shrinking) {
+    static const enum lever LEVERS[] = {LEVER_REQUESTS, LEVER_STORE, LEVER_VALUES};
+    for (size_t i = 0; i < sizeof LEVERS / sizeof LEVERS[0]; i++) {
+        for (uint32_t factor = 64; factor > 1; factor /= 4) {
+            struct tree *changed = tree_copy(shrinking->tree);
+            if (shrink_pull(shrinking, changed, LEVERS[i], factor))
+                try_detour(shrinking, changed, 0);
+            else
+                tree_free(changed);
+        }
     }
 }
 

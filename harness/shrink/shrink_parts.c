@@ -138,18 +138,6 @@ void shrink_faults(struct shrinking *shrinking) {
     reduce_list(shrinking, "faults", NULL);
 }
 
-/* A limit that asks for so many operations would be broken first, and hide the failure. */
-void shrink_drop_other_limits(const struct shrinking *shrinking, struct tree *tree) {
-    struct tree *limits = tree_find(tree, "expect.figures");
-    const struct reason *reason = &shrinking->outcome.reason;
-    for (uint32_t i = limits == NULL ? 0 : limits->count; i-- > 0;) {
-        const char *figure = tree_text(limits->children[i], "figure");
-        struct bytes broken = bytes_of(reason->what, strcspn(reason->what, " "));
-        if (reason->is_check || !bytes_equal(broken, bytes_of_text(figure)))
-            tree_remove(limits, i);
-    }
-}
-
 void shrink_parts(struct shrinking *shrinking) {
     shrink_to_named_keys(shrinking, 0);
     reduce_list(shrinking, "operations", key_of);

@@ -73,9 +73,15 @@ static void note_reason(struct outcome *outcome) {
     outcome->fails = result->status == RUN_FAILED || result->status == RUN_NOT_CONVERGED;
     outcome->reason.oracle = result->oracle;
     memcpy(outcome->sentence, result->sentence, sizeof outcome->sentence);
-    if (outcome->fails && result->oracle == ORACLE_FIGURES)
-        snprintf(outcome->reason.what, REASON_MAX, "%.*s %s", (int)strcspn(result->sentence, " "),
-                 result->sentence, strstr(result->sentence, "at least") != NULL ? "least" : "most");
+    if (!outcome->fails || result->oracle != ORACLE_FIGURES)
+        return;
+    const char *figure = strstr(result->sentence, " is ");
+    const char *most = strstr(result->sentence, "at most ");
+    snprintf(outcome->reason.what, REASON_MAX, "%.*s %s", (int)strcspn(result->sentence, " "),
+             result->sentence, most == NULL ? "least" : "most");
+    if (figure != NULL && most != NULL)
+        outcome->excess = (struct excess){.figure = strtoull(figure + strlen(" is "), NULL, 10),
+                                          .limit = strtoull(most + strlen("at most "), NULL, 10)};
 }
 
 /* The child's part. */
@@ -133,6 +139,11 @@ static void begin_child(struct laboratory *laboratory) {
     child_at_work = laboratory->child;
 }
 
+static uint64_t cpu_of(const struct rusage *usage) {
+    return (uint64_t)(usage->ru_utime.tv_sec + usage->ru_stime.tv_sec) * 1000000000u +
+           (uint64_t)(usage->ru_utime.tv_usec + usage->ru_stime.tv_usec) * 1000u;
+}
+
 static int end_child(struct laboratory *laboratory, uint64_t *cpu) {
     struct rusage usage = {0};
     int status = 0;
@@ -140,8 +151,7 @@ static int end_child(struct laboratory *laboratory, uint64_t *cpu) {
     close(laboratory->channel);
     CHECK(wait4(laboratory->child, &status, 0, &usage) == laboratory->child);
     laboratory->child = 0;
-    *cpu = (uint64_t)(usage.ru_utime.tv_sec + usage.ru_stime.tv_sec) * 1000000000u +
-           (uint64_t)(usage.ru_utime.tv_usec + usage.ru_stime.tv_usec) * 1000u;
+    *cpu = cpu_of(&usage);
     return status;
 }
 
@@ -221,11 +231,14 @@ const char *reason_name(const struct reason *reason) {
     return reason->is_check ? "a check of the engine" : oracle_name(reason->oracle);
 }
 
-bool trial_passes_with(const char *program, const char *path, uint64_t seed) {
-    char number[24];
-    snprintf(number, sizeof number, "%llu", (unsigned long long)seed);
-    const char *const words[] = {program,  "run", path,      "--seed", number,
-                                 "--jobs", "1",   "--quiet", NULL};
+bool trial_passes_with(const char *program, const char *path, uint64_t seed, uint32_t seeds,
+                       uint64_t *cpu) {
+    char range[48];
+    snprintf(range, sizeof range, "%llu..%llu", (unsigned long long)seed,
+             (unsigned long long)(seed + seeds - 1));
+    const char *const words[] = {program,  "run", path,      "--seeds",     range,
+                                 "--jobs", "1",   "--quiet", "--fail-fast", NULL};
+    struct rusage usage = {0};
     posix_spawn_file_actions_t actions;
     pid_t child;
     int status = -1;
@@ -235,6 +248,7 @@ bool trial_passes_with(const char *program, const char *path, uint64_t seed) {
     bool begun =
         posix_spawn(&child, program, &actions, NULL, (char **)(uintptr_t)words, environ) == 0;
     posix_spawn_file_actions_destroy(&actions);
-    return begun && waitpid(child, &status, 0) == child && WIFEXITED(status) &&
-           WEXITSTATUS(status) == EXIT_PASSED;
+    bool ended = begun && wait4(child, &status, 0, &usage) == child;
+    *cpu += cpu_of(&usage);
+    return ended && WIFEXITED(status) && WEXITSTATUS(status) == EXIT_PASSED;
 }

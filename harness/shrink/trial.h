@@ -38,10 +38,16 @@ struct reason {
     char what[REASON_MAX]; /* which check, or which figure; else empty */
 };
 
+/* A figure, and the limit that it breaks. */
+struct excess {
+    uint64_t figure, limit;
+};
+
 struct outcome {
     bool is_scenario; /* false: the text is none, `sentence` says why */
     bool fails;
     struct reason reason;
+    struct excess excess;     /* of a figure that is too high; else zero */
     struct run_result result; /* of a run that broke no check */
     char sentence[1024];
     uint64_t cpu_nanoseconds;
@@ -64,7 +70,9 @@ const struct written_operations *trial_operations(const struct laboratory *labor
 bool reason_equals(const struct reason *left, const struct reason *right);
 const char *reason_name(const struct reason *reason);
 
-/* Whether another build of dunlin-sim passes this file with this seed. */
-bool trial_passes_with(const char *program, const char *path, uint64_t seed);
+/* Whether another build of dunlin-sim passes this file with so many seeds from this one on. Adds the
+ * processor time that it took to `cpu`. */
+bool trial_passes_with(const char *program, const char *path, uint64_t seed, uint32_t seeds,
+                       uint64_t *cpu);
 
 #endif

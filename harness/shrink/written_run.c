@@ -24,7 +24,7 @@ uint64_t tree_nanoseconds(const struct tree *tree, const char *key) {
     return time.nanoseconds;
 }
 
-static void set_number(struct tree *tree, const char *key, uint64_t number) {
+void tree_set_number(struct tree *tree, const char *key, uint64_t number) {
     char text[24];
     snprintf(text, sizeof text, "%llu", (unsigned long long)number);
     tree_set(tree, key, text);
@@ -37,7 +37,7 @@ static void write_clients(const struct scenario *scenario, const struct tree *fr
     for (uint32_t i = 0; i < scenario->group_count; i++) {
         struct tree *group = tree_new(TREE_MAPPING, NULL, NULL);
         tree_set(group, "name", scenario->groups[i].name);
-        set_number(group, "count", scenario->groups[i].count);
+        tree_set_number(group, "count", scenario->groups[i].count);
         for (size_t j = 0; j < sizeof KEPT / sizeof KEPT[0]; j++) {
             const struct tree *kept = tree_find(from->children[i], KEPT[j]);
             if (kept != NULL)
@@ -66,7 +66,7 @@ static struct tree *write_operation(const struct scenario *scenario,
              operation->key);
     tree_set(tree, ACTION_WORDS[operation->action], key);
     if (operation->value_size > 0)
-        set_number(tree, "size", operation->value_size);
+        tree_set_number(tree, "size", operation->value_size);
     return tree;
 }
 

@@ -27,6 +27,7 @@ struct schedule;
 void write_faults(const struct scenario *scenario, const struct tree *faults,
                   const struct schedule *schedule, struct instant end, struct tree *to);
 
+void tree_set_number(struct tree *tree, const char *key, uint64_t number);
 /* Puts a duration, as short as it can be written. */
 void tree_set_duration(struct tree *tree, const char *key, struct duration duration);
 /* Of the duration under a key; 0 when there is none. */

@@ -7,8 +7,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-enum { FILE_BYTES_MAX = 1 << 20 };
-
 /* libcyaml tells what is wrong, and where, through its log only:
  *
  *     Load: Unexpected key: q                     the sentence
@@ -135,13 +133,14 @@ bool config_read_text(const char *path, struct buffer *text, struct config_probl
     size_t got = 0;
     errno = stream == NULL ? errno : 0;
     if (stream != NULL) {
-        got = fread(buffer_reserve(text, FILE_BYTES_MAX + 1), 1, FILE_BYTES_MAX + 1, stream);
+        got = fread(buffer_reserve(text, CONFIG_FILE_BYTES_MAX + 1), 1, CONFIG_FILE_BYTES_MAX + 1,
+                    stream);
         if (ferror(stream) == 0)
             errno = 0;
         fclose(stream);
     }
     text->size = got;
-    if (errno == 0 && got <= FILE_BYTES_MAX)
+    if (errno == 0 && got <= CONFIG_FILE_BYTES_MAX)
         return true;
     problem->found = true;
     problem->line = 1;

@@ -15,6 +15,9 @@
 
 #include <cyaml/cyaml.h>
 
+/* A larger file is not read. */
+enum { CONFIG_FILE_BYTES_MAX = 1 << 20 };
+
 enum { CONFIG_TEXT_MAX = 4096 };
 
 /* Fields that may be left out: their pointers are null then. */
