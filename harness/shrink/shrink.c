@@ -121,6 +121,29 @@ static bool others_pass(struct shrinking *shrinking, const struct tree *tree) {
                                         seeds, &shrinking->cpu_nanoseconds);
 }
 
+static void add_reach(struct tree *tree, enum figure figure, uint64_t least) {
+    struct tree *reach = tree_new(TREE_MAPPING, NULL, NULL);
+    char number[24];
+    snprintf(number, sizeof number, "%llu", (unsigned long long)least);
+    tree_set(reach, "figure", figure_name(figure));
+    tree_set(reach, "at_least", number);
+    if (tree_find(tree, "reaches") == NULL)
+        tree_append(tree, tree_new(TREE_LIST, "reaches", NULL));
+    tree_append(tree_find(tree, "reaches"), reach);
+}
+
+/* A build that answers no read keeps to any limit on the time of reads. So it must answer as many
+ * requests as the run that broke the limit. */
+static bool others_keep_to_limit(struct shrinking *shrinking, const struct tree *tree,
+                                 const struct outcome *outcome) {
+    struct tree *asked = tree_copy(tree);
+    add_reach(asked, FIGURE_READS, outcome->result.figures[FIGURE_READS]);
+    add_reach(asked, FIGURE_WRITES, outcome->result.figures[FIGURE_WRITES]);
+    bool keeps = others_pass(shrinking, asked);
+    tree_free(asked);
+    return keeps;
+}
+
 /* An empty part says nothing; and clients for whom no operation is written out would draw some. */
 static void tidy(struct tree *tree) {
     if (entries_under(tree, "operations") == 0)
@@ -137,7 +160,8 @@ bool shrink_try(struct shrinking *shrinking, struct tree *changed) {
     tidy(changed);
     uint32_t held = 0;
     bool kept = shrink_limit_moves(shrinking)
-                    ? shrink_fit_limit(shrinking, changed) && others_pass(shrinking, changed) &&
+                    ? shrink_fit_limit(shrinking, changed, &outcome) &&
+                          others_keep_to_limit(shrinking, changed, &outcome) &&
                           shrink_fails_alike(shrinking, changed, &outcome)
                     : shrink_fails_alike(shrinking, changed, &outcome) &&
                           (!shrinking->asks_others || others_pass(shrinking, changed));
@@ -178,17 +202,6 @@ bool shrink_is_over(const struct shrinking *shrinking) {
 
 /* --- what the case is about ------------------------------------------------------------------- */
 
-static void add_reach(struct tree *tree, enum figure figure, uint64_t least) {
-    struct tree *reach = tree_new(TREE_MAPPING, NULL, NULL);
-    char number[24];
-    snprintf(number, sizeof number, "%llu", (unsigned long long)least);
-    tree_set(reach, "figure", figure_name(figure));
-    tree_set(reach, "at_least", number);
-    if (tree_find(tree, "reaches") == NULL)
-        tree_append(tree, tree_new(TREE_LIST, "reaches", NULL));
-    tree_append(tree_find(tree, "reaches"), reach);
-}
-
 /* What the run must do again for a pass to mean anything: which of the cluster's mechanisms
  * were at work. An engine without the bug may do less of it, or nothing. Another build can tell
  * how much. */
@@ -198,7 +211,9 @@ static void note_reaches(struct shrinking *shrinking) {
     const uint64_t *figures = shrinking->outcome.result.figures;
     for (size_t i = 0; i < sizeof NOTICED / sizeof NOTICED[0]; i++) {
         uint64_t value = figures[NOTICED[i]];
-        uint64_t least = shrinking->passes_with == NULL && value > 1 ? 1 : value;
+        /* With a small memtable any other record of the engine changes the number of flushes. */
+        bool is_exact = shrinking->passes_with != NULL && NOTICED[i] != FIGURE_FLUSHES;
+        uint64_t least = !is_exact && value > 1 ? 1 : value;
         for (bool noted = false; !noted && least > 0; least = least > 1 ? 1 : 0) {
             struct tree *tree = tree_copy(shrinking->tree);
             add_reach(tree, NOTICED[i], least);
@@ -218,8 +233,8 @@ void shrink_end(struct shrinking *shrinking) {
 
 /* --- from a run to a case --------------------------------------------------------------------- */
 
-/* Written out, a run draws other latencies, and may pass. Other seeds of a cheap run are soon tried.
- * For a costly one guesses are the better way. */
+/* Written out, a run draws other latencies, and may pass. Other seeds of a cheap run are soon
+ * tried. For a costly one guesses are the better way. */
 static void take_written(struct shrinking *shrinking, struct tree *written) {
     uint64_t cost = shrinking->outcome.cpu_nanoseconds;
     uint64_t share = shrinking->cpu_seconds_max * SECOND / 8;
@@ -324,8 +339,7 @@ void shrink(struct shrinking *shrinking) {
                                                          shrink_clients,
                                                          shrink_nodes,
                                                          shrink_settings,
-                                                         shrink_waiting,
-                                                         shrink_steady};
+                                                         shrink_waiting};
     size_t size = SIZE_MAX;
     while (text_size(shrinking) < size && !shrink_is_over(shrinking)) {
         size = text_size(shrinking);

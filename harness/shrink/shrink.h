@@ -85,8 +85,6 @@ void shrink_times(struct shrinking *shrinking);    /* shorter and rounder (shrin
 void shrink_waiting(struct shrinking *shrinking);  /* an entry less, at another time */
 /* The world draws no latencies any more (shrink_chance.c). */
 void shrink_chance(struct shrinking *shrinking);
-/* A case that hangs on its seed or on the speed of its nodes is made to hang on less. */
-void shrink_steady(struct shrinking *shrinking);
 /* Where many operations are left (shrink_detours.c). */
 void shrink_by_levers(struct shrinking *shrinking);
 void shrink_by_longer_latencies(struct shrinking *shrinking);
@@ -142,7 +140,7 @@ void shrink_drop_other_limits(const struct shrinking *shrinking, struct tree *tr
 /* Whether each tree that is tried gets a limit of its own. */
 bool shrink_limit_moves(const struct shrinking *shrinking);
 /* Runs the tree, and gives it a limit that it breaks. False: there is none. */
-bool shrink_fit_limit(struct shrinking *shrinking, struct tree *tree);
+bool shrink_fit_limit(struct shrinking *shrinking, struct tree *tree, struct outcome *outcome);
 
 /* --- words ------------------------------------------------------------------------------------ */
 

@@ -1,7 +1,6 @@
 /* Writes out what the world would draw: constants in the place of latencies, and crashes that leave
  * nothing to chance. */
 #include "harness/shrink/shrink.h"
-#include "harness/shrink/written_run.h"
 
 #include <stdio.h>
 
@@ -95,28 +94,4 @@ void shrink_chance(struct shrinking *shrinking) {
     for (size_t i = 0; i < PART_COUNT && !is_calm; i++)
         (void)try_calm(shrinking, &CALM[1], &PARTS[i], 1);
     try_first_seed(shrinking);
-}
-
-/* --- steadiness ------------------------------------------------------------------------------- */
-
-/* Keeps the tree only when it fails in more of the slightly different worlds. */
-static bool try_steadier(struct shrinking *shrinking, struct tree *changed) {
-    shrinking->held++;
-    bool kept = shrink_try_seeds(shrinking, changed, SHRINK_SEEDS);
-    shrinking->held -= !kept;
-    return kept;
-}
-
-/* Times were cut for as long as the run failed, so a case may end just when it has to. */
-void shrink_steady(struct shrinking *shrinking) {
-    static const uint64_t MORE_MILLISECONDS[] = {0, 100, 1000};
-    for (size_t i = 0; i < sizeof MORE_MILLISECONDS / sizeof MORE_MILLISECONDS[0]; i++) {
-        if (shrinking->held == SHRINK_WORLDS || shrink_is_over(shrinking) ||
-            shrink_size(shrinking).operations > SHRINK_OPERATIONS_FEW)
-            return;
-        struct tree *longer = tree_copy(shrinking->tree);
-        uint64_t duration = tree_nanoseconds(longer, "duration") + MORE_MILLISECONDS[i] * 1000000;
-        tree_set_duration(longer, "duration", (struct duration){duration});
-        (void)try_steadier(shrinking, longer);
-    }
 }

@@ -27,8 +27,8 @@ static void try_detour(struct shrinking *shrinking, struct tree *changed, uint64
 
 /* --- levers ----------------------------------------------------------------------------------- */
 
-/* What needs a flush or a full queue needs many writes, or less room, or a few large ones. Less room
- * comes first: large values make each trial slow. */
+/* What needs a flush or a full queue needs many writes, or less room, or a few large ones. Less
+ * room comes first: large values make each trial slow. */
 void shrink_by_levers(struct shrinking *shrinking) {
     static const enum lever LEVERS[] = {LEVER_REQUESTS, LEVER_STORE, LEVER_VALUES};
     for (size_t i = 0; i < sizeof LEVERS / sizeof LEVERS[0]; i++) {

@@ -139,7 +139,8 @@ static void shift_fault(struct guessing *guessing, struct tree *guess) {
 
 /* --- the two kinds of guesses ----------------------------------------------------------------- */
 
-/* Each lever in one of so many guesses, and about so far. Those that help most often, in every other. */
+/* Each lever in one of so many guesses, and about so far. Those that help most often, in every
+ * other. */
 static void pull_levers(struct guessing *guessing, struct tree *guess, uint32_t one_in,
                         uint32_t about) {
     for (uint32_t lever = 0; lever < LEVER_COUNT; lever++) {
@@ -215,7 +216,8 @@ static void draw_around_focus(struct guessing *guessing, struct tree *guess) {
         pull_levers(guessing, guess, 6, 4u << draw(guessing, 7));
 }
 
-/* For a load: the focus, and others at even distances or all on some keys, of the whole run or of what leads up to the focus. The more of them go, the further the levers are pulled. */
+/* For a load: the focus, and others at even distances or all on some keys, of the whole run or of
+ * what leads up to the focus. The more of them go, the further the levers are pulled. */
 static void draw_thin(struct guessing *guessing, struct tree *guess) {
     uint32_t focus = draw_focus(guessing), first = 0, end = guessing->operations->count;
     if (draw(guessing, 2) == 0) {

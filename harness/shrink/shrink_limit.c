@@ -1,6 +1,6 @@
-/* A failure that is a broken limit of a figure. The limit was made for the whole run: a run of three
- * writes cannot sync more than 1,440 keys, whatever is wrong. So where another build tells what is
- * sound, the limit shrinks with the run.
+/* A failure that is a broken limit of a figure. The limit was made for the whole run: a run of
+ * three writes cannot sync more than 1,440 keys, whatever is wrong. So where another build tells
+ * what is sound, the limit shrinks with the run.
  *
  *     the run     tree_keys_synced is 1,800     at_most: 1440
  *     a case      tree_keys_synced is 2         at_most: 1       and the other build keeps to that
@@ -58,16 +58,15 @@ static uint64_t limit_for(const struct excess *first, uint64_t figure) {
     return in_proportion > figure / 2 ? in_proportion : figure / 2;
 }
 
-bool shrink_fit_limit(struct shrinking *shrinking, struct tree *tree) {
+bool shrink_fit_limit(struct shrinking *shrinking, struct tree *tree, struct outcome *outcome) {
     const struct tree *limits = tree_find(tree, "expect.figures");
     if (limits == NULL || limits->count != 1)
-        return true;
+        return shrink_fails_alike(shrinking, tree, outcome);
     /* With a limit of 0 the verdict tells the figure. */
-    struct outcome outcome;
     tree_set(limits->children[0], "at_most", "0");
-    if (!shrink_fails_alike(shrinking, tree, &outcome))
+    if (!shrink_fails_alike(shrinking, tree, outcome))
         return false;
     tree_set_number(limits->children[0], "at_most",
-                    limit_for(&shrinking->first, outcome.excess.figure));
+                    limit_for(&shrinking->first, outcome->excess.figure));
     return true;
 }

@@ -70,8 +70,8 @@ const struct written_operations *trial_operations(const struct laboratory *labor
 bool reason_equals(const struct reason *left, const struct reason *right);
 const char *reason_name(const struct reason *reason);
 
-/* Whether another build of dunlin-sim passes this file with so many seeds from this one on. Adds the
- * processor time that it took to `cpu`. */
+/* Whether another build of dunlin-sim passes this file with so many seeds from this one on. Adds
+ * the processor time that it took to `cpu`. */
 bool trial_passes_with(const char *program, const char *path, uint64_t seed, uint32_t seeds,
                        uint64_t *cpu);
 
