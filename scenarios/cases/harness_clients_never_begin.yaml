@@ -1,0 +1,10 @@
+# The harness's clients begin a million times too late: a run in which nobody asks for anything
+# keeps every promise.
+#
+# Made by hand. The bug is in the clients that draw their operations, so none is written out.
+name: harness_clients_never_begin
+duration: 1s
+cluster: {nodes: 1, keyspace: {n: 1}}
+clients: [{name: a, start: 100ms, think_time: {low: 300ms}, mix: {set: 1}}]
+reaches:
+  - {figure: writes, at_least: 1}
