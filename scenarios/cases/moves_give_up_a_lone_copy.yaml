@@ -1,27 +1,35 @@
 # A dead leaver is passed over although one copy is enough for a write, and it may have the only
 # one.
 #
-# Made by hand. n1 alone has the write. It is asked to leave while it is down, and is back when the
-# faults end.
+# Made by dunlin-sim shrink from scenarios/leaver_dies_with_a_write.yaml, seed 10. It failed by
+# regular_reads: a read of k3 that began at 3.140000 s gave nothing and missed write #1, which had
+# been acknowledged at 0.630060 s
 name: moves_give_up_a_lone_copy
-duration: 5s
+duration: 3100200us
+converge_within: 60s
 cluster:
-  nodes: 5
-  partitions: 16
-  keyspace: {n: 3, r: 3, w: 1, sloppy: false}
+  nodes: 2
+  keyspace: {r: 3, w: 1, sloppy: false}
   gossip_interval: 50ms
   suspect_after: 300ms
   dead_after: 300ms
-  store: {sync: always}
-network: {link: {latency: {low: 300us}}}
-disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
-clients: [{name: far}]
+network: {link: {latency: {low: 20ms}}}
+clients:
+  - {name: far, count: 1}
+  - {name: near, count: 1}
 operations:
-  - {at: 500ms, client: far1, node: n1, set: k0}
+  - {at: 550ms, client: far1, set: k3}
+  - {at: 3100ms, client: near1, get: k3}
 faults:
-  - {at: 100ms, kind: partition, for: 1s, groups: ["n1 far1", "n2 n3 n4 n5"]}
-  - {at: 1s, kind: crash, nodes: n1}
-  - {at: 1500ms, kind: leave, nodes: n1}
+  - {at: 200ms, kind: partition, for: 500ms, groups: ["n1 far1", n2]}
+  - {at: 600ms, kind: leave, nodes: n1}
+  - {at: 900ms, kind: crash, nodes: n1}
+disk:
+  read_latency: {low: 100us}
+  write_latency: {low: 50us}
+  sync_latency: {low: 1ms}
+  unsynced: lost
 reaches:
   - {figure: writes, at_least: 1}
+  - {figure: flushes, at_least: 1}
   - {figure: restarts, at_least: 1}
