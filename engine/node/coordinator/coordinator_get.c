@@ -1,105 +1,5 @@
 #include "engine/node/coordinator/coordinator_internal.h"
 
-static void complete_with_object(struct node *node, struct link_id link, uint64_t tag,
-                                 struct bytes encoded) {
-    struct object object;
-    struct operation_result result = {.status = OPERATION_OK, .object = &object};
-    object_clear(&object);
-    if (encoded.size > 0 && !object_decode(encoded, &object))
-        result = (struct operation_result){.status = OPERATION_FAILED,
-                                           .reason = "what is held cannot be read"};
-    object_leave_out_overtaken(&object);
-    node->complete(node, link, tag, &result);
-}
-
-/* A new cluster of which one node never came up would otherwise not say what it waits for. */
-static const char *why_unavailable(const struct node *node, uint16_t partition,
-                                   const char *otherwise) {
-    return held_misses(node, partition)
-               ? "this node has yet to compare what it holds with all other owners of the key"
-               : otherwise;
-}
-
-static void fail(struct node *node, struct request *request) {
-    uint64_t number = request->number;
-    coordinator_fail(
-        node, request, OPERATION_UNAVAILABLE,
-        why_unavailable(node, request->partition, "too few owners of the key answered the read"));
-    CHECK(request->number == number);
-    request_release(node, request);
-}
-
-/* --- this node's own replica ------------------------------------------------------------------ */
-
-/* One read of this node's own data; false when it waits for a block, or for the log. */
-static bool answer_locally(struct node *node, const struct operation *operation,
-                           const struct request *request) {
-    uint64_t waiter = request->number;
-    struct bytes key = operation->key;
-    struct placement place = placement_of(node, key);
-    bool is_strict = request->must_hold && place.keyspace->config.strict;
-    if (replica_is_unwritten(node, place.leaf, waiter) ||
-        (is_strict && replica_waits_to_keep(node, &place, waiter)))
-        return false;
-    struct bytes value = {0};
-    enum store_status status = replica_find(node, &place, 0, key, waiter, &value);
-    if (status == STORE_NEED_BLOCK)
-        return false;
-    bool known = status == STORE_OK || status == STORE_ABSENT ||
-                 (status == STORE_CORRUPT && replica_has_all(node, &place));
-    if (known && status != STORE_ABSENT && value.size > operation->room) {
-        coordinator_postpone(node, operation, value.size);
-        return true;
-    }
-    if (known) {
-        complete_with_object(node, operation->link, operation->tag,
-                             status == STORE_ABSENT ? (struct bytes){0} : value);
-        return true;
-    }
-    coordinator_fail_operation(node, operation,
-                               status == STORE_BUSY ? OPERATION_BUSY : OPERATION_FAILED,
-                               "what is held cannot be read");
-    return true;
-}
-
-/* Only an owner that holds the partition can say that a key is not there. */
-static bool own_answer_counts(const struct node *node, const struct request *plan) {
-    return plan->self_is_reader && held_answers(node, plan->partition, plan->keyspace->key_class);
-}
-
-static void read_locally(struct node *node, const struct operation *operation,
-                         const struct request *plan) {
-    struct request *request = coordinator_acquire(node, plan, REQUEST_LOCAL, operation);
-    if (request == NULL)
-        return;
-    if (answer_locally(node, operation, request)) {
-        request_release(node, request);
-        return;
-    }
-    request_move(node, request, REQUEST_READING);
-    request_start_timer(node, request, node->config.request_timeout);
-}
-
-void coordinator_local_wake(struct node *node, struct request *request) {
-    /* What the answer was to rest on may have been lost while the block was read. */
-    if (request->must_hold && !own_answer_counts(node, request)) {
-        fail(node, request);
-        return;
-    }
-    /* Answering may begin other requests, and the key must outlive that: release it last. */
-    struct operation operation = request_operation(request);
-    if (answer_locally(node, &operation, request))
-        request_release(node, request);
-}
-
-void coordinator_local(struct node *node, const struct operation *operation) {
-    struct request plan = {0};
-    if (coordinator_prepare(node, operation, &plan))
-        read_locally(node, operation, &plan);
-}
-
-/* --- quorum reads ----------------------------------------------------------------------------- */
-
 static bool must_repair_first(const struct request *request) {
     return request->keyspace->config.strict && quorums_meet(request);
 }
@@ -109,7 +9,8 @@ static bool can_be_asked(struct node *node, const struct request *request, uint3
     uint32_t member = request->list[place];
     if ((request->left_out >> place & 1) != 0 || !quorum_asks(request, place))
         return false;
-    return is_self(node, member) ? own_answer_counts(node, request) : peer_is_usable(node, member);
+    return is_self(node, member) ? coordinator_local_counts(node, request)
+                                 : peer_is_usable(node, member);
 }
 
 static bool send_read(struct node *node, struct request *request, struct request_slot *slot) {
@@ -180,7 +81,7 @@ static bool ask_another(struct node *node, struct request *request, uint8_t for_
 static void answer(struct node *node, struct request *request) {
     node->figures.reads++;
     request_move(node, request, REQUEST_ANSWERED);
-    complete_with_object(node, request->link, request->tag, buffer_bytes(&request->object));
+    coordinator_get_complete(node, request->link, request->tag, buffer_bytes(&request->object));
 }
 
 /* All replicas have answered, or will not any more: the rest is repair. */
@@ -243,7 +144,7 @@ static void judge(struct node *node, struct request *request) {
     if (request->phase == REQUEST_ANSWERED)
         finish(node, request);
     else if (!awaits_repairs(request))
-        fail(node, request);
+        coordinator_get_fail(node, request);
 }
 
 /* An owner of those before or after, while the partition moves. */
@@ -357,7 +258,7 @@ void coordinator_get_expire(struct node *node, struct request *request) {
     if (request->phase == REQUEST_ANSWERED)
         finish(node, request);
     else
-        fail(node, request);
+        coordinator_get_fail(node, request);
 }
 
 static uint32_t usable_owners(struct node *node, const struct request *plan) {
@@ -438,7 +339,8 @@ static void begin(struct node *node, struct request *request) {
 /* One answer is enough and this node can give it: nothing need wait. */
 static bool is_answered_here(struct node *node, const struct request *plan) {
     bool single = plan->r == 1 && plan->pr <= 1 && !(must_repair_first(plan) && plan->w > 1);
-    return single && !node->members[node->self].only_coordinates && own_answer_counts(node, plan);
+    return single && !node->members[node->self].only_coordinates &&
+           coordinator_local_counts(node, plan);
 }
 
 void coordinator_get(struct node *node, const struct operation *operation) {
@@ -448,7 +350,7 @@ void coordinator_get(struct node *node, const struct operation *operation) {
     if (is_answered_here(node, &plan)) {
         plan.must_hold = true;
         node->figures.reads++;
-        read_locally(node, operation, &plan);
+        coordinator_local_read(node, operation, &plan);
         return;
     }
     struct bytes centre = {0};
@@ -456,7 +358,7 @@ void coordinator_get(struct node *node, const struct operation *operation) {
         node->figures.reads_failed++;
         coordinator_fail_operation(
             node, operation, OPERATION_UNAVAILABLE,
-            why_unavailable(node, plan.partition, coordinator_too_few(node, centre)));
+            coordinator_why_unavailable(node, plan.partition, coordinator_too_few(node, centre)));
         return;
     }
     struct request *request = coordinator_acquire(node, &plan, REQUEST_GET, operation);

@@ -2,7 +2,8 @@
  *
  *     coordinator.c              what gets and puts share
  *     coordinator_events.c       finds the request that something is for
- *     coordinator_get.c          a read
+ *     coordinator_get_local.c    a read that this node answers alone, and how every read ends
+ *     coordinator_get.c          a read that asks several replicas
  *     read_repair.c              its answers as one object
  *     quorum.c                   how many must answer, and where
  *     coordinator_large.c        an answer that there is no room for
@@ -43,12 +44,27 @@ uint32_t coordinator_usable_fallbacks(struct node *node, const struct request *r
 struct request *coordinator_acquire(struct node *node, const struct request *plan,
                                     enum request_kind kind, const struct operation *operation);
 
+/* --- coordinator_get_local.c */
+void coordinator_local(struct node *node, const struct operation *operation);
+void coordinator_local_wake(struct node *node, struct request *request);
+/* Whether this node's own answer counts for a read as planned. */
+bool coordinator_local_counts(const struct node *node, const struct request *plan);
+/* Answers from this node's store, at once or when the disk has done its part. */
+void coordinator_local_read(struct node *node, const struct operation *operation,
+                            const struct request *plan);
+/* Gives the session an encoded object; an empty one says that the key is not there. */
+void coordinator_get_complete(struct node *node, struct link_id link, uint64_t tag,
+                              struct bytes encoded);
+/* Too few have answered. The request is gone afterwards. */
+void coordinator_get_fail(struct node *node, struct request *request);
+/* The reason for the client: `otherwise`, unless this node has yet to compare the partition. */
+const char *coordinator_why_unavailable(const struct node *node, uint16_t partition,
+                                        const char *otherwise);
+
 /* --- coordinator_get.c */
 void coordinator_get(struct node *node, const struct operation *operation);
 /* Whether enough replicas can be reached for a get as planned, whatever its key. */
 bool coordinator_get_is_possible(struct node *node, const struct request *plan);
-void coordinator_local(struct node *node, const struct operation *operation);
-void coordinator_local_wake(struct node *node, struct request *request);
 void coordinator_get_take(struct node *node, struct request *request, uint32_t member,
                           enum peer_status status, struct bytes payload, struct timestamp known);
 void coordinator_get_repaired(struct node *node, struct request *request, uint32_t member,
