@@ -1,4 +1,4 @@
-#include "harness/run/inspector.h"
+#include "harness/run/inspector_internal.h"
 
 #include "engine/base/hash.h"
 #include "engine/base/text.h"
@@ -11,46 +11,7 @@ enum {
     TICK_MILLISECONDS = 100,
     SAMPLE_PATIENCE_SECONDS = 2,
     FINAL_PATIENCE_SECONDS = 10,
-    UNDER_WAY_MAX = 16,
-    NO_OWNER = 0xff,
     DLOCAL_FIELDS = 5
-};
-
-struct question {
-    uint32_t key, owner; /* which of the key's owners */
-    struct instant asked;
-    bool sample;
-};
-
-/* The values that one owner of a key holds at the end. */
-struct final_answer {
-    uint32_t count;
-    uint32_t ids[];
-};
-
-struct inspector_link {
-    enum { INSPECTOR_LINK_NONE, INSPECTOR_LINK_CONNECTING, INSPECTOR_LINK_OPEN } state;
-    struct link_id id;
-    struct buffer input;
-    struct question under_way[UNDER_WAY_MAX];
-    uint32_t first, count;
-    uint32_t next_key; /* how far the final inspection has come with this node */
-};
-
-struct inspector {
-    struct inspector_setup setup;
-    struct prng prng;
-    bool running;
-    struct instant due, next_sample;
-    uint64_t links_made;
-    struct inspector_link links[SCENARIO_NODES_MAX];
-    bool inspecting;
-    uint32_t answers_due;
-    struct instant last_answer;
-    uint64_t *digests;             /* [key][NODE_REPLICAS_MAX]; 0: not answered */
-    struct final_answer **answers; /* likewise */
-    struct replica_state state;
-    struct buffer scratch;
 };
 
 struct inspector *inspector_create(const struct inspector_setup *setup) {
@@ -76,14 +37,6 @@ void inspector_destroy(struct inspector *inspector) {
     free(inspector->digests);
     buffer_deinit(&inspector->scratch);
     free(inspector);
-}
-
-static uint32_t owner_of(const struct inspector *inspector, uint32_t key, uint32_t owner) {
-    return inspector->setup.owners[(size_t)key * NODE_REPLICAS_MAX + owner];
-}
-
-static bool was_written(const struct inspector *inspector, uint32_t key) {
-    return inspector->setup.history->keys[key].last_write != 0;
 }
 
 /* --- asking ----------------------------------------------------------------------------------- */
@@ -120,17 +73,6 @@ static void send_questions(struct inspector *inspector, uint32_t node, struct ef
         effects_send(effects, inspector->links[node].id, arena_copy(&effects->arena, questions));
 }
 
-static uint32_t owner_count(const struct inspector *inspector, uint32_t key) {
-    uint32_t owners = 0;
-    while (owners < NODE_REPLICAS_MAX && owner_of(inspector, key, owners) != NO_OWNER)
-        owners++;
-    return owners;
-}
-
-static bool is_answered(const struct inspector *inspector, uint32_t key, uint32_t owner) {
-    return inspector->digests[(size_t)key * NODE_REPLICAS_MAX + owner] != 0;
-}
-
 /* Asks a node for as much as the link takes, as soon as half of what was asked is answered. */
 static void ask_on(struct inspector *inspector, uint32_t node, struct effects *effects) {
     struct inspector_link *link = &inspector->links[node];
@@ -144,8 +86,9 @@ static void ask_on(struct inspector *inspector, uint32_t node, struct effects *e
          link->state == INSPECTOR_LINK_OPEN && link->count < UNDER_WAY_MAX && link->next_key < keys;
          link->next_key++) {
         uint32_t key = link->next_key;
-        for (uint32_t i = 0; i < NODE_REPLICAS_MAX && was_written(inspector, key); i++) {
-            if (owner_of(inspector, key, i) == node && !is_answered(inspector, key, i))
+        for (uint32_t i = 0; i < NODE_REPLICAS_MAX && inspector_was_written(inspector, key); i++) {
+            if (inspector_owner_of(inspector, key, i) == node &&
+                !inspector_is_answered(inspector, key, i))
                 ask(inspector, node, (struct question){.key = key, .owner = i});
         }
     }
@@ -156,11 +99,11 @@ static void ask_sample(struct inspector *inspector, struct effects *effects) {
     const struct history *history = inspector->setup.history;
     uint32_t key = prng_below(&inspector->prng, history->key_count);
     uint32_t owner = prng_below(&inspector->prng, NODE_REPLICAS_MAX);
-    uint32_t owners = owner_count(inspector, key);
-    if (!was_written(inspector, key) || owners == 0)
+    uint32_t owners = inspector_owner_count(inspector, key);
+    if (!inspector_was_written(inspector, key) || owners == 0)
         return;
     owner %= owners;
-    uint32_t node = owner_of(inspector, key, owner);
+    uint32_t node = inspector_owner_of(inspector, key, owner);
     struct inspector_link *link = &inspector->links[node];
     if (link->state == INSPECTOR_LINK_NONE) {
         connect_to(inspector, node, effects);
@@ -209,39 +152,6 @@ static bool decode_state(struct inspector *inspector, struct bytes bytes, uint32
     return true;
 }
 
-static void keep_final(struct inspector *inspector, const struct question *question) {
-    size_t place = (size_t)question->key * NODE_REPLICAS_MAX + question->owner;
-    const struct id_set *live = &inspector->state.live;
-    if (inspector->digests[place] == 0) {
-        inspector->answers_due--;
-        inspector->last_answer = world_now(inspector->setup.world);
-    }
-    inspector->digests[place] = inspector->state.digest;
-    struct final_answer *answer =
-        realloc(inspector->answers[place], sizeof *answer + live->count * sizeof answer->ids[0]);
-    CHECK(answer != NULL);
-    answer->count = live->count;
-    memcpy(answer->ids, live->ids, live->count * sizeof answer->ids[0]);
-    inspector->answers[place] = answer;
-}
-
-/* A key that its only owner cannot read will not come back. All other keys may be readable again
- * later. */
-static void keep_refusal(struct inspector *inspector, const struct question *question,
-                         struct bytes refusal) {
-    size_t place = (size_t)question->key * NODE_REPLICAS_MAX + question->owner;
-    bool is_lost = inspector->setup.history->data_was_lost &&
-                   bytes_start_with(refusal, bytes_of_text("-ERR the store")) &&
-                   owner_count(inspector, question->key) == 1;
-    if (question->sample || !inspector->inspecting || !is_lost || inspector->digests[place] != 0)
-        return;
-    inspector->answers_due--;
-    inspector->last_answer = world_now(inspector->setup.world);
-    inspector->digests[place] = 1;
-    free(inspector->answers[place]);
-    inspector->answers[place] = NULL;
-}
-
 static void take_answer(struct inspector *inspector, uint32_t node, struct bytes bytes) {
     struct inspector_link *link = &inspector->links[node];
     struct question question = link->under_way[link->first];
@@ -250,7 +160,7 @@ static void take_answer(struct inspector *inspector, uint32_t node, struct bytes
     struct instant now = world_now(inspector->setup.world);
     /* An error (recovering, busy): it is asked again when all others were. */
     if (bytes.data[0] == '-') {
-        keep_refusal(inspector, &question, bytes);
+        inspector_keep_refusal(inspector, &question, bytes);
         return;
     }
     if (!decode_state(inspector, bytes, question.key)) {
@@ -262,7 +172,7 @@ static void take_answer(struct inspector *inspector, uint32_t node, struct bytes
         oracle_check_sample(inspector->setup.history, inspector->setup.samples, node, question.key,
                             &inspector->state, question.asked, now);
     if (!question.sample && inspector->inspecting)
-        keep_final(inspector, &question);
+        inspector_keep_final(inspector, &question);
 }
 
 static void on_bytes(struct inspector *inspector, uint32_t node, struct bytes bytes,
@@ -395,81 +305,4 @@ struct program inspector_program(struct inspector *inspector) {
                             .destroy = inspector_stop,
                             .step = inspector_step,
                             .deadline = inspector_deadline};
-}
-
-/* --- the final inspection --------------------------------------------------------------------- */
-
-void inspector_begin(struct inspector *inspector) {
-    const struct history *history = inspector->setup.history;
-    inspector->inspecting = true;
-    inspector->answers_due = 0;
-    inspector->last_answer = world_now(inspector->setup.world);
-    memset(inspector->digests, 0,
-           (size_t)history->key_count * NODE_REPLICAS_MAX * sizeof *inspector->digests);
-    for (uint32_t i = 0; i < SCENARIO_NODES_MAX; i++)
-        inspector->links[i].next_key = 0;
-    for (uint32_t key = 0; key < history->key_count; key++) {
-        for (uint32_t i = 0; i < NODE_REPLICAS_MAX && was_written(inspector, key); i++)
-            inspector->answers_due += owner_of(inspector, key, i) != NO_OWNER;
-    }
-}
-
-bool inspector_is_done(const struct inspector *inspector) {
-    return inspector->inspecting && inspector->answers_due == 0;
-}
-
-struct instant inspector_last_answer(const struct inspector *inspector) {
-    return inspector->last_answer;
-}
-
-bool inspector_agrees_on(const struct inspector *inspector, uint32_t key) {
-    const uint64_t *digests = &inspector->digests[(size_t)key * NODE_REPLICAS_MAX];
-    for (uint32_t i = 1; i < NODE_REPLICAS_MAX && was_written(inspector, key); i++) {
-        if (owner_of(inspector, key, i) != NO_OWNER && digests[i] != digests[0])
-            return false;
-    }
-    return true;
-}
-
-bool inspector_agrees(const struct inspector *inspector, uint32_t *key) {
-    uint32_t count = inspector->setup.history->key_count;
-    for (*key = 0; *key < count; (*key)++) {
-        if (!inspector_agrees_on(inspector, *key))
-            return false;
-    }
-    return true;
-}
-
-bool inspector_tell_end(const struct inspector *inspector, uint32_t key, struct key_end *end) {
-    uint32_t owners = 0, holders[ID_SET_MAX] = {0};
-    end->somewhere.count = end->everywhere.count = 0;
-    for (; owners < NODE_REPLICAS_MAX && owner_of(inspector, key, owners) != NO_OWNER; owners++) {
-        size_t place = (size_t)key * NODE_REPLICAS_MAX + owners;
-        const struct final_answer *answer = inspector->answers[place];
-        if (inspector->digests[place] == 0 || answer == NULL)
-            return false;
-        for (uint32_t i = 0; i < answer->count; i++) {
-            if (!id_set_add(&end->somewhere, answer->ids[i]))
-                continue;
-            for (uint32_t j = 0; j < end->somewhere.count; j++)
-                holders[j] += end->somewhere.ids[j] == answer->ids[i];
-        }
-    }
-    for (uint32_t i = 0; i < end->somewhere.count; i++) {
-        if (holders[i] == owners)
-            (void)id_set_add(&end->everywhere, end->somewhere.ids[i]);
-    }
-    return true;
-}
-
-void inspector_describe(const struct inspector *inspector, uint32_t key, struct buffer *to) {
-    const uint64_t *digests = &inspector->digests[(size_t)key * NODE_REPLICAS_MAX];
-    history_key_text(inspector->setup.history, key, to);
-    for (uint32_t i = 0; i < NODE_REPLICAS_MAX && owner_of(inspector, key, i) != NO_OWNER; i++) {
-        text_append(to, i == 0 ? ": n" : ", n");
-        text_append_u64(to, owner_of(inspector, key, i) + 1);
-        text_append(to, digests[i] == 0            ? " has not answered"
-                        : digests[i] == digests[0] ? " holds the same"
-                                                   : " holds something else");
-    }
 }
