@@ -3,6 +3,7 @@
  *     run.c            clients, the main loop
  *     run_nodes.c      nodes, and what settings they are started with
  *     run_progress.c   lets time go on, and notices when it does not
+ *     run_map.c        who owns which key, and whether the map has come to rest
  *     run_converge.c   after healing: do all owners agree?
  *     run_rest.c       what must be true when the cluster rests
  *     run_judge.c      at the end: what every owner holds, and whether anything happened at all
@@ -72,6 +73,14 @@ void run_change_settings(void *context, uint32_t node, const struct scenario_clu
 void run_place_keys(struct run *run);
 /* Whether the node is no owner of the key by the map that it has now. `context` is the run. */
 bool run_has_given_away(const void *context, uint32_t node, uint32_t key);
+/* A member that runs and does not leave; null: there is none. */
+struct node *run_any_member(const struct run *run);
+/* The index in the scenario of a member that the ring counts. */
+uint32_t run_node_of_member(const struct run *run, const struct node *node, uint32_t member);
+/* Tells the administrators whether only a forced map can follow. */
+void run_watch_voters(struct run *run);
+/* False, with the reason in why_not, while the map changes. When it rests, it places the keys. */
+bool run_map_rests(struct run *run);
 /* Lets the world go on until then; a run in which too much happens for that fails, and its time
  * stands still. */
 void run_on(struct run *run, struct instant until);

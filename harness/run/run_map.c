@@ -1,0 +1,185 @@
+#include "harness/run/run_internal.h"
+
+#include "engine/cluster/agreement.h"
+#include "engine/data/slot.h"
+#include "engine/node/core/members.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+enum { NO_OWNER = 0xff };
+
+/* --- placement -------------------------------------------------------------------------------- */
+
+uint32_t run_node_of_member(const struct run *run, const struct node *node, uint32_t member) {
+    struct bytes name = node_member(node, member)->name;
+    uint32_t found = 0;
+    while (!bytes_equal(bytes_of_text(run->cluster->nodes[found].name), name))
+        found++;
+    return found;
+}
+
+struct node *run_any_member(const struct run *run) {
+    for (uint32_t i = 0; i < run->scenario->cluster.node_count; i++) {
+        if (run_has_node(run, i) && run->nodes[i].node != NULL)
+            return run->nodes[i].node;
+    }
+    return NULL;
+}
+
+bool run_has_given_away(const void *context, uint32_t node, uint32_t key) {
+    const struct run *run = context;
+    const struct node *asked = run->nodes[node].node;
+    if (asked == NULL || node_map_version(asked) <= 1)
+        return false;
+    struct buffer text = {0};
+    history_key_text(run->history, key, &text);
+    bool owns = node_owns(asked, buffer_bytes(&text));
+    buffer_deinit(&text);
+    return !owns;
+}
+
+void run_place_keys(struct run *run) {
+    /* Until the map changes, the placement is a pure function of the members, so any node that
+     * never runs can tell it. */
+    struct node *member = run_any_member(run);
+    bool is_changed = run->roll != NULL && member != NULL;
+    struct node *node = is_changed ? member : node_create(&run->nodes[0].config);
+    const struct ring *ring = node_ring(node);
+    uint32_t keys = run->history->key_count;
+    if (run->owners == NULL)
+        run->owners = malloc((size_t)keys * NODE_REPLICAS_MAX + 1);
+    CHECK(run->owners != NULL);
+    memset(run->owners, NO_OWNER, (size_t)keys * NODE_REPLICAS_MAX + 1);
+    struct buffer text = {0};
+    for (uint32_t key = 0; key < keys; key++) {
+        buffer_clear(&text);
+        history_key_text(run->history, key, &text);
+        uint16_t partition =
+            partition_of_slot(slot_of_key(buffer_bytes(&text)), ring->partition_count);
+        const uint16_t *list = ring_preference(ring, partition);
+        uint32_t n = node_keyspace_of(node, buffer_bytes(&text))->n;
+        for (uint32_t i = 0; i < n && i < ring->owners; i++)
+            run->owners[(size_t)key * NODE_REPLICAS_MAX + i] =
+                (uint8_t)run_node_of_member(run, node, list[i]);
+    }
+    buffer_deinit(&text);
+    if (!is_changed)
+        node_destroy(node);
+}
+
+/* --- agreement -------------------------------------------------------------------------------- */
+
+static const struct agreement *agreement_of(const struct run *run, uint32_t node) {
+    return run->nodes[node].node == NULL ? NULL : node_agreement(run->nodes[node].node);
+}
+
+/* Whether most of those who decide on the next map have lost their disks since they decided on this
+ * one. Then only a forced map can follow. The founding map all founders together can change,
+ * whatever disks they have. */
+static bool map_is_stuck(const struct run *run) {
+    const struct node *member = run_any_member(run);
+    const struct agreement *agreement = member == NULL ? NULL : node_agreement(member);
+    const struct cluster_map *map = agreement == NULL ? NULL : agreement_map(agreement);
+    uint16_t voters[MAP_VOTERS_MAX];
+    if (map == NULL || cluster_map_contents(map)->version == 1)
+        return false;
+    uint32_t count = cluster_map_voters(map, voters), lost = 0;
+    for (uint32_t i = 0; i < count; i++) {
+        const struct map_member *voter = &cluster_map_contents(map)->members[voters[i]];
+        uint32_t node = 0;
+        while (!bytes_equal(bytes_of_text(run->cluster->nodes[node].name), voter->name))
+            node++;
+        lost += agreement_of(run, node) != NULL &&
+                agreement_life(agreement_of(run, node)) != voter->life;
+    }
+    return lost * 2 > count;
+}
+
+/* The administrators force a map then. They ask each node for the life of its disk. */
+void run_watch_voters(struct run *run) {
+    uint64_t lives[SCENARIO_NODES_MAX] = {0};
+    if (run->roll == NULL)
+        return;
+    bool is_stuck = map_is_stuck(run);
+    for (uint32_t i = 0; is_stuck && i < run->scenario->cluster.node_count; i++) {
+        struct node_figures figures = {0};
+        if (run->nodes[i].node != NULL)
+            node_figures(run->nodes[i].node, &figures);
+        lives[i] = figures.map_life;
+    }
+    roll_note_stuck(run->roll, is_stuck ? lives : NULL);
+}
+
+/* A newcomer's partitions do not move before it is there, so they may rest for a moment. */
+static bool members_change(struct run *run) {
+    const struct agreement *agreement = node_agreement(run_any_member(run));
+    const struct cluster_map *map = agreement == NULL ? NULL : agreement_map(agreement);
+    for (uint32_t i = 0; map != NULL && i < cluster_map_contents(map)->member_count; i++) {
+        const struct map_member *member = &cluster_map_contents(map)->members[i];
+        if (member->standing == STANDING_SERVING)
+            continue;
+        snprintf(run->why_not, sizeof run->why_not, "%.*s still %s", (int)member->name.size,
+                 (const char *)member->name.data, map_member_leaves(member) ? "leaves" : "joins");
+        return true;
+    }
+    return false;
+}
+
+/* The cluster changes for as long as somebody wants it to, a member has yet to hear of a map, or
+ * partitions move. */
+static bool map_is_changing(struct run *run) {
+    if (roll_is_stuck(run->roll)) {
+        snprintf(run->why_not, sizeof run->why_not,
+                 "most voters have lost their disks, and no map could be forced");
+        return true;
+    }
+    for (uint32_t i = 0; i < ADMINISTRATORS; i++) {
+        if (administrator_is_done(run->administrators[i]))
+            continue;
+        struct buffer wish = {0};
+        administrator_describe(run->administrators[i], &wish);
+        snprintf(run->why_not, sizeof run->why_not, "an administrator still asks %.*s",
+                 (int)wish.size, (const char *)wish.data);
+        buffer_deinit(&wish);
+        return true;
+    }
+    uint64_t version = node_map_version(run_any_member(run));
+    if (version < roll_version(run->roll)) {
+        snprintf(run->why_not, sizeof run->why_not, "map %llu was agreed on, and is not in force",
+                 (unsigned long long)roll_version(run->roll));
+        return true;
+    }
+    for (uint32_t i = 0; i < run->scenario->cluster.node_count; i++) {
+        if (!run_has_node(run, i))
+            continue;
+        if (run->nodes[i].node == NULL) {
+            snprintf(run->why_not, sizeof run->why_not, "n%u has yet to start", i + 1);
+            return true;
+        }
+        uint64_t own = node_map_version(run->nodes[i].node);
+        if (own == version && !node_moves(run->nodes[i].node))
+            continue;
+        snprintf(run->why_not, sizeof run->why_not,
+                 own == version ? "partitions still move, by map %llu of n%u"
+                                : "others do not go by map %llu of n%u",
+                 (unsigned long long)own, i + 1);
+        return true;
+    }
+    return members_change(run);
+}
+
+bool run_map_rests(struct run *run) {
+    if (run->roll == NULL)
+        return true;
+    if (run_any_member(run) == NULL) {
+        snprintf(run->why_not, sizeof run->why_not, "no member runs");
+        return false;
+    }
+    const struct scenario_cluster *cluster = administrator_last_keyspaces(run->administrators[0]);
+    run->cluster = cluster == NULL ? run->cluster : cluster;
+    if (map_is_changing(run))
+        return false;
+    run_place_keys(run);
+    return true;
+}
