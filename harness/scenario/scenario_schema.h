@@ -9,7 +9,7 @@
  * Every value may also be a choice (scenario_choices.h). What depends on other values, such as
  * r <= n, only `dunlin-sim` judges.
  *
- * A new key whose value is a text needs a row in TEXTS (scenario_schema.c).
+ * A new key whose value is a text needs a row in TEXTS (scenario_forms.c).
  *
  *     scenario_schema_append(&text);
  */
