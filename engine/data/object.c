@@ -1,20 +1,7 @@
 #include "engine/data/object.h"
 
 #include "engine/base/hash.h"
-
-enum {
-    OBJECT_VERSION = 3,
-    SIBLING_FLAGS_KNOWN = SIBLING_TOMBSTONE | SIBLING_BLIND | SIBLING_OVERTAKEN,
-    SIBLING_EXPIRES = 0x80, /* in encoded flags: an expiry follows */
-    SIBLING_REACHES = 0x40, /* likewise: its reach */
-    SIBLING_SIZE_MAX = 2 + 10 + 8 + 1 + 10 + 10 + 10,
-};
-
-static int dot_compare(struct dot left, struct dot right) {
-    if (left.actor != right.actor)
-        return left.actor < right.actor ? -1 : 1;
-    return (left.counter > right.counter) - (left.counter < right.counter);
-}
+#include "engine/data/dot_order.h"
 
 /* By timestamp, then dot: the total order in which blind writes supersede and winners win. */
 static bool is_older(const struct sibling *left, const struct sibling *right) {
@@ -127,22 +114,6 @@ enum object_status object_write(struct object *object, uint64_t actor,
                                      .value = write->tombstone ? (struct bytes){0} : write->value});
     *dot = minted;
     return OBJECT_OK;
-}
-
-/* Walks a vector along with dots that come in ascending order. */
-struct coverage {
-    const struct version_vector *vector;
-    uint32_t position;
-};
-
-static bool covers_next(struct coverage *coverage, struct dot dot) {
-    const struct version_vector *vector = coverage->vector;
-    while (coverage->position < vector->count && vector->dots[coverage->position].actor < dot.actor)
-        coverage->position++;
-    return coverage->position < vector->count &&
-           vector->dots[coverage->position].actor == dot.actor &&
-           vector->dots[coverage->position].counter >= dot.counter &&
-           (vector->gap_count == 0 || !vector_has_gap(vector, dot));
 }
 
 bool object_raise(struct object *object, struct dot dot, struct timestamp at) {
@@ -354,92 +325,6 @@ void object_drop_superseded(struct object *object, const struct object *other,
             object->siblings[kept++] = *sibling;
     }
     object->sibling_count = kept;
-}
-
-/* A sibling names its actor by the place in the vector, where it must stand anyway. */
-static void encode_sibling(const struct sibling *sibling, uint32_t actor_position,
-                           struct buffer *to) {
-    bool expires = sibling->expires_at_milliseconds != 0;
-    bool reaches = sibling->reach.value != 0;
-    buffer_put_varint(to, actor_position);
-    buffer_put_varint(to, sibling->dot.counter);
-    buffer_put_u64(to, sibling->at.value);
-    buffer_put_u8(to, (uint8_t)(sibling->flags | (expires ? SIBLING_EXPIRES : 0) |
-                                (reaches ? SIBLING_REACHES : 0)));
-    if (reaches)
-        buffer_put_varint(to, sibling->at.value - sibling->reach.value);
-    if (expires)
-        buffer_put_varint(to, sibling->expires_at_milliseconds);
-    if ((sibling->flags & SIBLING_TOMBSTONE) == 0)
-        buffer_put_bytes(to, sibling->value);
-}
-
-void object_encode(const struct object *object, struct buffer *to) {
-    size_t size = 1 + vector_size(&object->vector) + 2;
-    for (uint32_t i = 0; i < object->sibling_count; i++)
-        size += SIBLING_SIZE_MAX + object->siblings[i].value.size;
-    (void)buffer_reserve(to, size);
-    buffer_put_u8(to, OBJECT_VERSION);
-    vector_encode(&object->vector, to);
-    buffer_put_varint(to, object->sibling_count);
-    struct coverage known = {.vector = &object->vector};
-    for (uint32_t i = 0; i < object->sibling_count; i++) {
-        bool covered = covers_next(&known, object->siblings[i].dot);
-        CHECK(covered);
-        encode_sibling(&object->siblings[i], known.position, to);
-    }
-}
-
-static bool decode_sibling(struct reader *from, const struct version_vector *vector,
-                           struct sibling *sibling) {
-    uint64_t actor_position = reader_varint(from);
-    if (from->failed || actor_position >= vector->count)
-        return false;
-    struct dot last = vector->dots[actor_position];
-    sibling->dot = (struct dot){.actor = last.actor, .counter = reader_varint(from)};
-    sibling->at.value = reader_u64(from);
-    uint8_t flags = reader_u8(from);
-    bool expires = (flags & SIBLING_EXPIRES) != 0;
-    bool reaches = (flags & SIBLING_REACHES) != 0;
-    sibling->flags = (uint8_t)(flags & ~(SIBLING_EXPIRES | SIBLING_REACHES));
-    uint64_t before = reaches ? reader_varint(from) : 0;
-    sibling->reach.value = reaches ? sibling->at.value - before : 0;
-    bool reach_valid = !reaches || (before > 0 && before < sibling->at.value &&
-                                    (sibling->flags & SIBLING_BLIND) == 0);
-    sibling->expires_at_milliseconds = expires ? reader_varint(from) : 0;
-    bool tombstone = (sibling->flags & SIBLING_TOMBSTONE) != 0;
-    sibling->value = tombstone ? (struct bytes){0} : reader_bytes(from);
-    bool covered = sibling->dot.counter > 0 && sibling->dot.counter <= last.counter &&
-                   (vector->gap_count == 0 || !vector_has_gap(vector, sibling->dot));
-    bool flags_known = (sibling->flags & ~SIBLING_FLAGS_KNOWN) == 0;
-    bool expiry_needed = !expires || sibling->expires_at_milliseconds != 0;
-    return !from->failed && covered && flags_known && expiry_needed && reach_valid;
-}
-
-static bool decode_all(struct reader *from, struct object *object) {
-    if (reader_u8(from) != OBJECT_VERSION || !vector_decode(from, &object->vector) ||
-        object->vector.reach.value != 0)
-        return false;
-    uint64_t count = reader_varint(from);
-    if (from->failed || count > OBJECT_SIBLINGS_MAX)
-        return false;
-    for (uint32_t i = 0; i < count; i++) {
-        struct sibling *sibling = &object->siblings[i];
-        if (!decode_sibling(from, &object->vector, sibling) ||
-            (i > 0 && dot_compare(sibling[-1].dot, sibling->dot) >= 0))
-            return false;
-        object->sibling_count = i + 1;
-    }
-    return reader_finished(from);
-}
-
-bool object_decode(struct bytes from, struct object *object) {
-    struct reader reader = reader_of(from);
-    object_clear(object);
-    if (decode_all(&reader, object))
-        return true;
-    object_clear(object);
-    return false;
 }
 
 uint64_t object_digest(const struct object *object, struct bytes key) {
