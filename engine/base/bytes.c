@@ -1,7 +1,7 @@
 #include "engine/base/bytes.h"
 #include "engine/base/memory.h"
 
-enum { BUFFER_CAPACITY_MIN = 64, VARINT_BYTES_MAX = 10 };
+enum { BUFFER_CAPACITY_MIN = 64 };
 
 int bytes_compare(struct bytes left, struct bytes right) {
     size_t shorter = left.size < right.size ? left.size : right.size;
@@ -48,13 +48,7 @@ void buffer_consume(struct buffer *buffer, size_t size) {
 
 void buffer_put_varint(struct buffer *buffer, uint64_t value) {
     uint8_t *to = buffer_reserve(buffer, VARINT_BYTES_MAX);
-    size_t size = 0;
-    while (value >= 0x80) {
-        to[size++] = (uint8_t)(value | 0x80);
-        value >>= 7;
-    }
-    to[size++] = (uint8_t)value;
-    buffer->size += size;
+    buffer->size += (size_t)(varint_put(to, value) - to);
 }
 
 void buffer_put_bytes(struct buffer *buffer, struct bytes bytes) {

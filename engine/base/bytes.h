@@ -100,6 +100,14 @@ static inline void buffer_put_u32(struct buffer *buffer, uint32_t value) {
 static inline void buffer_put_u64(struct buffer *buffer, uint64_t value) {
     buffer_append(buffer, bytes_of(&value, sizeof value));
 }
+enum { VARINT_BYTES_MAX = 10 };
+/* Into room that was reserved. Returns where the varint ends. */
+static inline uint8_t *varint_put(uint8_t *to, uint64_t value) {
+    for (; value >= 0x80; value >>= 7)
+        *to++ = (uint8_t)(value | 0x80);
+    *to++ = (uint8_t)value;
+    return to;
+}
 void buffer_put_varint(struct buffer *buffer, uint64_t value);
 /* Length as varint, then the bytes. */
 void buffer_put_bytes(struct buffer *buffer, struct bytes bytes);

@@ -9,17 +9,8 @@ enum {
 
 enum { ENTRY_VALUE, ENTRY_REMOVED, ENTRY_EXPIRES };
 
-static uint8_t *put_varint(uint8_t *to, uint64_t value) {
-    while (value >= 0x80) {
-        *to++ = (uint8_t)(value | 0x80);
-        value >>= 7;
-    }
-    *to++ = (uint8_t)value;
-    return to;
-}
-
 static uint8_t *put_bytes(uint8_t *to, struct bytes bytes) {
-    to = put_varint(to, bytes.size);
+    to = varint_put(to, bytes.size);
     if (bytes.size > 0)
         memcpy(to, bytes.data, bytes.size);
     return to + bytes.size;

@@ -81,15 +81,6 @@ void record_begin(struct buffer *buffer) {
     buffer->size = RECORD_ROOM;
 }
 
-static uint8_t *put_varint(uint8_t *to, uint64_t value) {
-    while (value >= 0x80) {
-        *to++ = (uint8_t)(value | 0x80);
-        value >>= 7;
-    }
-    *to++ = (uint8_t)value;
-    return to;
-}
-
 static uint8_t check_of_header(const uint8_t *header, size_t size) {
     uint8_t check = header[KIND_AT];
     for (size_t i = NUMBERS_AT; i < size; i++)
@@ -104,11 +95,11 @@ struct bytes record_end(struct buffer *buffer, const struct record *record, uint
     uint8_t header[RECORD_HEADER_MAX];
     bool counted = record->count > 1;
     header[KIND_AT] = (uint8_t)(KIND_BASE + record->kind + (counted ? KIND_COUNTED : 0));
-    uint8_t *end = put_varint(header + NUMBERS_AT, length);
-    end = put_varint(end, record->sequence);
-    end = put_varint(end, record->sequence - 1 - record->synced);
+    uint8_t *end = varint_put(header + NUMBERS_AT, length);
+    end = varint_put(end, record->sequence);
+    end = varint_put(end, record->sequence - 1 - record->synced);
     if (counted)
-        end = put_varint(end, record->count);
+        end = varint_put(end, record->count);
     size_t size = (size_t)(end - header);
     header[HEADER_CHECK_AT] = check_of_header(header, size);
     uint8_t *frame = buffer->data + RECORD_ROOM - size;

@@ -19,6 +19,11 @@ void block_builder_reset(struct block_builder *builder) {
 static size_t shared_size(struct bytes left, struct bytes right) {
     size_t shorter = left.size < right.size ? left.size : right.size;
     size_t shared = 0;
+    for (; shorter - shared >= sizeof(uint64_t); shared += sizeof(uint64_t)) {
+        uint64_t differs = load_u64(left.data + shared) ^ load_u64(right.data + shared);
+        if (differs != 0)
+            return shared + (size_t)__builtin_ctzll(differs) / 8;
+    }
     while (shared < shorter && left.data[shared] == right.data[shared])
         shared++;
     return shared;
@@ -29,24 +34,30 @@ static bool restart_is_due(const struct block_builder *builder) {
            builder->contents.size - builder->restart_at >= BLOCK_RESTART_BYTES;
 }
 
+static bool comes_after(struct bytes key, struct bytes last, size_t shared) {
+    return shared < key.size && (shared == last.size || key.data[shared] > last.data[shared]);
+}
+
+static void put_sizes(struct buffer *contents, size_t shared, size_t rest, uint64_t value) {
+    uint8_t *to = buffer_reserve(contents, 3 * VARINT_BYTES_MAX);
+    contents->size += (size_t)(varint_put(varint_put(varint_put(to, shared), rest), value) - to);
+}
+
 /* `time` lies between key and value; a mark says how to read it. */
 static void add(struct block_builder *builder, struct bytes key, struct bytes time,
                 struct bytes value, bool marked) {
     struct bytes last = buffer_bytes(&builder->last_key);
-    CHECK(builder->entry_count == 0 || bytes_compare(key, last) > 0);
-    size_t shared = 0;
+    size_t shared = shared_size(last, key);
+    CHECK(builder->entry_count == 0 || comes_after(key, last, shared));
     if (restart_is_due(builder)) {
         builder->restart_at = (uint32_t)builder->contents.size;
         builder->entries_since_restart = 0;
         buffer_put_u32(&builder->restarts, builder->restart_at);
-    } else {
-        shared = shared_size(last, key);
+        shared = 0;
     }
     struct bytes rest = bytes_slice(key, shared, key.size - shared);
-    buffer_put_varint(&builder->contents, shared);
-    buffer_put_varint(&builder->contents, rest.size);
-    buffer_put_varint(&builder->contents,
-                      (uint64_t)(time.size + value.size) << 1 | (marked ? 1 : 0));
+    put_sizes(&builder->contents, shared, rest.size,
+              (uint64_t)(time.size + value.size) << 1 | (marked ? 1 : 0));
     buffer_append(&builder->contents, rest);
     buffer_append(&builder->contents, time);
     buffer_append(&builder->contents, value);

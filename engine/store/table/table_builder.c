@@ -25,7 +25,7 @@ struct table_builder {
     struct partition_builder partitions;
     struct block_handle waiting; /* a block whose index key depends on the next key; size 0: none */
     struct buffer smallest;
-    struct buffer largest;
+    struct buffer largest; /* of the blocks that have ended */
     struct removed_ranges ranges;
     struct expiries expiries;
     struct buffer output;
@@ -90,6 +90,8 @@ static void end_block(struct table_builder *builder) {
         return;
     CHECK(builder->waiting.size == 0);
     builder->waiting.offset = file_end(builder);
+    buffer_clear(&builder->largest);
+    buffer_append(&builder->largest, buffer_bytes(&builder->block.last_key));
     bool tries = builder->plain_blocks < PLAIN_BLOCKS_PER_TRY ||
                  builder->plain_blocks % PLAIN_BLOCKS_PER_TRY == 0;
     struct bytes contents = block_builder_finish(&builder->block);
@@ -109,6 +111,9 @@ static inline void begin_entry(struct table_builder *builder, struct bytes key,
     struct bytes largest = buffer_bytes(&builder->largest);
     CHECK(!builder->finished);
     CHECK(key.size <= TABLE_KEY_MAX && value.size <= TABLE_VALUE_MAX);
+    /* Within a block, the block's builder checks the order. */
+    if (builder->block.entry_count > 0)
+        return;
     CHECK(properties->entry_count == 0 || bytes_compare(key, largest) > 0);
     index_waiting_block(builder, separator_between(largest, key));
     if (properties->entry_count == 0)
@@ -118,8 +123,6 @@ static inline void begin_entry(struct table_builder *builder, struct bytes key,
 static inline void end_entry(struct table_builder *builder, struct bytes key, struct bytes value) {
     struct table_properties *properties = &builder->properties;
     partition_builder_add_key(&builder->partitions, hash64(key));
-    buffer_clear(&builder->largest);
-    buffer_append(&builder->largest, key);
     properties->entry_count++;
     properties->key_bytes += key.size;
     properties->value_bytes += value.size;
