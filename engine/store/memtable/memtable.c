@@ -60,18 +60,53 @@ static bool descend(const struct memtable *table, struct bytes key, struct radix
     return radix_tree_descend((struct radix_tree *)&table->tree, key, place);
 }
 
+/* The entry next to a key that the tree does not have; null when there are no entries. */
+struct nearest {
+    struct memtable_entry *entry;
+    bool key_is_after;
+    bool is_own; /* the key is a follower's, and this is its entry */
+};
+
+/* From the tree's entry towards the key, as far as followers lie between them. */
+static void pass_followers(struct nearest *nearest, struct bytes key) {
+    while (!nearest->is_own) {
+        struct memtable_entry *further =
+            nearest->key_is_after ? nearest->entry->next : nearest->entry->previous;
+        if (further == NULL || !further->is_follower)
+            return;
+        int order = bytes_compare(key, memtable_entry_key(further));
+        if (nearest->key_is_after ? order < 0 : order > 0)
+            return;
+        nearest->entry = further;
+        nearest->is_own = order == 0;
+    }
+}
+
+static inline struct nearest find_nearest(const struct memtable *table,
+                                          const struct radix_place *place, struct bytes key) {
+    struct nearest nearest = {0};
+    nearest.entry = radix_tree_neighbour(place, key, &nearest.key_is_after);
+    if (table->has_followers)
+        pass_followers(&nearest, key);
+    return nearest;
+}
+
 const struct memtable_entry *memtable_find(const struct memtable *table, struct bytes key) {
     struct radix_place place;
-    return descend(table, key, &place) ? place.entry : NULL;
+    if (descend(table, key, &place))
+        return place.entry;
+    if (!table->has_followers)
+        return NULL;
+    struct nearest nearest = find_nearest(table, &place, key);
+    return nearest.is_own ? nearest.entry : NULL;
 }
 
 const struct memtable_entry *memtable_seek(const struct memtable *table, struct bytes key) {
     struct radix_place place;
     if (descend(table, key, &place))
         return place.entry;
-    bool follows;
-    const struct memtable_entry *neighbour = radix_tree_neighbour(&place, key, &follows);
-    return follows ? neighbour->next : neighbour;
+    struct nearest nearest = find_nearest(table, &place, key);
+    return nearest.key_is_after && !nearest.is_own ? nearest.entry->next : nearest.entry;
 }
 
 const struct memtable_entry *memtable_seek_below(const struct memtable *table, struct bytes key) {
@@ -95,16 +130,21 @@ static void set_value(struct memtable *table, struct memtable_entry *entry, stru
 
 /* Entry, key and value come from one allocation. */
 static struct memtable_entry *make_entry(struct memtable *table, struct bytes key,
-                                         struct bytes value, size_t size, bool removed) {
+                                         struct bytes value, size_t size, bool removed,
+                                         bool is_follower) {
     size_t head = offsetof(struct memtable_entry, key);
     struct memtable_entry *entry = arena_allocate(&table->arena, head + key.size + size);
     *entry = (struct memtable_entry){
         .value = entry->key + key.size,
         .value_capacity = (uint32_t)size,
+        .value_size = (uint32_t)value.size,
         .key_size = (uint16_t)key.size,
+        .removed = removed,
+        .is_follower = is_follower,
     };
     memcpy(entry->key, key.data, key.size);
-    set_value(table, entry, value, size, removed);
+    if (value.size > 0)
+        memcpy(entry->key + key.size, value.data, value.size);
     return entry;
 }
 
@@ -130,12 +170,16 @@ static struct memtable_entry *put(struct memtable *table, struct bytes key, stru
         set_value(table, place.entry, value, size, removed);
         return place.entry;
     }
-    bool follows;
-    struct memtable_entry *neighbour = radix_tree_neighbour(&place, key, &follows);
-    struct memtable_entry *entry = make_entry(table, key, value, size, removed);
+    struct nearest nearest = find_nearest(table, &place, key);
+    struct memtable_entry *neighbour = nearest.entry;
+    if (nearest.is_own) {
+        set_value(table, neighbour, value, size, removed);
+        return neighbour;
+    }
+    struct memtable_entry *entry = make_entry(table, key, value, size, removed, false);
     if (neighbour == NULL)
         link_between(table, NULL, entry, NULL);
-    else if (follows)
+    else if (nearest.key_is_after)
         link_between(table, neighbour, entry, neighbour->next);
     else
         link_between(table, neighbour->previous, entry, neighbour);
@@ -156,4 +200,56 @@ void memtable_put_expiring(struct memtable *table, struct bytes key, struct byte
     struct memtable_entry *entry = put(table, key, value, size, false);
     memcpy(entry->value + value.size, &expires.milliseconds, sizeof expires.milliseconds);
     entry->expires = true;
+}
+
+/* --- batches ---------------------------------------------------------------------------------- */
+
+static bool may_have_followers(const struct store_batch *batch) {
+    if (batch->count < MEMTABLE_FOLLOWED_MIN)
+        return false;
+    for (uint32_t i = 0; i < batch->count; i++) {
+        const struct store_entry *entry = &batch->entries[i];
+        if (entry->expires.milliseconds != 0 ||
+            (i > 0 && bytes_compare(entry[-1].key, entry->key) >= 0))
+            return false;
+    }
+    return true;
+}
+
+/* New followers never touch older ones, or a search might have to pass any number of them. */
+static bool has_room_behind(const struct memtable_entry *entry, struct bytes up_to) {
+    const struct memtable_entry *next = entry->next;
+    return !entry->is_follower &&
+           (next == NULL ||
+            (!next->is_follower && bytes_compare(up_to, memtable_entry_key(next)) < 0));
+}
+
+/* Returns how many entries it has put: the first one, or all. */
+static uint32_t put_rising(struct memtable *table, const struct store_batch *batch) {
+    const struct store_entry *from = batch->entries, *last = from + batch->count - 1;
+    struct memtable_entry *before =
+        put(table, from->key, from->value, from->value.size, from->removed);
+    if (!has_room_behind(before, last->key))
+        return 1;
+    while (from++ < last) {
+        CHECK(from->key.size <= MEMTABLE_KEY_MAX && from->value.size <= UINT32_MAX);
+        struct memtable_entry *entry =
+            make_entry(table, from->key, from->value, from->value.size, from->removed, true);
+        link_between(table, before, entry, before->next);
+        before = entry;
+    }
+    table->count += batch->count - 1;
+    table->has_followers = true;
+    return batch->count;
+}
+
+void memtable_put_batch(struct memtable *table, const struct store_batch *batch) {
+    uint32_t done = may_have_followers(batch) ? put_rising(table, batch) : 0;
+    for (uint32_t i = done; i < batch->count; i++) {
+        const struct store_entry *entry = &batch->entries[i];
+        if (entry->expires.milliseconds == 0)
+            memtable_put(table, entry->key, entry->value, entry->removed);
+        else
+            memtable_put_expiring(table, entry->key, entry->value, entry->expires);
+    }
 }

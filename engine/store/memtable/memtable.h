@@ -4,6 +4,13 @@
  *                      |     |      |     |
  *     entries      [ a ] <-> [b] <-> [c] <-> [d]        linked both ways in key order
  *
+ * When the keys of a batch rise and no other key lies among them, only the first one enters the
+ * tree. The others are its followers: a search finds them by a few steps along the list. So a node
+ * that is being filled pays one descent for each batch, not for each key.
+ *
+ *     radix tree       |                       |
+ *     entries      [ a ] <-> [b] <-> [c] <-> [ x ]      b and c follow a
+ *
  * There is one version of a key: a later write replaces the value, in place where it fits, so that
  * a key that is written over and over does not fill the budget. Entries are never taken out and
  * never move; a removed key is an entry that says so.
@@ -11,7 +18,7 @@
  * Memory is counted to the byte, with what the arena holds in reserve. Once memtable_is_full(), no
  * entry should be added. So only the last entry can exceed the budget. An entry costs its key, its
  * value, 8 bytes when it expires, and 35 bytes, rounded up to 16, and its share of the inner nodes,
- * about 40 bytes more.
+ * about 40 bytes more unless it is a follower.
  *
  * A frozen memtable may have several holders: its flush, and the snapshots and cursors that look
  * into it.
@@ -26,9 +33,14 @@
 
 #include "engine/base/units.h"
 #include "engine/store/memtable/radix_tree.h"
+#include "engine/store/store.h"
 #include "engine/store/table/tables.h"
 
-enum { MEMTABLE_KEY_MAX = UINT16_MAX };
+enum {
+    MEMTABLE_KEY_MAX = UINT16_MAX,
+    /* A smaller batch has no followers: it would save less than all later searches pay. */
+    MEMTABLE_FOLLOWED_MIN = 4,
+};
 
 struct memtable_entry {
     struct memtable_entry *next, *previous; /* in key order; null at the ends */
@@ -37,7 +49,8 @@ struct memtable_entry {
     uint32_t value_capacity;
     uint16_t key_size;
     bool removed : 1;
-    bool expires : 1; /* its time lies behind its value */
+    bool expires : 1;     /* its time lies behind its value */
+    bool is_follower : 1; /* not in the tree. Fewer than STORE_BATCH_MAX lie side by side */
     uint8_t key[];
 };
 
@@ -46,6 +59,7 @@ struct memtable {
     struct radix_tree tree;
     struct memtable_entry *first, *last;
     uint64_t count;
+    bool has_followers;
     bool has_expiring;             /* an entry expires, or did before it was written over */
     struct removed_ranges removed; /* what is gone from everything older than this */
     uint64_t budget;               /* bytes */
@@ -75,6 +89,8 @@ void memtable_put(struct memtable *table, struct bytes key, struct bytes value, 
 /* The same for a value that expires; `expires` is not 0. */
 void memtable_put_expiring(struct memtable *table, struct bytes key, struct bytes value,
                            struct wall_time expires);
+/* The same as a put for each of its entries, in their order. */
+void memtable_put_batch(struct memtable *table, const struct store_batch *batch);
 /* Null when the key is not here; an entry that says removed when it was removed. */
 const struct memtable_entry *memtable_find(const struct memtable *table, struct bytes key);
 /* The first entry whose key is >= `key`; null when all are smaller. */

@@ -40,20 +40,12 @@ static struct memtable *open_memtable(struct memtables *memtables) {
     return memtables->open;
 }
 
-static inline void put_entry(struct memtable *memtable, const struct store_entry *entry) {
-    if (entry->expires.milliseconds == 0)
-        memtable_put(memtable, entry->key, entry->value, entry->removed);
-    else
-        memtable_put_expiring(memtable, entry->key, entry->value, entry->expires);
-}
-
 bool memtables_apply(struct memtables *memtables, const struct store_batch *batch,
                      uint64_t sequence, uint64_t logged) {
     if (batch->has_tally && !tallies_apply(&memtables->tallies, &batch->tally))
         return false;
     struct memtable *memtable = open_memtable(memtables);
-    for (uint32_t i = 0; i < batch->count; i++)
-        put_entry(memtable, &batch->entries[i]);
+    memtable_put_batch(memtable, batch);
     memtable->last_sequence = sequence;
     memtables->log_bytes += logged;
     memtables->writes++;

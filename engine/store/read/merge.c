@@ -2,7 +2,7 @@
 
 #include "engine/base/list.h"
 
-enum { CACHE_LINE_BYTES = 64, PREFETCH_BYTES = 256 };
+enum { CACHE_LINE_BYTES = 64, PREFETCH_BYTES = 256, PREFETCH_AHEAD_BYTES = 2048 };
 
 static void forget_heap(struct merge *merge) {
     key_heap_clear(&merge->heap);
@@ -50,13 +50,16 @@ void merge_add_run(struct merge *merge, struct table_file *const *tables, uint32
         merge->has_ranges = merge->has_ranges || tables[i]->range_count > 0;
 }
 
-/* Entries in key order lie all over a memtable: the next one comes while this one is worked on. */
+/* Entries in key order lie all over a memtable: the next one comes while this one is worked on.
+ * Followers lie one behind the other, so those far ahead can come already. */
 static inline void stand_on(struct merge_source *source, const struct memtable_entry *entry,
                             const struct memtable_entry *next) {
     source->entry = entry;
     if (next != NULL) {
+        size_t ahead =
+            entry->is_follower && entry->value_size < PREFETCH_BYTES ? PREFETCH_AHEAD_BYTES : 0;
         for (size_t at = 0; at < PREFETCH_BYTES; at += CACHE_LINE_BYTES)
-            __builtin_prefetch((const uint8_t *)next + at);
+            __builtin_prefetch((const uint8_t *)next + ahead + at);
     }
 }
 

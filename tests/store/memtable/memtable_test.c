@@ -1,4 +1,4 @@
-/* The memtable against a sorted array, its budget, and the tallies that are frozen into it. */
+/* The memtable against a sorted array, and its budget. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stdio.h>
@@ -9,7 +9,6 @@
 #include "engine/base/prng.h"
 #include "engine/data/entry_key.h"
 #include "engine/store/memtable/memtable.h"
-#include "engine/store/memtable/tallies.h"
 
 enum { KEYS_MAX = 1200, SEEDS_PER_FAMILY = 6, LONG_KEY = 65535, PUTS_MAX = 3000 };
 
@@ -201,6 +200,80 @@ static void entries_agree_with_a_sorted_array_whatever_the_keys(void **state) {
     }
 }
 
+static int compare_keys(const void *left, const void *right) {
+    return bytes_compare(buffer_bytes(left), buffer_bytes(right));
+}
+
+/* Mostly keys that begin alike and rise, so that a batch often fits between two entries. */
+static void draw_batch(struct prng *prng, enum key_family family, struct buffer *keys,
+                       struct store_batch *batch) {
+    *batch = (struct store_batch){.count = 1 + prng_below(prng, STORE_BATCH_MAX)};
+    struct bytes first = draw_key(prng, family, &keys[0]);
+    if (model.count > 0 && prng_below(prng, 2) == 0) {
+        buffer_clear(&keys[0]);
+        buffer_append(&keys[0],
+                      buffer_bytes(&model.entries[prng_below(prng, (uint32_t)model.count)].key));
+        draw_random_bytes(prng, prng_below(prng, 2), 4, &keys[0]);
+        first = buffer_bytes(&keys[0]);
+    }
+    for (uint32_t i = 1; i < batch->count; i++) {
+        buffer_clear(&keys[i]);
+        buffer_append(&keys[i], first);
+        draw_random_bytes(prng, 1, 256, &keys[i]);
+    }
+    if (prng_below(prng, 8) > 0)
+        qsort(keys, batch->count, sizeof *keys, compare_keys);
+    for (uint32_t i = 0; i < batch->count; i++)
+        batch->entries[i] = (struct store_entry){.key = buffer_bytes(&keys[i])};
+}
+
+/* Returns how many there are. */
+static size_t check_followers(const struct memtable *table) {
+    size_t all = 0, in_a_row = 0;
+    for (const struct memtable_entry *entry = table->first; entry != NULL; entry = entry->next) {
+        in_a_row = entry->is_follower ? in_a_row + 1 : 0;
+        all += entry->is_follower;
+        assert_true(in_a_row < STORE_BATCH_MAX);
+    }
+    return all;
+}
+
+static void run_batches(enum key_family family, uint64_t seed) {
+    struct memtable *table = memtable_create(1 << 20);
+    struct buffer keys[STORE_BATCH_MAX] = {{0}};
+    struct store_batch batch;
+    struct prng prng;
+    prng_init(&prng, seed, (uint64_t)family);
+    for (uint32_t round = 0; model.count + STORE_BATCH_MAX <= KEYS_MAX; round++) {
+        draw_batch(&prng, family, keys, &batch);
+        for (uint32_t i = 0; i < batch.count; i++) {
+            batch.entries[i].value = bytes_of(&round, sizeof round);
+            batch.entries[i].removed = prng_below(&prng, 5) == 0;
+            model_put(batch.entries[i].key, round, batch.entries[i].removed);
+        }
+        memtable_put_batch(table, &batch);
+        check_order(table);
+        for (size_t i = 0; i < model.count; i++)
+            check_seeks(table, buffer_bytes(&model.entries[i].key));
+        draw_batch(&prng, family, keys, &batch);
+        for (uint32_t i = 0; i < batch.count; i++)
+            check_seeks(table, batch.entries[i].key);
+    }
+    assert_true(check_followers(table) > model.count / 10);
+    model_clear();
+    for (uint32_t i = 0; i < STORE_BATCH_MAX; i++)
+        buffer_deinit(&keys[i]);
+    memtable_release(table);
+}
+
+static void followers_are_found_and_replaced_like_other_entries(void **state) {
+    (void)state;
+    for (int family = 0; family < FAMILIES; family++) {
+        for (uint64_t seed = 1; family != LONGEST && seed <= SEEDS_PER_FAMILY; seed++)
+            run_batches((enum key_family)family, seed);
+    }
+}
+
 static void every_two_byte_key_finds_its_place_in_any_order(void **state) {
     (void)state;
     struct memtable *table = memtable_create(64 << 20);
@@ -302,52 +375,15 @@ static void overwriting_in_place_does_not_fill_the_budget(void **state) {
     memtable_release(table);
 }
 
-static void tallies_that_were_frozen_come_back_as_they_were(void **state) {
-    (void)state;
-    struct tallies tallies, again;
-    tallies_init(&tallies, 1024);
-    tallies_init(&again, 1024);
-    struct memtable *table = memtable_create(1 << 20);
-    for (uint32_t i = 0; i < 2000; i++) {
-        struct tally_change change = {
-            .tally = i * 37 % 700, .digest = i * 0x9e3779b97f4a7c15u, .count = (int64_t)i % 7 - 3};
-        assert_true(tallies_apply(&tallies, &change));
-        if (i % 500 == 0)
-            tallies_freeze(&tallies, table);
-    }
-    tallies_freeze(&tallies, table);
-    for (const struct memtable_entry *node = memtable_first(table); node != NULL; node = node->next)
-        assert_true(tallies_load(&again, memtable_entry_key(node), memtable_entry_value(node)));
-    for (uint32_t tally = 0; tally < 768; tally++) {
-        assert_int_equal(tallies_digests(&again, tally / 256)[tally % 256],
-                         tallies_digests(&tallies, tally / 256)[tally % 256]);
-        assert_int_equal(tallies_count(&again, tally), tallies_count(&tallies, tally));
-    }
-    assert_null(tallies_digests(&again, 3));
-    assert_int_equal(again.total, tallies.total);
-    memtable_release(table);
-    tallies_deinit(&tallies);
-    tallies_deinit(&again);
-}
-
-static void a_change_to_a_tally_that_does_not_exist_is_refused(void **state) {
-    (void)state;
-    struct tallies tallies;
-    tallies_init(&tallies, 256);
-    assert_false(tallies_apply(&tallies, &(struct tally_change){.tally = 256}));
-    tallies_deinit(&tallies);
-}
-
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(entries_agree_with_a_sorted_array_whatever_the_keys),
+        cmocka_unit_test(followers_are_found_and_replaced_like_other_entries),
         cmocka_unit_test(every_two_byte_key_finds_its_place_in_any_order),
         cmocka_unit_test(a_memtable_exceeds_its_budget_by_one_entry_at_most),
         cmocka_unit_test(a_full_memtable_has_used_its_budget),
         cmocka_unit_test(a_seek_finds_the_first_key_that_is_not_smaller),
         cmocka_unit_test(overwriting_in_place_does_not_fill_the_budget),
-        cmocka_unit_test(tallies_that_were_frozen_come_back_as_they_were),
-        cmocka_unit_test(a_change_to_a_tally_that_does_not_exist_is_refused),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
