@@ -15,7 +15,7 @@
 enum { TABLE_BLOCK_BYTES_MAX = 64 << 20 };
 
 /* After so many blocks in a row that did not compress, only one of so many is tried. */
-enum { PLAIN_BLOCKS_PER_TRY = 8 };
+enum { PLAIN_BLOCKS_PER_TRY = 8, PLAIN_BLOCKS_PER_LATER_TRY = 32 };
 
 struct table_builder {
     struct table_options options;
@@ -85,6 +85,12 @@ static void index_waiting_block(struct table_builder *builder, struct bytes sepa
     builder->waiting = (struct block_handle){0};
 }
 
+static bool tries_compression(uint64_t plain_blocks) {
+    if (plain_blocks >= PLAIN_BLOCKS_PER_LATER_TRY)
+        return plain_blocks % PLAIN_BLOCKS_PER_LATER_TRY == 0;
+    return plain_blocks < PLAIN_BLOCKS_PER_TRY || plain_blocks % PLAIN_BLOCKS_PER_TRY == 0;
+}
+
 static void end_block(struct table_builder *builder) {
     if (builder->block.entry_count == 0)
         return;
@@ -92,8 +98,7 @@ static void end_block(struct table_builder *builder) {
     builder->waiting.offset = file_end(builder);
     buffer_clear(&builder->largest);
     buffer_append(&builder->largest, buffer_bytes(&builder->block.last_key));
-    bool tries = builder->plain_blocks < PLAIN_BLOCKS_PER_TRY ||
-                 builder->plain_blocks % PLAIN_BLOCKS_PER_TRY == 0;
+    bool tries = tries_compression(builder->plain_blocks);
     struct bytes contents = block_builder_finish(&builder->block);
     block_pack(&builder->options.context->codec, contents,
                tries ? builder->options.compression : COMPRESSION_NONE, &builder->output,

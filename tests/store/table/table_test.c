@@ -275,10 +275,11 @@ static void a_large_table_keeps_only_its_top_level_index(void **state) {
 
 static void compression_begins_again_soon_after_blocks_of_noise(void **state) {
     (void)state;
-    enum { BLOCK = 4096, TEXTS = 100, MISSED_MAX = 7 };
+    enum { BLOCK = 4096, TEXTS = 100 };
     struct prng prng;
     prng_init(&prng, 9, 2);
-    for (size_t noises = 0; noises < 30; noises++) {
+    for (size_t noises = 0; noises < 70; noises++) {
+        size_t missed_max = noises <= 32 ? 7 : 31;
         struct fixture_entry *entries = calloc(noises + TEXTS, sizeof *entries);
         struct buffer file = {0};
         for (size_t i = 0; i < noises + TEXTS; i++) {
@@ -288,7 +289,7 @@ static void compression_begins_again_soon_after_blocks_of_noise(void **state) {
         }
         struct table_options options = {.block_bytes = BLOCK, .compression = COMPRESSION_LZ4};
         table_fixture_build(&options, entries, noises + TEXTS, 70000, &file);
-        assert_true(file.size < (noises + MISSED_MAX) * BLOCK + (noises + TEXTS) * 100);
+        assert_true(file.size < (noises + missed_max) * BLOCK + (noises + TEXTS) * 100);
         table_fixture_free(entries, noises + TEXTS);
         buffer_deinit(&file);
     }
