@@ -15,6 +15,7 @@
 #include "engine/base/bytes.h"
 
 enum entry_space { ENTRY_DATA = 'd', ENTRY_GRAVE = 'g', ENTRY_HINT = 'h', ENTRY_META = 'm' };
+enum { ENTRY_LEAF_PREFIX_SIZE = 4 };
 
 struct entry_key {
     enum entry_space space;

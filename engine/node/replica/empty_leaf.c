@@ -22,6 +22,7 @@ bool empty_leaf_begin(const struct node *node, const struct placement *place,
         store_next_damage(node->store, 0, &damage))
         return false;
     leaf->place = *place;
+    leaf->known = horizon_known(node, place);
     leaf->has_last = false;
     begin_batch(node, leaf);
     return true;
@@ -35,10 +36,9 @@ static bool comes_next(const struct node *node, const struct empty_leaf *leaf, s
 }
 
 /* One value. A delete needs a grave, and what is older than all that is known here was deleted. */
-static bool is_plain(const struct node *node, const struct empty_leaf *leaf,
-                     const struct object *object) {
+static bool is_plain(const struct empty_leaf *leaf, const struct object *object) {
     return object->sibling_count == 1 && object_live_count(object) == 1 &&
-           timestamp_is_later(object->siblings[0].at, horizon_known(node, &leaf->place));
+           timestamp_is_later(object->siblings[0].at, leaf->known);
 }
 
 bool empty_leaf_add(struct node *node, struct empty_leaf *leaf, struct bytes key,
@@ -47,7 +47,7 @@ bool empty_leaf_add(struct node *node, struct empty_leaf *leaf, struct bytes key
     struct object decoded;
     if (batch->count == STORE_BATCH_MAX || object.size > OBJECT_BYTES_MAX ||
         !comes_next(node, leaf, key) || !object_decode(object, &decoded) ||
-        !is_plain(node, leaf, &decoded))
+        !is_plain(leaf, &decoded))
         return false;
     horizon_prepare_fold(node, &decoded);
     batch->entries[batch->count++] = (struct store_entry){.key = key, .value = object};
@@ -62,18 +62,22 @@ bool empty_leaf_add(struct node *node, struct empty_leaf *leaf, struct bytes key
 static void name_entries(struct replica *replica, struct empty_leaf *leaf) {
     struct store_batch *batch = &leaf->batch;
     struct buffer *names = &replica->entry;
-    size_t ends[STORE_BATCH_MAX];
+    size_t size = 0;
     buffer_clear(names);
+    entry_key_leaf_prefix(leaf->place.partition, leaf->place.leaf, names);
+    CHECK(names->size == ENTRY_LEAF_PREFIX_SIZE);
+    for (uint32_t i = 0; i < batch->count; i++)
+        size += ENTRY_LEAF_PREFIX_SIZE + batch->entries[i].key.size;
+    uint8_t *to = buffer_reserve(names, size);
     for (uint32_t i = 0; i < batch->count; i++) {
-        struct entry_key name = {.space = ENTRY_DATA,
-                                 .partition = leaf->place.partition,
-                                 .leaf = leaf->place.leaf,
-                                 .key = batch->entries[i].key};
-        entry_key_encode(&name, names);
-        ends[i] = names->size;
+        struct bytes *key = &batch->entries[i].key;
+        memcpy(to, names->data, ENTRY_LEAF_PREFIX_SIZE);
+        if (key->size > 0)
+            memcpy(to + ENTRY_LEAF_PREFIX_SIZE, key->data, key->size);
+        *key = bytes_of(to, ENTRY_LEAF_PREFIX_SIZE + key->size);
+        to += key->size;
     }
-    for (size_t i = 0, from = 0; i < batch->count; from = ends[i++])
-        batch->entries[i].key = bytes_slice(buffer_bytes(names), from, ends[i] - from);
+    names->size += size;
 }
 
 bool empty_leaf_write(struct node *node, struct empty_leaf *leaf, const struct origin *origin) {

@@ -22,6 +22,7 @@ struct origin;
 
 struct empty_leaf {
     struct placement place;
+    struct timestamp known; /* horizon_known() of the place */
     bool has_last;
     struct bytes last;        /* the greatest key so far */
     struct store_batch batch; /* its keys are still those of clients */

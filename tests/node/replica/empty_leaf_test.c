@@ -137,10 +137,11 @@ static void only_one_value_that_may_still_be_live_is_taken(void **state) {
     struct fixture fixture;
     struct empty_leaf leaf;
     begin(&fixture);
-    assert_true(empty_leaf_begin(fixture.node, &fixture.place, &leaf));
     fixture.node->replica->horizon.known[0].value = AT;
+    assert_true(empty_leaf_begin(fixture.node, &fixture.place, &leaf));
     assert_false(add(&fixture, &leaf, fixture.keys[0]));
     fixture.node->replica->horizon.known[0].value = AT - 1;
+    assert_true(empty_leaf_begin(fixture.node, &fixture.place, &leaf));
     assert_true(add(&fixture, &leaf, fixture.keys[0]));
     fixture.object.size--;
     assert_false(add(&fixture, &leaf, fixture.keys[1]));
