@@ -8,6 +8,7 @@ void leaf_walk_begin(struct leaf_walk *walk, const uint32_t *leaves, uint32_t co
     walk->leaves = leaves;
     walk->count = count;
     walk->at = 0;
+    walk->omits_digests = false;
     buffer_clear(&walk->cursor);
 }
 
@@ -87,11 +88,12 @@ enum store_status leaf_walk_entry(struct node *node, struct leaf_walk *walk, uin
             return STORE_CORRUPT;
         if (!meet(walk, &key))
             continue;
+        uint64_t digest = walk->omits_digests ? 0 : object_digest(&object, key.key);
         *entry = (struct leaf_entry){.leaf = walk->at,
                                      .entry = stored.key,
                                      .key = key.key,
                                      .object = stored.value,
-                                     .digest = object_digest(&object, key.key)};
+                                     .digest = digest};
         if (tree_has_key(node, walk->leaves[walk->at] >> 8, key.key) &&
             !horizon_has_passed(node, &object))
             return STORE_OK;

@@ -21,6 +21,7 @@ struct leaf_walk {
     uint32_t count, at;
     struct buffer cursor; /* the last entry that was passed, or where the leaf begins */
     bool is_passed;
+    bool omits_digests; /* set by a caller that needs none, after leaf_walk_begin() */
 };
 
 /* Borrowed from the store, until it is asked for something else. */

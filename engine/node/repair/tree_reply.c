@@ -207,6 +207,8 @@ static bool is_wanted(const struct tree_reply *reply, const struct leaf_entry *e
 }
 
 static void put_entry(struct node *node, struct tree_reply *reply, const struct leaf_entry *entry) {
+    if (reply->wants_all && reply->page.size == 0)
+        (void)buffer_reserve(&reply->page, restraint_piece(node, reply->welcome));
     buffer_put_bytes(&reply->page, entry->key);
     buffer_put_bytes(&reply->page, entry->object);
     if (reply->wants_all || entry->object.size >= EXCHANGE_LARGE_BYTES)
@@ -216,6 +218,7 @@ static void put_entry(struct node *node, struct tree_reply *reply, const struct 
 static void read_page(struct node *node, uint32_t member) {
     struct tree_reply *reply = tree_reply_at(node, member);
     uint64_t waiter = tree_reply_waiter(node, member);
+    uint64_t piece = restraint_piece(node, reply->welcome);
     if (reply->page.size == 0 && restraint_delays(node, &reply->slice_timer))
         return;
     for (uint32_t i = 0; i < EXCHANGE_SLICE; i++) {
@@ -233,8 +236,7 @@ static void read_page(struct node *node, uint32_t member) {
             return;
         }
         if (is_wanted(reply, &entry)) {
-            if (reply->page.size > 0 &&
-                reply->page.size + entry.object.size > restraint_piece(node, reply->welcome)) {
+            if (reply->page.size > 0 && reply->page.size + entry.object.size > piece) {
                 send_page(node, member, true);
                 return;
             }
@@ -264,7 +266,8 @@ void tree_reply_fetch(struct node *node, uint32_t member, struct link_id link,
     struct tree_reply *reply = tree_reply_at(node, member);
     struct reader reader = reader_of(message->payload);
     bool goes_on = (message->flags & PEER_FLAG_MORE) != 0;
-    reply->welcome = reader_varint(&reader);
+    uint64_t welcome = reader_varint(&reader);
+    reply->welcome = welcome < EXCHANGE_PAGE_BYTES ? welcome : EXCHANGE_PAGE_BYTES;
     /* The page that is being read must go out first, or its entries would be lost. */
     if (goes_on && !reader.failed && reply->phase == TREE_REPLY_READING) {
         reply->pages_asked++;
@@ -277,6 +280,7 @@ void tree_reply_fetch(struct node *node, uint32_t member, struct link_id link,
         is_good = reply->wants_all ? read_leaves(node, reply, EXCHANGE_LEAVES_WHOLE, &reader)
                                    : is_good && read_wanted(reply, &reader);
         leaf_walk_begin(&reply->walk, reply->leaves, reply->leaf_count);
+        reply->walk.omits_digests = true;
     }
     if (!is_good || reader.failed) {
         reply->leaf_count = 0;

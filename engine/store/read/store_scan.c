@@ -97,14 +97,15 @@ enum store_status store_scan_all(struct store *store, struct bytes prefix, struc
     scan->used = ++store->read->scan_uses;
     if (scan->cursor == NULL)
         begin_scan(store, scan, prefix, from, after);
-    set_buffer(&scan->from, from);
     scan->after = after;
     scan->waiter = waiter;
     enum store_status status = store_cursor_next(scan->cursor, waiter, entry, effects);
     scan->waits = status == STORE_NEED_BLOCK || status == STORE_BUSY;
     if (status == STORE_OK)
         set_buffer(&scan->last, entry->key);
-    else if (!scan->waits)
+    else if (scan->waits)
+        set_buffer(&scan->from, from);
+    else
         drop_scan(scan);
     return status;
 }

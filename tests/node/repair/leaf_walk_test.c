@@ -1,6 +1,7 @@
 /* A walk over the entries of Merkle leaves, in a store that goes on to change. */
 #include "engine/data/merkle.h"
 #include "engine/node/repair/leaf_walk.h"
+#include "engine/node/replica/trees.h"
 #include "tests/node/support/whole/small_cluster.h"
 
 #include <setjmp.h>
@@ -49,9 +50,27 @@ static void a_walk_shows_each_entry_once_although_others_come_in(void **state) {
     small_cluster_destroy(cluster);
 }
 
+static void a_walk_that_begins_anew_has_digests_again(void **state) {
+    (void)state;
+    struct small_cluster *cluster = small_cluster_create(&(struct small_cluster_options){
+        .nodes = 1, .n = 1, .r = 1, .w = 1, .configure = one_partition});
+    small_cluster_start_all(cluster);
+    set(cluster, "old", 0);
+    uint32_t leaf = merkle_leaf_of_key(bytes_of_text("old:0"));
+    struct leaf_walk walk = {.omits_digests = true};
+    struct leaf_entry entry;
+    struct node *node = small_cluster_node(cluster, 0);
+    leaf_walk_begin(&walk, &leaf, 1);
+    assert_int_equal(leaf_walk_entry(node, &walk, WAITER, &entry), STORE_OK);
+    assert_int_equal(entry.digest, tree_leaves(node, 0)[leaf]);
+    leaf_walk_deinit(&walk);
+    small_cluster_destroy(cluster);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_walk_shows_each_entry_once_although_others_come_in),
+        cmocka_unit_test(a_walk_that_begins_anew_has_digests_again),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
