@@ -429,9 +429,12 @@ static void turn_page(struct exchange *exchange) {
     exchange->reader = reader_of(buffer_bytes(&exchange->page));
 }
 
+/* A leaf that was filled counts as one entry. So a step may take a whole page of small ones, which
+ * the log then writes at once; while requests come, it takes a piece. */
 void exchange_fetch(struct node *node, uint32_t member) {
     struct exchange *exchange = exchange_at(node, member);
-    for (uint32_t count = 0; count < EXCHANGE_SLICE;) {
+    uint64_t bytes_max = restraint_piece(node, EXCHANGE_PAGE_BYTES);
+    for (uint64_t count = 0, bytes = 0; count < EXCHANGE_SLICE && bytes < bytes_max;) {
         if (exchange->reader.left == 0)
             turn_page(exchange);
         if (exchange->merging >= EXCHANGE_MERGES_MAX)
@@ -443,12 +446,14 @@ void exchange_fetch(struct node *node, uint32_t member) {
                 end_pages(node, member);
             return;
         }
+        size_t left = exchange->reader.left;
         uint32_t taken = take_entries(node, member);
         if (taken == 0) {
             exchange_fail(node, member);
             return;
         }
-        count += taken;
+        count++;
+        bytes += left - exchange->reader.left;
     }
     ask_for_more(node, member);
     exchange_pause(node, member);

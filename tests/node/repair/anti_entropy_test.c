@@ -1,6 +1,11 @@
 /* Comparing trees: pages, several keyspaces, stores that must be read from disk; and what blind
  * writes on both sides of a partition come to. */
 #include "engine/base/memory.h"
+#include "engine/node/core/core.h"
+#include "engine/node/repair/restraint.h"
+#include "engine/node/repair/tree_payload.h"
+#include "engine/node/repair/tree_reply.h"
+#include "engine/node/replica/trees.h"
 #include "tests/node/support/whole/small_cluster.h"
 
 #include <setjmp.h>
@@ -123,6 +128,73 @@ static void large_objects_come_one_by_one_when_memory_is_short(void **state) {
     fills_a_wiped_replica(little_memory, 12, 600000);
 }
 
+struct intake {
+    const struct node *node;
+    uint64_t bytes, most; /* so far, and in one step */
+};
+
+static void note_intake(void *context, struct node *node) {
+    struct intake *intake = context;
+    if (node != intake->node)
+        return;
+    uint64_t more = node->figures.tree_data_bytes - intake->bytes;
+    intake->bytes += more;
+    intake->most = more > intake->most ? more : intake->most;
+}
+
+static uint64_t most_taken_in_one_step(bool is_asked) {
+    static char value[1000];
+    struct small_cluster *cluster = create(3, false, one_partition);
+    fill(cluster, KEYS, memset(value, 'v', sizeof value - 1));
+    small_cluster_crash(cluster, 2, LOSE_DISK);
+    small_cluster_run(cluster, duration_of_seconds(2));
+    small_cluster_start(cluster, 2);
+    struct node *node = small_cluster_node(cluster, 2);
+    struct intake intake = {.node = node};
+    if (is_asked)
+        node->asked_at = instant_after(node->now, duration_of_seconds(60));
+    small_cluster_watch(cluster, note_intake, &intake);
+    small_cluster_run(cluster, duration_of_seconds(10));
+    assert_true(small_cluster_has_converged(cluster));
+    small_cluster_destroy(cluster);
+    return intake.most;
+}
+
+static void a_step_takes_a_whole_page_only_while_no_request_would_wait(void **state) {
+    (void)state;
+    assert_true(most_taken_in_one_step(false) > EXCHANGE_PAGE_BYTES * 9 / 10);
+    assert_in_range(most_taken_in_one_step(true), 1, 3 * RESTRAINT_PIECE_BYTES);
+}
+
+static void a_page_is_bounded_whatever_a_peer_says_is_welcome(void **state) {
+    (void)state;
+    static char value[1000];
+    struct small_cluster *cluster = create(3, false, one_partition);
+    fill(cluster, KEYS, memset(value, 'v', sizeof value - 1));
+    small_cluster_run(cluster, duration_of_seconds(2));
+    struct node *node = small_cluster_node(cluster, 0);
+    struct tree_reply *reply = tree_reply_at(node, 1);
+    uint32_t leaves[MERKLE_LEAVES];
+    struct buffer payload = {0};
+    for (uint32_t i = 0; i < MERKLE_LEAVES; i++)
+        leaves[i] = i;
+    buffer_put_varint(&payload, UINT64_MAX);
+    tree_put_numbers(&payload, leaves, MERKLE_LEAVES);
+    reply->trees[0] = (uint32_t)keyspace_of(node, bytes_of_text("key:0"))->key_class
+                      << TREE_PARTITION_BITS;
+    reply->tree_count = 1;
+    struct peer_message fetch = {
+        .kind = PEER_TREE_FETCH, .flags = PEER_FLAG_ALL, .payload = buffer_bytes(&payload)};
+    tree_reply_fetch(node, 1, (struct link_id){0}, &fetch);
+    while (reply->phase == TREE_REPLY_READING) {
+        assert_true(reply->page.size < EXCHANGE_PAGE_BYTES + sizeof value);
+        tree_reply_continue(node, 1);
+    }
+    assert_in_range(reply->walk.at, 1, MERKLE_LEAVES - 1);
+    buffer_deinit(&payload);
+    small_cluster_destroy(cluster);
+}
+
 static void a_scan_waits_for_blocks(void **state) {
     (void)state;
     struct small_cluster *cluster = create(3, false, tiny_stores);
@@ -228,6 +300,8 @@ int main(void) {
         cmocka_unit_test(an_exchange_waits_for_blocks_and_for_room),
         cmocka_unit_test(no_page_is_lost_when_several_are_asked_for),
         cmocka_unit_test(large_objects_come_one_by_one_when_memory_is_short),
+        cmocka_unit_test(a_step_takes_a_whole_page_only_while_no_request_would_wait),
+        cmocka_unit_test(a_page_is_bounded_whatever_a_peer_says_is_welcome),
         cmocka_unit_test(a_scan_waits_for_blocks),
         cmocka_unit_test(each_keyspace_has_as_many_copies_as_it_asks_for),
         cmocka_unit_test(an_exchange_brings_both_sides_up_to_date),
