@@ -429,6 +429,13 @@ static void turn_page(struct exchange *exchange) {
     exchange->reader = reader_of(buffer_bytes(&exchange->page));
 }
 
+/* While the store has no room, each further entry would become a job that is tried again and again,
+ * and its leaf would no longer be empty. The answer to the last merge lets the exchange go on. */
+static bool awaits_merges(const struct node *node, const struct exchange *exchange) {
+    return exchange->merging >= EXCHANGE_MERGES_MAX ||
+           (exchange->merging > 0 && replica_lacks_room(node));
+}
+
 /* A leaf that was filled counts as one entry. So a step may take a whole page of small ones, which
  * the log then writes at once; while requests come, it takes a piece. */
 void exchange_fetch(struct node *node, uint32_t member) {
@@ -437,7 +444,7 @@ void exchange_fetch(struct node *node, uint32_t member) {
     for (uint64_t count = 0, bytes = 0; count < EXCHANGE_SLICE && bytes < bytes_max;) {
         if (exchange->reader.left == 0)
             turn_page(exchange);
-        if (exchange->merging >= EXCHANGE_MERGES_MAX)
+        if (awaits_merges(node, exchange))
             return;
         if (exchange->reader.left == 0) {
             ask_for_more(node, member);

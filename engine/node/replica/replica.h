@@ -252,6 +252,7 @@ MUST_USE bool replica_next_answer(struct node *node, enum answers answers,
 struct replica_answer replica_wake(struct node *node, uint64_t number);
 /* Puts a waiter at the end of the queue for room in the store. */
 void replica_wait_for_room(struct node *node, uint64_t waiter);
+bool replica_lacks_room(const struct node *node); /* somebody waits for it */
 bool replica_next_for_room(struct node *node, uint64_t *waiter);
 /* The member's next read that waited for its link; false when there is none, or it must wait on. */
 bool replica_next_for_link(struct node *node, uint32_t member, uint64_t *waiter);

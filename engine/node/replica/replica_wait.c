@@ -213,6 +213,10 @@ void replica_wait_for_room(struct node *node, uint64_t waiter) {
     queue_number(&node->replica->busy, waiter);
 }
 
+bool replica_lacks_room(const struct node *node) {
+    return node->replica->busy.count > 0;
+}
+
 bool replica_next_for_room(struct node *node, uint64_t *waiter) {
     return next_number(&node->replica->busy, waiter);
 }

@@ -5,7 +5,7 @@
 #include "engine/node/repair/restraint.h"
 #include "engine/node/repair/tree_payload.h"
 #include "engine/node/repair/tree_reply.h"
-#include "engine/node/replica/trees.h"
+#include "engine/node/replica/replica.h"
 #include "tests/node/support/whole/small_cluster.h"
 
 #include <setjmp.h>
@@ -166,6 +166,26 @@ static void a_step_takes_a_whole_page_only_while_no_request_would_wait(void **st
     assert_in_range(most_taken_in_one_step(true), 1, 3 * RESTRAINT_PIECE_BYTES);
 }
 
+static void note_waiting(void *context, struct node *node) {
+    size_t *most = context;
+    *most = node->replica->busy.count > *most ? node->replica->busy.count : *most;
+}
+
+static void fetched_entries_do_not_pile_up_before_a_store_without_room(void **state) {
+    (void)state;
+    size_t most = 0;
+    struct small_cluster *cluster = create(3, false, tiny_stores);
+    fill(cluster, KEYS, "value");
+    small_cluster_crash(cluster, 2, LOSE_DISK);
+    small_cluster_run(cluster, duration_of_seconds(2));
+    small_cluster_watch(cluster, note_waiting, &most);
+    small_cluster_start(cluster, 2);
+    small_cluster_run(cluster, duration_of_seconds(5));
+    assert_true(small_cluster_has_converged(cluster));
+    assert_in_range(most, 1, 4);
+    small_cluster_destroy(cluster);
+}
+
 static void a_page_is_bounded_whatever_a_peer_says_is_welcome(void **state) {
     (void)state;
     static char value[1000];
@@ -301,6 +321,7 @@ int main(void) {
         cmocka_unit_test(no_page_is_lost_when_several_are_asked_for),
         cmocka_unit_test(large_objects_come_one_by_one_when_memory_is_short),
         cmocka_unit_test(a_step_takes_a_whole_page_only_while_no_request_would_wait),
+        cmocka_unit_test(fetched_entries_do_not_pile_up_before_a_store_without_room),
         cmocka_unit_test(a_page_is_bounded_whatever_a_peer_says_is_welcome),
         cmocka_unit_test(a_scan_waits_for_blocks),
         cmocka_unit_test(each_keyspace_has_as_many_copies_as_it_asks_for),
