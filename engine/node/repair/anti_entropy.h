@@ -167,6 +167,9 @@ void exchange_deinit(struct exchange *exchange);
 
 /* --- shared by the files of the initiator */
 
+/* In the digest of an entry that was found: it was pushed, so it need not be fetched. */
+#define EXCHANGE_IS_PUSHED ((uint64_t)1 << 63)
+
 struct exchange *exchange_at(struct node *node, uint32_t member);
 void exchange_fail(struct node *node, uint32_t member);
 void exchange_touch(struct node *node, uint32_t member);
@@ -184,8 +187,15 @@ void exchange_next_set(struct node *node, uint32_t member);
 void exchange_sum_up(struct node *node, uint32_t member);
 /* anti_entropy_entries.c */
 void exchange_begin_pushing(struct node *node, uint32_t member);
-void exchange_begin_fetching_all(struct node *node, uint32_t member);
 void exchange_push(struct node *node, uint32_t member);
+void exchange_count_entry(struct node *node, uint32_t member, struct bytes key,
+                          struct bytes object);
+/* False when nothing was or will be written. */
+bool exchange_merge(struct node *node, uint32_t member, struct bytes key, struct bytes object);
+void exchange_end_set(struct node *node, uint32_t member);
+/* anti_entropy_fetch.c */
+void exchange_begin_fetching(struct node *node, uint32_t member);
+void exchange_begin_fetching_all(struct node *node, uint32_t member);
 void exchange_fetch(struct node *node, uint32_t member);
 
 #endif

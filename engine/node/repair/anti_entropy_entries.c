@@ -1,4 +1,4 @@
-/* The entries that differ: this node's go to the peer, then the peer's come. */
+/* The entries that differ: this node's go to the peer, and what comes from there is merged. */
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
 #include "engine/node/repair/anti_entropy.h"
@@ -6,10 +6,8 @@
 #include "engine/node/repair/tree_payload.h"
 #include "engine/node/replica/replica.h"
 
-/* In the digest of an entry that was found: it was pushed, so it need not be fetched. */
-static const uint64_t IS_PUSHED = (uint64_t)1 << 63;
-
-static void count_entry(struct node *node, uint32_t member, struct bytes key, struct bytes object) {
+void exchange_count_entry(struct node *node, uint32_t member, struct bytes key,
+                          struct bytes object) {
     exchange_at(node, member)->synced++;
     node->figures.tree_keys_synced++;
     node->figures.tree_data_bytes += key.size + object.size;
@@ -19,7 +17,7 @@ static void count_entry(struct node *node, uint32_t member, struct bytes key, st
 
 /* --- the end of a set ------------------------------------------------------------------------- */
 
-static void end_set(struct node *node, uint32_t member) {
+void exchange_end_set(struct node *node, uint32_t member) {
     struct exchange *exchange = exchange_at(node, member);
     /* The peer lacks something that only a push can give, or could not tell all that it has. */
     bool again = exchange->is_cut || (exchange->is_richer && !exchange->pushes);
@@ -39,8 +37,7 @@ static void end_set(struct node *node, uint32_t member) {
 
 /* --- merging what came ------------------------------------------------------------------------ */
 
-/* False when nothing was or will be written. */
-static bool merge(struct node *node, uint32_t member, struct bytes key, struct bytes object) {
+bool exchange_merge(struct node *node, uint32_t member, struct bytes key, struct bytes object) {
     struct exchange *exchange = exchange_at(node, member);
     struct replica_write write = {
         .key = key,
@@ -110,12 +107,12 @@ static void add_to_batch(struct node *node, uint32_t member, const struct leaf_e
     struct exchange_batch *batch = &exchange->next_batch;
     uint64_t theirs = difference_digest(found->digest ^ entry->digest);
     exchange->pushed += theirs != 0;
-    found->digest |= IS_PUSHED;
+    found->digest |= EXCHANGE_IS_PUSHED;
     batch->ids[batch->count++] = found->id;
     batch->known ^= theirs;
     buffer_put_bytes(&batch->entries, entry->key);
     buffer_put_bytes(&batch->entries, entry->object);
-    count_entry(node, member, entry->key, entry->object);
+    exchange_count_entry(node, member, entry->key, entry->object);
 }
 
 enum push { PUSH_ON, PUSH_WAITS, PUSH_ENDED, PUSH_FAILED };
@@ -148,8 +145,6 @@ static enum push push_one(struct node *node, uint32_t member) {
     return PUSH_ON;
 }
 
-static void begin_fetching(struct node *node, uint32_t member);
-
 /* Everything that was pushed must be answered before the rest is fetched: an answer may show that
  * more is to be fetched. */
 static void end_pushing(struct node *node, uint32_t member) {
@@ -159,7 +154,7 @@ static void end_pushing(struct node *node, uint32_t member) {
         !send_batch(node, member))
         exchange_fail(node, member);
     else if (exchange->next_batch.count == 0 && exchange->in_flight == 0 && exchange->merging == 0)
-        begin_fetching(node, member);
+        exchange_begin_fetching(node, member);
 }
 
 void exchange_push(struct node *node, uint32_t member) {
@@ -211,7 +206,7 @@ static struct bytes key_in_batch(const struct exchange_batch *batch, uint64_t in
  * came in between. So these entries are fetched, too. */
 static void fetch_after_all(struct exchange *exchange, const struct exchange_batch *batch) {
     for (uint32_t i = 0; i < batch->count; i++)
-        difference_entry_at(&exchange->found, batch->ids[i])->digest &= ~IS_PUSHED;
+        difference_entry_at(&exchange->found, batch->ids[i])->digest &= ~EXCHANGE_IS_PUSHED;
 }
 
 static bool take_returned(struct node *node, uint32_t member, struct exchange_batch *batch,
@@ -227,7 +222,7 @@ static bool take_returned(struct node *node, uint32_t member, struct exchange_ba
             return false;
         exchange->returned++;
         node->figures.tree_data_bytes += object.size;
-        if (!merge(node, member, key_in_batch(batch, index), object))
+        if (!exchange_merge(node, member, key_in_batch(batch, index), object))
             return false;
     }
     return !reader.failed;
@@ -255,235 +250,4 @@ void exchange_on_sync_reply(struct node *node, uint32_t member,
     exchange->bytes_in_flight -= batch->size;
     exchange_touch(node, member);
     exchange_push(node, member);
-}
-
-/* --- fetching --------------------------------------------------------------------------------- */
-
-/* Bytes that may be on their way here, or wait to be merged. */
-static uint64_t fetch_window(const struct node *node, const struct exchange *exchange) {
-    uint64_t share = node->budget.bytes_max / EXCHANGE_MEMORY_PARTS / node->member_places;
-    uint64_t paced = pace_bytes(&exchange->pace);
-    return paced < share ? paced : share;
-}
-
-static void ask_for_page(struct node *node, uint32_t member, uint32_t flags,
-                         const uint32_t *numbers, uint32_t count) {
-    struct exchange *exchange = exchange_at(node, member);
-    struct buffer payload = {0};
-    uint64_t welcome = fetch_window(node, exchange);
-    exchange->page_bytes = welcome < EXCHANGE_PAGE_BYTES ? welcome : EXCHANGE_PAGE_BYTES;
-    restraint_moved(node, restraint_piece(node, exchange->page_bytes));
-    buffer_put_varint(&payload, exchange->page_bytes);
-    if ((flags & PEER_FLAG_MORE) == 0)
-        tree_put_numbers(&payload, numbers, count);
-    struct peer_message question = {
-        .kind = PEER_TREE_FETCH, .flags = flags, .payload = buffer_bytes(&payload)};
-    exchange->asked_at[(exchange->asked_first + exchange->asked++) % EXCHANGE_PAGES] = node->now;
-    bool asked = exchange_ask(node, member, &question, NUMBER_PLACE_NONE);
-    buffer_deinit(&payload);
-    if (!asked)
-        exchange_fail(node, member);
-}
-
-/* Asks for the next pages before the last ones have come: so the time between two nodes costs
- * little. */
-static void ask_for_more(struct node *node, uint32_t member) {
-    struct exchange *exchange = exchange_at(node, member);
-    while (exchange->phase == EXCHANGE_FETCHING && exchange->has_more &&
-           exchange->asked < EXCHANGE_PAGES) {
-        uint64_t waiting = exchange->arrived.size + exchange->reader.left;
-        uint64_t under_way = exchange->asked * exchange->page_bytes + waiting;
-        if (under_way > 0 && under_way + exchange->page_bytes > fetch_window(node, exchange))
-            return;
-        if (restraint_delays(node, &exchange->slice_timer))
-            return;
-        ask_for_page(node, member, PEER_FLAG_MORE, NULL, 0);
-    }
-}
-
-/* Pages that were asked for in vain are still to come. The next set does not wait for them: they
- * answer an earlier generation. */
-static void end_pages(struct node *node, uint32_t member) {
-    struct exchange *exchange = exchange_at(node, member);
-    exchange->asked = 0;
-    exchange->generation++;
-    end_set(node, member);
-}
-
-static void expect_pages(struct exchange *exchange) {
-    exchange->phase = EXCHANGE_FETCHING;
-    exchange->reader = (struct reader){0};
-    exchange->has_more = true;
-    exchange->place = 0;
-    buffer_clear(&exchange->arrived);
-}
-
-static void begin_fetching(struct node *node, uint32_t member) {
-    struct exchange *exchange = exchange_at(node, member);
-    LIST_OF(uint32_t) ids = {0};
-    for (uint32_t i = 0; i < exchange->found.count; i++) {
-        if ((exchange->found.items[i].digest & IS_PUSHED) == 0)
-            *LIST_ADD(&ids) = exchange->found.items[i].id;
-    }
-    expect_pages(exchange);
-    if (ids.count > 0)
-        ask_for_page(node, member, 0, ids.items, ids.count);
-    else
-        end_set(node, member);
-    LIST_DEINIT(&ids);
-}
-
-void exchange_begin_fetching_all(struct node *node, uint32_t member) {
-    struct exchange *exchange = exchange_at(node, member);
-    exchange->is_richer = exchange->is_cut = false;
-    exchange->pushed = exchange->returned = 0;
-    expect_pages(exchange);
-    ask_for_page(node, member, PEER_FLAG_ALL, exchange->leaves.items + exchange->leaf_next,
-                 exchange->set_count);
-    /* Whole trees most likely fill more than one page. Of a peer that has told nothing yet, one is
-     * looked at first. */
-    if (exchange->synced > 0)
-        ask_for_more(node, member);
-}
-
-/* Whatever a peer sends, it lies in one of the leaves that were asked about. The leaves come in
- * their order, so the search goes on where the last one has ended. */
-static bool is_in_set(const struct node *node, struct exchange *exchange, struct bytes key,
-                      const struct placement *place) {
-    for (uint32_t i = 0; i < exchange->set_count; i++) {
-        uint32_t position = exchange->set[exchange->place];
-        if (partition_of_tree(position >> 8) == place->partition &&
-            (position & 255) == place->leaf && tree_has_key(node, position >> 8, key))
-            return true;
-        exchange->place = (exchange->place + 1) % exchange->set_count;
-    }
-    return false;
-}
-
-/* Moves the reader on only when there is an entry. */
-static bool read_entry(struct reader *from, struct store_entry *entry) {
-    struct reader reader = *from;
-    entry->key = reader_bytes(&reader);
-    entry->value = reader_bytes(&reader);
-    if (reader.failed || entry->key.size > PEER_KEY_MAX || entry->value.size == 0)
-        return false;
-    *from = reader;
-    return true;
-}
-
-/* Returns how many of the next entries went into the leaf with one write. */
-static uint32_t fill_batch(struct node *node, uint32_t member, struct empty_leaf *leaf) {
-    struct exchange *exchange = exchange_at(node, member);
-    struct store_entry entries[STORE_BATCH_MAX + 1], *entry = entries;
-    struct reader taken = exchange->reader, ahead = taken;
-    for (; read_entry(&ahead, entry) && empty_leaf_add(node, leaf, entry->key, entry->value);
-         entry++)
-        taken = ahead;
-    struct origin origin = {.kind = ORIGIN_EXCHANGE, .number = exchange_waiter(node, member)};
-    if (!empty_leaf_write(node, leaf, &origin))
-        return 0;
-    exchange->reader = taken;
-    exchange->merging++;
-    for (const struct store_entry *stored = entries; stored < entry; stored++)
-        count_entry(node, member, stored->key, stored->value);
-    return (uint32_t)(entry - entries);
-}
-
-/* Returns how many of the next entries needed no merge. */
-static uint32_t fill_leaf(struct node *node, uint32_t member, const struct placement *place) {
-    struct empty_leaf leaf;
-    uint32_t count = 0;
-    bool goes_on = empty_leaf_begin(node, place, &leaf);
-    while (goes_on && count < EXCHANGE_LEAF_SLICE) {
-        uint32_t stored = fill_batch(node, member, &leaf);
-        count += stored;
-        goes_on = stored == STORE_BATCH_MAX;
-    }
-    return count;
-}
-
-/* Takes the next entry, or several. Returns how many; 0 when the exchange has failed. */
-static uint32_t take_entries(struct node *node, uint32_t member) {
-    struct exchange *exchange = exchange_at(node, member);
-    struct reader behind = exchange->reader;
-    struct store_entry entry;
-    if (!read_entry(&behind, &entry))
-        return 0;
-    struct placement place = placement_of(node, entry.key);
-    if (!is_in_set(node, exchange, entry.key, &place))
-        return 0;
-    uint32_t count = fill_leaf(node, member, &place);
-    if (count > 0)
-        return count;
-    exchange->reader = behind;
-    count_entry(node, member, entry.key, entry.value);
-    return merge(node, member, entry.key, entry.value);
-}
-
-/* What has come since the last turn. */
-static void turn_page(struct exchange *exchange) {
-    struct buffer page = exchange->arrived;
-    exchange->arrived = exchange->page;
-    exchange->page = page;
-    buffer_clear(&exchange->arrived);
-    exchange->reader = reader_of(buffer_bytes(&exchange->page));
-}
-
-/* While the store has no room, each further entry would become a job that is tried again and again,
- * and its leaf would no longer be empty. The answer to the last merge lets the exchange go on. */
-static bool awaits_merges(const struct node *node, const struct exchange *exchange) {
-    return exchange->merging >= EXCHANGE_MERGES_MAX ||
-           (exchange->merging > 0 && replica_lacks_room(node));
-}
-
-/* A leaf that was filled counts as one entry. So a step may take a whole page of small ones, which
- * the log then writes at once; while requests come, it takes a piece. */
-void exchange_fetch(struct node *node, uint32_t member) {
-    struct exchange *exchange = exchange_at(node, member);
-    uint64_t bytes_max = restraint_piece(node, EXCHANGE_PAGE_BYTES);
-    for (uint64_t count = 0, bytes = 0; count < EXCHANGE_SLICE && bytes < bytes_max;) {
-        if (exchange->reader.left == 0)
-            turn_page(exchange);
-        if (awaits_merges(node, exchange))
-            return;
-        if (exchange->reader.left == 0) {
-            ask_for_more(node, member);
-            if (exchange->phase == EXCHANGE_FETCHING && !exchange->has_more &&
-                exchange->merging == 0)
-                end_pages(node, member);
-            return;
-        }
-        size_t left = exchange->reader.left;
-        uint32_t taken = take_entries(node, member);
-        if (taken == 0) {
-            exchange_fail(node, member);
-            return;
-        }
-        count++;
-        bytes += left - exchange->reader.left;
-    }
-    ask_for_more(node, member);
-    exchange_pause(node, member);
-}
-
-void exchange_on_entries(struct node *node, uint32_t member, const struct peer_message *message) {
-    struct exchange *exchange = exchange_at(node, member);
-    if (exchange->phase != EXCHANGE_FETCHING || exchange->asked == 0 ||
-        message->request != exchange_waiter(node, member))
-        return;
-    bool more = (message->flags & PEER_FLAG_MORE) != 0;
-    /* A page without entries that says that there are more would be asked for again, for ever. */
-    if (message->status != PEER_OK || (more && message->payload.size == 0)) {
-        exchange_fail(node, member);
-        return;
-    }
-    horizon_exchange_answered(node, member, message->incarnation);
-    pace_answered(&exchange->pace, message->payload.size, exchange->asked_at[exchange->asked_first],
-                  node->now);
-    exchange->asked_first = (exchange->asked_first + 1) % EXCHANGE_PAGES;
-    exchange->asked--;
-    exchange->has_more = more;
-    buffer_append(&exchange->arrived, message->payload);
-    exchange_touch(node, member);
-    exchange_fetch(node, member);
 }
