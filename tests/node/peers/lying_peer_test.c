@@ -136,13 +136,30 @@ static void tell_sums(struct buffer *payload, struct bytes asked) {
         buffer_put_u8(payload, (uint8_t)prng_u32(&prng));
 }
 
+/* One that would be stored if its key were right. */
+static void tell_object(struct buffer *payload) {
+    static const struct version_vector NOTHING;
+    static struct object object;
+    struct object_write write = {.value = bytes_of_text("v"), .at = {1000}};
+    struct buffer encoded = {0};
+    struct dot dot;
+    object_clear(&object);
+    assert_int_equal(object_write(&object, 1, &NOTHING, &write, &dot), OBJECT_OK);
+    object_encode(&object, &encoded);
+    buffer_put_bytes(payload, buffer_bytes(&encoded));
+    buffer_deinit(&encoded);
+}
+
 static void tell_entries(struct buffer *payload, enum lie lie) {
     static const uint8_t LONG_KEY[100000];
     if (lie == LIE_NO_END)
         return;
     buffer_put_bytes(payload, lie == LIE_LONG_KEY ? bytes_of(LONG_KEY, sizeof LONG_KEY)
                                                   : bytes_of_text("{elsewhere}"));
-    buffer_put_bytes(payload, lie == LIE_NO_OBJECT ? (struct bytes){0} : bytes_of_text("x"));
+    if (lie == LIE_NO_OBJECT)
+        buffer_put_bytes(payload, (struct bytes){0});
+    else
+        tell_object(payload);
 }
 
 static bool tell_lies(struct puppet *puppet, const struct peer_message *asked,
@@ -160,7 +177,7 @@ static bool tell_lies(struct puppet *puppet, const struct peer_message *asked,
     else
         tell_entries(payload, lie);
     answer->payload = buffer_bytes(payload);
-    answer->flags = PEER_FLAG_MORE;
+    answer->flags = lie == LIE_WRONG_LEAF ? 0 : PEER_FLAG_MORE;
     return true;
 }
 
@@ -177,6 +194,7 @@ static void no_answer_to_an_exchange_ends_a_node_or_keeps_it_asking(void **state
         /* The node looks at a page before it asks for more of them. */
         assert_true(puppet.heard[PEER_TREE_FETCH] <= exchanges);
         assert_int_equal(puppet.heard[PEER_TREE_SYNC], 0);
+        assert_string_equal(small_cluster_ask(cluster, 0, "DBSIZE", "HELD", NULL), ":0");
         expect_sane(cluster);
         destroy(cluster, &puppet);
     }
