@@ -6,7 +6,7 @@ duration: 8s
 cluster:
   nodes: 3
   partitions: 16
-  keyspace: {n: 3, r: 2, w: 2}
+  keyspace: {n: 3, r: 2, w: 2, sloppy: false}
   gossip_interval: 100ms
   suspect_after: 300ms
   dead_after: 300ms

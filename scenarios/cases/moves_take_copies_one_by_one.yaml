@@ -2,11 +2,11 @@
 # lost_writes: write #1 to k0 was acknowledged at 0.701925 s and is gone, and nothing superseded
 # it
 name: moves_take_copies_one_by_one
-duration: 1340ms
+duration: 1300400us
 cluster:
   nodes: 3
   partitions: 16
-  keyspace: {n: 3, r: 2, w: 2}
+  keyspace: {n: 3, r: 2, w: 2, sloppy: false}
   gossip_interval: 100ms
   suspect_after: 300ms
   dead_after: 300ms
@@ -15,7 +15,7 @@ cluster:
 clients:
   - {name: near, count: 1}
 operations:
-  - {at: 700ms, client: near1, set: k0, size: 6400}
+  - {at: 700ms, client: near1, set: k0}
 faults:
   - {at: 100ms, kind: partition, for: 700ms, groups: [n3, "n1 n2"]}
   - {at: 700ms, kind: leave, nodes: n1}
