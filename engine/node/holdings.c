@@ -109,7 +109,7 @@ static void owe_for_hints(struct node *node) {
         return;
     for (uint32_t i = 0; i < node->config.partition_count; i++) {
         if (member_owns(node, (uint16_t)i, KEYS_ANY, node->self))
-            held_owe(node, (uint16_t)i);
+            held_owe_to_former(node, (uint16_t)i);
     }
 }
 

@@ -39,6 +39,7 @@ static void take_out(uint8_t *bits, uint16_t partition) {
 static void pay(struct held *held, uint16_t partition) {
     held->owed_count -= is_in(held->owed, partition);
     take_out(held->owed, partition);
+    take_out(held->owed_to_former, partition);
 }
 
 static uint32_t count_missing(const struct node *node) {
@@ -57,6 +58,7 @@ void held_init(struct node *node) {
     struct held *held = &node->replica->held;
     held->bits = memory_allocate_zeroed(partitions / 8 + 1, 1);
     held->owed = memory_allocate_zeroed(partitions / 8 + 1, 1);
+    held->owed_to_former = memory_allocate_zeroed(partitions / 8 + 1, 1);
     held->compared = memory_allocate_zeroed(partitions, sizeof *held->compared);
     held_begin(node);
 }
@@ -98,16 +100,24 @@ void held_load(struct node *node, struct bytes saved) {
     node->replica->held.missing = count_missing(node);
 }
 
+/* The places of the preference list that were compared, or need not be. */
+static uint32_t places_done(const struct node *node, uint16_t partition) {
+    const struct held *held = &node->replica->held;
+    const struct moving_list *list = moving_list_of(&node->moving, partition, KEYS_ANY);
+    bool spares_next =
+        list != NULL && is_in(held->owed_to_former, partition) && get_bit(held, partition);
+    return held->compared[partition] | (spares_next ? list->will & ~(uint32_t)list->was : 0);
+}
+
 bool held_is_compared(const struct node *node, uint16_t partition, uint32_t member) {
-    return (node->replica->held.compared[partition] >>
-                owner_place(node, partition, KEYS_ANY, member) &
-            1) != 0;
+    uint32_t place = owner_place(node, partition, KEYS_ANY, member);
+    return (places_done(node, partition) >> place & 1) != 0;
 }
 
 static void hold_if_compared(struct node *node, uint16_t partition) {
     struct held *held = &node->replica->held;
     uint32_t wanted = leavers_to_compare_with(node, partition);
-    if (!held_must_compare(node, partition) || (held->compared[partition] & wanted) != wanted)
+    if (!held_must_compare(node, partition) || (places_done(node, partition) & wanted) != wanted)
         return;
     pay(held, partition);
     if (node->moving.phase == MOVING_FILLING) {
@@ -145,12 +155,21 @@ bool held_misses(const struct node *node, uint16_t partition) {
 void held_owe(struct node *node, uint16_t partition) {
     struct held *held = &node->replica->held;
     held->doubts++;
+    take_out(held->owed_to_former, partition);
     if (is_in(held->owed, partition) || is_alone(node, partition))
         return;
     if (!held_misses(node, partition))
         held->compared[partition] = 0; /* what is noted there is from an earlier debt */
     put_in(held->owed, partition);
     held->owed_count++;
+}
+
+void held_owe_to_former(struct node *node, uint16_t partition) {
+    struct held *held = &node->replica->held;
+    if (is_in(held->owed, partition) || is_alone(node, partition))
+        return;
+    held_owe(node, partition);
+    put_in(held->owed_to_former, partition);
 }
 
 bool held_must_compare(const struct node *node, uint16_t partition) {
@@ -293,5 +312,6 @@ void held_deinit(struct held *held) {
     memory_release(held->bits);
     memory_release(held->compared);
     memory_release(held->owed);
+    memory_release(held->owed_to_former);
     *held = (struct held){0};
 }

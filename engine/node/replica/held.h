@@ -17,9 +17,10 @@
 struct node;
 
 struct held {
-    uint8_t *bits;      /* one per partition */
-    uint16_t *compared; /* per partition: places of the preference list that were compared */
-    uint8_t *owed;      /* one bit per partition: held, and to be compared nevertheless */
+    uint8_t *bits;           /* one per partition */
+    uint16_t *compared;      /* per partition: places of the preference list that were compared */
+    uint8_t *owed;           /* one bit per partition: held, and to be compared nevertheless */
+    uint8_t *owed_to_former; /* the same: and not with its next owners */
     uint32_t owed_count;
     uint32_t missing;           /* owned and not held */
     uint64_t doubts;            /* how often it came up that something may be lacking */
@@ -45,6 +46,8 @@ void held_doubt(struct node *node, uint16_t partition);
 bool held_misses(const struct node *node, uint16_t partition);
 /* The partition is to be compared with all other owners before its next ones take over. */
 void held_owe(struct node *node, uint16_t partition);
+/* The same, but for the next owners. They fetch the partition themselves, which is much quicker. */
+void held_owe_to_former(struct node *node, uint16_t partition);
 /* True when this node misses the partition, or owes that. */
 bool held_must_compare(const struct node *node, uint16_t partition);
 /* How many partitions these are. */
