@@ -5,6 +5,7 @@
  * the stream.
  */
 #include "tests/node/support/fake_core.c"
+#include "tests/node/support/fake_operations.c"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
