@@ -7,7 +7,8 @@
  *
  * Before keyspaces change what they promise, all owners compare what they hold once more: a write
  * that two of three had to acknowledge may be missing on the third, and the next read may ask that
- * one alone. Their reads go on to count meanwhile.
+ * one alone. Their reads go on to count meanwhile. They also compare before a member leaves a
+ * sloppy keyspace, because its hints may go with it.
  */
 #ifndef DUNLIN_NODE_HELD_H
 #define DUNLIN_NODE_HELD_H
@@ -20,7 +21,7 @@ struct held {
     uint8_t *bits;           /* one per partition */
     uint16_t *compared;      /* per partition: places of the preference list that were compared */
     uint8_t *owed;           /* one bit per partition: held, and to be compared nevertheless */
-    uint8_t *owed_to_former; /* the same: and not with its next owners */
+    uint8_t *owed_to_former; /* one bit per partition: owed, but not to its next owners */
     uint32_t owed_count;
     uint32_t missing;           /* owned and not held */
     uint64_t doubts;            /* how often it came up that something may be lacking */
@@ -46,7 +47,8 @@ void held_doubt(struct node *node, uint16_t partition);
 bool held_misses(const struct node *node, uint16_t partition);
 /* The partition is to be compared with all other owners before its next ones take over. */
 void held_owe(struct node *node, uint16_t partition);
-/* The same, but for the next owners. They fetch the partition themselves, which is much quicker. */
+/* Like held_owe(), but leaves the next owners out. They fetch the partition themselves, and a
+ * comparison from here would push the same keys a second time. */
 void held_owe_to_former(struct node *node, uint16_t partition);
 /* True when this node misses the partition, or owes that. */
 bool held_must_compare(const struct node *node, uint16_t partition);
