@@ -62,10 +62,13 @@ static void add(struct taken *taken, const struct session *session) {
 static void check_sessions(const struct node *node) {
     const struct budget *budget = &node->budget;
     struct taken taken = {0};
-    struct link_id link = {0};
-    const struct session *session;
-    while ((session = node_next_session(node, &link)) != NULL) {
-        CHECK(session->link.value == link.value && !session->is_running && session->direct == NULL);
+    const struct node_link *link;
+    for (size_t position = 0; (link = link_at(node, position)) != NULL; position++) {
+        const struct session *session = link->session;
+        if (session == NULL)
+            continue;
+        CHECK(session->link.value == link->id.value);
+        CHECK(!session->is_running && session->direct == NULL);
         /* A client that could begin commands would keep the node from stopping. */
         CHECK(node->phase != NODE_STOPPING || session->phase != SESSION_OPEN);
         check_waiting(budget, session);

@@ -78,6 +78,13 @@ struct request {
     enum request_kind kind;
     enum request_phase phase;
 
+    /* Its place in the pool and the budget. Walks over all requests read only this part. */
+    uint32_t tail_previous, tail_next; /* indexes + 1 of the neighbours among answered requests */
+    uint32_t next_free;
+    uint64_t tail_bytes;  /* counted while it is answered and others owe their answer */
+    uint64_t asked_bytes; /* counted while a large answer is awaited */
+    struct deadline timer;
+
     /* Who asked: a session by its tag, or a peer by its request number. */
     bool from_peer;
     struct link_id link;
@@ -107,10 +114,7 @@ struct request {
     /* of a read: what the merged object lacks of the writes up to then was superseded */
     struct timestamp known;
 
-    struct deadline timer;
     struct instant began, expires;
-    uint32_t tail_previous, tail_next; /* indexes + 1 of the neighbours among answered requests */
-    uint32_t next_free;
 
     bool met_other_owners; /* of a put: a new map came while it was under way */
     bool has_company;      /* of a put: other values stand beside it */
@@ -130,14 +134,13 @@ struct request {
     struct buffer object; /* encoded: what is written, or what was merged so far */
     uint64_t cursor;      /* of a scan */
     uint32_t wanted, found;
-    uint64_t tail_bytes;       /* counted while it is answered and others owe their answer */
     uint64_t room;             /* of a read: bytes that the answer may have */
-    uint64_t asked_bytes;      /* counted while a large answer is awaited */
     enum operation_kind asked; /* what it began as */
     bool scans_held;           /* of a scan: all that is here */
 };
 
-enum { REQUEST_CHUNK = 64 };
+/* The pool grows by so many. Few, because several walks visit every place, also the free ones. */
+enum { REQUEST_CHUNK = 8 };
 
 /* The zero value is an empty pool. */
 struct request_pool {

@@ -36,8 +36,12 @@ uint32_t owner_place(const struct node *node, uint16_t partition, uint32_t key_c
 }
 
 bool member_owns(const struct node *node, uint16_t partition, uint32_t key_class, uint32_t member) {
-    return owner_place(node, partition, key_class, member) <
-           preference_of(node, partition, key_class).owners;
+    struct preference preference = preference_of(node, partition, key_class);
+    for (uint32_t place = 0; place < preference.owners; place++) {
+        if (preference.list[place] == member)
+            return true;
+    }
+    return false;
 }
 
 static bool is_among(const struct node *node, const uint16_t *list, uint32_t count) {

@@ -42,10 +42,16 @@ static void pay(struct held *held, uint16_t partition) {
     take_out(held->owed_to_former, partition);
 }
 
+/* held_check() calls this after each step, so it visits only the partitions that are not held. */
 static uint32_t count_missing(const struct node *node) {
-    uint32_t missing = 0;
-    for (uint32_t partition = 0; partition < node->config.partition_count; partition++)
-        missing += held_misses(node, (uint16_t)partition);
+    uint32_t missing = 0, partitions = node->config.partition_count;
+    for (uint32_t first = 0; first < partitions; first += 8) {
+        uint32_t unheld = (uint8_t)~node->replica->held.bits[first / 8];
+        for (; unheld != 0; unheld &= unheld - 1) {
+            uint32_t partition = first + (uint32_t)__builtin_ctz(unheld);
+            missing += partition < partitions && held_misses(node, (uint16_t)partition);
+        }
+    }
     return missing;
 }
 
