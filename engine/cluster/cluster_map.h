@@ -20,6 +20,7 @@
 
 #include "engine/base/bytes.h"
 #include "engine/data/centres.h"
+#include "engine/data/ring.h"
 
 enum {
     MAP_MEMBERS_MAX = 1024,
@@ -73,6 +74,9 @@ static inline bool map_member_is_absent(const struct map_member *member) {
     return member->standing == STANDING_JOINING && member->life == 0;
 }
 
+/* What the ring needs to know of the member. */
+struct ring_member map_member_on_ring(const struct map_member *member);
+
 /* Members by their place in the map, the first owner first. A keyspace with n replicas has its keys
  * on the first n. */
 struct map_owners {
@@ -98,6 +102,12 @@ struct map_keyspace {
     bool siblings_are_errors;
     uint8_t key_class; /* keyspaces with one class have the same owners: cluster_map_keyspaces.h */
 };
+
+/* Whether each read asks a replica that has the last write: anywhere, or in its data centre. */
+static inline bool map_reads_meet_writes(const struct map_keyspace *keyspace) {
+    return keyspace->r + keyspace->w > keyspace->n ||
+           (keyspace->r_place == QUORUM_LOCAL && keyspace->w_place != QUORUM_ANYWHERE);
+}
 
 enum map_change_kind {
     MAP_ADD = 1,  /* `member` joins */

@@ -25,14 +25,6 @@ static struct spread spread_of(const struct map_contents *draft) {
     return spread;
 }
 
-static struct ring_member as_ring_member(const struct map_member *member) {
-    return (struct ring_member){.id = member->id,
-                                .weight = member->weight,
-                                .host = hash64(member->host),
-                                .rack = hash64(member->rack),
-                                .datacentre = hash64(member->datacentre)};
-}
-
 /* Who has the member's partitions from now on: itself, or the newcomer that replaces it. */
 static struct bytes heir_of(const struct map_contents *draft, struct bytes name) {
     for (uint32_t i = 0; i < draft->staged_count; i++) {
@@ -47,7 +39,7 @@ static struct bytes heir_of(const struct map_contents *draft, struct bytes name)
  * replaces it stands in for it, as if it had always had its partitions. */
 static struct ring_member former_member(const struct map_contents *draft,
                                         const struct map_member *before) {
-    struct ring_member former = as_ring_member(before);
+    struct ring_member former = map_member_on_ring(before);
     struct bytes heir = heir_of(draft, before->name);
     if (bytes_equal(heir, before->name))
         return former;
@@ -131,7 +123,7 @@ void map_draft_place(struct map_contents *draft, const struct map_contents *befo
         if (map_member_leaves(&draft->members[i]))
             continue;
         places[count] = (uint16_t)i;
-        staying[count++] = as_ring_member(&draft->members[i]);
+        staying[count++] = map_member_on_ring(&draft->members[i]);
     }
     struct ring_member *members = NULL;
     struct owners former = {0}, next;
@@ -165,4 +157,12 @@ void map_draft_place(struct map_contents *draft, const struct map_contents *befo
     memory_release(places);
     memory_release(staying);
     memory_release(members);
+}
+
+struct ring_member map_member_on_ring(const struct map_member *member) {
+    return (struct ring_member){.id = member->id,
+                                .weight = member->weight,
+                                .host = hash64(member->host),
+                                .rack = hash64(member->rack),
+                                .datacentre = hash64(member->datacentre)};
 }

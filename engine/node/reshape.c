@@ -98,14 +98,6 @@ static void drop_members(struct node *node, const struct map_contents *map) {
 
 /* --- owners ----------------------------------------------------------------------------------- */
 
-static struct ring_member ring_member_of(const struct map_member *member) {
-    return (struct ring_member){.id = member->id,
-                                .weight = member->weight,
-                                .host = hash64(member->host),
-                                .rack = hash64(member->rack),
-                                .datacentre = hash64(member->datacentre)};
-}
-
 /* The map's places as this node's indexes. */
 static uint16_t *indexes_of(const struct node *node, const struct map_contents *map) {
     uint16_t *indexes = memory_allocate(map->member_count * sizeof *indexes);
@@ -120,7 +112,7 @@ static uint16_t *indexes_of(const struct node *node, const struct map_contents *
 static void build_ring(struct node *node, const struct map_contents *map, const uint16_t *indexes) {
     struct ring_member *members = memory_allocate(map->member_count * sizeof *members);
     for (uint32_t i = 0; i < map->member_count; i++)
-        members[i] = ring_member_of(&map->members[i]);
+        members[i] = map_member_on_ring(&map->members[i]);
     struct owners owners = {.members = members,
                             .member_count = map->member_count,
                             .partition_count = map->partition_count,

@@ -1,6 +1,6 @@
 #include "harness/commands/sim_command.h"
 #include "harness/run/quoting.h"
-#include "harness/scenario/scenario_source.h"
+#include "harness/scenario/scenario.h"
 #include "harness/sweep/progress.h"
 #include "reports/freshness.h"
 
@@ -99,13 +99,9 @@ static void measure(struct freshness *freshness, struct seeds seeds) {
 }
 
 static int measure_file(const char *path, struct seeds seeds) {
-    struct buffer problem = {0};
-    struct scenario *scenario = scenario_load(path, seeds.first, &problem);
-    if (scenario == NULL) {
-        fprintf(stderr, "%.*s\n", (int)problem.size, (const char *)problem.data);
-        buffer_deinit(&problem);
+    struct scenario *scenario = command_load_scenario(path, seeds.first);
+    if (scenario == NULL)
         return EXIT_USAGE;
-    }
     struct freshness *freshness = freshness_create(scenario);
     measure(freshness, seeds);
     report(freshness);

@@ -1,5 +1,5 @@
 #include "harness/commands/sim_command.h"
-#include "harness/scenario/scenario_source.h"
+#include "harness/scenario/scenario.h"
 #include "reports/likelihood.h"
 
 #include <getopt.h>
@@ -92,12 +92,8 @@ int sim_command_likelihood(int count, char **arguments) {
     }
     if (optind + 1 != count)
         return usage("it needs one scenario file");
-    struct buffer problem = {0};
-    struct scenario *scenario = scenario_load(arguments[optind], options.seed, &problem);
-    if (scenario == NULL)
-        fprintf(stderr, "%.*s\n", (int)problem.size, (const char *)problem.data);
+    struct scenario *scenario = command_load_scenario(arguments[optind], options.seed);
     int code = scenario == NULL ? EXIT_USAGE : measure(scenario, &options);
-    buffer_deinit(&problem);
     scenario_destroy(scenario);
     return code;
 }

@@ -2,7 +2,7 @@
 #include "harness/commands/output.h"
 #include "harness/commands/sim_command.h"
 #include "harness/run/run_report.h"
-#include "harness/scenario/scenario_source.h"
+#include "harness/scenario/scenario.h"
 #include "harness/shrink/shrink.h"
 
 #include <getopt.h>
@@ -171,12 +171,8 @@ int sim_command_shrink(int count, char **arguments) {
         return usage("it needs one scenario file");
     if (options.out == NULL)
         return usage("where to? give -o CASE");
-    struct buffer problem = {0};
-    struct scenario *scenario = scenario_load(arguments[optind], options.seed, &problem);
-    if (scenario == NULL)
-        fprintf(stderr, "%.*s\n", (int)problem.size, (const char *)problem.data);
+    struct scenario *scenario = command_load_scenario(arguments[optind], options.seed);
     int code = scenario == NULL ? EXIT_USAGE : shrink_scenario(scenario, &options);
-    buffer_deinit(&problem);
     scenario_destroy(scenario);
     return code;
 }

@@ -39,4 +39,8 @@ bool command_parse_number(const char *text, uint64_t *number);
 /* "7" or "1..200". Null, or why it is no such thing. */
 const char *command_parse_seeds(const char *text, uint64_t *first, uint64_t *last);
 
+struct scenario;
+/* Null when the file is no scenario; stderr then says why. */
+struct scenario *command_load_scenario(const char *path, uint64_t seed);
+
 #endif

@@ -1,7 +1,7 @@
 #include "harness/commands/sim_command.h"
 #include "harness/run/narrator.h"
 #include "harness/run/run_report.h"
-#include "harness/scenario/scenario_source.h"
+#include "harness/scenario/scenario.h"
 
 #include "engine/base/hash.h"
 #include "engine/base/list.h"
@@ -108,17 +108,13 @@ static int usage(const char *why) {
 }
 
 static int verify_file(const char *path, uint64_t first, uint64_t last, const char *expected) {
-    struct buffer problem = {0};
     int code = EXIT_PASSED;
     for (uint64_t seed = first; seed <= last && code != EXIT_USAGE; seed++) {
-        struct scenario *scenario = scenario_load(path, seed, &problem);
+        struct scenario *scenario = command_load_scenario(path, seed);
         int one = scenario == NULL ? EXIT_USAGE : verify_seed(scenario, seed, expected);
         code = one != EXIT_PASSED ? one : code;
         scenario_destroy(scenario);
     }
-    if (code == EXIT_USAGE)
-        fprintf(stderr, "%.*s\n", (int)problem.size, (const char *)problem.data);
-    buffer_deinit(&problem);
     return code;
 }
 

@@ -247,5 +247,7 @@ struct scenario *scenario_read(struct bytes text, const char *path, struct confi
 /* The same, with the problem as one line "path:line: key: why". */
 struct scenario *scenario_load_bytes(struct bytes text, const char *path, struct buffer *problem);
 void scenario_destroy(struct scenario *scenario);
+/* Clients are numbered through all groups, from 0. */
+const struct client_group *scenario_group_of(const struct scenario *scenario, uint32_t client);
 
 #endif

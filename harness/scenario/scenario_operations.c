@@ -28,7 +28,7 @@ static uint32_t find_host(struct loader *loader, const char *key, const char *te
     return found;
 }
 
-static const struct client_group *group_of(const struct scenario *scenario, uint32_t client) {
+const struct client_group *scenario_group_of(const struct scenario *scenario, uint32_t client) {
     const struct client_group *group = scenario->groups;
     while (client >= group->count)
         client -= group++->count;
@@ -39,7 +39,7 @@ static void load_key(struct loader *loader, const struct operation_file *file,
                      struct scenario_operation *to) {
     const char *const keys[ACTION_COUNT] = {file->get, file->read,   file->put,  file->delete,
                                             file->set, file->remove, file->merge};
-    const struct client_group *group = group_of(loader->scenario, to->client);
+    const struct client_group *group = scenario_group_of(loader->scenario, to->client);
     size_t prefix = strlen(group->key_prefix);
     uint32_t given = 0;
     for (uint32_t i = 0; i < ACTION_COUNT; i++) {

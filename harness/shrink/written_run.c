@@ -47,13 +47,6 @@ static void write_clients(const struct scenario *scenario, const struct tree *fr
     }
 }
 
-static const struct client_group *group_of(const struct scenario *scenario, uint32_t client) {
-    const struct client_group *group = scenario->groups;
-    while (client >= group->count)
-        client -= group++->count;
-    return group;
-}
-
 static struct tree *write_operation(const struct scenario *scenario,
                                     const struct scenario_operation *operation) {
     struct tree *tree = tree_new(TREE_MAPPING, NULL, NULL);
@@ -62,7 +55,7 @@ static struct tree *write_operation(const struct scenario *scenario,
     scenario_host_name(scenario, scenario->cluster.node_count + operation->client, name);
     tree_set(tree, "client", name);
     tree_set(tree, "node", scenario->cluster.nodes[operation->node].name);
-    snprintf(key, sizeof key, "%s%u", group_of(scenario, operation->client)->key_prefix,
+    snprintf(key, sizeof key, "%s%u", scenario_group_of(scenario, operation->client)->key_prefix,
              operation->key);
     tree_set(tree, ACTION_WORDS[operation->action], key);
     if (operation->value_size > 0)

@@ -1,6 +1,7 @@
 #include "engine/base/prng.h"
 #include "engine/data/fair_shares.h"
 #include "engine/data/placement.h"
+#include "tests/data/support/members.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -9,22 +10,7 @@
 
 #include <cmocka.h>
 
-enum { PARTITIONS = 1024, MEMBERS_MAX = 400 };
-
-struct cluster {
-    uint32_t count;
-    struct ring_member members[MEMBERS_MAX];
-};
-
-static void add(struct cluster *cluster, struct ring_member member) {
-    assert_true(cluster->count < MEMBERS_MAX);
-    uint32_t position = cluster->count++;
-    while (position > 0 && cluster->members[position - 1].id > member.id) {
-        cluster->members[position] = cluster->members[position - 1];
-        position--;
-    }
-    cluster->members[position] = member;
-}
+enum { PARTITIONS = 1024 };
 
 static struct ring_member take_out(struct cluster *cluster, uint32_t index) {
     struct ring_member member = cluster->members[index];
@@ -42,7 +28,7 @@ static struct ring_member alone(struct prng *prng) {
 static struct cluster equals(struct prng *prng, uint32_t count) {
     struct cluster cluster = {0};
     for (uint32_t i = 0; i < count; i++)
-        add(&cluster, alone(prng));
+        members_add(&cluster, alone(prng));
     return cluster;
 }
 
@@ -71,7 +57,7 @@ static struct cluster random_cluster(struct prng *prng, struct kind kind) {
     struct cluster cluster = {0};
     uint32_t count = 3 + prng_below(prng, 40);
     for (uint32_t i = 0; i < count; i++)
-        add(&cluster, random_member(prng, kind));
+        members_add(&cluster, random_member(prng, kind));
     return cluster;
 }
 
@@ -150,7 +136,7 @@ static void shares_follow_weights_to_within_one_partition(void **state) {
             struct ring_member member = alone(&prng);
             member.weight = 1 + prng_below(&prng, 8);
             weights += member.weight;
-            add(&cluster, member);
+            members_add(&cluster, member);
         }
         struct owners owners = decide(&cluster, 3, NULL);
         for (uint32_t copies = 1; copies <= 3; copies++) {
@@ -269,7 +255,7 @@ static void a_newcomer_takes_its_share_and_gives_it_back(void **state) {
     for (size_t i = 0; i < sizeof counts / sizeof counts[0]; i++) {
         struct cluster small = equals(&prng, counts[i]);
         struct cluster large = small;
-        add(&large, alone(&prng));
+        members_add(&large, alone(&prng));
         struct owners before = decide(&small, 3, NULL);
         struct owners during = decide(&large, 3, &before);
         struct owners after = decide(&small, 3, &during);
@@ -313,7 +299,7 @@ static void a_replacement_takes_exactly_the_places_of_the_replaced(void **state)
         struct ring_member member = take_out(&later, prng_below(&prng, later.count));
         uint64_t old_id = member.id;
         member.id = member.host = new_id;
-        add(&later, member);
+        members_add(&later, member);
         struct owners after = decide(&later, 3, &before);
         for (size_t i = 0; i < (size_t)PARTITIONS * before.copies; i++) {
             uint64_t id = cluster.members[before.lists[i]].id;
@@ -335,7 +321,7 @@ static void after_hundreds_of_changes_shares_are_as_equal_as_at_first(void **sta
         *cluster = clusters[(step + 1) % 2];
         bool joins = cluster->count < 5 || (cluster->count < 60 && prng_chance(&prng, 1, 2));
         if (joins)
-            add(cluster, alone(&prng));
+            members_add(cluster, alone(&prng));
         else
             (void)take_out(cluster, prng_below(&prng, cluster->count));
         struct owners next = decide(cluster, 3, &owners);

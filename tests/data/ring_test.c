@@ -2,6 +2,7 @@
 #include "engine/base/prng.h"
 #include "engine/base/text.h"
 #include "engine/data/ring.h"
+#include "tests/data/support/members.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -9,29 +10,14 @@
 
 #include <cmocka.h>
 
-enum { PARTITIONS = 1024, VNODES = 256, MEMBERS_MAX = 40, COPIES_MAX = 3 };
-
-struct cluster {
-    uint32_t count;
-    struct ring_member members[MEMBERS_MAX];
-};
-
-static void add(struct cluster *cluster, struct ring_member member) {
-    assert_true(cluster->count < MEMBERS_MAX);
-    uint32_t position = cluster->count++;
-    while (position > 0 && cluster->members[position - 1].id > member.id) {
-        cluster->members[position] = cluster->members[position - 1];
-        position--;
-    }
-    cluster->members[position] = member;
-}
+enum { PARTITIONS = 1024, VNODES = 256, COPIES_MAX = 3 };
 
 /* The cluster without its member at `index`. */
 static struct cluster without(const struct cluster *cluster, uint32_t index) {
     struct cluster rest = {0};
     for (uint32_t i = 0; i < cluster->count; i++) {
         if (i != index)
-            add(&rest, cluster->members[i]);
+            members_add(&rest, cluster->members[i]);
     }
     return rest;
 }
@@ -52,7 +38,7 @@ static struct ring_member alone(uint64_t id) {
 static struct cluster equals(uint32_t count) {
     struct cluster cluster = {0};
     for (uint32_t i = 1; i <= count; i++)
-        add(&cluster, alone(named("n", i)));
+        members_add(&cluster, alone(named("n", i)));
     return cluster;
 }
 
@@ -68,11 +54,11 @@ static struct cluster random_cluster(struct prng *prng) {
         /* A host stands in one rack, a rack in one data centre. */
         uint32_t host = prng_below(prng, hosts);
         uint32_t rack = is_even ? host % racks : host < racks ? host : 0;
-        add(&cluster, (struct ring_member){.id = prng_u64(prng),
-                                           .weight = 1 + prng_below(prng, 3),
-                                           .host = host,
-                                           .rack = rack,
-                                           .datacentre = rack % datacentres});
+        members_add(&cluster, (struct ring_member){.id = prng_u64(prng),
+                                                   .weight = 1 + prng_below(prng, 3),
+                                                   .host = host,
+                                                   .rack = rack,
+                                                   .datacentre = rack % datacentres});
     }
     return cluster;
 }
@@ -144,7 +130,7 @@ static void over_many_memberships_a_newcomer_gets_its_share(void **state) {
         for (unsigned i = 0; i < MEMBERSHIPS; i++) {
             struct cluster large = {0};
             for (uint32_t j = 0; j < 11; j++)
-                add(&large, alone(prng_u64(&prng)));
+                members_add(&large, alone(prng_u64(&prng)));
             uint32_t newcomer = prng_below(&prng, 11);
             struct cluster small = without(&large, newcomer);
             struct movement movement = compare(&small, &large, large.members[newcomer].id, copies);
@@ -252,7 +238,7 @@ static void shares_follow_weights(void **state) {
     for (uint32_t i = 0; i < 5; i++) {
         struct ring_member member = alone(named("w", i));
         member.weight = weights[i];
-        add(&cluster, member);
+        members_add(&cluster, member);
     }
     enum { MANY = 16384 };
     struct ring ring = build(&cluster, MANY, 4096);

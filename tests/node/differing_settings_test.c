@@ -11,10 +11,6 @@
 
 #include <cmocka.h>
 
-static bool begins_with(const char *text, const char *prefix) {
-    return strncmp(text, prefix, strlen(prefix)) == 0;
-}
-
 static void restart_emptied(struct small_cluster *cluster, uint32_t node,
                             void (*configure)(struct node_config *config)) {
     small_cluster_crash(cluster, node, LOSE_DISK);

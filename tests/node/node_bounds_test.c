@@ -31,10 +31,6 @@ static struct small_cluster *create(uint32_t nodes, void (*configure)(struct nod
     return small_cluster_create(&options);
 }
 
-static bool begins_with(const char *text, const char *prefix) {
-    return strncmp(text, prefix, strlen(prefix)) == 0;
-}
-
 static void commands_sent_before_the_node_serves_wait(void **state) {
     (void)state;
     struct small_cluster *cluster = create(1, NULL);

@@ -1,6 +1,6 @@
 /* What a disk does without telling the program: slow spells, writes that go astray; what is left
  * after a failed sync; disks that change places. None of it shifts other random choices. */
-#include "tests/sim/support/stage.h"
+#include "tests/sim/support/stage_contents.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -8,25 +8,10 @@
 
 #include <cmocka.h>
 
-enum { SECTOR = 512, SEEDS = 300, MILLION = 1000000 };
+enum { SEEDS = 300, MILLION = 1000000 };
 
 static const struct file_id LOG = {.kind = FILE_LOG, .number = 1};
 static const struct file_id TABLE = {.kind = FILE_TABLE, .number = 2};
-
-/* Everything durable, text by text. */
-static void put(struct stage *stage, struct file_id file, uint64_t offset, struct bytes bytes) {
-    assert_int_equal(stage_write(stage, 0, file, offset, bytes), DISK_OK);
-    assert_int_equal(stage_sync(stage, 0, file), DISK_OK);
-    assert_int_equal(stage_sync_directory(stage, 0), DISK_OK);
-}
-
-static bool holds(struct stage *stage, uint32_t host, struct file_id file, struct bytes bytes) {
-    struct buffer read = {0};
-    bool same = stage_read(stage, host, file, 0, 100000, &read) == DISK_OK &&
-                bytes_equal(buffer_bytes(&read), bytes);
-    buffer_deinit(&read);
-    return same;
-}
 
 static void now_and_then_everything_takes_longer_for_a_while(void **state) {
     (void)state;
@@ -66,8 +51,8 @@ static void unsynced_sectors_reach_the_disk_in_any_order(void **state) {
         stage_open(&stage, seed, 1, NULL);
         bool two_files = seed % 2 == 0;
         static const uint8_t zeros[2 * SECTOR];
-        put(&stage, LOG, 0, bytes_of(zeros, sizeof zeros));
-        put(&stage, TABLE, 0, bytes_of(zeros, sizeof zeros));
+        stage_put(&stage, LOG, 0, bytes_of(zeros, sizeof zeros));
+        stage_put(&stage, TABLE, 0, bytes_of(zeros, sizeof zeros));
         (void)stage_write(&stage, 0, LOG, 0, bytes_of_text("f"));
         (void)stage_write(&stage, 0, files[two_files], SECTOR, bytes_of_text("s"));
         stage_bounce(&stage, 0, CRASH_POWER);
@@ -89,17 +74,17 @@ static void a_lost_write_is_acknowledged_and_never_comes_to_the_disk(void **stat
     for (uint64_t seed = 1; seed <= 100; seed++) {
         struct stage stage;
         stage_open(&stage, seed, 1, NULL);
-        put(&stage, LOG, 0, bytes_of_text("old"));
+        stage_put(&stage, LOG, 0, bytes_of_text("old"));
         world_disk(stage.world, 0)->lost_write_per_million = MILLION;
         assert_int_equal(stage_write(&stage, 0, LOG, 0, bytes_of_text("new")), DISK_OK);
-        assert_true(holds(&stage, 0, LOG, bytes_of_text("new")));
+        assert_true(stage_holds(&stage, 0, LOG, bytes_of_text("new")));
         assert_int_equal(stage_sync(&stage, 0, LOG), DISK_OK);
-        bool shows = holds(&stage, 0, LOG, bytes_of_text("new"));
-        assert_true(shows || holds(&stage, 0, LOG, bytes_of_text("old")));
+        bool shows = stage_holds(&stage, 0, LOG, bytes_of_text("new"));
+        assert_true(shows || stage_holds(&stage, 0, LOG, bytes_of_text("old")));
         shown += shows;
         found_out += !shows;
         stage_bounce(&stage, 0, CRASH_POWER);
-        assert_true(holds(&stage, 0, LOG, bytes_of_text("old")));
+        assert_true(stage_holds(&stage, 0, LOG, bytes_of_text("old")));
         stage_close(&stage);
     }
     assert_true(shown > 20 && found_out > 20);
@@ -113,7 +98,7 @@ static void what_is_written_over_a_lost_write_is_there(void **state) {
         memset(second, 'b', sizeof second);
         struct stage stage;
         stage_open(&stage, seed, 1, NULL);
-        put(&stage, LOG, 0, bytes_of(first, sizeof first));
+        stage_put(&stage, LOG, 0, bytes_of(first, sizeof first));
         world_disk(stage.world, 0)->lost_write_per_million = MILLION;
         (void)stage_write(&stage, 0, LOG, 0, bytes_of(second, sizeof second));
         world_disk(stage.world, 0)->lost_write_per_million = 0;
@@ -121,18 +106,12 @@ static void what_is_written_over_a_lost_write_is_there(void **state) {
         assert_int_equal(stage_sync(&stage, 0, LOG), DISK_OK);
         stage_bounce(&stage, 0, CRASH_POWER);
         memcpy(first + 4000, second, 5000);
-        assert_true(holds(&stage, 0, LOG, bytes_of(first, sizeof first)));
+        assert_true(stage_holds(&stage, 0, LOG, bytes_of(first, sizeof first)));
         stage_close(&stage);
     }
 }
 
 /* A disk of two files of eight sectors, each sector with a letter of its own. */
-enum { SECTORS = 8 };
-static void fill_sectors(uint8_t *bytes, char first) {
-    for (size_t i = 0; i < SECTORS * SECTOR; i++)
-        bytes[i] = (uint8_t)(first + (char)(i / SECTOR));
-}
-
 static uint32_t count_of(const struct buffer *read, uint8_t letter) {
     uint32_t count = 0;
     for (size_t i = 0; i < read->size; i++)
@@ -143,16 +122,16 @@ static uint32_t count_of(const struct buffer *read, uint8_t letter) {
 static void a_misdirected_write_lands_on_another_sector_and_the_right_one_stays_old(void **state) {
     (void)state;
     static uint8_t log[SECTORS * SECTOR], table[SECTORS * SECTOR], written[SECTOR];
-    fill_sectors(log, 'a');
-    fill_sectors(table, 'A');
+    stage_fill_sectors(log, 'a');
+    stage_fill_sectors(table, 'A');
     memset(written, '!', sizeof written);
     uint32_t in_log = 0, in_table = 0, nowhere = 0;
     for (uint64_t seed = 1; seed <= SEEDS; seed++) {
         struct stage stage;
         struct buffer read = {0};
         stage_open(&stage, seed, 1, NULL);
-        put(&stage, LOG, 0, bytes_of(log, sizeof log));
-        put(&stage, TABLE, 0, bytes_of(table, sizeof table));
+        stage_put(&stage, LOG, 0, bytes_of(log, sizeof log));
+        stage_put(&stage, TABLE, 0, bytes_of(table, sizeof table));
         world_disk(stage.world, 0)->misdirected_write_per_million = MILLION;
         assert_int_equal(stage_write(&stage, 0, LOG, 2 * SECTOR, bytes_of(written, SECTOR)),
                          DISK_OK);
@@ -180,20 +159,20 @@ static void a_misdirected_write_lands_on_another_sector_and_the_right_one_stays_
 static void a_write_that_strays_into_dirty_bytes_does_not_show_there(void **state) {
     (void)state;
     static uint8_t log[SECTORS * SECTOR], changed[SECTORS * SECTOR], written[SECTOR];
-    fill_sectors(log, 'a');
-    fill_sectors(changed, 'A');
+    stage_fill_sectors(log, 'a');
+    stage_fill_sectors(changed, 'A');
     for (uint64_t seed = 1; seed <= 50; seed++) {
         struct stage stage;
         stage_open(&stage, seed, 1, NULL);
-        put(&stage, LOG, 0, bytes_of(log, sizeof log));
+        stage_put(&stage, LOG, 0, bytes_of(log, sizeof log));
         assert_int_equal(stage_write(&stage, 0, LOG, 0, bytes_of(changed, sizeof changed)),
                          DISK_OK);
         world_disk(stage.world, 0)->misdirected_write_per_million = MILLION;
         (void)stage_write(&stage, 0, TABLE, 0, bytes_of(written, sizeof written));
-        assert_true(holds(&stage, 0, LOG, bytes_of(changed, sizeof changed)));
+        assert_true(stage_holds(&stage, 0, LOG, bytes_of(changed, sizeof changed)));
         assert_int_equal(stage_sync(&stage, 0, LOG), DISK_OK);
         stage_bounce(&stage, 0, CRASH_POWER);
-        assert_true(holds(&stage, 0, LOG, bytes_of(changed, sizeof changed)));
+        assert_true(stage_holds(&stage, 0, LOG, bytes_of(changed, sizeof changed)));
         stage_close(&stage);
     }
 }
@@ -204,18 +183,18 @@ static void after_a_failed_sync_the_cache_may_go_on_showing_what_the_disk_has_no
     for (uint64_t seed = 1; seed <= SEEDS; seed++) {
         struct stage stage;
         stage_open(&stage, seed, 1, NULL);
-        put(&stage, LOG, 0, bytes_of_text("old"));
+        stage_put(&stage, LOG, 0, bytes_of_text("old"));
         (void)stage_write(&stage, 0, LOG, 0, bytes_of_text("new"));
         world_disk(stage.world, 0)->sync_error_aftermath = AFTERMATH_SHOWS;
         world_disk(stage.world, 0)->sync_error_per_million = MILLION;
         assert_int_equal(stage_sync(&stage, 0, LOG), DISK_ERROR);
         world_disk(stage.world, 0)->sync_error_per_million = 0;
-        assert_true(holds(&stage, 0, LOG, bytes_of_text("new")));
+        assert_true(stage_holds(&stage, 0, LOG, bytes_of_text("new")));
         assert_int_equal(stage_sync(&stage, 0, LOG), DISK_OK);
         stage_bounce(&stage, 0, CRASH_KILL);
-        assert_true(holds(&stage, 0, LOG, bytes_of_text("new")));
+        assert_true(stage_holds(&stage, 0, LOG, bytes_of_text("new")));
         stage_bounce(&stage, 0, CRASH_POWER);
-        lost += holds(&stage, 0, LOG, bytes_of_text("old"));
+        lost += stage_holds(&stage, 0, LOG, bytes_of_text("old"));
         stage_close(&stage);
     }
     assert_true(lost > SEEDS / 4);
@@ -225,7 +204,7 @@ static void swapped_disks_keep_their_files_and_lose_what_was_not_synced(void **s
     (void)state;
     struct stage stage;
     stage_open(&stage, 1, 2, NULL);
-    put(&stage, LOG, 0, bytes_of_text("of n0"));
+    stage_put(&stage, LOG, 0, bytes_of_text("of n0"));
     assert_int_equal(stage_write(&stage, 1, LOG, 0, bytes_of_text("of n1")), DISK_OK);
     assert_int_equal(stage_sync(&stage, 1, LOG), DISK_OK);
     assert_int_equal(stage_sync_directory(&stage, 1), DISK_OK);
@@ -236,8 +215,8 @@ static void swapped_disks_keep_their_files_and_lose_what_was_not_synced(void **s
     for (uint32_t i = 0; i < 2; i++)
         world_start_host(stage.world, i);
     stage_run(&stage, 0);
-    assert_true(holds(&stage, 0, LOG, bytes_of_text("of n1")));
-    assert_true(holds(&stage, 1, LOG, bytes_of_text("of n0")));
+    assert_true(stage_holds(&stage, 0, LOG, bytes_of_text("of n1")));
+    assert_true(stage_holds(&stage, 1, LOG, bytes_of_text("of n0")));
     assert_int_equal(stage_write(&stage, 0, LOG, 0, bytes_of_text("later")), DISK_OK);
     for (uint32_t i = 0; i < 2; i++)
         stage_bounce(&stage, i, CRASH_POWER);
@@ -245,8 +224,8 @@ static void swapped_disks_keep_their_files_and_lose_what_was_not_synced(void **s
     world_rollback_disk(stage.world, 0);
     world_start_host(stage.world, 0);
     stage_run(&stage, 0);
-    assert_true(holds(&stage, 0, LOG, bytes_of_text("of n1")));
-    assert_true(holds(&stage, 1, LOG, bytes_of_text("of n0")));
+    assert_true(stage_holds(&stage, 0, LOG, bytes_of_text("of n1")));
+    assert_true(stage_holds(&stage, 1, LOG, bytes_of_text("of n0")));
     stage_close(&stage);
 }
 

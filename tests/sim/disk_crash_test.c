@@ -1,5 +1,5 @@
 /* What a simulated disk keeps when a process is killed, the power goes or a sync fails. */
-#include "tests/sim/support/stage.h"
+#include "tests/sim/support/stage_contents.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -7,15 +7,10 @@
 
 #include <cmocka.h>
 
-enum { SECTOR = 512, SEEDS = 300 };
+enum { SEEDS = 300 };
 
 static const struct file_id LOG = {.kind = FILE_LOG, .number = 1};
 static const struct file_id TABLE = {.kind = FILE_TABLE, .number = 2};
-
-static void fill(uint8_t *bytes, size_t size, uint8_t salt) {
-    for (size_t i = 0; i < size; i++)
-        bytes[i] = (uint8_t)(salt + 1 + i % 251);
-}
 
 static void a_killed_process_loses_nothing_that_it_wrote(void **state) {
     (void)state;
@@ -68,8 +63,8 @@ at_a_loss_of_power_unsynced_sectors_are_lost_kept_or_torn_and_synced_ones_stay(v
     (void)state;
     struct fates fates = {0};
     static uint8_t synced[3000], unsynced[8 * SECTOR];
-    fill(synced, sizeof synced, 0);
-    fill(unsynced, sizeof unsynced, 4);
+    stage_fill(synced, sizeof synced, 0);
+    stage_fill(unsynced, sizeof unsynced, 4);
     for (uint64_t seed = 1; seed <= SEEDS; seed++) {
         struct stage stage;
         stage_open(&stage, seed, 1, NULL);
@@ -265,7 +260,7 @@ static void a_write_under_way_at_a_kill_happened_wholly_in_part_or_not(void **st
     (void)state;
     uint32_t none = 0, part = 0, all = 0;
     static uint8_t written[8 * SECTOR];
-    fill(written, sizeof written, 3);
+    stage_fill(written, sizeof written, 3);
     for (uint64_t seed = 1; seed <= SEEDS; seed++) {
         struct stage stage;
         stage_open(&stage, seed, 1, NULL);

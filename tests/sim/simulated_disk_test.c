@@ -1,4 +1,4 @@
-#include "tests/sim/support/stage.h"
+#include "tests/sim/support/stage_contents.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -8,11 +8,6 @@
 
 static const struct file_id LOG = {.kind = FILE_LOG, .number = 1};
 static const struct file_id TABLE = {.kind = FILE_TABLE, .number = 2};
-
-static void fill(uint8_t *bytes, size_t size, uint8_t salt) {
-    for (size_t i = 0; i < size; i++)
-        bytes[i] = (uint8_t)(salt + 1 + i % 251);
-}
 
 static void what_was_written_is_read(void **state) {
     (void)state;
@@ -108,7 +103,7 @@ static void bit_rot_flips_one_bit_for_good(void **state) {
     stage_open(&stage, 1, 1, NULL);
     struct buffer first = {0}, second = {0};
     static uint8_t written[5000];
-    fill(written, sizeof written, 0);
+    stage_fill(written, sizeof written, 0);
     (void)stage_write(&stage, 0, LOG, 0, bytes_of(written, sizeof written));
     (void)stage_sync(&stage, 0, LOG);
     (void)stage_sync_directory(&stage, 0);

@@ -31,12 +31,6 @@ static bool is_first(const struct node *node, const struct map_contents *map) {
     return false;
 }
 
-/* Everywhere, or within each data centre. */
-static bool reads_meet_writes(const struct map_keyspace *keyspace) {
-    return keyspace->r + keyspace->w > keyspace->n ||
-           (keyspace->r_place == QUORUM_LOCAL && keyspace->w_place != QUORUM_ANYWHERE);
-}
-
 /* Whether each read or write of the time before asks an owner that refuses it, because it has heard
  * of the map. One that leaves counts like the others: it may be cut off, and still answer its
  * clients. */
@@ -64,7 +58,8 @@ static bool all_refuse_old_requests(const struct map_contents *map, const bool *
     for (uint32_t i = 0; i < count; i++) {
         const struct map_keyspace *now =
             map_keyspace_of(map->keyspaces, map->keyspace_count, targets[i].prefix);
-        bool matters = !map->is_joint || reads_meet_writes(now) || reads_meet_writes(&targets[i]);
+        bool matters =
+            !map->is_joint || map_reads_meet_writes(now) || map_reads_meet_writes(&targets[i]);
         if (matters && !refuses_old_requests(map, now, map->is_joint ? now->r : now->w, is_deaf))
             return false;
     }

@@ -33,11 +33,6 @@ static uint32_t most_down(const struct map_contents *map, uint32_t n, const bool
     return most;
 }
 
-static bool reads_meet_writes(const struct map_keyspace *keyspace) {
-    return keyspace->r + keyspace->w > keyspace->n ||
-           (keyspace->r_place == QUORUM_LOCAL && keyspace->w_place != QUORUM_ANYWHERE);
-}
-
 static bool blame(const struct map_keyspace *keyspace, bool reads, struct buffer *why) {
     uint32_t quorum = reads ? keyspace->r : keyspace->w;
     text_append(why, "keyspace ");
@@ -75,7 +70,7 @@ bool change_leavers_explain(const struct map_contents *map, const bool *is_down,
             (now->sloppy && leavers >= now->w && map_member_leaves(&map->members[place])))
             return blame(now, false, why);
         uint32_t readers = now->centres.count > 0 ? MAP_OWNERS_MAX : now->n;
-        if ((reads_meet_writes(now) || reads_meet_writes(&targets[i])) &&
+        if ((map_reads_meet_writes(now) || map_reads_meet_writes(&targets[i])) &&
             most_down(map, readers, is_down, place) >= now->r)
             return blame(now, true, why);
     }

@@ -11,15 +11,6 @@
 
 static const struct fake_options USUAL = {0};
 
-static void append_bulk(struct buffer *to, size_t size, uint8_t byte) {
-    text_append(to, "$");
-    text_append_u64(to, size);
-    text_append(to, "\r\n");
-    memset(buffer_reserve(to, size), byte, size);
-    to->size += size;
-    text_append(to, "\r\n");
-}
-
 /* --- limits and malformed input --------------------------------------------------------------- */
 
 static void a_key_that_is_too_long_is_refused_and_the_session_goes_on(void **state) {
@@ -174,7 +165,7 @@ static void a_large_value_in_many_pieces_arrives_whole(void **state) {
     struct transcript client = transcript_open(&USUAL);
     struct buffer request = {0};
     text_append(&request, "*3\r\n$3\r\nSET\r\n$1\r\nk\r\n");
-    append_bulk(&request, 1 << 20, 'x');
+    transcript_append_bulk(&request, 1 << 20, 'x');
     text_append(&request, "STRLEN k\r\n");
     for (size_t at = 0; at < request.size; at += 1000) {
         size_t left = request.size - at;

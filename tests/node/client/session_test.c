@@ -12,19 +12,10 @@
 
 static const struct fake_options USUAL = {0};
 
-static void append_bulk(struct buffer *to, size_t size, uint8_t byte) {
-    text_append(to, "$");
-    text_append_u64(to, size);
-    text_append(to, "\r\n");
-    memset(buffer_reserve(to, size), byte, size);
-    to->size += size;
-    text_append(to, "\r\n");
-}
-
 static void set_long_value(struct transcript *client, size_t size) {
     struct buffer set = {0};
     text_append(&set, "*3\r\n$3\r\nSET\r\n$1\r\nk\r\n");
-    append_bulk(&set, size, 'v');
+    transcript_append_bulk(&set, size, 'v');
     session_receive(client->session, buffer_bytes(&set));
     transcript_hears(client, "+OK\r\n");
     buffer_deinit(&set);
@@ -232,7 +223,7 @@ static void a_client_that_waited_for_room_has_time_to_send(void **state) {
     fake_core_set_time(client.core, 200, 0);
     struct buffer part = {0};
     text_append(&part, "*3\r\n$3\r\nSET\r\n$1\r\nk\r\n");
-    append_bulk(&part, 500000, 'v');
+    transcript_append_bulk(&part, 500000, 'v');
     session_receive(client.session, bytes_slice(buffer_bytes(&part), 0, 100000));
     assert_int_equal(session_wants_bytes(client.session), 0);
     fake_core_set_time(client.core, 220, 0);

@@ -9,24 +9,12 @@
 
 #include <cmocka.h>
 
-static struct small_cluster *create(uint32_t nodes, uint8_t n, uint8_t r, uint8_t w, bool sloppy) {
-    struct small_cluster_options options = {
-        .nodes = nodes, .n = n, .r = r, .w = w, .sloppy = sloppy};
-    struct small_cluster *cluster = small_cluster_create(&options);
-    small_cluster_start_all(cluster);
-    return cluster;
-}
-
-static bool begins_with(const char *text, const char *prefix) {
-    return strncmp(text, prefix, strlen(prefix)) == 0;
-}
-
 static void every_node_coordinates_every_key_at_every_quorum(void **state) {
     (void)state;
     for (uint8_t n = 1; n <= 3; n++) {
         for (uint8_t r = 1; r <= n; r++) {
             for (uint8_t w = 1; w <= n; w++) {
-                struct small_cluster *cluster = create(4, n, r, w, false);
+                struct small_cluster *cluster = small_cluster_running(4, n, r, w, false);
                 for (uint32_t node = 0; node < 4; node++) {
                     char key[2] = {(char)('a' + node), 0};
                     assert_string_equal(small_cluster_ask(cluster, node, "SET", key, "v", NULL),
@@ -46,7 +34,7 @@ static void every_node_coordinates_every_key_at_every_quorum(void **state) {
 
 static void too_few_replicas_are_unavailable_and_nothing_is_written(void **state) {
     (void)state;
-    struct small_cluster *cluster = create(3, 3, 2, 2, false);
+    struct small_cluster *cluster = small_cluster_running(3, 3, 2, 2, false);
     small_cluster_crash(cluster, 1, KEEP_WRITTEN);
     assert_string_equal(small_cluster_ask(cluster, 0, "SET", "k", "v", NULL), "+OK");
     assert_string_equal(small_cluster_ask(cluster, 0, "GET", "k", NULL), "v");
@@ -65,7 +53,7 @@ static void too_few_replicas_are_unavailable_and_nothing_is_written(void **state
 
 static void a_write_that_was_begun_and_not_acknowledged_is_in_doubt(void **state) {
     (void)state;
-    struct small_cluster *cluster = create(3, 3, 2, 2, false);
+    struct small_cluster *cluster = small_cluster_running(3, 3, 2, 2, false);
     for (uint32_t node = 1; node < 3; node++)
         small_cluster_stall(cluster, node, 0, true);
     assert_true(begins_with(small_cluster_ask(cluster, 0, "SET", "k", "v", NULL), "-INDOUBT"));
@@ -79,7 +67,7 @@ static void a_write_that_was_begun_and_not_acknowledged_is_in_doubt(void **state
 
 static void a_put_whose_replica_is_lost_after_the_hand_over_is_in_doubt(void **state) {
     (void)state;
-    struct small_cluster *cluster = create(3, 1, 1, 1, false);
+    struct small_cluster *cluster = small_cluster_running(3, 1, 1, 1, false);
     uint32_t owner = small_cluster_owner(cluster, "k", 0);
     uint32_t other = (owner + 1) % 3;
     small_cluster_hold_disk(cluster, owner, true);
@@ -94,7 +82,7 @@ static void a_put_whose_replica_is_lost_after_the_hand_over_is_in_doubt(void **s
 
 static void impossible_quorums_and_large_values_are_refused(void **state) {
     (void)state;
-    struct small_cluster *cluster = create(3, 3, 2, 2, true);
+    struct small_cluster *cluster = small_cluster_running(3, 3, 2, 2, true);
     const char *reply = small_cluster_ask(cluster, 0, "DSET", "k", "", "v", "W", "4", NULL);
     assert_int_equal(reply[0], '-');
     reply = small_cluster_ask(cluster, 0, "DGET", "k", "PR", "4", NULL);
@@ -105,7 +93,7 @@ static void impossible_quorums_and_large_values_are_refused(void **state) {
 
 static void primary_quorums_do_not_count_fallbacks(void **state) {
     (void)state;
-    struct small_cluster *cluster = create(5, 3, 2, 2, true);
+    struct small_cluster *cluster = small_cluster_running(5, 3, 2, 2, true);
     uint32_t first = small_cluster_owner(cluster, "k", 0);
     uint32_t second = small_cluster_owner(cluster, "k", 1);
     uint32_t third = small_cluster_owner(cluster, "k", 2);
@@ -192,7 +180,7 @@ static void a_read_of_a_large_value_asks_as_many_owners_as_it_wishes(void **stat
 /* In the figures of the node that was asked, whether it owns the key or not. */
 static void a_failure_counts_as_what_it_was(void **state) {
     (void)state;
-    struct small_cluster *cluster = create(5, 3, 2, 2, false);
+    struct small_cluster *cluster = small_cluster_running(5, 3, 2, 2, false);
     small_cluster_crash(cluster, small_cluster_owner(cluster, "k", 1), KEEP_WRITTEN);
     small_cluster_crash(cluster, small_cluster_owner(cluster, "k", 2), KEEP_WRITTEN);
     small_cluster_run(cluster, duration_of_milliseconds(1));
@@ -260,7 +248,7 @@ static void a_write_is_on_as_many_disks_as_it_asks_for_through_whichever_node(vo
 /* Each of the two that may stand in for the owner that is away is short of memory once. */
 static void another_node_stands_in_when_the_first_refuses(void **state) {
     (void)state;
-    struct small_cluster *cluster = create(5, 3, 2, 3, true);
+    struct small_cluster *cluster = small_cluster_running(5, 3, 2, 3, true);
     small_cluster_crash(cluster, small_cluster_owner(cluster, "k", 2), KEEP_WRITTEN);
     small_cluster_run(cluster, duration_of_milliseconds(1));
     for (uint32_t place = 3; place < 5; place++) {
@@ -277,7 +265,7 @@ static void another_node_stands_in_when_the_first_refuses(void **state) {
 
 static void a_slow_replica_does_not_hold_up_a_quorum(void **state) {
     (void)state;
-    struct small_cluster *cluster = create(3, 3, 2, 2, true);
+    struct small_cluster *cluster = small_cluster_running(3, 3, 2, 2, true);
     small_cluster_hold_disk(cluster, 2, true);
     for (uint32_t i = 0; i < 50; i++)
         assert_string_equal(small_cluster_ask(cluster, 0, "SET", "k", "v", NULL), "+OK");

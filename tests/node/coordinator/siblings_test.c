@@ -11,21 +11,9 @@
 
 #include <cmocka.h>
 
-static struct small_cluster *create(uint32_t nodes, uint8_t n, uint8_t r, uint8_t w, bool sloppy) {
-    struct small_cluster_options options = {
-        .nodes = nodes, .n = n, .r = r, .w = w, .sloppy = sloppy};
-    struct small_cluster *cluster = small_cluster_create(&options);
-    small_cluster_start_all(cluster);
-    return cluster;
-}
-
-static bool begins_with(const char *text, const char *prefix) {
-    return strncmp(text, prefix, strlen(prefix)) == 0;
-}
-
 static void a_sequence_of_blind_sets_leaves_no_siblings(void **state) {
     (void)state;
-    struct small_cluster *cluster = create(5, 3, 1, 1, true);
+    struct small_cluster *cluster = small_cluster_running(5, 3, 1, 1, true);
     static const char *const VALUES[] = {"a", "b", "c", "d", "e", "f", "g", "h"};
     for (uint32_t i = 0; i < 8; i++)
         assert_string_equal(small_cluster_ask(cluster, i % 5, "SET", "k", VALUES[i], NULL), "+OK");
@@ -38,7 +26,7 @@ static void a_sequence_of_blind_sets_leaves_no_siblings(void **state) {
 
 static void concurrent_updates_become_siblings_and_a_merge_ends_them(void **state) {
     (void)state;
-    struct small_cluster *cluster = create(3, 3, 2, 2, true);
+    struct small_cluster *cluster = small_cluster_running(3, 3, 2, 2, true);
     (void)small_cluster_ask(cluster, 0, "DSET", "k", "", "first", NULL);
     const char *context = small_cluster_context(cluster, 0, "k");
     (void)small_cluster_ask(cluster, 1, "DSET", "k", context, "left", NULL);
@@ -53,7 +41,7 @@ static void concurrent_updates_become_siblings_and_a_merge_ends_them(void **stat
 
 static void the_context_of_a_write_supersedes_it_and_never_an_unseen_sibling(void **state) {
     (void)state;
-    struct small_cluster *cluster = create(1, 1, 1, 1, false);
+    struct small_cluster *cluster = small_cluster_running(1, 1, 1, 1, false);
     char context[256];
     (void)strcpy(context, small_cluster_ask(cluster, 0, "DSET", "k", "", "a", NULL));
     assert_true(context[0] != 0);
@@ -69,7 +57,7 @@ static void the_context_of_a_write_supersedes_it_and_never_an_unseen_sibling(voi
 
 static void a_lone_client_that_passes_contexts_on_keeps_one_value(void **state) {
     (void)state;
-    struct small_cluster *cluster = create(5, 3, 2, 2, true);
+    struct small_cluster *cluster = small_cluster_running(5, 3, 2, 2, true);
     char context[512];
     char value[16];
     assert_string_equal(small_cluster_ask(cluster, 0, "SET", "job", "x", NULL), "+OK");
@@ -87,7 +75,7 @@ static void a_lone_client_that_passes_contexts_on_keeps_one_value(void **state) 
 
 static void a_write_tells_on_request_whether_other_values_exist(void **state) {
     (void)state;
-    struct small_cluster *cluster = create(5, 3, 2, 2, true);
+    struct small_cluster *cluster = small_cluster_running(5, 3, 2, 2, true);
     for (uint32_t node = 0; node < 5; node++) {
         char key[2] = {(char)('a' + node), 0};
         const char *reply =
@@ -103,7 +91,7 @@ static void a_write_tells_on_request_whether_other_values_exist(void **state) {
  * let it in. */
 static void a_context_that_a_client_invented_changes_nothing(void **state) {
     (void)state;
-    struct small_cluster *cluster = create(3, 3, 2, 2, true);
+    struct small_cluster *cluster = small_cluster_running(3, 3, 2, 2, true);
     char forged[512];
     (void)strcpy(forged, small_cluster_ask(cluster, 0, "DSET", "k", "", "v", NULL));
     for (uint32_t i = 0; i < strlen(forged); i++) {
@@ -120,7 +108,7 @@ static void a_context_that_a_client_invented_changes_nothing(void **state) {
 
 static void every_reader_shows_a_value_that_nobody_has_deleted(void **state) {
     (void)state;
-    struct small_cluster *cluster = create(3, 3, 2, 2, true);
+    struct small_cluster *cluster = small_cluster_running(3, 3, 2, 2, true);
     assert_string_equal(small_cluster_ask(cluster, 0, "SET", "tw", "base", NULL), "+OK");
     char context[512];
     (void)strcpy(context, small_cluster_context(cluster, 0, "tw"));
@@ -138,7 +126,7 @@ static void every_reader_shows_a_value_that_nobody_has_deleted(void **state) {
 /* The same sentence, whether the node that is asked owns the key or has to hand the write over. */
 static void a_key_with_too_many_siblings_takes_no_more_through_whichever_node(void **state) {
     (void)state;
-    struct small_cluster *cluster = create(4, 3, 2, 2, true);
+    struct small_cluster *cluster = small_cluster_running(4, 3, 2, 2, true);
     for (uint32_t i = 0; i < OBJECT_SIBLINGS_WRITE_MAX; i++)
         assert_true(small_cluster_ask(cluster, 0, "DSET", "k", "", "v", NULL)[0] != '-');
     for (uint32_t node = 0; node < 4; node++) {

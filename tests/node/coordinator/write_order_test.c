@@ -18,10 +18,6 @@ static struct small_cluster *create(uint32_t nodes, bool sloppy) {
     return cluster;
 }
 
-static bool begins_with(const char *text, const char *prefix) {
-    return strncmp(text, prefix, strlen(prefix)) == 0;
-}
-
 /* A node that does not own the key. */
 static uint32_t stranger_of(struct small_cluster *cluster, const char *key, uint32_t place) {
     return small_cluster_owner(cluster, key, 3 + place);

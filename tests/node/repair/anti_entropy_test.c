@@ -6,6 +6,7 @@
 #include "engine/node/repair/tree_payload.h"
 #include "engine/node/repair/tree_reply.h"
 #include "engine/node/replica/replica.h"
+#include "tests/node/support/whole/repair_cluster.h"
 #include "tests/node/support/whole/small_cluster.h"
 
 #include <setjmp.h>
@@ -56,11 +57,6 @@ static void three_keyspaces(struct node_config *config) {
     config->keyspace_count = 3;
     config->read_repair = false;
     config->anti_entropy_interval = duration_of_milliseconds(200);
-}
-
-static void handoff_only(struct node_config *config) {
-    config->read_repair = false;
-    config->handoff_interval = duration_of_milliseconds(200);
 }
 
 /* The other one only answers. */
@@ -298,7 +294,7 @@ static void an_exchange_brings_both_sides_up_to_date(void **state) {
 
 static void blind_sets_on_both_sides_of_a_partition_leave_no_siblings(void **state) {
     (void)state;
-    struct small_cluster *cluster = create(3, true, handoff_only);
+    struct small_cluster *cluster = create(3, true, repair_cluster_handoff_only);
     small_cluster_cut(cluster, 0, 1);
     small_cluster_cut(cluster, 0, 2);
     small_cluster_run(cluster, duration_of_milliseconds(5));

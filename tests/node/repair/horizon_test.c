@@ -1,6 +1,7 @@
 /* The horizon: when it passes a delete, and what holds it back. */
 #include "engine/node/core/core.h"
 #include "engine/node/replica/replica.h"
+#include "tests/node/support/whole/repair_cluster.h"
 #include "tests/node/support/whole/small_cluster.h"
 
 #include <setjmp.h>
@@ -11,20 +12,13 @@
 
 #include <cmocka.h>
 
-static void often(struct node_config *config) {
-    config->partition_count = 8;
-    config->request_timeout = duration_of_milliseconds(500);
-    config->handoff_interval = duration_of_milliseconds(500);
-    config->anti_entropy_interval = duration_of_seconds(1);
-}
-
 static void hints_stay(struct node_config *config) {
-    often(config);
+    repair_cluster_repairs_often(config);
     config->handoff_interval = (struct duration){0};
 }
 
 static void never(struct node_config *config) {
-    often(config);
+    repair_cluster_repairs_often(config);
     config->anti_entropy_interval = (struct duration){0};
 }
 
@@ -57,7 +51,7 @@ static uint64_t horizon_at(struct small_cluster *cluster, uint32_t node) {
 }
 
 static void passes_a_delete(uint32_t nodes) {
-    struct small_cluster *cluster = create(nodes, often);
+    struct small_cluster *cluster = create(nodes, repair_cluster_repairs_often);
     delete_a_key(cluster);
     small_cluster_run(cluster, duration_of_seconds(15));
     for (uint32_t node = 0; node < nodes; node++)
@@ -79,7 +73,7 @@ static void it_passes_a_delete_within_seconds(void **state) {
 
 static void a_member_that_is_away_holds_it_back(void **state) {
     (void)state;
-    struct small_cluster *cluster = create(3, often);
+    struct small_cluster *cluster = create(3, repair_cluster_repairs_often);
     small_cluster_crash(cluster, 2, KEEP_WRITTEN);
     small_cluster_run(cluster, duration_of_seconds(5));
     delete_a_key(cluster);
@@ -141,7 +135,7 @@ static void without_exchanges_there_is_none(void **state) {
 
 static void it_does_not_go_back_with_a_restart(void **state) {
     (void)state;
-    struct small_cluster *cluster = create(3, often);
+    struct small_cluster *cluster = create(3, repair_cluster_repairs_often);
     delete_a_key(cluster);
     small_cluster_run(cluster, duration_of_seconds(15));
     uint64_t reached = horizon_at(cluster, 0);
@@ -159,7 +153,7 @@ static void it_does_not_go_back_with_a_restart(void **state) {
  * what the node had said. */
 static void a_promise_is_durable_before_it_is_told(void **state) {
     (void)state;
-    struct small_cluster *cluster = create(3, often);
+    struct small_cluster *cluster = create(3, repair_cluster_repairs_often);
     delete_a_key(cluster);
     small_cluster_run(cluster, duration_of_seconds(5));
     small_cluster_hold_disk(cluster, 0, true);
@@ -183,7 +177,7 @@ static void a_promise_is_durable_before_it_is_told(void **state) {
 /* Exchanges come much more often than the horizon is checked. So the first node that removes its
  * tombstone makes the others remove theirs, too. */
 static void unevenly(struct node_config *config) {
-    often(config);
+    repair_cluster_repairs_often(config);
     config->request_timeout = duration_of_seconds(1);
     config->anti_entropy_interval = duration_of_milliseconds(50);
 }
@@ -271,7 +265,7 @@ static void a_promise_stays_below_every_write_in_a_hint(void **state) {
 
 /* The first node has saved what it knows, and is alone: no other can tell it anything again. */
 static struct small_cluster *create_one_that_knows(void) {
-    struct small_cluster *cluster = create(3, often);
+    struct small_cluster *cluster = create(3, repair_cluster_repairs_often);
     delete_a_key(cluster);
     small_cluster_run(cluster, duration_of_seconds(15));
     small_cluster_crash(cluster, 1, KEEP_WRITTEN);

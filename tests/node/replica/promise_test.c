@@ -3,6 +3,7 @@
 #include "engine/cluster/member_record.h"
 #include "engine/data/object.h"
 #include "tests/node/support/whole/puppet.h"
+#include "tests/node/support/whole/repair_cluster.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -10,13 +11,6 @@
 #include <stdint.h>
 
 #include <cmocka.h>
-
-static void often(struct node_config *config) {
-    config->partition_count = 8;
-    config->request_timeout = duration_of_milliseconds(500);
-    config->handoff_interval = duration_of_milliseconds(500);
-    config->anti_entropy_interval = duration_of_seconds(1);
-}
 
 /* A heartbeat of n1, as if it knew everything that n0 could wait for. */
 static void beat(struct puppet *puppet, struct link_id link, uint64_t heartbeat) {
@@ -58,7 +52,8 @@ static bool compares_nothing(struct puppet *puppet, const struct peer_message *a
 
 static void a_write_from_before_a_promise_is_not_taken(void **state) {
     (void)state;
-    struct small_cluster_options options = {.nodes = 2, .n = 2, .r = 1, .w = 1, .configure = often};
+    struct small_cluster_options options = {
+        .nodes = 2, .n = 2, .r = 1, .w = 1, .configure = repair_cluster_repairs_often};
     struct small_cluster *cluster = small_cluster_create(&options);
     struct puppet puppet = {.twist = compares_nothing};
     puppet_play(&puppet, cluster, 1);

@@ -5,6 +5,7 @@
 #include "engine/node/repair/repair.h"
 #include "engine/node/replica/replica.h"
 #include "tests/node/support/whole/puppet.h"
+#include "tests/node/support/whole/repair_cluster.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -16,16 +17,13 @@
 
 enum { KEYS = 300 };
 
-static void often(struct node_config *config) {
-    config->partition_count = 8;
-    config->request_timeout = duration_of_milliseconds(500);
-    config->handoff_interval = duration_of_milliseconds(500);
-    config->anti_entropy_interval = duration_of_seconds(1);
-}
-
 static struct small_cluster *create(uint32_t nodes) {
-    struct small_cluster_options options = {
-        .nodes = nodes, .n = 3, .r = 1, .w = 1, .sloppy = true, .configure = often};
+    struct small_cluster_options options = {.nodes = nodes,
+                                            .n = 3,
+                                            .r = 1,
+                                            .w = 1,
+                                            .sloppy = true,
+                                            .configure = repair_cluster_repairs_often};
     struct small_cluster *cluster = small_cluster_create(&options);
     small_cluster_start_all(cluster);
     return cluster;
@@ -246,7 +244,7 @@ static void in_the_end_nothing_is_left_of_what_was_deleted(void **state) {
         struct prng prng;
         prng_init(&prng, seed, 0);
         struct small_cluster_options options = {
-            .nodes = 3, .n = 3, .r = 2, .w = 2, .configure = often};
+            .nodes = 3, .n = 3, .r = 2, .w = 2, .configure = repair_cluster_repairs_often};
         struct small_cluster *cluster = small_cluster_create(&options);
         small_cluster_start_all(cluster);
         for (uint32_t round = 0; round < 4; round++) {

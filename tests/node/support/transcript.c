@@ -1,4 +1,5 @@
 #include "tests/node/support/transcript.h"
+#include "engine/base/text.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -48,4 +49,13 @@ void transcript_says_begin(struct transcript *client, const char *text, const ch
     const char *reply = transcript_reply(client, text);
     if (!bytes_start_with(bytes_of_text(reply), bytes_of_text(begin)))
         fail_msg("to '%s' came '%s', which does not begin with '%s'", text, reply, begin);
+}
+
+void transcript_append_bulk(struct buffer *to, size_t size, uint8_t byte) {
+    text_append(to, "$");
+    text_append_u64(to, size);
+    text_append(to, "\r\n");
+    memset(buffer_reserve(to, size), byte, size);
+    to->size += size;
+    text_append(to, "\r\n");
 }

@@ -25,5 +25,7 @@ void transcript_says(struct transcript *client, const char *text, const char *ex
 void transcript_says_begin(struct transcript *client, const char *text, const char *begin);
 /* The reply as zero-terminated text, valid until the next call. */
 const char *transcript_reply(struct transcript *client, const char *text);
+/* A bulk string of so many equal bytes. */
+void transcript_append_bulk(struct buffer *to, size_t size, uint8_t byte);
 
 #endif

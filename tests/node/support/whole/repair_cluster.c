@@ -54,3 +54,10 @@ uint64_t repair_cluster_pending_hints(struct small_cluster *cluster, uint32_t no
                        : small_cluster_figures(cluster, i).hints_pending;
     return pending;
 }
+
+void repair_cluster_repairs_often(struct node_config *config) {
+    config->partition_count = 8;
+    config->request_timeout = duration_of_milliseconds(500);
+    config->handoff_interval = duration_of_milliseconds(500);
+    config->anti_entropy_interval = duration_of_seconds(1);
+}

@@ -10,6 +10,8 @@
 
 void repair_cluster_no_repair(struct node_config *config);
 void repair_cluster_handoff_only(struct node_config *config);
+/* All kinds of repair, on few partitions. */
+void repair_cluster_repairs_often(struct node_config *config);
 struct small_cluster *repair_cluster_create(uint32_t nodes, bool sloppy, bool strict,
                                             void (*configure)(struct node_config *config));
 void repair_cluster_set_keys(struct small_cluster *cluster, uint32_t node, uint32_t from,

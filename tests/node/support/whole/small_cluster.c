@@ -274,3 +274,12 @@ void small_cluster_destroy(struct small_cluster *cluster) {
     }
     free(cluster);
 }
+
+struct small_cluster *small_cluster_running(uint32_t nodes, uint8_t n, uint8_t r, uint8_t w,
+                                            bool sloppy) {
+    struct small_cluster_options options = {
+        .nodes = nodes, .n = n, .r = r, .w = w, .sloppy = sloppy};
+    struct small_cluster *cluster = small_cluster_create(&options);
+    small_cluster_start_all(cluster);
+    return cluster;
+}

@@ -36,6 +36,9 @@ struct small_cluster_options {
 struct small_cluster;
 
 struct small_cluster *small_cluster_create(const struct small_cluster_options *options);
+/* With these quorums, and all nodes started. */
+struct small_cluster *small_cluster_running(uint32_t nodes, uint8_t n, uint8_t r, uint8_t w,
+                                            bool sloppy);
 void small_cluster_destroy(struct small_cluster *cluster);
 
 void small_cluster_start(struct small_cluster *cluster, uint32_t node);
@@ -166,5 +169,10 @@ struct small_stock {
 struct small_stock small_cluster_audit(struct small_cluster *cluster, uint32_t node);
 /* Why it halted; empty while it has not. */
 const char *small_cluster_halt_reason(struct small_cluster *cluster, uint32_t node);
+
+/* For replies of which only the first word is certain. */
+static inline bool begins_with(const char *text, const char *prefix) {
+    return strncmp(text, prefix, strlen(prefix)) == 0;
+}
 
 #endif
