@@ -229,9 +229,11 @@ static void expect_equal_copies(struct small_cluster *cluster) {
         uint64_t first = 0;
         for (uint32_t at = 0; at < NODES; at++) {
             const struct node *node = small_cluster_node(cluster, at);
-            if (node->classes[i % KEY_CLASSES].before == 0 ||
-                !tree_has_owner(node, tree, node->self))
+            /* A key that is left in the tree of a former class would be counted twice. */
+            if (!tree_has_owner(node, tree, node->self)) {
+                assert_int_equal(tree_keys(node, tree), 0);
                 continue;
+            }
             uint64_t root = merkle_root(tree_leaves(node, tree));
             assert_true(copies++ == 0 || root == first);
             first = root;
@@ -239,9 +241,9 @@ static void expect_equal_copies(struct small_cluster *cluster) {
     }
 }
 
-/* Keys with a new keyspace are summed up anew. The power fails on one node before that is done. */
-static void keys_are_filed_anew_although_the_power_fails_meanwhile(void **state) {
-    (void)state;
+/* Keys with a new keyspace are summed up anew. The victim is killed when it has so many partitions
+ * left to count. False: it never had so many. */
+static bool file_anew_and_kill(uint32_t victim, uint32_t left) {
     struct small_cluster *cluster = create();
     for (uint32_t i = 0; i < 300; i++) {
         char key[16];
@@ -255,15 +257,26 @@ static void keys_are_filed_anew_although_the_power_fails_meanwhile(void **state)
                                              .r = 1,
                                              .w = 2}};
     begin(cluster, 0, &change);
-    const struct node *node = small_cluster_node(cluster, 1);
-    for (uint32_t i = 0; i < 2000000 && node->replica->recount.left == 0; i++)
-        small_cluster_run(cluster, duration_of_microseconds(5));
-    assert_true(node->replica->recount.left > 0);
-    small_cluster_crash(cluster, 1, KEEP_WRITTEN);
-    small_cluster_start(cluster, 1);
+    const struct recount *recount = &small_cluster_node(cluster, victim)->replica->recount;
+    for (uint32_t i = 0; i < 2000000 && (recount->left == 0 || recount->left > left); i++)
+        small_cluster_run(cluster, duration_of_microseconds(1));
+    bool is_met = recount->left == left;
+    small_cluster_crash(cluster, victim, KEEP_WRITTEN);
+    small_cluster_start(cluster, victim);
     expect_end_of_moves(cluster);
     expect_equal_copies(cluster);
     small_cluster_destroy(cluster);
+    return is_met;
+}
+
+static void keys_are_filed_anew_whenever_a_node_is_killed_meanwhile(void **state) {
+    (void)state;
+    for (uint32_t victim = 0; victim < NODES; victim++) {
+        uint32_t left = 1;
+        while (file_anew_and_kill(victim, left))
+            left++;
+        assert_true(left > 2);
+    }
 }
 
 static void with_more_partitions(struct node_config *config) {
@@ -319,7 +332,7 @@ int main(void) {
         cmocka_unit_test(every_node_goes_by_the_place_that_a_member_has_now),
         cmocka_unit_test(every_node_counts_the_same_owners_before_and_after_a_change),
         cmocka_unit_test(a_change_ends_without_a_member_that_dies_meanwhile),
-        cmocka_unit_test(keys_are_filed_anew_although_the_power_fails_meanwhile),
+        cmocka_unit_test(keys_are_filed_anew_whenever_a_node_is_killed_meanwhile),
         cmocka_unit_test(a_change_ends_after_a_loss_of_power),
         cmocka_unit_test(a_node_that_starts_drops_what_it_has_given_away),
         cmocka_unit_test(a_node_with_other_partitions_than_the_map_ends_and_says_so),
