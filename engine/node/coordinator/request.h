@@ -78,7 +78,7 @@ struct request {
     enum request_kind kind;
     enum request_phase phase;
 
-    /* Its place in the pool and the budget. Walks over all requests read only this part. */
+    /* Its place in the pool and the budget. The check reads this part of free requests too. */
     uint32_t tail_previous, tail_next; /* indexes + 1 of the neighbours among answered requests */
     uint32_t next_free;
     uint64_t tail_bytes;  /* counted while it is answered and others owe their answer */
