@@ -85,7 +85,7 @@ static void check_handoff(const struct handoff *handoff) {
     CHECK(in_flight == handoff->in_flight && bytes == handoff->bytes_in_flight);
 }
 
-/* The same holds for the batches of an exchange that is idle. */
+/* An idle exchange reads no batch. A batch that was left in use shows in the next exchange. */
 static void check_exchange(const struct exchange *exchange) {
     uint32_t in_flight = 0;
     uint64_t bytes = 0;
