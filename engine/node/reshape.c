@@ -1,6 +1,5 @@
 #include "engine/node/reshape.h"
 
-#include "engine/base/hash.h"
 #include "engine/base/memory.h"
 #include "engine/base/text.h"
 #include "engine/cluster/agreement_message.h"
