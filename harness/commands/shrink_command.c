@@ -23,7 +23,8 @@ static const char HELP[] =
     "  --passes-with SIM     another build of dunlin-sim, which must pass whatever is kept: so "
     "nothing is left that\n"
     "                        fails for want of load or time\n"
-    "  --seconds S           processor time to spend at most (default 60)\n"
+    "  --seconds S           processor time to spend at most (default 300); with more it also "
+    "searches longer\n"
     "  --quiet               no progress\n\n"
     "Examples:\n"
     "  dunlin-sim shrink scenarios/hints_alone.yaml --seed 7 -o small.yaml\n"
@@ -107,7 +108,10 @@ static void tell_result(const struct shrinking *shrinking, const struct shrink_o
     run_report_append_replay(&report, &replay);
     printf("replay    %.*s\n", (int)replay.size, (const char *)replay.data);
     buffer_deinit(&replay);
-    if (options->passes_with == NULL)
+    if (options->passes_with == NULL && shrink_is_about_a_limit(shrinking))
+        printf("The limit was made for the whole run. Name a sound build with --passes-with: then "
+               "the case\ncannot fail without the bug, and may get much smaller\n");
+    else if (options->passes_with == NULL)
         printf("Should it fail without the bug, too, name a sound build with --passes-with\n");
 }
 
@@ -148,7 +152,7 @@ int sim_command_shrink(int count, char **arguments) {
                                             {"quiet", no_argument, NULL, 'q'},
                                             {"help", no_argument, NULL, 'h'},
                                             {NULL, 0, NULL, 0}};
-    struct shrink_options options = {.seed = 1, .seconds = 60};
+    struct shrink_options options = {.seed = 1, .seconds = SHRINK_SECONDS_USUAL};
     int option;
     while ((option = getopt_long(count, arguments, "s:o:qh", OPTIONS, NULL)) != -1) {
         if (option == 'h') {

@@ -141,7 +141,7 @@ static void print_sentences(const struct tradeoff *tradeoff) {
 static bool append_file(const char *path, struct buffer *to, struct buffer *problem) {
     struct buffer text = {0};
     struct config_problem found = {0};
-    bool good = config_read_text(path, &text, &found);
+    bool good = config_read_text(path, SCENARIO_MEBIBYTES_MAX, &text, &found);
     if (good)
         buffer_append(to, buffer_bytes(&text));
     else

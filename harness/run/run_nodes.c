@@ -59,7 +59,8 @@ static void node_host_step(void *instance, const struct event *event, struct eff
         note_map(node_host->run, host);
     injector_note_phase(node_host->run->injector, host,
                         node_phase(node_host->node) == NODE_SERVING);
-    if (++node_host->steps % STEPS_PER_CHECK == 0)
+    if (++node_host->steps % STEPS_PER_CHECK == 0 ||
+        node_host->run->scenario->expect.check_each_step)
         node_check(node_host->node);
     if (node_host->run->setup.sabotage != SABOTAGE_NONE)
         sabotage_effects(node_host->run->setup.sabotage, effects);

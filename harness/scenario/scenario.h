@@ -22,7 +22,8 @@ enum {
     SCENARIO_NODES_MAX = 64,
     SCENARIO_GROUPS_MAX = 16,
     SCENARIO_CLIENTS_MAX = 128, /* all groups together */
-    SCENARIO_FAULTS_MAX = 256,
+    SCENARIO_FAULTS_MAX = 4096,
+    SCENARIO_MEBIBYTES_MAX = 128, /* of a file: a case may have a million operations */
     SCENARIO_KEYS_MAX = 1000000,
     SCENARIO_LIMITS_MAX = 64,
     SCENARIO_TRADEOFF_MAX = 8,
@@ -202,6 +203,7 @@ struct figure_limit {
 struct scenario_expectations {
     enum oracle_mode modes[ORACLE_COUNT];
     struct duration sample_every; /* how often a replica is asked what it holds; 0: never */
+    bool check_each_step;         /* in a release build, too (node_check()) */
     uint32_t limit_count;
     struct figure_limit limits[SCENARIO_LIMITS_MAX];
 };

@@ -209,9 +209,9 @@ static const cyaml_schema_field_t LIMIT[] = {TEXT(limit_file, figure), TEXT(limi
 static const cyaml_schema_value_t LIMIT_ENTRY = ENTRY(limit_file, LIMIT);
 
 #define ORACLE_FIELD(enumerator, name, mode) CONFIG_TEXT_AT(expect_file, #name, oracles.name),
-static const cyaml_schema_field_t EXPECT[] = {TEXT(expect_file, sample_every),
-                                              LIST(expect_file, figures, LIMIT_ENTRY),
-                                              ORACLES(ORACLE_FIELD) CYAML_FIELD_END};
+static const cyaml_schema_field_t EXPECT[] = {
+    TEXT(expect_file, sample_every), SWITCH(expect_file, check_each_step),
+    LIST(expect_file, figures, LIMIT_ENTRY), ORACLES(ORACLE_FIELD) CYAML_FIELD_END};
 
 static const cyaml_schema_field_t TRADEOFF[] = {
     LIST(tradeoff_file, n, NUMBER_ENTRY), LIST(tradeoff_file, r, NUMBER_ENTRY),

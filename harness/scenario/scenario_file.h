@@ -155,6 +155,7 @@ struct oracle_texts {
 struct expect_file {
     struct oracle_texts oracles;
     char *sample_every;
+    bool *check_each_step;
     struct limit_file *figures;
     uint32_t figures_count;
 };

@@ -92,7 +92,7 @@ struct scenario_source *scenario_source_open(const char *path, struct buffer *pr
     struct buffer text = {0};
     struct config_problem found = {0};
     struct scenario_source *source = NULL;
-    if (config_read_text(path, &text, &found))
+    if (config_read_text(path, SCENARIO_MEBIBYTES_MAX, &text, &found))
         source = scenario_source_of_bytes(buffer_bytes(&text), path, problem);
     else
         config_problem_append(&found, path, problem);

@@ -101,3 +101,8 @@ void renaming_end(struct renaming *renaming, struct tree *tree) {
     }
     free(renaming);
 }
+
+void renaming_end_in_entry(struct renaming *renaming, struct tree *entry) {
+    (void)rename_hosts(renaming, entry);
+    free(renaming);
+}

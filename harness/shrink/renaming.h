@@ -17,5 +17,7 @@ struct renaming *renaming_new(void);
 void renaming_add(struct renaming *renaming, const char *prefix, uint32_t from, uint32_t to);
 /* Renames in the tree, and forgets the names. */
 void renaming_end(struct renaming *renaming, struct tree *tree);
+/* The same, in one operation or fault. */
+void renaming_end_in_entry(struct renaming *renaming, struct tree *entry);
 
 #endif

@@ -1,40 +1,28 @@
 #include "harness/shrink/shrink.h"
 
+#include "harness/shrink/guess.h"
+#include "harness/shrink/timeline.h"
 #include "harness/shrink/written_run.h"
-#include "server/yaml/config_reader.h"
+#include "harness/sweep/worker.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <unistd.h>
 
-/* Before a costly run is tried again, guesses get the time of a few such runs. */
-enum { SEEDS_TRIED = 200, COSTLY_NANOSECONDS = 100000000 };
-
-#define SECOND ((uint64_t)1000000000)
-
-static uint64_t number_under(const struct tree *tree, const char *path, uint64_t otherwise) {
-    const char *text = tree_text(tree, path);
-    return text == NULL ? otherwise : strtoull(text, NULL, 10);
-}
-
-static uint32_t entries_under(const struct tree *tree, const char *path) {
-    const struct tree *list = tree_find(tree, path);
-    return list == NULL ? 0 : list->count;
-}
-
 static struct run_size size_of(const struct tree *tree, const struct outcome *outcome) {
     const struct tree *clients = tree_find(tree, "clients");
-    struct run_size size = {.operations = entries_under(tree, "operations"),
-                            .faults = entries_under(tree, "faults"),
-                            .nodes = number_under(tree, "cluster.nodes", 3),
+    struct run_size size = {.operations = tree_count(tree, "operations"),
+                            .faults = tree_count(tree, "faults"),
+                            .nodes = tree_number(tree, "cluster.nodes", 3),
                             .deliveries = outcome->result.events};
     for (uint32_t i = 0; clients != NULL && i < clients->count; i++)
-        size.clients += number_under(clients->children[i], "count", 1);
+        size.clients += tree_number(clients->children[i], "count", 1);
     return size;
 }
 
 struct run_size shrink_size(const struct shrinking *shrinking) {
-    return size_of(shrinking->tree, &shrinking->outcome);
+    return shrinking->is_written ? size_of(shrinking->tree, &shrinking->outcome)
+                                 : shrinking->before;
 }
 
 static void tell(const struct shrinking *shrinking) {
@@ -52,13 +40,29 @@ static void tell(const struct shrinking *shrinking) {
 
 /* --- trying ----------------------------------------------------------------------------------- */
 
+void shrink_count_own_time(struct shrinking *shrinking) {
+    uint64_t now = cpu_nanoseconds();
+    shrinking->cpu_nanoseconds += now - shrinking->own_cpu_nanoseconds;
+    shrinking->own_cpu_nanoseconds = now;
+}
+
+/* A change may make a run a thousand times as slow. The first run takes what it needs. */
+static uint64_t time_for_trial(const struct shrinking *shrinking) {
+    if (shrinking->runs == 0 || shrinking->trial_nanoseconds_max > 0)
+        return shrinking->trial_nanoseconds_max;
+    return 4 * shrinking->outcome.cpu_nanoseconds + SECOND;
+}
+
 static void run_text(struct shrinking *shrinking, struct bytes text, uint32_t change,
                      struct outcome *outcome) {
     struct trial trial = {.seed = shrinking->seed + (change > 1 ? change : 0),
-                          .more_step_cost = duration_of_microseconds(change)};
+                          .more_step_cost = duration_of_microseconds(change),
+                          .patience = {shrinking->patience},
+                          .cpu_nanoseconds_max = time_for_trial(shrinking)};
     trial_run(shrinking->laboratory, &trial, text, outcome);
     shrinking->runs++;
     shrinking->cpu_nanoseconds += outcome->cpu_nanoseconds;
+    shrink_count_own_time(shrinking);
 }
 
 static void run_tree(struct shrinking *shrinking, const struct tree *tree, uint32_t change,
@@ -83,7 +87,7 @@ bool shrink_fails_alike(struct shrinking *shrinking, const struct tree *tree,
  * there is not barred to a rare failure. First a node's steps take 1 us more, then there is
  * another seed too. */
 static uint32_t count_asked(const struct tree *tree) {
-    uint32_t operations = entries_under(tree, "operations");
+    uint32_t operations = tree_count(tree, "operations");
     return operations > SHRINK_OPERATIONS_MANY  ? 0
            : operations > SHRINK_OPERATIONS_FEW ? 1
                                                 : SHRINK_WORLDS;
@@ -107,11 +111,6 @@ static bool others_pass(struct shrinking *shrinking, const struct tree *tree) {
         return true;
     struct buffer text = {0};
     tree_write(tree, &text);
-    /* The other build would not read so much. It is asked when less is left. */
-    if (text.size > CONFIG_FILE_BYTES_MAX) {
-        buffer_deinit(&text);
-        return true;
-    }
     FILE *stream = fopen(shrinking->path, "w");
     bool written = stream != NULL && fwrite(text.data, 1, text.size, stream) == text.size;
     written = stream != NULL && fclose(stream) == 0 && written;
@@ -146,7 +145,7 @@ static bool others_keep_to_limit(struct shrinking *shrinking, const struct tree 
 
 /* An empty part says nothing; and clients for whom no operation is written out would draw some. */
 static void tidy(struct tree *tree) {
-    if (entries_under(tree, "operations") == 0)
+    if (tree_count(tree, "operations") == 0)
         tree_set(tree, "clients", NULL);
     for (uint32_t i = tree->count; i > 0; i--) {
         const struct tree *part = tree->children[i - 1];
@@ -155,20 +154,30 @@ static void tidy(struct tree *tree) {
     }
 }
 
+bool shrink_shows_failure(struct shrinking *shrinking, struct tree *tree, struct outcome *outcome) {
+    tidy(tree);
+    if (shrink_limit_moves(shrinking))
+        return shrink_fit_limit(shrinking, tree, outcome) &&
+               others_keep_to_limit(shrinking, tree, outcome) &&
+               shrink_fails_alike(shrinking, tree, outcome);
+    return shrink_fails_alike(shrinking, tree, outcome) &&
+           (!shrinking->asks_others || others_pass(shrinking, tree));
+}
+
+/* A case that needs luck is better than one of more than twice its size that needs none. */
+static uint32_t count_wanted(const struct shrinking *shrinking, const struct tree *changed) {
+    uint32_t before = tree_count(shrinking->tree, "operations"), asked = count_asked(changed);
+    if (before > SHRINK_OPERATIONS_HANDFUL && before > 2 * tree_count(changed, "operations"))
+        return 0;
+    return shrinking->held < asked ? shrinking->held : asked;
+}
+
 bool shrink_try(struct shrinking *shrinking, struct tree *changed) {
     struct outcome outcome;
-    tidy(changed);
-    uint32_t held = 0;
-    bool kept = shrink_limit_moves(shrinking)
-                    ? shrink_fit_limit(shrinking, changed, &outcome) &&
-                          others_keep_to_limit(shrinking, changed, &outcome) &&
-                          shrink_fails_alike(shrinking, changed, &outcome)
-                    : shrink_fails_alike(shrinking, changed, &outcome) &&
-                          (!shrinking->asks_others || others_pass(shrinking, changed));
+    uint32_t held = 0, wanted = count_wanted(shrinking, changed);
+    bool kept = shrink_shows_failure(shrinking, changed, &outcome);
     if (kept) {
-        uint32_t asked = count_asked(changed);
-        uint32_t wanted = shrinking->held < asked ? shrinking->held : asked;
-        held = count_held(shrinking, changed, asked, wanted);
+        held = count_held(shrinking, changed, count_asked(changed), wanted);
         kept = held >= wanted;
     }
     if (!kept) {
@@ -177,6 +186,7 @@ bool shrink_try(struct shrinking *shrinking, struct tree *changed) {
     }
     tree_free(shrinking->tree);
     shrinking->tree = changed;
+    shrinking->is_written = true;
     shrinking->held = held;
     shrinking->outcome = outcome;
     tell(shrinking);
@@ -198,6 +208,11 @@ bool shrink_try_seeds(struct shrinking *shrinking, struct tree *changed, uint64_
 bool shrink_is_over(const struct shrinking *shrinking) {
     return trial_is_interrupted() ||
            shrinking->cpu_nanoseconds >= shrinking->cpu_seconds_max * SECOND;
+}
+
+bool shrink_may_search(const struct shrinking *shrinking) {
+    return !trial_is_interrupted() &&
+           shrinking->cpu_nanoseconds < shrinking->cpu_seconds_max * SECOND / 8 * 7;
 }
 
 /* --- what the case is about ------------------------------------------------------------------- */
@@ -228,54 +243,83 @@ void shrink_end(struct shrinking *shrinking) {
     laboratory_close(shrinking->laboratory);
     tree_free(shrinking->tree);
     shrinking->tree = NULL;
+    if (shrinking->first_run != NULL)
+        source_deinit(shrinking->first_run);
+    free(shrinking->first_run);
     (void)unlink(shrinking->path);
 }
 
 /* --- from a run to a case --------------------------------------------------------------------- */
 
-/* Written out, a run draws other latencies, and may pass. Other seeds of a cheap run are soon
- * tried. For a costly one guesses are the better way. */
-static void take_written(struct shrinking *shrinking, struct tree *written) {
-    uint64_t cost = shrinking->outcome.cpu_nanoseconds;
-    uint64_t share = shrinking->cpu_seconds_max * SECOND / 8;
-    if (cost > COSTLY_NANOSECONDS && (shrink_guess(shrinking, written, 4 * cost, 0) ||
-                                      shrink_try(shrinking, tree_copy(written)) ||
-                                      shrink_guess(shrinking, written, share, share)))
-        tree_free(written);
-    else
-        (void)shrink_try_seeds(shrinking, written, SEEDS_TRIED);
+/* What is left of a run may be too little for a sound cluster to answer any request. In a case
+ * `reaches` sees to it that something happens. */
+static void excuse_idleness(const struct shrinking *shrinking, struct tree *tree) {
+    const struct reason *reason = &shrinking->outcome.reason;
+    if (reason->is_check || reason->oracle != ORACLE_ACTIVITY)
+        tree_set(tree, "expect.activity", "off");
+}
+
+/* A release build checks a node now and then, and a short run may be over before that. The first
+ * check that is broken may also be another one than that which was found. */
+static void check_each_step(struct shrinking *shrinking) {
+    struct outcome outcome;
+    tree_set(shrinking->tree, "expect.check_each_step", "true");
+    shrinking->trial_nanoseconds_max = INT64_MAX; /* it is the first run once more */
+    run_tree(shrinking, shrinking->tree, 0, &outcome);
+    shrinking->trial_nanoseconds_max = 0;
+    if (outcome.reason.is_check)
+        shrinking->outcome = outcome;
+}
+
+/* The last trial was the first run. */
+static struct tree *write_first_run(struct shrinking *shrinking, const struct scenario *scenario) {
+    const struct written_operations *log = trial_operations(shrinking->laboratory);
+    const struct outcome *outcome = &shrinking->outcome;
+    struct instant end = outcome->reason.is_check ? INSTANT_NEVER : outcome->result.ended;
+    struct tree *written = written_run(scenario, shrinking->seed, log, end);
+    shrink_drop_other_limits(shrinking, written);
+    excuse_idleness(shrinking, written);
+    if (outcome->reason.is_check)
+        tree_set(written, "expect.check_each_step", "true");
+    shrinking->first = outcome->excess;
+    shrinking->before = size_of(written, outcome);
+    shrinking->first_run = malloc(sizeof *shrinking->first_run);
+    CHECK(shrinking->first_run != NULL);
+    source_init(shrinking->first_run, written, log, outcome->sentence);
+    return written;
 }
 
 bool shrink_begin(struct shrinking *shrinking, const struct scenario *scenario) {
     struct outcome *outcome = &shrinking->outcome;
     snprintf(shrinking->path, sizeof shrinking->path, "/tmp/dunlin-case-%d.yaml", (int)getpid());
+    shrinking->own_cpu_nanoseconds = cpu_nanoseconds();
     shrinking->laboratory = laboratory_open();
     shrinking->tree = tree_read(buffer_bytes(&scenario->text));
     run_text(shrinking, buffer_bytes(&scenario->text), 0, outcome);
     if (!outcome->fails)
         return false;
-    shrinking->first = outcome->excess;
-    struct instant end = outcome->reason.is_check ? INSTANT_NEVER : outcome->result.ended;
-    struct tree *written =
-        written_run(scenario, shrinking->seed, trial_operations(shrinking->laboratory), end);
-    shrinking->before = size_of(written, outcome);
-    shrink_drop_other_limits(shrinking, written);
-    /* What the other build fails from the start, no pass can mend. */
+    if (outcome->reason.is_check)
+        check_each_step(shrinking);
+    struct tree *written = write_first_run(shrinking, scenario);
+    /* Written out, a run draws other latencies, and may pass. A costly one is left to the search.
+     * What the other build fails from the start, no pass can mend. */
     shrinking->asks_others = true;
-    take_written(shrinking, written);
+    if (outcome->cpu_nanoseconds < 100 * MILLISECOND ||
+        shrinking->before.operations <= SHRINK_OPERATIONS_MANY)
+        (void)shrink_try_seeds(shrinking, written, SHRINK_SEEDS);
+    else
+        tree_free(written);
     /* A sound cluster, too, breaks a limit in many a run that it was not made for. */
     shrinking->asks_others = shrink_is_about_a_limit(shrinking);
     return true;
 }
 
-struct tree *shrink_write_anew(struct shrinking *shrinking) {
+struct tree *shrink_write_anew(const struct shrinking *shrinking, const struct tree *last) {
     struct buffer text = {0}, problem = {0};
-    struct outcome outcome;
-    tree_write(shrinking->tree, &text);
-    run_text(shrinking, buffer_bytes(&text), 0, &outcome);
+    tree_write(last, &text);
     struct scenario *scenario = scenario_load_bytes(buffer_bytes(&text), "case", &problem);
     CHECK(scenario != NULL);
-    struct tree *tree = tree_copy(shrinking->tree);
+    struct tree *tree = tree_copy(last);
     written_operations_put(scenario, trial_operations(shrinking->laboratory),
                            tree_find(tree, "operations"));
     scenario_destroy(scenario);
@@ -292,60 +336,48 @@ static size_t text_size(const struct shrinking *shrinking) {
     return size;
 }
 
-struct shrink_stand shrink_stand(const struct shrinking *shrinking) {
-    return (struct shrink_stand){tree_copy(shrinking->tree), shrinking->outcome, shrinking->seed,
-                                 shrinking->held};
-}
-
-void shrink_go_back(struct shrinking *shrinking, const struct shrink_stand *stand) {
-    tree_free(shrinking->tree);
-    shrinking->tree = stand->tree;
-    shrinking->outcome = stand->outcome;
-    shrinking->seed = stand->seed;
-    shrinking->held = stand->held;
-}
-
 /* To ask the other build takes longer than a trial. So it is asked after a pass. When it fails too,
  * the pass is done again from where it began, and from then on it is asked at each step. */
 static void run_pass(struct shrinking *shrinking, void (*pass)(struct shrinking *)) {
-    struct shrink_stand before = shrink_stand(shrinking);
+    struct shrinking before = *shrinking;
+    before.tree = tree_copy(shrinking->tree);
     pass(shrinking);
     if (shrinking->asks_others || others_pass(shrinking, shrinking->tree)) {
         tree_free(before.tree);
         return;
     }
-    shrink_go_back(shrinking, &before);
+    tree_free(shrinking->tree);
+    shrinking->tree = before.tree;
+    shrinking->outcome = before.outcome;
+    shrinking->seed = before.seed;
+    shrinking->held = before.held;
     shrinking->asks_others = true;
     pass(shrinking);
 }
 
-/* Fewer go more cheaply one by one. */
-static void guess_where_many_are_left(struct shrinking *shrinking) {
-    if (shrink_size(shrinking).operations > SHRINK_OPERATIONS_MANY)
-        shrink_by_guesses(shrinking);
-}
-
 /* Each pass makes room for the others, so they take turns for as long as the text gets shorter. */
-void shrink(struct shrinking *shrinking) {
-    static void (*const PASSES[])(struct shrinking *) = {shrink_chance,
-                                                         shrink_coarsely,
-                                                         guess_where_many_are_left,
-                                                         shrink_by_longer_latencies,
-                                                         shrink_by_levers,
-                                                         shrink_parts,
-                                                         shrink_by_guesses,
-                                                         shrink_by_other_seeds,
-                                                         shrink_times,
-                                                         shrink_clients,
-                                                         shrink_nodes,
-                                                         shrink_settings,
-                                                         shrink_waiting};
+static void take_turns(struct shrinking *shrinking) {
+    static void (*const PASSES[])(struct shrinking *) = {
+        shrink_chance, shrink_parts, shrink_times, shrink_clients, shrink_nodes, shrink_settings};
     size_t size = SIZE_MAX;
-    while (text_size(shrinking) < size && !shrink_is_over(shrinking)) {
+    while (shrinking->is_written && text_size(shrinking) < size && !shrink_is_over(shrinking)) {
         size = text_size(shrinking);
         for (size_t i = 0; i < sizeof PASSES / sizeof PASSES[0] && !shrink_is_over(shrinking); i++)
             run_pass(shrinking, PASSES[i]);
     }
+}
+
+void shrink(struct shrinking *shrinking) {
+    if (shrinking->is_written && !shrink_is_over(shrinking))
+        run_pass(shrinking, shrink_to_named_keys);
+    for (bool goes_on = !shrink_is_over(shrinking); goes_on;) {
+        shrink_by_search(shrinking);
+        uint32_t entries = entry_count(shrinking->tree);
+        take_turns(shrinking);
+        goes_on = shrink_may_search(shrinking) && entry_count(shrinking->tree) < entries;
+    }
+    if (shrinking->is_written)
+        run_pass(shrinking, shrink_release_levers);
     note_reaches(shrinking);
     if (shrinking->tells)
         fprintf(stderr, "\r\033[K");

@@ -1,7 +1,8 @@
 /* shrink: makes a failing run smaller while it fails for the same reason.
  *
  *     scenario, seed --written_run--> a tree in which nothing is drawn
- *         --take away operations, faults, nodes, clients, settings; make times round--> a case
+ *         --search by chance: fewer operations, in other circumstances-->
+ *         --take away faults, nodes, clients, settings one by one; make times round--> a case
  *
  * Each step is a changed tree that is run (trial.h). It is kept when it fails for the same reason,
  * when small changes (another seed, slower steps) make it pass no more often than before, and when
@@ -21,12 +22,19 @@
 /* Slightly different worlds in which a case should fail as well. */
 enum { SHRINK_WORLDS = 2 };
 
+/* Of processor time, unless the caller says otherwise. Few searches need a tenth of it. */
+enum { SHRINK_SECONDS_USUAL = 300 };
+
 /* Other seeds that are tried when a host has gone. */
 enum { SHRINK_SEEDS = 8 };
 
-/* With no more than a few operations, no costly way to take some away is tried, and with a handful
- * nothing is guessed. Many go in large shares before they are tried one by one. */
-enum { SHRINK_OPERATIONS_HANDFUL = 4, SHRINK_OPERATIONS_FEW = 10, SHRINK_OPERATIONS_MANY = 40 };
+/* The more operations are left, the more ways are tried, and the longer. */
+enum {
+    SHRINK_OPERATIONS_HANDFUL = 4,
+    SHRINK_OPERATIONS_FEW = 10,
+    SHRINK_OPERATIONS_MANY = 40,
+    SHRINK_OPERATIONS_BULK = 1000
+};
 
 /* What a run consists of. */
 struct run_size {
@@ -40,14 +48,18 @@ struct shrinking {
     bool tells; /* progress, on stderr */
 
     struct tree *tree;
+    bool is_written;        /* false: the tree is still the scenario, which draws */
     struct outcome outcome; /* of the tree as it is */
     uint32_t held;          /* how many small changes leave it failing */
     struct run_size before;
-    struct excess first; /* of the first run */
+    struct excess first;      /* of the first run */
+    struct source *first_run; /* written out (guess.h) */
     struct laboratory *laboratory;
-    bool asks_others; /* the other build, at each step */
+    uint64_t patience, trial_nanoseconds_max; /* of the next trials (trial.h); 0: as usual */
+    bool asks_others;                         /* the other build, at each step */
     uint64_t runs, cpu_nanoseconds;
-    char path[64]; /* of the file that the other build reads */
+    uint64_t own_cpu_nanoseconds; /* of this process, when it was last counted */
+    char path[64];                /* of the file that the other build reads */
 };
 
 bool shrink_begin(struct shrinking *shrinking, const struct scenario *scenario);
@@ -65,49 +77,41 @@ bool shrink_try_seeds(struct shrinking *shrinking, struct tree *changed, uint64_
 /* Runs the tree, and keeps nothing. */
 bool shrink_fails_alike(struct shrinking *shrinking, const struct tree *tree,
                         struct outcome *outcome);
-bool shrink_is_over(const struct shrinking *shrinking);
+/* The same, and the other build passes it. The tree may get another limit. */
+bool shrink_shows_failure(struct shrinking *shrinking, struct tree *tree, struct outcome *outcome);
 
-/* A copy of the search, to undo an attempt. The caller goes back to it, or frees its tree. */
-struct shrink_stand {
-    struct tree *tree;
-    struct outcome outcome;
-    uint64_t seed;
-    uint32_t held;
-};
-struct shrink_stand shrink_stand(const struct shrinking *shrinking);
-void shrink_go_back(struct shrinking *shrinking, const struct shrink_stand *stand);
+bool shrink_is_over(const struct shrinking *shrinking);
+/* The last eighth of the time is kept for making the case plain. */
+bool shrink_may_search(const struct shrinking *shrinking);
+/* To draw and write trees takes time too. */
+void shrink_count_own_time(struct shrinking *shrinking);
 
 void shrink_parts(struct shrinking *shrinking);    /* operations and faults (shrink_parts.c) */
 void shrink_settings(struct shrinking *shrinking); /* whatever else the file says */
 void shrink_clients(struct shrinking *shrinking);  /* (shrink_clients.c) */
 void shrink_nodes(struct shrinking *shrinking);    /* (shrink_nodes.c) */
 void shrink_times(struct shrinking *shrinking);    /* shorter and rounder (shrink_times.c) */
-void shrink_waiting(struct shrinking *shrinking);  /* an entry less, at another time */
 /* The world draws no latencies any more (shrink_chance.c). */
 void shrink_chance(struct shrinking *shrinking);
-/* Where many operations are left (shrink_detours.c). */
-void shrink_by_levers(struct shrinking *shrinking);
-void shrink_by_longer_latencies(struct shrinking *shrinking);
-/* Large shares of the operations (shrink_coarsely.c); the second asks many other seeds. */
-void shrink_coarsely(struct shrinking *shrinking);
-void shrink_by_other_seeds(struct shrinking *shrinking);
-/* Parts of the passes above that are cheap enough for long runs. */
-void shrink_to_named_keys(struct shrinking *shrinking, uint64_t seeds);
-void shrink_faults(struct shrinking *shrinking);
-void shrink_long_gaps(struct shrinking *shrinking);
-
-/* A few operations, drawn from many (shrink_guesses.c). */
-void shrink_by_guesses(struct shrinking *shrinking);
-/* Until one guess holds, for so long at most. */
-bool shrink_guess_anew(struct shrinking *shrinking, uint64_t nanoseconds);
-/* `written` is the last trial, written out. So many nanoseconds go to guesses that leave the world
- * as it is, and then to bold ones, which pull levers. */
-bool shrink_guess(struct shrinking *shrinking, const struct tree *written, uint64_t mild,
-                  uint64_t bold);
-/* Runs the tree, and returns a copy whose operations have the times at which they began. */
-struct tree *shrink_write_anew(struct shrinking *shrinking);
+/* Takes away the operations on keys that the verdict does not name (shrink_parts.c). */
+void shrink_to_named_keys(struct shrinking *shrinking);
+/* Puts back the settings that levers have changed in vain (shrink_levers.c). */
+void shrink_release_levers(struct shrinking *shrinking);
+/* Tries guesses and variations (shrink_search.c). */
+void shrink_by_search(struct shrinking *shrinking);
+/* A copy of the last trial's tree whose operations have the times at which they began. */
+struct tree *shrink_write_anew(const struct shrinking *shrinking, const struct tree *last);
 
 /* --- changes of a tree that is not tried yet -------------------------------------------------- */
+
+/* Oracles know what a cluster promises with any settings, but some trust that it is given a fair
+ * chance. Then only another build can tell whether a changed run fails by the bug. */
+enum liberty {
+    LIBERTY_CIRCUMSTANCES, /* not with a limit of a figure, which was made for one scenario */
+    LIBERTY_SLOWNESS,      /* not there, nor where replicas must converge in time */
+    LIBERTY_BURDEN,        /* not there, nor where requests must be answered in time */
+};
+bool shrink_may(const struct shrinking *shrinking, enum liberty liberty);
 
 /* What lets each operation weigh more (shrink_levers.c). */
 enum lever {
@@ -128,9 +132,19 @@ enum lever {
 bool shrink_pull(const struct shrinking *shrinking, struct tree *tree, enum lever lever,
                  uint32_t factor);
 
-/* One latency is always a part of the longest that it draws. False: it draws none. */
+/* After a crash a node reads a whole segment of its log, which may be most of a trial's cost. */
+void shrink_shorten_log(const struct shrinking *shrinking, struct tree *tree);
+
+/* The latencies of reads, writes, syncs and links. One of them becomes a constant: this one, or a
+ * part of the longest that it draws. */
 enum { SHRINK_LATENCIES = 4 };
-bool shrink_prolong_latency(struct tree *tree, uint32_t which, uint64_t part);
+void shrink_set_latency(struct tree *tree, uint32_t which, uint64_t nanoseconds);
+void shrink_prolong_latency(struct tree *tree, uint32_t which, uint64_t part);
+
+/* False: there are none (shrink_clients.c). */
+bool shrink_drop_idle_clients(struct tree *tree);
+/* `gone` counts from 0. What names this node alone goes too (shrink_nodes.c). */
+void shrink_drop_node(struct tree *tree, uint32_t gone);
 
 /* --- a limit of a figure (shrink_limit.c) ----------------------------------------------------- */
 
@@ -148,5 +162,6 @@ bool shrink_fit_limit(struct shrinking *shrinking, struct tree *tree, struct out
 bool shrink_says(const char *text, const char *word);
 /* The part of an operation that says what it does, and to which key. */
 const struct tree *shrink_key_of(const struct tree *operation);
+bool shrink_has_value(const struct tree *operation);
 
 #endif

@@ -16,9 +16,8 @@ static bool is_used(const struct tree *tree, const char *client) {
 }
 
 /* Those that do nothing. A group without a client goes as a whole. */
-static void drop_idle_clients(struct shrinking *shrinking) {
-    struct tree *less = tree_copy(shrinking->tree);
-    struct tree *clients = tree_find(less, "clients");
+bool shrink_drop_idle_clients(struct tree *tree) {
+    struct tree *clients = tree_find(tree, "clients");
     bool changed = false;
     for (uint32_t i = 0; clients != NULL && i < clients->count; i++) {
         struct tree *group = clients->children[i];
@@ -29,9 +28,9 @@ static void drop_idle_clients(struct shrinking *shrinking) {
         for (uint32_t j = 1; j <= count; j++) {
             char client[2 * SCENARIO_NAME_MAX];
             snprintf(client, sizeof client, "%s%u", name, j);
-            renaming_add(renaming, name, j, is_used(less, client) ? ++kept : 0);
+            renaming_add(renaming, name, j, is_used(tree, client) ? ++kept : 0);
         }
-        renaming_end(renaming, less);
+        renaming_end(renaming, tree);
         char text[16];
         snprintf(text, sizeof text, "%u", kept);
         tree_set(group, "count", text);
@@ -39,10 +38,7 @@ static void drop_idle_clients(struct shrinking *shrinking) {
         if (kept == 0)
             tree_remove(clients, i--);
     }
-    if (changed)
-        (void)shrink_try_seeds(shrinking, less, SHRINK_SEEDS);
-    else
-        tree_free(less);
+    return changed;
 }
 
 /* Lets the first client of a group do what another one does. */
@@ -63,9 +59,11 @@ static void merge_clients(struct shrinking *shrinking) {
 }
 
 void shrink_clients(struct shrinking *shrinking) {
-    /* Where a failure needs clients that draw, nothing is written out, and none of them is idle. */
-    if (tree_find(shrinking->tree, "operations") == NULL)
-        return;
-    merge_clients(shrinking);
-    drop_idle_clients(shrinking);
+    if (tree_count(shrinking->tree, "operations") <= SHRINK_OPERATIONS_BULK)
+        merge_clients(shrinking);
+    struct tree *less = tree_copy(shrinking->tree);
+    if (shrink_drop_idle_clients(less))
+        (void)shrink_try_seeds(shrinking, less, SHRINK_SEEDS);
+    else
+        tree_free(less);
 }

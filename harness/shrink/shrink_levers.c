@@ -6,18 +6,31 @@
  *     writes keep a disk busy for 2 s    every 16th of them, and a disk 16 times as slow
  */
 #include "engine/base/quantity.h"
-#include "harness/shrink/shrink.h"
+#include "harness/shrink/guess.h"
+#include "harness/shrink/timeline.h"
 #include "harness/shrink/written_run.h"
 
-#define MILLISECOND ((uint64_t)1000000)
+#include <stdio.h>
 
 /* What a scenario has when it says nothing. */
 enum { VALUE_BYTES = 100, VALUE_BYTES_MAX = 1 << 20, PARTITIONS = 64 };
 #define REQUEST_TIMEOUT (2000 * MILLISECOND)
 #define SAMPLE_EVERY (100 * MILLISECOND)
 
+/* With a shorter request_timeout the oracle of availability expects nothing. */
+#define JUDGED_TIMEOUT_MIN (200 * MILLISECOND)
+
+/* With longer times a sound cluster would not converge in time either. */
+#define SLOWEST (2 * SECOND)
+
+/* With more, a trial is slow. */
+enum { ALL_VALUES_BYTES_MAX = 8 << 20 };
+
 /* A few operations fill nothing that is larger. */
 enum { STORE_BYTES_MAX = 16 << 10 };
+
+/* So large a block holds one entry, and a smaller one cannot hold less. */
+enum { BLOCK_BYTES_MIN = 32 };
 
 static uint64_t size_under(const struct tree *tree, const char *path, uint64_t otherwise) {
     const char *text = tree_text(tree, path);
@@ -37,10 +50,12 @@ static bool enlarge_values(struct tree *tree, uint32_t factor) {
     const struct tree *operations = tree_find(tree, "operations");
     uint64_t most = size_under(tree, "cluster.limits.value", VALUE_BYTES_MAX);
     bool changes = false;
+    if (operations != NULL && operations->count > ALL_VALUES_BYTES_MAX / most)
+        most = ALL_VALUES_BYTES_MAX / operations->count;
     for (uint32_t i = 0; operations != NULL && i < operations->count; i++) {
         struct tree *operation = operations->children[i];
         uint64_t size = size_under(operation, "size", VALUE_BYTES);
-        bool writes = tree_text(operation, "put") != NULL || tree_text(operation, "set") != NULL;
+        bool writes = shrink_has_value(operation);
         if (writes && size < most)
             tree_set_number(operation, "size", size * factor < most ? size * factor : most);
         changes |= writes && size < most;
@@ -62,6 +77,8 @@ static bool shrink_store(struct tree *tree, uint32_t factor) {
     bool changes = divide_size(tree, "cluster.store.memtable", factor);
     changes |= divide_size(tree, "cluster.store.cache", factor);
     changes |= divide_size(tree, "cluster.store.block", factor);
+    if (size_under(tree, "cluster.store.block", 0) < BLOCK_BYTES_MIN)
+        tree_set_number(tree, "cluster.store.block", BLOCK_BYTES_MIN);
     return changes;
 }
 
@@ -81,9 +98,10 @@ static bool join_partitions(struct tree *tree, uint32_t factor) {
 
 static bool multiply(struct tree *tree, const char *path, uint32_t factor) {
     uint64_t before = tree_nanoseconds(tree, path);
-    if (before > 0)
-        tree_set_duration(tree, path, (struct duration){before * factor});
-    return before > 0;
+    bool grows = before > 0 && before * factor <= SLOWEST;
+    if (grows)
+        tree_set_nanoseconds(tree, path, before * factor);
+    return grows;
 }
 
 /* A mixture stays as it is: shrink_prolong_latency() makes a constant of it. */
@@ -91,8 +109,8 @@ static bool slow_down(struct tree *tree, const char *path, uint32_t factor) {
     struct tree *latency = tree_find(tree, path);
     if (latency == NULL)
         return false;
-    (void)multiply(latency, "high", factor);
-    return multiply(latency, "low", factor);
+    return (tree_text(latency, "high") == NULL || multiply(latency, "high", factor)) &&
+           multiply(latency, "low", factor);
 }
 
 static bool slow_reads(struct tree *tree, uint32_t factor) {
@@ -119,7 +137,7 @@ static bool shorten(struct tree *tree, const char *path, uint64_t usual, uint32_
     uint64_t before = tree_find(tree, path) == NULL ? usual : tree_nanoseconds(tree, path);
     if (before / factor < MILLISECOND)
         return false;
-    tree_set_duration(tree, path, (struct duration){before / factor});
+    tree_set_nanoseconds(tree, path, before / factor);
     return true;
 }
 
@@ -133,30 +151,115 @@ static bool sample_more_often(struct tree *tree, uint32_t factor) {
     return shorten(tree, "expect.sample_every", SAMPLE_EVERY, factor < 64 ? factor : 64);
 }
 
+/* --- latencies -------------------------------------------------------------------------------- */
+
+static const char *const LATENCIES[SHRINK_LATENCIES] = {
+    "disk.read_latency", "disk.write_latency", "disk.sync_latency", "network.link.latency"};
+
+void shrink_set_latency(struct tree *tree, uint32_t which, uint64_t nanoseconds) {
+    char low[64];
+    snprintf(low, sizeof low, "%s.low", LATENCIES[which]);
+    tree_set(tree, LATENCIES[which], NULL);
+    tree_set_nanoseconds(tree, low, nanoseconds);
+}
+
+/* The longest time that is named in a distribution. */
+static uint64_t longest_in(const struct tree *tree) {
+    struct duration longest = {0};
+    if (tree->kind == TREE_TEXT && !quantity_parse_duration(bytes_of_text(tree->text), &longest))
+        return 0;
+    for (uint32_t i = 0; i < tree->count; i++) {
+        uint64_t inside = longest_in(tree->children[i]);
+        longest.nanoseconds = inside > longest.nanoseconds ? inside : longest.nanoseconds;
+    }
+    return longest.nanoseconds;
+}
+
+void shrink_prolong_latency(struct tree *tree, uint32_t which, uint64_t part) {
+    const struct tree *drawn = tree_find(tree, LATENCIES[which]);
+    if (drawn != NULL && (drawn->count > 1 || tree_text(drawn, "low") == NULL))
+        shrink_set_latency(tree, which, longest_in(drawn) / part);
+}
+
 /* --- pulling ---------------------------------------------------------------------------------- */
+
+bool shrink_may(const struct shrinking *shrinking, enum liberty liberty) {
+    const struct reason *reason = &shrinking->outcome.reason;
+    if (shrinking->passes_with != NULL || reason->is_check)
+        return true;
+    return reason->oracle != ORACLE_FIGURES &&
+           !(liberty == LIBERTY_SLOWNESS && reason->oracle == ORACLE_CONVERGENCE) &&
+           !(liberty == LIBERTY_BURDEN && reason->oracle == ORACLE_AVAILABILITY);
+}
 
 bool shrink_pull(const struct shrinking *shrinking, struct tree *tree, enum lever lever,
                  uint32_t factor) {
-    static bool (*const PULLS[LEVER_COUNT])(struct tree *,
-                                            uint32_t) = {[LEVER_VALUES] = enlarge_values,
-                                                         [LEVER_STORE] = shrink_store,
-                                                         [LEVER_REQUESTS] = allow_fewer_requests,
-                                                         [LEVER_PARTITIONS] = join_partitions,
-                                                         [LEVER_READS] = slow_reads,
-                                                         [LEVER_WRITES] = slow_writes,
-                                                         [LEVER_SYNCS] = slow_syncs,
-                                                         [LEVER_LINKS] = slow_links,
-                                                         [LEVER_SYNC_INTERVAL] = sync_less_often,
-                                                         [LEVER_TIMEOUT] = give_up_sooner,
-                                                         [LEVER_SAMPLES] = sample_more_often};
-    /* Oracles know what a cluster promises with any settings. A limit of a figure does not: a
-     * sound cluster breaks it when it is slowed down enough, and only another build can tell. */
-    bool is_limit = shrink_is_about_a_limit(shrinking);
-    if (lever != LEVER_VALUES && is_limit && shrinking->passes_with == NULL)
-        return false;
+    static const struct {
+        bool (*pull)(struct tree *tree, uint32_t factor);
+        enum liberty needs;
+    } LEVERS[LEVER_COUNT] = {[LEVER_VALUES] = {enlarge_values, LIBERTY_BURDEN},
+                             [LEVER_STORE] = {shrink_store, LIBERTY_BURDEN},
+                             [LEVER_REQUESTS] = {allow_fewer_requests, LIBERTY_CIRCUMSTANCES},
+                             [LEVER_PARTITIONS] = {join_partitions, LIBERTY_CIRCUMSTANCES},
+                             [LEVER_READS] = {slow_reads, LIBERTY_SLOWNESS},
+                             [LEVER_WRITES] = {slow_writes, LIBERTY_SLOWNESS},
+                             [LEVER_SYNCS] = {slow_syncs, LIBERTY_SLOWNESS},
+                             [LEVER_LINKS] = {slow_links, LIBERTY_SLOWNESS},
+                             [LEVER_SYNC_INTERVAL] = {sync_less_often, LIBERTY_SLOWNESS},
+                             [LEVER_TIMEOUT] = {give_up_sooner, LIBERTY_SLOWNESS},
+                             [LEVER_SAMPLES] = {sample_more_often, LIBERTY_CIRCUMSTANCES}};
     enum oracle oracle = shrinking->outcome.reason.oracle;
     if (lever == LEVER_SAMPLES && oracle != ORACLE_FALSE_ABSENCE &&
         oracle != ORACLE_REPLICA_MONOTONE)
         return false;
-    return PULLS[lever](tree, factor);
+    if (!shrink_may(shrinking, LEVERS[lever].needs) || !LEVERS[lever].pull(tree, factor))
+        return false;
+    if (lever == LEVER_TIMEOUT && oracle == ORACLE_AVAILABILITY &&
+        tree_nanoseconds(tree, "cluster.request_timeout") < JUDGED_TIMEOUT_MIN)
+        tree_set_nanoseconds(tree, "cluster.request_timeout", JUDGED_TIMEOUT_MIN);
+    return true;
+}
+
+void shrink_shorten_log(const struct shrinking *shrinking, struct tree *tree) {
+    if (shrink_may(shrinking, LIBERTY_CIRCUMSTANCES) &&
+        tree_find(tree, "cluster.store.log_segment") == NULL)
+        tree_set(tree, "cluster.store.log_segment", "256KiB");
+}
+
+/* --- releasing -------------------------------------------------------------------------------- */
+
+static void release_settings(struct shrinking *shrinking) {
+    static const char *const PATHS[] = {"cluster.store.log_segment", "cluster.store.compression",
+                                        "cluster.store.block",       "cluster.store.cache",
+                                        "cluster.store.memtable",    "cluster.store.sync_interval",
+                                        "cluster.limits.requests",   "cluster.partitions",
+                                        "cluster.request_timeout",   "expect.sample_every"};
+    for (size_t i = 0; i < sizeof PATHS / sizeof PATHS[0] && !shrink_is_over(shrinking); i++) {
+        const char *first = tree_text(shrinking->first_run->frame, PATHS[i]);
+        const char *now = tree_text(shrinking->tree, PATHS[i]);
+        if (now == NULL || (first != NULL && strcmp(first, now) == 0))
+            continue;
+        struct tree *changed = tree_copy(shrinking->tree);
+        tree_set(changed, PATHS[i], first);
+        if (tree_count(changed, "cluster.store") == 0)
+            tree_set(changed, "cluster.store", NULL);
+        (void)shrink_try(shrinking, changed);
+    }
+}
+
+static void release_latencies(struct shrinking *shrinking) {
+    static const uint64_t USUAL[SHRINK_LATENCIES] = {100000, 50000, MILLISECOND, 300000};
+    for (uint32_t i = 0; i < SHRINK_LATENCIES && !shrink_is_over(shrinking); i++) {
+        const struct tree *latency = tree_find(shrinking->tree, LATENCIES[i]);
+        if (latency != NULL && latency->count == 1 && longest_in(latency) == USUAL[i])
+            continue;
+        struct tree *changed = tree_copy(shrinking->tree);
+        shrink_set_latency(changed, i, USUAL[i]);
+        (void)shrink_try(shrinking, changed);
+    }
+}
+
+void shrink_release_levers(struct shrinking *shrinking) {
+    release_settings(shrinking);
+    release_latencies(shrinking);
 }

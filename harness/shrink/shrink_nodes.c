@@ -2,8 +2,8 @@
  * same nodes own. */
 #include "harness/shrink/renaming.h"
 #include "harness/shrink/shrink.h"
+#include "harness/shrink/written_run.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 
 /* Who owns which key. */
@@ -111,18 +111,23 @@ static void move_keys(struct move *move, const struct tree *operations) {
     free(move->taken);
 }
 
-/* `gone` counts from 0. */
-static void try_without(struct shrinking *shrinking, uint32_t gone, uint32_t count) {
-    struct tree *less = tree_copy(shrinking->tree);
+void shrink_drop_node(struct tree *tree, uint32_t gone) {
+    uint32_t count = (uint32_t)tree_number(tree, "cluster.nodes", 3);
+    uint64_t founders = tree_number(tree, "cluster.founders", 0);
     struct renaming *renaming = renaming_new();
-    char number[16];
     for (uint32_t i = 0; i < count; i++)
         renaming_add(renaming, "n", i + 1, i == gone ? 0 : i < gone ? i + 1 : i);
+    renaming_end(renaming, tree);
+    tree_set_number(tree, "cluster.nodes", count - 1);
+    if (gone < founders)
+        tree_set_number(tree, "cluster.founders", founders - 1);
+}
+
+static void try_without(struct shrinking *shrinking, uint32_t gone) {
+    struct tree *less = tree_copy(shrinking->tree);
     struct places before = {0}, after = {0};
     bool known = places_open(&before, less);
-    renaming_end(renaming, less);
-    snprintf(number, sizeof number, "%u", count - 1);
-    tree_set(less, "cluster.nodes", number);
+    shrink_drop_node(less, gone);
     known = known && places_open(&after, less);
     if (known) {
         struct move move = {
@@ -141,6 +146,6 @@ void shrink_nodes(struct shrinking *shrinking) {
     for (uint32_t gone = (uint32_t)shrink_size(shrinking).nodes; gone > 0; gone--) {
         uint32_t count = (uint32_t)shrink_size(shrinking).nodes;
         if (count > 1 && !shrink_is_over(shrinking))
-            try_without(shrinking, gone - 1, count);
+            try_without(shrinking, gone - 1);
     }
 }

@@ -76,6 +76,10 @@ const struct tree *shrink_key_of(const struct tree *operation) {
     CHECK_UNREACHABLE("each operation has a key");
 }
 
+bool shrink_has_value(const struct tree *operation) {
+    return shrink_says("put set", shrink_key_of(operation)->key);
+}
+
 static const char *key_of(const struct tree *operation) {
     return shrink_key_of(operation)->text;
 }
@@ -120,7 +124,7 @@ bool shrink_says(const char *text, const char *word) {
 }
 
 /* One guess that often spares most of the work: nothing matters but the keys of the verdict. */
-void shrink_to_named_keys(struct shrinking *shrinking, uint64_t seeds) {
+void shrink_to_named_keys(struct shrinking *shrinking) {
     struct tree *less = tree_copy(shrinking->tree);
     struct tree *operations = tree_find(less, "operations");
     uint32_t before = operations == NULL ? 0 : operations->count;
@@ -129,20 +133,19 @@ void shrink_to_named_keys(struct shrinking *shrinking, uint64_t seeds) {
             tree_remove(operations, i - 1);
     }
     if (before > 0 && operations->count > 0 && operations->count < before)
-        (void)shrink_try_seeds(shrinking, less, seeds);
+        (void)shrink_try(shrinking, less);
     else
         tree_free(less);
 }
 
-void shrink_faults(struct shrinking *shrinking) {
-    reduce_list(shrinking, "faults", NULL);
-}
-
 void shrink_parts(struct shrinking *shrinking) {
-    shrink_to_named_keys(shrinking, 0);
+    shrink_to_named_keys(shrinking);
+    /* One by one they would take all the time that there is. */
+    if (tree_count(shrinking->tree, "operations") > SHRINK_OPERATIONS_BULK)
+        return;
     reduce_list(shrinking, "operations", key_of);
     reduce_list(shrinking, "operations", client_of);
-    shrink_faults(shrinking);
+    reduce_list(shrinking, "faults", NULL);
     reduce_list(shrinking, "operations", NULL);
 }
 
@@ -178,6 +181,8 @@ static void add_keys(struct items *items, const struct tree *tree, uint32_t at, 
 void shrink_settings(struct shrinking *shrinking) {
     static const char *const PARTS[] = {"clients", "faults", "operations", "cluster",
                                         "network", "disk",   "expect"};
+    if (tree_count(shrinking->tree, "operations") > SHRINK_OPERATIONS_MANY)
+        return;
     size_t count = shrinking->passes_with == NULL ? 3 : sizeof PARTS / sizeof PARTS[0];
     for (uint32_t depth = 1; depth <= 3 && !shrink_is_over(shrinking); depth++) {
         struct items items;

@@ -6,6 +6,7 @@
 #include "harness/sweep/worker.h"
 
 #include <fcntl.h>
+#include <poll.h>
 #include <signal.h>
 #include <spawn.h>
 #include <stdio.h>
@@ -14,11 +15,12 @@
 #include <sys/resource.h>
 #include <sys/socket.h>
 #include <sys/wait.h>
+#include <time.h>
 #include <unistd.h>
 
 extern char **environ;
 
-enum { OPERATIONS_LOGGED_MAX = 1 << 20, TEXT_MAX = 1 << 27 };
+enum { OPERATIONS_LOGGED_MAX = 1 << 20, TEXT_MAX = SCENARIO_MEBIBYTES_MAX << 20 };
 
 /* What parent and child share. */
 struct desk {
@@ -68,11 +70,27 @@ static void slow_down(struct scenario *scenario, struct duration more) {
     }
 }
 
+/* "...after the last fault: n3 still keeps 2 hints" is "still keeps": its first words that name no
+ * node, key or number. */
+static void note_obstacle(const char *sentence, char what[REASON_MAX]) {
+    const char *at = sentence + strcspn(sentence, ":");
+    size_t size = 0;
+    for (uint32_t words = 0; words < 2 && *(at += strspn(at, ": ")) != 0; at += strcspn(at, " ")) {
+        int length = (int)strcspn(at, " ");
+        if (strcspn(at, "0123456789") < (size_t)length || length >= REASON_MAX / 4)
+            continue;
+        size += (size_t)snprintf(what + size, REASON_MAX - size, "%.*s ", length, at);
+        words++;
+    }
+}
+
 static void note_reason(struct outcome *outcome) {
     const struct run_result *result = &outcome->result;
     outcome->fails = result->status == RUN_FAILED || result->status == RUN_NOT_CONVERGED;
     outcome->reason.oracle = result->oracle;
     memcpy(outcome->sentence, result->sentence, sizeof outcome->sentence);
+    if (outcome->fails && result->oracle == ORACLE_CONVERGENCE)
+        note_obstacle(result->sentence, outcome->reason.what);
     if (!outcome->fails || result->oracle != ORACLE_FIGURES)
         return;
     const char *figure = strstr(result->sentence, " is ");
@@ -99,6 +117,9 @@ static void run_here(struct desk *desk) {
     }
     outcome->is_scenario = true;
     slow_down(scenario, desk->trial.more_step_cost);
+    uint64_t patience = desk->trial.patience.nanoseconds;
+    if (patience > 0 && patience < scenario->converge_within.nanoseconds)
+        scenario->converge_within = desk->trial.patience;
     struct run *run = run_create(scenario, desk->trial.seed);
     run_log_operations(run, &desk->log);
     watchdog_begin(run);
@@ -191,6 +212,25 @@ static void note_check(int errors, struct outcome *outcome) {
              place == NULL ? REASON_MAX - 1 : (int)(place - said), said);
 }
 
+static uint64_t cpu_of_process(pid_t process) {
+    clockid_t clock;
+    struct timespec time = {0};
+    if (clock_getcpuclockid(process, &clock) == 0)
+        (void)clock_gettime(clock, &time);
+    return (uint64_t)time.tv_sec * 1000000000u + (uint64_t)time.tv_nsec;
+}
+
+/* Waits until the child answers, ends, or has used so much processor time since it began. */
+static bool is_in_time(const struct laboratory *laboratory, uint64_t until) {
+    enum { LOOK_EVERY_MILLISECONDS = 10 };
+    struct pollfd channel = {.fd = laboratory->channel, .events = POLLIN};
+    while (poll(&channel, 1, LOOK_EVERY_MILLISECONDS) <= 0) {
+        if (cpu_of_process(laboratory->child) > until)
+            return false;
+    }
+    return true;
+}
+
 void trial_run(struct laboratory *laboratory, const struct trial *trial, struct bytes text,
                struct outcome *outcome) {
     struct desk *desk = laboratory->desk;
@@ -204,17 +244,23 @@ void trial_run(struct laboratory *laboratory, const struct trial *trial, struct 
                                             .capacity = OPERATIONS_LOGGED_MAX};
     if (laboratory->child == 0)
         begin_child(laboratory);
-    bool answered = write(laboratory->channel, &word, 1) == 1 && /* a child that ended answers 0 */
-                    read(laboratory->channel, &word, 1) == 1;
+    uint64_t most = trial->cpu_nanoseconds_max;
+    bool asked = write(laboratory->channel, &word, 1) == 1;
+    bool given_up = asked && most > 0 && !is_in_time(laboratory, laboratory->cpu_of_child + most);
+    if (given_up)
+        kill(laboratory->child, SIGKILL);
+    /* A child that ended answers nothing. */
+    bool answered = asked && !given_up && read(laboratory->channel, &word, 1) == 1;
     if (answered) {
         *outcome = desk->outcome;
-        laboratory->cpu_of_child += outcome->cpu_nanoseconds;
+        laboratory->cpu_of_child = cpu_of_process(laboratory->child);
         return;
     }
     uint64_t cpu;
     int status = end_child(laboratory, &cpu);
-    *outcome = desk->outcome;
-    note_check(laboratory->errors, outcome);
+    *outcome = (struct outcome){.is_scenario = true};
+    if (!given_up)
+        note_check(laboratory->errors, outcome);
     outcome->cpu_nanoseconds =
         cpu - (cpu < laboratory->cpu_of_child ? cpu : laboratory->cpu_of_child);
     laboratory->cpu_of_child = 0;

@@ -13,7 +13,8 @@
  *     laboratory_close(laboratory);
  *
  * Two runs fail for the same reason when the same oracle says so; where an oracle watches over
- * many things (a check of the engine, a limit of a figure), also when it is the same one.
+ * many things (a check of the engine, a limit of a figure, what keeps replicas from converging),
+ * also when it is the same one.
  */
 #ifndef DUNLIN_HARNESS_TRIAL_H
 #define DUNLIN_HARNESS_TRIAL_H
@@ -25,6 +26,10 @@ struct trial {
     uint64_t seed;
     /* Each step of a node takes so much longer: what a small change of the engine might do. */
     struct duration more_step_cost;
+    /* The replicas get no more time to agree than this; 0: as much as the scenario says. */
+    struct duration patience;
+    /* After so much processor time the trial is given up, and does not fail; 0: never. */
+    uint64_t cpu_nanoseconds_max;
     /* What happens from here on is drawn from this other seed; 0: from the same. */
     struct instant anew_from;
     uint64_t anew_seed;
@@ -35,7 +40,7 @@ enum { REASON_MAX = 200 };
 struct reason {
     bool is_check; /* the engine broke a check of its own */
     enum oracle oracle;
-    char what[REASON_MAX]; /* which check, or which figure; else empty */
+    char what[REASON_MAX]; /* which check, figure or obstacle; else empty */
 };
 
 /* A figure, and the limit that it breaks. */

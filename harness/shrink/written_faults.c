@@ -44,14 +44,14 @@ static enum fault_kind kind_of(const struct action *first) {
 
 static struct tree *new_fault(const struct action *first) {
     struct tree *fault = tree_new(TREE_MAPPING, NULL, NULL);
-    tree_set_duration(fault, "at", (struct duration){first->at});
+    tree_set_nanoseconds(fault, "at", first->at);
     tree_set(fault, "kind", fault_kind_name(kind_of(first)));
     return fault;
 }
 
 static void set_lasting(struct tree *fault, const struct action *first, const struct action *last) {
     if (last != NULL && last->at > first->at)
-        tree_set_duration(fault, "for", (struct duration){last->at - first->at});
+        tree_set_nanoseconds(fault, "for", last->at - first->at);
 }
 
 /* --- the network ------------------------------------------------------------------------------ */

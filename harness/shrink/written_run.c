@@ -7,10 +7,11 @@
 #include "harness/scenario/scenario_words.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 
-void tree_set_duration(struct tree *tree, const char *key, struct duration duration) {
+void tree_set_nanoseconds(struct tree *tree, const char *key, uint64_t nanoseconds) {
     struct buffer text = {0};
-    quantity_append_duration(&text, duration);
+    quantity_append_duration(&text, (struct duration){nanoseconds});
     buffer_put_u8(&text, 0);
     tree_set(tree, key, (const char *)text.data);
     buffer_deinit(&text);
@@ -22,6 +23,11 @@ uint64_t tree_nanoseconds(const struct tree *tree, const char *key) {
     if (text != NULL && !quantity_parse_duration(bytes_of_text(text), &time))
         return 0;
     return time.nanoseconds;
+}
+
+uint64_t tree_number(const struct tree *tree, const char *key, uint64_t otherwise) {
+    const char *text = tree_text(tree, key);
+    return text == NULL ? otherwise : strtoull(text, NULL, 10);
 }
 
 void tree_set_number(struct tree *tree, const char *key, uint64_t number) {
@@ -51,7 +57,7 @@ static struct tree *write_operation(const struct scenario *scenario,
                                     const struct scenario_operation *operation) {
     struct tree *tree = tree_new(TREE_MAPPING, NULL, NULL);
     char name[2 * SCENARIO_NAME_MAX], key[96];
-    tree_set_duration(tree, "at", operation->at);
+    tree_set_nanoseconds(tree, "at", operation->at.nanoseconds);
     scenario_host_name(scenario, scenario->cluster.node_count + operation->client, name);
     tree_set(tree, "client", name);
     tree_set(tree, "node", scenario->cluster.nodes[operation->node].name);
@@ -73,8 +79,8 @@ void written_operations_put(const struct scenario *scenario, const struct writte
 
 struct tree *written_run(const struct scenario *scenario, uint64_t seed,
                          const struct written_operations *log, struct instant end) {
-    static const char *const KEPT[] = {"name",    "duration", "converge_within",
-                                       "cluster", "network",  "disk"};
+    static const char *const KEPT[] = {
+        "name", "duration", "converge_within", "seed_offset", "cluster", "network", "disk"};
     struct tree *from = tree_read(buffer_bytes(&scenario->text));
     struct tree *to = tree_new(TREE_MAPPING, NULL, NULL);
     for (size_t i = 0; i < sizeof KEPT / sizeof KEPT[0]; i++) {
@@ -94,6 +100,7 @@ struct tree *written_run(const struct scenario *scenario, uint64_t seed,
     tree_append(to, clients);
     tree_append(to, operations);
     tree_append(to, faults);
+    tree_set_nanoseconds(to, "duration", scenario->duration.nanoseconds);
     const struct tree *expect = tree_find(from, "expect");
     if (expect != NULL)
         tree_append(to, tree_copy(expect));

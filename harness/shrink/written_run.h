@@ -27,9 +27,10 @@ struct schedule;
 void write_faults(const struct scenario *scenario, const struct tree *faults,
                   const struct schedule *schedule, struct instant end, struct tree *to);
 
+uint64_t tree_number(const struct tree *tree, const char *key, uint64_t otherwise);
 void tree_set_number(struct tree *tree, const char *key, uint64_t number);
 /* Puts a duration, as short as it can be written. */
-void tree_set_duration(struct tree *tree, const char *key, struct duration duration);
+void tree_set_nanoseconds(struct tree *tree, const char *key, uint64_t nanoseconds);
 /* Of the duration under a key; 0 when there is none. */
 uint64_t tree_nanoseconds(const struct tree *tree, const char *key);
 

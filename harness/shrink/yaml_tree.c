@@ -129,6 +129,17 @@ const char *tree_text(const struct tree *tree, const char *path) {
     return found == NULL ? NULL : found->text;
 }
 
+uint32_t tree_count(const struct tree *tree, const char *path) {
+    const struct tree *found = tree_find(tree, path);
+    return found == NULL ? 0 : found->count;
+}
+
+void tree_rename(struct tree *tree, const char *key) {
+    char *before = tree->key;
+    tree->key = copy_text(key);
+    free(before);
+}
+
 void tree_set(struct tree *tree, const char *path, const char *text) {
     char part[PART_MAX + 1];
     const char *rest = cut_part(path, part);

@@ -41,6 +41,10 @@ void tree_remove(struct tree *parent, uint32_t index);
 struct tree *tree_find(const struct tree *tree, const char *path);
 /* The text under a key, or null. */
 const char *tree_text(const struct tree *tree, const char *path);
+/* How many entries or keys are under a key; 0 when it is missing. */
+uint32_t tree_count(const struct tree *tree, const char *path);
+/* Gives a value of a mapping another key. */
+void tree_rename(struct tree *tree, const char *key);
 /* In the place of what was there; a null text removes it. */
 void tree_set(struct tree *tree, const char *path, const char *text);
 

@@ -20,8 +20,10 @@ uint64_t wall_nanoseconds(void) {
     return clock_nanoseconds(CLOCK_MONOTONIC);
 }
 
+/* A run has one thread. While the watchdog's timer runs, the clock of the process moves
+ * only in ticks of some milliseconds. */
 uint64_t cpu_nanoseconds(void) {
-    return clock_nanoseconds(CLOCK_PROCESS_CPUTIME_ID);
+    return clock_nanoseconds(CLOCK_THREAD_CPUTIME_ID);
 }
 
 void stretch_advance(const struct sweep *sweep, struct stretch *stretch) {

@@ -10,6 +10,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+enum { FILE_MEBIBYTES_MAX = 1 };
+
 #define LIMITS_MEMORY_DEFAULT_MAX ((uint64_t)1 << 30)
 static const char DEFAULT_LISTEN[] = "127.0.0.1:7000";
 static const char DEFAULT_LISTEN_PEERS[] = "127.0.0.1:8000";
@@ -186,7 +188,7 @@ bool server_config_load(struct server_config *config, const char *path,
     memset(config, 0, sizeof *config);
     if (path == NULL)
         text_append(&text, "{}");
-    if (path == NULL || config_read_text(path, &text, &settings.problem))
+    if (path == NULL || config_read_text(path, FILE_MEBIBYTES_MAX, &text, &settings.problem))
         config->file = config_file_load(buffer_bytes(&text), &settings.problem);
     if (config->file != NULL) {
         settings.text = buffer_bytes(&text);

@@ -128,23 +128,26 @@ void config_free(void *file, const cyaml_schema_value_t *schema) {
     cyaml_free(&settings, schema, file, 0);
 }
 
-bool config_read_text(const char *path, struct buffer *text, struct config_problem *problem) {
+bool config_read_text(const char *path, uint32_t mebibytes_max, struct buffer *text,
+                      struct config_problem *problem) {
+    enum { PIECE = 1 << 16 };
+    size_t most = (size_t)mebibytes_max << 20;
     FILE *stream = fopen(path, "rb");
-    size_t got = 0;
-    errno = stream == NULL ? errno : 0;
-    if (stream != NULL) {
-        got = fread(buffer_reserve(text, CONFIG_FILE_BYTES_MAX + 1), 1, CONFIG_FILE_BYTES_MAX + 1,
-                    stream);
-        if (ferror(stream) == 0)
-            errno = 0;
-        fclose(stream);
+    int error = stream == NULL ? errno : 0;
+    for (size_t got = PIECE; error == 0 && got == PIECE && text->size <= most;) {
+        got = fread(buffer_reserve(text, PIECE), 1, PIECE, stream);
+        text->size += got;
+        error = ferror(stream) != 0 ? errno : 0;
     }
-    text->size = got;
-    if (errno == 0 && got <= CONFIG_FILE_BYTES_MAX)
+    if (stream != NULL)
+        fclose(stream);
+    if (error == 0 && text->size <= most)
         return true;
     problem->found = true;
     problem->line = 1;
-    snprintf(problem->why, sizeof problem->why, "%s",
-             errno != 0 ? strerror(errno) : "the file is larger than 1MiB");
+    if (error != 0)
+        snprintf(problem->why, sizeof problem->why, "%s", strerror(error));
+    else
+        snprintf(problem->why, sizeof problem->why, "the file is larger than %uMiB", mebibytes_max);
     return false;
 }

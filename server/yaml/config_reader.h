@@ -15,9 +15,6 @@
 
 #include <cyaml/cyaml.h>
 
-/* A larger file is not read. */
-enum { CONFIG_FILE_BYTES_MAX = 1 << 20 };
-
 enum { CONFIG_TEXT_MAX = 4096 };
 
 /* Fields that may be left out: their pointers are null then. */
@@ -28,8 +25,8 @@ enum { CONFIG_TEXT_MAX = 4096 };
 /* The rows of a table of settings (engine/base/setting.h), in a mapping of their own. */
 #define CONFIG_SETTING(group, key, ...) CONFIG_TEXT(group##_texts, key),
 
-/* False when the file cannot be read, or is larger than 1 MiB. */
-MUST_USE bool config_read_text(const char *path, struct buffer *text,
+/* False when the file cannot be read, or is too large. `text` must be empty. */
+MUST_USE bool config_read_text(const char *path, uint32_t mebibytes_max, struct buffer *text,
                                struct config_problem *problem);
 /* `flags` as libcyaml has them. */
 void *config_read(struct bytes text, const cyaml_schema_value_t *schema, cyaml_cfg_flags_t flags,

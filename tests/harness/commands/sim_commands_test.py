@@ -174,6 +174,14 @@ class Commands(unittest.TestCase):
         self.run_sim("shrink", "good.yaml", "--seed", "1", "-o", "none.yaml", code=1)
         self.assertFalse(os.path.exists("none.yaml"))
 
+    def test_a_case_of_thirty_thousand_operations_can_be_read(self):
+        self.write("long.yaml", "name: long\nduration: 10ms\nclients: [{name: a}]\noperations:\n" +
+                   "  - {at: 5ms, client: a1, node: n1, get: k0}\n" * 30000)
+        self.run_sim("run", "long.yaml")
+
+    def test_a_file_without_end_is_refused(self):
+        self.assertIn("larger than 128MiB", self.run_sim("run", "/dev/zero", code=2))
+
     def test_a_case_fails_without_being_told_the_seed(self):
         self.write("rare.yaml", RARE)
         ran = map(json.loads, self.run_sim("run", "rare.yaml", "--seeds", "1..1000", "--jsonl",

@@ -16,7 +16,9 @@ static void shrink_text(struct shrinking *shrinking, const char *text, const cha
     struct buffer problem = {0};
     struct scenario *scenario = scenario_load_bytes(bytes_of_text(text), "test.yaml", &problem);
     assert_non_null(scenario);
-    *shrinking = (struct shrinking){.seed = 1, .cpu_seconds_max = 60, .passes_with = passes_with};
+    uint64_t seconds = passes_with == PASSES_NONE ? 1 : 60; /* that search finds nothing */
+    *shrinking =
+        (struct shrinking){.seed = 1, .cpu_seconds_max = seconds, .passes_with = passes_with};
     assert_true(shrink_begin(shrinking, scenario));
     shrink(shrinking);
     scenario_destroy(scenario);
@@ -80,8 +82,16 @@ static void each_lever_moves_its_setting_and_leaves_a_scenario(void **state) {
 
 static void without_another_build_no_setting_is_changed_to_break_a_limit(void **state) {
     (void)state;
-    for (uint32_t lever = LEVER_VALUES + 1; lever < LEVER_COUNT; lever++)
+    for (uint32_t lever = 0; lever < LEVER_COUNT; lever++)
         assert_null(pulled(PLAIN, ORACLE_FIGURES, (enum lever)lever));
+}
+
+static void without_another_build_no_lever_makes_a_sound_cluster_late(void **state) {
+    (void)state;
+    for (uint32_t lever = LEVER_READS; lever <= LEVER_TIMEOUT; lever++)
+        assert_null(pulled(PLAIN, ORACLE_CONVERGENCE, (enum lever)lever));
+    assert_null(pulled(PLAIN, ORACLE_AVAILABILITY, LEVER_VALUES));
+    assert_null(pulled(PLAIN, ORACLE_AVAILABILITY, LEVER_STORE));
 }
 
 static void a_queue_that_thirty_writes_fill_is_filled_by_a_handful(void **state) {
@@ -141,6 +151,7 @@ int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(each_lever_moves_its_setting_and_leaves_a_scenario),
         cmocka_unit_test(without_another_build_no_setting_is_changed_to_break_a_limit),
+        cmocka_unit_test(without_another_build_no_lever_makes_a_sound_cluster_late),
         cmocka_unit_test(a_queue_that_thirty_writes_fill_is_filled_by_a_handful),
         cmocka_unit_test(a_limit_shrinks_with_the_run_where_another_build_keeps_to_it),
         cmocka_unit_test(without_another_build_the_broken_bound_stays_and_no_other),

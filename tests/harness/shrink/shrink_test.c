@@ -48,6 +48,25 @@ static void a_failure_shrinks_to_what_it_needs_and_stays_the_same(void **state) 
     scenario_destroy(scenario);
 }
 
+/* No operation is needed, and a run without any would fail by `activity` when the bug is mended. */
+static void a_case_without_operations_passes_once_its_reason_is_gone(void **state) {
+    (void)state;
+    struct scenario *scenario = load("name: restarts\nduration: 500ms\nclients: [{rate: 50}]\n"
+                                     "faults: [{at: 200ms, for: 100ms, kind: crash, nodes: n1}]\n"
+                                     "expect: {figures: [{figure: restarts, at_most: 0}]}\n");
+    struct shrinking shrinking = {.seed = 1, .cpu_seconds_max = 60};
+    assert_true(shrink_begin(&shrinking, scenario));
+    shrink(&shrinking);
+    assert_int_equal(shrink_size(&shrinking).operations, 0);
+    struct outcome outcome;
+    tree_set(shrinking.tree, "expect.figures", NULL);
+    (void)shrink_fails_alike(&shrinking, shrinking.tree, &outcome);
+    assert_true(outcome.is_scenario);
+    assert_int_equal(outcome.result.status, RUN_PASSED);
+    shrink_end(&shrinking);
+    scenario_destroy(scenario);
+}
+
 /* The last test here: nothing is tried after an interrupt. */
 static void an_interrupt_leaves_a_case_that_still_fails(void **state) {
     (void)state;
@@ -137,6 +156,7 @@ static void wrong_operations_are_refused_with_their_place(void **state) {
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_failure_shrinks_to_what_it_needs_and_stays_the_same),
+        cmocka_unit_test(a_case_without_operations_passes_once_its_reason_is_gone),
         cmocka_unit_test(a_run_that_passes_is_left_alone),
         cmocka_unit_test(clients_do_what_is_written_and_nothing_else),
         cmocka_unit_test(a_case_that_does_not_reach_its_state_is_out_of_date_and_passes_not),
