@@ -59,10 +59,13 @@ static void run_text(struct shrinking *shrinking, struct bytes text, uint32_t ch
                           .more_step_cost = duration_of_microseconds(change),
                           .patience = {shrinking->patience},
                           .cpu_nanoseconds_max = time_for_trial(shrinking)};
+    uint64_t tenths = shrinking->cpu_nanoseconds / (SECOND / 10);
     trial_run(shrinking->laboratory, &trial, text, outcome);
     shrinking->runs++;
     shrinking->cpu_nanoseconds += outcome->cpu_nanoseconds;
     shrink_count_own_time(shrinking);
+    if (shrinking->first_run != NULL && shrinking->cpu_nanoseconds / (SECOND / 10) > tenths)
+        tell(shrinking);
 }
 
 static void run_tree(struct shrinking *shrinking, const struct tree *tree, uint32_t change,
@@ -189,7 +192,6 @@ bool shrink_try(struct shrinking *shrinking, struct tree *changed) {
     shrinking->is_written = true;
     shrinking->held = held;
     shrinking->outcome = outcome;
-    tell(shrinking);
     return true;
 }
 
@@ -282,6 +284,8 @@ static struct tree *write_first_run(struct shrinking *shrinking, const struct sc
     if (outcome->reason.is_check)
         tree_set(written, "expect.check_each_step", "true");
     shrinking->first = outcome->excess;
+    shrinking->first_seed = shrinking->seed;
+    shrinking->first_cpu_nanoseconds = outcome->cpu_nanoseconds;
     shrinking->before = size_of(written, outcome);
     shrinking->first_run = malloc(sizeof *shrinking->first_run);
     CHECK(shrinking->first_run != NULL);
@@ -312,20 +316,6 @@ bool shrink_begin(struct shrinking *shrinking, const struct scenario *scenario) 
     /* A sound cluster, too, breaks a limit in many a run that it was not made for. */
     shrinking->asks_others = shrink_is_about_a_limit(shrinking);
     return true;
-}
-
-struct tree *shrink_write_anew(const struct shrinking *shrinking, const struct tree *last) {
-    struct buffer text = {0}, problem = {0};
-    tree_write(last, &text);
-    struct scenario *scenario = scenario_load_bytes(buffer_bytes(&text), "case", &problem);
-    CHECK(scenario != NULL);
-    struct tree *tree = tree_copy(last);
-    written_operations_put(scenario, trial_operations(shrinking->laboratory),
-                           tree_find(tree, "operations"));
-    scenario_destroy(scenario);
-    buffer_deinit(&text);
-    buffer_deinit(&problem);
-    return tree;
 }
 
 static size_t text_size(const struct shrinking *shrinking) {
@@ -367,15 +357,26 @@ static void take_turns(struct shrinking *shrinking) {
     }
 }
 
-void shrink(struct shrinking *shrinking) {
-    if (shrinking->is_written && !shrink_is_over(shrinking))
-        run_pass(shrinking, shrink_to_named_keys);
-    for (bool goes_on = !shrink_is_over(shrinking); goes_on;) {
-        shrink_by_search(shrinking);
+/* What the passes take away makes room for the search. */
+static void descend(struct shrinking *shrinking, bool anew) {
+    for (bool goes_on = !shrink_is_over(shrinking); goes_on; anew = false) {
+        shrink_by_search(shrinking, anew);
         uint32_t entries = entry_count(shrinking->tree);
         take_turns(shrinking);
         goes_on = shrink_may_search(shrinking) && entry_count(shrinking->tree) < entries;
     }
+}
+
+/* A search may end in a corner. Where more than a handful is left, others begin from the start. */
+void shrink(struct shrinking *shrinking) {
+    enum { DESCENTS_MAX = 4 };
+    if (shrinking->is_written && !shrink_is_over(shrinking))
+        run_pass(shrinking, shrink_to_named_keys);
+    descend(shrinking, false);
+    for (uint32_t i = 1; i < DESCENTS_MAX && shrink_may_search(shrinking) &&
+                         shrink_size(shrinking).operations > SHRINK_OPERATIONS_HANDFUL;
+         i++)
+        descend(shrinking, true);
     if (shrinking->is_written)
         run_pass(shrinking, shrink_release_levers);
     note_reaches(shrinking);

@@ -52,7 +52,8 @@ struct shrinking {
     struct outcome outcome; /* of the tree as it is */
     uint32_t held;          /* how many small changes leave it failing */
     struct run_size before;
-    struct excess first;      /* of the first run */
+    struct excess first; /* of the first run */
+    uint64_t first_seed, first_cpu_nanoseconds;
     struct source *first_run; /* written out (guess.h) */
     struct laboratory *laboratory;
     uint64_t patience, trial_nanoseconds_max; /* of the next trials (trial.h); 0: as usual */
@@ -97,10 +98,8 @@ void shrink_chance(struct shrinking *shrinking);
 void shrink_to_named_keys(struct shrinking *shrinking);
 /* Puts back the settings that levers have changed in vain (shrink_levers.c). */
 void shrink_release_levers(struct shrinking *shrinking);
-/* Tries guesses and variations (shrink_search.c). */
-void shrink_by_search(struct shrinking *shrinking);
-/* A copy of the last trial's tree whose operations have the times at which they began. */
-struct tree *shrink_write_anew(const struct shrinking *shrinking, const struct tree *last);
+/* Tries guesses and variations, of the case or anew of the first run (shrink_search.c). */
+void shrink_by_search(struct shrinking *shrinking, bool anew);
 
 /* --- changes of a tree that is not tried yet -------------------------------------------------- */
 
@@ -110,6 +109,7 @@ enum liberty {
     LIBERTY_CIRCUMSTANCES, /* not with a limit of a figure, which was made for one scenario */
     LIBERTY_SLOWNESS,      /* not there, nor where replicas must converge in time */
     LIBERTY_BURDEN,        /* not there, nor where requests must be answered in time */
+    LIBERTY_PLACES, /* not there, nor where the scenario itself asks for the oracle: it may know through which nodes its clients go */
 };
 bool shrink_may(const struct shrinking *shrinking, enum liberty liberty);
 
@@ -135,11 +135,10 @@ bool shrink_pull(const struct shrinking *shrinking, struct tree *tree, enum leve
 /* After a crash a node reads a whole segment of its log, which may be most of a trial's cost. */
 void shrink_shorten_log(const struct shrinking *shrinking, struct tree *tree);
 
-/* The latencies of reads, writes, syncs and links. One of them becomes a constant: this one, or a
- * part of the longest that it draws. */
-enum { SHRINK_LATENCIES = 4 };
-void shrink_set_latency(struct tree *tree, uint32_t which, uint64_t nanoseconds);
-void shrink_prolong_latency(struct tree *tree, uint32_t which, uint64_t part);
+/* A latency becomes a constant: this one, or a part of the longest that it draws. */
+enum latency { LATENCY_READS, LATENCY_WRITES, LATENCY_SYNCS, LATENCY_LINKS, LATENCY_COUNT };
+void shrink_set_latency(struct tree *tree, enum latency which, uint64_t nanoseconds);
+void shrink_prolong_latency(struct tree *tree, enum latency which, uint64_t part);
 
 /* False: there are none (shrink_clients.c). */
 bool shrink_drop_idle_clients(struct tree *tree);

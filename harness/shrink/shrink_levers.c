@@ -20,8 +20,10 @@ enum { VALUE_BYTES = 100, VALUE_BYTES_MAX = 1 << 20, PARTITIONS = 64 };
 /* With a shorter request_timeout the oracle of availability expects nothing. */
 #define JUDGED_TIMEOUT_MIN (200 * MILLISECOND)
 
-/* With longer times a sound cluster would not converge in time either. */
+/* No time grows beyond this. Oracles give a node one second for the several writes and syncs that
+ * make a write durable, so these stay shorter. */
 #define SLOWEST (2 * SECOND)
+#define SLOWEST_WRITING (100 * MILLISECOND)
 
 /* With more, a trial is slow. */
 enum { ALL_VALUES_BYTES_MAX = 8 << 20 };
@@ -96,41 +98,41 @@ static bool join_partitions(struct tree *tree, uint32_t factor) {
 
 /* --- time ------------------------------------------------------------------------------------- */
 
-static bool multiply(struct tree *tree, const char *path, uint32_t factor) {
+static bool multiply(struct tree *tree, const char *path, uint32_t factor, uint64_t most) {
     uint64_t before = tree_nanoseconds(tree, path);
-    bool grows = before > 0 && before * factor <= SLOWEST;
+    bool grows = before > 0 && before * factor <= most;
     if (grows)
         tree_set_nanoseconds(tree, path, before * factor);
     return grows;
 }
 
 /* A mixture stays as it is: shrink_prolong_latency() makes a constant of it. */
-static bool slow_down(struct tree *tree, const char *path, uint32_t factor) {
+static bool slow_down(struct tree *tree, const char *path, uint32_t factor, uint64_t most) {
     struct tree *latency = tree_find(tree, path);
     if (latency == NULL)
         return false;
-    return (tree_text(latency, "high") == NULL || multiply(latency, "high", factor)) &&
-           multiply(latency, "low", factor);
+    return (tree_text(latency, "high") == NULL || multiply(latency, "high", factor, most)) &&
+           multiply(latency, "low", factor, most);
 }
 
 static bool slow_reads(struct tree *tree, uint32_t factor) {
-    return slow_down(tree, "disk.read_latency", factor);
+    return slow_down(tree, "disk.read_latency", factor, SLOWEST);
 }
 
 static bool slow_writes(struct tree *tree, uint32_t factor) {
-    return slow_down(tree, "disk.write_latency", factor);
+    return slow_down(tree, "disk.write_latency", factor, SLOWEST_WRITING);
 }
 
 static bool slow_syncs(struct tree *tree, uint32_t factor) {
-    return slow_down(tree, "disk.sync_latency", factor);
+    return slow_down(tree, "disk.sync_latency", factor, SLOWEST_WRITING);
 }
 
 static bool slow_links(struct tree *tree, uint32_t factor) {
-    return slow_down(tree, "network.link.latency", factor);
+    return slow_down(tree, "network.link.latency", factor, SLOWEST);
 }
 
 static bool sync_less_often(struct tree *tree, uint32_t factor) {
-    return multiply(tree, "cluster.store.sync_interval", factor);
+    return multiply(tree, "cluster.store.sync_interval", factor, SLOWEST);
 }
 
 static bool shorten(struct tree *tree, const char *path, uint64_t usual, uint32_t factor) {
@@ -153,10 +155,10 @@ static bool sample_more_often(struct tree *tree, uint32_t factor) {
 
 /* --- latencies -------------------------------------------------------------------------------- */
 
-static const char *const LATENCIES[SHRINK_LATENCIES] = {
-    "disk.read_latency", "disk.write_latency", "disk.sync_latency", "network.link.latency"};
+static const char *const LATENCIES[LATENCY_COUNT] = {"disk.read_latency", "disk.write_latency",
+                                                     "disk.sync_latency", "network.link.latency"};
 
-void shrink_set_latency(struct tree *tree, uint32_t which, uint64_t nanoseconds) {
+void shrink_set_latency(struct tree *tree, enum latency which, uint64_t nanoseconds) {
     char low[64];
     snprintf(low, sizeof low, "%s.low", LATENCIES[which]);
     tree_set(tree, LATENCIES[which], NULL);
@@ -175,7 +177,7 @@ static uint64_t longest_in(const struct tree *tree) {
     return longest.nanoseconds;
 }
 
-void shrink_prolong_latency(struct tree *tree, uint32_t which, uint64_t part) {
+void shrink_prolong_latency(struct tree *tree, enum latency which, uint64_t part) {
     const struct tree *drawn = tree_find(tree, LATENCIES[which]);
     if (drawn != NULL && (drawn->count > 1 || tree_text(drawn, "low") == NULL))
         shrink_set_latency(tree, which, longest_in(drawn) / part);
@@ -187,7 +189,10 @@ bool shrink_may(const struct shrinking *shrinking, enum liberty liberty) {
     const struct reason *reason = &shrinking->outcome.reason;
     if (shrinking->passes_with != NULL || reason->is_check)
         return true;
-    return reason->oracle != ORACLE_FIGURES &&
+    const struct tree *expect =
+        shrinking->tree == NULL ? NULL : tree_find(shrinking->tree, "expect");
+    bool is_asked_for = expect != NULL && tree_find(expect, oracle_name(reason->oracle)) != NULL;
+    return reason->oracle != ORACLE_FIGURES && !(liberty == LIBERTY_PLACES && is_asked_for) &&
            !(liberty == LIBERTY_SLOWNESS && reason->oracle == ORACLE_CONVERGENCE) &&
            !(liberty == LIBERTY_BURDEN && reason->oracle == ORACLE_AVAILABILITY);
 }
@@ -248,13 +253,13 @@ static void release_settings(struct shrinking *shrinking) {
 }
 
 static void release_latencies(struct shrinking *shrinking) {
-    static const uint64_t USUAL[SHRINK_LATENCIES] = {100000, 50000, MILLISECOND, 300000};
-    for (uint32_t i = 0; i < SHRINK_LATENCIES && !shrink_is_over(shrinking); i++) {
+    static const uint64_t USUAL[LATENCY_COUNT] = {100000, 50000, MILLISECOND, 300000};
+    for (uint32_t i = 0; i < LATENCY_COUNT && !shrink_is_over(shrinking); i++) {
         const struct tree *latency = tree_find(shrinking->tree, LATENCIES[i]);
         if (latency != NULL && latency->count == 1 && longest_in(latency) == USUAL[i])
             continue;
         struct tree *changed = tree_copy(shrinking->tree);
-        shrink_set_latency(changed, i, USUAL[i]);
+        shrink_set_latency(changed, (enum latency)i, USUAL[i]);
         (void)shrink_try(shrinking, changed);
     }
 }

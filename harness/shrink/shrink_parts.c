@@ -152,9 +152,10 @@ void shrink_parts(struct shrinking *shrinking) {
 /* --- settings --------------------------------------------------------------------------------- */
 
 /* A crash without them takes the power away, and a fault never ends: that is more than the run had,
- * and may break what is sound. */
+ * and may break what is sound. So may a client that goes through another node. */
 static bool spares_cluster(const struct items *items, const char *key) {
-    return items->shrinking->passes_with == NULL && shrink_says("how for", key);
+    return (items->shrinking->passes_with == NULL && shrink_says("how for", key)) ||
+           (strcmp(key, "node") == 0 && !shrink_may(items->shrinking, LIBERTY_PLACES));
 }
 
 /* Each key and each entry so deep below this node that may be missing. */

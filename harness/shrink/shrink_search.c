@@ -11,6 +11,7 @@
  */
 #include "harness/shrink/guess.h"
 #include "harness/shrink/timeline.h"
+#include "harness/shrink/written_run.h"
 
 enum { SEEDS = 64, ANY = INT32_MAX };
 
@@ -59,13 +60,28 @@ static const struct source *foothold_of(const struct search *search) {
     return search->foothold.frame == NULL ? search->shrinking->first_run : &search->foothold;
 }
 
+/* A copy of the last trial's tree whose operations have the times at which they began. */
+static struct tree *write_anew(const struct shrinking *shrinking, const struct tree *last) {
+    struct buffer text = {0}, problem = {0};
+    tree_write(last, &text);
+    struct scenario *scenario = scenario_load_bytes(buffer_bytes(&text), "case", &problem);
+    CHECK(scenario != NULL);
+    struct tree *tree = tree_copy(last);
+    written_operations_put(scenario, trial_operations(shrinking->laboratory),
+                           tree_find(tree, "operations"));
+    scenario_destroy(scenario);
+    buffer_deinit(&text);
+    buffer_deinit(&problem);
+    return tree;
+}
+
 /* The tree was the last trial. Many operations get the times at which they really began: one that
  * waited for its client would come earlier whenever another one goes. */
 static void stand_on(struct search *search, const struct tree *tree,
                      const struct outcome *outcome) {
     struct shrinking *shrinking = search->shrinking;
     struct tree *written = tree_count(tree, "operations") > SHRINK_OPERATIONS_MANY
-                               ? shrink_write_anew(shrinking, tree)
+                               ? write_anew(shrinking, tree)
                                : tree_copy(tree);
     source_deinit(&search->foothold);
     source_init(&search->foothold, written, trial_operations(shrinking->laboratory),
@@ -75,16 +91,24 @@ static void stand_on(struct search *search, const struct tree *tree,
     tree_free(written);
 }
 
+static void stand_on_first_run(struct search *search) {
+    const struct shrinking *shrinking = search->shrinking;
+    source_deinit(&search->foothold);
+    search->seed = shrinking->first_seed;
+    search->cost = shrinking->first_cpu_nanoseconds;
+    search->entries = (uint32_t)(shrinking->before.operations + shrinking->before.faults);
+    search->gained_at = shrinking->cpu_nanoseconds;
+}
+
 static void stand_on_case(struct search *search) {
     struct shrinking *shrinking = search->shrinking;
-    struct run_size size = shrink_size(shrinking);
     struct outcome outcome;
-    source_deinit(&search->foothold);
-    search->seed = shrinking->seed;
-    search->cost = shrinking->outcome.cpu_nanoseconds;
-    search->entries = (uint32_t)(size.operations + size.faults);
-    if (shrinking->is_written && shrink_fails_alike(shrinking, shrinking->tree, &outcome))
+    stand_on_first_run(search);
+    if (shrinking->is_written && shrink_fails_alike(shrinking, shrinking->tree, &outcome)) {
         stand_on(search, shrinking->tree, &outcome);
+        search->cost = outcome.cpu_nanoseconds;
+        search->gained_at = shrinking->cpu_nanoseconds;
+    }
 }
 
 /* Takes the offer. At one size the case is changed only for one that fails in more worlds. */
@@ -107,7 +131,10 @@ static void make_offer(struct search *search) {
     uint64_t patience = shrinking->patience;
     bool is_smaller = !shrinking->is_written || search->entries < entry_count(shrinking->tree);
     shrinking->patience = 0;
-    if (is_smaller || (shrinking->held < SHRINK_WORLDS && search->entries <= SHRINK_OPERATIONS_FEW))
+    bool may_be_firmer = search->entries == entry_count(shrinking->tree) &&
+                         shrinking->held < SHRINK_WORLDS &&
+                         search->entries <= SHRINK_OPERATIONS_FEW;
+    if (is_smaller || may_be_firmer)
         try_offer(search, search->offer, is_smaller);
     else
         tree_free(search->offer);
@@ -220,9 +247,9 @@ static uint64_t endurance(const struct search *search) {
         uint32_t operations_above, milliseconds;
     } TIMES[] = {{2, 1500},
                  {3, 3000},
-                 {SHRINK_OPERATIONS_HANDFUL, 10000},
-                 {SHRINK_OPERATIONS_FEW, 50000},
-                 {SHRINK_OPERATIONS_BULK, 80000}};
+                 {SHRINK_OPERATIONS_HANDFUL, 5000},
+                 {SHRINK_OPERATIONS_FEW, 25000},
+                 {SHRINK_OPERATIONS_BULK, 60000}};
     const struct shrinking *shrinking = search->shrinking;
     uint32_t operations = foothold_of(search)->operations->count;
     uint64_t milliseconds = search->entries > 3 || shrinking->held < SHRINK_WORLDS ? 700 : 0;
@@ -241,24 +268,31 @@ static uint64_t first_patience(const struct outcome *outcome) {
     return outcome->result.status == RUN_NOT_CONVERGED && is_costly ? 8 * SECOND : 0;
 }
 
-void shrink_by_search(struct shrinking *shrinking) {
-    enum { RUNS_BETWEEN_OFFERS = 16 }; /* of the case: an offer costs a few */
+static bool goes_on(const struct search *search) {
+    return search->entries > 0 && shrink_may_search(search->shrinking) &&
+           search->shrinking->cpu_nanoseconds - search->gained_at < endurance(search);
+}
+
+/* An offer costs a few runs of the case, so it is made only now and then. */
+static bool is_offer_due(const struct search *search) {
+    const struct shrinking *shrinking = search->shrinking;
+    return shrinking->cpu_nanoseconds - search->offered_at >
+           16 * shrinking->outcome.cpu_nanoseconds;
+}
+
+void shrink_by_search(struct shrinking *shrinking, bool anew) {
     struct search search = {.shrinking = shrinking, .offered_at = shrinking->cpu_nanoseconds};
     bool asks_others = shrinking->asks_others;
     prng_init(&search.prng, shrinking->runs, 0);
     shrinking->asks_others = true;
     shrinking->patience = first_patience(&shrinking->outcome);
-    stand_on_case(&search);
-    search.gained_at = shrinking->cpu_nanoseconds;
-    while (search.entries > 0 && shrink_may_search(shrinking) &&
-           shrinking->cpu_nanoseconds - search.gained_at < endurance(&search)) {
+    (anew ? stand_on_first_run : stand_on_case)(&search);
+    while (goes_on(&search)) {
         take_step(&search);
-        if (search.offer != NULL && shrinking->cpu_nanoseconds - search.offered_at >
-                                        RUNS_BETWEEN_OFFERS * shrinking->outcome.cpu_nanoseconds)
+        if (search.offer != NULL && (is_offer_due(&search) || !goes_on(&search)))
             make_offer(&search);
     }
-    if (search.offer != NULL)
-        make_offer(&search);
+    tree_free(search.offer); /* after an interrupt */
     shrinking->patience = 0;
     shrinking->asks_others = asks_others;
     source_deinit(&search.foothold);

@@ -259,7 +259,7 @@ void trial_run(struct laboratory *laboratory, const struct trial *trial, struct 
     uint64_t cpu;
     int status = end_child(laboratory, &cpu);
     *outcome = (struct outcome){.is_scenario = true};
-    if (!given_up)
+    if (!given_up && !trial_is_interrupted())
         note_check(laboratory->errors, outcome);
     outcome->cpu_nanoseconds =
         cpu - (cpu < laboratory->cpu_of_child ? cpu : laboratory->cpu_of_child);

@@ -66,7 +66,8 @@ static void set_node(struct tree *operation, uint32_t number) {
 }
 
 static void change_node(const struct variation *variation, struct tree *operation) {
-    set_node(operation, 1 + variation_draw(variation, node_count(variation->tree)));
+    if (shrink_may(variation->shrinking, LIBERTY_PLACES))
+        set_node(operation, 1 + variation_draw(variation, node_count(variation->tree)));
 }
 
 /* A client does one thing at a time. A further one lets operations overlap. */
@@ -155,7 +156,8 @@ static void crowd_together(const struct variation *variation) {
     if (tree_count(variation->tree, "operations") == 0)
         return;
     const struct tree *model = draw_operation(variation);
-    bool by_key = variation_draw(variation, 2) == 0;
+    bool by_key =
+        variation_draw(variation, 2) == 0 || !shrink_may(variation->shrinking, LIBERTY_PLACES);
     for (uint32_t i = 0; i < tree_count(variation->tree, "operations"); i++) {
         struct tree *operation = entry_at(variation->tree, i);
         if (by_key)
@@ -194,7 +196,8 @@ static void drop_node(const struct variation *variation) {
     uint32_t count = node_count(variation->tree), gone = 1 + variation_draw(variation, count);
     char name[16];
     snprintf(name, sizeof name, "n%u", gone);
-    if (count <= tree_number(variation->tree, "cluster.keyspace.n", 1) ||
+    if (!shrink_may(variation->shrinking, LIBERTY_PLACES) ||
+        count <= tree_number(variation->tree, "cluster.keyspace.n", 1) ||
         is_hit(variation->tree, name))
         return;
     for (uint32_t i = 0; i < tree_count(variation->tree, "operations"); i++) {
@@ -206,9 +209,10 @@ static void drop_node(const struct variation *variation) {
 }
 
 static void change_latency(const struct variation *variation) {
-    uint32_t which = variation_draw(variation, SHRINK_LATENCIES);
-    uint64_t span = variation_draw_span(variation) /
-                    (shrink_may(variation->shrinking, LIBERTY_SLOWNESS) ? 5 : 100);
+    enum latency which = (enum latency)variation_draw(variation, LATENCY_COUNT);
+    bool may_be_long = (which == LATENCY_READS || which == LATENCY_LINKS) &&
+                       shrink_may(variation->shrinking, LIBERTY_SLOWNESS);
+    uint64_t span = variation_draw_span(variation) / (may_be_long ? 5 : 50);
     if (variation_draw(variation, 2) == 0)
         shrink_prolong_latency(variation->tree, which, 1u << 2 * variation_draw(variation, 2));
     else
@@ -232,9 +236,10 @@ void variation_pull_levers(const struct variation *variation, uint32_t about) {
             (void)shrink_pull(variation->shrinking, variation->tree, (enum lever)lever, factor);
     }
     for (uint32_t i = 0;
-         shrink_may(variation->shrinking, LIBERTY_CIRCUMSTANCES) && i < SHRINK_LATENCIES; i++) {
+         shrink_may(variation->shrinking, LIBERTY_CIRCUMSTANCES) && i < LATENCY_COUNT; i++) {
         if (variation_draw(variation, 3) == 0)
-            shrink_prolong_latency(variation->tree, i, 1u << 2 * variation_draw(variation, 2));
+            shrink_prolong_latency(variation->tree, (enum latency)i,
+                                   1u << 2 * variation_draw(variation, 2));
     }
 }
 
@@ -280,14 +285,4 @@ void variation_crop(const struct variation *variation) {
         for (uint32_t i = variation_draw(variation, node_count(variation->tree)); i > 0; i--)
             drop_node(variation);
     }
-}
-
-void variation_drop_entries(const struct variation *variation) {
-    uint32_t entries = entry_count(variation->tree);
-    uint32_t count =
-        1 + variation_draw(variation, 1 + (entries >> (1 + variation_draw(variation, 4))));
-    count = count < entries ? count : 1;
-    uint32_t first = variation_draw(variation, entries - count + 1);
-    for (; count > 0; count--)
-        entry_remove(variation->tree, first);
 }

@@ -28,8 +28,6 @@ struct variation {
 
 /* One of the changes above. */
 void variation_apply(const struct variation *variation);
-/* One entry, or some that follow each other. */
-void variation_drop_entries(const struct variation *variation);
 /* Makes a case cheap to try: faults far from the operations go, and idle time, and some nodes. */
 void variation_crop(const struct variation *variation);
 /* Several levers at once, each by about this factor. */
@@ -46,6 +44,8 @@ void variation_move_operations(const struct variation *variation);
 void variation_change_gap(const struct variation *variation);
 void variation_scale_gaps(const struct variation *variation);
 void variation_change_lasting(const struct variation *variation);
+/* One entry, or some that follow each other. */
+void variation_drop_entries(const struct variation *variation);
 void variation_drop_far_faults(const struct variation *variation);
 void variation_drop_idle_time(const struct variation *variation);
 

@@ -94,6 +94,31 @@ void variation_scale_gaps(const struct variation *variation) {
 
 /* --- cropping --------------------------------------------------------------------------------- */
 
+/* What comes after `to` follows at once on `from`. */
+static void cut_out(const struct variation *variation, uint64_t from, uint64_t to) {
+    struct timeline timeline;
+    timeline_read(&timeline, variation->tree);
+    for (uint32_t i = 0; i < timeline.gap_count; i++) {
+        if (timeline.moments.items[i] >= from && timeline.moments.items[i] < to)
+            timeline.gaps[i] = SPAN_LEAST;
+    }
+    end_timeline(variation, &timeline);
+}
+
+/* In a chain of operations that must follow each other closely, their time must go with them. */
+void variation_drop_entries(const struct variation *variation) {
+    struct tree *tree = variation->tree;
+    uint32_t entries = entry_count(tree);
+    uint32_t count =
+        1 + variation_draw(variation, 1 + (entries >> (2 + variation_draw(variation, 3))));
+    uint32_t first = variation_draw(variation, entries - count + 1);
+    if (first > 0 && variation_draw(variation, 3) == 0)
+        cut_out(variation, tree_nanoseconds(entry_at(tree, first - 1), "at"),
+                tree_nanoseconds(entry_at(tree, first + count - 1), "at"));
+    for (; count > 0; count--)
+        entry_remove(tree, first);
+}
+
 /* Stay: the faults among the operations, some of those before them, and some of those after. */
 void variation_drop_far_faults(const struct variation *variation) {
     uint32_t operations = tree_count(variation->tree, "operations");
