@@ -229,9 +229,29 @@ static void drop_repeated(const struct source *source, const struct variation *v
     free(seen);
 }
 
+/* All but the last one, two or three before each fault, and before the end. */
+static void drop_between_faults(const struct source *source, const struct variation *variation) {
+    const struct tree *operations = source->operations,
+                      *faults = tree_find(source->frame, "faults");
+    uint32_t kept = 1 + variation_draw(variation, 3), fault = 0;
+    for (uint32_t i = 0; i < operations->count; i++) {
+        uint64_t at = tree_nanoseconds(operations->children[i], "at");
+        while (faults != NULL && fault < faults->count &&
+               tree_nanoseconds(faults->children[fault], "at") <= at)
+            fault++;
+        if (i + kept >= operations->count ||
+            (faults != NULL && fault < faults->count &&
+             tree_nanoseconds(operations->children[i + kept], "at") >=
+                 tree_nanoseconds(faults->children[fault], "at")))
+            add_operation(source, variation->tree, i);
+    }
+}
+
 void guess_most(const struct source *source, const struct variation *variation) {
-    uint32_t kind = variation_draw(variation, 8);
-    (kind == 0 ? drop_repeated : kind < 3 ? drop_crowded : drop_share)(source, variation);
+    static void (*const DROPS[])(const struct source *, const struct variation *) = {
+        drop_share,   drop_share,   drop_share,    drop_share,         drop_share,
+        drop_crowded, drop_crowded, drop_repeated, drop_between_faults};
+    DROPS[variation_draw(variation, sizeof DROPS / sizeof DROPS[0])](source, variation);
 }
 
 void guess_all(const struct source *source, const struct variation *variation) {

@@ -240,8 +240,8 @@ static void take_step(struct search *search) {
         search->spent[other] += other == way ? search->shrinking->cpu_nanoseconds - begun : wait;
 }
 
-/* How long it goes on without a gain. Where little is left there is little to gain. Whoever allows
- * more time than usual wants it to be used. */
+/* How long it goes on without a gain. Where little is left there is little to gain, and a long run
+ * needs time for some trials. A user who allows more time than usual wants it to be used. */
 static uint64_t endurance(const struct search *search) {
     static const struct {
         uint32_t operations_above, milliseconds;
@@ -258,7 +258,9 @@ static uint64_t endurance(const struct search *search) {
             milliseconds = TIMES[i].milliseconds;
     }
     uint64_t times = shrinking->cpu_seconds_max / SHRINK_SECONDS_USUAL;
-    return milliseconds * MILLISECOND * (times > 1 ? times : 1);
+    uint64_t least = operations > SHRINK_OPERATIONS_MANY ? 30 * search->cost : 0;
+    uint64_t usual = milliseconds * MILLISECOND;
+    return (usual > least ? usual : least) * (times > 1 ? times : 1);
 }
 
 /* Most of a costly trial may be the wait for replicas that never agree. Then the search waits
@@ -287,6 +289,9 @@ void shrink_by_search(struct shrinking *shrinking, bool anew) {
     shrinking->asks_others = true;
     shrinking->patience = first_patience(&shrinking->outcome);
     (anew ? stand_on_first_run : stand_on_case)(&search);
+    /* Most failures outlast the loss of a share. That makes all later trials cheaper. */
+    for (uint32_t way = 0; way < WAY_COUNT; way++)
+        search.spent[way] = WAYS[way].guess == guess_most ? 0 : 3 * search.cost;
     while (goes_on(&search)) {
         take_step(&search);
         if (search.offer != NULL && (is_offer_due(&search) || !goes_on(&search)))

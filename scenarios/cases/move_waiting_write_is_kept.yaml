@@ -1,30 +1,29 @@
 # A write that waited for the disk is stored though its partition was dropped meanwhile.
 #
-# Made by dunlin-sim shrink in two turns from scenarios/write_waits_while_key_moves.yaml, seed 11.
-# It failed by convergence: the cluster did not converge within 60.000 s after the last fault: n3
-# keeps keys of partition 6 that are not its own any more
+# Made by dunlin-sim shrink from scenarios/write_waits_while_key_moves.yaml, seed 11. It failed by
+# convergence: the cluster did not converge within 60.000 s after the last fault: n2 keeps keys of
+# partition 1 that are not its own any more
 name: move_waiting_write_is_kept
-duration: 4010200us
+duration: 3550200us
 converge_within: 60s
 cluster:
   nodes: 5
   founders: 3
-  partitions: 16
+  partitions: 2
+  keyspace: {w: 1, sloppy: false}
   gossip_interval: 50ms
-  store: {memtable: 1, cache: 1}
-disk: {read_latency: {parts: [{weight: 50, low: 100us}, {weight: 1, low: 1s}]}}
+  store: {memtable: 1024, cache: 1024}
+disk:
+  read_latency: {parts: [{weight: 50, low: 100us}, {weight: 1, low: 1s}]}
+  sync_latency: {low: 1ms}
 clients:
-  - {name: client, count: 30}
+  - {name: client, count: 11}
 operations:
-  - {at: 1300ms, client: client1, set: k62}
-  - {at: 1500ms, client: client1, set: k17}
-  - {at: 1800ms, client: client1, set: k62}
-  - {at: 3400ms, client: client1, set: k62}
-  - {at: 4s, client: client1, set: k17}
-  - {at: 4010ms, client: client1, node: n2, set: k17}
+  - {at: 3200ms, client: client1, set: k43}
+  - {at: 3540ms, client: client1, set: k43}
 faults:
-  - {at: 2s, kind: join, nodes: "n4 n5"}
+  - {at: 2000400us, kind: join, nodes: "n4 n5"}
+network: {link: {latency: {low: 300us}}}
 reaches:
-  - {figure: writes, at_least: 6}
+  - {figure: writes, at_least: 2}
   - {figure: flushes, at_least: 1}
-seed_offset: 10

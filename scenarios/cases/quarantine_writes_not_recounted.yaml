@@ -1,38 +1,34 @@
 # A write that comes before the place where a recount stands is not added to what was counted.
 #
-# Made by dunlin-sim shrink in two turns from scenarios/recount_under_load.yaml, seed 1. It failed
-# by convergence: the cluster did not converge within 60.000 s after the last fault: n3 and n1 have
-# different trees over partition 1
+# Made by dunlin-sim shrink from scenarios/recount_under_load.yaml, seed 1. It failed by
+# convergence: the cluster did not converge within 60.000 s after the last fault: n3 and n2 have
+# different trees over partition 0; the tree of n3 does not sum up what it has of k721
 name: quarantine_writes_not_recounted
-duration: 893ms
+duration: 70ms
 converge_within: 60s
 cluster:
   nodes: 3
-  partitions: 4
+  partitions: 1
+  keyspace: {n: 3, r: 2, w: 2, sloppy: false}
+  gossip_interval: 100ms
+  request_timeout: 200ms
+  read_repair: false
+  handoff_interval: 0
   anti_entropy_interval: 500ms
-  store: {memtable: 64, cache: 64, block: 4, log_segment: 16KiB}
-network: {link: {latency: {low: 300us}}}
-disk:
-  read_latency: {low: 12800us}
-  write_latency: {low: 50us}
-  sync_latency: {low: 20ms}
-  unsynced: lost
+  store: {memtable: 1, cache: 1, block: 32, table: 32KiB, log_segment: 16KiB, compression: none}
+disk: {sync_latency: {low: 1460us}, read_latency: {low: 4ms}, write_latency: {low: 1540us}}
 clients:
-  - {name: client, count: 5, keys: 2000, context: last}
+  - {name: client, count: 1, keys: 2000, context: last}
 operations:
-  - {at: 752ms, client: client3, node: n2, put: k1074, size: 65536}
-  - {at: 754ms, client: client1, set: k1847, size: 274432}
-  - {at: 790ms, client: client2, put: k518}
-  - {at: 830ms, client: client4, put: k1283, size: 260096}
-  - {at: 832ms, client: client1, put: k1595, size: 280576}
-  - {at: 860ms, client: client3, node: n1, set: k953}
-  - {at: 870ms, client: client1, put: k74}
-  - {at: 880ms, client: client5, set: k768}
-  - {at: 890ms, client: client1, set: k1366}
-  - {at: 890ms, client: client3, delete: k244}
+  - {at: 10ms, client: client1, remove: k721}
+  - {at: 20ms, client: client1, put: k96}
+  - {at: 50ms, client: client1, delete: k513}
+  - {at: 50ms, client: client1, put: k721}
 faults:
-  - {at: 850ms, kind: bit_rot, nodes: n3, files: table, bits: 40}
+  - {at: 50ms, kind: bit_rot, nodes: n3, files: table, bits: 40}
+expect: {activity: off}
+network: {link: {latency: {low: 300us}}}
 reaches:
-  - {figure: writes, at_least: 10}
+  - {figure: writes, at_least: 1}
   - {figure: flushes, at_least: 1}
-seed_offset: 3
+seed_offset: 53

@@ -1,31 +1,31 @@
 # Each write begins the interval anew: while writes go on nothing is synced.
 #
 # Made by dunlin-sim shrink from scenarios/interval_sync.yaml, seed 1. It failed by
-# lost_concurrency: write #1 to k0 (acknowledged at 0.061265 s) is gone, and #6, whose writer had
+# lost_concurrency: write #2 to k44 (acknowledged at 1.569660 s) is gone, and #1, whose writer had
 # not seen it, is there alone
 name: sync_interval_begins_anew
-duration: 1498ms
+duration: 3500200us
 converge_within: 60s
-cluster: {nodes: 1, store: {sync: interval, sync_interval: 400ms}}
+cluster:
+  nodes: 1
+  keyspace: {n: 1, r: 1, w: 1}
+  store: {log_allocate: false, sync: interval, sync_interval: 800ms}
+  request_timeout: 500ms
 disk:
-  read_latency: {low: 100us}
-  write_latency: {low: 50us}
-  sync_latency: {low: 20ms}
+  read_latency: {low: 294400us}
   unsynced: lost
+  write_latency: {low: 50us}
+  sync_latency: {low: 1ms}
 clients:
-  - {name: client, count: 1}
+  - {name: client, count: 2, context: last}
 operations:
-  - {at: 50ms, client: client1, node: n1, put: k0, size: 100}
-  - {at: 450ms, client: client1, node: n1, put: k1, size: 100}
-  - {at: 700ms, client: client1, node: n1, put: k2, size: 100}
-  - {at: 1s, client: client1, node: n1, put: k3, size: 100}
-  - {at: 1350ms, client: client1, node: n1, put: k4, size: 100}
-  - {at: 1495ms, client: client1, node: n1, put: k5}
-  - {at: 1496ms, client: client1, node: n1, put: k0, size: 100}
+  - {at: 100ms, client: client2, put: k44}
+  - {at: 1400ms, client: client1, put: k44}
+  - {at: 2800ms, client: client1, put: k44}
 faults:
-  - {at: 1492ms, kind: crash, nodes: n1, for: 2ms, how: power}
-network: {link: {latency: {low: 300us}}}
+  - {at: 3500ms, kind: crash, nodes: n1, for: 100ms, how: power}
+expect: {activity: off}
+network: {link: {latency: {low: 42400us}}}
 reaches:
-  - {figure: writes, at_least: 6}
-  - {figure: reads, at_least: 6}
+  - {figure: writes, at_least: 1}
   - {figure: restarts, at_least: 1}

@@ -1,0 +1,1119 @@
+# A vector waits for the horizon to forget actors, and is full before that.
+#
+# Made by dunlin-sim shrink from scenarios/disk_lost_often.yaml, seed 1. It failed by figures:
+# writes_refused of the run is 10, and at most 0 is expected
+name: forget_actors_never_in_time
+duration: 441980899225ns
+converge_within: 60s
+cluster:
+  nodes: 3
+  keyspace: {n: 3, r: 2, w: 2, sloppy: false}
+  gossip_interval: 200ms
+  anti_entropy_interval: 1s
+  handoff_interval: 1s
+  store: {compression: none, log_segment: 256KiB, memtable: 32, cache: 32, block: 32}
+  partitions: 8
+  request_timeout: 1s
+clients:
+  - {name: writer, count: 2, keys: 1}
+operations:
+  - {at: 8298157ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 408298157ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 808298157ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 1208298157ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 1608298157ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 2008298157ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 2408298157ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 2808298157ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 3208298157ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 3608298157ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 4543298159ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 4943298159ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 5878298163ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 6278298163ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 6812782613ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 7213298165ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 7613298165ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 8277077549ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 8677077549ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 9077077549ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 9913197695ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 10313197695ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 10848546288ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 11248546288ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 11648546288ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 12064481905ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 12583546290ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 12983546290ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 13918546291ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 14318546291ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 14718546291ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 15311651683ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 15711651683ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 16111651683ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 16722567206ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 17657567207ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 18057567207ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 18992567208ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 19392567208ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 19956739057ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 20356739057ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 20792091055ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 21291739059ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 21691739059ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 22229840375ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 22632497493ns, client: writer1, node: n3, set: k0}
+  - {at: 23164840378ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 23564840378ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 24047330819ns, client: writer2, node: n3, set: k0}
+  - {at: 24499840379ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 24899840379ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 25834840383ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 26234840383ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 26634840383ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 27321459532ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 27721459532ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 28121459532ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 29056459534ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 29456459534ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 30391459536ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 30791459536ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 31529525867ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 31929525867ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 32329525867ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 32862673912ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 33262673912ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 33662673912ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 34519892869ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 34919892869ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 35854892871ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 36254892871ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 36654892871ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 37499653573ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 37899653573ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 38523618656ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 38923618656ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 39329991959ns, client: writer1, node: n3, set: k0}
+  - {at: 39858618658ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 40258618658ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 41084294806ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 41484294806ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 41884294806ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 42500257431ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 43043005260ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 43443005260ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 43843005260ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 44422753369ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 44822753369ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 45222753369ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 46071420266ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 46471420266ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 47406420267ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 47806420267ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 48418332942ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 48818332942ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 49301730241ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 49753332947ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 50153332947ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 50866782959ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 51266782959ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 51666782959ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 52403724063ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 52803724063ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 53738724066ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 54138724066ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 54538724066ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 55223530190ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 55623530190ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 56023530190ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 56958530191ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 57358530191ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 58293530193ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 58693530193ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 59093530193ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 59711298891ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 60111298891ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 60511298891ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 61184144573ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 61584144573ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 62519144576ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 62919144576ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 63854144578ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 64254144578ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 64948914374ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 65348914374ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 66283914376ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 66683914376ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 67297375070ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 67697375070ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 68006325016ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 68634013501ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 69034013501ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 69477024529ns, client: writer1, node: n3, set: k0}
+  - {at: 69969013504ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 70369013504ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 71127043855ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 71527043855ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 72409445004ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 72809445004ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 73209445004ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 73803600558ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 74203600558ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 74603600558ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 75163330144ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 75563330144ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 76498330145ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 77377199553ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 77777199553ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 78177199553ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 78893771722ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 79293771722ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 80209682906ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 80609682906ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 81121931923ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 81521931923ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 81921931923ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 82819053846ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 83219053846ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 84100588483ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 84500588483ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 84900588483ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 85611637816ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 86011637816ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 86411637816ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 87339616881ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 87739616881ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 88161255829ns, client: writer1, node: n3, set: k0, size: 200}
+  - {at: 88665331169ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 89065331169ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 89465331169ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 90400331171ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 90800331171ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 91638544990ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 92038544990ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 92502934699ns, client: writer2, node: n3, set: k0, size: 200}
+  - {at: 92973544993ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 93373544993ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 93773544993ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 94478391881ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 94878391881ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 95813391882ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 96213391882ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 96744504247ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 97148391883ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 97548391883ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 98214494489ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 98614494489ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 99014494489ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 99949494492ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 100349494492ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 100937499167ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 101337499167ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 101738099167ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 103107539669ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 103507539669ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 104178345751ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 104578345751ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 105513345753ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 105913345753ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 106631760623ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 107031760623ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 107569364984ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 107969364984ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 108474820498ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 108904364985ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 111979364991ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 112379364991ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 112779364991ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 113507589968ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 114442589970ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 116647135870ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 117047135870ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 117423288908ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 117931197392ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 118331197392ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 118731197392ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 119666197393ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 120066197393ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 120611558532ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 126106088018ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 126506088018ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 126906088018ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 127724737063ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 128124737063ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 128989923600ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 129389923600ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 129789923600ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 130382455599ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 130782455599ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 131193225717ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 131717455601ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 132117455601ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 133052455604ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 133452455604ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 133852455604ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 134424029384ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 134824029384ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 135224029384ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 136159029388ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 136559029388ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 137136858682ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 137536858682ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 137936858682ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 138553746636ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 138953746636ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 139740105509ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 140140105509ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 140540105509ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 141198081829ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 141598081829ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 141944029063ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 142726996996ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 143126876996ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 144061876999ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 144461876999ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 145396877us, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 145796877us, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 146288830922ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 146731877003ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 147131877003ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 147531877003ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 148268153960ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 148668153960ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 149378990330ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 149778990330ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 150178990330ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 150578990330ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 151257100270ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 151657100270ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 152592100272ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 152992100272ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 153392100272ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 154207908858ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 154607908858ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 155292083823ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 155692083823ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 156159788579ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 156627083825ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 157027083825ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 157572394068ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 157972394068ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 158372394068ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 158772394068ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 159372678289ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 159772678289ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 160707678290ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 161107678290ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 161714953122ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 163387019124ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 163787019124ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 164453373805ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 164853373805ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 165253373805ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 166288373808ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 166588373808ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 167523373809ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 167923373809ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 168568990392ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 168968990392ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 169368990392ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 169906275486ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 170306275486ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 170706275486ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 171588058126ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 171988058126ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 172923058127ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 173323058127ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 173723058127ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 174362481783ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 174762481783ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 175162481783ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 176097481785ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 176497481785ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 176897481785ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 177530894462ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 177930894462ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 178330894462ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 179046667623ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 179446667623ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 180340731370ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 180740731370ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 181659276928ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 182059276928ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 182459276928ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 183353081732ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 183753081732ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 184153081732ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 184887662594ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 185287662594ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 186219762598ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 186619762598ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 187213959387ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 187613959387ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 188153538745ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 188553538745ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 188953538745ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 189500108983ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 189900108983ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 190300108983ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 191224396601ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 191624396601ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 192024396601ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 192645659410ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 193045659410ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 193445659410ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 194329221238ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 194729221238ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 195420583323ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 195820583323ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 196220583323ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 196620583323ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 197208605883ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 197608605883ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 198284791080ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 198684791080ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 199084791080ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 199622137159ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 200022137159ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 200422137159ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 201161965308ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 201561965308ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 202015304754ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 202494065310ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 202894065310ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 203651746465ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 204051746465ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 204451746465ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 205275468640ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 205675468640ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 206213999831ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 206613999831ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 207013999831ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 207541513515ns, client: writer1, node: n3, set: k0}
+  - {at: 207946099833ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 208346099833ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 209278199836ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 209678199836ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 210078199836ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 210665070926ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 211065070926ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 211706153176ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 212106153176ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 212506153176ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 213274976843ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 213674976843ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 214607076845ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 215007076845ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 215939176848ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 216339176848ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 216739176848ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 217403817580ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 217803817580ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 218203817580ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 219135917582ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 219548728374ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 220068017584ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 220468017584ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 221317463177ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 221717463177ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 222199295925ns, client: writer2, node: n3, set: k0}
+  - {at: 222649563178ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 223049563178ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 223649671415ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 224049671415ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 224489365304ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 224981771417ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 225381771417ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 226313871418ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 226713871418ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 227496651251ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 227896651251ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 228625392944ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 229025392944ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 229425392944ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 229994648291ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 230462420564ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 230750801500ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 231617807731ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 232017807731ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 232417807731ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 233039729406ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 233439729406ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 233839729406ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 234581034928ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 234981034928ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 235598894670ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 235998894670ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 236398894670ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 237038705427ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 237438705427ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 238019166608ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 238419166608ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 238819166608ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 239676322969ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 240076322969ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 240476322969ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 241268808130ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 241668808130ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 242180206499ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 242600908131ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 243000908131ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 243933008132ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 244333008132ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 244733008132ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 250273037716ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 250673037716ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 251073037716ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 251949882679ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 252349882679ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 252749882679ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 253296888836ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 253696888836ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 254096888836ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 254755981289ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 255155981289ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 255596897698ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 256088081292ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 256634318243ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 257034318243ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 257434318243ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 257834318243ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 258391364457ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 258791364457ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 259224058413ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 259723464459ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 260123464459ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 260523464459ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 261455564460ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 261855564460ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 262706240447ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 263106240447ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 264038340450ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 264438340450ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 265286292112ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 265686292112ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 266086292112ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 266616017582ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 272368392124ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 272768392124ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 273463455076ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 273863455076ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 274717772986ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 275117772986ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 275862028472ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 276262028472ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 276662028472ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 277164256454ns, client: writer2, node: n3, set: k0}
+  - {at: 277594128475ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 277994128475ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 278926228478ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 279326228478ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 279905985017ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 280305985017ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 280705985017ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 281105985017ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 281752478236ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 282152478236ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 282727800804ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 283127800804ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 283930689743ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 284330689743ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 285262789745ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 285662789745ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 286067779103ns, client: writer1, node: n3, set: k0, size: 200}
+  - {at: 286594889748ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 286994889748ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 287394889748ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 288141987364ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 288541987364ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 289118325967ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 289518325967ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 289918325967ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 290318325967ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 290881488255ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 291281488255ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 292136331639ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 292536331639ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 293244897952ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 293644897952ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 294044897952ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 294587335359ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 294987335359ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 295387335359ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 296023417758ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 296423417758ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 296823417758ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 297493791378ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 297893791378ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 298764638379ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 299164638379ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 299578514827ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 300096738382ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 300496738382ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 301422961700ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 301822961700ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 302275617580ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 302755061702ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 303155061702ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 303763972348ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 304191950584ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 304967635816ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 305367635816ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 305767635816ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 306167635816ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 306747036905ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 307147036905ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 308079136906ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 308479136906ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 308879136906ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 309556889618ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 309956889618ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 310356889618ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 311288989620ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 311688989620ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 312088989620ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 312715236840ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 313115236840ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 313515236840ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 314285792100ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 314685792100ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 315617892104ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 316017892104ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 316525802243ns, client: writer1, node: n3, set: k0, size: 200}
+  - {at: 316949992106ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 317349992106ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 317749992106ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 318656700310ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 319056700310ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 319988800312ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 320388800312ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 320788800312ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 321485123382ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 321885123382ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 322285123382ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 323217223383ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 332712223421ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 333121343441ns, client: writer2, node: n3, set: k0, size: 200}
+  - {at: 333644323422ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 334044323422ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 334812048224ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 335212048224ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 336144148225ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 336544148225ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 337336363341ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 337736363341ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 338136363341ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 338735125651ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 339135125651ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 339608561352ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 340067225653ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 340467225653ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 341399325655ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 341799325655ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 342230364363ns, client: writer2, node: n3, set: k0}
+  - {at: 342731425656ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 343131425656ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 343531425656ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 344226250369ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 344626250369ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 345558350370ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 345958350370ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 346672114136ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 347072114136ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 348004214138ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 348404214138ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 348804214138ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 349344111963ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 349744111963ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 350144111963ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 350722431174ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 351122431174ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 352054531176ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 352454531176ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 353064741011ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 353464741011ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 353864741011ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 354591173088ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 354991173088ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 355391173088ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 356041320589ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 356441320589ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 357208580737ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 357608580737ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 358008580737ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 358647932587ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 359047932587ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 359726974714ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 360126974714ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 360627804931ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 361027804931ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 361427804931ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 362359904932ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 362759904932ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 363595453567ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 363995453567ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 364395453567ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 365027009854ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 365427009854ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 365967417340ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 366461592879ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 367302417342ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 367702417342ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 368117520326ns, client: writer1, node: n3, set: k0}
+  - {at: 368634517344ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 369034517344ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 369434517344ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 370307316178ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 370707316178ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 371257613862ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 371657613862ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 372057613862ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 372724541944ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 373124541944ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 374056641946ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 374456641946ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 374966601708ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 375388741947ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 375788741947ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 376188741947ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 376819868434ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 377219868434ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 377963711174ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 378363711174ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 379295811175ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 379695811175ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 380438019489ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 380838019489ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 381752067968ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 382152067968ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 382552067968ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 383484167969ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 383884167969ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 384284167969ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 385038950380ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 385438950380ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 386171518141ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 386571518141ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 386971518141ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 387595488631ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 387995488631ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 388395488631ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 389194555961ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 389594555961ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 390444587801ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 390844587801ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 391244587801ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 391941889106ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 392341889106ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 392912809262ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 393312809262ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 393712809262ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 394520508770ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 394920508770ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 395786829706ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 396186829706ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 396586829706ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 397207045762ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 397607045762ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 398007045762ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 398939145763ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 399339145763ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 400119742729ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 400519742729ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 401108842599ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 401556114252ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 401908065947ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 402761059591ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 403161059591ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 403851499572ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 404251499572ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 404651499572ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 405550577385ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 405950577385ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 406882677387ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 407282677387ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 408202471761ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 408602471761ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 409002471761ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 409578888530ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 409978888530ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 410378888530ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 411310988532ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 411710988532ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 412217647173ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 412643088534ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 413043088534ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 413443088534ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 414027319829ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 414427319829ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 415217272376ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 415617272376ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 416549372377ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 416949372377ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 417494539904ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 417894539904ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 418294539904ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 419226639905ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 419626639905ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 420026639905ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 420958739906ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 421358739906ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 422278095455ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 422678095455ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 423078095455ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 423616222819ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 424016222819ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 424416222819ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 425330289645ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 425730289645ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 426662389646ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 427062389646ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 427994489647ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 428394489647ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 429326589649ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 429726589649ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 430266835591ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 430666835591ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 431111930890ns, client: writer1, node: n3, set: k0}
+  - {at: 431598935593ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 431998935593ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 432480320679ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 432880320679ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 433283417337ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 433812420681ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 434212420681ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 434762003370ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 435366970573ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 435562003370ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 435962003370ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 436817555715ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 437217555715ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 437983799225ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 438383799225ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 438783799225ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 439183799225ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 439583799225ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 439983799225ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 440383799225ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 440783799225ns, client: writer2, node: n3, set: k0, size: 10645}
+  - {at: 441183799225ns, client: writer1, node: n3, set: k0, size: 10645}
+  - {at: 441583799225ns, client: writer1, node: n3, set: k0, size: 10645}
+faults:
+  - {at: 4008298157ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 5343298159ns, kind: disk_wipe, nodes: n3, for: 135000004ns}
+  - {at: 6678298163ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 7932080651ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 9378197692ns, kind: disk_wipe, nodes: n3, for: 135000003ns}
+  - {at: 10713197695ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 12048546288ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 13383546290ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 15009812285ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 16113101683ns, kind: disk_wipe, nodes: n3, for: 50us}
+  - {at: 16187567205ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 17122567206ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 18457567207ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 19792567208ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 20756739057ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 22091739059ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 22629840375ns, kind: disk_wipe, nodes: n3, for: 135000003ns}
+  - {at: 23964840378ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 25299840379ns, kind: disk_wipe, nodes: n3, for: 135000004ns}
+  - {at: 27019465627ns, kind: disk_wipe, nodes: n3, for: 135000003ns}
+  - {at: 28521459532ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 29856459534ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 31191459536ns, kind: disk_wipe, nodes: n3, for: 135000003ns}
+  - {at: 32708259234ns, kind: disk_wipe, nodes: n3, for: 135000003ns}
+  - {at: 33984892868ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 35319892869ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 36964653572ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 38299653573ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 39323618656ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 40658618658ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 41965257427ns, kind: disk_wipe, nodes: n3, for: 135000004ns}
+  - {at: 42900257431ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 44243005260ns, kind: disk_wipe, nodes: n3, for: 135000003ns}
+  - {at: 45536420264ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 46871420266ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 47883332941ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 49218332942ns, kind: disk_wipe, nodes: n3, for: 135000005ns}
+  - {at: 50358548169ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 51868724061ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 53203724063ns, kind: disk_wipe, nodes: n3, for: 135000003ns}
+  - {at: 54798761710ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 56423530190ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 57758530191ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 59493530193ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 60649144571ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 61984144573ns, kind: disk_wipe, nodes: n3, for: 135000003ns}
+  - {at: 63319144576ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 64654144578ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 65748914374ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 67083914376ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 68099013499ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 69434013501ns, kind: disk_wipe, nodes: n3, for: 135000003ns}
+  - {at: 70592043854ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 71927043855ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 73285609475ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 74628330142ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 75963330144ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 76842199551ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 101338049167ns, kind: disk_wipe, nodes: n3, for: 50us}
+  - {at: 102138099167ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 102673099168ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 103643345749ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 104978345751ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 106313345753ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 107431760623ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 108369364984ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 109304364985ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 109839364986ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 110374364987ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 110909364988ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 111444364989ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 113035102506ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 113907589968ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 114618135865ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 115153135867ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 115688135868ns, kind: disk_wipe, nodes: n3, for: 24ms}
+  - {at: 116112135868ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 117448265556ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 119131197392ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 120466197393ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 121011558532ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 121546558533ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 122081558534ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 122616558535ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 127189737062ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 128524737063ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 129884788823ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 131182455599ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 132517455601ns, kind: disk_wipe, nodes: n3, for: 135000003ns}
+  - {at: 133930100849ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 135624029384ns, kind: disk_wipe, nodes: n3, for: 135000004ns}
+  - {at: 136959029388ns, kind: disk_wipe, nodes: n3, for: 135000003ns}
+  - {at: 138018746633ns, kind: disk_wipe, nodes: n3, for: 135000003ns}
+  - {at: 139353746636ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 140892536275ns, kind: disk_wipe, nodes: n3, for: 135000005ns}
+  - {at: 142191996992ns, kind: disk_wipe, nodes: n3, for: 135000004ns}
+  - {at: 143526876996ns, kind: disk_wipe, nodes: n3, for: 135000003ns}
+  - {at: 144861876999ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 146196877us, kind: disk_wipe, nodes: n3, for: 135000003ns}
+  - {at: 147733153959ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 149068153960ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 150722100267ns, kind: disk_wipe, nodes: n3, for: 135000003ns}
+  - {at: 152057100270ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 153672908855ns, kind: disk_wipe, nodes: n3, for: 135000003ns}
+  - {at: 154757083819ns, kind: disk_wipe, nodes: n3, for: 135000004ns}
+  - {at: 156092083823ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 157427083825ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 158837678287ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 160172678289ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 161507678290ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 162852019122ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 164187019124ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 165653373805ns, kind: disk_wipe, nodes: n3, for: 135000003ns}
+  - {at: 166988373808ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 168323373809ns, kind: disk_wipe, nodes: n3, for: 135000003ns}
+  - {at: 169768990392ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 171106275486ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 172388058126ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 173968654302ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 175562481783ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 176995894460ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 178511667620ns, kind: disk_wipe, nodes: n3, for: 135000003ns}
+  - {at: 179805731368ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 181137831370ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 182818081730ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 184352662591ns, kind: disk_wipe, nodes: n3, for: 135000003ns}
+  - {at: 185684762594ns, kind: disk_wipe, nodes: n3, for: 135000004ns}
+  - {at: 187016862598ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 188011059387ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 189350638745ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 190697208983ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 192240343147ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 193794221236ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 195126321238ns, kind: disk_wipe, nodes: n3, for: 135000003ns}
+  - {at: 196673605880ns, kind: disk_wipe, nodes: n3, for: 135000003ns}
+  - {at: 198005705883ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 199481891080ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 200626965305ns, kind: disk_wipe, nodes: n3, for: 135000003ns}
+  - {at: 201959065308ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 203116746464ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 204740468638ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 206072568640ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 207411099831ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 208743199833ns, kind: disk_wipe, nodes: n3, for: 135000003ns}
+  - {at: 210259739572ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 211171309119ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 212739976840ns, kind: disk_wipe, nodes: n3, for: 135000003ns}
+  - {at: 215404176845ns, kind: disk_wipe, nodes: n3, for: 135000003ns}
+  - {at: 216875698121ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 218600917580ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 219533017582ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 220782463175ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 222114563177ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 223114671414ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 224446771415ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 225778871417ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 226961651247ns, kind: disk_wipe, nodes: n3, for: 135000004ns}
+  - {at: 228293751251ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 229822492944ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 231147901500ns, kind: disk_wipe, nodes: n3, for: 135000003ns}
+  - {at: 232529095404ns, kind: disk_wipe, nodes: n3, for: 135000003ns}
+  - {at: 234046034926ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 235378134928ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 236795994670ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 237581460539ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 239141322968ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 240743893927ns, kind: disk_wipe, nodes: n3, for: 135000003ns}
+  - {at: 242065908130ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 243398008131ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 244773458455ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 245308458457ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 245843458458ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 246378458459ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 246913458460ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 251414882677ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 252983074530ns, kind: disk_wipe, nodes: n3, for: 135000003ns}
+  - {at: 254220981287ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 255553081289ns, kind: disk_wipe, nodes: n3, for: 135000003ns}
+  - {at: 256485181292ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 257856364455ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 259188464457ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 260920564459ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 262252664460ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 263503340447ns, kind: disk_wipe, nodes: n3, for: 135000003ns}
+  - {at: 264835440450ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 266483392112ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 270228392120ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 270763392121ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 271298392122ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 271833392123ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 272928455075ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 274260555076ns, kind: disk_wipe, nodes: n3, for: 135000003ns}
+  - {at: 275514872986ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 277059128472ns, kind: disk_wipe, nodes: n3, for: 135000003ns}
+  - {at: 278391228475ns, kind: disk_wipe, nodes: n3, for: 135000003ns}
+  - {at: 279723328478ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 281217478235ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 282192800803ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 283395689740ns, kind: disk_wipe, nodes: n3, for: 135000003ns}
+  - {at: 284727789743ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 286059889745ns, kind: disk_wipe, nodes: n3, for: 135000003ns}
+  - {at: 287606987362ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 288939087364ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 290346488253ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 291601331637ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 292933431639ns, kind: disk_wipe, nodes: n3, for: 135000004ns}
+  - {at: 294389759590ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 295784435359ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 296958791376ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 298229638376ns, kind: disk_wipe, nodes: n3, for: 135000003ns}
+  - {at: 299561738379ns, kind: disk_wipe, nodes: n3, for: 135000003ns}
+  - {at: 300893838382ns, kind: disk_wipe, nodes: n3, for: 135000003ns}
+  - {at: 302220061700ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 302475061702ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 303552161702ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 304563972348ns, kind: disk_wipe, nodes: n3, for: 135000003ns}
+  - {at: 306212036903ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 307544136905ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 309078996966ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 310753989618ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 312247764002ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 313750792095ns, kind: disk_wipe, nodes: n3, for: 135000005ns}
+  - {at: 315082892100ns, kind: disk_wipe, nodes: n3, for: 135000004ns}
+  - {at: 316414992104ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 318121700308ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 319453800310ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 321003272198ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 322682223382ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 333109323421ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 334277048221ns, kind: disk_wipe, nodes: n3, for: 135000003ns}
+  - {at: 335609148224ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 336941248225ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 338503016702ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 339532225651ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 340864325653ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 342196425655ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 343691250367ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 345023350369ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 346137114135ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 347469214136ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 348809111962ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 350187431173ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 351519531174ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 352851631176ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 354261841011ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 355506320586ns, kind: disk_wipe, nodes: n3, for: 135000003ns}
+  - {at: 356838420589ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 358178394403ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 359191974712ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 360474056368ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 361824904931ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 363157004932ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 364739658606ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 365822431767ns, kind: disk_wipe, nodes: n3, for: 135000003ns}
+  - {at: 366767417340ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 368099517342ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 369772316176ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 371104416178ns, kind: disk_wipe, nodes: n3, for: 135000003ns}
+  - {at: 372189541941ns, kind: disk_wipe, nodes: n3, for: 135000003ns}
+  - {at: 373521641944ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 374853741946ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 376284868432ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 377428711171ns, kind: disk_wipe, nodes: n3, for: 135000003ns}
+  - {at: 378760811174ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 379903019488ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 381235119489ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 382949167968ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 384503950378ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 385836050380ns, kind: disk_wipe, nodes: n3, for: 135000003ns}
+  - {at: 387368618141ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 388659555959ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 389991655961ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 391406889105ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 392739048106ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 393985508768ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 395317608770ns, kind: disk_wipe, nodes: n3, for: 135000003ns}
+  - {at: 396827148742ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 398404145762ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 399584742726ns, kind: disk_wipe, nodes: n3, for: 135000003ns}
+  - {at: 400916842729ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 402305165947ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 403558159591ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 405015577383ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 406347677385ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 407679777387ns, kind: disk_wipe, nodes: n3, for: 135000003ns}
+  - {at: 409135934756ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 410775988530ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 412108088532ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 413492319828ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 414824419829ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 416014372376ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 417346472377ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 418691639904ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 420423739905ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 421755839906ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 423475195455ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 424795289643ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 426127389645ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 427459489646ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 428791589647ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 430123689649ns, kind: disk_wipe, nodes: n3, for: 135000003ns}
+  - {at: 431063935591ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 432286875406ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 433277420679ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+  - {at: 434609520681ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 436282555714ns, kind: disk_wipe, nodes: n3, for: 135000001ns}
+  - {at: 437614655715ns, kind: disk_wipe, nodes: n3, for: 135000002ns}
+expect: {figures: [{figure: writes_refused, at_most: 0}], activity: off}
+disk:
+  write_latency: {low: 2400ns}
+  read_latency: {low: 100us}
+  sync_latency: {low: 20ms}
+  unsynced: lost
+network: {link: {latency: {low: 126us}}}
+reaches:
+  - {figure: writes, at_least: 468}
+  - {figure: flushes, at_least: 1}
+  - {figure: restarts, at_least: 307}

@@ -1,0 +1,20 @@
+# Fails, and is not mended yet. A partition parts n2 and n3 before they have met, and n3 refuses the
+# context that n2 gave. Nothing is lost. The oracle excuses this only for newcomers and on bad
+# links: either it must excuse founders too, or n3 must not take clients so early.
+name: context_before_nodes_meet
+duration: 128ms
+cluster: {nodes: 3, keyspace: {n: 3, r: 2, w: 2}, request_timeout: 200ms}
+clients:
+  - {name: client, count: 1, context: last}
+operations:
+  - {at: 100ms, client: client1, node: n2, delete: k3}
+  - {at: 100ms, client: client1, node: n3, put: k3}
+faults:
+  - {at: 1ms, kind: partition, for: 127ms, groups: [n2, n3]}
+expect: {activity: off}
+disk: {read_latency: {low: 100us}}
+network: {link: {latency: {low: 300us}}}
+reaches:
+  - {figure: writes, at_least: 1}
+  - {figure: hints_stored, at_least: 1}
+seed_offset: 31
