@@ -109,7 +109,9 @@ enum liberty {
     LIBERTY_CIRCUMSTANCES, /* not with a limit of a figure, which was made for one scenario */
     LIBERTY_SLOWNESS,      /* not there, nor where replicas must converge in time */
     LIBERTY_BURDEN,        /* not there, nor where requests must be answered in time */
-    LIBERTY_PLACES, /* not there, nor where the scenario itself asks for the oracle: it may know through which nodes its clients go */
+    /* Not there, nor where the scenario itself asks for the oracle: it may know through which
+     * nodes its clients go. */
+    LIBERTY_PLACES,
 };
 bool shrink_may(const struct shrinking *shrinking, enum liberty liberty);
 

@@ -180,7 +180,9 @@ class Commands(unittest.TestCase):
         self.run_sim("run", "long.yaml")
 
     def test_a_file_without_end_is_refused(self):
-        self.assertIn("larger than 128MiB", self.run_sim("run", "/dev/zero", code=2))
+        done = subprocess.run([SIM, "run", "/dev/zero"], capture_output=True, text=True)
+        self.assertEqual(done.returncode, 2)
+        self.assertIn("larger than 128MiB", done.stderr)
 
     def test_a_case_fails_without_being_told_the_seed(self):
         self.write("rare.yaml", RARE)
