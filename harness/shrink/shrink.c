@@ -13,7 +13,7 @@ static struct run_size size_of(const struct tree *tree, const struct outcome *ou
     const struct tree *clients = tree_find(tree, "clients");
     struct run_size size = {.operations = tree_count(tree, "operations"),
                             .faults = tree_count(tree, "faults"),
-                            .nodes = tree_number(tree, "cluster.nodes", 3),
+                            .nodes = shrink_node_count(tree),
                             .deliveries = outcome->result.events};
     for (uint32_t i = 0; clients != NULL && i < clients->count; i++)
         size.clients += tree_number(clients->children[i], "count", 1);

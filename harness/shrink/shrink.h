@@ -144,6 +144,7 @@ void shrink_prolong_latency(struct tree *tree, enum latency which, uint64_t part
 
 /* False: there are none (shrink_clients.c). */
 bool shrink_drop_idle_clients(struct tree *tree);
+uint32_t shrink_node_count(const struct tree *tree);
 /* `gone` counts from 0. What names this node alone goes too (shrink_nodes.c). */
 void shrink_drop_node(struct tree *tree, uint32_t gone);
 

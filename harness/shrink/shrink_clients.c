@@ -5,16 +5,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-static bool is_used(const struct tree *tree, const char *client) {
-    const struct tree *operations = tree_find(tree, "operations");
-    for (uint32_t i = 0; operations != NULL && i < operations->count; i++) {
-        const char *name = tree_text(operations->children[i], "client");
-        if (name != NULL && strcmp(name, client) == 0)
-            return true;
-    }
-    return false;
-}
-
 /* Those that do nothing. A group without a client goes as a whole. */
 bool shrink_drop_idle_clients(struct tree *tree) {
     struct tree *clients = tree_find(tree, "clients");
@@ -28,7 +18,8 @@ bool shrink_drop_idle_clients(struct tree *tree) {
         for (uint32_t j = 1; j <= count; j++) {
             char client[2 * SCENARIO_NAME_MAX];
             snprintf(client, sizeof client, "%s%u", name, j);
-            renaming_add(renaming, name, j, is_used(tree, client) ? ++kept : 0);
+            renaming_add(renaming, name, j,
+                         tree_has_entry(tree, "operations", "client", client) ? ++kept : 0);
         }
         renaming_end(renaming, tree);
         char text[16];

@@ -31,7 +31,7 @@ enum { ALL_VALUES_BYTES_MAX = 8 << 20 };
 /* A few operations fill nothing that is larger. */
 enum { STORE_BYTES_MAX = 16 << 10 };
 
-/* So large a block holds one entry, and a smaller one cannot hold less. */
+/* A block of this size holds one entry, so a smaller one would change nothing. */
 enum { BLOCK_BYTES_MIN = 32 };
 
 static uint64_t size_under(const struct tree *tree, const char *path, uint64_t otherwise) {

@@ -111,8 +111,12 @@ static void move_keys(struct move *move, const struct tree *operations) {
     free(move->taken);
 }
 
+uint32_t shrink_node_count(const struct tree *tree) {
+    return (uint32_t)tree_number(tree, "cluster.nodes", 3);
+}
+
 void shrink_drop_node(struct tree *tree, uint32_t gone) {
-    uint32_t count = (uint32_t)tree_number(tree, "cluster.nodes", 3);
+    uint32_t count = shrink_node_count(tree);
     uint64_t founders = tree_number(tree, "cluster.founders", 0);
     struct renaming *renaming = renaming_new();
     for (uint32_t i = 0; i < count; i++)

@@ -6,8 +6,9 @@
  *                           ^                                                      |
  *                           +------------------- it fails, and is no larger -------+
  *
- * The foothold may fail by mere luck, and may wander at one size. So it gets to places from which
- * an entry can go. It becomes the case only when shrink_try() keeps it.
+ * The foothold is the last trial that failed and was no larger than the one before. It may fail by
+ * mere luck. A step to another one of the same size often lets an entry go later. Now and then the
+ * search offers the foothold to shrink_try(), which decides whether it becomes the case.
  */
 #include "harness/shrink/guess.h"
 #include "harness/shrink/timeline.h"
@@ -124,8 +125,8 @@ static void try_offer(struct search *search, struct tree *offer, bool is_smaller
     }
 }
 
-/* An offer has all the time to converge that it asks for. Where that makes a difference, the search
- * has followed what was only slow. It begins anew, with more patience. */
+/* An offer is run with the whole of converge_within. When an impatient search has its offer
+ * refused, the replicas may only have been slow. Then it returns to the case, and waits longer. */
 static void make_offer(struct search *search) {
     struct shrinking *shrinking = search->shrinking;
     uint64_t patience = shrinking->patience;
@@ -175,7 +176,7 @@ static struct tree *draw_trial(struct search *search, const struct way *way) {
     return variation.tree;
 }
 
-/* At one size it must not wander to where trials are slow. */
+/* A trial of the same size counts only when it is not much slower than the foothold. */
 static bool is_progress(struct search *search, struct tree *tree, struct outcome *outcome) {
     uint32_t entries = entry_count(tree);
     return entries <= search->entries && shrink_shows_failure(search->shrinking, tree, outcome) &&
@@ -215,7 +216,8 @@ static bool is_open(const struct search *search, const struct way *way) {
     return operations <= way->most && (way->guess == guess_all || operations > way->above);
 }
 
-/* The one that has had least time. One that is closed saves none up. */
+/* Chooses the open way that has had least time. Closed ways are counted as if they had had as much,
+ * or one that opens late would take all the time. */
 static uint32_t choose_way(struct search *search) {
     uint32_t best = WAY_COUNT - 1;
     for (uint32_t way = WAY_COUNT; way-- > 0;) {
@@ -229,8 +231,8 @@ static uint32_t choose_way(struct search *search) {
     return best;
 }
 
-/* A way that has gained much is likely to gain again. So the others wait: after a gain of a quarter
- * for half as long as that took. */
+/* A way that has taken many entries away is likely to do so again, so it gets more time. When a
+ * quarter of them went, it gets half of the time since the gain before. */
 static void take_step(struct search *search) {
     uint32_t way = choose_way(search), entries = search->entries;
     uint64_t begun = search->shrinking->cpu_nanoseconds, gained_at = search->gained_at;

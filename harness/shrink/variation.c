@@ -16,7 +16,7 @@ uint32_t variation_draw(const struct variation *variation, uint32_t choices) {
 
 /* --- names ------------------------------------------------------------------------------------ */
 
-/* The number with which the name of a client or key ends, and the stem before it. */
+/* The name of a client or key is a stem and a number: "writer" and 2. */
 static size_t stem_size(const char *name) {
     size_t size = strlen(name);
     while (size > 0 && isdigit((unsigned char)name[size - 1]))
@@ -45,10 +45,6 @@ static struct tree *group_of(const struct tree *tree, const struct tree *operati
     CHECK_UNREACHABLE("each client has a group");
 }
 
-static uint32_t node_count(const struct tree *tree) {
-    return (uint32_t)tree_number(tree, "cluster.nodes", 3);
-}
-
 /* --- operations ------------------------------------------------------------------------------- */
 
 static struct tree *draw_from(const struct variation *variation, const struct tree *list) {
@@ -67,7 +63,7 @@ static void set_node(struct tree *operation, uint32_t number) {
 
 static void change_node(const struct variation *variation, struct tree *operation) {
     if (shrink_may(variation->shrinking, LIBERTY_PLACES))
-        set_node(operation, 1 + variation_draw(variation, node_count(variation->tree)));
+        set_node(operation, 1 + variation_draw(variation, shrink_node_count(variation->tree)));
 }
 
 /* A client does one thing at a time. A further one lets operations overlap. */
@@ -101,7 +97,7 @@ static void change_size(const struct variation *variation, struct tree *operatio
         tree_set_number(operation, "size", least + variation_draw(variation, least));
 }
 
-/* Only what its group did in the first run: other operations may be promised less. */
+/* The new action is one that its group used in the first run. Oracles may expect no others. */
 static void change_action(const struct variation *variation, struct tree *operation) {
     if (variation->models->count == 0)
         return;
@@ -173,32 +169,23 @@ static void crowd_together(const struct variation *variation) {
 static void change_victim(const struct variation *variation) {
     if (tree_count(variation->tree, "faults") == 0)
         return;
-    uint32_t one = 1 + variation_draw(variation, node_count(variation->tree));
-    uint32_t other = 1 + variation_draw(variation, node_count(variation->tree));
+    uint32_t one = 1 + variation_draw(variation, shrink_node_count(variation->tree));
+    uint32_t other = 1 + variation_draw(variation, shrink_node_count(variation->tree));
     struct renaming *renaming = renaming_new();
     renaming_add(renaming, "n", one, other);
     renaming_add(renaming, "n", other, one);
     renaming_end_in_entry(renaming, draw_from(variation, tree_find(variation->tree, "faults")));
 }
 
-static bool is_hit(const struct tree *tree, const char *node) {
-    const struct tree *faults = tree_find(tree, "faults");
-    for (uint32_t i = 0; faults != NULL && i < faults->count; i++) {
-        const char *nodes = tree_text(faults->children[i], "nodes");
-        if (nodes != NULL && strcmp(nodes, node) == 0)
-            return true;
-    }
-    return false;
-}
-
 /* One that no fault is meant for. Its operations go through the next one. */
 static void drop_node(const struct variation *variation) {
-    uint32_t count = node_count(variation->tree), gone = 1 + variation_draw(variation, count);
+    uint32_t count = shrink_node_count(variation->tree),
+             gone = 1 + variation_draw(variation, count);
     char name[16];
     snprintf(name, sizeof name, "n%u", gone);
     if (!shrink_may(variation->shrinking, LIBERTY_PLACES) ||
         count <= tree_number(variation->tree, "cluster.keyspace.n", 1) ||
-        is_hit(variation->tree, name))
+        tree_has_entry(variation->tree, "faults", "nodes", name))
         return;
     for (uint32_t i = 0; i < tree_count(variation->tree, "operations"); i++) {
         const char *node = tree_text(entry_at(variation->tree, i), "node");
@@ -249,7 +236,7 @@ void variation_apply(const struct variation *variation) {
     static const struct {
         void (*apply)(const struct variation *);
         uint32_t weight;
-        bool is_mild; /* it is tried on a limit of a figure, too, that no other build vouches for */
+        bool is_mild; /* it needs no LIBERTY_CIRCUMSTANCES */
     } KINDS[] = {
         {variation_move_entry, 4, true},
         {variation_move_operations, 2, true},
@@ -282,7 +269,7 @@ void variation_crop(const struct variation *variation) {
     if (variation_draw(variation, 4) > 0)
         variation_drop_idle_time(variation);
     if (variation_draw(variation, 2) == 0) {
-        for (uint32_t i = variation_draw(variation, node_count(variation->tree)); i > 0; i--)
+        for (uint32_t i = variation_draw(variation, shrink_node_count(variation->tree)); i > 0; i--)
             drop_node(variation);
     }
 }

@@ -134,6 +134,16 @@ uint32_t tree_count(const struct tree *tree, const char *path) {
     return found == NULL ? 0 : found->count;
 }
 
+bool tree_has_entry(const struct tree *tree, const char *path, const char *key, const char *text) {
+    const struct tree *list = tree_find(tree, path);
+    for (uint32_t i = 0; list != NULL && i < list->count; i++) {
+        const char *found = tree_text(list->children[i], key);
+        if (found != NULL && strcmp(found, text) == 0)
+            return true;
+    }
+    return false;
+}
+
 void tree_rename(struct tree *tree, const char *key) {
     char *before = tree->key;
     tree->key = copy_text(key);

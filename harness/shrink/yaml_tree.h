@@ -43,6 +43,8 @@ struct tree *tree_find(const struct tree *tree, const char *path);
 const char *tree_text(const struct tree *tree, const char *path);
 /* How many entries or keys are under a key; 0 when it is missing. */
 uint32_t tree_count(const struct tree *tree, const char *path);
+/* Whether an entry of the list under `path` has this text under this key. */
+bool tree_has_entry(const struct tree *tree, const char *path, const char *key, const char *text);
 /* Gives a value of a mapping another key. */
 void tree_rename(struct tree *tree, const char *key);
 /* In the place of what was there; a null text removes it. */
