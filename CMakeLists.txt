@@ -1,24 +1,35 @@
 # Dunlin: one library per floor of the engine, the simulator and its harness, the server, the tests.
 cmake_minimum_required(VERSION 3.25)
-project(dunlin VERSION 0.1.0 LANGUAGES C)
+project(dunlin VERSION 0.3.0 LANGUAGES C)
 
 set(CMAKE_C_STANDARD 17)
 set(CMAKE_C_STANDARD_REQUIRED ON)
 set(CMAKE_C_EXTENSIONS OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
-if(NOT CMAKE_BUILD_TYPE)
+if(PROJECT_IS_TOP_LEVEL AND NOT CMAKE_BUILD_TYPE)
     set(CMAKE_BUILD_TYPE Release)
 endif()
-set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
+set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/bin)
 
+find_package(PkgConfig REQUIRED)
+if(PROJECT_IS_TOP_LEVEL)
+    pkg_check_modules(CMOCKA QUIET cmocka)
+endif()
+
+# A project that includes this one gets the library alone, and needs only its dependencies.
+include(CMakeDependentOption)
+option(DUNLIN_PROGRAMS "Build dunlin and dunlin-sim beside the library" ${PROJECT_IS_TOP_LEVEL})
+cmake_dependent_option(DUNLIN_TESTS "Build the tests and benchmarks (needs cmocka)"
+                       "${CMOCKA_FOUND}" DUNLIN_PROGRAMS OFF)
+option(DUNLIN_WERROR "Treat compiler warnings as errors" OFF)
 option(DUNLIN_SANITIZE "Build with the address and undefined-behaviour sanitizers" OFF)
 option(DUNLIN_SANITIZE_THREADS "Build with the thread sanitizer" OFF)
 option(DUNLIN_FUZZ "Build the libFuzzer targets (needs clang)" OFF)
 option(DUNLIN_WHOLE_PROGRAM "Optimize dunlin and dunlin-sim across files (gcc)" ON)
 option(DUNLIN_CHECK_EACH_STEP "An optimized simulator checks the rooms after each step too" OFF)
 
-add_compile_options(-Wall -Wextra -Wpedantic -Wswitch-enum -Wconversion -Wshadow -Werror
-                    -fno-strict-aliasing -ffp-contract=off)
+add_compile_options(-Wall -Wextra -Wpedantic -Wswitch-enum -Wconversion -Wshadow
+                    $<$<BOOL:${DUNLIN_WERROR}>:-Werror> -fno-strict-aliasing -ffp-contract=off)
 # gcc 12 drops a store that a later round of an outer loop still needs;
 # tests/base/dead_stores_test.c is a conforming program that shows it. Keeping all dead stores costs
 # nothing measurable.
@@ -36,22 +47,16 @@ if(DUNLIN_SANITIZE_THREADS)
 endif()
 # Both programs need a fifth less processor time with this, and half a minute to link. The objects
 # hold machine code as well, so that all other programs link as quickly as ever.
-if(DUNLIN_WHOLE_PROGRAM AND CMAKE_C_COMPILER_ID STREQUAL "GNU" AND
+if(DUNLIN_WHOLE_PROGRAM AND DUNLIN_PROGRAMS AND CMAKE_C_COMPILER_ID STREQUAL "GNU" AND
    CMAKE_BUILD_TYPE STREQUAL "Release")
     add_compile_options(-flto=auto -ffat-lto-objects)
     add_link_options($<IF:$<BOOL:$<TARGET_PROPERTY:WHOLE_PROGRAM>>,-flto=auto,-fno-lto>)
 endif()
-include_directories(${CMAKE_SOURCE_DIR})
+include_directories(${PROJECT_SOURCE_DIR})
 
-find_package(PkgConfig REQUIRED)
 pkg_check_modules(XXHASH REQUIRED IMPORTED_TARGET libxxhash)
 pkg_check_modules(LZ4 REQUIRED IMPORTED_TARGET liblz4)
 pkg_check_modules(ZSTD REQUIRED IMPORTED_TARGET libzstd)
-pkg_check_modules(CYAML REQUIRED IMPORTED_TARGET libcyaml)
-pkg_check_modules(YAML REQUIRED IMPORTED_TARGET yaml-0.1)
-pkg_check_modules(UV REQUIRED IMPORTED_TARGET libuv)
-pkg_check_modules(HIREDIS REQUIRED IMPORTED_TARGET hiredis)
-pkg_check_modules(CMOCKA REQUIRED IMPORTED_TARGET cmocka)
 
 # The engine's floors, lowest first; each may use only the floors before it (checked by
 # tests/purity).
@@ -67,6 +72,16 @@ file(GLOB_RECURSE STORE_SOURCES CONFIGURE_DEPENDS engine/store/*.c)
 add_library(dunlin_store STATIC ${STORE_SOURCES})
 target_link_libraries(dunlin_store PUBLIC dunlin_data PkgConfig::LZ4 PkgConfig::ZSTD)
 
+include(server/library/library.cmake)
+if(NOT DUNLIN_PROGRAMS)
+    return()
+endif()
+
+pkg_check_modules(CYAML REQUIRED IMPORTED_TARGET libcyaml)
+pkg_check_modules(YAML REQUIRED IMPORTED_TARGET yaml-0.1)
+pkg_check_modules(UV REQUIRED IMPORTED_TARGET libuv)
+pkg_check_modules(HIREDIS REQUIRED IMPORTED_TARGET hiredis)
+
 file(GLOB CLUSTER_SOURCES CONFIGURE_DEPENDS engine/cluster/*.c)
 add_library(dunlin_cluster STATIC ${CLUSTER_SOURCES})
 target_link_libraries(dunlin_cluster PUBLIC dunlin_data)
@@ -81,6 +96,11 @@ target_link_libraries(dunlin_world PUBLIC dunlin_node)
 
 add_subdirectory(harness)
 add_subdirectory(server)
-add_subdirectory(harness/bench)
-enable_testing()
-add_subdirectory(tests)
+include(server/packaging/install.cmake)
+
+if(DUNLIN_TESTS)
+    pkg_check_modules(CMOCKA REQUIRED IMPORTED_TARGET cmocka)
+    add_subdirectory(harness/bench)
+    enable_testing()
+    add_subdirectory(tests)
+endif()

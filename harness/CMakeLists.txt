@@ -3,7 +3,7 @@ foreach(room scenario faults judge clients run explain export shrink sweep comma
     file(GLOB sources CONFIGURE_DEPENDS ${room}/*.c)
     list(APPEND HARNESS_SOURCES ${sources})
 endforeach()
-file(GLOB REPORT_SOURCES CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/reports/*.c)
+file(GLOB REPORT_SOURCES CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/reports/*.c)
 # Pages and plots are texts of the program: people change them where they lie.
 set(TEXTS explain/page.html=PAGE_TEMPLATE ../reports/tradeoff.html=TRADEOFF_PAGE
     ../reports/plot.gnuplot=PLOT_BEGIN ../reports/latency.gnuplot=PLOT_LATENCY

@@ -1,13 +1,3 @@
-# A store on a real directory as a library, for programs that have no event loop.
-find_package(Threads REQUIRED)
-file(GLOB BLOCKING_STORE_SOURCES CONFIGURE_DEPENDS check_failed.c files/*.c memory/*.c library/*.c)
-add_library(dunlin_blocking_store STATIC ${BLOCKING_STORE_SOURCES})
-target_compile_definitions(dunlin_blocking_store PUBLIC _GNU_SOURCE)
-# The engine's archives come later on the linker's line and need these functions of this one.
-target_link_options(dunlin_blocking_store
-                    PUBLIC -Wl,-u,host_memory_allocate -Wl,-u,host_check_failed)
-target_link_libraries(dunlin_blocking_store PUBLIC dunlin_store Threads::Threads)
-
 # Files in YAML that people write: the daemon's configuration, and the scenarios of the harness.
 file(GLOB CONFIG_SOURCES CONFIGURE_DEPENDS yaml/*.c)
 add_library(dunlin_config STATIC ${CONFIG_SOURCES})
@@ -25,5 +15,3 @@ target_link_libraries(dunlin_server PUBLIC dunlin_config dunlin_node dunlin_bloc
 add_executable(dunlin main.c)
 target_link_libraries(dunlin PRIVATE dunlin_server)
 set_target_properties(dunlin PROPERTIES WHOLE_PROGRAM ON)
-
-include(library/library.cmake)

@@ -13,7 +13,7 @@ set(FLOOR_LIBRARY_server dunlin_server)
 # An object, not an archive: the floors that need it come after it on the linker's line. The engine
 # of a test is lent its memory as the daemon's is.
 add_library(dunlin_test_support OBJECT support/check_failed.c
-            ${CMAKE_SOURCE_DIR}/server/memory/host_memory.c)
+            ${PROJECT_SOURCE_DIR}/server/memory/host_memory.c)
 
 foreach(folder base data store cluster node sim harness reports server)
     file(GLOB_RECURSE tests CONFIGURE_DEPENDS ${folder}/*_test.c)
@@ -47,7 +47,7 @@ foreach(folder base data store cluster node sim harness reports server)
         target_link_libraries(${name} PRIVATE ${helper_library} ${FLOOR_LIBRARY_${folder}}
                               PkgConfig::CMOCKA dunlin_test_support)
         # ccache makes __FILE__ relative to this folder, and some tests find the sources by it.
-        add_test(NAME ${folder}/${name} COMMAND ${name} WORKING_DIRECTORY ${CMAKE_BINARY_DIR})
+        add_test(NAME ${folder}/${name} COMMAND ${name} WORKING_DIRECTORY ${PROJECT_BINARY_DIR})
     endforeach()
     add_custom_target(${folder}_tests)
     foreach(source ${tests})
@@ -72,8 +72,8 @@ target_compile_definitions(store_model_test
 
 # The daemon with system calls that fail when a test says so, and one whose name server and clock a
 # test sets.
-add_executable(dunlin_faulty ${CMAKE_SOURCE_DIR}/server/main.c server/support/faulty_files.c)
-add_executable(dunlin_other_host ${CMAKE_SOURCE_DIR}/server/main.c server/programs/other_host.c)
+add_executable(dunlin_faulty ${PROJECT_SOURCE_DIR}/server/main.c server/support/faulty_files.c)
+add_executable(dunlin_other_host ${PROJECT_SOURCE_DIR}/server/main.c server/programs/other_host.c)
 foreach(program dunlin_faulty dunlin_other_host)
     target_compile_definitions(${program} PRIVATE _GNU_SOURCE)
     target_link_libraries(${program} PRIVATE dunlin_server)
@@ -114,24 +114,24 @@ endif()
 
 # The engine's purity: what it includes, imports and keeps.
 add_test(NAME purity/check_includes
-         COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/purity/check_includes.sh ${CMAKE_SOURCE_DIR}
+         COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/purity/check_includes.sh ${PROJECT_SOURCE_DIR}
                  ${CMAKE_C_COMPILER})
 
 # What documents and comments name, and the width of lines.
 add_test(NAME purity/check_texts
-         COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/purity/check_texts.pl ${CMAKE_SOURCE_DIR})
+         COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/purity/check_texts.pl ${PROJECT_SOURCE_DIR})
 
 # The page of settings is as the rows have it.
 add_test(NAME docs/settings
          COMMAND sh -c "$<TARGET_FILE:dunlin> settings | diff - docs/settings.md ||
                         { echo 'run: dunlin settings >docs/settings.md'; exit 1; }"
-         WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
+         WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
 
 # The schema that editors have is as the rows have it, and agrees with the program.
 add_test(NAME harness/schema_test
          COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/harness/scenario/schema_test.py
                  $<TARGET_FILE:dunlin-sim>
-         WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
+         WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
 
 # The commands of dunlin-sim that only people call.
 add_test(NAME harness/sim_commands_test
@@ -155,7 +155,7 @@ endif()
 
 # The library as it is installed.
 add_test(NAME library/check_install
-         COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/library/check_install.sh ${CMAKE_BINARY_DIR}
+         COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/library/check_install.sh ${PROJECT_BINARY_DIR}
                  ${CMAKE_C_COMPILER})
 add_test(NAME library/check_exports
          COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/library/check_exports.sh

@@ -3,6 +3,17 @@
 #   cmake --install build/release --prefix /usr/local --component library
 include(GNUInstallDirs)
 
+# A store on a real directory as a library, for programs that have no event loop.
+find_package(Threads REQUIRED)
+file(GLOB BLOCKING_STORE_SOURCES CONFIGURE_DEPENDS server/check_failed.c server/files/*.c
+     server/memory/*.c server/library/*.c)
+add_library(dunlin_blocking_store STATIC ${BLOCKING_STORE_SOURCES})
+target_compile_definitions(dunlin_blocking_store PUBLIC _GNU_SOURCE)
+# The engine's archives come later on the linker's line and need these functions of this one.
+target_link_options(dunlin_blocking_store
+                    PUBLIC -Wl,-u,host_memory_allocate -Wl,-u,host_check_failed)
+target_link_libraries(dunlin_blocking_store PUBLIC dunlin_store Threads::Threads)
+
 # Compiled once, for the daemon too: with -fno-semantic-interposition the compiler inlines and calls
 # as it does in code for a program, so the daemon's machine code stays the same (but for a few
 # instructions in host_memory.c).
@@ -30,8 +41,8 @@ set_target_properties(dunlin_shared_library PROPERTIES VERSION ${PROJECT_VERSION
                       LINK_DEPENDS ${CMAKE_CURRENT_LIST_DIR}/exported.map)
 set(LIBRARIES dunlin_library dunlin_shared_library)
 set_target_properties(${LIBRARIES} PROPERTIES OUTPUT_NAME dunlin_store LINKER_LANGUAGE C
-                      ARCHIVE_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/library
-                      LIBRARY_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/library)
+                      ARCHIVE_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/library
+                      LIBRARY_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/library)
 
 install(TARGETS ${LIBRARIES} DESTINATION ${CMAKE_INSTALL_LIBDIR} COMPONENT library)
 # The headers keep their folders, because they include each other by them.
@@ -42,7 +53,7 @@ foreach(header server/library/blocking_store server/library/shared_store server/
         engine/base/arena engine/base/bytes engine/base/check engine/base/effect engine/base/event
         engine/base/file engine/base/setting engine/base/text engine/base/units)
     get_filename_component(folder ${header} DIRECTORY)
-    install(FILES ${CMAKE_SOURCE_DIR}/${header}.h DESTINATION ${HEADERS}/${folder}
+    install(FILES ${PROJECT_SOURCE_DIR}/${header}.h DESTINATION ${HEADERS}/${folder}
             COMPONENT library)
 endforeach()
 
