@@ -1,7 +1,8 @@
 # The harness's clients begin a million times too late: a run in which nobody asks for anything
 # keeps every promise.
 #
-# Made by hand. The bug is in the clients that draw their operations, so none is written out.
+# Written directly, not by shrink. The bug is in the clients that draw their operations, so none is
+# written out.
 name: harness_clients_never_begin
 duration: 1s
 cluster: {nodes: 1, keyspace: {n: 1}}

@@ -1,7 +1,7 @@
 # Of the leaves that differ only the first ones are compared.
 #
-# Made by hand. n2 misses 250 keys, and has time for two exchanges. Each begins with 32 leaves, so
-# the keys must be many, and are not written out.
+# Written directly, not by shrink. n2 misses 250 keys, and has time for two exchanges. Each begins
+# with 32 leaves, so the keys must be many, and are not written out.
 name: merkle_first_set_only
 duration: 2s
 converge_within: 25s

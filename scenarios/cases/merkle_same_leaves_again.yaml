@@ -1,7 +1,8 @@
 # An exchange asks for the same leaves again when their sums do not tell what differs.
 #
-# Made by hand. n2 has old versions of all keys of one tree. More must differ than 4,096 sums can
-# tell, which no setting changes, so the writes are not written out. 6,000 keys are too few.
+# Written directly, not by shrink. n2 has old versions of all keys of one tree. More must differ
+# than 4,096 sums can tell, which no setting changes, so the writes are not written out. 6,000 keys
+# are too few.
 name: merkle_same_leaves_again
 duration: 4s
 converge_within: 30s

@@ -1,9 +1,9 @@
 # A member that was removed goes without a word: who has yet to hear of the map still sends it
 # writes.
 #
-# Made by hand. n4 is near to all, and the others are far from each other: so the leaver hears of
-# its removal 40 ms before two of them. When that is depends on how long the move takes, so the
-# writes are steady and not written out.
+# Written directly, not by shrink. n4 is near to all, and the others are far from each other: so the
+# leaver hears of its removal 40 ms before two of them. When that is depends on how long the move
+# takes, so the writes are steady and not written out.
 name: moves_leaver_tells_nobody
 duration: 6s
 cluster:

@@ -1,8 +1,9 @@
 # A lookup that waits for a block forgets what others have told it, and has to see them all
 # together.
 #
-# Made by hand. Forty readers push each other's blocks out of the cache. The slowest must not take
-# twice as long as they need to. It takes a crowd, so the reads are not written out.
+# Written directly, not by shrink. Forty readers push each other's blocks out of the cache. The
+# slowest must not take twice as long as they need to. It takes a crowd, so the reads are not
+# written out.
 name: read_blocks_seen_together
 duration: 1800ms
 cluster: {nodes: 1, keyspace: {n: 1}, store: {cache: 4KiB, memtable: 128KiB, table: 128KiB}}

@@ -1,7 +1,7 @@
 # Whoever waits until a key is in the log waits for as long as somebody writes it.
 #
-# Made by hand. Each write comes before the last one is in the log, which takes 10 ms. The read may
-# wait for two of them, and not for the third.
+# Written directly, not by shrink. Each write comes before the last one is in the log, which takes
+# 10 ms. The read may wait for two of them, and not for the third.
 name: read_starved_by_writes
 duration: 1s
 cluster: {nodes: 1, keyspace: {n: 1}}

@@ -1,7 +1,8 @@
 # Requests wait behind what is sent to bring a node up to date.
 #
-# Made by hand. n3 gets 5 MiB back, and reads through it take less than 1 ms meanwhile. They are
-# steady and not written out, so that some come behind a repair whenever the repairs begin.
+# Written directly, not by shrink. n3 gets 5 MiB back, and reads through it take less than 1 ms
+# meanwhile. They are steady and not written out, so that some come behind a repair whenever the
+# repairs begin.
 name: repairs_before_requests
 duration: 1400ms
 cluster: {nodes: 3, limits: {repair_rate: 1MiB}}

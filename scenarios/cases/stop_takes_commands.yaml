@@ -1,7 +1,7 @@
 # A node that stops goes on taking commands: under load the stop does not end.
 #
-# Made by hand. n1 stops while a write waits for the disks. It must not begin the second write,
-# which comes on a connection that is open already.
+# Written directly, not by shrink. n1 stops while a write waits for the disks. It must not begin the
+# second write, which comes on a connection that is open already.
 name: stop_takes_commands
 duration: 2s
 cluster: {nodes: 3, store: {sync: always}}

@@ -1,7 +1,7 @@
 # A node that stops does not tell its peers: they go on sending, and the stop does not end.
 #
-# Made by hand. n2 owns k0, and stops while n1 gets a write of it. n1 must not be left in doubt. The
-# first write opens the connection.
+# Written directly, not by shrink. n2 owns k0, and stops while n1 gets a write of it. n1 must not be
+# left in doubt. The first write opens the connection.
 name: stop_without_farewell
 duration: 2s
 cluster: {nodes: 2, keyspace: {n: 1}, store: {sync: always}}
