@@ -35,9 +35,9 @@ target_link_libraries(dunlin_shared_library
 # dlclose() leaves the library in memory, because its signal handler stays installed.
 target_link_options(dunlin_shared_library PRIVATE -Wl,-z,nodelete
                     -Wl,--version-script=${CMAKE_CURRENT_LIST_DIR}/exported.map)
-# Until version 1.0, structures may grow with each minor version.
+# The soname names the binary interface, not the release: it stays while old programs still run.
 set_target_properties(dunlin_shared_library PROPERTIES VERSION ${PROJECT_VERSION}
-                      SOVERSION ${PROJECT_VERSION_MAJOR}.${PROJECT_VERSION_MINOR}
+                      SOVERSION 0.1
                       LINK_DEPENDS ${CMAKE_CURRENT_LIST_DIR}/exported.map)
 set(LIBRARIES dunlin_library dunlin_shared_library)
 set_target_properties(${LIBRARIES} PROPERTIES OUTPUT_NAME dunlin_store LINKER_LANGUAGE C
