@@ -27,7 +27,7 @@ enum speaker { ASKS = 1, ANSWERS = 2, EITHER = ASKS | ANSWERS };
 /* kind, who says it, its name for people, its fields: at least one */
 #define PEER_KINDS(X)                                                                              \
     X(HELLO, ASKS, "hello",                                                                        \
-      VERSION | INCARNATION | DIGEST | MEMBER | DOT | SEAL | CLUSTER | SECRET)                     \
+      VERSION | INCARNATION | DIGEST | MEMBER | DOT | SEAL | CLUSTER | SECRET | PAYLOAD)           \
     X(WELCOME, ANSWERS, "welcome",                                                                 \
       VERSION | STATUS | INCARNATION | DIGEST | MEMBER | DOT | SEAL | PAYLOAD)                     \
     X(GOSSIP, ASKS, "gossip", SEAL | PAYLOAD)                                                      \
@@ -91,7 +91,7 @@ uint64_t peer_kind_frame_max(uint32_t kind) {
     uint32_t fields = peer_kind_fields(kind);
     if (kind == PEER_WELCOME)
         return PEER_WELCOME_FRAME_MAX;
-    if ((fields & (KEY | CONTEXT | ITEMS | PAYLOAD)) != 0)
+    if (kind != PEER_HELLO && (fields & (KEY | CONTEXT | ITEMS | PAYLOAD)) != 0)
         return PEER_FRAME_MAX;
     return PEER_SMALL_FRAME_MAX;
 }

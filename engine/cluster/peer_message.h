@@ -33,7 +33,7 @@
 #include "engine/data/causal.h"
 
 enum {
-    PEER_PROTOCOL_VERSION = 5,
+    PEER_PROTOCOL_VERSION = 6,
     /* Bytes. An object of many large siblings must fit. */
     PEER_FRAME_MAX = 80 << 20,
     /* Bytes, of kinds without key, context, items and payload, and of HELLO. */
@@ -50,7 +50,8 @@ enum {
 /* What each kind asks or says, with those fields that mean something of their own in it. */
 enum peer_message_kind {
     /* "Let me in." dot = the sender's actor; digest = of its layout, which decides where keys
-     * live. */
+     * live. The fields of HELLO and WELCOME are the same in every version, so that a refusal can
+     * name the version. What a version adds goes into the payload. */
     PEER_HELLO = 1,
     /* "You are in", or with another status than PEER_OK a refusal, after which the link is closed.
      * digest = the last incarnation of the dialling member that was known here, 0: none; dot = the

@@ -1,6 +1,8 @@
 #include "engine/node/node_start.h"
 
+#include "engine/base/text.h"
 #include "engine/data/entry_key.h"
+#include "engine/data/node_record.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
 #include "engine/node/lifecycle.h"
@@ -15,9 +17,10 @@ static uint64_t waiter_of_start(void) {
     return (uint64_t)NUMBER_START << 56 | 1;
 }
 
-static enum store_status read_meta(struct node *node, const char *name, struct bytes *value) {
+static enum store_status read_record(struct node *node, enum node_record_kind kind,
+                                     struct bytes *value) {
     struct buffer entry = {0};
-    entry_key_encode(&(struct entry_key){.space = ENTRY_META, .key = bytes_of_text(name)}, &entry);
+    node_record_key(kind, &entry);
     enum store_status status =
         store_get(node->store, buffer_bytes(&entry), waiter_of_start(), value, node->effects);
     buffer_deinit(&entry);
@@ -82,20 +85,36 @@ static enum store_status begin_unsaved(struct node *node) {
 
 /* --- the phases ------------------------------------------------------------------------------- */
 
-/* The notes that are read, in the phases that read them. */
-static const char *const NOTES[START_DONE + 1] = {
-    [START_READ_INCARNATION] = "incarnation",
-    [START_READ_MAP] = "map",
-    [START_READ_LAYOUT] = "layout",
-    [START_READ_FILED] = "filed",
-    [START_READ_HELD] = "held",
-    [START_READ_HORIZON] = "horizon",
-    [START_READ_CLOCK] = "clock",
+/* The records that are read, in the phases that read them. */
+static const enum node_record_kind RECORDS[START_DONE + 1] = {
+    [START_READ_INCARNATION] = NODE_RECORD_INCARNATION,
+    [START_READ_MAP] = NODE_RECORD_MAP,
+    [START_READ_LAYOUT] = NODE_RECORD_LAYOUT,
+    [START_READ_FILED] = NODE_RECORD_FILED,
+    [START_READ_HELD] = NODE_RECORD_HELD,
+    [START_READ_HORIZON] = NODE_RECORD_HORIZON,
+    [START_READ_CLOCK] = NODE_RECORD_CLOCK,
 };
 
-/* Takes the note of this phase, which may be absent or lost; false when the node cannot go on. */
-static bool take_note(struct node *node, enum store_status status, struct bytes value) {
+static bool is_readable(struct node *node, enum node_record_kind kind, struct node_record record) {
+    if (record.version <= node_record_version(kind))
+        return true;
+    struct buffer why = {0};
+    text_append(&why, "the record \"");
+    text_append(&why, node_record_name(kind));
+    text_append(&why, "\" was written by a later version, in format ");
+    text_append_u64(&why, record.version);
+    node_fail(node, buffer_bytes(&why));
+    buffer_deinit(&why);
+    return false;
+}
+
+/* Takes the record of this phase, which may be absent or lost; false when the node cannot go on. */
+static bool take_record(struct node *node, enum store_status status, struct node_record record) {
     struct node_start *start = &node->lifecycle->start;
+    if (!is_readable(node, RECORDS[start->phase], record))
+        return false;
+    struct bytes value = record.body;
     struct bytes found = status == STORE_OK ? value : (struct bytes){0};
     switch (start->phase) {
     case START_READ_INCARNATION:
@@ -145,7 +164,7 @@ static bool take_note(struct node *node, enum store_status status, struct bytes 
     case START_DONE:
         break;
     }
-    CHECK_UNREACHABLE("only phases with a name in NOTES read a note");
+    CHECK_UNREACHABLE("only phases with a row in RECORDS read a record");
 }
 
 static void accept_rollback(struct node *node) {
@@ -176,10 +195,10 @@ static enum store_status advance(struct node *node) {
     case START_READ_HELD:
     case START_READ_HORIZON:
     case START_READ_CLOCK:
-        status = read_meta(node, NOTES[start->phase], &value);
+        status = read_record(node, RECORDS[start->phase], &value);
         if (status != STORE_OK && status != STORE_ABSENT && status != STORE_CORRUPT)
             return status;
-        return take_note(node, status, value) ? STORE_OK : STORE_NEED_BLOCK;
+        return take_record(node, status, node_record_decode(value)) ? STORE_OK : STORE_NEED_BLOCK;
     case START_SAVE_INCARNATION:
         status = node_start_save_life(node);
         if (status == STORE_FULL && !store_was_rolled_back(node->store))

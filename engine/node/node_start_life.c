@@ -4,11 +4,11 @@
 #include "engine/base/hash.h"
 #include "engine/base/text.h"
 #include "engine/cluster/member_record.h"
-#include "engine/data/entry_key.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
 #include "engine/node/lifecycle.h"
 #include "engine/node/repair/repair.h"
+#include "engine/node/replica/records.h"
 #include "engine/node/replica/replica.h"
 #include "engine/node/stopping.h"
 
@@ -114,7 +114,7 @@ static void add_removals(struct store_batch *batch) {
 }
 
 enum store_status node_start_save_life(struct node *node) {
-    struct buffer life = {0}, entry = {0};
+    struct buffer life = {0};
     buffer_put_u64(&life, node->identity.actor);
     buffer_put_u64(&life, node->identity.incarnation);
     buffer_put_bytes(&life, node->config.cluster);
@@ -122,16 +122,12 @@ enum store_status node_start_save_life(struct node *node) {
     buffer_put_u64(&life, node->lifecycle->start.boot);
     buffer_put_u64(&life, node->identity.counter_base);
     seals_encode(&node->seals, &life);
-    entry_key_encode(&(struct entry_key){.space = ENTRY_META, .key = bytes_of_text("incarnation")},
-                     &entry);
-    struct store_batch batch = {.count = 1};
-    batch.entries[0] =
-        (struct store_entry){.key = buffer_bytes(&entry), .value = buffer_bytes(&life)};
+    struct store_batch batch = {0};
     if (store_was_rolled_back(node->store))
         add_removals(&batch);
-    enum store_status status = replica_store_write(node, &batch, &node->identity.sequence);
+    enum store_status status = record_save_with(node, NODE_RECORD_INCARNATION, buffer_bytes(&life),
+                                                &batch, &node->identity.sequence);
     buffer_deinit(&life);
-    buffer_deinit(&entry);
     if (status == STORE_OK)
         store_want_durable(node->store, node->identity.sequence);
     return status;

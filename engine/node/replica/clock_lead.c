@@ -1,7 +1,7 @@
 #include "engine/node/replica/clock_lead.h"
 
-#include "engine/data/entry_key.h"
 #include "engine/node/core/core.h"
+#include "engine/node/replica/records.h"
 #include "engine/node/replica/replica.h"
 
 enum { NOTED_EVERY_SECONDS = 2 };
@@ -22,16 +22,11 @@ void clock_lead_load(struct node *node, struct bytes saved) {
 }
 
 static void save(struct node *node, struct clock_lead *lead) {
-    struct buffer key = {0}, value = {0};
-    entry_key_encode(&(struct entry_key){.space = ENTRY_META, .key = bytes_of_text("clock")}, &key);
+    struct buffer value = {0};
     buffer_put_u64(&value, node->clock.last.value);
     buffer_put_u64(&value, lead->milliseconds);
-    struct store_batch batch = {.count = 1};
-    batch.entries[0] =
-        (struct store_entry){.key = buffer_bytes(&key), .value = buffer_bytes(&value)};
-    if (replica_store_write(node, &batch, &lead->sequence) != STORE_OK)
+    if (record_save(node, NODE_RECORD_CLOCK, buffer_bytes(&value), &lead->sequence) != STORE_OK)
         lead->due = (struct instant){0};
-    buffer_deinit(&key);
     buffer_deinit(&value);
 }
 

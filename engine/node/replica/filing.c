@@ -1,7 +1,7 @@
 #include "engine/node/replica/filing.h"
 
-#include "engine/data/entry_key.h"
 #include "engine/node/core/core.h"
+#include "engine/node/replica/records.h"
 #include "engine/node/replica/replica.h"
 
 void filing_load(struct node *node, struct bytes saved) {
@@ -28,15 +28,10 @@ bool filing_is_done(const struct node *node) {
 void filing_save(struct node *node) {
     if (node->map == 1 || node->replica->recount.left > 0 || filing_is_done(node))
         return;
-    struct buffer key = {0}, value = {0};
-    entry_key_encode(&(struct entry_key){.space = ENTRY_META, .key = bytes_of_text("filed")}, &key);
+    struct buffer value = {0};
     buffer_put_u64(&value, node->map);
-    struct store_batch batch = {.count = 1};
-    batch.entries[0] =
-        (struct store_entry){.key = buffer_bytes(&key), .value = buffer_bytes(&value)};
     uint64_t sequence;
-    if (replica_store_write(node, &batch, &sequence) == STORE_OK)
+    if (record_save(node, NODE_RECORD_FILED, buffer_bytes(&value), &sequence) == STORE_OK)
         node->replica->filed = node->map;
-    buffer_deinit(&key);
     buffer_deinit(&value);
 }

@@ -2,10 +2,10 @@
 
 #include "engine/base/hash.h"
 #include "engine/base/text.h"
-#include "engine/data/entry_key.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
 #include "engine/node/peers/peers.h"
+#include "engine/node/replica/records.h"
 #include "engine/node/replica/replica.h"
 
 static struct bytes data_name(void) {
@@ -160,18 +160,12 @@ void former_layout_save(struct node *node) {
     struct former_layout *former = &node->replica->former;
     if (!former->unsaved || node->replica->held.unsaved)
         return;
-    struct buffer key = {0}, value = {0};
-    entry_key_encode(&(struct entry_key){.space = ENTRY_META, .key = bytes_of_text("layout")},
-                     &key);
+    struct buffer value = {0};
     buffer_put_u8(&value, former->is_counted);
     layout_encode(&node->layout, &value);
-    struct store_batch batch = {.count = 1};
-    batch.entries[0] =
-        (struct store_entry){.key = buffer_bytes(&key), .value = buffer_bytes(&value)};
     uint64_t sequence;
-    if (replica_store_write(node, &batch, &sequence) == STORE_OK)
+    if (record_save(node, NODE_RECORD_LAYOUT, buffer_bytes(&value), &sequence) == STORE_OK)
         former->unsaved = false;
-    buffer_deinit(&key);
     buffer_deinit(&value);
 }
 

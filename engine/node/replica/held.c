@@ -7,6 +7,7 @@
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
 #include "engine/node/peers/peers.h"
+#include "engine/node/replica/records.h"
 #include "engine/node/replica/replica.h"
 
 enum { HELD_VERSION = 2 };
@@ -294,18 +295,13 @@ void held_forget(struct node *node) {
 void held_save(struct node *node) {
     if (!node->replica->held.unsaved)
         return;
-    struct buffer key = {0}, value = {0};
+    struct buffer value = {0};
     buffer_put_u8(&value, HELD_VERSION);
     buffer_put_u64(&value, node->layout_digest);
     buffer_append(&value, bytes_of(node->replica->held.bits, node->config.partition_count / 8 + 1));
-    entry_key_encode(&(struct entry_key){.space = ENTRY_META, .key = bytes_of_text("held")}, &key);
-    struct store_batch batch = {.count = 1};
-    batch.entries[0] =
-        (struct store_entry){.key = buffer_bytes(&key), .value = buffer_bytes(&value)};
     uint64_t sequence;
-    if (replica_store_write(node, &batch, &sequence) == STORE_OK)
+    if (record_save(node, NODE_RECORD_HELD, buffer_bytes(&value), &sequence) == STORE_OK)
         node->replica->held.unsaved = false;
-    buffer_deinit(&key);
     buffer_deinit(&value);
 }
 

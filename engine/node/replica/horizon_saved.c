@@ -1,8 +1,8 @@
 #include "engine/base/hash.h"
 #include "engine/base/memory.h"
-#include "engine/data/entry_key.h"
 #include "engine/node/core/core.h"
 #include "engine/node/peers/peers.h"
+#include "engine/node/replica/records.h"
 #include "engine/node/replica/replica.h"
 
 /* Saved as
@@ -98,20 +98,14 @@ static void encode(const struct node *node, struct buffer *to) {
 }
 
 enum store_status horizon_save(struct node *node, uint64_t *sequence) {
-    struct buffer key = {0};
     struct buffer value = {0};
-    entry_key_encode(&(struct entry_key){.space = ENTRY_META, .key = bytes_of_text("horizon")},
-                     &key);
     encode(node, &value);
-    struct store_batch batch = {.count = 1};
-    batch.entries[0] =
-        (struct store_entry){.key = buffer_bytes(&key), .value = buffer_bytes(&value)};
-    enum store_status status = replica_store_write(node, &batch, sequence);
+    enum store_status status =
+        record_save(node, NODE_RECORD_HORIZON, buffer_bytes(&value), sequence);
     if (status == STORE_OK) {
         node->replica->horizon.unsaved = false;
         node->replica->horizon.saved = node->replica->horizon.known_least;
     }
-    buffer_deinit(&key);
     buffer_deinit(&value);
     return status;
 }

@@ -4,6 +4,10 @@
 #include "engine/node/core/core.h"
 #include "engine/node/core/map_promises.h"
 
+/* Every member computes the first map by itself, and some may have stored it under an earlier
+ * release. So its bytes never change: it names the first protocol that had maps. */
+enum { FOUNDING_PROTOCOL = 5 };
+
 static struct map_member member_of(const struct node *node, uint32_t member) {
     const struct member_config *config = &node->members[member];
     return (struct map_member){.id = node->member_ids[member],
@@ -41,7 +45,7 @@ struct cluster_map *founding_map(const struct node *node, struct buffer *problem
     struct map_contents contents = {.version = 1,
                                     .birth = node->layout_digest,
                                     .cluster = node->config.cluster,
-                                    .protocol = PEER_PROTOCOL_VERSION,
+                                    .protocol = FOUNDING_PROTOCOL,
                                     .member_count = node->config.member_count,
                                     .partition_count = node->config.partition_count,
                                     .keyspace_count = node->keyspace_count};

@@ -3,10 +3,10 @@
 #include "engine/base/hash.h"
 #include "engine/base/text.h"
 #include "engine/cluster/cluster_map_change.h"
-#include "engine/data/entry_key.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
 #include "engine/node/peers/peers.h"
+#include "engine/node/replica/records.h"
 #include "engine/node/replica/replica.h"
 #include "engine/node/shape/founding.h"
 #include "engine/node/shape/moves.h"
@@ -158,16 +158,11 @@ void shape_tell(struct node *node, uint32_t member) {
 
 static void write(struct node *node) {
     struct shape *shape = node->shape;
-    struct buffer key = {0};
-    entry_key_encode(&(struct entry_key){.space = ENTRY_META, .key = bytes_of_text("map")}, &key);
-    struct store_batch batch = {.count = 1};
-    batch.entries[0] =
-        (struct store_entry){.key = buffer_bytes(&key), .value = buffer_bytes(&shape->unsaved)};
-    if (replica_store_write(node, &batch, &shape->save_sequence) == STORE_OK) {
+    struct bytes body = buffer_bytes(&shape->unsaved);
+    if (record_save(node, NODE_RECORD_MAP, body, &shape->save_sequence) == STORE_OK) {
         buffer_deinit(&shape->unsaved);
         store_want_durable(node->store, shape->save_sequence);
     }
-    buffer_deinit(&key);
 }
 
 void shape_save_again(struct node *node) {

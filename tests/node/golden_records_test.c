@@ -1,0 +1,123 @@
+/* A node's own records do not change unless their versions do. Each record has a function here
+ * that gives the node fixed values and has it saved. */
+#include "engine/data/node_record.h"
+#include "engine/node/core/core.h"
+#include "engine/node/lifecycle.h"
+#include "engine/node/replica/replica.h"
+#include "engine/node/shape/shape.h"
+#include "tests/node/support/whole/small_cluster.h"
+#include "tests/support/golden.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+
+#include <cmocka.h>
+
+static void save_incarnation(struct node *node) {
+    node->identity.actor = 0xa1a2a3a4a5a6a7a8;
+    node->identity.incarnation = 0x1122334455;
+    node->identity.counter_base = 0xc0;
+    node->lifecycle->start.boot = 0xb0;
+    node->seals = (struct seals){.count = 1, .own = {{3, 4}}, .known = {{{1, 2}}}};
+    assert_int_equal(node_start_save_life(node), STORE_OK);
+}
+
+static void save_map(struct node *node) {
+    struct buffer problem = {0};
+    assert_non_null(shape_map(node, &problem));
+    shape_save_again(node);
+    shape_settle(node);
+}
+
+static void save_layout(struct node *node) {
+    node->replica->former.unsaved = true;
+    former_layout_save(node);
+}
+
+static void save_filed(struct node *node) {
+    node->map = node->map_filed = 7;
+    filing_save(node);
+}
+
+static void save_held(struct node *node) {
+    node->replica->held.bits[0] = 0x5a;
+    node->replica->held.unsaved = true;
+    held_save(node);
+}
+
+static void save_horizon(struct node *node) {
+    uint64_t sequence;
+    node->replica->horizon.promising.value = 0x9000;
+    for (uint32_t i = 0; i < node->config.partition_count; i++)
+        node->replica->horizon.known[i].value = i < 3 ? 0x7000 : 0x8000;
+    assert_int_equal(horizon_save(node, &sequence), STORE_OK);
+}
+
+static void save_clock(struct node *node) {
+    node->wall.milliseconds = 0x1000;
+    node->clock.last = timestamp_of(node->wall, 64);
+    node->replica->clock_lead = (struct clock_lead){0};
+    clock_lead_settle(node);
+}
+
+static void (*const SAVE[NODE_RECORD_COUNT])(struct node *) = {
+    [NODE_RECORD_INCARNATION] = save_incarnation,
+    [NODE_RECORD_MAP] = save_map,
+    [NODE_RECORD_LAYOUT] = save_layout,
+    [NODE_RECORD_FILED] = save_filed,
+    [NODE_RECORD_HELD] = save_held,
+    [NODE_RECORD_HORIZON] = save_horizon,
+    [NODE_RECORD_CLOCK] = save_clock,
+};
+
+static bool record_matches(enum node_record_kind kind) {
+    struct small_cluster *cluster = small_cluster_running(1, 1, 1, 1, false);
+    struct node *node = small_cluster_node(cluster, 0);
+    struct effects effects = {0};
+    struct buffer key = {0};
+    struct bytes value;
+    node->effects = &effects;
+    SAVE[kind](node);
+    node_record_key(kind, &key);
+    assert_int_equal(store_get(node->store, buffer_bytes(&key), 1, &value, &effects), STORE_OK);
+    assert_int_equal(node_record_decode(value).version, node_record_version(kind));
+    bool matches = golden_matches(node_record_name(kind), node_record_version(kind), value);
+    buffer_deinit(&key);
+    effects_deinit(&effects);
+    small_cluster_destroy(cluster);
+    return matches;
+}
+
+static void every_record_has_the_bytes_of_its_version(void **state) {
+    (void)state;
+    bool all_match = true;
+    for (enum node_record_kind kind = 0; kind < NODE_RECORD_COUNT; kind++) {
+        if (SAVE[kind] == NULL)
+            fail_msg("the record \"%s\" needs a row in SAVE", node_record_name(kind));
+        else
+            all_match &= record_matches(kind);
+    }
+    assert_true(all_match);
+}
+
+static void a_record_of_a_later_version_is_refused_by_name(void **state) {
+    (void)state;
+    static const uint8_t LATER[] = {255, 255, 255, 255, 255, 255, 255, 255, 200, 1, 2, 3};
+    struct small_cluster *cluster = small_cluster_running(1, 1, 1, 1, false);
+    small_cluster_put_entry(cluster, 0, bytes_of_text("mheld"), bytes_of(LATER, sizeof LATER));
+    small_cluster_stop(cluster, 0);
+    small_cluster_start(cluster, 0);
+    small_cluster_run(cluster, duration_of_seconds(1));
+    assert_string_equal(small_cluster_halt_reason(cluster, 0),
+                        "the record \"held\" was written by a later version, in format 200");
+    small_cluster_destroy(cluster);
+}
+
+int main(void) {
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(every_record_has_the_bytes_of_its_version),
+        cmocka_unit_test(a_record_of_a_later_version_is_refused_by_name),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
