@@ -104,7 +104,10 @@ static void append_sentences(const struct tradeoff *tradeoff, struct buffer *to)
                       row->in_faults[SLOPPY].answered.value * 100);
         tradeoff_append_name(tradeoff, row, to);
         append_format(to, "</b>%s: ", row->is_default ? " <em>(default)</em>" : "");
-        tradeoff_append_sentence(tradeoff, row, to);
+        struct buffer sentence = {0};
+        tradeoff_append_sentence(tradeoff, row, &sentence);
+        append_xml_text(to, buffer_bytes(&sentence));
+        buffer_deinit(&sentence);
         if (row->beaten_by != NULL) {
             text_append(to, " <small>");
             tradeoff_append_name(tradeoff, row->beaten_by, to);

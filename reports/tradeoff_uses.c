@@ -130,7 +130,10 @@ void tradeoff_append_uses(const struct tradeoff *tradeoff, struct buffer *to) {
         text_append(to, "<b>");
         tradeoff_append_name(tradeoff, row, to);
         append_format(to, "</b>%s</td><td>", USES[i].with);
-        USES[i].tell(tradeoff, row, to);
+        struct buffer sentence = {0};
+        USES[i].tell(tradeoff, row, &sentence);
+        append_xml_text(to, buffer_bytes(&sentence));
+        buffer_deinit(&sentence);
         text_append(to, "</td></tr>\n");
     }
 }
