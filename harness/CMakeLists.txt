@@ -8,7 +8,7 @@ file(GLOB REPORT_SOURCES CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/reports/*.c)
 set(TEXTS explain/page.html=PAGE_TEMPLATE ../reports/tradeoff.html=TRADEOFF_PAGE
     ../reports/plot.gnuplot=PLOT_BEGIN ../reports/latency.gnuplot=PLOT_LATENCY
     ../reports/choice.gnuplot=PLOT_CHOICE ../reports/freshness.gnuplot=PLOT_FRESHNESS
-    ../reports/availability.gnuplot=PLOT_AVAILABILITY
+    ../reports/availability.gnuplot=PLOT_AVAILABILITY ../reports/staleness.gnuplot=PLOT_STALENESS
     ../reports/likelihood.gnuplot=PLOT_LIKELIHOOD)
 foreach(text ${TEXTS})
     string(REGEX MATCH "^(.*)=(.*)$" text ${text})

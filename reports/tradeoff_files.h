@@ -1,8 +1,8 @@
 /* tradeoff_files: the measurements as files: CSV for programs, gnuplot scripts with the SVG and PNG
  * that they draw, and the page.
  *
- *     out/page.html   settings.csv
- *         choice  freshness  latency  availability   each .csv .gnuplot .svg .png
+ *     out/page.html   settings.csv  latency_summary.csv  availability_summary.csv
+ *         choice  freshness  staleness  latency  availability   each .csv .gnuplot .svg .png
  */
 #ifndef DUNLIN_REPORTS_TRADEOFF_FILES_H
 #define DUNLIN_REPORTS_TRADEOFF_FILES_H
@@ -15,6 +15,17 @@ bool tradeoff_write_tables(const struct tradeoff *tradeoff, const char *director
 bool tradeoff_draw(const struct tradeoff *tradeoff, const char *directory);
 /* With the pictures that lie in the directory. */
 bool tradeoff_write_page(const struct tradeoff *tradeoff, const char *directory);
+
+/* The columns of release 0.1, with the end of the line. They describe a whole setting, and follow
+ * today's columns in each of its rows. Availability is under the scenario's own kind of quorum. */
+extern const char TRADEOFF_LATENCY_COLUMNS[], TRADEOFF_AVAILABILITY_COLUMNS[];
+void tradeoff_append_latency(const struct tradeoff_row *row, struct buffer *to);
+void tradeoff_append_availability(const struct tradeoff *tradeoff, const struct tradeoff_row *row,
+                                  struct buffer *to);
+/* Whole tables in the layout of release 0.1. */
+void tradeoff_latency_summary(const struct tradeoff *tradeoff, struct buffer *to);
+void tradeoff_availability_summary(const struct tradeoff *tradeoff, struct buffer *to);
+void tradeoff_staleness_table(const struct tradeoff *tradeoff, struct buffer *to);
 
 /* "R=2 W=2", and with N where settings differ in it. */
 void tradeoff_append_name(const struct tradeoff *tradeoff, const struct tradeoff_row *row,

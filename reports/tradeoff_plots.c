@@ -14,6 +14,13 @@ static void append_names(const struct tradeoff *tradeoff, struct buffer *to) {
     }
 }
 
+static void append_configurations(const struct tradeoff *tradeoff, struct buffer *to) {
+    for (uint32_t i = 0; i < tradeoff->count; i++) {
+        const struct tradeoff_setting *setting = &tradeoff->rows[i].setting;
+        append_format(to, "N%uR%uW%u ", setting->n, setting->r, setting->w);
+    }
+}
+
 /* From 1 on; 0: it was not measured. */
 static uint32_t place_of_default(const struct tradeoff *tradeoff) {
     for (uint32_t i = 0; i < tradeoff->count; i++) {
@@ -63,18 +70,20 @@ static void append_faults(const struct tradeoff *tradeoff, struct buffer *to) {
 }
 
 bool tradeoff_draw(const struct tradeoff *tradeoff, const char *directory) {
-    enum { NAMES, CURVES, FAULTS, COUNT, SECONDS, DEFAULT, UNTIL, PARTS };
+    enum { NAMES, CURVES, FAULTS, COUNT, SECONDS, DEFAULT, UNTIL, CONFIGURATIONS, PARTS };
     static const char *const PART_NAMES[PARTS] = {"NAMES",   "CURVES",  "FAULTS", "COUNT",
-                                                  "SECONDS", "DEFAULT", "UNTIL"};
+                                                  "SECONDS", "DEFAULT", "UNTIL",  "CONFIGURATIONS"};
     const struct {
         const char *name, *text;
     } scripts[] = {{"choice", PLOT_CHOICE},
                    {"freshness", PLOT_FRESHNESS},
+                   {"staleness", PLOT_STALENESS},
                    {"latency", PLOT_LATENCY},
                    {"availability", PLOT_AVAILABILITY}};
     struct buffer parts[PARTS] = {0};
     struct template_value values[PARTS + 1] = {{"TITLE", tradeoff->scenario->name}};
     append_names(tradeoff, &parts[NAMES]);
+    append_configurations(tradeoff, &parts[CONFIGURATIONS]);
     append_curves(tradeoff, &parts[CURVES]);
     append_faults(tradeoff, &parts[FAULTS]);
     append_format(&parts[COUNT], "%u", tradeoff->count);

@@ -127,7 +127,8 @@ static void freshness_table(const struct tradeoff *tradeoff, struct buffer *to) 
 }
 
 static void latency_table(const struct tradeoff *tradeoff, struct buffer *to) {
-    append_format(to, "place,setting,request,percentile,ms,low,high,requests\n");
+    append_format(to, "place,setting,request,percentile,ms,low,high,requests,%s",
+                  TRADEOFF_LATENCY_COLUMNS);
     for (uint32_t i = 0; i < tradeoff->count; i++) {
         const struct tradeoff_row *row = &tradeoff->rows[i];
         for (int j = 0; j < 2 * PERCENTILES; j++) {
@@ -139,14 +140,16 @@ static void latency_table(const struct tradeoff *tradeoff, struct buffer *to) {
             append_format(to, ",%s,%g", reads ? "read" : "write",
                           100 * TRADEOFF_PERCENTILES[j % PERCENTILES]);
             append_interval(to, (reads ? row->reads : row->writes)[j % PERCENTILES], MILLISECOND);
-            append_format(to, ",%u\n", requests);
+            append_format(to, ",%u,", requests);
+            tradeoff_append_latency(row, to);
         }
     }
 }
 
 static void availability_table(const struct tradeoff *tradeoff, struct buffer *to) {
     double step = (double)tradeoff->scenario->duration.nanoseconds / 1e9 / MOMENTS;
-    append_format(to, "place,setting,quorum,second,answered,low,high\n");
+    append_format(to, "place,setting,quorum,second,answered,low,high,%s",
+                  TRADEOFF_AVAILABILITY_COLUMNS);
     for (uint32_t i = 0; i < tradeoff->count; i++) {
         for (uint32_t j = 0; j < QUORUMS * MOMENTS; j++) {
             enum quorum quorum = j < MOMENTS ? SLOPPY : STRICT;
@@ -157,7 +160,8 @@ static void availability_table(const struct tradeoff *tradeoff, struct buffer *t
             append_format(to, ",%s,%.3f", quorum == SLOPPY ? "sloppy" : "strict",
                           (j % MOMENTS + 0.5) * step);
             append_interval(to, answered, 1);
-            append_format(to, "\n");
+            append_format(to, ",");
+            tradeoff_append_availability(tradeoff, &tradeoff->rows[i], to);
         }
     }
 }
@@ -170,7 +174,10 @@ bool tradeoff_write_tables(const struct tradeoff *tradeoff, const char *director
                   {"choice.csv", choice_table},
                   {"freshness.csv", freshness_table},
                   {"latency.csv", latency_table},
-                  {"availability.csv", availability_table}};
+                  {"availability.csv", availability_table},
+                  {"staleness.csv", tradeoff_staleness_table},
+                  {"latency_summary.csv", tradeoff_latency_summary},
+                  {"availability_summary.csv", tradeoff_availability_summary}};
     struct buffer text = {0};
     bool good = output_directory_make(directory);
     for (size_t i = 0; good && i < sizeof TABLES / sizeof TABLES[0]; i++) {

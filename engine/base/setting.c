@@ -59,12 +59,22 @@ static struct bytes take_word(struct bytes *text, const char *separators) {
     return word;
 }
 
+/* Words of rows are in lower case; people also write True and FALSE. */
+static bool is_same_word(struct bytes known, struct bytes written) {
+    for (size_t i = 0; i < known.size && i < written.size; i++) {
+        uint8_t byte = written.data[i];
+        if (known.data[i] != (byte >= 'A' && byte <= 'Z' ? byte + ('a' - 'A') : byte))
+            return false;
+    }
+    return known.size == written.size;
+}
+
 static bool find_word(const char *words, struct bytes word, uint64_t *number) {
     struct bytes left = bytes_of_text(words);
     struct bytes same = take_word(&left, ", ");
     for (uint32_t i = 0; same.size > 0; i++, same = take_word(&left, ", ")) {
         for (struct bytes one = take_word(&same, "="); one.size > 0; one = take_word(&same, "=")) {
-            if (bytes_equal(one, word)) {
+            if (is_same_word(one, word)) {
                 *number = i;
                 return true;
             }

@@ -73,8 +73,8 @@ struct setting_row {
 #define ROW_OF_SETTING_WHOLE_OR(from, to, others) ROW_OF_SETTING_NUMBER(from, to), .besides = others
 #define ROW_OF_SETTING_PART_OR(from, config, whole, others)                                        \
     ROW_OF_SETTING_PART_OF(from, config, whole), .besides = others
-#define ROW_OF_SETTING_SWITCH                                                                      \
-    .kind = SETTING_IS_CHOICE, .words = "false=no=off=disable=0, true=yes=on=enable=1"
+#define SETTING_SWITCH_WORDS "false=no=n=off=disable=disabled=0, true=yes=y=on=enable=enabled=1"
+#define ROW_OF_SETTING_SWITCH .kind = SETTING_IS_CHOICE, .words = SETTING_SWITCH_WORDS
 #define ROW_OF_SETTING_CHOICE(name, names) .kind = SETTING_IS_CHOICE, .words = names
 #define ROW_OF_SETTING_LIST(name, length, names) .kind = SETTING_IS_LIST, .words = names
 

@@ -4,11 +4,13 @@
 #include "harness/sweep/results.h"
 #include "harness/sweep/shard.h"
 
+#include <errno.h>
 #include <getopt.h>
 #include <inttypes.h>
 #include <sched.h>
 #include <signal.h>
 #include <stdlib.h>
+#include <unistd.h>
 
 enum { JOBS_MAX = 256, SEEDS_MAX = 10000000, SHARDS_MAX = 100000, PATH_SIZE = 4096 };
 
@@ -69,13 +71,19 @@ static bool parse_shard(const char *text, struct sweep *sweep) {
            sweep->shard <= sweep->shards && sweep->shards <= SHARDS_MAX;
 }
 
-static const struct option OPTIONS[] = {
-    {"seed", required_argument, NULL, 's'},    {"seeds", required_argument, NULL, 's'},
-    {"jobs", required_argument, NULL, 'j'},    {"jsonl", no_argument, NULL, 'J'},
-    {"junit", required_argument, NULL, 'x'},   {"out", required_argument, NULL, 'o'},
-    {"timeout", required_argument, NULL, 't'}, {"quiet", no_argument, NULL, 'q'},
-    {"fail-fast", no_argument, NULL, 'f'},     {"shard", required_argument, NULL, 'S'},
-    {"help", no_argument, NULL, 'h'},          {NULL, 0, NULL, 0}};
+static const struct option OPTIONS[] = {{"seed", required_argument, NULL, 's'},
+                                        {"seeds", required_argument, NULL, 's'},
+                                        {"jobs", required_argument, NULL, 'j'},
+                                        {"jsonl", no_argument, NULL, 'J'},
+                                        {"junit", required_argument, NULL, 'x'},
+                                        {"out", required_argument, NULL, 'o'},
+                                        {"timeout", required_argument, NULL, 't'},
+                                        {"quiet", no_argument, NULL, 'q'},
+                                        {"fail-fast", no_argument, NULL, 'f'},
+                                        {"shard", required_argument, NULL, 'S'},
+                                        {"json", no_argument, NULL, 'J'},
+                                        {"help", no_argument, NULL, 'h'},
+                                        {NULL, 0, NULL, 0}};
 
 /* Null, or what is wrong with it. */
 static const char *take_option(struct run_options *options, int option) {
@@ -89,8 +97,8 @@ static const char *take_option(struct run_options *options, int option) {
             return "--jobs takes a number from 1 to 256";
         return NULL;
     case 't':
-        if (!command_parse_number(optarg, &number) || number == 0 || number > 1000000)
-            return "--timeout takes seconds, from 1 on";
+        if (!command_parse_number(optarg, &number) || number > 1000000)
+            return "--timeout takes seconds, or 0 for never";
         options->pool.common.seconds_max = (unsigned)number;
         return NULL;
     case 'S':
@@ -160,6 +168,17 @@ static void run_pool(struct run_options *options, int *signal) {
     pool_destroy(pool);
 }
 
+/* Release 0.1 wrote the same lines as results.json. A hard link keeps both names whole at every
+ * moment; where the file system has none, a symbolic link does. */
+static void link_former_name(const char *directory, const char *lines) {
+    char former[PATH_SIZE + 16];
+    snprintf(former, sizeof former, "%s/results.json", directory);
+    if ((unlink(former) == 0 || errno == ENOENT) &&
+        (link(lines, former) == 0 || symlink("results.jsonl", former) == 0))
+        return;
+    fprintf(stderr, "dunlin-sim: cannot write %s: %s\n", former, strerror(errno));
+}
+
 static int run_all(struct run_options *options) {
     char directory[PATH_SIZE], lines[PATH_SIZE + 16];
     int ended_by = 0;
@@ -173,6 +192,8 @@ static int run_all(struct run_options *options) {
     options->pool.common.known = &options->results.causes;
     if (!results_begin(&options->results, sweep_size(&options->sweep)))
         return EXIT_USAGE;
+    if (options->out != NULL)
+        link_former_name(directory, lines);
     run_pool(options, &ended_by);
     int code = results_end(&options->results);
     if (ended_by == 0)

@@ -216,7 +216,8 @@ struct scenario_tradeoff {
 
 struct scenario {
     char *path;
-    struct buffer text; /* the plain file that it was read from */
+    struct buffer text;     /* the plain file that it was read from */
+    struct buffer warnings; /* one line for each value that was adapted */
     const char *name;
     const char *proves;
     struct duration duration, converge_within;

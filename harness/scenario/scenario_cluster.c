@@ -1,3 +1,4 @@
+#include "engine/node/core/limits_fit.h"
 #include "harness/scenario/name_set.h"
 #include "harness/scenario/scenario_units.h"
 
@@ -191,6 +192,9 @@ static void load_settings(struct loader *loader, const char *path,
     loader_settings(loader, &STORE_TABLE, &from->store, &cluster->node.store);
     loader_enter(loader, "%s.limits", path);
     loader_settings(loader, &LIMITS_TABLE, &from->limits, &cluster->node);
+    const struct cluster_file *first = loader->scenario->file->cluster;
+    if (from->limits.memory == NULL && (first == NULL || first->limits.memory == NULL))
+        limits_fit(&cluster->node, &loader->scenario->warnings);
     load_nodes(loader, path, from);
     load_keyspaces(loader, path, from);
 }

@@ -103,5 +103,6 @@ void scenario_destroy(struct scenario *scenario) {
     free(scenario->faults);
     free(scenario->path);
     buffer_deinit(&scenario->text);
+    buffer_deinit(&scenario->warnings);
     free(scenario);
 }

@@ -79,6 +79,7 @@ struct scenario_source *scenario_source_of_bytes(struct bytes text, const char *
     else
         first = scenario_source_draw(source, 1, problem);
     if (first != NULL) {
+        config_print_warnings("dunlin-sim", path, buffer_bytes(&first->warnings));
         source->name = strdup(first->name);
         CHECK(source->name != NULL);
         scenario_destroy(first);

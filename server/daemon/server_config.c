@@ -2,8 +2,10 @@
 
 #include "engine/base/text.h"
 #include "engine/node/core/budget.h"
+#include "engine/node/core/limits_fit.h"
 #include "server/daemon/address.h"
 #include "server/daemon/config_file.h"
+#include "server/daemon/former_values.h"
 #include "server/memory/machine_memory.h"
 #include "server/yaml/config_reader.h"
 
@@ -40,23 +42,15 @@ static uint64_t default_memory(void) {
     return quarter < BUDGET_BYTES_MIN ? BUDGET_BYTES_MIN : quarter;
 }
 
-/* Limits that the file leaves out are made small enough for a small memory. */
-static void fit_into_memory(struct node_config *node) {
-    uint64_t part = node->memory_bytes_max / BUDGET_PARTS;
-    if (node->client_output_bytes_max > part)
-        node->client_output_bytes_max = part;
-    if (node->peer_output_bytes_max > part)
-        node->peer_output_bytes_max = part;
-    if (node->clients_max > part / BUDGET_CLIENT_BYTES)
-        node->clients_max = (uint32_t)(part / BUDGET_CLIENT_BYTES);
-}
-
+/* Limits that the file leaves out are made small enough for a small memory, without a word. */
 static void apply_limits(struct settings *settings, const struct limits_texts *limits,
                          struct node_config *node) {
     const struct limits_texts first = {.memory = limits->memory};
+    struct buffer unsaid = {0};
     node->memory_bytes_max = default_memory();
     apply(settings, "limits.", &LIMITS_TABLE, &first, node);
-    fit_into_memory(node);
+    limits_fit(node, &unsaid);
+    buffer_deinit(&unsaid);
     apply(settings, "limits.", &LIMITS_TABLE, limits, node);
 }
 
@@ -137,6 +131,7 @@ static void apply_all(struct settings *settings, struct server_config *config,
                       const struct server_overrides *overrides) {
     const struct config_file *file = config->file;
     struct node_config *node = &config->node;
+    former_values_translate(config->file, &config->warnings);
     node_config_default(node);
     config->directory = first_of(overrides->directory, file->directory, DEFAULT_DIRECTORY);
     config->listen = first_of(overrides->listen, file->listen, DEFAULT_LISTEN);
@@ -151,6 +146,8 @@ static void apply_all(struct settings *settings, struct server_config *config,
     apply(settings, "--", &STORE_TABLE, &overrides->store, &node->store);
     apply(settings, "timing.", &TIMING_TABLE, &file->timing, node);
     apply_limits(settings, &file->limits, node);
+    if (file->limits.memory == NULL)
+        limits_fit(node, &config->warnings);
     apply_members(config);
     apply_keyspaces(settings, config);
     check_password(settings, config);
@@ -208,6 +205,7 @@ void server_config_deinit(struct server_config *config) {
         config_file_free(config->file);
     free(config->members);
     free(config->keyspaces);
+    buffer_deinit(&config->warnings);
     buffer_deinit(&config->map);
     free(config->cluster);
     memset(config, 0, sizeof *config);

@@ -30,6 +30,7 @@ struct server_config {
     const char *directory;
     const char *listen, *listen_peers;
     struct config_file *file; /* owns the texts */
+    struct buffer warnings;   /* one line for each value that was adapted */
     struct member_config *members;
     struct keyspace_config *keyspaces;
     /* Of a node that joins: join.h. */

@@ -6,6 +6,7 @@
 #include "server/daemon/server_config.h"
 #include "server/memory/host_memory.h"
 #include "server/subcommand.h"
+#include "server/yaml/config_problem.h"
 
 #include "engine/base/text.h"
 
@@ -125,6 +126,7 @@ static int serve(const char *path, const char *join, const struct server_overrid
     struct server_config config;
     int code = EXIT_USAGE;
     if (server_config_load(&config, path, overrides, &problem)) {
+        config_print_warnings("dunlin", path, buffer_bytes(&config.warnings));
         bool has_joined = join == NULL || join_cluster(&config, join, &problem);
         code = has_joined ? run(&config, &problem) : EXIT_FAILED;
         server_config_deinit(&config);

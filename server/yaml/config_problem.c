@@ -38,3 +38,13 @@ void config_problem_append(const struct config_problem *problem, const char *pat
     text_append(to, problem->key[0] != 0 ? ": " : "");
     text_append(to, problem->why);
 }
+
+void config_print_warnings(const char *program, const char *path, struct bytes lines) {
+    for (size_t from = 0, at = 0; at < lines.size; at++) {
+        if (lines.data[at] != '\n')
+            continue;
+        fprintf(stderr, "%s: warning: %s%s%.*s\n", program, path != NULL ? path : "",
+                path != NULL ? ": " : "", (int)(at - from), (const char *)lines.data + from);
+        from = at + 1;
+    }
+}

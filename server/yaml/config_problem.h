@@ -27,5 +27,7 @@ void config_refuse_setting(struct config_problem *problem, struct bytes text, co
 /* As people read it. */
 void config_problem_append(const struct config_problem *problem, const char *path,
                            struct buffer *to);
+/* Each line on standard error: "program: warning: path: line". The path may be null. */
+void config_print_warnings(const char *program, const char *path, struct bytes lines);
 
 #endif

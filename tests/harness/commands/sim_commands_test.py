@@ -239,6 +239,46 @@ class Commands(unittest.TestCase):
             self.assertLess(float(settings[three]["strict_writes"]),
                             float(settings[two]["strict_writes"]) - 0.1)
 
+    def test_a_tradeoff_has_the_files_and_columns_of_release_0_1(self):
+        self.write("quorums.yaml", QUORUMS % ", keyspace: {sloppy: false}" + CUT_OFF)
+        self.run_sim("tradeoff", "quorums.yaml", "-o", "out", "--seed", "1", "--r", "1",
+                     "--w", "1,3")
+        settings = {f"N3R1W{row['w']}": row for row in table("out/settings.csv")}
+        columns = {"latency": [f"{kind}_p{at}_ms" for kind in ("read", "write")
+                               for at in (50, 90, 99, 999)],
+                   "availability": [kind + part for kind in ("reads", "writes")
+                                    for part in ("", "_failed", "_answered")]}
+        summary = {}
+        for name, own in columns.items():
+            rows = {row["configuration"]: row for row in table(f"out/{name}_summary.csv")}
+            self.assertEqual(list(rows["N3R1W3"]), ["configuration", "n", "r", "w"] + own)
+            for row in table(f"out/{name}.csv"):
+                self.assertLessEqual(rows[row["configuration"]].items(), row.items())
+            summary[name] = rows
+        for name, row in settings.items():
+            self.assertAlmostEqual(float(summary["latency"][name]["write_p999_ms"]),
+                                   float(row["write_p999_ms"]), delta=0.001)
+            self.assertEqual(summary["availability"][name]["writes_answered"], row["strict_writes"])
+        points = table("out/staleness.csv")
+        self.assertEqual(list(points[0])[4:], ["since_write_ms", "reads", "stale", "probability"])
+        self.assertEqual({row["stale"] for row in points if row["w"] == "3"}, {"0"})
+        for kind in "svg", "png", "gnuplot":
+            self.assertGreater(os.path.getsize(f"out/staleness.{kind}"), 0)
+
+    def test_a_users_words_stay_text_in_the_page_of_a_tradeoff(self):
+        self.write("quorums.yaml", QUORUMS % "" + CUT_OFF.replace("n4 is cut", "<mark> & cut"))
+        said = self.run_sim("tradeoff", "quorums.yaml", "-o", "out", "--seed", "1", "--r", "2",
+                            "--w", "2")
+        self.assertIn("<mark> & cut off", said)
+        self.assertNotIn("<mark>", text_of("out/page.html"))
+        self.assertIn("While &#60;mark&#62; &#38; cut off", text_of("out/page.html"))
+
+    def test_a_run_takes_the_flags_and_limits_of_release_0_1(self):
+        self.write("good.yaml", GOOD + "cluster: {limits: {peer_output: 1GiB, clients: 1000000}}")
+        for _ in range(2):
+            said = self.run_sim("run", "good.yaml", "--json", "--timeout", "0", "--out", "out")
+            self.assertEqual(text_of("out/results.json"), said)
+
     def test_a_tradeoff_and_freshness_measure_what_a_history_tells(self):
         calm = self.write("calm.yaml", QUORUMS % ", keyspace: {r: 1, w: 3}")
         self.run_sim("replay", calm, "--seed", "1", "--history", "run.json")

@@ -131,7 +131,7 @@ static void a_flag_counts_more_than_the_file(void **state) {
     }
 }
 
-/* What is given is taken or refused, never changed. */
+/* Beside a memory that the file names, a limit is taken or refused, never changed. */
 static void only_limits_that_are_left_out_are_made_to_fit_a_small_memory(void **state) {
     (void)state;
     struct server_config config;
@@ -153,10 +153,51 @@ static void only_limits_that_are_left_out_are_made_to_fit_a_small_memory(void **
     }
 }
 
+static void a_file_for_release_0_1_keeps_its_meaning(void **state) {
+    (void)state;
+    struct server_config config;
+    struct buffer problem =
+        load("read_repair: FALSE\npartitions: 0\nvnodes: 0\n"
+             "keyspaces: [{n: 5, r: 0, w: 0, strict: True}, {prefix: a, n: 0}]\n"
+             "store: {log_spares: 9, log_allocate: No}\n"
+             "limits: {clients: 0, requests: 0, pipeline: 0}\n",
+             &config);
+    assert_string_equal((const char *)problem.data, "");
+    assert_false(config.node.read_repair || config.node.store.log_allocates);
+    assert_true(config.node.keyspaces[0].strict);
+    assert_int_equal(config.node.partition_count, 1024);
+    assert_int_equal(config.node.keyspaces[0].r, 3);
+    assert_int_equal(config.node.keyspaces[1].n, 3);
+    assert_int_equal(config.node.store.log_spares, 4);
+    assert_int_equal(config.node.pipeline_max, 1024);
+    buffer_put_u8(&config.warnings, 0);
+    assert_non_null(strstr((const char *)config.warnings.data, "keyspaces[0].r: 0 stands for"));
+    buffer_deinit(&problem);
+    server_config_deinit(&config);
+}
+
+static void limits_beyond_the_default_memory_are_adapted_with_a_warning(void **state) {
+    (void)state;
+    struct server_config config;
+    struct buffer problem =
+        load("limits: {client_output: 512MiB, peer_output: 1GiB, clients: 1000000, value: 16MiB}\n",
+             &config);
+    assert_string_equal((const char *)problem.data, "");
+    uint64_t quarter = config.node.memory_bytes_max / 4;
+    assert_int_equal(config.node.value_bytes_max, 16 << 20);
+    assert_int_equal(config.node.client_output_bytes_max, quarter);
+    assert_int_equal(config.node.peer_output_bytes_max, quarter);
+    assert_int_equal(config.node.clients_max, quarter >> 10);
+    buffer_put_u8(&config.warnings, 0);
+    assert_non_null(strstr((const char *)config.warnings.data, "limits.clients: 1000000 does not"));
+    buffer_deinit(&problem);
+    server_config_deinit(&config);
+}
+
 static void what_is_wrong_is_named_with_its_line(void **state) {
     (void)state;
-    expect_refusal("node: n1\nstore:\n  log_spares: 9\n",
-                   ":3: store.log_spares: 9 is not from 0 to 4");
+    expect_refusal("node: n1\nstore:\n  filter_bits_per_key: 65\n",
+                   ":3: store.filter_bits_per_key: 65 is not from 0 to 64");
     expect_refusal("store:\n  log_spars: 1\n", ":2: store.log_spars: unknown key");
     expect_refusal("timing:\n  dead_after: soon\n",
                    ":2: timing.dead_after: 'soon' is not a duration: write for instance 250us, "
@@ -213,6 +254,8 @@ int main(void) {
         cmocka_unit_test(a_member_is_what_the_file_says_of_it),
         cmocka_unit_test(a_flag_counts_more_than_the_file),
         cmocka_unit_test(only_limits_that_are_left_out_are_made_to_fit_a_small_memory),
+        cmocka_unit_test(a_file_for_release_0_1_keeps_its_meaning),
+        cmocka_unit_test(limits_beyond_the_default_memory_are_adapted_with_a_warning),
         cmocka_unit_test(what_is_wrong_is_named_with_its_line),
         cmocka_unit_test(what_is_wrong_only_together_has_a_line_too),
         cmocka_unit_test(no_port_beyond_loopback_is_opened_without_a_password),
