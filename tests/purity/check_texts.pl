@@ -2,8 +2,10 @@
 # Checks the documents and comments, which no compiler reads:
 #   - every file, function, option and setting that they name exists, and every heading that they
 #     link to;
-#   - docs/scenarios.md says of each scenario what its file says;
-#   - each fault, oracle and command of clients has its words in a document;
+#   - every page that a program's messages, a template, a script or a scenario names exists;
+#   - each scenario says what it proves;
+#   - each fault, oracle, metric and command of clients has its words in a document;
+#   - no page has more than 450 lines;
 #   - no line has more than 100 columns. Tables and long links in documents may have more, and so
 #     may the data of scenarios.
 #
@@ -12,6 +14,7 @@ use strict;
 use warnings;
 
 use constant COLUMNS_MAX => 100;
+use constant PAGE_LINES_MAX => 450;
 # What belongs to other programs or to the reader, and what a failed run leaves.
 my %FOREIGN = map { $_ => 1 } qw(execAsPipeline pipelined Pipeline TxPipeline scan_iter target_nodes
     epoll_pwait GLIBC_TUNABLES program.c story.txt report.txt scenario.yaml);
@@ -147,13 +150,36 @@ sub prose_of {
     return $_[0] =~ s/^```.*?^```/$& =~ s,[^\n],,gr/gmser;
 }
 
+# Programs print links to pages, with or without "docs/", and so do templates and scripts.
+sub check_pages_named {
+    my ($file, $text) = @_;
+    my $line = 0;
+    for (split /\n/, $text) {
+        $line++;
+        while (m{(?<![\w.<>*\$-])((?:[\w.-]+/)*\w[\w-]*\.md)(?:#([\w-]+))?(?![\w/-])}g) {
+            my ($path, $heading) = ($1, $2);
+            next if is_foreign($path);
+            $path =~ s{.*/(?=docs/)}{};
+            my ($page) = grep { $exists{$_} } map { resolved($_ . $path) }
+                '', 'docs/', folder_of($file);
+            if (!defined $page) {
+                fail($file, $line, "names $path, which is not there");
+            } elsif (defined $heading && !{ anchors_of($page) }->{$heading}) {
+                fail($file, $line, "names $path#$heading, which is not there");
+            }
+        }
+    }
+}
+
+sub check_length {
+    my ($file, $text) = @_;
+    my $lines = $text =~ tr/\n//;
+    fail($file, 1, "has $lines lines, more than " . PAGE_LINES_MAX) if $lines > PAGE_LINES_MAX;
+}
+
 sub check_scenarios {
-    my $page = 'docs/scenarios.md';
-    my $text = contents($page) =~ tr/`//dr;
-    for my $file (grep { m{^scenarios/[^/]*\.yaml$} } @files) {
-        my ($name, $proves) = contents($file) =~ /^name: *(\S+).*?^proves: *([^\n]+)/ms;
-        fail($file, 1, "is not in $page as: | `$name` | $proves |")
-            if index($text, "| $name | $proves") < 0;
+    for my $file (grep { m{^scenarios/(?:family/|pbs/)?[^/]*\.yaml$} } @files) {
+        fail($file, 1, 'does not say what it proves') if contents($file) !~ /^proves: *\S/m;
     }
 }
 
@@ -168,8 +194,9 @@ sub check_rows {
 }
 
 check_scenarios();
-check_rows('harness/faults/faults.h', 'FAULTS', qr/^ +X\(\w+, (\w+),/m, 'docs/scenarios.md');
-check_rows('harness/judge/oracles.h', 'ORACLES', qr/^ +X\(\w+, (\w+),/m, 'docs/scenarios.md');
+check_rows('harness/faults/faults.h', 'FAULTS', qr/^ +X\(\w+, (\w+),/m, 'docs/faults.md');
+check_rows('harness/judge/oracles.h', 'ORACLES', qr/^ +X\(\w+, (\w+),/m, 'docs/oracles.md');
+check_rows('harness/judge/figures.h', 'FIGURES', qr/^ +X\(\w+, (\w+)\)/m, 'docs/oracles.md');
 check_rows('engine/node/client/commands.h', 'COMMANDS', qr/^ +[A-Z]+\((\w+), command_/m,
            'docs/clients.md');
 for my $file (@files) {
@@ -178,9 +205,14 @@ for my $file (@files) {
         check_links($file, $text);
         check_files($file, prose_of($text), 'c|h|sh|pl|yaml|md|cmake|txt');
         check_code($file, $text);
+        check_length($file, $text);
     } elsif ($file =~ /\.[ch]$/) {
-        check_files($file, comments_of($text), 'c|h|md');
-    } elsif ($file !~ m{\.(?:sh|pl|cmake|yaml)$|(?:^|/)CMakeLists\.txt$|^scripts/}) {
+        check_files($file, comments_of($text), 'c|h');
+        check_pages_named($file, $text);
+    } elsif ($file =~ m{\.(?:sh|pl|cmake|yaml)$|(?:^|/)CMakeLists\.txt$|^scripts/}) {
+        check_pages_named($file, $text);
+    } else {
+        check_pages_named($file, $text) if $file =~ /\.(?:html|gnuplot|in|py|service|yml)$/;
         next;
     }
     check_width($file, $text);
