@@ -96,6 +96,7 @@ target_link_libraries(dunlin_world PUBLIC dunlin_node)
 
 add_subdirectory(harness)
 add_subdirectory(server)
+include(server/release/release.cmake)
 include(server/packaging/install.cmake)
 
 if(DUNLIN_TESTS)

@@ -2,6 +2,7 @@
 #include "harness/commands/sim_command.h"
 #include "harness/run/breakdown.h"
 #include "harness/run/stack.h"
+#include "server/release/release.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -39,13 +40,14 @@ static void print_help(FILE *stream) {
             "checks what it\n"
             "promises. The same file and seed give the same run, event by event.\n\nCommands:\n");
     for (size_t i = 0; i < COMMAND_COUNT; i++)
-        fprintf(stream, "  %-9s %s\n", COMMANDS[i].name, COMMANDS[i].summary);
+        fprintf(stream, "  %-10s %s\n", COMMANDS[i].name, COMMANDS[i].summary);
     fprintf(
         stream,
         "\nExamples:\n"
         "  dunlin-sim run scenarios/*.yaml --seeds 1..200\n"
         "  dunlin-sim replay scenarios/partition_heals.yaml --seed 42\n"
-        "  dunlin-sim COMMAND --help\n\n"
+        "  dunlin-sim COMMAND --help\n"
+        "  dunlin-sim --version\n\n"
         "Exit: 0 all passed, 1 a safety property failed, 2 usage or bad file, 3 did not converge,\n"
         "      4 the program itself failed, 5 cut short by --timeout, 6 a case is out of date\n");
 }
@@ -61,7 +63,7 @@ int main(int count, char **arguments) {
         return 0;
     }
     if (strcmp(arguments[1], "--version") == 0) {
-        puts("dunlin-sim 0.1.0");
+        release_print("dunlin-sim");
         return 0;
     }
     for (size_t i = 0; i < COMMAND_COUNT; i++) {

@@ -4,11 +4,14 @@
  *     files/      the store's files: locked, read, written, mapped, synced
  *     memory/     what the engine allocates, and what happens when there is none left
  *     library/    the store alone, for other programs
+ *     release/    version, commit and format versions
+ *     packaging/  what is installed beside the programs: man pages, units, Debian packages
  *     tools/      the other commands; tools/cluster/ has those that ask all nodes of a cluster,
  *                 tools/store/ those for the files of a stopped node
  *
  * What a client can ask (commands, passwords, the figures of INFO) is in engine/node/client/.
  */
+#include "server/release/release.h"
 #include "server/subcommand.h"
 
 #include <signal.h>
@@ -34,7 +37,8 @@ static void print_usage(FILE *stream) {
           "  dunlin get cart:17\n"
           "  redis-cli -p 7001 GET cart:17          any Redis client works too\n"
           "\n"
-          "`dunlin COMMAND --help` tells the options of a command.\n",
+          "`dunlin COMMAND --help` tells the options of a command.\n"
+          "`dunlin --version` tells the version, the commit and the versions of the formats.\n",
           stream);
 }
 
@@ -48,6 +52,10 @@ int main(int argc, char **argv) {
     if (strcmp(argv[1], "--help") == 0 || strcmp(argv[1], "-h") == 0 ||
         strcmp(argv[1], "help") == 0) {
         print_usage(stdout);
+        return EXIT_DONE;
+    }
+    if (strcmp(argv[1], "--version") == 0) {
+        release_print("dunlin");
         return EXIT_DONE;
     }
     for (size_t i = 0; i < COMMAND_COUNT; i++) {

@@ -54,6 +54,7 @@ struct node *node_create(const struct node_config *config) {
     node->config.cluster = copy(node, config->cluster);
     node->config.name = copy(node, config->name);
     node->config.password = copy(node, config->password);
+    node->config.release = copy(node, config->release);
     members_init(node, config);
     layout_of_config(&node->config, &node->layout);
     layout_build_ring(&node->layout, &node->ring);

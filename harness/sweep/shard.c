@@ -123,7 +123,7 @@ static const char *or_empty(const char *text) {
 }
 
 static uint64_t nanoseconds_of(double seconds) {
-    return (uint64_t)(seconds * NANOSECONDS + 0.5);
+    return (uint64_t)(seconds * (double)NANOSECONDS + 0.5);
 }
 
 /* False when the line tells of nothing that a run can come to. */

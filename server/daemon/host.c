@@ -1,7 +1,9 @@
 #include "server/daemon/host_internal.h"
 #include "server/daemon/machine_boot.h"
 #include "server/daemon/notes.h"
+#include "server/daemon/service_manager.h"
 #include "server/memory/host_memory.h"
+#include "server/release/release.h"
 
 #include <stdlib.h>
 #include <sys/random.h>
@@ -80,6 +82,7 @@ static void on_prepare(uv_prepare_t *prepare) {
     struct host *host = prepare->data;
     host_end_lost_links(host);
     settle(host);
+    service_manager_report(&host->reported, node_phase(host->node));
     if (host->halted)
         uv_stop(&host->loop);
     else
@@ -97,6 +100,15 @@ static void start_handles(struct host *host) {
     host_take_signals(host);
 }
 
+static struct node *create_node(struct node_config config) {
+    struct buffer release = {0};
+    release_append_info(&release);
+    config.release = buffer_bytes(&release);
+    struct node *node = node_create(&config);
+    buffer_deinit(&release);
+    return node;
+}
+
 struct host *host_create(const struct host_options *options, struct buffer *problem) {
     struct host *host = calloc(1, sizeof *host);
     CHECK(host != NULL);
@@ -108,7 +120,7 @@ struct host *host_create(const struct host_options *options, struct buffer *prob
     host->resolver = resolver_create(&host->loop, host_on_resolved, host);
     notes_set_level(options->node->note_level);
     host->patience_milliseconds = options->node->request_timeout.nanoseconds / 1000000 + 1;
-    host->node = node_create(options->node);
+    host->node = create_node(*options->node);
     if (!store_directory_open(&host->directory, options->directory, problem) ||
         !host_listen(host, LINK_CLIENT, options->client_address, problem) ||
         !host_listen(host, LINK_PEER, options->peer_address, problem)) {

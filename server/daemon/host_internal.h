@@ -105,6 +105,7 @@ struct host {
     } completions;
 
     struct instant alarm_due;
+    enum node_phase reported; /* to systemd */
     bool halted;
     int exit_code;
 };

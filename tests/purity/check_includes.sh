@@ -63,7 +63,7 @@ may_include() {
     harness/bench) # measures the store alone, as a library on real files
         engine_folders; echo harness/bench harness/judge server/library server/files ;;
     server/yaml) engine_folders; echo server/yaml ;;
-    harness* | reports) engine_folders; echo server/yaml sim reports; folders_below harness ;;
+    harness* | reports) engine_folders; echo server/{yaml,release} sim reports; folders_below harness ;;
     server*) engine_folders; folders_below server ;;
     esac
 }

@@ -63,6 +63,7 @@ static void section_server(const struct info *info) {
     line_text(info, "redis_version", "7.0.0");
     line_text(info, "redis_mode", "cluster");
     line_text(info, "server_name", "dunlin");
+    buffer_append(info->text, info->session->config->release);
     text_append(info->text, "node_name:");
     buffer_append(info->text, info->session->config->name);
     text_append(info->text, "\r\n");

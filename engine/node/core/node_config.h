@@ -145,6 +145,7 @@ struct node_config {
     struct bytes name;     /* which of the members this node is */
     struct bytes password; /* of clients (AUTH) and peers (HELLO); empty: none asked for */
     struct bytes map;      /* of a node that joins a cluster: what a member gave; else empty */
+    struct bytes release;  /* the lines of INFO about the program; empty in the simulator */
     const struct member_config *members;
     uint32_t member_count;
     const struct keyspace_config *keyspaces; /* the default (empty prefix) is among them */

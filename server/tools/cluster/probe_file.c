@@ -38,7 +38,7 @@ static void write_one_way(FILE *file, const struct probe_times *round_trips) {
 static void write_quantiles(FILE *file, const struct probe_times *from, double without) {
     double times[ONE_WAYS];
     for (uint32_t i = 0; i < ONE_WAYS; i++) {
-        double time = probe_times_at(from, (i + 0.5) / ONE_WAYS) - without;
+        double time = probe_times_at(from, (i + 0.5) / (double)ONE_WAYS) - without;
         times[i] = time > 0 ? time : 0;
     }
     write_times(file, times);

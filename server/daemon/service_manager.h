@@ -1,0 +1,14 @@
+/* service_manager: tells systemd when the node is ready and when it stops (Type=notify).
+ *
+ * The protocol is that of sd_notify(3): one datagram to the socket that NOTIFY_SOCKET names.
+ * Without that variable nothing is sent.
+ */
+#ifndef DUNLIN_SERVER_SERVICE_MANAGER_H
+#define DUNLIN_SERVER_SERVICE_MANAGER_H
+
+#include "engine/node/node.h"
+
+/* Call it as often as you like: it reports a phase that differs from `*reported`, and sets that. */
+void service_manager_report(enum node_phase *reported, enum node_phase phase);
+
+#endif

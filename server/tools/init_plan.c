@@ -1,0 +1,200 @@
+#include "server/tools/init_plan.h"
+
+#include "engine/base/text.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <strings.h>
+
+#define NAME_CHARACTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_."
+
+enum { PORT_MAX = 65535, REPLICAS = 3 };
+
+static bool refuse(const char *word, const char *why) {
+    (void)fprintf(stderr, "dunlin: '%s': %s\n", word, why);
+    return false;
+}
+
+/* A node's name is also that of its file, its directory and its systemd unit. */
+static bool is_name(const char *text) {
+    return text[0] != 0 && text[0] != '.' && text[0] != '-' &&
+           text[strspn(text, NAME_CHARACTERS)] == 0;
+}
+
+static bool is_numeric(const char *host) {
+    struct sockaddr_storage address;
+    return address_parse(host, 0, &address);
+}
+
+/* Digits and dots alone are a mistyped address, not a name. */
+static bool is_host(const char *host) {
+    return is_numeric(host) || (is_name(host) && host[strspn(host, "0123456789.")] != 0);
+}
+
+static bool same_host(const struct init_node *left, const struct init_node *right) {
+    return strcasecmp(left->host, right->host) == 0;
+}
+
+static bool is_loopback(const struct init_node *node) {
+    char address[ADDRESS_TEXT_SIZE + 8];
+    (void)snprintf(address, sizeof address, "[%s]:1", node->host);
+    return address_is_loopback(address);
+}
+
+/* Leaves the port at -1 when the text has none. */
+static bool parse_host(const char *text, struct init_node *node) {
+    size_t length = strlen(text);
+    bool has_brackets = length > 2 && text[0] == '[' && text[length - 1] == ']';
+    node->port = -1;
+    if (has_brackets)
+        (void)snprintf(node->host, sizeof node->host, "%.*s", (int)length - 2, text + 1);
+    else if (strchr(text, ':') == NULL || is_numeric(text))
+        (void)snprintf(node->host, sizeof node->host, "%s", text);
+    else if (!address_split(text, node->host, &node->port))
+        return false;
+    return length < ADDRESS_TEXT_SIZE && is_host(node->host);
+}
+
+static bool port_is_taken(const struct init_plan *plan, const struct init_node *node) {
+    for (uint32_t i = 0; i < plan->count; i++) {
+        int distance = abs(plan->nodes[i].port - node->port);
+        if (same_host(&plan->nodes[i], node) &&
+            (distance == 0 || distance == INIT_PEER_PORT_DISTANCE))
+            return true;
+    }
+    return false;
+}
+
+static bool fits_in(const struct init_plan *plan, const struct init_node *node, const char *word) {
+    if (strcmp(node->host, "0.0.0.0") == 0 || strcmp(node->host, "::") == 0)
+        return refuse(word, "give an address at which the other nodes can reach this one");
+    if (plan->count > 0 && is_loopback(node) != is_loopback(&plan->nodes[0]))
+        return refuse(word, "nodes on loopback and nodes on other hosts cannot reach each other");
+    if (node->port < 1 || node->port > PORT_MAX - INIT_PEER_PORT_DISTANCE)
+        return refuse(word, "a port is from 1 to 64535, as peers listen 1000 ports higher");
+    if (port_is_taken(plan, node))
+        return refuse(word, "another node on this host has that port, for clients or peers");
+    for (uint32_t i = 0; i < plan->count; i++) {
+        if (strcmp(plan->nodes[i].name, node->name) == 0)
+            return refuse(word, "another node has the same name");
+    }
+    return true;
+}
+
+bool init_plan_add(struct init_plan *plan, const char *word) {
+    struct init_node *node = &plan->nodes[plan->count];
+    const char *equals = strchr(word, '=');
+    int length = equals == NULL
+                     ? snprintf(node->name, sizeof node->name, "n%u", plan->count + 1)
+                     : snprintf(node->name, sizeof node->name, "%.*s", (int)(equals - word), word);
+    if (length > NODE_NAME_MAX || !is_name(node->name))
+        return refuse(word, "a name has 1 to 63 letters, digits, '-', '_' or '.'");
+    if (!parse_host(equals == NULL ? word : equals + 1, node))
+        return refuse(word, "not a host: write [NAME=]HOST[:PORT], one for each node");
+    if (node->port < 0) {
+        node->port = plan->port;
+        while (port_is_taken(plan, node))
+            node->port++;
+    }
+    if (!fits_in(plan, node, word))
+        return false;
+    plan->count++;
+    return true;
+}
+
+/* --- the file --------------------------------------------------------------------------------- */
+
+/* For the inside of double quotes. */
+static void append_escaped(struct buffer *to, const char *text) {
+    for (const uint8_t *at = (const uint8_t *)text; *at != 0; at++) {
+        char escaped[8];
+        if (*at < ' ' || *at == 0x7f || *at == '"' || *at == '\\') {
+            (void)snprintf(escaped, sizeof escaped, "\\x%02x", *at);
+            text_append(to, escaped);
+        } else {
+            buffer_put_u8(to, *at);
+        }
+    }
+}
+
+static void append_text(struct buffer *to, const char *before, const char *text) {
+    text_append(to, before);
+    text_append(to, "\"");
+    append_escaped(to, text);
+    text_append(to, "\"\n");
+}
+
+static void append_address(struct buffer *to, const char *before, const char *host, int port) {
+    char address[ADDRESS_TEXT_SIZE + 16];
+    (void)snprintf(address, sizeof address, strchr(host, ':') != NULL ? "[%s]:%d" : "%s:%d", host,
+                   port);
+    append_text(to, before, address);
+}
+
+static void append_own_part(const struct init_plan *plan, const struct init_node *node,
+                            struct buffer *to) {
+    append_text(to, "# Which of the members below this node is.\nnode: ", node->name);
+    text_append(to, "# Its data. Made at the first start.\ndirectory: \"");
+    append_escaped(to, plan->data);
+    text_append(to, plan->data[strlen(plan->data) - 1] == '/' ? "" : "/");
+    text_append(to, node->name);
+    text_append(to, "\"\n# Where it listens for clients, and for the other nodes.\n");
+    /* Many systems resolve their own name to a loopback address. */
+    bool is_exact = is_numeric(node->host) || is_loopback(node);
+    if (!is_exact)
+        text_append(to, "# 0.0.0.0 is every IPv4 address of the host, [::] every IPv6 address.\n");
+    const char *host = is_exact ? node->host : "0.0.0.0";
+    append_address(to, "listen: ", host, node->port);
+    append_address(to, "listen_peers: ", host, node->port + INIT_PEER_PORT_DISTANCE);
+}
+
+static uint32_t count_hosts(const struct init_plan *plan) {
+    uint32_t hosts = 0;
+    for (uint32_t i = 0; i < plan->count; i++) {
+        uint32_t first = 0;
+        while (!same_host(&plan->nodes[first], &plan->nodes[i]))
+            first++;
+        hosts += first == i;
+    }
+    return hosts;
+}
+
+static void append_members(const struct init_plan *plan, struct buffer *to) {
+    text_append(to, "\n# The founding members; change them later with `dunlin cluster add` and "
+                    "`remove`.\n"
+                    "# Before the first start, give each its `rack` and `datacentre`, if they "
+                    "differ:\n# the replicas of a key are spread over those.\nmembers:\n");
+    uint32_t hosts = count_hosts(plan);
+    for (uint32_t i = 0; i < plan->count; i++) {
+        const struct init_node *node = &plan->nodes[i], *first = plan->nodes;
+        append_text(to, "  - name: ", node->name);
+        append_address(to, "    address: ", node->host, node->port + INIT_PEER_PORT_DISTANCE);
+        append_address(to, "    client_address: ", node->host, node->port);
+        /* Nodes that share a machine must not hold replicas of one key, where that is possible. A
+         * machine is named after its first node, since an address may be too long for a name. */
+        while (!same_host(first, node))
+            first++;
+        if (hosts >= REPLICAS && hosts < plan->count)
+            append_text(to, "    host: ", first->name);
+    }
+}
+
+void init_plan_append_file(const struct init_plan *plan, uint32_t index, struct buffer *to) {
+    text_append(to, "# One node of a Dunlin cluster. `dunlin settings` lists all settings, and\n"
+                    "# `dunlin serve --check --config FILE` checks this file.\n\n");
+    append_own_part(plan, &plan->nodes[index], to);
+    text_append(to, "\n# --- From here on, the files of all nodes are the same. ---\n\n");
+    append_text(to, "# Nodes of another cluster are refused.\ncluster: ", plan->cluster);
+    append_text(to, "# Clients (AUTH) and nodes must know it. Keep this file secret.\npassword: ",
+                plan->password);
+    append_members(plan, to);
+    uint32_t replicas = plan->count < REPLICAS ? plan->count : REPLICAS;
+    char line[80];
+    (void)snprintf(line, sizeof line, "  - {name: default, prefix: \"\", n: %u, r: %u, w: %u}\n",
+                   replicas, replicas / 2 + 1, replicas / 2 + 1);
+    text_append(to, "\n# A key has n replicas. A read waits for r of them, a write for w.\n"
+                    "keyspaces:\n");
+    text_append(to, line);
+    text_append(to, "\n# When the write-ahead log is synced: always, interval (each second) or "
+                    "never.\nstore:\n  sync: interval\n");
+}

@@ -1,0 +1,35 @@
+/* init_plan: the cluster that `dunlin init` describes, and the file of each of its nodes.
+ *
+ *     struct init_plan plan = {.cluster = "shop", .data = "/var/lib/dunlin", .port = 7000, ...};
+ *     if (!init_plan_add(&plan, "n1=10.0.0.1:7000")) ...     // says why on standard error
+ *     init_plan_append_file(&plan, 0, &text);
+ */
+#ifndef DUNLIN_SERVER_INIT_PLAN_H
+#define DUNLIN_SERVER_INIT_PLAN_H
+
+#include "engine/node/node.h"
+#include "server/daemon/address.h"
+
+enum { INIT_PASSWORD_BYTES = 16, INIT_PEER_PORT_DISTANCE = 1000 };
+
+struct init_node {
+    char name[NODE_NAME_MAX + 1];
+    char host[ADDRESS_TEXT_SIZE]; /* an IPv6 address without its brackets */
+    int port;                     /* for clients */
+};
+
+struct init_plan {
+    const char *cluster;
+    const char *data; /* each node has a directory of its name in here */
+    int port;         /* of a host's first node, unless it is given */
+    char password[2 * INIT_PASSWORD_BYTES + 1];
+    struct init_node *nodes; /* the caller's, with room for all */
+    uint32_t count;
+};
+
+/* `word` is [NAME=]HOST[:PORT]. */
+MUST_USE bool init_plan_add(struct init_plan *plan, const char *word);
+/* The commented configuration of one node. */
+void init_plan_append_file(const struct init_plan *plan, uint32_t index, struct buffer *to);
+
+#endif

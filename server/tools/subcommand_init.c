@@ -1,0 +1,177 @@
+/* dunlin init: the configuration files of a new cluster. It writes all of them or none, and never
+ * replaces a file: that might hold the only copy of a running cluster's password. */
+#include "engine/base/text.h"
+#include "server/daemon/server_config.h"
+#include "server/subcommand.h"
+#include "server/tools/init_plan.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <getopt.h>
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/random.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+static const char USAGE[] =
+    "usage: dunlin init [NAME=]HOST[:PORT] ... [OPTIONS]\n"
+    "\n"
+    "Writes a commented configuration file for each node of a new cluster, with one random\n"
+    "password. Nodes are called n1, n2, ... unless you name them. A host that is given several\n"
+    "times gets several nodes. No file is replaced, and no host is contacted.\n"
+    "\n"
+    "  --out DIRECTORY  where the files go (default: the current directory)\n"
+    "  --cluster NAME   the cluster's name (default dunlin)\n"
+    "  --dir DIRECTORY  on the hosts: nodes keep their data below it (default /var/lib/dunlin)\n"
+    "  --port PORT      for clients (default 7000). Peers listen 1000 ports higher\n"
+    "\n"
+    "exit code: 0 done, 1 a file exists or cannot be written, 2 wrong usage\n"
+    "\n"
+    "examples:\n"
+    "  dunlin init 10.0.0.1 10.0.0.2 10.0.0.3 --cluster shop --out shop\n"
+    "  dunlin init east=db1.example west=db2.example north=db3.example:7100\n"
+    "  dunlin init localhost localhost localhost --dir data\n";
+
+static const struct option OPTIONS[] = {
+    {"out", required_argument, NULL, 'o'}, {"cluster", required_argument, NULL, 'c'},
+    {"dir", required_argument, NULL, 'd'}, {"port", required_argument, NULL, 'p'},
+    {"help", no_argument, NULL, 'h'},      {NULL, 0, NULL, 0},
+};
+
+static int wrong_usage(const char *why) {
+    (void)fprintf(stderr, "dunlin: %s`dunlin init --help` tells the options\n", why);
+    return EXIT_USAGE;
+}
+
+static int cannot_write(const char *path) {
+    (void)fprintf(stderr, "dunlin: %s: %s; nothing was written\n", path, strerror(errno));
+    return EXIT_FAILED;
+}
+
+static void draw_password(struct init_plan *plan) {
+    uint8_t random[INIT_PASSWORD_BYTES];
+    CHECK(getrandom(random, sizeof random, 0) == (ssize_t)sizeof random);
+    for (size_t i = 0; i < sizeof random; i++)
+        (void)snprintf(plan->password + 2 * i, 3, "%02x", random[i]);
+}
+
+static void path_of(const char *out, const struct init_node *node, char path[2 * PATH_MAX]) {
+    (void)snprintf(path, (size_t)2 * PATH_MAX, "%s/%s.yaml", out, node->name);
+}
+
+/* Leaves no file behind when it fails. */
+static int write_file(const char *path, struct bytes text) {
+    int descriptor = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+    if (descriptor < 0)
+        return cannot_write(path);
+    errno = ENOSPC; /* the cause of a short write */
+    bool written = write(descriptor, text.data, text.size) == (ssize_t)text.size;
+    if (close(descriptor) == 0 && written)
+        return EXIT_DONE;
+    int code = cannot_write(path);
+    unlink(path);
+    return code;
+}
+
+/* The daemon's own reader has the last word on what is valid. */
+static int check_file(const char *path) {
+    struct buffer problem = {0};
+    struct server_config config;
+    bool is_valid = server_config_load(&config, path, &(struct server_overrides){0}, &problem);
+    if (is_valid) {
+        server_config_deinit(&config);
+    } else {
+        (void)fprintf(stderr, "dunlin: %.*s; nothing was written\n", (int)problem.size,
+                      (const char *)problem.data);
+        unlink(path);
+    }
+    buffer_deinit(&problem);
+    return is_valid ? EXIT_DONE : EXIT_USAGE;
+}
+
+static int write_files(const struct init_plan *plan, const char *out) {
+    if (mkdir(out, 0700) != 0 && errno != EEXIST)
+        return cannot_write(out);
+    char path[2 * PATH_MAX];
+    for (uint32_t i = 0; i < plan->count; i++) {
+        struct buffer text = {0};
+        init_plan_append_file(plan, i, &text);
+        path_of(out, &plan->nodes[i], path);
+        int code = write_file(path, buffer_bytes(&text));
+        buffer_deinit(&text);
+        if (code == EXIT_DONE && i == 0)
+            code = check_file(path);
+        if (code == EXIT_DONE)
+            continue;
+        for (uint32_t written = 0; written < i; written++) {
+            path_of(out, &plan->nodes[written], path);
+            unlink(path);
+        }
+        return code;
+    }
+    return EXIT_DONE;
+}
+
+static void print_next_steps(const struct init_plan *plan, const char *out) {
+    for (uint32_t i = 0; i < plan->count; i++)
+        printf("%s/%s.yaml  for %s, clients at port %d\n", out, plan->nodes[i].name,
+               plan->nodes[i].host, plan->nodes[i].port);
+    const char *name = plan->nodes[0].name;
+    printf("\nThe password is in the files. Copy each to its host, and start it there:\n"
+           "  dunlin serve --config %s.yaml\n"
+           "or, with the Debian package:\n"
+           "  install -m 640 -g dunlin %s.yaml /etc/dunlin/ && systemctl enable --now dunlin@%s\n",
+           name, name, name);
+}
+
+static int init(struct init_plan *plan, const char *out, int count, char **hosts) {
+    if (count == 0 || count > RING_MEMBERS_MAX)
+        return wrong_usage("give from 1 to 1024 hosts; ");
+    if (out[0] == 0 || plan->data[0] == 0)
+        return wrong_usage("the name of a directory is empty; ");
+    plan->nodes = calloc((size_t)count, sizeof plan->nodes[0]);
+    CHECK(plan->nodes != NULL);
+    int code = EXIT_DONE;
+    for (int i = 0; i < count && code == EXIT_DONE; i++)
+        code = init_plan_add(plan, hosts[i]) ? EXIT_DONE : EXIT_USAGE;
+    draw_password(plan);
+    if (code == EXIT_DONE)
+        code = write_files(plan, out);
+    if (code == EXIT_DONE)
+        print_next_steps(plan, out);
+    free(plan->nodes);
+    return code;
+}
+
+int subcommand_init(int argc, char **argv) {
+    struct init_plan plan = {.cluster = "dunlin", .data = "/var/lib/dunlin", .port = 7000};
+    const char *out = ".";
+    uint64_t port;
+    int option;
+    while ((option = getopt_long(argc, argv, "", OPTIONS, NULL)) != -1) {
+        switch (option) {
+        case 'o':
+            out = optarg;
+            break;
+        case 'c':
+            plan.cluster = optarg;
+            break;
+        case 'd':
+            plan.data = optarg;
+            break;
+        case 'p':
+            if (!text_parse_u64(bytes_of_text(optarg), &port) || port == 0 || port > UINT16_MAX)
+                return wrong_usage("--port takes the number of a port; ");
+            plan.port = (int)port;
+            break;
+        case 'h':
+            (void)fputs(USAGE, stdout);
+            return EXIT_DONE;
+        default:
+            return wrong_usage("");
+        }
+    }
+    return init(&plan, out, argc - optind, argv + optind);
+}
