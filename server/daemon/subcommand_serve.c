@@ -21,7 +21,7 @@ static const char USAGE[] =
     "\n"
     "Runs one node in the foreground; SIGTERM and SIGINT stop it gracefully.\n"
     "\n"
-    "  --config FILE        settings in YAML (docs/operations.md); without it, a cluster of one\n"
+    "  --config FILE        settings in YAML (docs/deploy.md); without it, a cluster of one\n"
     "  --node NAME          which of the file's members this node is\n"
     "  --join HOST:PORT     come to the cluster of this node (its port for clients)\n"
     "  --dir DIRECTORY      where it keeps its data (default dunlin-data)\n"

@@ -9,7 +9,7 @@ static const char INTRODUCTION[] =
     "# Settings\n"
     "\n"
     "What a node can be told, in its own file and in a scenario. The rest of a node's file is in\n"
-    "[operations.md](operations.md), the rest of a scenario in [scenarios.md](scenarios.md).\n"
+    "[deploy.md](deploy.md), the rest of a scenario in [scenarios.md](scenarios.md).\n"
     "\n"
     "A duration is written as `250us`, `20ms`, `1.5s`, `2m` or `1h`, a size as `512`, `64KiB`,\n"
     "`1MiB` or `1GiB`.\n"

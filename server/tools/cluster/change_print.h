@@ -8,7 +8,7 @@
 void change_print_plan(const struct change_plan *plan);
 /* What is planned, and in one line what would move. */
 void change_print_summary(const struct change_plan *plan);
-/* The same as one object on one line: docs/operations.md lists its fields. */
+/* The same as one object on one line: docs/topology.md lists its fields. */
 void change_print_json(const struct change_plan *plan);
 
 #endif
