@@ -33,9 +33,9 @@ enum { NODE_NAME_MAX = 63, NODE_KEYSPACES_MAX = 32, NODE_REPLICAS_MAX = 8 };
 
 #define TIMING_SETTINGS(X)                                                                         \
     X(timing, request_timeout, SETTING_DURATION(1), request_timeout, "2s",                         \
-      "how long a request may take: see [Distant nodes](operations.md#distant-nodes)")             \
+      "how long a request may take: see [Distant nodes](deploy.md#distant-nodes)")                 \
     X(timing, client_patience, SETTING_DURATION(1), client_patience, "30s",                        \
-      "how long a client may take none of its replies: see [Memory](operations.md#memory)")        \
+      "how long a client may take none of its replies: see [Memory](deploy.md#memory)")            \
     X(timing, hedge_after, SETTING_DURATION(0), hedge_after, "50ms",                               \
       "when another replica helps a slow one; 0: never")                                           \
     X(timing, gossip_interval, SETTING_DURATION(1), gossip_interval, "500ms",                      \
@@ -66,12 +66,12 @@ enum { NODE_NAME_MAX = 63, NODE_KEYSPACES_MAX = 32, NODE_REPLICAS_MAX = 8 };
       "bytes that another member has not taken yet")                                               \
     X(limits, memory, SETTING_SIZE(BUDGET_BYTES_MIN, UINT64_MAX), memory_bytes_max, "256MiB",      \
       "everything that clients and other nodes can make this node hold: see "                      \
-      "[Memory](operations.md#memory). In a node's file, the default is a quarter of what the "    \
+      "[Memory](deploy.md#memory). In a node's file, the default is a quarter of what the "        \
       "process may use, 1GiB at most")                                                             \
     X(limits, hints, SETTING_SIZE(0, UINT64_MAX), hint_bytes_max, "1GiB", "bytes of hints")        \
     X(limits, repair_rate, SETTING_SIZE(0, UINT64_MAX), repair_rate, "64MiB",                      \
       "bytes a second that the node sends and asks for to bring nodes up to date, while it "       \
-      "answers requests: see [Repairs and requests](operations.md#repairs-and-requests). 0: no "   \
+      "answers requests: see [Streaming rate](topology.md#streaming-rate). 0: no "                 \
       "limit")
 
 #define KEYSPACE_SETTINGS(X)                                                                       \
@@ -81,7 +81,7 @@ enum { NODE_NAME_MAX = 63, NODE_KEYSPACES_MAX = 32, NODE_REPLICAS_MAX = 8 };
       "one keyspace must have the empty one")                                                      \
     X(keyspace, n, SETTING_WHOLE_OR(1, NODE_REPLICAS_MAX, "{east: 3, west: 2}"), n, "3",           \
       "replicas of each key, or how many in each data centre: see "                                \
-      "[Data centres](operations.md#data-centres). There may be fewer hosts than a plain `n`: "    \
+      "[Data centres](deploy.md#data-centres). There may be fewer hosts than a plain `n`: "        \
       "then there are as many replicas as hosts, and quorums shrink to match")                     \
     X(keyspace, r, SETTING_PART_OR(1, keyspace_config, n, "local, each, all"), r, "2",             \
       "replicas that a read waits for; n / 2 + 1 when only `n` is given")                          \
