@@ -105,10 +105,11 @@ void node_start_take_life(struct node *node, struct bytes saved) {
     }
 }
 
-/* What was held and known when the copy was made may lack what was acknowledged since. */
-static void add_removals(struct store_batch *batch) {
+/* A copy may lack what was acknowledged since it was made, so it holds no partition. What it knows
+ * stays true of its data, and keeps out the deleted values of older copies. Not so after a repair. */
+static void add_removals(const struct node *node, struct store_batch *batch) {
     static const char *const KEYS[] = {"mheld", "mhorizon"}; /* encoded: 'm' and the name */
-    for (uint32_t i = 0; i < 2; i++)
+    for (uint32_t i = 0; i < (store_was_repaired(node->store) ? 2u : 1u); i++)
         batch->entries[batch->count++] =
             (struct store_entry){.key = bytes_of_text(KEYS[i]), .removed = true};
 }
@@ -124,7 +125,7 @@ enum store_status node_start_save_life(struct node *node) {
     seals_encode(&node->seals, &life);
     struct store_batch batch = {0};
     if (store_was_rolled_back(node->store))
-        add_removals(&batch);
+        add_removals(node, &batch);
     enum store_status status = record_save_with(node, NODE_RECORD_INCARNATION, buffer_bytes(&life),
                                                 &batch, &node->identity.sequence);
     buffer_deinit(&life);

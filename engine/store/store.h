@@ -123,6 +123,9 @@ bool store_was_closed_cleanly(const struct store *store);
  * store_accept_rollback() once its own note of that is durable; until then every start says so
  * again. */
 bool store_was_rolled_back(const struct store *store);
+/* Which of the two it was. A checkpoint is a state that the store once had. A repaired store may
+ * lack entries of any age. */
+bool store_was_repaired(const struct store *store);
 void store_accept_rollback(struct store *store);
 
 /* --- entries that expire

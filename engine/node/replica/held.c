@@ -207,10 +207,9 @@ bool held_answers(const struct node *node, uint16_t partition, uint32_t key_clas
     return list == NULL || owner_place(node, partition, key_class, node->self) < list->before;
 }
 
-void held_doubt(struct node *node, uint16_t partition) {
+static void give_up_holding(struct node *node, uint16_t partition) {
     struct held *held = &node->replica->held;
     held->doubts++;
-    horizon_doubt(node, partition);
     leavers_note_loss(node);
     if (is_alone(node, partition))
         return;
@@ -220,6 +219,11 @@ void held_doubt(struct node *node, uint16_t partition) {
     take_out(held->bits, partition);
     held->missing += member_owns(node, partition, KEYS_ANY, node->self);
     held->unsaved = true;
+}
+
+void held_doubt(struct node *node, uint16_t partition) {
+    horizon_doubt(node, partition);
+    give_up_holding(node, partition);
 }
 
 /* With the keys go the sums over them, one page for each class: a crash that left one
@@ -287,7 +291,7 @@ void held_count(struct node *node) {
 void held_forget(struct node *node) {
     for (uint32_t partition = 0; partition < node->config.partition_count; partition++) {
         if (!is_alone(node, partition))
-            held_doubt(node, (uint16_t)partition);
+            give_up_holding(node, (uint16_t)partition);
     }
     node->replica->held.unsaved = true;
 }

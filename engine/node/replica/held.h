@@ -71,7 +71,8 @@ void held_count(struct node *node);
 /* At the start: drops the partitions that the last process had given away and could not drop,
  * because the store was full or busy. True when there were some. */
 MUST_USE bool held_drop_left_overs(struct node *node);
-/* What is here may be an old copy: nothing is held until it was compared anew. */
+/* What is here may be an old copy: nothing is held until it was compared anew. What the copy knows
+ * (horizon.h) is still true of it. */
 void held_forget(struct node *node);
 bool held_is_compared(const struct node *node, uint16_t partition, uint32_t member);
 /* Makes a change durable; when the store has no room, at the end of a later step. */

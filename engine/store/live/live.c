@@ -142,8 +142,12 @@ bool store_was_rolled_back(const struct store *store) {
     return store->live->facts.rolled_back;
 }
 
+bool store_was_repaired(const struct store *store) {
+    return store->live->facts.repaired;
+}
+
 void store_accept_rollback(struct store *store) {
-    store->live->facts.rolled_back = false;
+    store->live->facts.rolled_back = store->live->facts.repaired = false;
 }
 
 /* --- files that go ---------------------------------------------------------------------------- */

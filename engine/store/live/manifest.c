@@ -13,6 +13,7 @@ enum manifest_tag {
     TAG_ADDED,
     TAG_REMOVED,
     TAG_ROLLED_BACK,
+    TAG_REPAIRED = 11,
 };
 
 void manifest_facts_deinit(struct manifest_facts *facts) {
@@ -49,6 +50,8 @@ void manifest_put_facts(struct buffer *to, const struct manifest_facts *facts, b
         put_fact(to, TAG_CLOSED, facts->closed_sequence);
     if (facts->rolled_back)
         buffer_put_u8(to, TAG_ROLLED_BACK);
+    if (facts->rolled_back && facts->repaired)
+        buffer_put_u8(to, TAG_REPAIRED);
     for (uint32_t i = 0; with_sealed && i < facts->sealed_count; i++) {
         put_fact(to, TAG_SEALED, facts->sealed[i].number);
         buffer_put_varint(to, facts->sealed[i].end);
@@ -200,6 +203,9 @@ static bool apply_fact(struct manifest_state *state, struct reader *from) {
     case TAG_ROLLED_BACK:
         facts->rolled_back = true;
         return true;
+    case TAG_REPAIRED:
+        facts->repaired = true;
+        return true;
     case DAMAGE_TAG_DAMAGE:
         return damage_take(&state->damages, from);
     case DAMAGE_TAG_HEALED:
@@ -217,6 +223,7 @@ bool manifest_state_apply(struct manifest_state *state, struct bytes payload) {
     struct reader reader = reader_of(payload);
     state->facts.closed = false;
     state->facts.rolled_back = false;
+    state->facts.repaired = false;
     while (reader.left > 0) {
         if (!apply_fact(state, &reader))
             return false;

@@ -15,6 +15,7 @@
  *         8 table removed    v number
  *         9 rolled back                       the store may hold less than it once vouched for:
  *                                             it is an old copy, or has lost something
+ *         11 repaired                         with 9: it is no state that the store ever had
  *         16 to 19           what the disk has lost: damage.h
  *
  * A snapshot says everything, an edit what changed; an edit that does not say closed or rolled back
@@ -40,7 +41,7 @@ struct manifest_facts {
     uint64_t open_from;
     bool closed;
     uint64_t closed_sequence;
-    bool rolled_back;
+    bool rolled_back, repaired;
     struct sealed_segment *sealed; /* ascending */
     uint32_t sealed_count, sealed_capacity;
 };

@@ -81,10 +81,8 @@ static void add_table(struct repair *repair, struct table_file *file) {
     struct buffer payload = {0};
     file->run = file->number;
     manifest_put_added(&payload, 0, file);
-    struct manifest_facts facts = repair->state.facts;
     bool added = manifest_state_apply(&repair->state, buffer_bytes(&payload));
     CHECK(added);
-    repair->state.facts.rolled_back = facts.rolled_back;
     buffer_deinit(&payload);
 }
 
@@ -193,10 +191,9 @@ void repair_plan(struct repair *repair) {
     uint64_t unused = number_after_all(repair->stopped);
     facts->next_file = facts->next_file > unused ? facts->next_file : unused;
     facts->closed = false;
-    facts->rolled_back = true;
     if (holds)
         drop_damaged(repair);
     else
         rebuild(repair);
-    facts->rolled_back = true;
+    facts->rolled_back = facts->repaired = true;
 }

@@ -293,17 +293,41 @@ static void what_a_node_has_doubted_it_does_not_know_again_after_a_kill(void **s
     }
 }
 
-/* A store that was repaired is marked as such a copy is, and may lack keys of any age. */
-static void a_node_that_starts_from_a_copy_knows_and_holds_nothing_at_any_start(void **state) {
+static void a_restored_node_keeps_what_it_knew_and_holds_nothing_at_any_start(void **state) {
     (void)state;
     struct small_cluster *cluster = create_one_that_knows();
     assert_string_equal(small_cluster_ask(cluster, 0, "SAVE", NULL), "+OK");
     small_cluster_stop(cluster, 0);
     small_cluster_restore_checkpoint(cluster, 0, 1);
     for (uint32_t start = 0; start < 2; start++) {
-        assert_false(knows_after_start(cluster, 0));
+        assert_true(knows_after_start(cluster, 0));
         assert_false(node_holds_partition(small_cluster_node(cluster, 0), 0));
         small_cluster_stop(cluster, 0);
+    }
+    small_cluster_destroy(cluster);
+}
+
+/* Only one checkpoint is younger than the delete, and its tombstone is gone. */
+static void a_delete_survives_checkpoints_of_different_ages(void **state) {
+    (void)state;
+    struct small_cluster *cluster = create(3, repair_cluster_repairs_often);
+    assert_string_equal(small_cluster_ask(cluster, 0, "SET", "k", "v", NULL), "+OK");
+    assert_string_equal(small_cluster_ask(cluster, 0, "SET", "kept", "v", NULL), "+OK");
+    assert_string_equal(small_cluster_ask(cluster, 0, "SAVE", NULL), "+OK");
+    assert_string_equal(small_cluster_ask(cluster, 1, "SAVE", NULL), "+OK");
+    assert_string_equal(small_cluster_ask(cluster, 0, "DEL", "k", NULL), ":1");
+    small_cluster_run(cluster, duration_of_seconds(15));
+    assert_int_equal(small_cluster_figures(cluster, 2).tombstones, 0);
+    assert_string_equal(small_cluster_ask(cluster, 2, "SAVE", NULL), "+OK");
+    for (uint32_t node = 0; node < 3; node++) {
+        small_cluster_stop(cluster, node);
+        small_cluster_restore_checkpoint(cluster, node, 1);
+    }
+    small_cluster_start_all(cluster);
+    small_cluster_run(cluster, duration_of_seconds(5));
+    for (uint32_t node = 0; node < 3; node++) {
+        assert_holds_nothing(cluster, node);
+        assert_string_equal(small_cluster_ask(cluster, node, "GET", "kept", NULL), "v");
     }
     small_cluster_destroy(cluster);
 }
@@ -320,7 +344,8 @@ int main(void) {
         cmocka_unit_test(a_node_knows_no_more_than_every_answer_of_an_exchange),
         cmocka_unit_test(a_promise_stays_below_every_write_in_a_hint),
         cmocka_unit_test(what_a_node_has_doubted_it_does_not_know_again_after_a_kill),
-        cmocka_unit_test(a_node_that_starts_from_a_copy_knows_and_holds_nothing_at_any_start),
+        cmocka_unit_test(a_restored_node_keeps_what_it_knew_and_holds_nothing_at_any_start),
+        cmocka_unit_test(a_delete_survives_checkpoints_of_different_ages),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

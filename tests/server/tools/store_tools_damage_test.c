@@ -99,7 +99,8 @@ static void expect_repair(const char *path, struct file_id file, uint64_t offset
     assert_non_null(store);
     assert_false(store_was_born(blocking_store_engine(store)));
     if (damaged)
-        assert_true(store_was_rolled_back(blocking_store_engine(store)));
+        assert_true(store_was_rolled_back(blocking_store_engine(store)) &&
+                    store_was_repaired(blocking_store_engine(store)));
     sample_store_put(store, 3, 10);
     assert_true(blocking_store_close(store, &problem));
     buffer_deinit(&problem);

@@ -151,10 +151,12 @@ static void a_rollback_holds_until_a_record_that_does_not_say_so(void **state) {
     struct buffer payload = {0};
     for (uint32_t record = 0; record < 4; record++) {
         facts.rolled_back = record < 2;
+        facts.repaired = record > 0;
         buffer_clear(&payload);
         manifest_put_facts(&payload, &facts, false);
         assert_true(manifest_state_apply(&read, buffer_bytes(&payload)));
         assert_int_equal(read.facts.rolled_back, record < 2);
+        assert_int_equal(read.facts.repaired, record == 1);
     }
     manifest_state_deinit(&read);
     buffer_deinit(&payload);
