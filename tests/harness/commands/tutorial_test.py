@@ -1,0 +1,97 @@
+#!/usr/bin/env python3
+"""Runs the commands of docs/tutorial.md as the page has them, in one shell, on free ports.
+
+    tests/harness/commands/tutorial_test.py docs/tutorial.md build/release/bin
+
+A command must succeed, unless its comment says "exits with N". Each line of the sample output that
+follows a block must appear in what the block printed. There "..." stands for any text, and a number
+for any other of its kind (zero or not), because times and counts change with the engine.
+"""
+import os
+import random
+import re
+import signal
+import socket
+import subprocess
+import sys
+import tempfile
+import unittest
+
+PAGE, PROGRAMS = (os.path.abspath(sys.argv.pop(1)) for _ in range(2))
+PATIENCE_SECONDS = 300
+NODES, PAGE_PORT, PEER_PORT_OFFSET = 3, 7000, 1000
+SEPARATOR = "--- end of block ---"
+
+
+def is_free(port):
+    try:
+        socket.create_server(("127.0.0.1", port)).close()
+        return True
+    except OSError:
+        return False
+
+
+def free_first_port():
+    """local-cluster takes consecutive ports. Below 32768 the kernel gives none to connections."""
+    while True:
+        first = random.randrange(10000, 19000)
+        if all(is_free(first + node + offset)
+               for node in range(NODES) for offset in (0, PEER_PORT_OFFSET)):
+            return first
+
+
+def blocks_of(page):
+    """Each block of commands, with the sample output after it, if there is one."""
+    return re.findall(r"^```sh\n(.*?)^```\n(?:\n```text\n(.*?)^```\n)?", page, re.M | re.S)
+
+
+def script_of(blocks, first_port):
+    script = "set -e\n" + "".join(f"{commands}echo '{SEPARATOR}'\n" for commands, _ in blocks)
+    for node in range(NODES):
+        script = re.sub(rf"\b{PAGE_PORT + node}\b", str(first_port + node), script)
+    return re.sub(r"^(.*?) +# exits with (\d+)$", r'code=0; \1 || code=$?; [ "$code" = \2 ]',
+                  script, flags=re.M)
+
+
+def shape_of(text):
+    """Without what differs between runs. redis-cli quotes values only on a terminal."""
+    text = re.sub(r"\d+(\.\d+)?", lambda number: "N" if float(number[0]) else "0", text)
+    return re.sub(r"[ \"]", "", re.sub(r"\bk[N0]|N(us|ms|s)\b", "N", text))
+
+
+def run(script, directory):
+    environment = dict(os.environ, PATH=PROGRAMS + os.pathsep + os.environ["PATH"])
+    with tempfile.TemporaryFile("w+") as output:
+        shell = subprocess.Popen(["bash", "-c", script], cwd=directory, env=environment,
+                                 stdin=subprocess.DEVNULL, stdout=output, stderr=output,
+                                 start_new_session=True)
+        try:
+            code = shell.wait(PATIENCE_SECONDS)
+        finally:
+            try:
+                os.killpg(shell.pid, signal.SIGTERM)  # the cluster, if the script ended early
+            except ProcessLookupError:
+                pass
+        output.seek(0)
+        return code, output.read()
+
+
+class Tutorial(unittest.TestCase):
+    def test_the_commands_do_what_the_page_shows(self):
+        with open(PAGE) as page:
+            blocks = blocks_of(page.read())
+        self.assertGreater(len(blocks), 5)
+        with tempfile.TemporaryDirectory() as directory:
+            code, printed = run(script_of(blocks, free_first_port()), directory)
+            self.assertEqual(code, 0, printed)
+            for name in ("cart.html", "plots/page.html", "plots/choice.svg", "dunlin-cluster/n3"):
+                self.assertTrue(os.path.exists(os.path.join(directory, name)), name)
+        outputs = printed.split(SEPARATOR)[:-1]
+        for (commands, sample), output in zip(blocks, outputs, strict=True):
+            for line in sample.splitlines():
+                pattern = ".*".join(re.escape(shape_of(part)) for part in line.split("..."))
+                self.assertRegex(shape_of(output), f"(?m)^{pattern}$", f"{commands}{output}")
+
+
+if __name__ == "__main__":
+    unittest.main()
