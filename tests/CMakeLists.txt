@@ -82,6 +82,8 @@ file(GLOB_RECURSE tests CONFIGURE_DEPENDS server/*_test.c)
 foreach(source ${tests})
     get_filename_component(name ${source} NAME_WE)
     add_dependencies(${name} dunlin dunlin_faulty dunlin_other_host)
+    # These mostly wait for real processes, so they start first and the others run meanwhile.
+    set_tests_properties(server/${name} PROPERTIES COST 1000)
 endforeach()
 
 add_dependencies(run_command_test dunlin-sim)
@@ -112,10 +114,13 @@ if(TARGET step_bounds_test)
     target_link_options(step_bounds_test PRIVATE -Wl,--wrap=free)
 endif()
 
-# The engine's purity: what it includes, imports and keeps.
-add_test(NAME purity/check_includes
-         COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/purity/check_includes.sh ${PROJECT_SOURCE_DIR}
-                 ${CMAKE_C_COMPILER})
+# The engine's purity: what it includes, imports and keeps. The test reads this build's objects,
+# which must hold plain machine code.
+if(NOT DUNLIN_SANITIZE AND NOT DUNLIN_SANITIZE_THREADS AND NOT DUNLIN_WHOLE_PROGRAM)
+    add_test(NAME purity/check_includes
+             COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/purity/check_includes.sh ${PROJECT_SOURCE_DIR}
+                     ${PROJECT_BINARY_DIR})
+endif()
 
 # What documents and comments name, and the width of lines.
 add_test(NAME purity/check_texts
@@ -151,6 +156,7 @@ if(NOT CMAKE_BUILD_TYPE STREQUAL Debug)
              COMMAND /usr/bin/python3
                      ${CMAKE_CURRENT_SOURCE_DIR}/harness/scenario/keys_matter_test.py
                      $<TARGET_FILE:dunlin-sim>)
+    set_tests_properties(harness/keys_matter_test PROPERTIES LABELS deep)
 endif()
 
 # The library as it is installed.

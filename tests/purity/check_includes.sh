@@ -8,12 +8,13 @@
 #     xxhash, lz4 and zstd alone;
 #   - it has no writable globals and no floating point.
 #
-# Usage: check_includes.sh [ROOT [COMPILER]]     exits 0 when all hold, 1 after naming what does not
+# Usage: check_includes.sh ROOT BUILD     exits 0 when all hold, 1 after naming what does not
+# BUILD is a finished build without sanitizers and without link-time optimization.
 set -u -o pipefail
 export LC_ALL=C
 
-root=${1:-$(dirname "$0")/../..}
-compiler=${2:-cc}
+root=$1
+build=$(realpath "$2") || exit 1
 cd "$root" || exit 1
 work=$(mktemp -d) || exit 1
 trap 'rm -rf "$work"' EXIT
@@ -162,19 +163,14 @@ check_floating_point() {
     done <"$work/floats"
 }
 
-# Without position independence, so that constant tables of pointers count as what they are:
-# constant.
-compile_room() {
-    local room=$1
+# Lists the objects that the build made of a room's sources, and what they define.
+list_room() {
+    local room=$1 file object
     mkdir -p "$work/$room"
-    find "engine/$room" -maxdepth 1 -name '*.c' | sort | xargs -r -P 2 -I {} sh -c '
-        "$1" -std=c17 -O2 -fno-pic -fno-pie -U_FORTIFY_SOURCE -I. -c "$2" \
-            -o "$3/$(basename "$2" .c).o" 2>"$3/$(basename "$2" .c).error" || echo "$2"' \
-        sh "$compiler" {} "$work/$room" >"$work/$room/broken"
-    while read -r file; do
-        fail "$file does not compile: $(head -1 "$work/$room/$(basename "$file" .c).error")"
-    done <"$work/$room/broken"
-    find "$work/$room" -maxdepth 1 -name '*.o' | sort >"$work/$room/objects"
+    for file in "engine/$room"/*.c; do
+        object=("$build"/CMakeFiles/*.dir/"$file.o")
+        [ -e "$object" ] && echo "$object" || fail "$file was not built in $build"
+    done >"$work/$room/objects"
     xargs -r nm -g --defined-only <"$work/$room/objects" 2>/dev/null | awk 'NF == 3 { print $3 }' |
         sort -u >"$work/$room/defined"
 }
@@ -182,7 +178,7 @@ compile_room() {
 check_symbols() {
     local room lower symbol object kind
     for room in $ROOMS; do
-        compile_room "$room"
+        list_room "$room"
     done
     for room in $ROOMS; do
         cat "$work"/*/defined "$work"/*/*/defined | sort -u >"$work/engine.defined"
@@ -191,7 +187,7 @@ check_symbols() {
         done | sort -u >"$work/allowed"
         while read -r object symbol; do
             [[ $symbol =~ $IMPORTS || $symbol =~ $IMPORTS_OF_COMPILERS ]] && continue
-            object=engine/$room/$(basename "${object%:*}" .o).c
+            object=engine/$room/$(basename "${object%:*}" .o)
             if grep -qxF "$symbol" "$work/engine.defined"; then
                 fail "$object calls $symbol(), which is in a higher room"
             else
@@ -199,11 +195,12 @@ check_symbols() {
             fi
         done < <(xargs -r nm -A -u <"$work/$room/objects" | awk '{ print $1, $NF }' |
             awk 'NR == FNR { known[$1] = 1; next } !($2 in known)' "$work/allowed" -)
+        # Constant tables of pointers lie in .data.rel.ro, which only the loader writes.
         while read -r object kind symbol; do
-            object=engine/$room/$(basename "${object%:*}" .o).c
+            object=engine/$room/$(basename "${object%:*}" .o)
             fail "$object has the writable global $symbol ($kind)"
-        done < <(xargs -r nm -A <"$work/$room/objects" |
-            awk 'NF >= 3 && $(NF - 1) ~ /^[DdBbCGgSs]$/ { print $1, $(NF - 1), $NF }')
+        done < <(xargs -r nm -A -f sysv <"$work/$room/objects" | tr -d ' ' | awk -F '[:|]' '
+            $4 ~ /^[DdBbCGgSs]$/ && $NF !~ /^\.data\.rel\.ro/ { print $1 ":", $4, $2 }')
     done
 }
 
