@@ -132,6 +132,11 @@ add_test(NAME docs/settings
                         { echo 'run: dunlin settings >docs/settings.md'; exit 1; }"
          WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
 
+# The tutorial's commands do what its page shows.
+add_test(NAME docs/tutorial
+         COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/harness/commands/tutorial_test.py
+                 ${PROJECT_SOURCE_DIR}/docs/tutorial.md $<TARGET_FILE_DIR:dunlin>)
+
 # The schema that editors have is as the rows have it, and agrees with the program.
 add_test(NAME harness/schema_test
          COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/harness/scenario/schema_test.py
