@@ -43,7 +43,7 @@ enum store_sync { STORE_SYNC_ALWAYS, STORE_SYNC_INTERVAL, STORE_SYNC_NEVER };
       "The limit does not hold while compaction cannot keep up with the writes")                   \
     X(store, filter_bits_per_key, SETTING_NUMBER(0, 64), filter_bits_per_key, "10",                \
       "size of the Bloom filters. With 10, less than 1 % of absent keys pass; 0: no filters")      \
-    X(store, compression, SETTING_LIST(block_compression, STORE_LEVELS, "none, lz4, zstd"),        \
+    X(store, compression, SETTING_LIST(block_compression, STORE_LEVELS, BLOCK_COMPRESSION_NAMES),  \
       compression, "lz4",                                                                          \
       "compresses blocks that become smaller by it. A list has a word for each level from 0 on, "  \
       "and its last word holds for all deeper levels")
@@ -78,5 +78,7 @@ struct store_config store_config_default(void);
 /* Whether a store can be created with these settings; otherwise the problem says why not. */
 MUST_USE bool store_config_is_valid(const struct store_config *config,
                                     struct setting_problem *problem);
+/* The same check with a constant sentence as its answer; null when the settings are valid. */
+const char *store_config_problem(const struct store_config *config);
 
 #endif

@@ -1,5 +1,6 @@
 /* dunlin serve: one node, until it is told to stop. */
 #include "engine/node/core/budget.h"
+#include "server/daemon/config_check.h"
 #include "server/daemon/descriptors.h"
 #include "server/daemon/host.h"
 #include "server/daemon/join.h"
@@ -22,6 +23,7 @@ static const char USAGE[] =
     "Runs one node in the foreground; SIGTERM and SIGINT stop it gracefully.\n"
     "\n"
     "  --config FILE        settings in YAML (docs/deploy.md); without it, a cluster of one\n"
+    "  --check              only checks the file and the options: exit code 0 or 2\n"
     "  --node NAME          which of the file's members this node is\n"
     "  --join HOST:PORT     come to the cluster of this node (its port for clients)\n"
     "  --dir DIRECTORY      where it keeps its data (default dunlin-data)\n"
@@ -34,10 +36,12 @@ static const char USAGE[] =
     "\n"
     "examples:\n"
     "  dunlin serve --dir /tmp/one --listen 127.0.0.1:7000\n"
-    "  dunlin serve --config /etc/dunlin/n1.yaml --sync always\n";
+    "  dunlin serve --config /etc/dunlin/n1.yaml --sync always\n"
+    "  dunlin serve --config /etc/dunlin/n1.yaml --check\n";
 
 enum option_name {
     OPTION_CONFIG = 256,
+    OPTION_CHECK,
     OPTION_NODE,
     OPTION_JOIN,
     OPTION_DIRECTORY,
@@ -52,6 +56,7 @@ enum option_name {
 
 static const struct option OPTIONS[] = {
     {"config", required_argument, NULL, OPTION_CONFIG},
+    {"check", no_argument, NULL, OPTION_CHECK},
     {"node", required_argument, NULL, OPTION_NODE},
     {"join", required_argument, NULL, OPTION_JOIN},
     {"dir", required_argument, NULL, OPTION_DIRECTORY},
@@ -121,14 +126,34 @@ static int run(struct server_config *config, struct buffer *problem) {
     return code;
 }
 
-static int serve(const char *path, const char *join, const struct server_overrides *overrides) {
+static int check(const struct server_config *config, const char *path, const char *join,
+                 struct buffer *problem) {
+    if (path != NULL) {
+        text_append(problem, path);
+        text_append(problem, ": ");
+    }
+    if (!config_check(config, join, problem))
+        return EXIT_USAGE;
+    buffer_clear(problem);
+    printf("%s: valid, for node %.*s of cluster %.*s\n", path != NULL ? path : "the options",
+           (int)config->node.name.size, (const char *)config->node.name.data,
+           (int)config->node.cluster.size, (const char *)config->node.cluster.data);
+    return EXIT_DONE;
+}
+
+static int serve(const char *path, const char *join, bool only_checks,
+                 const struct server_overrides *overrides) {
     struct buffer problem = {0};
     struct server_config config;
     int code = EXIT_USAGE;
     if (server_config_load(&config, path, overrides, &problem)) {
         config_print_warnings("dunlin", path, buffer_bytes(&config.warnings));
-        bool has_joined = join == NULL || join_cluster(&config, join, &problem);
-        code = has_joined ? run(&config, &problem) : EXIT_FAILED;
+        if (only_checks)
+            code = check(&config, path, join, &problem);
+        else if (join == NULL || join_cluster(&config, join, &problem))
+            code = run(&config, &problem);
+        else
+            code = EXIT_FAILED;
         server_config_deinit(&config);
     }
     if (problem.size > 0)
@@ -140,11 +165,15 @@ static int serve(const char *path, const char *join, const struct server_overrid
 int subcommand_serve(int argc, char **argv) {
     struct server_overrides overrides = {0};
     const char *path = NULL, *join = NULL;
+    bool only_checks = false;
     int option;
     while ((option = getopt_long(argc, argv, "", OPTIONS, NULL)) != -1) {
         switch (option) {
         case OPTION_CONFIG:
             path = optarg;
+            break;
+        case OPTION_CHECK:
+            only_checks = true;
             break;
         case OPTION_NODE:
             overrides.node = optarg;
@@ -186,5 +215,5 @@ int subcommand_serve(int argc, char **argv) {
                 argv[optind]);
         return EXIT_USAGE;
     }
-    return serve(path, join, &overrides);
+    return serve(path, join, only_checks, &overrides);
 }

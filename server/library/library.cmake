@@ -1,5 +1,5 @@
 # The store as a library for other programs: an archive and a shared library of the same objects,
-# headers, and a pkg-config file.
+# headers, a pkg-config file, and the CMake targets dunlin::store and dunlin::store_shared.
 #   cmake --install build/release --prefix /usr/local --component library
 include(GNUInstallDirs)
 
@@ -44,9 +44,33 @@ set_target_properties(${LIBRARIES} PROPERTIES OUTPUT_NAME dunlin_store LINKER_LA
                       ARCHIVE_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/library
                       LIBRARY_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/library)
 
-install(TARGETS ${LIBRARIES} DESTINATION ${CMAKE_INSTALL_LIBDIR} COMPONENT library)
-# The headers keep their folders, because they include each other by them.
+# Headers that have moved since 0.1 stay includable by their former paths.
+set(FORMER_HEADERS ${PROJECT_BINARY_DIR}/library/include)
+foreach(header server/library/blocking_store server/library/shared_store server/files/guarded_copy
+        engine/store/table/block_compression)
+    string(REGEX REPLACE "/[a-z]+(/[a-z_]+)$" "\\1" former ${header})
+    file(CONFIGURE OUTPUT ${FORMER_HEADERS}/${former}.h
+         CONTENT "/* This header has moved. */\n#include \"${header}.h\"\n")
+endforeach()
+
 set(HEADERS ${CMAKE_INSTALL_INCLUDEDIR}/dunlin)
+set(FOLDERS ${CMAKE_CURRENT_LIST_DIR} ${PROJECT_SOURCE_DIR} ${FORMER_HEADERS})
+foreach(library ${LIBRARIES})
+    target_include_directories(${library} SYSTEM INTERFACE "$<BUILD_INTERFACE:${FOLDERS}>"
+                               $<INSTALL_INTERFACE:${HEADERS}>)
+    target_link_libraries(${library} INTERFACE Threads::Threads)
+endforeach()
+target_link_libraries(dunlin_library INTERFACE
+                      "$<BUILD_INTERFACE:PkgConfig::XXHASH;PkgConfig::LZ4;PkgConfig::ZSTD>"
+                      $<INSTALL_INTERFACE:PkgConfig::DUNLIN_STORE_NEEDS>)
+set_target_properties(dunlin_library PROPERTIES EXPORT_NAME store)
+set_target_properties(dunlin_shared_library PROPERTIES EXPORT_NAME store_shared)
+add_library(dunlin::store ALIAS dunlin_library)
+add_library(dunlin::store_shared ALIAS dunlin_shared_library)
+
+install(TARGETS ${LIBRARIES} EXPORT dunlin DESTINATION ${CMAKE_INSTALL_LIBDIR} COMPONENT library)
+install(DIRECTORY ${FORMER_HEADERS}/ DESTINATION ${HEADERS} COMPONENT library)
+# The headers keep their folders, because they include each other by them.
 install(FILES ${CMAKE_CURRENT_LIST_DIR}/dunlin_store.h DESTINATION ${HEADERS} COMPONENT library)
 foreach(header server/library/blocking_store server/library/shared_store server/files/guarded_copy
         engine/store/store engine/store/store_config engine/store/table/block_compression
@@ -57,12 +81,27 @@ foreach(header server/library/blocking_store server/library/shared_store server/
             COMPONENT library)
 endforeach()
 
+# find_package(dunlin). A later release serves whoever asks for an earlier one.
+include(CMakePackageConfigHelpers)
+set(PACKAGE ${CMAKE_INSTALL_LIBDIR}/cmake/dunlin)
+set(version_file ${PROJECT_BINARY_DIR}/library/dunlin-config-version.cmake)
+write_basic_package_version_file(${version_file} COMPATIBILITY AnyNewerVersion)
+install(EXPORT dunlin FILE dunlin-targets.cmake NAMESPACE dunlin:: DESTINATION ${PACKAGE}
+        COMPONENT library)
+install(FILES ${CMAKE_CURRENT_LIST_DIR}/dunlin-config.cmake ${version_file} DESTINATION ${PACKAGE}
+        COMPONENT library)
+
 # The prefix is known when it is installed.
 install(CODE "
     set(PROJECT_VERSION ${PROJECT_VERSION})
-    set(CMAKE_INSTALL_LIBDIR ${CMAKE_INSTALL_LIBDIR})
-    set(CMAKE_INSTALL_INCLUDEDIR ${CMAKE_INSTALL_INCLUDEDIR})
-    get_filename_component(CMAKE_INSTALL_PREFIX \"\${CMAKE_INSTALL_PREFIX}\" ABSOLUTE)
-    set(to \"\$ENV{DESTDIR}\${CMAKE_INSTALL_PREFIX}/${CMAKE_INSTALL_LIBDIR}/pkgconfig\")
-    configure_file(${CMAKE_CURRENT_LIST_DIR}/dunlin_store.pc.in \"\${to}/dunlin_store.pc\" @ONLY)
+    get_filename_component(prefix \"\${CMAKE_INSTALL_PREFIX}\" ABSOLUTE)
+    get_filename_component(libdir \"${CMAKE_INSTALL_LIBDIR}\" ABSOLUTE BASE_DIR \"\${prefix}\")
+    get_filename_component(includedir \"${CMAKE_INSTALL_INCLUDEDIR}\" ABSOLUTE
+                           BASE_DIR \"\${prefix}\")
+    foreach(name dunlin_store dunlin_store_shared)
+        set(file \"\${libdir}/pkgconfig/\${name}.pc\")
+        configure_file(\"${CMAKE_CURRENT_LIST_DIR}/\${name}.pc.in\" \"\$ENV{DESTDIR}\${file}\" @ONLY
+                       NO_SOURCE_PERMISSIONS)
+        list(APPEND CMAKE_INSTALL_MANIFEST_FILES \"\${file}\")
+    endforeach()
 " COMPONENT library)

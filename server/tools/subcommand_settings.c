@@ -39,10 +39,9 @@ static void print_row(const struct setting_row *row) {
 }
 
 int subcommand_settings(int argc, char **argv) {
-    (void)argv;
     if (argc > 1) {
         puts("usage: dunlin settings\n\nLists what a node can be told: keys, defaults, bounds.");
-        return EXIT_USAGE;
+        return strcmp(argv[1], "--help") == 0 ? EXIT_DONE : EXIT_USAGE;
     }
     fputs(INTRODUCTION, stdout);
     for (size_t i = 0; i < sizeof GROUPS / sizeof GROUPS[0]; i++) {

@@ -16,6 +16,7 @@ gcc -std=c17 -fsyntax-only -I. -aux-info "$work/declared" -include server/files/
     server/library/dunlin_store.h
 {
     grep -E '^/\* \./(engine/base/(bytes|check|text)|server/[a-z/_]*)\.h:' "$work/declared"
+    grep -F '/* ./engine/store/table/block_compression.h:' "$work/declared"
     grep -E '^/\* \./engine/store/store(_config)?\.h:' "$work/declared" |
         sed 's/const struct store \*//' |
         grep -vE 'struct (store|store_cursor|store_snapshot|effects) \*'

@@ -1,0 +1,11 @@
+# What find_package(dunlin) reads: dunlin::store, the archive, and dunlin::store_shared.
+include(CMakeFindDependencyMacro)
+find_dependency(Threads)
+find_dependency(PkgConfig)
+pkg_check_modules(DUNLIN_STORE_NEEDS QUIET IMPORTED_TARGET libxxhash liblz4 libzstd)
+if(NOT DUNLIN_STORE_NEEDS_FOUND)
+    set(dunlin_FOUND FALSE)
+    set(dunlin_NOT_FOUND_MESSAGE "pkg-config lacks one of libxxhash, liblz4 and libzstd")
+    return()
+endif()
+include(${CMAKE_CURRENT_LIST_DIR}/dunlin-targets.cmake)

@@ -1,0 +1,37 @@
+# The node of dunlin.service. As it is, it runs a cluster of one that only this machine can reach.
+#
+# For a real cluster, `dunlin init HOST...` writes a file for each node. Put this machine's file in
+# place of this one, or beside it as NAME.yaml for dunlin@NAME.service. Do so before the first
+# start: the data remembers the names of its cluster and its node.
+#
+# `dunlin settings` lists all settings, and `dunlin serve --check --config FILE` checks a file. A
+# node reads its file when it starts.
+
+# Nodes of another cluster are refused.
+cluster: dunlin
+# Which of the members this node is.
+node: n1
+# Its data. The units can write only below /var/lib/dunlin, unless you add ReadWritePaths=.
+directory: /var/lib/dunlin/default
+
+# Where it listens for clients, and for the other nodes. Any address but loopback needs a password.
+listen: 127.0.0.1:7000
+listen_peers: 127.0.0.1:8000
+#password: a long random text
+
+# The founding members, the same on all nodes.
+#members:
+#  - {name: n1, address: "10.0.0.1:8000", client_address: "10.0.0.1:7000", rack: a}
+#  - {name: n2, address: "10.0.0.2:8000", client_address: "10.0.0.2:7000", rack: b}
+#  - {name: n3, address: "10.0.0.3:8000", client_address: "10.0.0.3:7000", rack: c}
+
+# A key has n replicas. A read waits for r of them, a write for w.
+#keyspaces:
+#  - {name: default, prefix: "", n: 3, r: 2, w: 2}
+
+# none, error, warning, info or detail. `journalctl -u dunlin` shows the log.
+log_level: info
+
+store:
+  # When the write-ahead log is synced: always, interval (each second) or never.
+  sync: interval
