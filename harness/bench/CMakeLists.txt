@@ -19,5 +19,5 @@ file(GLOB BENCH_SOURCES CONFIGURE_DEPENDS bench_*.c store_bench.c)
 add_executable(store_bench ${BENCH_SOURCES} ${PROJECT_SOURCE_DIR}/harness/judge/histogram.c)
 target_compile_definitions(store_bench PRIVATE _GNU_SOURCE)
 target_include_directories(store_bench SYSTEM PRIVATE ${ROCKSDB_INCLUDE} ${LEVELDB_INCLUDE})
-target_link_libraries(store_bench PRIVATE dunlin_blocking_store ${ROCKSDB_LIBRARY}
+target_link_libraries(store_bench PRIVATE dunlin_config dunlin_blocking_store ${ROCKSDB_LIBRARY}
                       ${LEVELDB_LIBRARY} m)

@@ -1,5 +1,7 @@
 #include "harness/bench/bench_chart.h"
 
+#include "server/text/quoting.h"
+
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -31,9 +33,13 @@ static FILE *open_file(const char *directory, const char *name, const char *endi
 }
 
 static bool draw(const char *directory, const char *name) {
-    char command[3 * PATH_SIZE];
-    snprintf(command, sizeof command, "cd '%s' && gnuplot '%s.gnuplot'", directory, name);
-    if (system(command) == 0)
+    struct buffer command = {0};
+    append_format(&command, "cd -- ");
+    append_shell_word(&command, directory);
+    append_format(&command, " && gnuplot '%s.gnuplot'%c", name, 0);
+    int status = system((const char *)command.data);
+    buffer_deinit(&command);
+    if (status == 0)
         return true;
     fprintf(stderr, "store_bench: gnuplot could not draw %s\n", name);
     return false;

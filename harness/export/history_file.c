@@ -109,8 +109,7 @@ static void add_request(struct writer *writer, const struct logged_operation *op
     add_text(writer, "client", client);
     add_text(writer, "node", history->scenario->cluster.nodes[operation->node].name);
     begin_field(writer, "keyspace");
-    append_format(&writer->line, "\"%.*s\"", (int)keyspace->name.size,
-                  (const char *)keyspace->name.data);
+    append_json_bytes(&writer->line, keyspace->name);
     add_number(writer, "n", keyspace->n);
     if (writes)
         add_number(writer, "w", is_plain || group->w == 0 ? keyspace->w : group->w);

@@ -100,6 +100,9 @@ static void begin_line(struct clock_writer *writer, uint64_t at, uint32_t host) 
 }
 
 static void end_line(struct clock_writer *writer) {
+    /* A name that a user chose must not begin another line. */
+    for (size_t i = 0; i < writer->line.size; i++)
+        writer->line.data[i] = writer->line.data[i] < ' ' ? ' ' : writer->line.data[i];
     text_append(&writer->line, "\n");
     fwrite(writer->line.data, 1, writer->line.size, writer->to);
 }

@@ -1,39 +1,23 @@
 /* How a tree is written: short things on one line, lists of things one by one. */
 #include "engine/base/text.h"
 #include "harness/shrink/yaml_tree.h"
+#include "server/text/quoting.h"
 
 #include <string.h>
 
 enum { WIDTH = 100, STEP = 2 };
 
-static void append_text(const char *text, struct buffer *to) {
-    static const char PLAIN[] =
-        "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_./+~-";
-    bool plain = text[0] != 0 && text[strspn(text, PLAIN)] == 0 && strcmp(text, "-") != 0;
-    if (plain) {
-        text_append(to, text);
-        return;
-    }
-    text_append(to, "\"");
-    for (; *text != 0; text++) {
-        if (*text == '"' || *text == '\\')
-            buffer_put_u8(to, '\\');
-        buffer_put_u8(to, *text == '\n' ? ' ' : (uint8_t)*text);
-    }
-    text_append(to, "\"");
-}
-
 /* {a: 1, b: [2, 3]} */
 static void append_line(const struct tree *tree, struct buffer *to) {
     if (tree->kind == TREE_TEXT) {
-        append_text(tree->text, to);
+        append_yaml_text(to, tree->text);
         return;
     }
     text_append(to, tree->kind == TREE_LIST ? "[" : "{");
     for (uint32_t i = 0; i < tree->count; i++) {
         text_append(to, i == 0 ? "" : ", ");
         if (tree->kind == TREE_MAPPING) {
-            text_append(to, tree->children[i]->key);
+            append_yaml_text(to, tree->children[i]->key);
             text_append(to, ": ");
         }
         append_line(tree->children[i], to);
@@ -76,9 +60,9 @@ static void append_block(const struct tree *tree, uint32_t width, bool begun, st
         const struct tree *child = tree->children[i];
         if (!begun || i > 0)
             indent(width, to);
-        text_append(to, tree->kind == TREE_LIST ? "- " : child->key);
         if (tree->kind == TREE_MAPPING)
-            text_append(to, ": ");
+            append_yaml_text(to, child->key);
+        text_append(to, tree->kind == TREE_LIST ? "- " : ": ");
         uint32_t column = width + STEP + (child->key == NULL ? 0 : (uint32_t)strlen(child->key));
         append_value(child, column, width + STEP, tree->kind == TREE_LIST, to);
     }

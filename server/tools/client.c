@@ -1,7 +1,9 @@
 #include "server/tools/client.h"
 
 #include "engine/base/quantity.h"
+#include "engine/base/text.h"
 #include "server/daemon/address.h"
+#include "server/text/quoting.h"
 
 #include <errno.h>
 #include <getopt.h>
@@ -93,22 +95,6 @@ redisReply *client_ask(redisContext *connection, int argc, const char **argv, co
     return reply;
 }
 
-/* How many bytes the UTF-8 sequence at text[0] has; 0 when it is not one. */
-static size_t utf8_size(const unsigned char *text, size_t left) {
-    size_t size = text[0] < 0x80                      ? 1
-                  : text[0] >= 0xc2 && text[0] < 0xe0 ? 2
-                  : (text[0] & 0xf0) == 0xe0          ? 3
-                  : text[0] >= 0xf0 && text[0] < 0xf5 ? 4
-                                                      : 0;
-    if (size > left)
-        return 0;
-    for (size_t i = 1; i < size; i++) {
-        if ((text[i] & 0xc0) != 0x80)
-            return 0;
-    }
-    return size;
-}
-
 bool client_take_patience(int argc, char **argv, struct duration *patience) {
     if (optarg != NULL)
         return quantity_parse_duration(bytes_of_text(optarg), patience);
@@ -117,20 +103,45 @@ bool client_take_patience(int argc, char **argv, struct duration *patience) {
     return true;
 }
 
+static void print_and_free(struct buffer *text) {
+    (void)fwrite(text->data, 1, text->size, stdout);
+    buffer_deinit(text);
+}
+
 void client_print_json(const char *text, size_t size) {
-    const unsigned char *bytes = (const unsigned char *)text;
-    putchar('"');
-    for (size_t i = 0; i < size;) {
-        size_t step = utf8_size(bytes + i, size - i);
-        if (bytes[i] == '"' || bytes[i] == '\\')
-            printf("\\%c", bytes[i]);
-        else if (step == 0 || bytes[i] < 0x20)
-            printf("\\u%04x", bytes[i]);
+    struct buffer json = {0};
+    append_json_bytes(&json, bytes_of(text, size));
+    print_and_free(&json);
+}
+
+void client_print_json_data(const char *name, struct bytes data) {
+    struct buffer json = {0};
+    append_json_data(&json, name, data);
+    print_and_free(&json);
+}
+
+static void append_values(struct buffer *to, const char *name, const struct bytes *const *values,
+                          size_t count, void (*append)(struct buffer *, struct bytes)) {
+    append_format(to, ",\"%s\":[", name);
+    for (size_t i = 0; i < count; i++) {
+        text_append(to, i > 0 ? "," : "");
+        if (values[i] == NULL)
+            text_append(to, "null");
         else
-            fwrite(bytes + i, 1, step, stdout);
-        i += step == 0 ? 1 : step;
+            append(to, *values[i]);
     }
-    putchar('"');
+    text_append(to, "]");
+}
+
+void client_print_json_values(const struct bytes *const *values, size_t count) {
+    struct buffer json = {0};
+    bool is_text = true;
+    for (size_t i = 0; i < count; i++)
+        is_text = is_text && (values[i] == NULL || is_utf8(*values[i]));
+    append_values(&json, "values", values, count, append_json_bytes);
+    if (!is_text)
+        append_values(&json, "values_base64", values, count, append_json_base64);
+    print_and_free(&json);
 }
 
 void client_print_json_figure(const char *name, bool is_known, uint64_t value) {

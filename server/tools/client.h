@@ -3,6 +3,7 @@
 #ifndef DUNLIN_SERVER_CLIENT_H
 #define DUNLIN_SERVER_CLIENT_H
 
+#include "engine/base/bytes.h"
 #include "engine/base/units.h"
 
 #include <hiredis/hiredis.h>
@@ -45,6 +46,11 @@ redisReply *client_try_to_ask(redisContext *connection, int argc, const char **a
 bool client_take_patience(int argc, char **argv, struct duration *patience);
 /* Prints text as a JSON string, with the quotes. Bytes that are not UTF-8 appear as \u00NN. */
 void client_print_json(const char *text, size_t size);
+/* A field with data, and name_base64 beside it when the data is not UTF-8. */
+void client_print_json_data(const char *name, struct bytes data);
+/* ,"values":[...] with null for a null pointer. When one is not UTF-8, values_base64 follows with
+ * all of them. */
+void client_print_json_values(const struct bytes *const *values, size_t count);
 /* A further field of an object: `,"name":7`, or null when the value is not known. */
 void client_print_json_figure(const char *name, bool is_known, uint64_t value);
 

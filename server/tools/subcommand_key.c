@@ -4,6 +4,7 @@
 
 #include <getopt.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 static const char USAGE[] =
@@ -132,13 +133,18 @@ static void print_siblings(const redisReply *reply, bool json) {
     }
     fputs("{\"context\":", stdout);
     client_print_json(context->str, context->len);
-    fputs(",\"values\":[", stdout);
-    for (size_t i = 1; i < reply->elements; i++) {
-        if (i > 1)
-            putchar(',');
-        client_print_json(reply->element[i]->str, reply->element[i]->len);
+    size_t count = reply->elements - 1;
+    struct bytes *values = calloc(count + 1, sizeof *values);
+    const struct bytes **pointers = calloc(count + 1, sizeof *pointers);
+    CHECK(values != NULL && pointers != NULL);
+    for (size_t i = 0; i < count; i++) {
+        values[i] = bytes_of(reply->element[i + 1]->str, reply->element[i + 1]->len);
+        pointers[i] = &values[i];
     }
-    puts("]}");
+    client_print_json_values(pointers, count);
+    puts("}");
+    free(values);
+    free(pointers);
 }
 
 int subcommand_get(int argc, char **argv) {

@@ -3,6 +3,7 @@
 
 #include "engine/base/bytes.h"
 #include "engine/base/text.h"
+#include "server/text/quoting.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -65,16 +66,25 @@ static bool write_config(const struct local_cluster *cluster, uint64_t node, cha
     FILE *file = fopen(path, "w");
     if (file == NULL)
         return false;
-    fprintf(file, "cluster: local\nnode: n%llu\ndirectory: %s/n%llu\nlog_level: %s\n",
-            (unsigned long long)node + 1, cluster->directory, (unsigned long long)node + 1,
-            cluster->log_level);
+    char directory[PATH_MAX];
+    struct buffer head = {0};
+    snprintf(directory, sizeof directory, "%s/n%llu", cluster->directory,
+             (unsigned long long)node + 1);
+    append_format(&head, "cluster: local\nnode: n%llu\ndirectory: ", (unsigned long long)node + 1);
+    append_yaml_text(&head, directory);
+    append_format(&head, "\nlog_level: ");
+    append_yaml_text(&head, cluster->log_level);
+    append_format(&head, "\nstore:\n  sync: ");
+    append_yaml_text(&head, cluster->sync);
+    fprintf(file, "%.*s\n", (int)head.size, (const char *)head.data);
+    buffer_deinit(&head);
     fprintf(file, "listen: 127.0.0.1:%llu\nlisten_peers: 127.0.0.1:%llu\n",
             (unsigned long long)(cluster->port + node),
             (unsigned long long)(cluster->port + PEER_PORT_DISTANCE + node));
     fprintf(file,
-            "store:\n  sync: %s\nkeyspaces:\n  - name: default\n    n: %llu\n    r: %llu\n    w: "
+            "keyspaces:\n  - name: default\n    n: %llu\n    r: %llu\n    w: "
             "%llu\n",
-            cluster->sync, (unsigned long long)cluster->n, (unsigned long long)cluster->r,
+            (unsigned long long)cluster->n, (unsigned long long)cluster->r,
             (unsigned long long)cluster->w);
     fprintf(file, "members:\n");
     for (uint64_t i = 0; i < cluster->nodes; i++)
@@ -155,6 +165,10 @@ static bool fits_data(const struct local_cluster *cluster) {
 }
 
 static bool start_nodes(struct local_cluster *cluster) {
+    if (!is_utf8(bytes_of_text(cluster->directory))) {
+        fprintf(stderr, "dunlin: --dir must be UTF-8, because the nodes' files name it\n");
+        return false;
+    }
     if (mkdir(cluster->directory, 0750) != 0 && errno != EEXIST) {
         fprintf(stderr, "dunlin: cannot make directory %s: %s\n", cluster->directory,
                 strerror(errno));

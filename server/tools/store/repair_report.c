@@ -1,5 +1,6 @@
 #include "server/tools/store/repair_report.h"
 
+#include "server/tools/client.h"
 #include "server/tools/store/subcommand_store.h"
 
 #include <inttypes.h>
@@ -28,7 +29,6 @@ static void print_text(const char *name, const struct damage *damage) {
 }
 
 void repair_report_lost(struct repair_report *report, const struct damage *damage) {
-    struct store_options options = {.json = true};
     char name[FILE_NAME_SIZE];
     file_name(damage->file, name);
     bool first = report->lost++ == 0;
@@ -36,11 +36,11 @@ void repair_report_lost(struct repair_report *report, const struct damage *damag
         print_text(name, damage);
         return;
     }
-    printf("%s\n{\"file\":\"%s\",\"offset\":%" PRIu64 ",\"after\":%s,\"from\":", first ? "" : ",",
-           name, damage->offset, damage->after ? "true" : "false");
-    store_print_bytes(buffer_bytes(&damage->from), &options);
-    fputs(",\"to\":", stdout);
-    store_print_bytes(buffer_bytes(&damage->to), &options);
+    printf("%s\n{\"file\":\"%s\",\"offset\":%" PRIu64 ",\"after\":%s,", first ? "" : ",", name,
+           damage->offset, damage->after ? "true" : "false");
+    client_print_json_data("from", buffer_bytes(&damage->from));
+    putchar(',');
+    client_print_json_data("to", buffer_bytes(&damage->to));
     putchar('}');
 }
 

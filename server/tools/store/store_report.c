@@ -1,6 +1,7 @@
 #include "server/tools/store/store_report.h"
 
 #include "engine/base/text.h"
+#include "server/text/quoting.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -74,9 +75,9 @@ void store_report_problem(struct store_report *report, uint64_t offset, const ch
     }
     text_append(&report->line, report->line.size > 0 ? ",{\"offset\":" : "{\"offset\":");
     text_append_u64(&report->line, offset);
-    text_append(&report->line, ",\"what\":\"");
-    text_append(&report->line, text);
-    text_append(&report->line, "\"}");
+    text_append(&report->line, ",\"what\":");
+    append_json_text(&report->line, text);
+    text_append(&report->line, "}");
 }
 
 void store_report_end(struct store_report *report, const char *summary, ...) {

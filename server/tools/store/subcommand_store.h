@@ -20,8 +20,7 @@ int store_stats(const struct stopped_store *stopped, const struct store_options 
 int store_repair(const char *path, const struct store_options *options);
 int store_restore(const char *from, const char *to, const struct store_options *options);
 
-/* Writes bytes as text in quotes, with \xNN for what is not printable; raw: as they are; JSON: as a
- * JSON string. */
+/* Writes bytes as text in quotes, with \xNN for what is not printable; raw: as they are. */
 void store_print_bytes(struct bytes bytes, const struct store_options *options);
 /* A key as the node names it: "data 17/203 cart:1", "hint for 00ab... 17/203 cart:1", "meta
  * incarnation". */

@@ -16,10 +16,6 @@ void store_print_bytes(struct bytes bytes, const struct store_options *options) 
         fwrite(bytes.data, 1, bytes.size, stdout);
         return;
     }
-    if (options->json) {
-        client_print_json((const char *)bytes.data, bytes.size);
-        return;
-    }
     putchar('"');
     for (size_t i = 0; i < bytes.size; i++) {
         uint8_t byte = bytes.data[i];
@@ -57,11 +53,11 @@ void store_print_key(struct bytes key, const struct store_options *options) {
     store_print_bytes(decoded.key, options);
 }
 
-static void print_json_key(struct bytes key, const struct store_options *options) {
+static void print_json_key(struct bytes key) {
     struct entry_key decoded;
     if (!entry_key_decode(key, &decoded)) {
-        fputs("{\"space\":\"other\",\"key\":", stdout);
-        store_print_bytes(key, options);
+        fputs("{\"space\":\"other\",", stdout);
+        client_print_json_data("key", key);
         return;
     }
     switch (decoded.space) {
@@ -80,30 +76,24 @@ static void print_json_key(struct bytes key, const struct store_options *options
         fputs("{\"space\":\"meta\"", stdout);
         break;
     }
-    fputs(",\"key\":", stdout);
-    store_print_bytes(decoded.key, options);
+    putchar(',');
+    client_print_json_data("key", decoded.key);
 }
 
-/* The siblings of a data entry; false when the value is something else. */
-static bool print_siblings(struct bytes key, struct bytes value,
-                           const struct store_options *options) {
+/* The siblings of a data entry, with null for a tombstone, or the one value of another entry. They
+ * last until the next call. Returns their number. */
+static uint32_t find_values(const struct store_entry *entry, const struct bytes **values) {
     static struct object object;
     struct entry_key decoded;
-    if (!entry_key_decode(key, &decoded) || decoded.space == ENTRY_META ||
-        decoded.space == ENTRY_GRAVE || !object_decode(value, &object))
-        return false;
+    values[0] = &entry->value;
+    if (!entry_key_decode(entry->key, &decoded) || decoded.space == ENTRY_META ||
+        decoded.space == ENTRY_GRAVE || !object_decode(entry->value, &object))
+        return 1;
     for (uint32_t i = 0; i < object.sibling_count; i++) {
         const struct sibling *sibling = &object.siblings[i];
-        if (options->json && i > 0)
-            putchar(',');
-        else if (!options->json)
-            putchar(' ');
-        if ((sibling->flags & SIBLING_TOMBSTONE) != 0)
-            fputs(options->json ? "null" : "deleted", stdout);
-        else
-            store_print_bytes(sibling->value, options);
+        values[i] = (sibling->flags & SIBLING_TOMBSTONE) != 0 ? NULL : &sibling->value;
     }
-    return true;
+    return object.sibling_count;
 }
 
 struct wall_time store_wall(void) {
@@ -127,7 +117,7 @@ void store_print_expiry(struct wall_time expires, const struct store_options *op
 }
 
 static void print_json_entry(const struct store_entry *entry, const struct store_options *options) {
-    print_json_key(entry->key, options);
+    print_json_key(entry->key);
     if (entry->removed) {
         fputs(",\"removed\":true}\n", stdout);
         return;
@@ -137,10 +127,9 @@ static void print_json_entry(const struct store_entry *entry, const struct store
         store_print_expiry(entry->expires, options);
         printf(",\"expired\":%s", has_expired(entry->expires, store_wall()) ? "true" : "false");
     }
-    fputs(",\"values\":[", stdout);
-    if (!print_siblings(entry->key, entry->value, options))
-        store_print_bytes(entry->value, options);
-    fputs("]}\n", stdout);
+    const struct bytes *values[OBJECT_SIBLINGS_MAX];
+    client_print_json_values(values, find_values(entry, values));
+    fputs("}\n", stdout);
 }
 
 void store_print_entry(const struct store_entry *entry, const struct store_options *options) {
@@ -154,9 +143,14 @@ void store_print_entry(const struct store_entry *entry, const struct store_optio
         store_print_expiry(entry->expires, options);
     }
     fputs(entry->removed ? " removed" : " =", stdout);
-    if (!entry->removed && !print_siblings(entry->key, entry->value, options)) {
+    const struct bytes *values[OBJECT_SIBLINGS_MAX];
+    uint32_t count = entry->removed ? 0 : find_values(entry, values);
+    for (uint32_t i = 0; i < count; i++) {
         putchar(' ');
-        store_print_bytes(entry->value, options);
+        if (values[i] == NULL)
+            fputs("deleted", stdout);
+        else
+            store_print_bytes(*values[i], options);
     }
     putchar('\n');
 }

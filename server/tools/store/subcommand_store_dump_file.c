@@ -8,15 +8,24 @@
 #include "engine/store/log/log_batch.h"
 #include "engine/store/log/log_reader.h"
 #include "engine/store/log/log_removal.h"
+#include "server/tools/client.h"
 
 #include <inttypes.h>
 
 static void print_range(struct bytes from, struct bytes to, const struct store_options *options) {
-    fputs(options->json ? "{\"removed_from\":" : "removed range from ", stdout);
+    if (options->json) {
+        putchar('{');
+        client_print_json_data("removed_from", from);
+        putchar(',');
+        client_print_json_data("to_before", to);
+        puts("}");
+        return;
+    }
+    fputs("removed range from ", stdout);
     store_print_bytes(from, options);
-    fputs(options->json ? ",\"to_before\":" : " to before ", stdout);
+    fputs(" to before ", stdout);
     store_print_bytes(to, options);
-    fputs(options->json ? "}\n" : "\n", stdout);
+    putchar('\n');
 }
 
 static void print_ranges(const struct removed_ranges *ranges, const struct store_options *options) {
@@ -146,9 +155,11 @@ static void print_batches(const struct record *record, const struct store_option
         if (!options->json)
             printf("  batch %" PRIu64 "\n", record->sequence + i);
         if (log_removal_is_next(&reader) && log_removal_decode(&reader, &removal)) {
-            fputs(options->json ? "{\"removed_prefix\":" : "    removes all that begins with ",
-                  stdout);
-            store_print_bytes(removal.prefix, options);
+            fputs(options->json ? "{" : "    removes all that begins with ", stdout);
+            if (options->json)
+                client_print_json_data("removed_prefix", removal.prefix);
+            else
+                store_print_bytes(removal.prefix, options);
             fputs(options->json ? "}\n" : "\n", stdout);
         } else if (log_batch_decode(&reader, &batch)) {
             print_batch(&batch, options);

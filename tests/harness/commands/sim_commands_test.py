@@ -273,6 +273,15 @@ class Commands(unittest.TestCase):
         self.assertNotIn("<mark>", text_of("out/page.html"))
         self.assertIn("While &#60;mark&#62; &#38; cut off", text_of("out/page.html"))
 
+    def test_the_name_of_a_keyspace_stays_text_in_a_history(self):
+        name = 'the "hot" \\ keys\n</script>'
+        self.write("good.yaml", GOOD + "cluster: {keyspace: {name: %s}}" % json.dumps(name))
+        for history in "run.json", "run.edn":
+            self.run_sim("replay", "good.yaml", "--seed", "1", "--history", history)
+        self.assertEqual({begin["keyspace"] for begin, _ in operations("run.json")}, {name})
+        text = re.search(r':keyspace ("(\\.|[^"\\])*"), :n ', text_of("run.edn"))[1]
+        self.assertEqual(json.loads(text), name)
+
     def test_a_run_takes_the_flags_and_limits_of_release_0_1(self):
         self.write("good.yaml", GOOD + "cluster: {limits: {peer_output: 1GiB, clients: 1000000}}")
         for _ in range(2):

@@ -3,6 +3,7 @@
 
     tests/server/tools/node_files_test.py build/release/bin/dunlin
 """
+import base64
 import json
 import os
 import re
@@ -124,6 +125,46 @@ class Node(unittest.TestCase):
         self.assertEqual(stats["checkpoints"], 1)
         self.assertTrue(stats["closed"])
         self.assertRegex(self.store("stats"), rf"(?m)^live +{len(entries)} entries")
+
+    def test_binary_data_comes_back_byte_for_byte(self):
+        def exact(fields, name):
+            if name + "_base64" not in fields:
+                return fields[name].encode() if name == "key" else fields[name][0].encode()
+            coded = fields[name + "_base64"]
+            return base64.b64decode(coded if name == "key" else coded[0], validate=True)
+
+        # All bytes, half of a surrogate pair, an overlong form, beyond Unicode, and two that look
+        # alike in JSON.
+        values = [bytes(range(256)), b"\xed\xa0\x80", b"\xe0\x80\x80", b"\xf4\x90\x80\x80",
+                  b"\xfc", "\u00fc".encode()]
+        written = {b"k" + value.replace(b"\0", b""): value for value in values}
+        self.start()
+        for key, value in written.items():
+            self.assertEqual(self.ask('SET "%s" "%s"' % tuple(
+                "".join(f"\\x{byte:02x}" for byte in data) for data in (key, value))), "+OK\r\n")
+            got = self.run_dunlin("get", key, "--json", "--address", self.address)
+            self.assertEqual(exact(json.loads(got), "values"), value)
+            self.assertNotIn("\ufffd", got)
+        self.stop()
+        entries = [json.loads(line) for line in self.store("dump", "--json").splitlines()]
+        self.assertEqual({exact(entry, "key"): exact(entry, "values") for entry in entries
+                          if entry["space"] == "data"}, written)
+
+    def test_a_local_cluster_keeps_its_data_in_a_directory_of_any_name(self):
+        directory = f"{self.directory}/run #2: 'a' \"b\""
+        for _ in range(10):  # its port for peers may be taken
+            self.address = f"127.0.0.1:{free_ports()[0]}"
+            self.process = subprocess.Popen(
+                [DUNLIN, "local-cluster", "1", "--dir", directory, "--port",
+                 self.address.split(":")[1]], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+            until = time.monotonic() + PATIENCE_SECONDS
+            while self.process.poll() is None and self.ask("SET a b") != "+OK\r\n":
+                self.assertLess(time.monotonic(), until, "the node does not answer")
+                time.sleep(0.02)
+            if self.process.poll() is None:
+                break
+        self.stop()
+        self.assertIn('"a" = "b"', self.run_dunlin("store", "dump", f"{directory}/n1"))
 
     def test_each_file_can_be_read_by_itself(self):
         self.start()

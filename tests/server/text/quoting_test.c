@@ -1,10 +1,11 @@
-#include "harness/run/quoting.h"
+#include "server/text/quoting.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <stdio.h>
+#include <yaml.h>
 
 #include <cmocka.h>
 
@@ -23,10 +24,44 @@ static void json_holds_only_utf8(void **state) {
     SAYS(append_json_text(&to, "gr\xc3\xbc\xc3\x9f \xf0\x9f\x90\xa6"),
          "\"gr\xc3\xbc\xc3\x9f \xf0\x9f\x90\xa6\"");
     /* A lone byte, one that is cut off, a longer form than necessary, half of a pair. */
-    SAYS(append_json_text(&to, "\xfc."), "\"\xef\xbf\xbd.\"");
-    SAYS(append_json_text(&to, "\xc3"), "\"\xef\xbf\xbd\"");
-    SAYS(append_json_text(&to, "\xc0\x80"), "\"\xef\xbf\xbd\xef\xbf\xbd\"");
-    SAYS(append_json_text(&to, "\xed\xa0\x80"), "\"\xef\xbf\xbd\xef\xbf\xbd\xef\xbf\xbd\"");
+    SAYS(append_json_text(&to, "\xfc."), "\"\\u00fc.\"");
+    SAYS(append_json_text(&to, "\xc3"), "\"\\u00c3\"");
+    SAYS(append_json_text(&to, "\xc0\x80"), "\"\\u00c0\\u0080\"");
+    SAYS(append_json_text(&to, "\xed\xa0\x80"), "\"\\u00ed\\u00a0\\u0080\"");
+}
+
+static void data_that_is_not_utf8_is_also_written_in_base64(void **state) {
+    (void)state;
+    SAYS(append_json_data(&to, "key", bytes_of_text("\xc3\xbc")), "\"key\":\"\xc3\xbc\"");
+    SAYS(append_json_data(&to, "key", bytes_of_text("\xfc")),
+         "\"key\":\"\\u00fc\",\"key_base64\":\"/A==\"");
+    SAYS(append_json_base64(&to, bytes_of_text("")), "\"\"");
+    SAYS(append_json_base64(&to, bytes_of_text("bird")), "\"YmlyZA==\"");
+    SAYS(append_json_base64(&to, bytes_of_text("birds")), "\"YmlyZHM=\"");
+    SAYS(append_json_base64(&to, bytes_of_text("dunlin")), "\"ZHVubGlu\"");
+}
+
+/* libyaml judges. */
+static void yaml_reads_back_the_text_that_was_quoted(void **state) {
+    (void)state;
+    static const char *const TEXTS[] = {
+        "run #2", "a: b", "",  "-",    "---",  "*x",   "[1]",      "a, b",        "it's \"so\"",
+        " x ",    "~",    "%", "a\nb", "\\\t", "\x7f", "\xc2\x85", "\xe2\x80\xa8"};
+    for (size_t i = 0; i < sizeof TEXTS / sizeof TEXTS[0]; i++) {
+        struct buffer to = {0};
+        yaml_parser_t parser;
+        yaml_document_t document;
+        append_yaml_text(&to, TEXTS[i]);
+        assert_true(yaml_parser_initialize(&parser));
+        yaml_parser_set_input_string(&parser, to.data, to.size);
+        assert_true(yaml_parser_load(&parser, &document));
+        const yaml_node_t *root = yaml_document_get_root_node(&document);
+        assert_int_equal(root->type, YAML_SCALAR_NODE);
+        assert_string_equal((const char *)root->data.scalar.value, TEXTS[i]);
+        yaml_document_delete(&document);
+        yaml_parser_delete(&parser);
+        buffer_deinit(&to);
+    }
 }
 
 static void xml_holds_no_markup_of_others(void **state) {
@@ -47,6 +82,7 @@ static void a_shell_reads_back_the_word_that_was_quoted(void **state) {
         append_format(&to, "printf %%s ");
         append_shell_word(&to, WORDS[i]);
         buffer_put_u8(&to, 0);
+        /* NOLINTNEXTLINE(cert-env33-c): a shell is what this test asks. */
         FILE *shell = popen((const char *)to.data, "r");
         assert_non_null(shell);
         read[fread(read, 1, sizeof read - 1, shell)] = 0;
@@ -59,6 +95,8 @@ static void a_shell_reads_back_the_word_that_was_quoted(void **state) {
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(json_holds_only_utf8),
+        cmocka_unit_test(data_that_is_not_utf8_is_also_written_in_base64),
+        cmocka_unit_test(yaml_reads_back_the_text_that_was_quoted),
         cmocka_unit_test(xml_holds_no_markup_of_others),
         cmocka_unit_test(a_shell_reads_back_the_word_that_was_quoted),
     };

@@ -1,0 +1,148 @@
+#include "server/text/quoting.h"
+
+#include "engine/base/text.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <strings.h>
+
+#define LETTERS_AND_DIGITS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
+
+void append_format(struct buffer *to, const char *format, ...) {
+    va_list arguments, again;
+    va_start(arguments, format);
+    va_copy(again, arguments);
+    int size = vsnprintf(NULL, 0, format, arguments);
+    CHECK(size >= 0);
+    (void)vsnprintf((char *)buffer_reserve(to, (size_t)size + 1), (size_t)size + 1, format, again);
+    to->size += (size_t)size;
+    va_end(again);
+    va_end(arguments);
+}
+
+/* A UTF-8 character, or a single byte that is not part of one. */
+struct character {
+    struct bytes bytes;
+    uint32_t number;
+    bool is_valid;
+};
+
+static struct character first_character(struct bytes text) {
+    /* The least that each length may stand for: what is shorter must be written so. */
+    static const uint32_t LEAST[] = {0, 0, 0x80, 0x800, 0x10000};
+    uint8_t first = text.data[0];
+    struct character byte = {bytes_slice(text, 0, 1), first, first < 0x80};
+    size_t size = first < 0xe0 ? 2 : first < 0xf0 ? 3 : 4;
+    if (first < 0xc0 || first >= 0xf8 || size > text.size)
+        return byte;
+    uint32_t number = first & (0x7fu >> size);
+    for (size_t i = 1; i < size; i++) {
+        if ((text.data[i] & 0xc0) != 0x80)
+            return byte;
+        number = number << 6 | (text.data[i] & 0x3fu);
+    }
+    bool is_surrogate = number >= 0xd800 && number < 0xe000;
+    if (number < LEAST[size] || number > 0x10ffff || is_surrogate)
+        return byte;
+    return (struct character){bytes_slice(text, 0, size), number, true};
+}
+
+static struct character take_character(struct bytes *text) {
+    struct character first = first_character(*text);
+    *text = bytes_slice(*text, first.bytes.size, text->size - first.bytes.size);
+    return first;
+}
+
+bool is_utf8(struct bytes text) {
+    while (text.size > 0) {
+        if (!take_character(&text).is_valid)
+            return false;
+    }
+    return true;
+}
+
+/* Not a control character, and nothing that YAML forbids or takes for the end of a line. */
+static bool is_printable(uint32_t number) {
+    return number >= ' ' && (number < 0x7f || number >= 0xa0) && number != 0x2028 &&
+           number != 0x2029 && number != 0xfeff && number != 0xfffe && number != 0xffff;
+}
+
+void append_json_bytes(struct buffer *to, struct bytes text) {
+    text_append(to, "\"");
+    while (text.size > 0) {
+        struct character character = take_character(&text);
+        if (character.number == '"' || character.number == '\\')
+            buffer_put_u8(to, '\\');
+        if (character.is_valid && is_printable(character.number))
+            buffer_append(to, character.bytes);
+        else
+            append_format(to, "\\u%04x", character.number);
+    }
+    text_append(to, "\"");
+}
+
+void append_json_text(struct buffer *to, const char *text) {
+    append_json_bytes(to, bytes_of_text(text));
+}
+
+void append_json_base64(struct buffer *to, struct bytes data) {
+    static const uint8_t DIGITS[] =
+        "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
+    text_append(to, "\"");
+    for (size_t at = 0; at < data.size; at += 3) {
+        uint32_t group = 0;
+        for (size_t i = 0; i < 3; i++)
+            group = group << 8 | (at + i < data.size ? data.data[at + i] : 0);
+        for (size_t i = 0; i < 4; i++)
+            buffer_put_u8(to, at + i <= data.size ? DIGITS[group >> (18 - 6 * i) & 63] : '=');
+    }
+    text_append(to, "\"");
+}
+
+void append_json_data(struct buffer *to, const char *name, struct bytes data) {
+    append_format(to, "\"%s\":", name);
+    append_json_bytes(to, data);
+    if (is_utf8(data))
+        return;
+    append_format(to, ",\"%s_base64\":", name);
+    append_json_base64(to, data);
+}
+
+void append_yaml_text(struct buffer *to, const char *text) {
+    bool is_simple = text[strspn(text, LETTERS_AND_DIGITS "_./+-")] == 0;
+    if (is_simple && text[strspn(text, "-.")] != 0 && strcasecmp(text, "null") != 0)
+        text_append(to, text);
+    else
+        append_json_text(to, text);
+}
+
+void append_xml_text(struct buffer *to, struct bytes text) {
+    while (text.size > 0) {
+        struct character character = take_character(&text);
+        uint32_t number = character.number;
+        if (!character.is_valid)
+            text_append(to, "\xef\xbf\xbd");
+        else if (number == '<' || number == '>' || number == '&' || number == '"')
+            append_format(to, "&#%u;", number);
+        else if (is_printable(number) || number == '\n' || number == '\t')
+            buffer_append(to, character.bytes);
+        else
+            buffer_put_u8(to, '?');
+    }
+}
+
+void append_shell_word(struct buffer *to, const char *word) {
+    static const char PLAIN[] = LETTERS_AND_DIGITS "_-./:,=+@%";
+    if (word[0] != 0 && word[strspn(word, PLAIN)] == 0) {
+        text_append(to, word);
+        return;
+    }
+    text_append(to, "'");
+    for (; *word != 0; word++) {
+        if (*word == '\'')
+            text_append(to, "'\\''");
+        else
+            buffer_put_u8(to, (uint8_t)*word);
+    }
+    text_append(to, "'");
+}
