@@ -62,9 +62,10 @@ may_include() {
         ;;
     sim) engine_folders; echo sim ;;
     harness/bench) # measures the store alone, as a library on real files
-        engine_folders; echo harness/bench harness/judge server/library server/files ;;
-    server/yaml) engine_folders; echo server/yaml ;;
-    harness* | reports) engine_folders; echo server/{yaml,release} sim reports; folders_below harness ;;
+        engine_folders; echo harness/bench harness/judge server/{library,files,text} ;;
+    server/text) engine_folders; echo server/text ;;
+    server/yaml) engine_folders; echo server/{text,yaml} ;;
+    harness* | reports) engine_folders; echo server/{text,yaml,release} sim reports; folders_below harness ;;
     server*) engine_folders; folders_below server ;;
     esac
 }
