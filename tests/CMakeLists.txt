@@ -149,6 +149,11 @@ add_test(NAME harness/sim_commands_test
                  ${CMAKE_CURRENT_SOURCE_DIR}/harness/commands/sim_commands_test.py
                  $<TARGET_FILE:dunlin-sim>)
 
+# What each release has stored opens whole.
+add_test(NAME releases/open_directories_test
+         COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/releases/open_directories_test.py
+                 $<TARGET_FILE:dunlin>)
+
 # What the files of a stopped node tell.
 add_test(NAME server/node_files_test
          COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/server/tools/node_files_test.py

@@ -90,6 +90,9 @@ bool vector_descends(const struct version_vector *left, const struct version_vec
 void vector_encode(const struct version_vector *vector, struct buffer *to);
 /* How many bytes vector_encode() appends. */
 size_t vector_size(const struct version_vector *vector);
+/* Only `count` times (actor u64, varint counter): a vector without gaps and reach. */
+MUST_USE bool vector_decode_entries(struct reader *from, uint64_t count,
+                                    struct version_vector *vector);
 /* False on bytes that vector_encode() cannot have made (order, zero counters, too many). */
 MUST_USE bool vector_decode(struct reader *from, struct version_vector *vector);
 

@@ -24,6 +24,7 @@
     X(FILED, "filed", 0)                                                                           \
     X(HELD, "held", 0)                                                                             \
     X(HORIZON, "horizon", 0)                                                                       \
+    X(CONVERTED, "converted", 1)                                                                   \
     X(CLOCK, "clock", 0)
 
 #define AS_KIND(kind, name, version) NODE_RECORD_##kind,

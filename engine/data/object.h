@@ -8,8 +8,8 @@
  *               [, timestamp - reach  if flags & 0x40] [, expiry  if flags & 0x80]
  *               [, length, value      if not a tombstone]
  *
- * Numbers without a width are varints. An object has only one encoding, and a reader refuses every
- * other.
+ * Numbers without a width are varints. An object has only one encoding in each format. Format 1,
+ * of release 0.1, is read and never written (docs/formats/objects.md).
  *
  * Invariants: the vector covers every sibling's dot; siblings are sorted by dot and distinct. A dot
  * that the vector covers and no sibling has was superseded. object_raise() may raise a sibling's
@@ -27,6 +27,8 @@
 #define DUNLIN_DATA_OBJECT_H
 
 #include "engine/data/causal.h"
+
+enum { OBJECT_VERSION = 3, OBJECT_VERSION_OF_0_1 = 1 };
 
 enum {
     OBJECT_SIBLINGS_WRITE_MAX = 64, /* a write that would leave more is refused */
@@ -136,9 +138,16 @@ void object_drop_superseded(struct object *object, const struct object *other,
                             struct timestamp known);
 
 void object_encode(const struct object *object, struct buffer *to);
-/* Values borrow from `from`. Checks every invariant: false on bytes that object_encode() cannot
- * have made. */
+/* Values borrow from `from`. Checks every invariant: false on bytes that object_encode() of no
+ * release can have made. */
 MUST_USE bool object_decode(struct bytes from, struct object *object);
+/* The format that these bytes claim; 0 when there are none. */
+static inline uint8_t object_format(struct bytes encoded) {
+    return encoded.size == 0 ? 0 : encoded.data[0];
+}
+static inline bool object_format_is_known(uint8_t format) {
+    return format == OBJECT_VERSION || format == OBJECT_VERSION_OF_0_1;
+}
 
 /* A digest of key, vector, and the siblings' dots and timestamps: two objects have the same when
  * these are equal. It is 0 only for an object without siblings, which is never kept. A Merkle leaf

@@ -4,7 +4,6 @@
 #include "engine/data/dot_order.h"
 
 enum {
-    OBJECT_VERSION = 3,
     SIBLING_FLAGS_KNOWN = SIBLING_TOMBSTONE | SIBLING_BLIND | SIBLING_OVERTAKEN,
     SIBLING_EXPIRES = 0x80, /* in encoded flags: an expiry follows */
     SIBLING_REACHES = 0x40, /* likewise: its reach */
@@ -71,16 +70,28 @@ static bool decode_sibling(struct reader *from, const struct version_vector *vec
     return !from->failed && covered && flags_known && expiry_needed && reach_valid;
 }
 
+/* Format 1 begins its vector with the plain number of entries, and has no gaps. */
+static bool decode_vector(struct reader *from, uint8_t format, struct version_vector *vector) {
+    if (format == OBJECT_VERSION_OF_0_1)
+        return vector_decode_entries(from, reader_varint(from), vector);
+    return format == OBJECT_VERSION && vector_decode(from, vector) && vector->reach.value == 0;
+}
+
+static bool fits_format(const struct sibling *sibling, uint8_t format) {
+    return format != OBJECT_VERSION_OF_0_1 ||
+           ((sibling->flags & SIBLING_OVERTAKEN) == 0 && sibling->reach.value == 0);
+}
+
 static bool decode_all(struct reader *from, struct object *object) {
-    if (reader_u8(from) != OBJECT_VERSION || !vector_decode(from, &object->vector) ||
-        object->vector.reach.value != 0)
+    uint8_t format = reader_u8(from);
+    if (!decode_vector(from, format, &object->vector))
         return false;
     uint64_t count = reader_varint(from);
     if (from->failed || count > OBJECT_SIBLINGS_MAX)
         return false;
     for (uint32_t i = 0; i < count; i++) {
         struct sibling *sibling = &object->siblings[i];
-        if (!decode_sibling(from, &object->vector, sibling) ||
+        if (!decode_sibling(from, &object->vector, sibling) || !fits_format(sibling, format) ||
             (i > 0 && dot_compare(sibling[-1].dot, sibling->dot) >= 0))
             return false;
         object->sibling_count = i + 1;

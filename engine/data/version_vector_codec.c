@@ -80,9 +80,7 @@ static bool decode_gaps(struct reader *from, struct version_vector *vector) {
     return true;
 }
 
-bool vector_decode(struct reader *from, struct version_vector *vector) {
-    uint64_t head = reader_varint(from);
-    uint64_t count = head >> 2;
+bool vector_decode_entries(struct reader *from, uint64_t count, struct version_vector *vector) {
     vector_clear(vector);
     if (from->failed || count > VECTOR_ENTRIES_MAX)
         return false;
@@ -95,6 +93,13 @@ bool vector_decode(struct reader *from, struct version_vector *vector) {
         vector->dots[i] = dot;
         vector->count = i + 1;
     }
+    return true;
+}
+
+bool vector_decode(struct reader *from, struct version_vector *vector) {
+    uint64_t head = reader_varint(from);
+    if (!vector_decode_entries(from, head >> 2, vector))
+        return false;
     if ((head & 1) != 0 && !decode_gaps(from, vector))
         return false;
     if ((head & 2) == 0)

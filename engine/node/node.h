@@ -99,6 +99,8 @@ struct node_figures {
     uint64_t disk_free_bytes;        /* as the host told last; 0: not known */
     uint64_t partitions_to_compare;  /* held, and compared before keyspaces change */
     uint64_t partitions_recounted;   /* after damage */
+    uint64_t partitions_to_convert;  /* they may hold data in the form of an earlier release */
+    uint64_t objects_unreadable;     /* how often a stored one could not be decoded */
     uint64_t damages_beyond_healing; /* no other owner has all that they concern */
     /* Members place keys by different settings (settings_match.h): whether this node refuses
      * clients for it, and the first difference. */

@@ -1,5 +1,6 @@
 #include "engine/base/hash.h"
 #include "engine/base/memory.h"
+#include "engine/data/stored_formats.h"
 #include "engine/node/client/clients.h"
 #include "engine/node/coordinator/coordinator.h"
 #include "engine/node/core/core.h"
@@ -69,6 +70,7 @@ struct node *node_create(const struct node_config *config) {
     /* What is damaged comes back from the other owners. */
     node->config.store.salvages = true;
     node->store = store_create(&node->config.store);
+    store_set_formats(node->store, stored_formats_encode, stored_formats_are_readable);
     create_membership(node);
     budget_init(&node->budget, config->memory_bytes_max);
     peers_init(node);

@@ -36,6 +36,17 @@ static bool take_layout(struct node *node, struct bytes saved) {
     return goes_on;
 }
 
+static enum store_status check_partitions(struct node *node) {
+    struct buffer why = {0};
+    enum store_status status = conversion_check_partitions(node, waiter_of_start() + 1, &why);
+    if (status == STORE_FAILED)
+        node_fail(node, buffer_bytes(&why));
+    if (status == STORE_OK)
+        node->lifecycle->start.phase = START_SAVE_INCARNATION;
+    buffer_deinit(&why);
+    return status;
+}
+
 static void count_hint(struct node *node, const struct store_entry *entry) {
     struct entry_key key;
     if (!entry_key_decode(entry->key, &key))
@@ -87,13 +98,10 @@ static enum store_status begin_unsaved(struct node *node) {
 
 /* The records that are read, in the phases that read them. */
 static const enum node_record_kind RECORDS[START_DONE + 1] = {
-    [START_READ_INCARNATION] = NODE_RECORD_INCARNATION,
-    [START_READ_MAP] = NODE_RECORD_MAP,
-    [START_READ_LAYOUT] = NODE_RECORD_LAYOUT,
-    [START_READ_FILED] = NODE_RECORD_FILED,
-    [START_READ_HELD] = NODE_RECORD_HELD,
-    [START_READ_HORIZON] = NODE_RECORD_HORIZON,
-    [START_READ_CLOCK] = NODE_RECORD_CLOCK,
+    [START_READ_INCARNATION] = NODE_RECORD_INCARNATION, [START_READ_MAP] = NODE_RECORD_MAP,
+    [START_READ_LAYOUT] = NODE_RECORD_LAYOUT,           [START_READ_FILED] = NODE_RECORD_FILED,
+    [START_READ_CONVERTED] = NODE_RECORD_CONVERTED,     [START_READ_HELD] = NODE_RECORD_HELD,
+    [START_READ_HORIZON] = NODE_RECORD_HORIZON,         [START_READ_CLOCK] = NODE_RECORD_CLOCK,
 };
 
 static bool is_readable(struct node *node, enum node_record_kind kind, struct node_record record) {
@@ -134,11 +142,15 @@ static bool take_record(struct node *node, enum store_status status, struct node
         start->phase = node->map > 1 ? START_READ_FILED : START_READ_LAYOUT;
         return true;
     case START_READ_LAYOUT:
-        start->phase = START_SAVE_INCARNATION;
+        start->phase = START_READ_CONVERTED;
         return take_layout(node, found);
     case START_READ_FILED:
         filing_load(node, found);
-        start->phase = START_SAVE_INCARNATION;
+        start->phase = START_READ_CONVERTED;
+        return true;
+    case START_READ_CONVERTED:
+        conversion_load(node, found);
+        start->phase = START_CHECK_PARTITIONS;
         return true;
     case START_READ_HELD:
         if (status != STORE_CORRUPT)
@@ -158,6 +170,7 @@ static bool take_record(struct node *node, enum store_status status, struct node
         start->phase = START_COUNT_HINTS;
         return true;
     case START_RECOVERING:
+    case START_CHECK_PARTITIONS:
     case START_SAVE_INCARNATION:
     case START_AWAIT_INCARNATION:
     case START_COUNT_HINTS:
@@ -192,6 +205,7 @@ static enum store_status advance(struct node *node) {
     case START_READ_MAP:
     case START_READ_LAYOUT:
     case START_READ_FILED:
+    case START_READ_CONVERTED:
     case START_READ_HELD:
     case START_READ_HORIZON:
     case START_READ_CLOCK:
@@ -199,6 +213,8 @@ static enum store_status advance(struct node *node) {
         if (status != STORE_OK && status != STORE_ABSENT && status != STORE_CORRUPT)
             return status;
         return take_record(node, status, node_record_decode(value)) ? STORE_OK : STORE_NEED_BLOCK;
+    case START_CHECK_PARTITIONS:
+        return check_partitions(node);
     case START_SAVE_INCARNATION:
         status = node_start_save_life(node);
         if (status == STORE_FULL && !store_was_rolled_back(node->store))

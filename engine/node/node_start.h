@@ -1,7 +1,7 @@
 /* node_start: from an empty or recovered store to a node that serves.
  *
  *     RECOVERING --> READ_INCARNATION --> READ_MAP --> READ_LAYOUT, or READ_FILED where the map was
- *         changed --> SAVE_INCARNATION --> READ_HELD
+ *         changed --> READ_CONVERTED --> CHECK_PARTITIONS --> SAVE_INCARNATION --> READ_HELD
  *         --> READ_HORIZON --> COUNT_HINTS --> DONE
  *
  * An actor names this node in dots for as long as it can vouch for every dot that it gave. A clean
@@ -26,6 +26,8 @@ enum start_phase {
     START_READ_MAP,
     START_READ_LAYOUT,
     START_READ_FILED,
+    START_READ_CONVERTED,
+    START_CHECK_PARTITIONS,
     START_SAVE_INCARNATION,
     START_AWAIT_INCARNATION,
     START_READ_HELD,

@@ -8,7 +8,6 @@
 #include "engine/node/core/narration.h"
 #include "engine/node/lifecycle.h"
 #include "engine/node/repair/repair.h"
-#include "engine/node/replica/records.h"
 #include "engine/node/replica/replica.h"
 #include "engine/node/stopping.h"
 
@@ -25,16 +24,20 @@ struct life {
 
 /* False when there is none. */
 static bool decode_life(struct bytes saved, struct life *life) {
+    *life = (struct life){0};
     struct reader reader = reader_of(saved);
     life->actor = reader_u64(&reader);
     life->incarnation = reader_u64(&reader);
     life->cluster = reader_bytes(&reader);
     life->name = reader_bytes(&reader);
-    life->boot = reader_u64(&reader);
-    life->counter_base = reader_u64(&reader);
-    life->seals = seals_decode(&reader);
+    bool is_of_0_1 = reader_finished(&reader);
+    if (!is_of_0_1) {
+        life->boot = reader_u64(&reader);
+        life->counter_base = reader_u64(&reader);
+        life->seals = seals_decode(&reader);
+    }
     /* A number that no peer would take for an incarnation is none to go on from. */
-    return reader_finished(&reader) && life->actor != 0 && life->seals.count > 0 &&
+    return reader_finished(&reader) && life->actor != 0 && (is_of_0_1 || life->seals.count > 0) &&
            life->incarnation < MEMBER_INCARNATION_MAX;
 }
 
@@ -89,8 +92,10 @@ void node_start_take_life(struct node *node, struct bytes saved) {
     struct life life = {0};
     if (!decode_life(saved, &life))
         life = (struct life){0};
-    else
+    else if (life.seals.count > 0)
         node->seals = life.seals;
+    else
+        life.actor = 0; /* of release 0.1, which counted dots in another way */
     uint64_t next = life.incarnation + 1;
     node->identity.incarnation = next > node->wall.milliseconds ? next : node->wall.milliseconds;
     node->lifecycle->start.found = life.incarnation;

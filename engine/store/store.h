@@ -101,6 +101,12 @@ struct store;
 struct store *store_create(const struct store_config *config);
 void store_destroy(struct store *store);
 
+/* Before the start, by an owner whose values have formats. `encode` appends a list of them, which
+ * the store keeps in its manifests and checkpoints. When `are_readable` refuses the list that an
+ * earlier owner left, recovery fails with its sentence and has changed nothing. A store without
+ * this call keeps the list that it finds. */
+void store_set_formats(struct store *store, void (*encode)(struct buffer *to),
+                       bool (*are_readable)(struct bytes list, struct buffer *why));
 /* Begins recovery in an existing directory, or births an empty store in an empty one. */
 void store_start(struct store *store, struct instant now, struct effects *effects);
 enum store_phase store_phase(const struct store *store);

@@ -2,6 +2,7 @@
 
 #include "engine/base/text.h"
 #include "engine/cluster/peer_message.h"
+#include "engine/data/object.h"
 #include "engine/store/log/log_record.h"
 #include "engine/store/table/table_format.h"
 
@@ -16,9 +17,8 @@ static const struct {
     const char *name;
     unsigned version;
 } FORMATS[] = {
-    {"log", RECORD_FORMAT_VERSION},
-    {"manifest", RECORD_FORMAT_VERSION},
-    {"table", TABLE_FORMAT_VERSION},
+    {"log", RECORD_FORMAT_VERSION},           {"manifest", MANIFEST_FORMAT_VERSION},
+    {"table", TABLE_FORMAT_VERSION},          {"object", OBJECT_VERSION},
     {"peer_protocol", PEER_PROTOCOL_VERSION},
 };
 enum { FORMAT_COUNT = sizeof FORMATS / sizeof FORMATS[0] };

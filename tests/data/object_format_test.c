@@ -175,6 +175,24 @@ static void every_invariant_is_checked(void **state) {
     assert_false(ACCEPTS(0x81, 0x04));                      /* more siblings than there may be */
 }
 
+#define DECODES(object, ...)                                                                       \
+    object_decode(                                                                                 \
+        bytes_of((const uint8_t[]){__VA_ARGS__}, sizeof((const uint8_t[]){__VA_ARGS__})), object)
+#define ACTOR_5 5, 0, 0, 0, 0, 0, 0, 0
+
+static void format_1_is_read_without_what_came_later(void **state) {
+    (void)state;
+    struct object old, today;
+    assert_true(DECODES(&old, 1, 1, ACTOR_5, 3, 2, 0, 2, AT, 1, 0, 3, AT, 2, 1, 'v'));
+    assert_true(DECODES(&today, 3, 4, ACTOR_5, 3, 2, 0, 2, AT, 1, 0, 3, AT, 2, 1, 'v'));
+    assert_int_equal(object_digest(&old, bytes_of_text("k")),
+                     object_digest(&today, bytes_of_text("k")));
+    assert_false(DECODES(&old, 1, 1, ACTOR_5, 3, 1, 0, 3, AT, 4, 0));       /* overtaken */
+    assert_false(DECODES(&old, 1, 1, ACTOR_5, 3, 1, 0, 3, AT, 0x40, 8, 0)); /* a reach */
+    assert_false(DECODES(&old, 2, 4, ACTOR_5, 3, 0));                       /* of no release */
+    assert_false(DECODES(&old, 4, 4, ACTOR_5, 3, 0));
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(objects_read_back),
@@ -183,6 +201,7 @@ int main(void) {
         cmocka_unit_test(what_survives_a_flipped_bit_is_still_a_valid_object),
         cmocka_unit_test(random_damage_gives_an_error_or_a_valid_object),
         cmocka_unit_test(every_invariant_is_checked),
+        cmocka_unit_test(format_1_is_read_without_what_came_later),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

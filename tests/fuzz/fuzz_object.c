@@ -21,7 +21,7 @@ static bool decode(struct bytes bytes, struct object *object) {
         return false;
     struct buffer again = {0};
     object_encode(object, &again);
-    CHECK(bytes_equal(bytes, buffer_bytes(&again)));
+    CHECK(object_format(bytes) != OBJECT_VERSION || bytes_equal(bytes, buffer_bytes(&again)));
     buffer_deinit(&again);
     CHECK((object_digest(object, bytes_of_text("key")) == 0) == (object->sibling_count == 0));
     CHECK(object_live_count(object) <= object->sibling_count);

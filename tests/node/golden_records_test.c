@@ -61,6 +61,11 @@ static void save_clock(struct node *node) {
     clock_lead_settle(node);
 }
 
+static void save_converted(struct node *node) {
+    node->replica->conversion.unsaved = true;
+    conversion_settle(node);
+}
+
 static void (*const SAVE[NODE_RECORD_COUNT])(struct node *) = {
     [NODE_RECORD_INCARNATION] = save_incarnation,
     [NODE_RECORD_MAP] = save_map,
@@ -68,6 +73,7 @@ static void (*const SAVE[NODE_RECORD_COUNT])(struct node *) = {
     [NODE_RECORD_FILED] = save_filed,
     [NODE_RECORD_HELD] = save_held,
     [NODE_RECORD_HORIZON] = save_horizon,
+    [NODE_RECORD_CONVERTED] = save_converted,
     [NODE_RECORD_CLOCK] = save_clock,
 };
 

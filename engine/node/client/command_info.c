@@ -139,6 +139,8 @@ static void section_persistence(const struct info *info) {
     line_number(info, "filled_percent", filling.percent);
     line_number(info, "filled_in_seconds", filling.seconds_left);
     line_number(info, "partitions_recounted", info->node.partitions_recounted);
+    line_number(info, "partitions_to_convert", info->node.partitions_to_convert);
+    line_number(info, "objects_unreadable", info->node.objects_unreadable);
     line_number(info, "flushes", info->store.flushes);
     line_number(info, "compactions", info->store.compactions);
     line_number(info, "levels", info->store.level_count);

@@ -73,6 +73,8 @@ void node_figures(const struct node *node, struct node_figures *figures) {
     figures->partitions_not_held = node->replica->held.missing;
     figures->partitions_to_compare = held_count_to_compare(node) - node->replica->held.missing;
     figures->partitions_recounted = node->replica->recount.done;
+    figures->partitions_to_convert = conversion_left(node);
+    figures->objects_unreadable = node->replica->unreadable;
     figures->damages_beyond_healing = node->repair->healing.beyond;
     figures->is_outvoted = settings_match_refusal(node) != NULL;
     figures->settings_problem = settings_match_problem(node);

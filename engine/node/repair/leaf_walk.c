@@ -84,8 +84,10 @@ enum store_status leaf_walk_entry(struct node *node, struct leaf_walk *walk, uin
         }
         if (status != STORE_OK)
             return status;
-        if (!entry_key_decode(stored.key, &key) || !object_decode(stored.value, &object))
+        if (!entry_key_decode(stored.key, &key) || !object_decode(stored.value, &object)) {
+            replica_note_unreadable(node, stored.value);
             return STORE_CORRUPT;
+        }
         if (!meet(walk, &key))
             continue;
         uint64_t digest = walk->omits_digests ? 0 : object_digest(&object, key.key);

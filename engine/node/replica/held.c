@@ -10,7 +10,7 @@
 #include "engine/node/replica/records.h"
 #include "engine/node/replica/replica.h"
 
-enum { HELD_VERSION = 2 };
+enum { HELD_VERSION = 2, HELD_VERSION_OF_0_1 = 1 };
 
 /* No other node could tell better what the partition has. */
 static bool is_alone(const struct node *node, uint32_t partition) {
@@ -92,13 +92,24 @@ static void carry_over(struct node *node, struct bytes bits) {
     node->replica->held.unsaved = true;
 }
 
+/* What release 0.1 stored where the layout's digest is now. */
+static uint64_t placement_hash_of_0_1(const struct node *node) {
+    size_t size = (size_t)node->ring.partition_count * node->ring.list_size * sizeof(uint16_t);
+    uint64_t replicas = node->classes[KEYS_ANY].before;
+    return hash_mix(hash64(bytes_of(node->ring.preference, size)),
+                    replicas << 32 | node->config.member_count);
+}
+
 void held_load(struct node *node, struct bytes saved) {
     struct reader reader = reader_of(saved);
     uint8_t version = reader_u8(&reader);
     uint64_t layout = reader_u64(&reader);
     struct bytes bits = reader_take(&reader, node->config.partition_count / 8 + 1);
     bool sound = reader_finished(&reader) && version == HELD_VERSION;
-    if (sound && layout == node->layout_digest)
+    bool is_of_0_1 = reader_finished(&reader) && version == HELD_VERSION_OF_0_1 &&
+                     layout == placement_hash_of_0_1(node);
+    node->replica->held.unsaved |= is_of_0_1;
+    if (is_of_0_1 || (sound && layout == node->layout_digest))
         memcpy(node->replica->held.bits, bits.data, bits.size);
     else if (sound && node->replica->former.is_other && layout == node->replica->former.digest)
         carry_over(node, bits);

@@ -103,7 +103,8 @@ static enum peer_status merge_objects(struct node *node, struct merge *merge) {
         .count = (object_live_count(received) > 0) - old_live,
     };
     merge->value = merge->write->object;
-    if (digest != received_digest || merge->is_gone) {
+    if (digest != received_digest || merge->is_gone ||
+        object_format(merge->value) != OBJECT_VERSION) {
         struct buffer *merged = &node->replica->merged;
         buffer_clear(merged);
         object_encode(received, merged);

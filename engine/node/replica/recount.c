@@ -78,6 +78,36 @@ static enum store_status clear_away(struct node *node, struct bytes entry) {
     return replica_store_write(node, &batch, &sequence);
 }
 
+/* Stores an object of an earlier format in today's. It is the same object, so no tally changes. */
+static enum store_status rewrite(struct node *node, struct bytes entry, struct bytes encoded) {
+    struct store_batch batch = {.count = 1};
+    batch.entries[0] = (struct store_entry){.key = entry, .value = encoded};
+    uint64_t sequence;
+    enum store_status status = replica_store_write(node, &batch, &sequence);
+    node->replica->conversion.rewritten += status == STORE_OK;
+    return status;
+}
+
+static enum store_status count_object(struct node *node, struct bytes entry,
+                                      const struct entry_key *key, const struct object *object,
+                                      uint8_t format) {
+    /* Encoded before anything is written: the object's values are borrowed from the store. */
+    struct buffer converted = {0};
+    if (format != OBJECT_VERSION)
+        object_encode(object, &converted);
+    enum store_status status = reaper_dig_again(node, key->key, object);
+    if (status == STORE_OK && converted.size > 0)
+        status = rewrite(node, entry, buffer_bytes(&converted));
+    buffer_deinit(&converted);
+    if (status != STORE_OK)
+        return status;
+    uint32_t row = placement_of(node, key->key).keyspace->key_class;
+    struct leaf_sum *sum = &node->replica->recount.sums[row * MERKLE_LEAVES + key->leaf];
+    sum->digest ^= object_digest(object, key->key);
+    sum->count += object_live_count(object) > 0;
+    return STORE_OK;
+}
+
 /* The entry's grave may be lost too: it is dug anew. What does not go into the store is counted
  * another time. */
 static enum store_status count_entry(struct node *node, const struct store_entry *entry) {
@@ -89,17 +119,13 @@ static enum store_status count_entry(struct node *node, const struct store_entry
     struct object object;
     bool is_sound =
         entry_key_decode(buffer_bytes(&counted), &key) && object_decode(entry->value, &object);
-    if (is_sound && is_left_over(node, key.key)) {
+    if (!is_sound)
+        replica_note_unreadable(node, entry->value);
+    else if (is_left_over(node, key.key))
         status = clear_away(node, buffer_bytes(&counted));
-    } else if (is_sound) {
-        uint64_t digest = object_digest(&object, key.key);
-        bool is_live = object_live_count(&object) > 0;
-        uint32_t row = placement_of(node, key.key).keyspace->key_class;
-        struct leaf_sum *sum = &recount->sums[row * MERKLE_LEAVES + key.leaf];
-        status = reaper_dig_again(node, key.key, &object);
-        sum->digest ^= status == STORE_OK ? digest : 0;
-        sum->count += status == STORE_OK && is_live;
-    }
+    else
+        status =
+            count_object(node, buffer_bytes(&counted), &key, &object, object_format(entry->value));
     if (status == STORE_OK) {
         buffer_clear(&recount->cursor);
         buffer_append(&recount->cursor, buffer_bytes(&counted));

@@ -1,5 +1,6 @@
 #include "engine/node/replica/replica.h"
 
+#include "engine/base/text.h"
 #include "engine/data/entry_key.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
@@ -33,6 +34,7 @@ void replica_save_again(struct node *node) {
     node->replica->horizon.unsaved = true;
     node->replica->clock_lead.due = (struct instant){0};
     node->replica->former.unsaved = true;
+    node->replica->conversion.unsaved = !node->replica->conversion.is_due;
 }
 
 void replica_deinit(struct replica *replica) {
@@ -66,9 +68,29 @@ enum store_status replica_store_write(struct node *node, const struct store_batc
     return status;
 }
 
+void replica_note_unreadable(struct node *node, struct bytes value) {
+    if (node->replica->unreadable++ > 0)
+        return;
+    struct buffer line = {0};
+    text_append(&line, "it claims format ");
+    text_append_u64(&line, object_format(value));
+    text_append(&line, "; `dunlin store check` counts such objects");
+    narrate_bytes(node, NOTE_ERROR, "cannot read a stored object", buffer_bytes(&line));
+    buffer_deinit(&line);
+}
+
+/* Reads pass an object on without decoding it, so its format is looked at here. */
+static enum store_status get_object(struct node *node, struct bytes entry, uint64_t waiter,
+                                    struct bytes *value) {
+    enum store_status status = store_get(node->store, entry, waiter, value, node->effects);
+    if (status == STORE_OK && !object_format_is_known(object_format(*value)))
+        replica_note_unreadable(node, *value);
+    return status;
+}
+
 enum store_status replica_get(struct node *node, struct bytes entry, uint64_t waiter,
                               struct bytes *value) {
-    enum store_status status = store_get(node->store, entry, waiter, value, node->effects);
+    enum store_status status = get_object(node, entry, waiter, value);
     if (status != STORE_CORRUPT)
         return status;
     return value->size > 0 ? STORE_OK : STORE_ABSENT;
@@ -91,7 +113,7 @@ struct bytes replica_entry(struct replica *replica, const struct placement *plac
 enum store_status replica_find(struct node *node, const struct placement *place, uint64_t target,
                                struct bytes key, uint64_t waiter, struct bytes *value) {
     struct bytes entry = replica_entry(node->replica, place, target, key);
-    return store_get(node->store, entry, waiter, value, node->effects);
+    return get_object(node, entry, waiter, value);
 }
 
 bool replica_has_all(const struct node *node, const struct placement *place) {

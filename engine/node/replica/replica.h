@@ -25,6 +25,7 @@
 #include "engine/node/core/core.h"
 #include "engine/node/replica/answered_writes.h"
 #include "engine/node/replica/clock_lead.h"
+#include "engine/node/replica/conversion.h"
 #include "engine/node/replica/empty_leaf.h"
 #include "engine/node/replica/filing.h"
 #include "engine/node/replica/former_layout.h"
@@ -34,6 +35,7 @@
 #include "engine/node/replica/horizon_progress.h"
 #include "engine/node/replica/leavers.h"
 #include "engine/node/replica/reaper.h"
+#include "engine/node/replica/records.h"
 #include "engine/node/replica/recount.h"
 #include "engine/node/replica/trees.h"
 #include "engine/node/replica/voucher.h"
@@ -201,7 +203,9 @@ struct replica {
     struct horizon horizon;
     struct reaper reaper;
     struct recount recount;
-    uint64_t filed; /* filing.h */
+    struct conversion conversion;
+    uint64_t unreadable; /* how often this process has met a stored object that it cannot decode */
+    uint64_t filed;      /* filing.h */
     struct hints hints;
 };
 
@@ -256,6 +260,8 @@ bool replica_lacks_room(const struct node *node); /* somebody waits for it */
 bool replica_next_for_room(struct node *node, uint64_t *waiter);
 /* The member's next read that waited for its link; false when there is none, or it must wait on. */
 bool replica_next_for_link(struct node *node, uint32_t member, uint64_t *waiter);
+/* Counts a stored object that cannot be decoded, and logs the first. */
+void replica_note_unreadable(struct node *node, struct bytes value);
 /* Writes a batch and notes its sequence number. */
 MUST_USE enum store_status replica_store_write(struct node *node, const struct store_batch *batch,
                                                uint64_t *sequence);

@@ -6,7 +6,6 @@
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
 #include "engine/node/peers/peers.h"
-#include "engine/node/replica/records.h"
 #include "engine/node/replica/replica.h"
 #include "engine/node/shape/founding.h"
 #include "engine/node/shape/moves.h"

@@ -119,6 +119,16 @@ void live_begin(struct store *store, bool born, bool closed_cleanly) {
     store->live->born = born;
     store->live->closed_cleanly = closed_cleanly;
     store->live->facts.closed = false;
+    if (store->live->encode_formats != NULL) {
+        buffer_clear(&store->live->facts.formats);
+        store->live->encode_formats(&store->live->facts.formats);
+    }
+}
+
+void store_set_formats(struct store *store, void (*encode)(struct buffer *to),
+                       bool (*are_readable)(struct bytes list, struct buffer *why)) {
+    store->live->encode_formats = encode;
+    store->live->formats_are_readable = are_readable;
 }
 
 void live_enter(struct store *store, enum store_phase phase) {
@@ -241,7 +251,9 @@ struct buffer *live_begin_record(struct store *store, const struct manifest_purp
 
 void live_put_snapshot(const struct store *store, struct buffer *to,
                        const struct manifest_facts *facts, const struct version *version) {
-    manifest_put_facts(to, facts, true);
+    struct manifest_facts all = *facts;
+    all.formats = store->live->facts.formats;
+    manifest_put_facts(to, &all, true);
     manifest_put_version(to, version);
     quarantine_put_all(&store->live->quarantine, to);
 }

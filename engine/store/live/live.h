@@ -54,6 +54,9 @@ struct live {
     uint32_t removal_count, removal_capacity;
     struct disk_wait remove_wait;
     live_listener *on_change;
+    /* Of store_set_formats(); null without it. */
+    void (*encode_formats)(struct buffer *to);
+    bool (*formats_are_readable)(struct bytes list, struct buffer *why);
 };
 
 struct live *live_create(struct store *store, live_listener *on_change);

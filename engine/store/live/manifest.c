@@ -13,11 +13,13 @@ enum manifest_tag {
     TAG_ADDED,
     TAG_REMOVED,
     TAG_ROLLED_BACK,
-    TAG_REPAIRED = 11,
+    TAG_FORMATS,
+    TAG_REPAIRED,
 };
 
 void manifest_facts_deinit(struct manifest_facts *facts) {
     memory_release(facts->sealed);
+    buffer_deinit(&facts->formats);
     *facts = (struct manifest_facts){0};
 }
 
@@ -41,7 +43,7 @@ static void put_fact(struct buffer *to, enum manifest_tag tag, uint64_t value) {
     buffer_put_varint(to, value);
 }
 
-void manifest_put_facts(struct buffer *to, const struct manifest_facts *facts, bool with_sealed) {
+void manifest_put_facts(struct buffer *to, const struct manifest_facts *facts, bool is_snapshot) {
     put_fact(to, TAG_NEXT_FILE, facts->next_file);
     put_fact(to, TAG_FLUSHED, facts->flushed_sequence);
     put_fact(to, TAG_LOG_FIRST, facts->log_first);
@@ -52,7 +54,11 @@ void manifest_put_facts(struct buffer *to, const struct manifest_facts *facts, b
         buffer_put_u8(to, TAG_ROLLED_BACK);
     if (facts->rolled_back && facts->repaired)
         buffer_put_u8(to, TAG_REPAIRED);
-    for (uint32_t i = 0; with_sealed && i < facts->sealed_count; i++) {
+    if (is_snapshot && facts->formats.size > 0) {
+        buffer_put_u8(to, TAG_FORMATS);
+        buffer_put_bytes(to, buffer_bytes(&facts->formats));
+    }
+    for (uint32_t i = 0; is_snapshot && i < facts->sealed_count; i++) {
         put_fact(to, TAG_SEALED, facts->sealed[i].number);
         buffer_put_varint(to, facts->sealed[i].end);
         buffer_put_varint(to, facts->sealed[i].last_sequence);
@@ -203,6 +209,10 @@ static bool apply_fact(struct manifest_state *state, struct reader *from) {
     case TAG_ROLLED_BACK:
         facts->rolled_back = true;
         return true;
+    case TAG_FORMATS:
+        buffer_clear(&facts->formats);
+        buffer_append(&facts->formats, reader_bytes(from));
+        return !from->failed;
     case TAG_REPAIRED:
         facts->repaired = true;
         return true;

@@ -15,6 +15,7 @@
  *         8 table removed    v number
  *         9 rolled back                       the store may hold less than it once vouched for:
  *                                             it is an old copy, or has lost something
+ *         10 formats         bytes            of the owner's values: store_set_formats()
  *         11 repaired                         with 9: it is no state that the store ever had
  *         16 to 19           what the disk has lost: damage.h
  *
@@ -44,6 +45,7 @@ struct manifest_facts {
     bool rolled_back, repaired;
     struct sealed_segment *sealed; /* ascending */
     uint32_t sealed_count, sealed_capacity;
+    struct buffer formats;
 };
 
 void manifest_facts_deinit(struct manifest_facts *facts);
@@ -51,8 +53,8 @@ void manifest_facts_seal(struct manifest_facts *facts, struct sealed_segment seg
 /* Forgets sealed segments with everything in them <= `sequence`. */
 void manifest_facts_unseal(struct manifest_facts *facts, uint64_t sequence);
 
-/* The facts but the tables. Of the sealed segments those from log_first on. */
-void manifest_put_facts(struct buffer *to, const struct manifest_facts *facts, bool with_sealed);
+/* The facts but the tables. The formats and the sealed segments only in a snapshot. */
+void manifest_put_facts(struct buffer *to, const struct manifest_facts *facts, bool is_snapshot);
 void manifest_put_added(struct buffer *to, uint32_t level, const struct table_file *file);
 void manifest_put_removed(struct buffer *to, const struct table_file *file);
 void manifest_put_version(struct buffer *to, const struct version *version);

@@ -27,22 +27,28 @@ static void put_u64(uint8_t *to, uint64_t value) {
 }
 
 /* The header with its checksum left out. */
-static void put_header(struct file_id file, uint8_t header[RECORD_FILE_HEADER_SIZE]) {
+static void put_header(struct file_id file, uint32_t version,
+                       uint8_t header[RECORD_FILE_HEADER_SIZE]) {
     CHECK(file.kind == FILE_LOG || file.kind == FILE_MANIFEST);
     memset(header, 0, RECORD_FILE_HEADER_SIZE);
     memcpy(header, file.kind == FILE_LOG ? LOG_MAGIC : MANIFEST_MAGIC, MAGIC_SIZE);
-    put_u32(header + VERSION_AT, RECORD_FORMAT_VERSION);
+    put_u32(header + VERSION_AT, version);
     put_u64(header + NUMBER_AT, file.number);
 }
 
+static uint32_t newest_version(struct file_id file) {
+    return file.kind == FILE_LOG ? RECORD_FORMAT_VERSION : MANIFEST_FORMAT_VERSION;
+}
+
+/* It is the same in every version, so records are found after a damaged header too. */
 uint64_t record_file_identity(struct file_id file) {
     uint8_t header[RECORD_FILE_HEADER_SIZE];
-    put_header(file, header);
+    put_header(file, 1, header);
     return hash64(bytes_of(header, sizeof header));
 }
 
 void record_file_header(struct file_id file, uint8_t header[RECORD_FILE_HEADER_SIZE]) {
-    put_header(file, header);
+    put_header(file, newest_version(file), header);
     put_u32(header + HEADER_CHECKSUM_AT,
             (uint32_t)hash64(bytes_of(header, RECORD_FILE_HEADER_SIZE)));
 }
@@ -60,15 +66,18 @@ enum record_status record_check_file_header(struct file_id file, struct bytes by
         return RECORD_SHORT;
     uint8_t expected[RECORD_FILE_HEADER_SIZE];
     record_file_header(file, expected);
-    if (memcmp(bytes.data, expected, sizeof expected) == 0)
-        return RECORD_OK;
-    if (memcmp(bytes.data, expected, MAGIC_SIZE) != 0)
-        return RECORD_BAD;
     /* Magic, version, checksum and number stay where they are in every version to come: damage is
      * told from a later format. */
-    bool later = load_u32(bytes.data + VERSION_AT) > RECORD_FORMAT_VERSION &&
-                 load_u64(bytes.data + NUMBER_AT) == file.number && header_is_sound(bytes);
-    return later ? RECORD_TOO_NEW : RECORD_BAD;
+    uint32_t version = record_file_version(bytes);
+    if (memcmp(bytes.data, expected, MAGIC_SIZE) != 0 || version == 0 ||
+        load_u64(bytes.data + NUMBER_AT) != file.number || !header_is_sound(bytes))
+        return RECORD_BAD;
+    return version > newest_version(file) ? RECORD_TOO_NEW : RECORD_OK;
+}
+
+uint32_t record_file_version(struct bytes header) {
+    CHECK(header.size >= RECORD_FILE_HEADER_SIZE);
+    return load_u32(header.data + VERSION_AT);
 }
 
 static uint32_t checksum_of(const uint8_t *frame, size_t size, uint64_t identity) {

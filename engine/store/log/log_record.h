@@ -39,7 +39,10 @@ enum {
     RECORD_HEADER_MIN = 9,
     RECORD_HEADER_MAX = 36,
     RECORD_ROOM = RECORD_FILE_HEADER_SIZE + RECORD_HEADER_MAX, /* in front of a payload */
-    RECORD_FORMAT_VERSION = 1
+    RECORD_FORMAT_VERSION = 1,
+    /* Releases 0.1 and 0.2 take a fact that they do not know for damage, but refuse a later
+     * version. So this number keeps them away from a directory. Version 1 is still read. */
+    MANIFEST_FORMAT_VERSION = 2,
 };
 
 enum record_kind { RECORD_BATCHES = 1, RECORD_SNAPSHOT = 2, RECORD_EDIT = 3 };
@@ -65,6 +68,8 @@ void record_file_header(struct file_id file, uint8_t header[RECORD_FILE_HEADER_S
 /* The seed of its records' checksums. */
 uint64_t record_file_identity(struct file_id file);
 MUST_USE enum record_status record_check_file_header(struct file_id file, struct bytes bytes);
+/* The version in a whole file header. */
+uint32_t record_file_version(struct bytes header);
 
 /* Empties the buffer, and leaves room for headers in front of the payload that is to be
  * appended. */

@@ -54,11 +54,23 @@ static void build_version(struct store *store) {
     state->table_count = 0;
 }
 
+static bool formats_are_readable(struct store *store) {
+    const struct live *live = store->live;
+    struct buffer why = {0};
+    bool are_readable = live->formats_are_readable == NULL ||
+                        live->formats_are_readable(buffer_bytes(&live->facts.formats), &why);
+    if (!are_readable)
+        live_fail(store, buffer_bytes(&why));
+    buffer_deinit(&why);
+    return are_readable;
+}
+
 static void accept_manifest(struct store *store, struct effects *effects) {
     struct recovery *recovery = store->recovery;
     recovery->manifest = recovery->reader.file;
     live_adopt(store, &recovery->state);
-    if (!tables_are_there(store, effects) || !logs_are_there(store, effects))
+    if (!formats_are_readable(store) || !tables_are_there(store, effects) ||
+        !logs_are_there(store, effects))
         return;
     build_version(store);
     recovery_open_tables(store, effects);

@@ -2,6 +2,7 @@
 
 #include "engine/base/text.h"
 #include "engine/store/log/log_reader.h"
+#include "server/tools/store/later_format.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -78,7 +79,13 @@ bool stopped_store_open(struct stopped_store *stopped, const char *path, bool wr
                       problem);
     if (!stopped_store_list(stopped))
         return refuse(stopped, "the directory cannot be listed", problem);
-    return true;
+    struct buffer later = {0};
+    bool is_usable = !later_format_find(stopped, &later);
+    buffer_put_u8(&later, 0);
+    if (!is_usable)
+        (void)refuse(stopped, (const char *)later.data, problem);
+    buffer_deinit(&later);
+    return is_usable;
 }
 
 void stopped_store_close(struct stopped_store *stopped) {

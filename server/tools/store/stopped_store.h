@@ -26,7 +26,7 @@ struct stopped_store {
     size_t other_count;
 };
 
-/* False with a sentence: it is not there, or a node runs on it. */
+/* False with a sentence: it is not there, a node runs on it, or a later version wrote it. */
 MUST_USE bool stopped_store_open(struct stopped_store *stopped, const char *path, bool writes,
                                  struct buffer *problem);
 void stopped_store_close(struct stopped_store *stopped);

@@ -2,6 +2,7 @@
 
 #include "engine/base/text.h"
 #include "engine/data/entry_key.h"
+#include "engine/data/node_record.h"
 #include "engine/data/object.h"
 
 #include <inttypes.h>
@@ -150,8 +151,15 @@ enum store_status store_view_next(struct store_view *view, struct bytes prefix,
 struct totals {
     uint64_t digest;
     int64_t count;
+    uint64_t unreadable; /* keys and hints whose objects cannot be decoded */
+    uint8_t unreadable_format;
     bool foreign; /* entries that no node wrote: their totals mean something else */
+    bool is_of_node, has_old_objects, is_converted;
 };
+
+static bool is_record(const struct entry_key *key, enum node_record_kind kind) {
+    return key->space == ENTRY_META && bytes_equal(key->key, bytes_of_text(node_record_name(kind)));
+}
 
 static void add_entry(struct totals *totals, const struct store_entry *entry,
                       struct object *object) {
@@ -160,46 +168,80 @@ static void add_entry(struct totals *totals, const struct store_entry *entry,
         totals->foreign = true;
         return;
     }
-    if (key.space != ENTRY_DATA)
+    totals->is_of_node |= is_record(&key, NODE_RECORD_INCARNATION);
+    totals->is_converted |= is_record(&key, NODE_RECORD_CONVERTED);
+    if (key.space != ENTRY_DATA && key.space != ENTRY_HINT)
         return;
     if (!object_decode(entry->value, object)) {
         totals->foreign = true;
-        return;
+        totals->unreadable++;
+        totals->unreadable_format = object_format(entry->value);
+    } else if (key.space == ENTRY_DATA) {
+        totals->has_old_objects |= object_format(entry->value) != OBJECT_VERSION;
+        totals->digest ^= object_digest(object, key.key);
+        totals->count += object_live_count(object) > 0;
     }
-    totals->digest ^= object_digest(object, key.key);
-    totals->count += object_live_count(object) > 0;
 }
 
-bool store_view_totals_fit(struct store_view *view, struct buffer *problem) {
-    struct store_damage damage;
-    /* The totals still count what is lost; the node counts anew when it heals. */
-    return store_next_damage(view->store, 0, &damage) || store_view_is_counted(view, problem);
-}
-
-bool store_view_is_counted(struct store_view *view, struct buffer *problem) {
-    struct totals totals = {0};
+/* False when not all could be read. */
+static bool add_entries(struct store_view *view, struct totals *totals) {
     struct store_entry entry;
     enum store_status status;
     struct object *object = malloc(sizeof *object);
     CHECK(object != NULL);
     store_view_rewind(view);
     while ((status = store_view_next(view, (struct bytes){0}, &entry)) == STORE_OK)
-        add_entry(&totals, &entry, object);
+        add_entry(totals, &entry, object);
     free(object);
-    if (status != STORE_ABSENT) {
+    return status == STORE_ABSENT;
+}
+
+/* Until a node has converted the objects of release 0.1, the totals have that release's digests. */
+static bool awaits_conversion(const struct store_view *view, const struct totals *totals) {
+    struct found_manifest found;
+    stopped_store_manifest(view->stopped, &found);
+    bool may_have_begun = found.state.facts.formats.size > 0;
+    manifest_state_deinit(&found.state);
+    return !totals->is_converted && (totals->has_old_objects || may_have_begun);
+}
+
+static bool totals_fit(struct store_view *view, const struct totals *totals, bool is_whole,
+                       struct buffer *problem) {
+    if (!is_whole) {
         text_append(problem, "its entries cannot all be read");
         return false;
     }
     uint64_t digest = store_digest_total(view->store);
-    if (totals.foreign ||
-        (digest == totals.digest && store_count_total(view->store) == totals.count))
+    if (totals->foreign || awaits_conversion(view, totals) ||
+        (digest == totals->digest && store_count_total(view->store) == totals->count))
         return true;
     char text[200];
     snprintf(text, sizeof text,
              "the totals do not fit the entries: %" PRIi64 " keys are counted, there are %" PRIi64
              "%s",
-             store_count_total(view->store), totals.count,
-             digest == totals.digest ? "" : ", and their digests differ");
+             store_count_total(view->store), totals->count,
+             digest == totals->digest ? "" : ", and their digests differ");
     text_append(problem, text);
     return false;
+}
+
+bool store_view_totals_fit(struct store_view *view, struct buffer *problem) {
+    struct store_damage damage;
+    struct totals totals = {0};
+    bool is_whole = add_entries(view, &totals);
+    if (totals.is_of_node && totals.unreadable > 0) {
+        text_append_u64(problem, totals.unreadable);
+        text_append(problem, " object(s) cannot be decoded; the last claims format ");
+        text_append_u64(problem, totals.unreadable_format);
+        return false;
+    }
+    /* The totals still count what is lost; the node counts anew when it heals. */
+    return store_next_damage(view->store, 0, &damage) ||
+           totals_fit(view, &totals, is_whole, problem);
+}
+
+bool store_view_is_counted(struct store_view *view, struct buffer *problem) {
+    struct totals totals = {0};
+    bool is_whole = add_entries(view, &totals);
+    return totals_fit(view, &totals, is_whole, problem);
 }

@@ -184,10 +184,7 @@ int store_repair(const char *path, const struct store_options *options) {
     store_report_init(&repair.report, false, options->json, stopped.file_count);
     store_check(&stopped, &found, &repair.report);
     int code = EXIT_DONE;
-    if (found.finding == MANIFEST_TOO_NEW) {
-        fprintf(stderr, "dunlin: %s: a later version wrote it: repair it with that one\n", path);
-        code = EXIT_FAILED;
-    } else if (repair.report.problems == 0) {
+    if (repair.report.problems == 0) {
         code = look_at_quarantine(&repair, options);
     } else {
         code = carry_out(&repair, options);

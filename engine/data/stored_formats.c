@@ -1,0 +1,56 @@
+#include "engine/data/stored_formats.h"
+
+#include "engine/base/text.h"
+#include "engine/data/node_record.h"
+#include "engine/data/object.h"
+
+enum { FORMAT_COUNT = NODE_RECORD_COUNT + 1, NAME_SHOWN_MAX = 64 };
+
+struct format {
+    struct bytes name;
+    uint64_t version;
+};
+
+static struct format format_at(uint32_t index) {
+    if (index == 0)
+        return (struct format){bytes_of_text("object"), OBJECT_VERSION};
+    enum node_record_kind kind = (enum node_record_kind)(index - 1);
+    return (struct format){bytes_of_text(node_record_name(kind)), node_record_version(kind)};
+}
+
+void stored_formats_encode(struct buffer *to) {
+    for (uint32_t i = 0; i < FORMAT_COUNT; i++) {
+        buffer_put_bytes(to, format_at(i).name);
+        buffer_put_varint(to, format_at(i).version);
+    }
+}
+
+static bool is_readable(struct format found, struct buffer *why) {
+    uint32_t own = 0;
+    while (own < FORMAT_COUNT && !bytes_equal(format_at(own).name, found.name))
+        own++;
+    if (own < FORMAT_COUNT && found.version <= format_at(own).version)
+        return true;
+    text_append(why, "the directory was written by a later version: it has ");
+    text_append_quoted(why, found.name, NAME_SHOWN_MAX);
+    text_append(why, " in format ");
+    text_append_u64(why, found.version);
+    if (own == FORMAT_COUNT) {
+        text_append(why, ", which this program does not know");
+    } else {
+        text_append(why, ", and this program reads up to format ");
+        text_append_u64(why, format_at(own).version);
+    }
+    return false;
+}
+
+bool stored_formats_are_readable(struct bytes list, struct buffer *why) {
+    struct reader reader = reader_of(list);
+    while (reader.left > 0) {
+        struct format found = {.name = reader_bytes(&reader)};
+        found.version = reader_varint(&reader);
+        if (!is_readable(found, why))
+            return false;
+    }
+    return true;
+}

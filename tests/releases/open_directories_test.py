@@ -1,0 +1,162 @@
+#!/usr/bin/env python3
+"""What each release has stored (make_directories.py) opens whole, and then behaves.
+
+    tests/releases/open_directories_test.py build/release/bin/dunlin
+"""
+import glob
+import json
+import os
+import shutil
+import signal
+import subprocess
+import sys
+import tempfile
+import unittest
+
+sys.dont_write_bytecode = True
+from nodes import PATIENCE_SECONDS, SETTINGS, Cluster, Node, until  # noqa: E402
+
+DUNLIN = os.path.abspath(sys.argv.pop(1))
+HERE = os.path.dirname(os.path.abspath(__file__))
+
+
+def run(*words):
+    return subprocess.run([DUNLIN, *words], capture_output=True, text=True,
+                          timeout=PATIENCE_SECONDS)
+
+
+class Release:
+    """The claims for one release, whose folder is `stored`."""
+
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.folder = folder.name
+        with open(f"{self.stored}/keys.json") as file:
+            self.keys = json.load(file)
+
+    def open(self, name, count):
+        shutil.copytree(f"{self.stored}/{name}", self.folder, dirs_exist_ok=True)
+        self.cluster = Cluster(DUNLIN, self.folder, count)
+        self.addCleanup(self.cluster.close)
+        self.expected = self.keys[name]
+        self.assert_sound()
+        return self.cluster.nodes
+
+    def assert_sound(self):
+        for node in self.cluster.nodes:
+            check = run("store", "check", node.directory)
+            self.assertEqual(check.returncode, 0, check.stdout + check.stderr)
+
+    def assert_whole(self, node):
+        self.assertEqual({key: node.values(key) for key in self.expected}, self.expected)
+
+    def write_over_old_keys(self, node):
+        node.ask("SET", "early:10", "new")
+        self.assertEqual(node.ask("DEL", "early:11"), 1)
+        node.ask("SET", "early:16", "back")
+        node.ask("DSET", "early:17", node.ask("DGET", "early:17")[0], "ab")
+        node.ask("DSET", "early:18", "", "c")
+        self.expected.update({"early:10": ["new"], "early:11": [], "early:16": ["back"],
+                              "early:17": ["ab"], "early:18": ["a", "b", "c"]})
+        self.assert_whole(node)
+
+    def await_calm(self):
+        for figure in ("partitions_to_convert", "hints_pending", "partitions_not_held"):
+            until(f"{figure} is 0", lambda: self.cluster.total(figure) == 0)
+        health = ("cluster", "health", "--address", self.cluster.nodes[0].clients)
+        until("the cluster is healthy", lambda: run(*health).returncode == 0)
+
+    def await_collection(self):
+        until("the tombstones are collected", lambda: self.cluster.total("tombstones") == 0
+              and self.cluster.total("tombstones_removed") > 0)
+
+    def stop_and_find_only_live_keys(self):
+        for node in self.cluster.nodes:
+            self.assertEqual(node.figure("objects_unreadable"), 0)
+        for node in self.cluster.nodes:
+            node.stop()
+        self.assert_sound()
+        copies = {}
+        for node in self.cluster.nodes:
+            for line in run("store", "dump", node.directory, "--json").stdout.splitlines():
+                entry = json.loads(line)
+                if entry["space"] != "meta":
+                    copies[entry["key"]] = copies.get(entry["key"], 0) + 1
+        self.assertEqual(copies, {key: min(len(self.cluster.nodes), 2 if "log:" in key else 3)
+                                  for key, values in self.expected.items() if values})
+
+    def test_a_killed_node_opens_and_is_converted_once(self):
+        [node] = self.open("single", 1)
+        self.cluster.start()
+        self.assert_whole(node)
+        self.write_over_old_keys(node)
+        self.await_calm()
+        self.assertIn("has converted the data of an earlier release", node.notes())
+        self.assertEqual(node.ask("DBSIZE"), sum(map(bool, self.expected.values())))
+        self.await_collection()
+        node.stop(signal.SIGKILL)
+        self.cluster.start()
+        self.assert_whole(node)
+        self.assertNotIn("converts", node.notes())
+        self.stop_and_find_only_live_keys()
+
+    def test_a_checkpoint_is_restored(self):
+        [node] = self.open("single", 1)
+        shutil.rmtree(node.directory)
+        restore = run("store", "restore", f"{self.stored}/single/n1/checkpoint-000001",
+                      node.directory)
+        self.assertEqual(restore.returncode, 0, restore.stderr)
+        self.expected = self.keys["checkpoint"]
+        self.cluster.start()
+        self.assert_whole(node)
+
+    def test_another_name_or_number_of_partitions_is_refused(self):
+        [node] = self.open("single", 1)
+        for right, wrong, why in (("partitions: 16", "partitions: 32", "fixed when a cluster"),
+                                  ("partitions: 16", "partitions: 8", "partitions"),
+                                  ("cluster: flock", "cluster: herd", "belongs to node n1")):
+            node.launch(DUNLIN, self.cluster.settings.replace(right, wrong))
+            self.assertEqual(node.wait(), 1)
+            self.assertIn(why, node.notes())
+        self.cluster.start()
+        self.assert_whole(node)
+
+    def test_a_cluster_opens_replaces_a_disk_and_takes_a_new_node(self):
+        nodes = self.open("cluster", 4)
+        self.cluster.start(*nodes[:3])
+        self.assertEqual(self.cluster.total("partitions_not_held"), 0)
+        self.assertGreater(self.cluster.total("hints_pending"), 0)
+        until("they are linked", lambda: all(nodes[0].values(key) == values
+                                             for key, values in self.expected.items()))
+        self.cluster.start(nodes[3])
+        self.await_calm()
+        self.assertGreater(self.cluster.total("hints_delivered"), 0)
+        self.write_over_old_keys(nodes[3])
+        self.await_collection()
+        self.assert_whole(nodes[1])
+
+        nodes[1].stop(signal.SIGKILL)
+        shutil.rmtree(nodes[1].directory)
+        self.cluster.start(nodes[1])
+        self.await_calm()
+        self.assert_whole(nodes[1])
+
+        nodes.append(Node(self.folder, "n5"))
+        nodes[4].launch(DUNLIN, SETTINGS, "--join", nodes[0].clients)
+        cluster = ("--address", nodes[0].clients)
+        until("n5 is planned", lambda: "add n5" in run("cluster", "plan", *cluster).stdout)
+        commit = run("cluster", "commit", "--wait", *cluster)
+        self.assertEqual(commit.returncode, 0, commit.stdout + commit.stderr)
+        self.await_calm()
+        self.assert_whole(nodes[4])
+        self.stop_and_find_only_live_keys()
+
+
+for stored in sorted(glob.glob(f"{HERE}/*/keys.json")):
+    stored = os.path.dirname(stored)
+    name = "Release_" + os.path.basename(stored).replace(".", "_")
+    globals()[name] = type(name, (Release, unittest.TestCase), {"stored": stored})
+
+if __name__ == "__main__":
+    unittest.main()
