@@ -159,6 +159,7 @@ static void follow_up(struct node *node, const struct event *event) {
         handoff_look(node);
         voucher_settle(node);
         node_checkpoint_settle(node);
+        node_backup_settle(node);
         node_map_settle(node);
         node_probe_settle(node);
         if (event->kind == EVENT_LINK_CLOSED)

@@ -9,6 +9,7 @@ void coordinator_init(struct node *node) {
 }
 
 void coordinator_deinit(struct node *node) {
+    node_backup_deinit(node);
     request_pool_deinit(&node->coordinator->requests);
     memory_release(node->coordinator->farewells);
     memory_release(node->coordinator->repairs);
@@ -235,6 +236,11 @@ void node_submit(struct node *node, const struct operation *operation) {
     case OPERATION_PROBE_PEERS:
     case OPERATION_PROBE_DISK:
         node_probe_submit(node, operation);
+        return;
+    case OPERATION_BACKUP_BEGIN:
+    case OPERATION_BACKUP_READ:
+    case OPERATION_BACKUP_RENEW:
+        node_backup_submit(node, operation);
         return;
     case OPERATION_KINDS:
         break;

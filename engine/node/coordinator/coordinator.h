@@ -16,6 +16,7 @@
 #include "engine/cluster/peer_message.h"
 #include "engine/node/coordinator/farewell.h"
 #include "engine/node/coordinator/listed.h"
+#include "engine/node/coordinator/node_backup.h"
 #include "engine/node/coordinator/node_checkpoint.h"
 #include "engine/node/coordinator/node_map.h"
 #include "engine/node/coordinator/node_probe.h"
@@ -34,6 +35,7 @@ struct repairs_under_way {
 struct coordinator {
     struct request_pool requests;
     struct node_checkpoint checkpoint;
+    struct node_backups backups;
     struct node_map map;
     struct node_probes probes;
     struct standstill standstill;

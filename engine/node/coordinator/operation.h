@@ -30,6 +30,9 @@ enum operation_kind {
     OPERATION_MAP_PROPOSE,       /* the next one, in `value` */
     OPERATION_PROBE_PEERS,       /* how long messages to other members take, there and back */
     OPERATION_PROBE_DISK,        /* the same of a write to the log, and of its sync */
+    OPERATION_BACKUP_BEGIN,      /* node_backup.h */
+    OPERATION_BACKUP_READ,       /* of the file named in `key`, at the offset in `cursor` */
+    OPERATION_BACKUP_RENEW,
     OPERATION_KINDS,
 };
 

@@ -177,23 +177,29 @@ static void link_tables(struct store *store, struct effects *effects) {
 }
 
 /* No log belongs to it, and it was never closed. */
-static void write_manifest(struct store *store, struct effects *effects) {
-    struct checkpoints *checkpoints = &store->work->checkpoints;
-    struct file_id file = {
-        .kind = FILE_MANIFEST, .number = live_draw_number(store), .checkpoint = number_of(store)};
+struct bytes checkpoint_encode_manifest(struct store *store, const struct version *version,
+                                        uint64_t sequence, struct file_id file,
+                                        struct buffer *frame) {
     struct manifest_facts facts = {
         .next_file = store->live->facts.next_file,
-        .flushed_sequence = checkpoints->sequence,
+        .flushed_sequence = sequence,
         .log_first = store->live->facts.next_file,
         .open_from = store->live->facts.next_file,
         .rolled_back = true,
     };
-    struct buffer *frame = &checkpoints->frame;
     record_begin(frame);
-    live_put_snapshot(store, frame, &facts, checkpoints->version);
+    live_put_snapshot(store, frame, &facts, version);
     struct record record = {.kind = RECORD_SNAPSHOT, .count = 1, .sequence = 1};
-    struct bytes bytes =
-        record_add_file_header(frame, record_end(frame, &record, record_file_identity(file)), file);
+    return record_add_file_header(frame, record_end(frame, &record, record_file_identity(file)),
+                                  file);
+}
+
+static void write_manifest(struct store *store, struct effects *effects) {
+    struct checkpoints *checkpoints = &store->work->checkpoints;
+    struct file_id file = {
+        .kind = FILE_MANIFEST, .number = live_draw_number(store), .checkpoint = number_of(store)};
+    struct bytes bytes = checkpoint_encode_manifest(
+        store, checkpoints->version, checkpoints->sequence, file, &checkpoints->frame);
     checkpoints->manifest = file;
     checkpoint_entry_add(&checkpoints->made, unnamed_manifest(store), bytes.size);
     effects_write(effects, draw(store), unnamed_manifest(store), 0, bytes);

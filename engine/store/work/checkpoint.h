@@ -71,6 +71,11 @@ void checkpoints_deinit(struct store *store);
 /* At the start: takes note of complete checkpoints, and has the rest of what lies in their
  * directories removed. */
 void checkpoints_find(struct store *store, const struct file_entry *files, size_t count);
+/* The manifest of a checkpoint of `version`, whose tables hold all writes up to `sequence`. The
+ * bytes lie in `frame`. */
+struct bytes checkpoint_encode_manifest(struct store *store, const struct version *version,
+                                        uint64_t sequence, struct file_id file,
+                                        struct buffer *frame);
 void checkpoint_pump(struct store *store, struct effects *effects);
 /* True when the next step need not wait for an operation. */
 bool checkpoint_work_left(const struct store *store);

@@ -34,6 +34,7 @@ static const char *const WORDS[] = {
     "DBSIZE",
     "DCHECKPOINT LIST",
     "DDEL a \"\"",
+    "DBACKUP RENEW",
     "DEL a b",
     "DGET a",
     "DLOCAL c",

@@ -95,6 +95,9 @@ static void carry_out(struct node *node, const struct operation *operation,
     case OPERATION_MAP_PROPOSE:
     case OPERATION_PROBE_PEERS:
     case OPERATION_PROBE_DISK:
+    case OPERATION_BACKUP_BEGIN:
+    case OPERATION_BACKUP_READ:
+    case OPERATION_BACKUP_RENEW:
         break;
     case OPERATION_CHECKPOINT:
         result.cursor = 7;

@@ -1,0 +1,35 @@
+/* backup_merge: what a key held, given the copies of it in the checkpoints of one backup.
+ *
+ * The checkpoints are of different moments, and hints count as copies. One checkpoint may still
+ * have a value whose tombstone another has already collected. So each comes with its knowledge:
+ * for every Merkle tree that its member owned, the timestamp up to which it had seen all writes. A
+ * value up to then that it lacks was superseded. Reads merge by the same rule.
+ *
+ *     knowledge := runs of (trees varint, known u64), over trees by class, then by partition
+ *
+ *     backup_merge_begin(&merge);
+ *     for each copy: ok = backup_merge_add(&merge, bytes, known);    // empty bytes: it lacks the key
+ *     backup_merge_end(&merge);                                      // merge.object is the result
+ */
+#ifndef DUNLIN_DATA_BACKUP_MERGE_H
+#define DUNLIN_DATA_BACKUP_MERGE_H
+
+#include "engine/data/object.h"
+
+void backup_knowledge_encode(const struct timestamp *known, uint32_t trees, struct buffer *to);
+/* False unless the bytes are about exactly this many trees. */
+MUST_USE bool backup_knowledge_decode(struct bytes from, struct timestamp *known, uint32_t trees);
+
+struct backup_merge {
+    struct object object, received;
+    struct timestamp known;
+};
+
+void backup_merge_begin(struct backup_merge *merge);
+/* Values are borrowed from `copy`. False when it is no object, or there are too many actors. */
+MUST_USE bool backup_merge_add(struct backup_merge *merge, struct bytes copy,
+                               struct timestamp known);
+/* Leaves the siblings that a reader would be shown, tombstones included. */
+void backup_merge_end(struct backup_merge *merge);
+
+#endif

@@ -1,0 +1,46 @@
+/* node_backup: this node's part of a backup, which a client reads over its connection.
+ *
+ *     begin    pins the store (store_pin.h); answers with the map, the node's knowledge
+ *              (backup_merge.h) and a line "NAME SIZE" for each file
+ *     read     one chunk of a file
+ *     renew    does nothing but keep the lease
+ *
+ * A pin belongs to one connection. It is released when that closes, or has asked nothing for the
+ * length of the lease: a client's machine may vanish without closing anything.
+ *
+ *     node_backup_submit(node, &operation);
+ *     node_backup_settle(node);                    // in every step: answers the clients that wait
+ */
+#ifndef DUNLIN_NODE_NODE_BACKUP_H
+#define DUNLIN_NODE_NODE_BACKUP_H
+
+#include "engine/node/coordinator/operation.h"
+
+enum { BACKUP_CHUNK_BYTES = 512 << 10, BACKUP_LEASE_SECONDS = 600, NODE_BACKUPS_MAX = 8 };
+
+/* The places in `keys` of the result of OPERATION_BACKUP_BEGIN. */
+enum backup_part { BACKUP_PART_MAP, BACKUP_PART_KNOWLEDGE, BACKUP_PART_FILES, BACKUP_PARTS };
+
+enum backup_phase { BACKUP_FLUSHING, BACKUP_IDLE, BACKUP_READING };
+
+struct node_backup {
+    enum backup_phase phase;
+    struct store_pin *pin;
+    struct link_id link;
+    uint64_t tag; /* of the operation that waits */
+    struct instant expires;
+    uint64_t map;            /* its version when the pin was opened */
+    struct buffer knowledge; /* at that time */
+};
+
+struct node_backups {
+    struct node_backup items[NODE_BACKUPS_MAX];
+    uint32_t count;
+};
+
+/* Takes an operation of one of the backup kinds. */
+void node_backup_submit(struct node *node, const struct operation *operation);
+void node_backup_settle(struct node *node);
+void node_backup_deinit(struct node *node);
+
+#endif
