@@ -7,6 +7,7 @@
 #include "engine/cluster/cluster_map_owners.h"
 #include "engine/cluster/cluster_map_plan.h"
 #include "engine/cluster/cluster_map_rules.h"
+#include "engine/cluster/member_address.h"
 
 static struct cluster_map *refuse(struct buffer *problem, const char *sentence) {
     text_append(problem, sentence);
@@ -18,6 +19,37 @@ static struct cluster_map *make(struct map_contents *draft, struct buffer *probl
     struct cluster_map *map = cluster_map_make(draft, problem);
     map_draft_deinit(draft);
     return map;
+}
+
+static bool is_no_wildcard(struct bytes name, struct bytes address, const char *setting,
+                           struct buffer *problem) {
+    if (!member_address_is_wildcard(address))
+        return true;
+    text_append(problem, "member ");
+    text_append_quoted(problem, name, MAP_NAME_MAX);
+    text_append(problem, ": nobody can reach it at the wildcard ");
+    text_append_quoted(problem, address, MAP_TEXT_MAX);
+    text_append(problem, ". Start it with ");
+    text_append(problem, setting);
+    text_append(problem, " HOST:PORT");
+    return false;
+}
+
+/* Maps of earlier releases may hold wildcards, so this is no rule of the map itself. */
+static bool newcomer_can_link(const struct cluster_map *map, const struct map_change *change,
+                              struct buffer *problem) {
+    if (change->kind != MAP_ADD && change->kind != MAP_REPLACE)
+        return true;
+    const struct map_contents *contents = cluster_map_contents(map);
+    const struct map_member *newcomer = &change->member;
+    bool can = is_no_wildcard(newcomer->name, newcomer->address, "--advertise-peers", problem) &&
+               is_no_wildcard(newcomer->name, newcomer->client_address, "--advertise", problem);
+    for (uint32_t i = 0; can && i < contents->member_count; i++) {
+        const struct map_member *member = &contents->members[i];
+        can = member->standing == STANDING_LOST || bytes_equal(member->name, change->name) ||
+              is_no_wildcard(member->name, member->address, "--advertise-peers", problem);
+    }
+    return can;
 }
 
 static void complete(struct map_member *member) {
@@ -93,7 +125,7 @@ static bool plan_is_sound(const struct cluster_map *map, struct buffer *problem)
 /* `dropped`: what is staged of the member with this name is left out; null: nothing is. */
 static struct cluster_map *stage(const struct cluster_map *map, const struct map_change *change,
                                  const struct bytes *dropped, struct buffer *problem) {
-    if (!plan_is_sound(map, problem))
+    if (!plan_is_sound(map, problem) || !newcomer_can_link(map, change, problem))
         return NULL;
     struct map_contents draft = map_draft_of(map);
     uint32_t kept = 0;
@@ -256,6 +288,18 @@ struct cluster_map *cluster_map_renew_all(const struct cluster_map *map, const u
 struct cluster_map *cluster_map_renew(const struct cluster_map *map, uint64_t id, uint64_t life,
                                       struct buffer *problem) {
     return cluster_map_renew_all(map, &id, &life, 1, problem);
+}
+
+struct cluster_map *cluster_map_readdress(const struct cluster_map *map, uint64_t id,
+                                          struct bytes address, struct bytes client_address,
+                                          struct buffer *problem) {
+    uint16_t member = cluster_map_find(map, id);
+    if (member == MAP_MEMBER_NONE)
+        return refuse(problem, "there is no such member");
+    struct map_contents draft = map_draft_of(map);
+    draft.members[member].address = address;
+    draft.members[member].client_address = client_address;
+    return make(&draft, problem);
 }
 
 /* A newcomer that has not reported its life does so itself: its partitions begin to move then. */

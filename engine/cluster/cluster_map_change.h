@@ -64,6 +64,12 @@ MUST_USE struct cluster_map *cluster_map_renew_all(const struct cluster_map *map
                                                    const uint64_t *ids, const uint64_t *lives,
                                                    uint32_t count, struct buffer *problem);
 
+/* The member has other addresses. Nothing moves, so this needs no plan. */
+MUST_USE struct cluster_map *cluster_map_readdress(const struct cluster_map *map, uint64_t id,
+                                                   struct bytes address,
+                                                   struct bytes client_address,
+                                                   struct buffer *problem);
+
 /* What an operator has found of a member. */
 struct map_fate {
     bool is_lost;  /* for good */

@@ -41,30 +41,56 @@ bool address_parse(const char *host, int port, struct sockaddr_storage *address)
            uv_ip6_addr(host, port, (struct sockaddr_in6 *)address) == 0;
 }
 
-static bool look_up(uv_loop_t *loop, const char *host, int port, struct sockaddr_storage *address) {
-    char service[8];
-    snprintf(service, sizeof service, "%d", port);
-    uv_getaddrinfo_t request;
-    struct addrinfo hints = {.ai_socktype = SOCK_STREAM};
-    if (uv_getaddrinfo(loop, &request, NULL, host, service, &hints) != 0)
-        return false;
-    memcpy(address, request.addrinfo->ai_addr, request.addrinfo->ai_addrlen);
-    uv_freeaddrinfo(request.addrinfo);
-    return true;
+void address_set_port(struct sockaddr_storage *address, int port) {
+    if (address->ss_family == AF_INET6)
+        ((struct sockaddr_in6 *)address)->sin6_port = htons((uint16_t)port);
+    else
+        ((struct sockaddr_in *)address)->sin_port = htons((uint16_t)port);
 }
 
-bool address_resolve(uv_loop_t *loop, const char *text, struct sockaddr_storage *address,
-                     struct buffer *problem) {
+static void add_result(struct address_list *list, const struct addrinfo *found, int port) {
+    struct sockaddr_storage *address = &list->items[list->count];
+    memset(address, 0, sizeof *address);
+    memcpy(address, found->ai_addr, found->ai_addrlen);
+    address_set_port(address, port);
+    for (uint32_t i = 0; i < list->count; i++) {
+        if (memcmp(&list->items[i], address, found->ai_addrlen) == 0)
+            return;
+    }
+    list->count++;
+}
+
+const char *address_look_up(const char *host, int port, struct address_list *list) {
+    struct addrinfo hints = {.ai_socktype = SOCK_STREAM}, *found = NULL;
+    list->count = 0;
+    int code = getaddrinfo(host, NULL, &hints, &found);
+    if (code != 0)
+        return gai_strerror(code);
+    for (const struct addrinfo *at = found; at != NULL && list->count < ADDRESS_RESULTS_MAX;
+         at = at->ai_next)
+        add_result(list, at, port);
+    freeaddrinfo(found);
+    return NULL;
+}
+
+void address_host_text(const struct sockaddr_storage *address, char host[INET6_ADDRSTRLEN]) {
+    if (address->ss_family == AF_INET6)
+        uv_ip6_name((const struct sockaddr_in6 *)address, host, INET6_ADDRSTRLEN);
+    else
+        uv_ip4_name((const struct sockaddr_in *)address, host, INET6_ADDRSTRLEN);
+}
+
+bool address_resolve(const char *text, struct address_list *list, struct buffer *problem) {
     char host[ADDRESS_TEXT_SIZE];
     int port;
-    memset(address, 0, sizeof *address);
+    *list = (struct address_list){.count = 1};
     if (!address_split(text, host, &port)) {
         text_append(problem, "'");
         text_append(problem, text);
         text_append(problem, "' is not an address: write HOST:PORT");
         return false;
     }
-    if (address_parse(host, port, address) || look_up(loop, host, port, address))
+    if (address_parse(host, port, &list->items[0]) || address_look_up(host, port, list) == NULL)
         return true;
     text_append(problem, "no host of the name '");
     text_append(problem, host);
@@ -78,15 +104,9 @@ void address_of_peer(const uv_tcp_t *socket, char text[ADDRESS_TEXT_SIZE]) {
     char host[INET6_ADDRSTRLEN] = "?";
     int port = 0;
     if (uv_tcp_getpeername(socket, (struct sockaddr *)&address, &size) == 0) {
-        if (address.ss_family == AF_INET6) {
-            const struct sockaddr_in6 *v6 = (const struct sockaddr_in6 *)&address;
-            uv_ip6_name(v6, host, sizeof host);
-            port = ntohs(v6->sin6_port);
-        } else {
-            const struct sockaddr_in *v4 = (const struct sockaddr_in *)&address;
-            uv_ip4_name(v4, host, sizeof host);
-            port = ntohs(v4->sin_port);
-        }
+        address_host_text(&address, host);
+        port = ntohs(address.ss_family == AF_INET6 ? ((struct sockaddr_in6 *)&address)->sin6_port
+                                                   : ((struct sockaddr_in *)&address)->sin_port);
     }
     snprintf(text, ADDRESS_TEXT_SIZE, "%s:%d", host, port);
 }

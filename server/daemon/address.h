@@ -6,12 +6,23 @@
 
 #include <uv.h>
 
-enum { ADDRESS_TEXT_SIZE = 280 };
+enum { ADDRESS_TEXT_SIZE = 280, ADDRESS_RESULTS_MAX = 8 };
+
+/* The different results of one lookup, in the order in which they are to be tried. */
+struct address_list {
+    struct sockaddr_storage items[ADDRESS_RESULTS_MAX];
+    uint32_t count;
+};
+
+/* Waits for the name server. Returns null, or what went wrong. */
+const char *address_look_up(const char *host, int port, struct address_list *list);
+void address_set_port(struct sockaddr_storage *address, int port);
+/* The host alone, in numbers. */
+void address_host_text(const struct sockaddr_storage *address, char host[INET6_ADDRSTRLEN]);
 
 /* Names are looked up, which waits for the name server: for a start only, see resolver.h.
  * "[::1]:7000" is IPv6. On failure appends a sentence to `problem`. */
-MUST_USE bool address_resolve(uv_loop_t *loop, const char *text, struct sockaddr_storage *address,
-                              struct buffer *problem);
+MUST_USE bool address_resolve(const char *text, struct address_list *list, struct buffer *problem);
 /* A numeric address; false for a name. */
 MUST_USE bool address_parse(const char *host, int port, struct sockaddr_storage *address);
 /* Splits "host:port"; false when there is no port or it is not a number up to 65535. */

@@ -2,6 +2,7 @@
 
 #include "engine/base/text.h"
 #include "server/daemon/address.h"
+#include "server/daemon/advertise.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -61,7 +62,8 @@ static bool check_directory(const char *directory, struct buffer *problem) {
 }
 
 bool config_check(const struct server_config *config, const char *join, struct buffer *problem) {
-    return check_listeners(config, problem) && check_members(&config->node, problem) &&
+    return check_listeners(config, problem) && advertise_check(config, problem) &&
+           check_members(&config->node, problem) &&
            (join == NULL || check_address("--join", bytes_of_text(join), problem)) &&
            check_directory(config->directory, problem);
 }

@@ -34,6 +34,8 @@ static const cyaml_schema_field_t FILE_FIELDS[] = {
     CONFIG_TEXT(config_file, directory),
     CONFIG_TEXT(config_file, listen),
     CONFIG_TEXT(config_file, listen_peers),
+    CONFIG_TEXT(config_file, advertise),
+    CONFIG_TEXT(config_file, advertise_peers),
     CONFIG_TEXT(config_file, password),
     CYAML_FIELD_SEQUENCE("members", CYAML_FLAG_POINTER | CYAML_FLAG_OPTIONAL, struct config_file,
                          members, &MEMBER_ENTRY, 1, MEMBERS_MAX),

@@ -96,32 +96,43 @@ static int open_listener(const struct sockaddr_storage *address) {
     return -1;
 }
 
-bool host_listen(struct host *host, enum link_role role, const char *address,
-                 struct buffer *problem) {
-    struct host_listener *listener = &host->listeners[role - LINK_CLIENT];
-    struct sockaddr_storage socket_address;
-    if (!address_resolve(&host->loop, address, &socket_address, problem))
-        return false;
-    int descriptor = open_listener(&socket_address);
-    if (descriptor < 0) {
-        text_append(problem, "cannot listen on ");
-        text_append(problem, address);
-        text_append(problem, ": ");
-        text_append(problem, strerror(errno));
-        return false;
-    }
+static void add_listener(struct host *host, enum link_role role, int descriptor) {
+    struct host_listener *listener = &host->listeners[host->listener_count++];
     *listener = (struct host_listener){.host = host, .role = role, .descriptor = descriptor};
     uv_timer_init(&host->loop, &listener->pause);
     CHECK(uv_poll_init(&host->loop, &listener->poll, descriptor) == 0);
     listener->pause.data = listener->poll.data = listener;
     uv_poll_start(&listener->poll, UV_READABLE, on_knock);
-    return true;
+}
+
+/* On every result of a name that is an address of this machine: others may try any of them. */
+bool host_listen(struct host *host, enum link_role role, const char *address,
+                 struct buffer *problem) {
+    struct address_list list;
+    if (!address_resolve(address, &list, problem))
+        return false;
+    uint32_t before = host->listener_count;
+    int error = EADDRNOTAVAIL;
+    for (uint32_t i = 0; i < list.count && error == EADDRNOTAVAIL; i++) {
+        int descriptor = open_listener(&list.items[i]);
+        if (descriptor >= 0)
+            add_listener(host, role, descriptor);
+        else if (errno != EAFNOSUPPORT || list.count == 1)
+            error = errno;
+    }
+    if (error == EADDRNOTAVAIL && host->listener_count > before)
+        return true;
+    text_append(problem, "cannot listen on ");
+    text_append(problem, address);
+    text_append(problem, ": ");
+    text_append(problem, strerror(error));
+    return false;
 }
 
 void host_stop_listening(struct host *host) {
-    for (unsigned i = 0; i < HOST_LISTENERS; i++) {
+    for (unsigned i = 0; i < host->listener_count; i++) {
         struct host_listener *listener = &host->listeners[i];
-        if (listener->host == NULL || listener->descriptor < 0)
+        if (listener->descriptor < 0)
             continue;
         uv_close((uv_handle_t *)&listener->poll, NULL);
         uv_close((uv_handle_t *)&listener->pause, NULL);

@@ -28,7 +28,7 @@ enum {
     HOST_SPACE_MILLISECONDS = 1000,          /* between two looks at the free space */
     HOST_POOL_THREADS = 4,                   /* libuv's default */
     HOST_SIGNALS = 6,
-    HOST_LISTENERS = 2, /* one for each role of a link */
+    HOST_LISTENERS = 2 * ADDRESS_RESULTS_MAX, /* for each role, one for each result of a name */
 };
 
 struct pool_operation; /* host_files.c */
@@ -38,6 +38,13 @@ struct host_completion {
     uint64_t ticket;
     enum disk_status status;
     struct buffer bytes; /* of a read */
+};
+
+/* The results of a name, which a link tries one after the other. */
+struct host_attempts {
+    char host[ADDRESS_TEXT_SIZE];
+    struct address_list addresses;
+    uint32_t first, tried;
 };
 
 struct host_link {
@@ -50,6 +57,7 @@ struct host_link {
     size_t written, slice; /* bytes of that which are gone; which libuv has now */
     uv_write_t write;
     uv_connect_t connect;
+    struct host_attempts *attempts; /* null unless it was dialled by name */
     bool is_client;
     bool connected;
     bool is_dirty; /* in the host's list of links to flush */
@@ -78,6 +86,7 @@ struct host {
     struct store_directory directory;
 
     struct host_listener listeners[HOST_LISTENERS];
+    uint32_t listener_count;
     uv_idle_t at_once; /* runs while the node's deadline has passed */
     uv_poll_t alarm;   /* for a later deadline */
     int alarm_descriptor;

@@ -12,6 +12,7 @@ static void on_link_closed(uv_handle_t *handle) {
     struct host_link *link = (struct host_link *)handle;
     buffer_deinit(&link->output);
     buffer_deinit(&link->writing);
+    free(link->attempts);
     free(link);
 }
 

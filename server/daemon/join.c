@@ -3,6 +3,7 @@
 #include "engine/base/hash.h"
 #include "engine/base/text.h"
 #include "engine/cluster/cluster_map_change.h"
+#include "engine/cluster/member_address.h"
 #include "server/daemon/address.h"
 #include "server/files/store_directory.h"
 #include "server/tools/cluster/change_client.h"
@@ -110,7 +111,7 @@ static bool is_definite(struct bytes address) {
     int port;
     snprintf(text, sizeof text, "%.*s", (int)address.size, (const char *)address.data);
     return address_split(text, host, &port) && address_parse(host, port, &parsed) &&
-           strcmp(host, "0.0.0.0") != 0 && strcmp(host, "::") != 0;
+           !member_address_is_wildcard(address);
 }
 
 /* A second process under a member's name would push the first one out. This one does not listen
@@ -129,9 +130,11 @@ static bool is_twin(const struct change_client *client, const struct member_conf
     text_append(problem, " is a member already, ");
     text_append(problem, answers ? "and answers at " : "with peers at ");
     buffer_append(problem, answers ? member->client_address : member->address);
-    text_append(problem, answers ? ": give this node another name"
-                                 : ": give this node that address, or another name and let it "
-                                   "take the member's place with `dunlin cluster replace`");
+    text_append(
+        problem,
+        answers ? ": give this node another name"
+                : ": if it has moved, say so with `dunlin cluster address`. Else give this node "
+                  "another name, and let it take the member's place with `dunlin cluster replace`");
     return true;
 }
 

@@ -1,9 +1,7 @@
 #include "server/daemon/resolver.h"
 
 #include "engine/base/check.h"
-#include "server/daemon/address.h"
 
-#include <netdb.h>
 #include <pthread.h>
 #include <signal.h>
 #include <stdlib.h>
@@ -25,7 +23,7 @@ struct lookup {
     struct lookup *next;
     struct mailbox *mailbox;
     char host[ADDRESS_TEXT_SIZE];
-    struct sockaddr_storage address;
+    struct address_list found;
     const char *problem;
 };
 
@@ -33,9 +31,10 @@ struct lookup {
 struct name {
     struct name *next;
     char host[ADDRESS_TEXT_SIZE];
-    struct sockaddr_storage address; /* family 0: none was ever found */
-    const char *problem;             /* of the last look-up */
-    const char *told;                /* the problem that the last answer had */
+    struct address_list found; /* empty: none was ever found */
+    uint32_t first;            /* of these, in the next answer */
+    const char *problem;       /* of the last look-up */
+    const char *told;          /* the problem that the last answer had */
     bool is_looked_up;
 };
 
@@ -70,21 +69,10 @@ static void leave_mailbox(struct mailbox *mailbox) {
     free(mailbox);
 }
 
-static void find_address(struct lookup *lookup) {
-    struct addrinfo hints = {.ai_socktype = SOCK_STREAM}, *found = NULL;
-    int code = getaddrinfo(lookup->host, NULL, &hints, &found);
-    if (code == 0)
-        memcpy(&lookup->address, found->ai_addr, found->ai_addrlen);
-    else
-        lookup->problem = gai_strerror(code);
-    if (found != NULL)
-        freeaddrinfo(found);
-}
-
 static void *run(void *argument) {
     struct lookup *lookup = argument;
     struct mailbox *mailbox = lookup->mailbox;
-    find_address(lookup);
+    lookup->problem = address_look_up(lookup->host, 0, &lookup->found);
     pthread_mutex_lock(&mailbox->mutex);
     if (mailbox->resolver != NULL) {
         lookup->next = mailbox->done;
@@ -136,14 +124,7 @@ static void on_question_closed(uv_handle_t *timer) {
     free(timer);
 }
 
-static void set_port(struct sockaddr_storage *address, int port) {
-    if (address->ss_family == AF_INET6)
-        ((struct sockaddr_in6 *)address)->sin6_port = htons((uint16_t)port);
-    else
-        ((struct sockaddr_in *)address)->sin_port = htons((uint16_t)port);
-}
-
-/* Answers with the address that is known by now. */
+/* Answers with the addresses that are known by now. */
 static void answer(struct question *question, const char *problem) {
     struct resolver *resolver = question->resolver;
     struct name *name = question->name;
@@ -151,11 +132,15 @@ static void answer(struct question *question, const char *problem) {
     while (*place != question)
         place = &(*place)->next;
     *place = question->next;
-    struct sockaddr_storage address = name->address;
-    set_port(&address, question->port);
+    struct address_list list = {.count = name->found.count};
+    for (uint32_t i = 0; i < list.count; i++) {
+        list.items[i] = name->found.items[(name->first + i) % list.count];
+        address_set_port(&list.items[i], question->port);
+    }
     struct resolver_answer result = {.tag = question->tag,
                                      .host = name->host,
-                                     .address = name->address.ss_family == 0 ? NULL : &address,
+                                     .addresses = &list,
+                                     .first = name->first++,
                                      .problem = problem,
                                      .is_news = problem != name->told};
     name->told = problem;
@@ -192,7 +177,7 @@ static void take(struct resolver *resolver, struct lookup *lookup) {
     resolver->lookups--;
     name->problem = lookup->problem;
     if (lookup->problem == NULL)
-        name->address = lookup->address;
+        name->found = lookup->found;
     free(lookup);
     answer_all(resolver, name);
 }
@@ -231,6 +216,10 @@ void resolver_ask(struct resolver *resolver, const char *host, int port, uint64_
     uv_timer_init(resolver->loop, &question->patience);
     uv_timer_start(&question->patience, on_impatient, RESOLVER_PATIENCE_MILLISECONDS, 0);
     look_up(resolver, name);
+}
+
+void resolver_prefer(struct resolver *resolver, const char *host, uint32_t first) {
+    find_name(resolver, host)->first = first;
 }
 
 /* --- the whole -------------------------------------------------------------------------------- */

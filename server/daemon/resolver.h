@@ -16,9 +16,7 @@
 #ifndef DUNLIN_SERVER_RESOLVER_H
 #define DUNLIN_SERVER_RESOLVER_H
 
-#include <stdbool.h>
-#include <stdint.h>
-#include <uv.h>
+#include "server/daemon/address.h"
 
 enum {
     RESOLVER_PATIENCE_MILLISECONDS = 1000,
@@ -28,9 +26,10 @@ enum {
 struct resolver_answer {
     uint64_t tag;
     const char *host;
-    const struct sockaddr_storage *address; /* null: none is known */
-    const char *problem;                    /* of the last look-up; null: it went well */
-    bool is_news;                           /* the last answer about this name was another one */
+    const struct address_list *addresses; /* empty: none is known */
+    uint32_t first;                       /* for resolver_prefer() */
+    const char *problem;                  /* of the last look-up; null: it went well */
+    bool is_news;                         /* the last answer about this name was another one */
 };
 
 typedef void resolver_callback(void *context, const struct resolver_answer *answer);
@@ -40,6 +39,9 @@ struct resolver;
 struct resolver *resolver_create(uv_loop_t *loop, resolver_callback *callback, void *context);
 /* A numeric address needs no looking up: see address_parse(). */
 void resolver_ask(struct resolver *resolver, const char *host, int port, uint64_t tag);
+/* Each answer begins with the next result, so that one that swallows packets does not hide the
+ * others. After a connection to the i-th of an answer, `first` + i makes the next begin there. */
+void resolver_prefer(struct resolver *resolver, const char *host, uint32_t first);
 /* The loop must turn once more, to close what the resolver had in it. Threads that still wait for a
  * name server are left to end by themselves. */
 void resolver_destroy(struct resolver *resolver);

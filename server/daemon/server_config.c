@@ -4,6 +4,7 @@
 #include "engine/node/core/budget.h"
 #include "engine/node/core/limits_fit.h"
 #include "server/daemon/address.h"
+#include "server/daemon/advertise.h"
 #include "server/daemon/config_file.h"
 #include "server/daemon/former_values.h"
 #include "server/memory/machine_memory.h"
@@ -137,6 +138,8 @@ static void apply_all(struct settings *settings, struct server_config *config,
     config->listen = first_of(overrides->listen, file->listen, DEFAULT_LISTEN);
     config->listen_peers =
         first_of(overrides->listen_peers, file->listen_peers, DEFAULT_LISTEN_PEERS);
+    config->advertise = first_of(overrides->advertise, file->advertise, NULL);
+    config->advertise_peers = first_of(overrides->advertise_peers, file->advertise_peers, NULL);
     node->cluster = bytes_of_text(first_of(file->cluster, "dunlin", NULL));
     node->name = bytes_of_text(first_of(overrides->node, file->node, DEFAULT_NODE));
     set_text(first_of(overrides->password, file->password, NULL), &node->password);
@@ -149,6 +152,7 @@ static void apply_all(struct settings *settings, struct server_config *config,
     if (file->limits.memory == NULL)
         limits_fit(node, &config->warnings);
     apply_members(config);
+    advertise_apply(config);
     apply_keyspaces(settings, config);
     check_password(settings, config);
 }
@@ -206,6 +210,7 @@ void server_config_deinit(struct server_config *config) {
     free(config->members);
     free(config->keyspaces);
     buffer_deinit(&config->warnings);
+    buffer_deinit(&config->announced);
     buffer_deinit(&config->map);
     free(config->cluster);
     memset(config, 0, sizeof *config);

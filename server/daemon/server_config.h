@@ -18,6 +18,7 @@ struct server_overrides {
     const char *node;
     const char *directory;
     const char *listen, *listen_peers;
+    const char *advertise, *advertise_peers;
     const char *password;
     struct general_texts general;
     struct store_texts store;
@@ -29,6 +30,8 @@ struct server_config {
     struct node_config node;
     const char *directory;
     const char *listen, *listen_peers;
+    const char *advertise, *advertise_peers; /* null: not set. See advertise.h */
+    struct buffer announced;
     struct config_file *file; /* owns the texts */
     struct buffer warnings;   /* one line for each value that was adapted */
     struct member_config *members;

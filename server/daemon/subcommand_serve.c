@@ -29,6 +29,8 @@ static const char USAGE[] =
     "  --dir DIRECTORY      where it keeps its data (default dunlin-data)\n"
     "  --listen HOST:PORT   for clients (default 127.0.0.1:7000)\n"
     "  --listen-peers HOST:PORT   for the other nodes (default 127.0.0.1:8000)\n"
+    "  --advertise HOST:PORT, --advertise-peers HOST:PORT   where clients and the other nodes\n"
+    "                       reach it, when it listens on a wildcard or behind address translation\n"
     "  --password TEXT      clients and peers must know it; needed to listen beyond loopback\n"
     "  --sync POLICY        when the log is synced: always, interval or never\n"
     "  --sync-interval TIME for --sync interval (default 1s)\n"
@@ -47,6 +49,8 @@ enum option_name {
     OPTION_DIRECTORY,
     OPTION_LISTEN,
     OPTION_LISTEN_PEERS,
+    OPTION_ADVERTISE,
+    OPTION_ADVERTISE_PEERS,
     OPTION_PASSWORD,
     OPTION_SYNC,
     OPTION_SYNC_INTERVAL,
@@ -62,6 +66,8 @@ static const struct option OPTIONS[] = {
     {"dir", required_argument, NULL, OPTION_DIRECTORY},
     {"listen", required_argument, NULL, OPTION_LISTEN},
     {"listen-peers", required_argument, NULL, OPTION_LISTEN_PEERS},
+    {"advertise", required_argument, NULL, OPTION_ADVERTISE},
+    {"advertise-peers", required_argument, NULL, OPTION_ADVERTISE_PEERS},
     {"password", required_argument, NULL, OPTION_PASSWORD},
     {"sync", required_argument, NULL, OPTION_SYNC},
     {"sync-interval", required_argument, NULL, OPTION_SYNC_INTERVAL},
@@ -189,6 +195,12 @@ int subcommand_serve(int argc, char **argv) {
             break;
         case OPTION_LISTEN_PEERS:
             overrides.listen_peers = optarg;
+            break;
+        case OPTION_ADVERTISE:
+            overrides.advertise = optarg;
+            break;
+        case OPTION_ADVERTISE_PEERS:
+            overrides.advertise_peers = optarg;
             break;
         case OPTION_PASSWORD:
             overrides.password = optarg;

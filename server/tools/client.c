@@ -26,6 +26,23 @@ static redisContext *give_password(redisContext *connection, const char *passwor
     return connection;
 }
 
+/* hiredis tries only one family of a name's addresses. It does name the error of a lookup. */
+static redisContext *connect_to_any(const char *host, int port) {
+    struct timeval timeout = {.tv_sec = CONNECT_SECONDS};
+    struct address_list list;
+    if (address_look_up(host, port, &list) != NULL)
+        return redisConnectWithTimeout(host, port, timeout);
+    redisContext *connection = NULL;
+    for (uint32_t i = 0; i < list.count && (connection == NULL || connection->err != 0); i++) {
+        char numeric[INET6_ADDRSTRLEN];
+        address_host_text(&list.items[i], numeric);
+        if (connection != NULL)
+            redisFree(connection);
+        connection = redisConnectWithTimeout(list.count == 1 ? host : numeric, port, timeout);
+    }
+    return connection;
+}
+
 redisContext *client_try_to_open(const struct client_options *options,
                                  struct client_problem *problem) {
     const char *address = options->address != NULL ? options->address : CLIENT_DEFAULT_ADDRESS;
@@ -37,8 +54,7 @@ redisContext *client_try_to_open(const struct client_options *options,
                  "'%s' is not an address: write HOST:PORT", address);
         return NULL;
     }
-    struct timeval timeout = {.tv_sec = CONNECT_SECONDS};
-    redisContext *connection = redisConnectWithTimeout(host, port, timeout);
+    redisContext *connection = connect_to_any(host, port);
     if (connection == NULL || connection->err != 0) {
         snprintf(problem->sentence, sizeof problem->sentence,
                  "no node answers at %s (%s); is it running? --address tells where", address,

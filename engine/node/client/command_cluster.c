@@ -15,29 +15,11 @@ struct slot_range {
     uint16_t members[RING_LIST_MAX];
 };
 
-struct endpoint {
-    struct bytes host;
-    uint64_t port;
-};
-
 /* --- members ---------------------------------------------------------------------------------- */
 
-/* "host:port", "[::1]:port" */
-static struct endpoint endpoint_of(struct bytes address) {
-    struct endpoint endpoint = {.host = address};
-    size_t colon = address.size;
-    while (colon > 0 && address.data[colon - 1] != ':')
-        colon -= 1;
-    if (colon == 0)
-        return endpoint;
-    endpoint.host = bytes_slice(address, 0, colon - 1);
-    if (!text_parse_u64(bytes_slice(address, colon, address.size - colon), &endpoint.port) ||
-        endpoint.port > UINT16_MAX)
-        endpoint.port = 0;
-    size_t size = endpoint.host.size;
-    if (size >= 2 && endpoint.host.data[0] == '[' && endpoint.host.data[size - 1] == ']')
-        endpoint.host = bytes_slice(endpoint.host, 1, size - 2);
-    return endpoint;
+/* To clients of Redis an empty host is the one by which they have reached this node. */
+static struct endpoint endpoint_of(const struct session *session, uint32_t member) {
+    return member_address_split(member_client_address(node_member(session->node, member)));
 }
 
 static uint64_t id_of_member(const struct session *session, uint32_t member) {
@@ -75,7 +57,7 @@ static void list_members(const struct session *session, uint32_t partition,
     range->member_count = 0;
     for (int alive = 1; alive >= 0; alive--) {
         for (uint32_t i = 0; i < n; i++) {
-            if (node_member(session->node, list[i])->client_address.size > 0 &&
+            if (member_client_address(node_member(session->node, list[i])).size > 0 &&
                 is_alive(session, list[i]) == (alive == 1))
                 range->members[range->member_count++] = list[i];
         }
@@ -123,8 +105,7 @@ static void put_slot_range(struct session *session, struct buffer *out,
     resp_put_integer(out, range->from);
     resp_put_integer(out, range->to);
     for (uint32_t i = 0; i < members; i++) {
-        struct endpoint endpoint =
-            endpoint_of(node_member(session->node, range->members[i])->client_address);
+        struct endpoint endpoint = endpoint_of(session, range->members[i]);
         resp_put_array(out, 4);
         resp_put_bulk(out, endpoint.host);
         resp_put_integer(out, (int64_t)endpoint.port);
@@ -155,7 +136,7 @@ static void put_slots(struct session *session, struct buffer *out) {
 
 static void put_shard_member(struct session *session, struct buffer *out, uint32_t member,
                              bool first) {
-    struct endpoint endpoint = endpoint_of(node_member(session->node, member)->client_address);
+    struct endpoint endpoint = endpoint_of(session, member);
     resp_put_map(out, session->protocol, 7);
     resp_put_text(out, "id");
     put_node_id(session, out, member);
@@ -213,7 +194,7 @@ static void put_nodes(struct session *session, struct buffer *out) {
     struct buffer *text = &session->scratch;
     buffer_clear(text);
     for (uint32_t i = 0; members_next(session->node, &i); i++) {
-        struct endpoint endpoint = endpoint_of(node_member(session->node, i)->client_address);
+        struct endpoint endpoint = endpoint_of(session, i);
         command_append_node_id(text, id_of_member(session, i));
         text_append(text, " ");
         buffer_append(text, endpoint.host);

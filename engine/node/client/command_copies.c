@@ -32,7 +32,7 @@ static void put_members(struct session *session, struct buffer *out) {
         struct node_neighbour neighbour = node_neighbour(node, i);
         resp_put_map(out, session->protocol, 10);
         put_field(out, "name", member->name);
-        put_field(out, "address", member->client_address);
+        put_field(out, "address", member_client_address(member));
         put_field(out, "host", member->host);
         put_field(out, "rack", member->rack);
         put_field(out, "datacentre", member->datacentre);

@@ -13,7 +13,7 @@ bool listed_here(const struct node *node, uint16_t partition, uint32_t key_class
         if (!answers(node, list[i]))
             continue;
         /* CLUSTER SLOTS does not name a member that has no address for clients. */
-        if (node->members[list[i]].client_address.size > 0)
+        if (member_client_address(&node->members[list[i]]).size > 0)
             return is_self(node, list[i]);
         if (first == MEMBER_NONE)
             first = list[i];

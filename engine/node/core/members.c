@@ -8,6 +8,7 @@ static struct member_config copy(struct node *node, struct member_config member)
     member.name = arena_copy(&node->memory, member.name);
     member.address = arena_copy(&node->memory, member.address);
     member.client_address = arena_copy(&node->memory, member.client_address);
+    member.announced = arena_copy(&node->memory, member.announced);
     member.host = member.host.size == 0 ? member.name : arena_copy(&node->memory, member.host);
     member.rack = arena_copy(&node->memory, member.rack);
     member.datacentre = arena_copy(&node->memory, member.datacentre);
@@ -87,8 +88,15 @@ static bool is_same(const struct member_config *left, const struct member_config
 }
 
 void member_change(struct node *node, uint32_t member, const struct member_config *config) {
+    struct member_config changed = *config;
+    changed.announced = node->members[member].announced;
     if (!is_same(&node->members[member], config))
-        node->members[member] = copy(node, *config);
+        node->members[member] = copy(node, changed);
+}
+
+void member_announces(struct node *node, uint32_t member, struct bytes client_address) {
+    if (!bytes_equal(node->members[member].announced, client_address))
+        node->members[member].announced = arena_copy(&node->memory, client_address);
 }
 
 bool is_member(const struct node *node, uint32_t index) {

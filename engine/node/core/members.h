@@ -18,6 +18,7 @@
 #ifndef DUNLIN_NODE_MEMBERS_H
 #define DUNLIN_NODE_MEMBERS_H
 
+#include "engine/cluster/member_address.h"
 #include "engine/node/node.h"
 
 enum { MEMBER_NONE = 0xffff }; /* more than members there can be */
@@ -40,11 +41,21 @@ void member_set_parting(struct node *node, uint32_t member, enum member_parting 
 enum member_parting member_parting(const struct node *node, uint32_t member);
 /* Other than at the start; its name stays. */
 void member_change(struct node *node, uint32_t member, const struct member_config *config);
+void member_announces(struct node *node, uint32_t member, struct bytes client_address);
 /* This node counts, too. */
 uint32_t members_count(const struct node *node);
 /* The member that has so many others before it in the order of ids. */
 uint32_t members_at(const struct node *node, uint32_t place);
 /* The member with this id; MEMBER_NONE when there is none. */
 uint32_t member_of_id(const struct node *node, uint64_t id);
+
+/* What clients are told; empty: not known. Settings without a client address, and the maps made
+ * from them, have the peer address in its place. */
+static inline struct bytes member_client_address(const struct member_config *member) {
+    bool is_usable = member->client_address.size > 0 &&
+                     !member_address_is_wildcard(member->client_address) &&
+                     !bytes_equal(member->client_address, member->address);
+    return is_usable ? member->client_address : member->announced;
+}
 
 #endif

@@ -134,6 +134,9 @@ struct member_config {
     struct bytes address;                /* "host:port" of its peer port */
     struct bytes client_address;         /* "host:port" that CLUSTER SLOTS shows */
     struct bytes host, rack, datacentre; /* names; empty host: the member's name */
+    /* Where the member itself says that it takes clients: see member_client_address(). Of this node
+     * the host may be empty, for "wherever you have reached me". */
+    struct bytes announced;
     uint32_t weight;
     /* It takes copies, as who mints a write must, and counts as no replica: no read asks it, and no
      * quorum has it. Only simulations set this, because members do not compare it. */

@@ -42,7 +42,8 @@ struct heard {
 };
 
 static void on_answer(void *context, const struct resolver_answer *answer) {
-    const struct sockaddr_in *address = (const struct sockaddr_in *)answer->address;
+    const struct sockaddr_in *address =
+        answer->addresses->count == 0 ? NULL : (const struct sockaddr_in *)answer->addresses->items;
     *(struct heard *)context = (struct heard){
         .tag = answer->tag,
         .address = address == NULL ? 0 : address->sin_addr.s_addr,
