@@ -209,6 +209,13 @@ faults:
                 sloppy: {one_of: [~, true, false]}
                 strict: {one_of: [~, true, false]}
         weights: [12, 1, 1, 2, 1, 1, 1, 1, 1, 1, 1, 1]
+  # Checkpoints of different ages, and a restore of one node or of all.
+  - {one_of: [~, {at: {between: 300ms..1500ms}, kind: checkpoint, nodes: all}], weights: [1, 2]}
+  - {one_of: [~, {at: {between: 1500ms..3s}, kind: checkpoint, nodes: {one_of: [random, "random:2"]}}]}
+  - one_of:
+      - ~
+      - {at: {between: 3s..3900ms}, for: {between: 10ms..1s}, kind: restore, nodes: {one_of: [random, all]}}
+    weights: [5, 1]
 
 expect:
   # A seed may draw a cluster that no client can reach, or clients that give up before any answer

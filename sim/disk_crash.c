@@ -104,28 +104,49 @@ void simulated_disk_wipe(struct simulated_disk *disk) {
     disk->used_bytes = 0;
 }
 
-void simulated_disk_take_snapshot(struct simulated_disk *disk) {
-    disk_drop_snapshot(disk);
+/* The files of this checkpoint, as those of a store; with 0, all files as they are. */
+static void take(struct simulated_disk *disk, uint32_t checkpoint, struct disk_snapshot *snapshot) {
+    disk_drop_snapshot(disk, snapshot);
     uint64_t count = disk->directory.file_count;
     if (count == 0)
         return;
-    disk->snapshot = calloc((size_t)count, sizeof *disk->snapshot);
-    CHECK(disk->snapshot != NULL);
+    snapshot->files = calloc((size_t)count, sizeof *snapshot->files);
+    CHECK(snapshot->files != NULL);
     for (const struct directory_entry *entry = disk->directory.first; entry != NULL;
          entry = entry->next) {
-        if (entry->current == NULL)
+        if (entry->current == NULL || (checkpoint != 0 && entry->id.checkpoint != checkpoint))
             continue;
-        CHECK(disk->snapshot_count < count);
-        struct disk_snapshot_file *taken = &disk->snapshot[disk->snapshot_count++];
+        CHECK(snapshot->count < count);
+        struct disk_snapshot_file *taken = &snapshot->files[snapshot->count++];
         taken->id = entry->id;
+        taken->id.checkpoint -= checkpoint;
         taken->number = entry->current->number;
         file_image_copy(&taken->image, &disk->timeline->chunks, &entry->current->cached);
     }
 }
 
-static void restore(struct simulated_disk *disk, const struct disk_snapshot_file *taken) {
+void simulated_disk_take_snapshot(struct simulated_disk *disk) {
+    take(disk, 0, &disk->snapshot);
+}
+
+bool simulated_disk_keep_checkpoint(struct simulated_disk *disk) {
+    uint32_t newest = 0;
+    for (const struct directory_entry *entry = disk->directory.first; entry != NULL;
+         entry = entry->next) {
+        bool completes =
+            entry->current != NULL && entry->id.kind == FILE_MANIFEST && entry->id.number != 0;
+        if (completes && entry->id.checkpoint > newest)
+            newest = entry->id.checkpoint;
+    }
+    if (newest != 0)
+        take(disk, newest, &disk->checkpoint);
+    return newest != 0;
+}
+
+static void restore(struct simulated_disk *disk, const struct disk_snapshot *snapshot,
+                    const struct disk_snapshot_file *taken) {
     struct directory_entry *entry = disk_directory_acquire(&disk->directory, taken->id);
-    const struct disk_snapshot_file *same = disk->snapshot;
+    const struct disk_snapshot_file *same = snapshot->files;
     while (same->number != taken->number)
         same++;
     if (same == taken) {
@@ -140,12 +161,22 @@ static void restore(struct simulated_disk *disk, const struct disk_snapshot_file
     disk_directory_release(&disk->directory, entry);
 }
 
-void simulated_disk_roll_back(struct simulated_disk *disk) {
+static void put_back(struct simulated_disk *disk, const struct disk_snapshot *snapshot) {
     simulated_disk_wipe(disk);
-    for (uint64_t i = 0; i < disk->snapshot_count; i++)
-        restore(disk, &disk->snapshot[i]);
+    for (uint64_t i = 0; i < snapshot->count; i++)
+        restore(disk, snapshot, &snapshot->files[i]);
     disk_directory_sync_all(&disk->directory);
     count_used_bytes(disk);
+}
+
+void simulated_disk_roll_back(struct simulated_disk *disk) {
+    put_back(disk, &disk->snapshot);
+}
+
+void simulated_disk_restore_checkpoint(struct simulated_disk *disk) {
+    put_back(disk, &disk->checkpoint);
+    disk_drop_snapshot(disk, &disk->checkpoint);
+    disk_drop_snapshot(disk, &disk->snapshot);
 }
 
 /* Two worlds share no chunks. */
@@ -191,8 +222,7 @@ void simulated_disk_swap(struct simulated_disk *left, struct simulated_disk *rig
     swap_bytes(&left->memory, &right->memory, sizeof left->memory);
     swap_bytes(&left->directory, &right->directory, sizeof left->directory);
     swap_bytes(&left->used_bytes, &right->used_bytes, sizeof left->used_bytes);
-    swap_bytes(&left->snapshot, &right->snapshot, sizeof(void *));
-    swap_bytes(&left->snapshot_count, &right->snapshot_count, sizeof left->snapshot_count);
+    swap_bytes(&left->snapshot, &right->snapshot, sizeof left->snapshot);
     left->directory.memory = &left->memory;
     right->directory.memory = &right->memory;
     /* Numbers of crashes and counts that files remember must not come again. */

@@ -33,12 +33,11 @@ void simulated_disk_init(struct simulated_disk *disk, struct timeline *timeline,
     simulated_disk_draw_from(disk, timeline->seed);
 }
 
-void disk_drop_snapshot(struct simulated_disk *disk) {
-    for (uint64_t i = 0; i < disk->snapshot_count; i++)
-        file_image_clear(&disk->snapshot[i].image, &disk->timeline->chunks);
-    free(disk->snapshot);
-    disk->snapshot = NULL;
-    disk->snapshot_count = 0;
+void disk_drop_snapshot(struct simulated_disk *disk, struct disk_snapshot *snapshot) {
+    for (uint64_t i = 0; i < snapshot->count; i++)
+        file_image_clear(&snapshot->files[i].image, &disk->timeline->chunks);
+    free(snapshot->files);
+    *snapshot = (struct disk_snapshot){0};
 }
 
 uint32_t disk_sector_bytes(const struct simulated_disk *disk) {
@@ -69,7 +68,8 @@ void disk_finish_operation(struct simulated_disk *disk, struct disk_operation *o
 void simulated_disk_deinit(struct simulated_disk *disk) {
     while (disk->first != NULL)
         disk_finish_operation(disk, disk->first);
-    disk_drop_snapshot(disk);
+    disk_drop_snapshot(disk, &disk->snapshot);
+    disk_drop_snapshot(disk, &disk->checkpoint);
     disk_directory_deinit(&disk->directory);
     file_memory_deinit(&disk->memory);
     object_pool_deinit(&disk->operation_pool);

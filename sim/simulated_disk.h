@@ -35,12 +35,17 @@ struct disk_operation {
     uint64_t length;
 };
 
-/* The disk as it was at world_snapshot_disk(). */
 struct disk_snapshot_file {
     struct file_id id;
     /* of the file, so that a rollback knows which names shared one file */
     uint64_t number;
     struct file_image image;
+};
+
+/* Files as they were when they were copied off the disk. */
+struct disk_snapshot {
+    struct disk_snapshot_file *files;
+    uint64_t count;
 };
 
 struct simulated_disk {
@@ -53,8 +58,7 @@ struct simulated_disk {
     struct disk_operation *first, *last;
     uint64_t used_bytes; /* lengths of all current files, each once however many names it has */
     uint64_t crashes, counts;
-    struct disk_snapshot_file *snapshot;
-    uint64_t snapshot_count;
+    struct disk_snapshot snapshot, checkpoint;
     struct moment_stream latency_stream, read_error_stream, write_error_stream, sync_error_stream;
     struct moment_stream rot_stream, lost_write_stream, misdirected_write_stream;
     struct moment_stream crash_stream;
@@ -86,6 +90,9 @@ void simulated_disk_power_lost(struct simulated_disk *disk);
 void simulated_disk_wipe(struct simulated_disk *disk);
 void simulated_disk_take_snapshot(struct simulated_disk *disk);
 void simulated_disk_roll_back(struct simulated_disk *disk);
+/* See world_keep_checkpoint(). */
+bool simulated_disk_keep_checkpoint(struct simulated_disk *disk);
+void simulated_disk_restore_checkpoint(struct simulated_disk *disk);
 /* Swaps the files. No operation may be under way on either disk. Each disk keeps its settings and
  * its random streams. */
 void simulated_disk_swap(struct simulated_disk *left, struct simulated_disk *right);

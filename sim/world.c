@@ -167,6 +167,16 @@ void world_rollback_disk(struct world *world, uint32_t host) {
     host_at(world, host)->disk_changes++;
 }
 
+bool world_keep_checkpoint(struct world *world, uint32_t host) {
+    return simulated_disk_keep_checkpoint(&host_at(world, host)->disk);
+}
+
+void world_restore_checkpoint(struct world *world, uint32_t host) {
+    CHECK(!world_host_is_up(world, host));
+    simulated_disk_restore_checkpoint(&host_at(world, host)->disk);
+    host_at(world, host)->disk_changes++;
+}
+
 void *world_program(const struct world *world, uint32_t host) {
     return host_at(world, host)->instance;
 }

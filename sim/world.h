@@ -161,6 +161,11 @@ void world_wipe_disk(struct world *world, uint32_t host); /* the host must be do
  * must be down for both. */
 void world_snapshot_disk(struct world *world, uint32_t host);
 void world_rollback_disk(struct world *world, uint32_t host);
+/* Copies the newest complete checkpoint off the disk; false when there is none. */
+bool world_keep_checkpoint(struct world *world, uint32_t host);
+/* The disk of a host that is down gets that copy and nothing else; without one it is empty. The
+ * copy and the snapshot are used up: they may belong to a past that the restore has undone. */
+void world_restore_checkpoint(struct world *world, uint32_t host);
 /* Each host gets the other's files, snapshots included. Both hosts must be down. */
 void world_swap_disks(struct world *world, uint32_t left, uint32_t right);
 /* A host that is down gets a copy of the disk of a host of another world, as it is at this

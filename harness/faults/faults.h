@@ -71,6 +71,8 @@ enum fault_key {
     X(LEAVE, leave, KEY_NODES, IS_DRAWN, DO(LEAVE, LEAVE))                                         \
     X(LOSE, lose, KEY_NODES, IS_DRAWN, DO(LOSE, LOSE))                                             \
     X(KEYSPACES, keyspaces, KEY_CLUSTER, 0, PLAN(keyspaces))                                       \
+    X(CHECKPOINT, checkpoint, KEY_NODES, 0, DO(CHECKPOINT, CHECKPOINT))                            \
+    X(RESTORE, restore, KEY_NODES, KEY_FOR, DO_WHILE_DOWN(RESTORE))                                \
     X(RANDOM, random, KEY_FOR | KEY_RANDOM, KEY_DISK | KEY_FILES | KEY_BITS, DRAWS)
 
 enum fault_kind {
@@ -94,6 +96,7 @@ enum action_trait {
     X(LINK, injector_set_links, 0, "changes the links of {from} with {to}")                        \
     X(LINK_BACK, injector_set_links, 0, "sets the links of {from} with {to} right")                \
     X(SWAP, swap_disks, 0, "swaps the disks of {from}")                                            \
+    X(RESTORE, injector_restore, 0, "puts the last checkpoint into {from}")                        \
     X(KEYSPACES, change_keyspaces, AT_ONCE, "asks for other promises of keyspaces")
 
 /* The same for what is done to each node of `from`, by itself. */
@@ -110,6 +113,7 @@ enum action_trait {
     X(WIPE, wipe_disk, ERASES, "wipes the disk of {from}")                                         \
     X(SNAPSHOT, copy_disk, 0, "copies the disk of {from}")                                         \
     X(ROLLBACK, roll_back_disk, ERASES, "puts the old copy of its disk into {from}")               \
+    X(CHECKPOINT, injector_checkpoint, AT_ONCE, "asks {from} for a checkpoint")                    \
     X(DISK, change_disk, 0, "changes the disk of {from}")                                          \
     X(DISK_BACK, change_disk, 0, "gives its disk back to {from}")                                  \
     X(ROT, damage_disk, AT_ONCE | ERASES, "flips bits on the disk of {from}")                      \

@@ -24,6 +24,7 @@ struct injector *injector_create(const struct scenario *scenario, struct world *
 void injector_destroy(struct injector *injector) {
     if (injector == NULL)
         return;
+    archivist_destroy(injector->archivist);
     LIST_DEINIT(&injector->blocks);
     free(injector);
 }
@@ -39,6 +40,14 @@ void injector_watch_settings(struct injector *injector, void *context,
                                             const struct scenario_cluster *cluster)) {
     injector->settings_context = context;
     injector->change_settings = change;
+}
+
+struct program injector_archivist(struct injector *injector, void *context,
+                                  bool (*keeps_no_hints)(void *context, uint32_t node)) {
+    injector->nodes_context = context;
+    injector->keeps_no_hints = keeps_no_hints;
+    injector->archivist = archivist_create(injector);
+    return archivist_program(injector->archivist);
 }
 
 /* A node that stops may take a while. One that is to run again by then is started as soon as it has
@@ -102,7 +111,7 @@ static bool is_absence(const struct action *action) {
 static bool is_planned_change(const struct action *action) {
     enum fault_kind kind = action->settings->kind;
     return kind == FAULT_JOIN || kind == FAULT_LEAVE || kind == FAULT_REWEIGH ||
-           kind == FAULT_KEYSPACES;
+           kind == FAULT_KEYSPACES || kind == FAULT_CHECKPOINT;
 }
 
 void injector_perform(struct injector *injector, const struct action *action) {

@@ -28,6 +28,10 @@ void injector_watch_settings(struct injector *injector, void *context,
 /* All ADMINISTRATORS of them, and what they share. */
 void injector_meet_administrators(struct injector *injector,
                                   struct administrator *const *administrators, struct roll *roll);
+/* The program of the host that takes checkpoints (archivist.h). `keeps_no_hints` is false also for
+ * a node that cannot tell. */
+struct program injector_archivist(struct injector *injector, void *context,
+                                  bool (*keeps_no_hints)(void *context, uint32_t node));
 void injector_perform(struct injector *injector, const struct action *action);
 /* A node that gave up by itself is started again once its time has come. */
 void injector_watch(struct injector *injector);

@@ -4,6 +4,7 @@
 
 #include "engine/base/list.h"
 #include "harness/clients/administrator.h"
+#include "harness/faults/archivist.h"
 #include "harness/faults/injector.h"
 
 /* One direction that one fault holds. */
@@ -23,6 +24,9 @@ struct injector {
     uint32_t orders; /* that they were given, in turn */
     void *settings_context;
     void (*change_settings)(void *context, uint32_t node, const struct scenario_cluster *cluster);
+    struct archivist *archivist;
+    void *nodes_context;
+    bool (*keeps_no_hints)(void *context, uint32_t node);
     LIST_OF(struct block) blocks;
     bool meant_down[SCENARIO_NODES_MAX], paused[SCENARIO_NODES_MAX];
     bool killed[SCENARIO_NODES_MAX]; /* until it serves again, nothing syncs what it had written */
@@ -49,6 +53,10 @@ void injector_pause(struct injector *injector, uint32_t node, bool paused);
 void injector_note_killed(struct injector *injector, uint32_t node, bool killed);
 void injector_set_disk(struct injector *injector, uint32_t node, const struct disk_settings *disk);
 void injector_give_disks_back(struct injector *injector);
+
+/* injector_restore.c */
+void injector_checkpoint(struct injector *injector, const struct action *action, uint32_t node);
+void injector_restore(struct injector *injector, const struct action *action);
 
 /* injector_network.c: the rows of PAIR_ACTIONS, and single links. */
 void injector_block(struct injector *injector, const struct action *action);

@@ -59,7 +59,8 @@
     X(LOG_RESTARTS, log_restarts)                                                                  \
     X(WRITES_REFUSED_FOR_SPACE, writes_refused_for_space)                                          \
     X(RESTARTS, restarts)                                                                          \
-    X(HALTS, halts)
+    X(HALTS, halts)                                                                                \
+    X(RESTORES, restores)
 
 enum figure {
 #define FIGURE_ENUMERATOR(enumerator, name) FIGURE_##enumerator,

@@ -122,6 +122,7 @@ struct loss_record {
     uint32_t host;
     enum loss_kind kind;
     uint32_t machines; /* that served then */
+    uint64_t spares;   /* writes that were complete before then: a checkpoint has them */
 };
 
 /* How long a process stood still, or was killed and did not serve yet: it synced nothing then. */
@@ -243,6 +244,9 @@ bool history_admit(struct history *history, uint32_t key, const struct id_set *i
 /* A host has lost what it had not synced, or its whole disk. */
 void history_note_loss(struct history *history, uint32_t host, enum loss_kind kind,
                        struct instant now);
+/* A host has only a checkpoint left, with its copies of writes that were complete by `covers`. */
+void history_note_restore(struct history *history, uint32_t host, uint64_t covers,
+                          struct instant now);
 void history_note_pause(struct history *history, uint32_t host, bool stands, struct instant now);
 /* The client of a write in doubt has closed its link. Until the node hears of it the write is
  * adrift: the node may still give it a later timestamp, as it does for a client that waits. */

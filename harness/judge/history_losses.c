@@ -24,6 +24,14 @@ void history_note_loss(struct history *history, uint32_t host, enum loss_kind ki
                                  .machines = history->serving_machines};
 }
 
+void history_note_restore(struct history *history, uint32_t host, uint64_t covers,
+                          struct instant now) {
+    uint32_t place = history->loss_count;
+    history_note_loss(history, host, LOSS_KNOWN, now);
+    if (place < history->loss_count)
+        history->losses[place].spares = covers;
+}
+
 void history_note_pause(struct history *history, uint32_t host, bool stands, struct instant now) {
     for (uint32_t i = history->pause_count; !stands && i-- > 0;) {
         struct pause_record *pause = &history->pauses[i];
@@ -114,7 +122,7 @@ static struct losers find_losers(const struct history *history, const struct wri
     uint64_t unsynced = unsynced_for(history);
     for (uint32_t i = 0; i < history->loss_count; i++) {
         const struct loss_record *loss = &history->losses[i];
-        if (loss->at < write->begun)
+        if (loss->at < write->begun || write->completed < loss->spares)
             continue;
         if (loss->kind == LOSS_UNSYNCED && !was_unsynced(history, write, loss, unsynced))
             continue;

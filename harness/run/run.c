@@ -45,6 +45,15 @@ static uint32_t add_observing_host(struct run *run, uint32_t host, const struct 
     return added;
 }
 
+static bool keeps_no_hints(void *context, uint32_t host) {
+    const struct node *node = ((struct run *)context)->nodes[host].node;
+    struct node_figures figures;
+    if (node == NULL || node_phase(node) != NODE_SERVING)
+        return false;
+    node_figures(node, &figures);
+    return figures.hints_pending == 0;
+}
+
 static void add_clients(struct run *run) {
     uint32_t nodes = run->scenario->cluster.node_count;
     run->client_count = scenario_client_count(run->scenario);
@@ -71,13 +80,17 @@ static void add_clients(struct run *run) {
     visitor_skip(run->visitor, run, run_has_node);
     program = visitor_program(run->visitor);
     add_observing_host(run, nodes + client + 1, &program);
+    if (scenario_has_archivist(run->scenario)) {
+        program = injector_archivist(run->injector, run, keeps_no_hints);
+        add_observing_host(run, world_host_count(run->world), &program);
+    }
     if (!scenario_has_administrators(run->scenario))
         return;
     run->roll = roll_create(run->scenario);
     for (uint32_t i = 0; i < ADMINISTRATORS; i++) {
         run->administrators[i] = administrator_create(run->scenario, run->world, run->roll, i);
         program = administrator_program(run->administrators[i]);
-        add_observing_host(run, nodes + client + 2 + i, &program);
+        add_observing_host(run, world_host_count(run->world), &program);
     }
 }
 
@@ -109,8 +122,8 @@ struct run *run_create_with(const struct scenario *scenario, uint64_t seed,
     schedule_make(&run->schedule, scenario, &prng);
     run_place_keys(run);
     run->history->owners = run->owners;
-    add_clients(run);
     run->injector = injector_create(scenario, run->world, run->history, run->samples);
+    add_clients(run);
     injector_meet_administrators(run->injector, run->administrators, run->roll);
     injector_watch_settings(run->injector, run, run_change_settings);
     injector_end_all(run->injector);

@@ -20,18 +20,27 @@ uint32_t scenario_client_count(const struct scenario *scenario) {
 
 uint32_t scenario_host_count(const struct scenario *scenario) {
     return scenario->cluster.node_count + scenario_client_count(scenario) + 2 +
+           scenario_has_archivist(scenario) +
            (scenario_has_administrators(scenario) ? ADMINISTRATORS : 0);
 }
 
-bool scenario_has_administrators(const struct scenario *scenario) {
-    const uint32_t changes = 1u << FAULT_REWEIGH | 1u << FAULT_JOIN | 1u << FAULT_LEAVE |
-                             1u << FAULT_LOSE | 1u << FAULT_KEYSPACES;
+static bool has_fault(const struct scenario *scenario, enum fault_kind kind) {
     for (uint32_t i = 0; i < scenario->fault_count; i++) {
-        const struct scenario_fault *fault = &scenario->faults[i];
-        if (((1u << fault->kind | fault->kinds) & changes) != 0)
+        if (scenario->faults[i].kind == kind || (scenario->faults[i].kinds >> kind & 1) != 0)
             return true;
     }
-    return scenario->cluster.founder_count < scenario->cluster.node_count;
+    return false;
+}
+
+bool scenario_has_archivist(const struct scenario *scenario) {
+    return has_fault(scenario, FAULT_CHECKPOINT) || has_fault(scenario, FAULT_RESTORE);
+}
+
+bool scenario_has_administrators(const struct scenario *scenario) {
+    return has_fault(scenario, FAULT_REWEIGH) || has_fault(scenario, FAULT_JOIN) ||
+           has_fault(scenario, FAULT_LEAVE) || has_fault(scenario, FAULT_LOSE) ||
+           has_fault(scenario, FAULT_KEYSPACES) ||
+           scenario->cluster.founder_count < scenario->cluster.node_count;
 }
 
 void scenario_host_name(const struct scenario *scenario, uint32_t host,
@@ -48,7 +57,9 @@ void scenario_host_name(const struct scenario *scenario, uint32_t host,
         }
         host -= scenario->groups[i].count;
     }
-    static const char *const LAST[] = {"inspector", "visitor", "administrator1", "administrator2"};
+    static const char *const LAST[] = {"inspector", "visitor", "archivist", "administrator1",
+                                       "administrator2"};
+    host += host >= 2 && !scenario_has_archivist(scenario);
     snprintf(name, 2 * SCENARIO_NAME_MAX, "%s", LAST[host]);
 }
 

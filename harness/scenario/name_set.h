@@ -42,8 +42,10 @@ uint32_t host_set_count(const struct host_set *set);
 enum { ADMINISTRATORS = 2 };
 
 uint32_t scenario_client_count(const struct scenario *scenario);
-/* Nodes, clients, the inspector, the visitor, and the administrators if there are any. */
+/* Nodes, clients, the inspector, the visitor; the archivist and the administrators, if any. */
 uint32_t scenario_host_count(const struct scenario *scenario);
+/* Whether checkpoints are taken or restored. */
+bool scenario_has_archivist(const struct scenario *scenario);
 /* Whether the cluster's map is changed; then the last hosts are the administrators'. */
 bool scenario_has_administrators(const struct scenario *scenario);
 /* Writes the host's name, zero-terminated. */

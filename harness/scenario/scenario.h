@@ -187,7 +187,7 @@ struct scenario_fault {
     const char *datacentre;
     struct value_range period;
     struct value_range every, lasting; /* of random */
-    uint32_t kinds;                    /* of random: bits by fault_kind */
+    uint64_t kinds;                    /* of random: bits by fault_kind */
     bool survivable;
 };
 

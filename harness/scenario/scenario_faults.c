@@ -103,7 +103,7 @@ static void load_random(struct loader *loader, const struct fault_file *file,
             loader_choice(loader, "kinds", file->kinds[i], FAULT_WORDS, FAULT_PARTITION);
         if ((KEYS[kind].may & IS_DRAWN) == 0)
             loader_refuse(loader, "kinds", "'%s' cannot be drawn at random", FAULT_WORDS[kind]);
-        fault->kinds |= 1u << kind;
+        fault->kinds |= (uint64_t)1 << kind;
     }
     if ((fault->kinds >> FAULT_DISK & 1) != 0 && file->disk == NULL)
         loader_refuse(loader, "kinds", "disk needs the key disk: what a drawn disk is like");

@@ -87,6 +87,12 @@ static void check_rolled_back(const struct story *story) {
     assert_int_equal(story->during.hosts[N1].files_hash, story->end.hosts[N1].files_hash);
 }
 
+static void check_restored(const struct story *story) {
+    assert_int_equal(story->during.hosts[N1].starts, 0);
+    assert_true(story->end.hosts[N1].starts == 1 && story->end.hosts[N1].files > 0);
+    assert_true(story->end.hosts[N1].restores == 1);
+}
+
 /* The same, but with the disk that it had written to meanwhile. */
 static void check_snapshot_alone(const struct story *story) {
     assert_true(story->during.hosts[N1].files > 0);
@@ -274,6 +280,10 @@ static const struct fault_case CASES[] = {
      "{at: 4s, for: 1s, kind: disk_snapshot, nodes: n1}, "
      "{at: 8s, for: 1s, kind: disk_snapshot, nodes: n1}",
      check_snapshot_alone},
+    {FAULT_CHECKPOINT,
+     "{at: 4s, kind: checkpoint, nodes: n1}, {at: 8s, for: 1s, kind: restore, nodes: n1}",
+     check_restored},
+    {FAULT_RESTORE, "{at: 4s, for: 3s, kind: restore, nodes: n1}", check_wiped},
     {FAULT_DISK_SWAP, "{at: 4s, for: 3s, kind: disk_swap, nodes: \"n1 n2\"}", check_swapped},
     {FAULT_BIT_ROT,
      "{at: 4s, kind: bit_rot, nodes: n1, files: table, bits: 200}, "
@@ -323,13 +333,13 @@ static const struct fault_case CASES[] = {
 /* What changes the map is not undone: map_changes_test.c tries it. */
 static void each_kind_of_fault_takes_place_and_is_undone(void **state) {
     (void)state;
-    uint32_t tried = 1u << FAULT_REWEIGH | 1u << FAULT_JOIN | 1u << FAULT_LEAVE | 1u << FAULT_LOSE |
-                     1u << FAULT_KEYSPACES;
+    uint64_t tried = 1ull << FAULT_REWEIGH | 1ull << FAULT_JOIN | 1ull << FAULT_LEAVE |
+                     1ull << FAULT_LOSE | 1ull << FAULT_KEYSPACES;
     for (size_t i = 0; i < sizeof CASES / sizeof CASES[0]; i++) {
         fault_trial_run(&CASES[i], "{}");
-        tried |= 1u << CASES[i].kind;
+        tried |= 1ull << CASES[i].kind;
     }
-    assert_int_equal(tried, (1u << FAULT_KINDS) - 1);
+    assert_int_equal(tried, (1ull << FAULT_KINDS) - 1);
 }
 
 static void data_centres_are_as_far_apart_as_the_scenario_says(void **state) {

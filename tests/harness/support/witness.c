@@ -134,6 +134,8 @@ static void on_effect(void *context, struct instant instant, uint32_t host,
     seen->halts += effect->kind == EFFECT_HALT;
     seen->damages += effect->kind == EFFECT_NOTE && effect->level <= NOTE_WARNING &&
                      memmem(effect->bytes.data, effect->bytes.size, "quarantine", 10) != NULL;
+    seen->restores += effect->kind == EFFECT_NOTE &&
+                      memmem(effect->bytes.data, effect->bytes.size, "starts from a", 13) != NULL;
 }
 
 static void on_accident(void *context, struct instant instant, uint32_t host,

@@ -1,0 +1,134 @@
+#include "harness/faults/archivist.h"
+
+#include "engine/base/text.h"
+#include "harness/faults/injector_internal.h"
+
+#include <stdlib.h>
+
+enum { LOOK_EVERY_MILLISECONDS = 20 };
+
+struct errand {
+    bool is_asked;
+    struct link_id link;       /* 0: none is open */
+    struct instant started_at; /* of the process that is asked */
+    struct kept_checkpoint wanted, kept;
+};
+
+struct archivist {
+    struct injector *injector;
+    struct errand errands[SCENARIO_NODES_MAX];
+    uint64_t links_made;
+    struct instant due;
+};
+
+struct archivist *archivist_create(struct injector *injector) {
+    struct archivist *archivist = calloc(1, sizeof *archivist);
+    CHECK(archivist != NULL);
+    archivist->injector = injector;
+    return archivist;
+}
+
+void archivist_destroy(struct archivist *archivist) {
+    free(archivist);
+}
+
+void archivist_ask(struct archivist *archivist, uint32_t node, bool settled) {
+    const struct injector *injector = archivist->injector;
+    struct errand *errand = &archivist->errands[node];
+    errand->is_asked = true;
+    errand->started_at = injector->started_at[node];
+    errand->wanted =
+        (struct kept_checkpoint){.exists = true,
+                                 .map = injector->history->newest_map,
+                                 .covers = settled ? world_now(injector->world).nanoseconds : 0};
+}
+
+const struct kept_checkpoint *archivist_kept(const struct archivist *archivist, uint32_t node) {
+    return &archivist->errands[node].kept;
+}
+
+void archivist_forget(struct archivist *archivist, uint32_t node) {
+    archivist->errands[node].kept.exists = false;
+}
+
+/* --- the program ------------------------------------------------------------------------------ */
+
+static void hang_up(struct errand *errand, struct effects *effects) {
+    if (errand->link.value != 0)
+        effects_close(effects, errand->link);
+    errand->link.value = 0;
+}
+
+static void dial(struct archivist *archivist, uint32_t node, struct effects *effects) {
+    struct errand *errand = &archivist->errands[node];
+    struct buffer address = {0};
+    hang_up(errand, effects);
+    text_append(&address, archivist->injector->scenario->cluster.nodes[node].name);
+    text_append(&address, ":7000");
+    errand->is_asked = false;
+    errand->link = (struct link_id){2 * archivist->links_made++ + 1};
+    effects_connect(effects, errand->link, arena_copy(&effects->arena, buffer_bytes(&address)));
+    buffer_deinit(&address);
+}
+
+/* `dunlin store restore` refuses a checkpoint that is damaged, so none is taken from a disk that
+ * may have damaged it. */
+static void take_copy(struct archivist *archivist, uint32_t node) {
+    const struct injector *injector = archivist->injector;
+    struct errand *errand = &archivist->errands[node];
+    bool is_same_process = world_host_is_up(injector->world, node) &&
+                           injector->started_at[node].nanoseconds == errand->started_at.nanoseconds;
+    bool is_sound = !injector->damaged[node] && (injector->history->harmful_disks >> node & 1) == 0;
+    if (is_same_process && is_sound && !errand->is_asked &&
+        world_keep_checkpoint(injector->world, node))
+        errand->kept = errand->wanted;
+}
+
+static void take_link_event(struct archivist *archivist, uint32_t node, const struct event *event,
+                            struct effects *effects) {
+    struct errand *errand = &archivist->errands[node];
+    if (event->kind == EVENT_LINK_OPENED) {
+        effects_send(effects, errand->link, bytes_of_text("SAVE\r\n"));
+    } else if (event->kind == EVENT_LINK_BYTES) {
+        if (bytes_start_with(event->bytes, bytes_of_text("+")))
+            take_copy(archivist, node);
+        hang_up(errand, effects);
+    } else if (event->kind == EVENT_LINK_CLOSED) {
+        errand->link.value = 0;
+    }
+}
+
+static void step(void *instance, const struct event *event, struct effects *effects) {
+    struct archivist *archivist = instance;
+    bool is_time = event->kind == EVENT_START || event->kind == EVENT_TIMEOUT;
+    effects_clear(effects);
+    for (uint32_t node = 0; node < archivist->injector->scenario->cluster.node_count; node++) {
+        const struct errand *errand = &archivist->errands[node];
+        if (is_time && errand->is_asked)
+            dial(archivist, node, effects);
+        else if (!is_time && errand->link.value != 0 && errand->link.value == event->link.value)
+            take_link_event(archivist, node, event, effects);
+    }
+    if (is_time)
+        archivist->due =
+            instant_after(event->now, duration_of_milliseconds(LOOK_EVERY_MILLISECONDS));
+}
+
+static struct instant deadline(const void *instance) {
+    const struct archivist *archivist = instance;
+    return archivist->due;
+}
+
+static void *start(void *context, uint32_t host) {
+    (void)host;
+    return context;
+}
+
+static void stop(void *instance) {
+    (void)instance;
+}
+
+struct program archivist_program(struct archivist *archivist) {
+    return (struct program){
+        .context = archivist, .create = start, .destroy = stop, .step = step, .deadline = deadline};
+}

@@ -1,0 +1,53 @@
+/* The actions CHECKPOINT and RESTORE. */
+#include "harness/faults/injector_internal.h"
+
+/* A copy that is handed on after one node's checkpoint and before another's is in neither. */
+static bool copies_are_settled(const struct injector *injector) {
+    for (uint32_t i = 0; i < injector->scenario->cluster.node_count; i++) {
+        if (!injector->keeps_no_hints(injector->nodes_context, i))
+            return false;
+    }
+    return injector->history->keys_stay;
+}
+
+void injector_checkpoint(struct injector *injector, const struct action *action, uint32_t node) {
+    (void)action;
+    archivist_ask(injector->archivist, node, copies_are_settled(injector));
+}
+
+/* The manual lets a whole cluster be restored only from checkpoints of one map. A single node
+ * learns the present map from the others. */
+static bool keeps_map(const struct injector *injector, const struct action *action) {
+    bool all_are_current = true;
+    for (uint32_t i = 0; injector->roll != NULL && i < injector->scenario->cluster.node_count;
+         i++) {
+        const struct kept_checkpoint *kept = archivist_kept(injector->archivist, i);
+        if (!roll_needs(injector->roll, i))
+            continue;
+        if (!host_set_has(&action->from, i))
+            return true;
+        all_are_current &= kept->exists && kept->map == injector->history->newest_map;
+    }
+    return all_are_current;
+}
+
+static void restore_node(struct injector *injector, uint32_t node) {
+    const struct kept_checkpoint *kept = archivist_kept(injector->archivist, node);
+    struct instant now = world_now(injector->world);
+    replica_samples_forget(injector->samples, node, now);
+    history_note_restore(injector->history, node, kept->exists ? kept->covers : 0, now);
+    injector->history->figures[FIGURE_RESTORES] += kept->exists;
+    injector->blank[node] = !kept->exists;
+    world_restore_checkpoint(injector->world, node);
+    archivist_forget(injector->archivist, node);
+}
+
+/* A disk that was swapped stays as it is, as with every fault that erases. */
+void injector_restore(struct injector *injector, const struct action *action) {
+    if (!keeps_map(injector, action))
+        return;
+    for (uint32_t i = 0; i < injector->scenario->cluster.node_count; i++) {
+        if (host_set_has(&action->from, i) && injector->disk_of[i] == i)
+            restore_node(injector, i);
+    }
+}
