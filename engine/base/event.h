@@ -50,6 +50,16 @@ enum disk_status {
     DISK_ERROR, /* EIO: the operation may have happened in part */
     DISK_FULL,  /* ENOSPC */
     DISK_NO_FILE,
+    /* The system refuses, and an operator can put that right: see disk_status.h. */
+    DISK_DENIED,
+    DISK_READ_ONLY,
+    DISK_NO_DESCRIPTOR,
+    DISK_NO_MEMORY,
+    DISK_IN_USE,
+    DISK_UNREACHABLE,
+    DISK_NO_KEY,
+    DISK_WRONG_PATH,
+    DISK_UNSUPPORTED,
 };
 
 struct file_entry {

@@ -17,7 +17,7 @@ static bool cannot(const char *what, const char *path, struct buffer *problem) {
     text_append(problem, " ");
     text_append(problem, path);
     text_append(problem, ": ");
-    text_append(problem, strerror(errno));
+    append_errno_reason(problem, errno);
     return false;
 }
 

@@ -76,6 +76,9 @@ enum disk_status store_file_sync(int descriptor);
 /* Of the file system on which it lies. 0: not known; so a full one has 1. */
 uint64_t store_file_free_bytes(int descriptor);
 
+/* --- disk_errno.c */
 enum disk_status disk_status_of_errno(int number);
+/* The system's words for the error, and advice where an operator can put it right. */
+void append_errno_reason(struct buffer *to, int number);
 
 #endif

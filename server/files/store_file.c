@@ -7,12 +7,6 @@
 #include <sys/statvfs.h>
 #include <unistd.h>
 
-enum disk_status disk_status_of_errno(int number) {
-    return number == ENOSPC || number == EDQUOT || number == EFBIG ? DISK_FULL
-           : number == ENOENT                                      ? DISK_NO_FILE
-                                                                   : DISK_ERROR;
-}
-
 enum disk_status store_file_write(int descriptor, uint64_t offset, struct bytes bytes) {
     while (bytes.size > 0) {
         ssize_t written = pwrite(descriptor, bytes.data, bytes.size, (off_t)offset);

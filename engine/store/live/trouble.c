@@ -1,5 +1,6 @@
 #include "engine/store/live/trouble.h"
 
+#include "engine/base/disk_status.h"
 #include "engine/base/text.h"
 #include "engine/store/live/live.h"
 
@@ -24,20 +25,6 @@ void trouble_deinit(struct troubles *troubles) {
     buffer_deinit(&troubles->sentence);
 }
 
-static const char *reason_of(enum disk_status status) {
-    switch (status) {
-    case DISK_OK:
-        break;
-    case DISK_ERROR:
-        return "the disk reports an error";
-    case DISK_FULL:
-        return "no space is left on the disk";
-    case DISK_NO_FILE:
-        return "the file is not there";
-    }
-    return "the operation fell short";
-}
-
 void trouble_describe(struct buffer *to, const char *verb, struct file_id file,
                       enum disk_status status) {
     char name[FILE_NAME_SIZE] = "the directory";
@@ -48,7 +35,7 @@ void trouble_describe(struct buffer *to, const char *verb, struct file_id file,
     text_append(to, " ");
     text_append(to, name);
     text_append(to, ": ");
-    text_append(to, reason_of(status));
+    text_append(to, disk_status_reason(status));
 }
 
 static struct duration delay_after(const struct troubles *troubles, enum trouble_kind kind) {
@@ -81,6 +68,11 @@ static bool gives_up(const struct store *store, enum trouble_kind kind) {
     return is_vital && !trouble->full;
 }
 
+/* A store that lacks only space starts all the same, and serves reads. */
+static bool ends_start(const struct store *store, enum disk_status status) {
+    return !store->live->started && status != DISK_FULL && disk_status_is_refusal(status);
+}
+
 void trouble_note(struct store *store, enum trouble_kind kind, const char *verb,
                   struct file_id file, enum disk_status status, struct effects *effects) {
     struct troubles *troubles = &store->live->troubles;
@@ -99,7 +91,7 @@ void trouble_note(struct store *store, enum trouble_kind kind, const char *verb,
     }
     buffer_clear(&troubles->sentence);
     trouble_describe(&troubles->sentence, verb, file, status);
-    if (gives_up(store, kind)) {
+    if (ends_start(store, status) || gives_up(store, kind)) {
         live_fail(store, buffer_bytes(&troubles->sentence));
         return;
     }
@@ -138,6 +130,10 @@ static void settle(struct store *store, uint32_t *failures, bool well, struct ef
 
 bool trouble_asks_again(struct store *store, uint32_t *failures, const char *verb,
                         struct file_id file, enum disk_status status, struct effects *effects) {
+    if (disk_status_is_refusal(status)) {
+        live_fail_disk(store, verb, file, status);
+        return true;
+    }
     if (status != DISK_ERROR || *failures == TROUBLE_ATTEMPTS_MAX) {
         settle(store, failures, status == DISK_OK, effects);
         return false;

@@ -16,6 +16,8 @@
  * TROUBLE_ATTEMPTS_MAX times in a row; then the store has failed. A store that is being closed does
  * not wait longer than that for anything.
  *
+ * A refusal (disk_status.h) is never damage. At the start it fails the store at once, with advice.
+ *
  *     trouble_note(store, TROUBLE_FLUSH, "write", file, status, effects);
  *     if (trouble_waits(&store->troubles, TROUBLE_FLUSH)) return;
  *     trouble_over(store, TROUBLE_FLUSH, effects);
@@ -74,7 +76,7 @@ void trouble_describe(struct buffer *to, const char *verb, struct file_id file,
 void trouble_note(struct store *store, enum trouble_kind kind, const char *verb,
                   struct file_id file, enum disk_status status, struct effects *effects);
 /* A read that recovery waits for has come back: true when it will be asked for again, after a
- * pause. `failures` counts its own. */
+ * pause, or when it was refused and the store has failed. `failures` counts its own. */
 bool trouble_asks_again(struct store *store, uint32_t *failures, const char *verb,
                         struct file_id file, enum disk_status status, struct effects *effects);
 /* What had failed has succeeded. */

@@ -1,5 +1,6 @@
 #include "engine/store/read/read.h"
 
+#include "engine/base/disk_status.h"
 #include "engine/base/memory.h"
 #include "engine/store/read/read_state.h"
 
@@ -22,16 +23,23 @@ uint64_t read_count(const struct store *store) {
 }
 
 /* A read that fails once is asked for once more before its block counts as lost. A recovery takes
- * its time. */
+ * its time. A block that the system refuses to read is not lost: the store fails, and leaves its
+ * files as they are. */
 static bool is_read_again(struct store *store, struct block_fetch *fetch,
                           const struct disk_done *done, struct effects *effects) {
     if (store->live->phase == STORE_PHASE_RECOVERING)
         return trouble_asks_again(store, &fetch->failures, "read", table_file_id(fetch->file),
                                   done->status, effects);
-    if (done->status != DISK_ERROR || fetch->failures++ > 0)
+    bool is_refused = disk_status_is_refusal(done->status);
+    if (done->status != DISK_ERROR && !is_refused)
         return false;
-    block_reads_repeat(&store->cache->reads, fetch, effects);
-    return true;
+    if (fetch->failures++ == 0) {
+        block_reads_repeat(&store->cache->reads, fetch, effects);
+        return true;
+    }
+    if (is_refused)
+        live_fail_disk(store, "read", table_file_id(fetch->file), done->status);
+    return is_refused;
 }
 
 void read_on_block(struct store *store, struct disk_wait *wait, const struct disk_done *done,

@@ -138,6 +138,7 @@ static void on_read(struct store *store, struct disk_wait *wait, const struct di
     struct block_span *span = stream->reading;
     if (done->status != DISK_OK || done->bytes.size != span->wanted) {
         stream->failed = true;
+        stream->status = done->status;
         return;
     }
     buffer_append(&span->bytes, done->bytes);

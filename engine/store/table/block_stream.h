@@ -35,6 +35,7 @@ struct block_stream {
     struct block_span *reading; /* ahead or side, while the read is out */
     struct block_handle asked;  /* the data block that is waited for; size 0: none */
     bool failed;                /* a read failed or fell short */
+    enum disk_status status;    /* of that read */
     struct disk_wait wait;
 };
 

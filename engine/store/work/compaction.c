@@ -1,5 +1,6 @@
 #include "engine/store/work/compaction.h"
 
+#include "engine/base/disk_status.h"
 #include "engine/base/memory.h"
 #include "engine/base/text.h"
 #include "engine/store/work/compaction_expiry.h"
@@ -188,9 +189,14 @@ static bool reads_are_pending(const struct compaction *compaction) {
     return false;
 }
 
-/* A read that failed is tried again, block by block. */
+/* A read that failed is tried again, block by block; one that was refused, after a pause. */
 static struct table_file *take_failed_read(struct store *store, struct block_stream *stream,
                                            struct effects *effects) {
+    if (disk_status_is_refusal(stream->status)) {
+        trouble_note(store, TROUBLE_COMPACTION, "read", table_file_id(stream->file), stream->status,
+                     effects);
+        return stream->file;
+    }
     struct block_handle handle;
     if (block_stream_failed_block(stream, &handle))
         quarantine_block(store, stream->file, &handle, effects);

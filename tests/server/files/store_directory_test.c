@@ -98,7 +98,7 @@ a_checkpoint_s_directory_comes_with_its_first_file_and_goes_with_its_last(void *
     assert_int_equal(store_directory_link(&fixture->directory, NEXT, KEPT), DISK_NO_FILE);
     assert_false(path_exists(fixture, "checkpoint-000007"));
     assert_int_equal(store_directory_link(&fixture->directory, LOG, KEPT), DISK_OK);
-    assert_int_equal(store_directory_link(&fixture->directory, LOG, KEPT), DISK_ERROR);
+    assert_int_equal(store_directory_link(&fixture->directory, LOG, KEPT), DISK_UNSUPPORTED);
     assert_true(path_exists(fixture, "checkpoint-000007/000001.log"));
     assert_int_equal(store_directory_sync(&fixture->directory, 7), DISK_OK);
     assert_int_equal(put(fixture, KEPT, "TEXT"), DISK_OK);
@@ -206,7 +206,7 @@ static void each_error_of_the_disk_is_told_as_what_it_is(void **state) {
         int error;
         enum disk_status status;
     } OUTCOMES[] = {
-        {EIO, DISK_ERROR}, {ENOSPC, DISK_FULL}, {EDQUOT, DISK_FULL}, {EROFS, DISK_ERROR}};
+        {EIO, DISK_ERROR}, {ENOSPC, DISK_FULL}, {EDQUOT, DISK_FULL}, {EROFS, DISK_READ_ONLY}};
     enum disk_status status;
     assert_int_equal(put(fixture, LOG, "before"), DISK_OK);
     struct store_file *file = store_directory_acquire(&fixture->directory, LOG, false, &status);
@@ -258,7 +258,7 @@ static void a_process_that_may_open_no_more_files_closes_those_it_can_spare(void
                 false, &status)) != NULL)
         count++;
     assert_true(count > 10 && count < 40);
-    assert_int_equal(status, DISK_ERROR);
+    assert_int_equal(status, DISK_NO_DESCRIPTOR);
     for (size_t i = 0; i < count; i++)
         store_directory_release(&fixture->directory, held[i]);
     store_directory_release(&fixture->directory, again);

@@ -21,11 +21,9 @@ static const char *const CALLS[FAULTY_CALLS] = {"pwrite", "pread",     "fdatasyn
 static const struct {
     const char *name;
     int number;
-} ERRORS[] = {{"EIO", EIO},
-              {"ENOSPC", ENOSPC},
-              {"EINTR", EINTR},
-              {"EMFILE", EMFILE},
-              {"SHORT", FAULTY_SHORT}};
+} ERRORS[] = {{"EIO", EIO},       {"ENOSPC", ENOSPC}, {"EINTR", EINTR},       {"EMFILE", EMFILE},
+              {"ENFILE", ENFILE}, {"EACCES", EACCES}, {"EROFS", EROFS},       {"ENOMEM", ENOMEM},
+              {"ESTALE", ESTALE}, {"EINVAL", EINVAL}, {"SHORT", FAULTY_SHORT}};
 
 static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER;
 static struct faulty_file faults[FAULTY_CALLS];
