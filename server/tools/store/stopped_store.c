@@ -1,11 +1,13 @@
 #include "server/tools/store/stopped_store.h"
 
+#include "engine/base/disk_status.h"
 #include "engine/base/text.h"
 #include "engine/store/log/log_reader.h"
 #include "server/tools/store/later_format.h"
 
 #include <errno.h>
 #include <fcntl.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
@@ -107,11 +109,17 @@ bool stopped_store_read(const struct stopped_store *stopped, struct file_id file
     char name[FILE_NAME_SIZE];
     file_name(file, name);
     int descriptor = openat(stopped->directory.descriptor, name, O_RDONLY | O_CLOEXEC);
-    if (descriptor < 0)
-        return false;
-    bool read = store_file_read(descriptor, offset, size, to) == DISK_OK;
-    close(descriptor);
-    return read;
+    enum disk_status status = descriptor < 0 ? disk_status_of_errno(errno)
+                                             : store_file_read(descriptor, offset, size, to);
+    if (descriptor >= 0)
+        close(descriptor);
+    /* Every caller would report damage, or repair it. They all survive an end at any moment. */
+    if (disk_status_is_refusal(status)) {
+        (void)fprintf(stderr, "dunlin: cannot read %s/%s: %s\n", stopped->path, name,
+                      disk_status_reason(status));
+        exit(EXIT_FAILURE);
+    }
+    return status == DISK_OK;
 }
 
 /* --- manifests -------------------------------------------------------------------------------- */

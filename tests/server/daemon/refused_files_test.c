@@ -1,6 +1,8 @@
 /* Errors that an operator can put right: the node says what to do, and loses nothing. */
 #include "server/files/store_directory.h"
+#include "server/subcommand.h"
 #include "tests/server/support/conversation.h"
+#include "tests/server/support/faulty_files.h"
 
 #include "engine/base/disk_status.h"
 #include "engine/base/hash.h"
@@ -113,6 +115,28 @@ static void a_refused_read_of_a_serving_node_quarantines_nothing(void **state) {
     expect_all_keys(&cluster);
 }
 
+static void tools_neither_report_nor_repair_a_file_that_they_may_not_read(void **state) {
+    (void)state;
+    struct test_cluster cluster;
+    char before[LISTING_SIZE], after[LISTING_SIZE], directory[TEST_PATH_SIZE + 8];
+    fill(&cluster);
+    list_with_checksums(&cluster, before);
+    (void)snprintf(directory, sizeof directory, "%s/n1", cluster.directory);
+    pid_t child = fork();
+    if (child == 0) {
+        faulty_files_set(FAULTY_OPENAT,
+                         (struct faulty_file){.error = EACCES, .suffix = ".table", .times = 1000});
+        _exit(subcommand_store(
+            5, (char *[]){"store", "repair", directory, "--yes", "--give-up", NULL}));
+    }
+    int status;
+    assert_int_equal(waitpid(child, &status, 0), child);
+    assert_true(WIFEXITED(status) && WEXITSTATUS(status) == 1);
+    list_with_checksums(&cluster, after);
+    assert_string_equal(before, after);
+    expect_all_keys(&cluster);
+}
+
 static void only_errors_of_the_medium_and_missing_files_count_as_damage(void **state) {
     (void)state;
     for (int number = 1; number < ERRNO_MAX; number++) {
@@ -126,6 +150,7 @@ int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_refused_start_gives_advice_and_changes_no_file),
         cmocka_unit_test(a_refused_read_of_a_serving_node_quarantines_nothing),
+        cmocka_unit_test(tools_neither_report_nor_repair_a_file_that_they_may_not_read),
         cmocka_unit_test(only_errors_of_the_medium_and_missing_files_count_as_damage),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
