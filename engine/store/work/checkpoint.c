@@ -1,5 +1,6 @@
 #include "engine/store/work/checkpoint.h"
 
+#include "engine/base/disk_status.h"
 #include "engine/base/text.h"
 #include "engine/store/log/log.h"
 #include "engine/store/memtable/memtables.h"
@@ -301,8 +302,7 @@ static void note_failure(struct store *store, enum disk_status status, struct ef
     struct buffer sentence = {0};
     text_append(&sentence, name);
     text_append(&sentence, removes ? " cannot be removed: " : " is given up: ");
-    text_append(&sentence,
-                status == DISK_FULL ? "no space is left on the disk" : "the disk reports an error");
+    text_append(&sentence, disk_status_reason(status));
     effects_note(effects, NOTE_WARNING, arena_copy(&effects->arena, buffer_bytes(&sentence)));
     buffer_deinit(&sentence);
 }
