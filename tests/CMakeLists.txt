@@ -177,6 +177,8 @@ add_test(NAME library/check_exports
          COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/library/check_exports.sh
                  $<TARGET_FILE:dunlin_shared_library>)
 
+include(install/install_tests.cmake)
+
 if(DUNLIN_FUZZ)
     add_subdirectory(fuzz)
 endif()

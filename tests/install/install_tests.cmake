@@ -1,0 +1,18 @@
+# Dunlin as it is installed. scripts/check-packages tries the Debian packages.
+set(here ${CMAKE_CURRENT_LIST_DIR})
+add_test(NAME install/first_start_test
+         COMMAND /usr/bin/python3 ${here}/first_start_test.py $<TARGET_FILE_DIR:dunlin>
+                 ${PROJECT_VERSION})
+add_test(NAME install/check_programs COMMAND ${here}/check_programs.sh ${PROJECT_BINARY_DIR})
+add_test(NAME releases/interface_test
+         COMMAND /usr/bin/python3 ${here}/../releases/interface_test.py ${PROJECT_BINARY_DIR})
+# Both write the list of installed files into the build tree.
+set_tests_properties(install/check_programs releases/interface_test
+                     PROPERTIES RESOURCE_LOCK install_manifest)
+
+if(NOT DUNLIN_SANITIZE AND NOT DUNLIN_SANITIZE_THREADS)
+    add_test(NAME install/find_package
+             COMMAND ${here}/check_cmake_user.sh find ${PROJECT_BINARY_DIR})
+    add_test(NAME install/fetch_content COMMAND ${here}/check_cmake_user.sh fetch)
+    set_tests_properties(install/fetch_content PROPERTIES LABELS deep)
+endif()
