@@ -23,6 +23,7 @@
 #include "engine/data/ring.h"
 
 enum {
+    MAP_FORMAT_VERSION = 1,
     MAP_MEMBERS_MAX = 1024,
     MAP_PARTITIONS_MAX = 16384,
     MAP_OWNERS_MAX = 8,

@@ -3,7 +3,7 @@
 #include "engine/base/hash.h"
 #include "engine/base/memory.h"
 
-enum { FORMAT = 1, CHECK_SIZE = 4, OWNER_COUNT_BITS = 4 };
+enum { CHECK_SIZE = 4, OWNER_COUNT_BITS = 4 };
 
 enum keyspace_flag {
     FLAG_SLOPPY = 1,
@@ -99,7 +99,7 @@ static void put_change(const struct map_change *change, struct buffer *to) {
 
 void map_contents_encode(const struct map_contents *contents, struct buffer *to) {
     size_t begun = to->size;
-    buffer_put_u8(to, FORMAT);
+    buffer_put_u8(to, MAP_FORMAT_VERSION);
     buffer_put_varint(to, contents->version);
     buffer_put_u64(to, contents->birth);
     for (uint32_t i = 0; i < map_lineage_size(contents->version); i++)
@@ -231,7 +231,7 @@ static void take_change(struct reader *from, struct map_change *change) {
 }
 
 static void take_head(struct reader *from, struct map_contents *contents) {
-    from->failed |= reader_u8(from) != FORMAT;
+    from->failed |= reader_u8(from) != MAP_FORMAT_VERSION;
     contents->version = reader_varint(from);
     from->failed |= contents->version == 0;
     contents->birth = reader_u64(from);

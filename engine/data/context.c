@@ -1,7 +1,6 @@
 #include "engine/data/context.h"
 
 enum {
-    CONTEXT_VERSION = 4,
     CONTEXT_SEAL_SIZE = 8,
     /* version, count, then actor and counter at their longest, gaps likewise, reach, seal */
     CONTEXT_BYTES_MAX = 1 + 2 + VECTOR_ENTRIES_MAX * (8 + 10) + 2 +

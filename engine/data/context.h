@@ -13,7 +13,7 @@
 #include "engine/base/siphash.h"
 #include "engine/data/causal.h"
 
-enum { CONTEXT_TEXT_MAX = 24576 };
+enum { CONTEXT_VERSION = 4, CONTEXT_TEXT_MAX = 24576 };
 
 void context_encode(const struct version_vector *vector, struct bytes key,
                     struct siphash_key secret, struct buffer *text);

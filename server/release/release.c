@@ -1,7 +1,9 @@
 #include "server/release/release.h"
 
 #include "engine/base/text.h"
+#include "engine/cluster/cluster_map.h"
 #include "engine/cluster/peer_message.h"
+#include "engine/data/context.h"
 #include "engine/data/object.h"
 #include "engine/store/log/log_record.h"
 #include "engine/store/table/table_format.h"
@@ -17,8 +19,12 @@ static const struct {
     const char *name;
     unsigned version;
 } FORMATS[] = {
-    {"log", RECORD_FORMAT_VERSION},           {"manifest", MANIFEST_FORMAT_VERSION},
-    {"table", TABLE_FORMAT_VERSION},          {"object", OBJECT_VERSION},
+    {"log", RECORD_FORMAT_VERSION},
+    {"manifest", MANIFEST_FORMAT_VERSION},
+    {"table", TABLE_FORMAT_VERSION},
+    {"object", OBJECT_VERSION},
+    {"context", CONTEXT_VERSION},
+    {"cluster_map", MAP_FORMAT_VERSION},
     {"peer_protocol", PEER_PROTOCOL_VERSION},
 };
 enum { FORMAT_COUNT = sizeof FORMATS / sizeof FORMATS[0] };

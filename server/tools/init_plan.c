@@ -1,6 +1,7 @@
 #include "server/tools/init_plan.h"
 
 #include "engine/base/text.h"
+#include "server/text/quoting.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -104,24 +105,10 @@ bool init_plan_add(struct init_plan *plan, const char *word) {
 
 /* --- the file --------------------------------------------------------------------------------- */
 
-/* For the inside of double quotes. */
-static void append_escaped(struct buffer *to, const char *text) {
-    for (const uint8_t *at = (const uint8_t *)text; *at != 0; at++) {
-        char escaped[8];
-        if (*at < ' ' || *at == 0x7f || *at == '"' || *at == '\\') {
-            (void)snprintf(escaped, sizeof escaped, "\\x%02x", *at);
-            text_append(to, escaped);
-        } else {
-            buffer_put_u8(to, *at);
-        }
-    }
-}
-
 static void append_text(struct buffer *to, const char *before, const char *text) {
     text_append(to, before);
-    text_append(to, "\"");
-    append_escaped(to, text);
-    text_append(to, "\"\n");
+    append_json_text(to, text); /* always quoted, so that other tools read a text, too */
+    text_append(to, "\n");
 }
 
 static void append_address(struct buffer *to, const char *before, const char *host, int port) {
@@ -134,11 +121,13 @@ static void append_address(struct buffer *to, const char *before, const char *ho
 static void append_own_part(const struct init_plan *plan, const struct init_node *node,
                             struct buffer *to) {
     append_text(to, "# Which of the members below this node is.\nnode: ", node->name);
-    text_append(to, "# Its data. Made at the first start.\ndirectory: \"");
-    append_escaped(to, plan->data);
-    text_append(to, plan->data[strlen(plan->data) - 1] == '/' ? "" : "/");
-    text_append(to, node->name);
-    text_append(to, "\"\n# Where it listens for clients, and for the other nodes.\n");
+    struct buffer path = {0};
+    bool has_slash = plan->data[strlen(plan->data) - 1] == '/';
+    append_format(&path, "%s%s%s", plan->data, has_slash ? "" : "/", node->name);
+    buffer_put_u8(&path, 0);
+    append_text(to, "# Its data. Made at the first start.\ndirectory: ", (const char *)path.data);
+    buffer_deinit(&path);
+    text_append(to, "# Where it listens for clients, and for the other nodes.\n");
     /* Many systems resolve their own name to a loopback address. */
     bool is_exact = is_numeric(node->host) || is_loopback(node);
     if (!is_exact)
@@ -189,12 +178,10 @@ void init_plan_append_file(const struct init_plan *plan, uint32_t index, struct 
                 plan->password);
     append_members(plan, to);
     uint32_t replicas = plan->count < REPLICAS ? plan->count : REPLICAS;
-    char line[80];
-    (void)snprintf(line, sizeof line, "  - {name: default, prefix: \"\", n: %u, r: %u, w: %u}\n",
-                   replicas, replicas / 2 + 1, replicas / 2 + 1);
     text_append(to, "\n# A key has n replicas. A read waits for r of them, a write for w.\n"
                     "keyspaces:\n");
-    text_append(to, line);
+    append_format(to, "  - {name: default, prefix: \"\", n: %u, r: %u, w: %u}\n", replicas,
+                  replicas / 2 + 1, replicas / 2 + 1);
     text_append(to, "\n# When the write-ahead log is synced: always, interval (each second) or "
                     "never.\nstore:\n  sync: interval\n");
 }

@@ -3,6 +3,7 @@
 #include "engine/base/text.h"
 #include "server/daemon/server_config.h"
 #include "server/subcommand.h"
+#include "server/text/quoting.h"
 #include "server/tools/init_plan.h"
 
 #include <errno.h>
@@ -131,6 +132,8 @@ static int init(struct init_plan *plan, const char *out, int count, char **hosts
         return wrong_usage("give from 1 to 1024 hosts; ");
     if (out[0] == 0 || plan->data[0] == 0)
         return wrong_usage("the name of a directory is empty; ");
+    if (!is_utf8(bytes_of_text(plan->cluster)) || !is_utf8(bytes_of_text(plan->data)))
+        return wrong_usage("YAML holds only UTF-8, which --cluster or --dir is not; ");
     plan->nodes = calloc((size_t)count, sizeof plan->nodes[0]);
     CHECK(plan->nodes != NULL);
     int code = EXIT_DONE;

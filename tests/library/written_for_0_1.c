@@ -1,10 +1,15 @@
 /* A program as release 0.1 allowed it: the header paths of that release, and the three functions
  * that 0.2 lacked. It builds and passes against the library of 0.1, too. */
+#if __has_include(<dunlin_store.h>)
 #include <engine/store/block_compression.h>
 #include <engine/store/store.h>
 #include <server/blocking_store.h>
 #include <server/guarded_copy.h>
 #include <server/shared_store.h>
+#else /* for tools that read this file among the sources, which lack the former paths */
+#include "server/files/guarded_copy.h"
+#include "server/library/dunlin_store.h"
+#endif
 
 #include <stdio.h>
 
