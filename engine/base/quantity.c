@@ -1,97 +1,104 @@
 #include "engine/base/quantity.h"
 
+#include "engine/base/decimal.h"
 #include "engine/base/text.h"
 
 struct unit {
-    const char *name;
+    const char *name; /* as it is written out; null: only read */
     uint64_t worth;
+    const char *also; /* other spellings, each with a space after it */
 };
 
-/* Largest first, so that writing takes the first that divides. */
+/* Largest first, so that writing takes the first that divides. A worth of 0 ends a table. */
 static const struct unit DURATION_UNITS[] = {
-    {"h", 3600000000000u}, {"m", 60000000000u}, {"s", 1000000000u},
-    {"ms", 1000000u},      {"us", 1000u},       {"ns", 1u},
+    {NULL, 86400000000000u, "d day days "},
+    {"h", 3600000000000u, "hr hrs hour hours "},
+    {"m", 60000000000u, "min mins minute minutes "},
+    {"s", 1000000000u, "sec secs second seconds "},
+    {"ms", 1000000u, "msec millisecond milliseconds "},
+    {"us", 1000u, "\xc2\xb5s \xce\xbcs usec microsecond microseconds "},
+    {"ns", 1u, "nanosecond nanoseconds "},
+    {NULL, 0, ""},
 };
+/* "M" and "Mb" are left out: people mean different things by them. */
 static const struct unit SIZE_UNITS[] = {
-    {"GiB", 1u << 30}, {"MiB", 1u << 20}, {"KiB", 1u << 10}, {"B", 1u}, {"", 1u},
+    {NULL, (uint64_t)1 << 40, "TiB Ti tib "},
+    {NULL, 1000000000000u, "TB tb "},
+    {"GiB", 1u << 30, "Gi gib "},
+    {NULL, 1000000000u, "GB gb "},
+    {"MiB", 1u << 20, "Mi mib "},
+    {NULL, 1000000u, "MB mb "},
+    {"KiB", 1u << 10, "Ki kiB kib "},
+    {NULL, 1000u, "kB KB kb "},
+    {"B", 1u, "byte bytes "},
+    {NULL, 0, ""},
 };
 
-enum { FRACTION_DIGITS_MAX = 9 };
-
-static bool is_digit(uint8_t byte) {
-    return byte >= '0' && byte <= '9';
-}
-
-static bool find_unit(const struct unit *units, size_t count, struct bytes name, uint64_t *worth) {
-    for (size_t i = 0; i < count; i++) {
-        if (bytes_equal(bytes_of_text(units[i].name), name)) {
-            *worth = units[i].worth;
+static bool is_called(const struct unit *unit, struct bytes name) {
+    struct bytes also = bytes_of_text(unit->also);
+    for (size_t from = 0, at = 0; at < also.size; at++) {
+        if (also.data[at] != ' ')
+            continue;
+        if (bytes_equal(bytes_slice(also, from, at - from), name))
             return true;
-        }
+        from = at + 1;
     }
-    return false;
+    return unit->name != NULL && bytes_equal(bytes_of_text(unit->name), name);
 }
 
-static bool parse(struct bytes text, const struct unit *units, size_t count, uint64_t *value) {
-    size_t at = 0;
-    while (at < text.size && is_digit(text.data[at]))
-        at++;
-    uint64_t whole;
-    if (at == 0 || !text_parse_u64(bytes_slice(text, 0, at), &whole))
+/* Takes a number and its unit, which is one of those from `*units` on, off the text. Leaves `units`
+ * at the next smaller one. */
+static bool take_term(struct bytes *text, const struct unit **units, uint64_t *value) {
+    struct fraction number;
+    size_t size = 0;
+    if (!decimal_take(text, &number))
         return false;
-    uint64_t fraction = 0, scale = 1;
-    if (at < text.size && text.data[at] == '.') {
-        size_t digits_from = ++at;
-        while (at < text.size && is_digit(text.data[at])) {
-            fraction = fraction * 10 + (uint64_t)(text.data[at++] - '0');
-            scale *= 10;
-            if (at - digits_from > FRACTION_DIGITS_MAX)
-                return false;
-        }
-        if (at == digits_from)
+    *text = decimal_trim(*text);
+    while (size < text->size && text->data[size] > '9')
+        size++;
+    while ((*units)->worth != 0 && !is_called(*units, bytes_slice(*text, 0, size)))
+        ++*units;
+    *text = decimal_trim(bytes_slice(*text, size, text->size - size));
+    return (*units)->worth != 0 && fraction_scale(number, (*units)++->worth, value);
+}
+
+bool quantity_parse_duration(struct bytes text, struct duration *duration) {
+    const struct unit *units = DURATION_UNITS;
+    uint64_t sum = 0, term = 0;
+    text = decimal_trim(text);
+    if (decimal_parse_whole(text, &term)) {
+        duration->nanoseconds = 0;
+        return term == 0;
+    }
+    do {
+        if (!take_term(&text, &units, &term) || __builtin_add_overflow(sum, term, &sum))
             return false;
-    }
-    struct bytes name = bytes_slice(text, at, text.size - at);
-    uint64_t worth;
-    if (!find_unit(units, count, name, &worth)) {
-        *value = 0;
-        return name.size == 0 && whole == 0 && fraction == 0;
-    }
-    uint64_t product, part;
-    if (__builtin_mul_overflow(whole, worth, &product) ||
-        __builtin_mul_overflow(fraction, worth, &part) || part % scale != 0)
-        return false;
-    return !__builtin_add_overflow(product, part / scale, value);
+    } while (text.size > 0);
+    duration->nanoseconds = sum;
+    return true;
 }
 
-static void append(struct buffer *to, uint64_t value, const struct unit *units, size_t count) {
-    for (size_t i = 0; i < count; i++) {
-        if (value != 0 && value % units[i].worth == 0) {
-            text_append_u64(to, value / units[i].worth);
-            text_append(to, units[i].name);
+bool quantity_parse_size(struct bytes text, uint64_t *bytes) {
+    const struct unit *units = SIZE_UNITS;
+    text = decimal_trim(text);
+    return decimal_parse_whole(text, bytes) || (take_term(&text, &units, bytes) && text.size == 0);
+}
+
+static void append(struct buffer *to, uint64_t value, const struct unit *units) {
+    for (; value != 0 && units->worth != 0; units++) {
+        if (units->name != NULL && value % units->worth == 0) {
+            text_append_u64(to, value / units->worth);
+            text_append(to, units->name);
             return;
         }
     }
     text_append(to, "0");
 }
 
-enum {
-    DURATION_UNIT_COUNT = sizeof DURATION_UNITS / sizeof DURATION_UNITS[0],
-    SIZE_UNIT_COUNT = sizeof SIZE_UNITS / sizeof SIZE_UNITS[0],
-};
-
-bool quantity_parse_duration(struct bytes text, struct duration *duration) {
-    return parse(text, DURATION_UNITS, DURATION_UNIT_COUNT, &duration->nanoseconds);
-}
-
-bool quantity_parse_size(struct bytes text, uint64_t *bytes) {
-    return parse(text, SIZE_UNITS, SIZE_UNIT_COUNT, bytes);
-}
-
 void quantity_append_duration(struct buffer *to, struct duration duration) {
-    append(to, duration.nanoseconds, DURATION_UNITS, DURATION_UNIT_COUNT);
+    append(to, duration.nanoseconds, DURATION_UNITS);
 }
 
 void quantity_append_size(struct buffer *to, uint64_t bytes) {
-    append(to, bytes, SIZE_UNITS, SIZE_UNIT_COUNT);
+    append(to, bytes, SIZE_UNITS);
 }

@@ -1,7 +1,7 @@
 /* quantity: durations and sizes as people write them in configuration and scenario files.
  *
- *     "250us" "20ms" "1.5s" "2m" "1h"          durations: a number and a unit; 0 needs none
- *     "512" "64KiB" "16MiB" "1GiB"             sizes in bytes: the unit may be left out
+ *     "250us" "20 ms" "1.5s" "5min" "1h30m"    durations: numbers with units; 0 needs none
+ *     "512" "64KiB" "16 MiB" "1GB"             sizes in bytes: MiB is 2^20, and MB is 10^6
  *
  *     struct duration timeout;
  *     if (!quantity_parse_duration(bytes_of_text("1.5s"), &timeout)) ...
@@ -12,8 +12,8 @@
 #include "engine/base/bytes.h"
 #include "engine/base/units.h"
 
-/* False when the text is not a quantity, has an unknown unit or overflows. Up to nine digits may
- * follow the point. */
+/* False when the text is not a quantity, has an unknown unit or overflows. Also when it is no
+ * whole number of nanoseconds or bytes: nothing is rounded. */
 MUST_USE bool quantity_parse_duration(struct bytes text, struct duration *duration);
 MUST_USE bool quantity_parse_size(struct bytes text, uint64_t *bytes);
 /* The shortest text that reads back as the same: "250ms", "64KiB". */

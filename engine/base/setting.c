@@ -1,5 +1,6 @@
 #include "engine/base/setting.h"
 
+#include "engine/base/decimal.h"
 #include "engine/base/quantity.h"
 #include "engine/base/text.h"
 
@@ -193,7 +194,7 @@ static bool read_number(const struct setting_row *row, struct bytes text, uint64
     case SETTING_IS_CHOICE:
         return find_word(row->words, text, number);
     default:
-        return text_parse_u64(text, number);
+        return decimal_parse_whole(text, number);
     }
 }
 
@@ -207,9 +208,9 @@ static void append_kind(struct buffer *to, const struct setting_row *row) {
         [SETTING_IS_TEXT] = "a text",
         [SETTING_IS_DURATION] = "a duration: write for instance 250us, 20ms, 1.5s, 2m",
         [SETTING_IS_SIZE] = "a size: write for instance 512, 64KiB, 1MiB",
-        [SETTING_IS_NUMBER] = "a number",
-        [SETTING_IS_POWER_OF_TWO] = "a number",
-        [SETTING_IS_PART] = "a number",
+        [SETTING_IS_NUMBER] = "a whole number",
+        [SETTING_IS_POWER_OF_TWO] = "a whole number",
+        [SETTING_IS_PART] = "a whole number",
         [SETTING_IS_CHOICE] = "one of: ",
         [SETTING_IS_LIST] = "a list of: ",
     };
@@ -217,6 +218,15 @@ static void append_kind(struct buffer *to, const struct setting_row *row) {
     if (row->kind == SETTING_IS_CHOICE || row->kind == SETTING_IS_LIST)
         append_words(to, row->words);
     append_besides(to, row);
+    if (row->kind == SETTING_IS_NUMBER || row->kind == SETTING_IS_POWER_OF_TWO)
+        text_append(to, row->besides == NULL ? SETTING_NUMBER_HINT : "");
+}
+
+bool setting_parse_switch(struct bytes text, bool *is_on) {
+    uint64_t number = 0;
+    bool is_known = find_word(SETTING_SWITCH_WORDS, text, &number);
+    *is_on = number != 0;
+    return is_known;
 }
 
 static bool read_setting(const struct setting_row *row, struct bytes text, void *config,

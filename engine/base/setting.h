@@ -110,6 +110,10 @@ MUST_USE bool settings_read(const struct setting_table *table, const void *texts
 MUST_USE bool settings_are_valid(const struct setting_table *table, const void *config,
                                  struct setting_problem *problem);
 
+/* The words of a switch, for one that is no setting. */
+MUST_USE bool setting_parse_switch(struct bytes text, bool *is_on);
+#define SETTING_NUMBER_HINT ": write digits only, as in 2 or 15_000"
+
 /* Sets the defaults. */
 void settings_reset(const struct setting_table *table, void *config);
 /* For people: "0 to 4". */

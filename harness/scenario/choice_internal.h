@@ -23,6 +23,7 @@ struct drawing {
     const struct choice_draw *draw;
     struct config_problem *problem;
     uint32_t lookups;
+    uint32_t steps; /* nodes and entries of lists, also those that are left out */
 };
 
 /* A node as written, and the hash over the keys that lead to it: what keys its stream. */
@@ -51,7 +52,9 @@ static inline const yaml_node_t *choice_field(yaml_document_t *document, const y
 /* Notes the first problem; always false. */
 __attribute__((format(printf, 3, 4))) bool
 choice_refuse(struct config_problem *problem, const yaml_node_t *node, const char *format, ...);
-/* Whether anything is left open in the file. False also when it has a problem. */
+/* Whether the file leaves anything to the seed, or merges mappings. */
+bool choice_is_open(yaml_document_t *document);
+/* False with a problem when a choice is written wrongly. */
 bool choice_examine(yaml_document_t *document, struct config_problem *problem);
 enum choice_word choice_word_of(yaml_document_t *document, const yaml_node_t *node);
 struct place choice_inside(struct place from, yaml_node_t *node, const char *key);
@@ -63,6 +66,10 @@ struct place choice_settle(const struct drawing *drawing, struct place place);
  * problem. */
 bool choice_draw_range(struct drawing *drawing, const struct scope *scope, struct place place,
                        const char *text, struct buffer *to);
+
+/* Of so many alternatives; even when none are written. The caller frees them. */
+uint32_t *choice_weights(yaml_document_t *document, const yaml_node_t *written, uint32_t count,
+                         struct config_problem *problem);
 
 /* Which of the alternatives in a list a proof wants to see; their number when chance decides. */
 uint32_t choice_proofs_prefer(const struct choice_proofs *proofs, const yaml_node_t *list,

@@ -1,5 +1,6 @@
 #include "harness/scenario/choice_range.h"
 
+#include "engine/base/decimal.h"
 #include "engine/base/quantity.h"
 #include "engine/base/text.h"
 
@@ -24,7 +25,7 @@ static bool parse_size(struct bytes text, int64_t *bytes) {
 }
 
 static bool parse_number(struct bytes text, int64_t *number) {
-    return text_parse_i64(text, number) && *number > INT64_MIN / 2 && *number < INT64_MAX / 2;
+    return decimal_parse_signed(text, number) && *number > INT64_MIN / 2 && *number < INT64_MAX / 2;
 }
 
 bool choice_range_parse(struct choice_range *range, struct bytes low, struct bytes high) {

@@ -3,11 +3,14 @@
 #include "harness/scenario/choice_internal.h"
 #include "harness/scenario/choice_range.h"
 
+#include "engine/base/decimal.h"
 #include "engine/base/hash.h"
 #include "engine/base/text.h"
+#include "harness/scenario/scenario_shares.h"
 
 #include <stdarg.h>
 #include <stdio.h>
+#include <stdlib.h>
 
 bool choice_refuse(struct config_problem *problem, const yaml_node_t *node, const char *format,
                    ...) {
@@ -52,29 +55,48 @@ void choice_stream(const struct drawing *drawing, struct place place, struct prn
 
 /* --- one_of ----------------------------------------------------------------------------------- */
 
-static uint32_t weight_of(const struct drawing *drawing, const yaml_node_t *weights,
-                          uint32_t index) {
-    uint64_t weight = 1;
-    if (weights != NULL) {
-        const yaml_node_t *text = choice_node(drawing, weights->data.sequence.items.start[index]);
-        bool good = text_parse_u64(bytes_of_text((const char *)text->data.scalar.value), &weight);
-        CHECK(good);
+uint32_t *choice_weights(yaml_document_t *document, const yaml_node_t *written, uint32_t count,
+                         struct config_problem *problem) {
+    const char **texts = calloc(count, sizeof *texts);
+    uint32_t *weights = calloc(count, sizeof *weights), wrong;
+    CHECK(texts != NULL && weights != NULL);
+    for (uint32_t i = 0; i < count; i++) {
+        const yaml_node_t *node =
+            written == NULL
+                ? NULL
+                : yaml_document_get_node(document, written->data.sequence.items.start[i]);
+        texts[i] = node == NULL                     ? "1"
+                   : node->type == YAML_SCALAR_NODE ? (const char *)node->data.scalar.value
+                                                    : "";
     }
-    return (uint32_t)weight;
+    const char *why = shares_parse_weights(texts, count, weights, &wrong);
+    uint64_t sum = 0;
+    for (uint32_t i = 0; why == NULL && i < count; i++) {
+        sum += weights[i];
+        why = weights[i] == 0    ? "is not above 0: leave the alternative out"
+              : sum > UINT32_MAX ? "makes their sum too large"
+                                 : NULL;
+        wrong = i;
+    }
+    if (why != NULL)
+        choice_refuse(problem, written, "weights: '%.80s' %s", texts[wrong], why);
+    free(texts);
+    return weights;
 }
 
 static uint32_t choose(const struct drawing *drawing, struct place place, const yaml_node_t *list) {
-    const yaml_node_pair_t *pair = config_find_field(drawing->from, place.node, "weights");
-    const yaml_node_t *weights = pair == NULL ? NULL : choice_node(drawing, pair->value);
     uint32_t count = (uint32_t)(list->data.sequence.items.top - list->data.sequence.items.start);
+    uint32_t *weights = choice_weights(
+        drawing->from, choice_field(drawing->from, place.node, "weights"), count, drawing->problem);
     struct prng prng;
     choice_stream(drawing, place, &prng);
     uint32_t sum = 0, index = 0;
     for (uint32_t i = 0; i < count; i++)
-        sum += weight_of(drawing, weights, i);
+        sum += weights[i];
     uint32_t drawn = prng_below(&prng, sum);
-    while (drawn >= weight_of(drawing, weights, index))
-        drawn -= weight_of(drawing, weights, index++);
+    while (drawn >= weights[index])
+        drawn -= weights[index++];
+    free(weights);
     if (drawing->draw->proofs == NULL)
         return index;
     uint32_t wanted = choice_proofs_prefer(drawing->draw->proofs, list, &prng);
@@ -167,6 +189,7 @@ static enum lookup look_up(struct drawing *drawing, const struct scope *scope, s
 /* One end of a range: a value, or the name of a key beside it or around it. */
 static bool draw_end(struct drawing *drawing, const struct scope *scope, struct place place,
                      struct bytes text, struct buffer *to) {
+    text = decimal_trim(text);
     uint8_t first = text.size > 0 ? text.data[0] : 0;
     if (!(first >= 'a' && first <= 'z')) {
         buffer_append(to, text);

@@ -1,25 +1,24 @@
 #include "harness/scenario/choice_internal.h"
 
 #include "engine/base/text.h"
+#include "server/yaml/config_document.h"
 
 #include <stdlib.h>
 
-enum { PLAIN_NODES_MAX = 50000, REPEAT_MAX = 1000 };
+enum { STEPS_MAX = 100000, REPEAT_MAX = 1000 };
 
 struct scenario_choices *scenario_choices_read(struct bytes text, struct config_problem *problem) {
-    yaml_parser_t parser;
     struct scenario_choices *choices = calloc(1, sizeof *choices);
+    struct config_problem found = {0};
     CHECK(choices != NULL);
-    if (yaml_parser_initialize(&parser) == 0)
-        CHECK_UNREACHABLE("there is memory for a parser");
-    yaml_parser_set_input_string(&parser, text.data, text.size);
-    bool read = yaml_parser_load(&parser, &choices->document) != 0;
-    yaml_parser_delete(&parser);
-    if (read && choice_examine(&choices->document, problem))
-        return choices;
-    if (read)
-        yaml_document_delete(&choices->document);
-    free(choices);
+    bool is_read = config_document_load(text, &choices->document, &found);
+    /* The reader of plain files finds their problems itself, and takes larger ones. */
+    if (choice_is_open(&choices->document)) {
+        if (is_read && choice_examine(&choices->document, &found))
+            return choices;
+        *problem = found;
+    }
+    scenario_choices_destroy(choices);
     return NULL;
 }
 
@@ -40,12 +39,19 @@ struct plain {
 
 static int write_node(struct plain *plain, const struct scope *scope, struct place place);
 
+static void count_step(struct plain *plain, const yaml_node_t *source) {
+    if (++plain->drawing.steps > STEPS_MAX)
+        choice_refuse(plain->drawing.problem, source,
+                      "what is drawn here is too large: more than %d keys, values and entries; "
+                      "repeat less",
+                      STEPS_MAX);
+}
+
 /* The new node gets the line of the node that it was made from, so that problems can name it. */
 static int made(struct plain *plain, int id, const yaml_node_t *source) {
     CHECK(id != 0);
     plain->document.nodes.start[id - 1].start_mark = source->start_mark;
-    if (id > PLAIN_NODES_MAX)
-        choice_refuse(plain->drawing.problem, source, "what is drawn here is too large");
+    count_step(plain, source);
     return id;
 }
 
@@ -109,8 +115,9 @@ static void write_some(struct plain *plain, const struct scope *scope, int list,
 
 static void write_entry(struct plain *plain, const struct scope *scope, int list,
                         struct place place) {
+    count_step(plain, place.node);
     place = choice_settle(&plain->drawing, place);
-    if (place.node == NULL)
+    if (place.node == NULL || plain->drawing.problem->found)
         return;
     enum choice_word word = choice_word_of(plain->drawing.from, place.node);
     if (word == WORD_REPEAT) {
@@ -222,6 +229,8 @@ static bool make_document(struct plain *plain, const struct scenario_choices *ch
     struct place root = {yaml_document_get_root_node(&from), 0};
     write_node(plain, NULL, root);
     plain->drawing.from = NULL;
+    if (draw->steps != NULL)
+        *draw->steps = plain->drawing.steps;
     return !problem->found;
 }
 

@@ -32,7 +32,8 @@ struct choice_draw {
     uint64_t seed;
     uint32_t attempt; /* another draw for the same seed: the last one did not fit together */
     struct choice_proofs
-        *proofs; /* prefers alternatives that are not proved; null for a real draw */
+        *proofs;     /* prefers alternatives that are not proved; null for a real draw */
+    uint32_t *steps; /* unless null, receives how much work the draw was */
 };
 
 /* Null when the text leaves nothing open, is no YAML, or has a problem. */

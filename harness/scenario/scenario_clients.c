@@ -1,25 +1,30 @@
+#include "engine/base/decimal.h"
 #include "engine/base/text.h"
 #include "harness/scenario/name_set.h"
+#include "harness/scenario/scenario_shares.h"
 #include "harness/scenario/scenario_units.h"
 #include "harness/scenario/scenario_words.h"
 
 #include <stdio.h>
 
-enum { WEIGHT_MAX = 1000000, RETRIES_MAX = 100, RATE_MAX = 1000000, VALUE_MIN = 16 };
+enum { RETRIES_MAX = 100, RATE_MAX = 1000000, VALUE_MIN = 16 };
 enum { VALUE_DEFAULT = 100, KEYS_DEFAULT = 100 };
 
-/* "100" or "1/10" operations a second, of the whole group; kept as operations of one client in
+/* "100", "0.5" or "1/10" operations a second, of the whole group; kept as operations of one client in
  * 1,000 seconds. */
 static void load_rate(struct loader *loader, const char *text, struct client_group *group) {
     if (text == NULL)
         return;
-    uint64_t part, whole;
-    bool good = ratio_parse(text, 1, &part, &whole);
-    if (!good || part == 0 || part > RATE_MAX)
-        loader_refuse(loader, "rate",
-                      "'%.80s' is not operations a second: write for instance 100 or 1/10", text);
+    struct fraction rate;
+    bool good = fraction_parse(bytes_of_text(text), &rate);
+    if (!good || rate.part == 0 || rate.part / rate.whole > RATE_MAX ||
+        rate.part > UINT64_MAX / 1000)
+        loader_refuse(
+            loader, "rate",
+            "'%.80s' is not operations a second, up to %d: write for instance 100, 0.5 or 1/10",
+            text, RATE_MAX);
     else
-        group->rate_millis = part * 1000 / whole / group->count;
+        group->rate_millis = rate.part * 1000 / rate.whole / group->count;
     if (good && group->rate_millis == 0)
         loader_refuse(loader, "rate", "is below one operation of each client in 1,000 seconds");
 }
@@ -33,13 +38,14 @@ static void load_mix(struct loader *loader, const struct mix_file *file,
         group->mix[ACTION_PUT] = 1;
         return;
     }
-    const uint32_t *weights[ACTION_COUNT] = {file->get, file->read,   file->put,  file->delete,
-                                             file->set, file->remove, file->merge};
-    uint32_t sum = 0;
-    for (uint32_t i = 0; i < ACTION_COUNT; i++) {
-        loader_number(loader, NAMES[i], weights[i], 0, WEIGHT_MAX, &group->mix[i]);
+    const char *weights[ACTION_COUNT] = {file->get, file->read,   file->put,  file->delete,
+                                         file->set, file->remove, file->merge};
+    uint32_t sum = 0, wrong;
+    const char *why = shares_parse_weights(weights, ACTION_COUNT, group->mix, &wrong);
+    if (why != NULL)
+        loader_refuse(loader, NAMES[wrong], "'%.80s' %s", weights[wrong], why);
+    for (uint32_t i = 0; i < ACTION_COUNT; i++)
         sum += group->mix[i];
-    }
     if (sum == 0)
         loader_refuse(loader, "mix", "every weight is 0");
 }

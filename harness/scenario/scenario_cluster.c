@@ -1,6 +1,7 @@
 #include "engine/node/core/limits_fit.h"
 #include "harness/scenario/name_set.h"
 #include "harness/scenario/scenario_units.h"
+#include "sim/file_image.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -190,6 +191,9 @@ static void load_settings(struct loader *loader, const char *path,
                     &cluster->restart_after_halt);
     loader_enter(loader, "%s.store", path);
     loader_settings(loader, &STORE_TABLE, &from->store, &cluster->node.store);
+    if (cluster->node.store.log_segment_bytes > FILE_LENGTH_MAX)
+        loader_refuse(loader, "log_segment", "is above %lluGiB, the largest simulated file",
+                      (unsigned long long)(FILE_LENGTH_MAX >> 30));
     loader_enter(loader, "%s.limits", path);
     loader_settings(loader, &LIMITS_TABLE, &from->limits, &cluster->node);
     const struct cluster_file *first = loader->scenario->file->cluster;

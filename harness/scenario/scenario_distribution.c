@@ -1,11 +1,12 @@
 /* How a scenario says how long things take. */
+#include "harness/scenario/scenario_shares.h"
 #include "harness/scenario/scenario_units.h"
 #include "harness/scenario/scenario_words.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 
-enum { SHAPE_MAX = 100000, WEIGHT_MAX = 1000000 };
+enum { SHAPE_MAX = 100000 };
 
 void *scenario_keep(struct scenario *scenario, size_t count, size_t size) {
     void **kept = realloc(scenario->kept, (scenario->kept_count + 1) * sizeof *kept);
@@ -108,15 +109,34 @@ static struct distribution load_plain(struct loader *loader, const char *key,
 
 static struct distribution_part load_part(struct loader *loader, const char *key,
                                           const struct distribution_file *file) {
-    char path[128];
-    struct distribution_part part = {.weight = 1};
-    snprintf(path, sizeof path, "%.100s.weight", key);
-    loader_number(loader, path, file->weight, 1, WEIGHT_MAX, &part.weight);
+    struct distribution_part part = {0};
     enum distribution_kind kind = kind_of(loader, key, file);
     if (kind == DISTRIBUTION_MIXTURE)
         loader_refuse(loader, key, "a part of a mixture is no mixture itself");
     part.distribution = load_plain(loader, key, file, kind);
     return part;
+}
+
+static void load_weights(struct loader *loader, const char *key,
+                         const struct distribution_file *file, struct distribution_part *parts) {
+    const char **texts = calloc(file->parts_count, sizeof *texts);
+    uint32_t *weights = calloc(file->parts_count, sizeof *weights), wrong;
+    CHECK(texts != NULL && weights != NULL);
+    for (uint32_t i = 0; i < file->parts_count; i++)
+        texts[i] = file->parts[i].weight != NULL ? file->parts[i].weight : "1";
+    const char *why = shares_parse_weights(texts, file->parts_count, weights, &wrong);
+    for (uint32_t i = 0; why == NULL && i < file->parts_count; i++) {
+        parts[i].weight = weights[i];
+        why = weights[i] == 0 ? "is not above 0: leave the part out" : NULL;
+        wrong = i;
+    }
+    if (why != NULL) {
+        char path[128];
+        snprintf(path, sizeof path, "%.80s.parts[%u].weight", key, wrong);
+        loader_refuse(loader, path, "'%.80s' %s", texts[wrong], why);
+    }
+    free(texts);
+    free(weights);
 }
 
 void loader_distribution(struct loader *loader, const char *key,
@@ -133,6 +153,7 @@ void loader_distribution(struct loader *loader, const char *key,
             snprintf(path, sizeof path, "%.80s.parts[%u]", key, i);
             parts[i] = load_part(loader, path, &file->parts[i]);
         }
+        load_weights(loader, key, file, parts);
         made.parts = parts;
         made.count = file->parts_count;
     }

@@ -79,13 +79,13 @@ static void load_limit(struct loader *loader, const struct limit_file *file, uin
         if (figure >= FIGURE_GROUP_COUNT)
             loader_refuse(loader, "clients", "this figure is not kept by group");
     }
-    scenario->expect.limits[index] =
-        (struct figure_limit){.figure = file->figure,
-                              .clients = file->clients,
-                              .has_least = file->at_least != NULL,
-                              .has_most = file->at_most != NULL,
-                              .least = file->at_least != NULL ? *file->at_least : 0,
-                              .most = file->at_most != NULL ? *file->at_most : 0};
+    scenario->expect.limits[index] = (struct figure_limit){
+        .figure = file->figure,
+        .clients = file->clients,
+        .has_least = file->at_least != NULL,
+        .has_most = file->at_most != NULL,
+        .least = loader_bound(loader, "at_least", file->at_least, file->figure),
+        .most = loader_bound(loader, "at_most", file->at_most, file->figure)};
 }
 
 static void load_tradeoff(struct loader *loader, const struct tradeoff_file *file) {

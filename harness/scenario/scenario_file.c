@@ -1,5 +1,7 @@
 #include "harness/scenario/scenario_file.h"
 
+#include "harness/scenario/scenario.h"
+#include "server/yaml/config_clean.h"
 #include "server/yaml/config_reader.h"
 
 enum { LIST_MAX = 1024, OPERATIONS_MAX = 1000000 };
@@ -12,22 +14,18 @@ enum { LIST_MAX = 1024, OPERATIONS_MAX = 1000000 };
                          member)
 #define SIGNED(structure, member)                                                                  \
     CYAML_FIELD_INT_PTR(#member, CYAML_FLAG_POINTER | CYAML_FLAG_OPTIONAL, struct structure, member)
-/* libcyaml takes any text for true where a boolean is wanted; an enumeration is exact. */
 #define SWITCH(structure, member)                                                                  \
-    CYAML_FIELD_ENUM_PTR(#member, CYAML_FLAG_POINTER | CYAML_FLAG_OPTIONAL | CYAML_FLAG_STRICT,    \
-                         struct structure, member, SWITCH_WORDS, SWITCH_WORD_COUNT)
+    CYAML_FIELD_BOOL_PTR(#member, CYAML_FLAG_POINTER | CYAML_FLAG_OPTIONAL, struct structure,      \
+                         member)
 #define PART(structure, member, fields)                                                            \
     CYAML_FIELD_MAPPING_PTR(#member, CYAML_FLAG_POINTER | CYAML_FLAG_OPTIONAL, struct structure,   \
                             member, fields)
-#define LIST(structure, member, entry)                                                             \
+#define LIST(structure, member, entry) LONG_LIST(structure, member, entry, LIST_MAX)
+#define LONG_LIST(structure, member, entry, most)                                                  \
     CYAML_FIELD_SEQUENCE(#member, CYAML_FLAG_POINTER | CYAML_FLAG_OPTIONAL, struct structure,      \
-                         member, &(entry), 0, LIST_MAX)
+                         member, &(entry), 0, most)
 #define ENTRY(structure, fields)                                                                   \
     { CYAML_VALUE_MAPPING(CYAML_FLAG_DEFAULT, struct structure, fields) }
-
-static const cyaml_strval_t SWITCH_WORDS[] = {{"true", 1}, {"false", 0}, {"yes", 1},
-                                              {"no", 0},   {"on", 1},    {"off", 0}};
-enum { SWITCH_WORD_COUNT = sizeof SWITCH_WORDS / sizeof SWITCH_WORDS[0] };
 
 static const cyaml_schema_value_t TEXT_ENTRY = {
     CYAML_VALUE_STRING(CYAML_FLAG_POINTER, char, 0, CONFIG_TEXT_MAX)};
@@ -38,7 +36,7 @@ static const cyaml_schema_value_t NUMBER_ENTRY = {CYAML_VALUE_UINT(CYAML_FLAG_DE
         TEXT(distribution_file, mean), TEXT(distribution_file, plus),                              \
         NUMBER(distribution_file, shape_hundredths), LIST(distribution_file, samples, TEXT_ENTRY)
 static const cyaml_schema_field_t DISTRIBUTION_PART[] = {
-    DISTRIBUTION_FIELDS, NUMBER(distribution_file, weight), CYAML_FIELD_END};
+    DISTRIBUTION_FIELDS, TEXT(distribution_file, weight), CYAML_FIELD_END};
 static const cyaml_schema_value_t DISTRIBUTION_PART_ENTRY =
     ENTRY(distribution_file, DISTRIBUTION_PART);
 static const cyaml_schema_field_t DISTRIBUTION[] = {
@@ -137,10 +135,9 @@ static const cyaml_schema_field_t MEASURED[] = {PART(measured_file, step_cost, D
                                                 LIST(measured_file, disks, MEASURED_DISK_ENTRY),
                                                 CYAML_FIELD_END};
 
-static const cyaml_schema_field_t MIX[] = {NUMBER(mix_file, get),   NUMBER(mix_file, read),
-                                           NUMBER(mix_file, put),   NUMBER(mix_file, delete),
-                                           NUMBER(mix_file, set),   NUMBER(mix_file, remove),
-                                           NUMBER(mix_file, merge), CYAML_FIELD_END};
+static const cyaml_schema_field_t MIX[] = {
+    TEXT(mix_file, get), TEXT(mix_file, read),   TEXT(mix_file, put),   TEXT(mix_file, delete),
+    TEXT(mix_file, set), TEXT(mix_file, remove), TEXT(mix_file, merge), CYAML_FIELD_END};
 
 static const cyaml_schema_field_t REQUEST[] = {NUMBER(request_file, r),  NUMBER(request_file, w),
                                                NUMBER(request_file, dw), NUMBER(request_file, pr),
@@ -204,8 +201,8 @@ static const cyaml_schema_field_t FAULT[] = {TEXT(fault_file, kind),
 static const cyaml_schema_value_t FAULT_ENTRY = ENTRY(fault_file, FAULT);
 
 static const cyaml_schema_field_t LIMIT[] = {TEXT(limit_file, figure), TEXT(limit_file, clients),
-                                             NUMBER(limit_file, at_least),
-                                             NUMBER(limit_file, at_most), CYAML_FIELD_END};
+                                             TEXT(limit_file, at_least), TEXT(limit_file, at_most),
+                                             CYAML_FIELD_END};
 static const cyaml_schema_value_t LIMIT_ENTRY = ENTRY(limit_file, LIMIT);
 
 #define ORACLE_FIELD(enumerator, name, mode) CONFIG_TEXT_AT(expect_file, #name, oracles.name),
@@ -228,9 +225,8 @@ static const cyaml_schema_field_t SCENARIO[] = {
     PART(scenario_file, disk, DISK),
     PART(scenario_file, measured, MEASURED),
     LIST(scenario_file, clients, CLIENT_ENTRY),
-    LIST(scenario_file, faults, FAULT_ENTRY),
-    CYAML_FIELD_SEQUENCE("operations", CYAML_FLAG_POINTER | CYAML_FLAG_OPTIONAL,
-                         struct scenario_file, operations, &OPERATION_ENTRY, 0, OPERATIONS_MAX),
+    LONG_LIST(scenario_file, faults, FAULT_ENTRY, SCENARIO_FAULTS_MAX),
+    LONG_LIST(scenario_file, operations, OPERATION_ENTRY, OPERATIONS_MAX),
     LIST(scenario_file, reaches, LIMIT_ENTRY),
     PART(scenario_file, expect, EXPECT),
     PART(scenario_file, tradeoff, TRADEOFF),
@@ -240,7 +236,12 @@ static const cyaml_schema_value_t FILE_SCHEMA = {
     CYAML_VALUE_MAPPING(CYAML_FLAG_POINTER, struct scenario_file, SCENARIO)};
 
 struct scenario_file *scenario_file_load(struct bytes text, struct config_problem *problem) {
-    return config_read(text, &FILE_SCHEMA, CYAML_CFG_NO_ALIAS, problem);
+    return config_read(text, &FILE_SCHEMA, problem);
+}
+
+bool scenario_file_clean(struct bytes text, struct buffer *clean) {
+    struct config_problem unused = {0};
+    return config_clean(text, &FILE_SCHEMA, CONFIG_KEEP_MAPPINGS, clean, &unused);
 }
 
 void scenario_file_free(struct scenario_file *file) {

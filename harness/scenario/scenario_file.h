@@ -13,7 +13,7 @@
 struct distribution_file {
     char *kind, *low, *high, *mean, *plus;
     uint32_t *shape_hundredths;
-    uint32_t *weight; /* of a part of a mixture */
+    char *weight; /* of a part of a mixture */
     struct distribution_file *parts;
     uint32_t parts_count;
     char **samples;
@@ -103,7 +103,7 @@ struct measured_file {
 };
 
 struct mix_file {
-    uint32_t *get, *read, *put, *delete, *set, *remove, *merge;
+    char *get, *read, *put, *delete, *set, *remove, *merge;
 };
 
 struct request_file {
@@ -142,7 +142,7 @@ struct fault_file {
 
 struct limit_file {
     char *figure, *clients;
-    uint64_t *at_least, *at_most;
+    char *at_least, *at_most;
 };
 
 /* "checked", "measured" or "off". */
@@ -186,6 +186,8 @@ struct scenario_file {
 
 /* Null on failure: the problem says why. */
 struct scenario_file *scenario_file_load(struct bytes text, struct config_problem *problem);
+/* The same file in the clean form of config_clean.h; false when it has a problem. */
+bool scenario_file_clean(struct bytes text, struct buffer *clean);
 void scenario_file_free(struct scenario_file *file);
 
 /* The keys that there are, as libcyaml has them. */

@@ -9,11 +9,19 @@
 
 /* --- texts ------------------------------------------------------------------------------------ */
 
-#define DURATION "[0-9]+(\\\\.[0-9]+)?(ns|us|ms|s|m|h)|0"
-#define SIZE "[0-9]+(\\\\.[0-9]+)?(B|KiB|MiB|GiB)?"
+#define DIGITS "[0-9]+(_[0-9]+)*"
+#define NUMBER "\\\\+?" DIGITS "(\\\\." DIGITS ")?([eE][-+]?[0-9]+)?"
+#define WHOLE NUMBER "|0x[0-9a-fA-F]+"
+#define FRACTION NUMBER "( */ *" DIGITS ")?"
+#define TIME_UNIT                                                                                  \
+    "d|days?|h|hrs?|hours?|m|mins?|minutes?|[mu]?sec|secs|[num\\u00b5\\u03bc]?s|(milli|micro|"     \
+    "nano)?seconds?"
+#define DURATION "(" NUMBER " *(" TIME_UNIT ") *)+|0"
+#define SIZE NUMBER " *(B|bytes?|[KMGT](B|i|iB)|ki?B|[kmgt]i?b)?"
 #define OFFSET "-?(" DURATION ")"
-#define RANGE(part) "\"pattern\": \"^(" part ")(\\\\.\\\\.(" part "))?$\""
+#define RANGE(part) "\"pattern\": \"^(" part ")( *\\\\.\\\\. *(" part "))?$\""
 #define ONE(part) "\"pattern\": \"^(" part ")$\""
+#define OR_FRACTION "\"type\": [\"string\", \"number\"], \"minimum\": 0, "
 #define OR_NUMBER "\"type\": [\"string\", \"integer\"], \"minimum\": 0, "
 #define OR_ZERO OR_NUMBER "\"maximum\": 0, "
 
@@ -25,10 +33,14 @@ static const char A_DURATION[] = OR_ZERO ONE(DURATION) HINT("for instance 250us,
                   DURATIONS[] = OR_ZERO RANGE(DURATION) HINT("for instance 5s or 5s..9s"),
                   SIZES[] = OR_NUMBER RANGE(SIZE) HINT("for instance 100 or 16..4KiB"),
                   OFFSETS[] = OR_ZERO RANGE(OFFSET) HINT("for instance -5s or -5s..5s"),
-                  A_CHANCE[] = OR_NUMBER "\"maximum\": 1000000, " ONE("[0-9]+(/[0-9]+)?")
-                      HINT("for instance 1/1000, or 500 (per million)"),
-                  A_RATE[] = OR_NUMBER ONE("[0-9]+(/[0-9]+)?") HINT("for instance 100 or 1/10"),
-                  A_SEED[] = OR_NUMBER ONE("[0-9]+") HINT("a whole number"),
+                  A_CHANCE[] = OR_NUMBER
+                  "\"maximum\": 1000000, " ONE(DIGITS "|" NUMBER " *(%|/ *" DIGITS ")")
+                      HINT("for instance 1/1000, 0.1%, or 500 (per million)"),
+                  A_RATE[] = OR_FRACTION ONE(FRACTION) HINT("for instance 100, 0.5 or 1/10"),
+                  A_WEIGHT[] = OR_FRACTION ONE(FRACTION " *%?") HINT("for instance 3, 0.5 or 25%"),
+                  A_BOUND[] = OR_NUMBER ONE(NUMBER " *%|" SIZE "|" DURATION)
+                      HINT("for instance 15, 99.9% or 20ms"),
+                  A_WHOLE[] = OR_NUMBER ONE(WHOLE) HINT("a whole number"),
                   A_NAME[] = "\"type\": \"string\", " ONE("[a-z0-9_-]+")
                       HINT("lower-case letters, digits, _ and -"),
                   ANY_TEXT[] = "\"type\": [\"string\", \"number\"]";
@@ -42,7 +54,7 @@ static const struct {
     {"scenario", "proves", ANY_TEXT, NULL},
     {"scenario", "duration", A_DURATION, NULL},
     {"scenario", "converge_within", A_DURATION, NULL},
-    {"scenario", "seed_offset", A_SEED, NULL},
+    {"scenario", "seed_offset", A_WHOLE, NULL},
     {"cluster", "restart_after_halt", A_DURATION, NULL},
     {"node_settings.entry", "datacentre", ANY_TEXT, NULL},
     {"node_settings.entry", "rack", ANY_TEXT, NULL},
@@ -65,7 +77,7 @@ static const struct {
     {"disk", "bit_rot", A_CHANCE, NULL},
     {"disk", "lost_write", A_CHANCE, NULL},
     {"disk", "misdirected_write", A_CHANCE, NULL},
-    {"clients.entry", "name", ONE("[a-z_-]+"), NULL},
+    {"clients.entry", "name", "\"type\": \"string\", " ONE("[a-z_-]+"), NULL},
     {"clients.entry", "node", NULL, NODE_CHOICE_WORDS},
     {"clients.entry", "rate", A_RATE, NULL},
     {"clients.entry", "gaps", NULL, GAP_WORDS},
@@ -109,6 +121,9 @@ static const struct {
     {NULL, "from", ANY_TEXT, NULL},
     {NULL, "to", ANY_TEXT, NULL},
     {NULL, "kind", NULL, DISTRIBUTION_WORDS},
+    {NULL, "weight", A_WEIGHT, NULL},
+    {NULL, "at_least", A_BOUND, NULL},
+    {NULL, "at_most", A_BOUND, NULL},
     {NULL, "low", A_DURATION, NULL},
     {NULL, "high", A_DURATION, NULL},
     {NULL, "mean", A_DURATION, NULL},
@@ -133,6 +148,10 @@ static void append_figures(struct buffer *to) {
 void scenario_forms_append_text(const char *mapping, const char *key, struct buffer *to) {
     if (strcmp(key, "figure") == 0) {
         append_figures(to);
+        return;
+    }
+    if (strcmp(mapping, "mix") == 0) {
+        text_append(to, A_WEIGHT);
         return;
     }
     for (size_t i = 0; i < sizeof TEXTS / sizeof TEXTS[0]; i++) {
@@ -206,6 +225,15 @@ static void append_besides(struct buffer *to, const char *besides) {
     text_append(to, "}]");
 }
 
+void scenario_forms_append_switch(struct buffer *to) {
+    append_setting_words(to, SETTING_SWITCH_WORDS);
+}
+
+void scenario_forms_append_integer(bool is_signed, struct buffer *to) {
+    text_append(to,
+                is_signed ? "\"type\": [\"string\", \"integer\"], " ONE("-?(" WHOLE ")") : A_WHOLE);
+}
+
 void scenario_forms_append_setting(const struct setting_row *row, struct buffer *to) {
     switch (row->kind) {
     case SETTING_IS_TEXT:
@@ -221,7 +249,7 @@ void scenario_forms_append_setting(const struct setting_row *row, struct buffer 
     case SETTING_IS_POWER_OF_TWO:
     case SETTING_IS_PART:
         text_append(to, row->besides == NULL ? "" : "\"anyOf\": [{");
-        append_format(to, "\"type\": \"integer\", \"minimum\": %llu",
+        append_format(to, "\"type\": [\"string\", \"integer\"], %s, \"minimum\": %llu", ONE(WHOLE),
                       (unsigned long long)row->least);
         if (row->kind != SETTING_IS_PART)
             append_format(to, ", \"maximum\": %llu", (unsigned long long)row->most);

@@ -1,4 +1,4 @@
-#include "engine/base/text.h"
+#include "engine/base/decimal.h"
 #include "harness/scenario/scenario_units.h"
 
 #include <stdio.h>
@@ -45,7 +45,7 @@ static void load_parts(struct loader *loader, const struct scenario_file *file) 
         duration_of_seconds(3600u * DURATION_HOURS_MAX).nanoseconds)
         loader_refuse(loader, "duration", "is above %d hours", DURATION_HOURS_MAX);
     if (file->seed_offset != NULL &&
-        !text_parse_u64(bytes_of_text(file->seed_offset), &scenario->seed_offset))
+        !decimal_parse_whole(bytes_of_text(file->seed_offset), &scenario->seed_offset))
         loader_refuse(loader, "seed_offset", "is no whole number of 64 bits");
     world_defaults_fill(&scenario->world);
     scenario_load_cluster(loader, file);

@@ -103,7 +103,9 @@ static void load_reaches(struct loader *loader, const struct scenario_file *file
             loader_refuse(loader, "figure", "there is no figure '%.80s'", from->figure);
         else
             scenario->reaches[scenario->reach_count++] = (struct figure_limit){
-                .figure = from->figure, .has_least = true, .least = *from->at_least};
+                .figure = from->figure,
+                .has_least = true,
+                .least = loader_bound(loader, "at_least", from->at_least, from->figure)};
     }
 }
 

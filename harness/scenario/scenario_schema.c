@@ -6,6 +6,7 @@
 #include "harness/scenario/scenario.h"
 #include "harness/scenario/scenario_file.h"
 #include "harness/scenario/scenario_forms.h"
+#include "server/yaml/config_clean.h"
 
 #include <cyaml/cyaml.h>
 #include <stdio.h>
@@ -122,19 +123,25 @@ static void define_value(struct writer *writer, const char *mapping, const char 
         define_list(writer, name, item);
         return;
     }
+    bool may_list =
+        value->type == CYAML_STRING && (config_takes_list(key) || strcmp(key, "groups.entry") == 0);
+    text_append(&plain, may_list ? "\"anyOf\": [{" : "");
     if (setting != NULL)
         scenario_forms_append_setting(setting, &plain);
     else if (value->type == CYAML_STRING)
         scenario_forms_append_text(mapping, key, &plain);
-    else if (value->type == CYAML_ENUM)
-        text_append(&plain, "\"enum\": [true, false, \"yes\", \"no\", \"on\", \"off\"]");
+    else if (value->type == CYAML_BOOL)
+        scenario_forms_append_switch(&plain);
     else
-        append_format(&plain, "\"type\": \"integer\"%s",
-                      value->type == CYAML_UINT ? ", \"minimum\": 0" : "");
+        scenario_forms_append_integer(value->type == CYAML_INT, &plain);
+    if (may_list)
+        append_format(&plain, "}, {\"type\": \"array\", \"minItems\": 1}, " REFERENCE "]",
+                      "several");
     bool may_map = setting != NULL && setting->besides != NULL && setting->besides[0] == '{';
     define(writer, name,
-           may_map ? ", \"anyOf\": [{\"required\": [\"one_of\"]}, {\"required\": [\"between\"]}]"
-                   : "",
+           may_map || may_list
+               ? ", \"anyOf\": [{\"required\": [\"one_of\"]}, {\"required\": [\"between\"]}]"
+               : "",
            &plain);
     buffer_deinit(&plain);
 }
@@ -180,7 +187,8 @@ void scenario_schema_append(struct buffer *to) {
         "\"allOf\": [{\"$ref\": \"#/definitions/scenario\"}], \"required\": [\"name\"],\n"
         "\"definitions\": {\n"
         "\"between\": {\"type\": [\"string\", \"integer\"]},\n"
-        "\"weights\": {\"type\": \"array\", \"items\": {\"type\": \"integer\", \"minimum\": 1}},\n"
+        "\"weights\": {\"type\": \"array\", \"items\": {\"type\": [\"number\", \"string\"], "
+        "\"exclusiveMinimum\": 0}},\n"
         "\"anything\": true,\n"
         "\"left_out\": {\"anyOf\": [{\"type\": \"null\"}, {\"$ref\": "
         "\"#/definitions/several\"}]},\n"

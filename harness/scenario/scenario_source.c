@@ -6,6 +6,8 @@
 #include <stdlib.h>
 
 enum { ATTEMPTS_MAX = 1000, PROOFS_MAX = 20000 };
+/* Large draws that fail are given up sooner, so that a refusal comes at once. */
+enum { LARGE_DRAW_STEPS = 10000, LARGE_FAILURES_MAX = 5 };
 
 struct scenario_source {
     char *path, *name;
@@ -14,15 +16,18 @@ struct scenario_source {
 };
 
 /* One attempt at one seed. */
-static struct scenario *try_draw(const struct scenario_source *source,
-                                 const struct choice_draw *draw, struct config_problem *problem) {
+static struct scenario *try_draw(const struct scenario_source *source, struct choice_draw draw,
+                                 uint32_t *large_failures, struct config_problem *problem) {
     struct buffer plain = {0};
     struct scenario *scenario = NULL;
-    if (scenario_choices_draw(source->choices, draw, &plain, problem)) {
+    uint32_t steps = 0;
+    draw.steps = &steps;
+    if (scenario_choices_draw(source->choices, &draw, &plain, problem)) {
         scenario = scenario_read(buffer_bytes(&plain), source->path, problem);
         if (scenario == NULL)
-            problem->line = scenario_choices_line_of(source->choices, draw, problem->key);
+            problem->line = scenario_choices_line_of(source->choices, &draw, problem->key);
     }
+    *large_failures += scenario == NULL && steps > LARGE_DRAW_STEPS;
     buffer_deinit(&plain);
     return scenario;
 }
@@ -33,10 +38,12 @@ struct scenario *scenario_source_draw(const struct scenario_source *source, uint
     struct scenario *scenario = NULL;
     if (source->choices == NULL)
         scenario = scenario_read(buffer_bytes(&source->text), source->path, &found);
-    for (uint32_t i = 0; source->choices != NULL && scenario == NULL && i < ATTEMPTS_MAX; i++) {
+    for (uint32_t i = 0, large = 0; source->choices != NULL && scenario == NULL &&
+                                    i < ATTEMPTS_MAX && large < LARGE_FAILURES_MAX;
+         i++) {
         struct choice_draw draw = {.seed = seed, .attempt = i};
         found.found = false;
-        scenario = try_draw(source, &draw, &found);
+        scenario = try_draw(source, draw, &large, &found);
     }
     if (scenario == NULL)
         config_problem_append(&found, source->path, problem);
@@ -48,10 +55,11 @@ bool scenario_source_prove(const struct scenario_source *source, struct buffer *
         return true;
     struct choice_proofs *proofs = choice_proofs_create(source->choices);
     struct config_problem found = {0};
-    for (uint32_t i = 0; i < PROOFS_MAX && !choice_proofs_are_whole(proofs); i++) {
+    for (uint32_t i = 0, large = 0;
+         i < PROOFS_MAX && large < LARGE_FAILURES_MAX && !choice_proofs_are_whole(proofs); i++) {
         struct choice_draw draw = {.seed = i, .proofs = proofs};
         found.found = false;
-        struct scenario *scenario = try_draw(source, &draw, &found);
+        struct scenario *scenario = try_draw(source, draw, &large, &found);
         choice_proofs_settle(proofs, scenario != NULL, &found);
         scenario_destroy(scenario);
     }

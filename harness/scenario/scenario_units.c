@@ -1,8 +1,10 @@
 #include "harness/scenario/scenario_units.h"
 
+#include "engine/base/decimal.h"
 #include "engine/base/quantity.h"
 #include "engine/base/text.h"
 #include "harness/scenario/name_set.h"
+#include "harness/scenario/scenario_shares.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -60,25 +62,23 @@ void loader_size(struct loader *loader, const char *key, const char *text, uint6
         refuse_text(loader, key, text, SIZE_WHAT);
 }
 
-bool ratio_parse(const char *text, uint64_t usual_whole, uint64_t *part, uint64_t *whole) {
-    size_t slash = strcspn(text, "/");
-    *whole = usual_whole;
-    return text_parse_u64(bytes_of(text, slash), part) &&
-           (text[slash] != '/' || text_parse_u64(bytes_of_text(text + slash + 1), whole)) &&
-           *whole != 0;
+static void refuse_if(struct loader *loader, const char *key, const char *text, const char *why) {
+    if (why != NULL)
+        loader_refuse(loader, key, "'%.80s' %s", text, why);
 }
 
 void loader_chance(struct loader *loader, const char *key, const char *text,
                    uint32_t *per_million) {
-    if (text == NULL)
-        return;
-    uint64_t part, whole;
-    if (!ratio_parse(text, MILLION, &part, &whole) || part > whole || part > UINT32_MAX) {
-        refuse_text(loader, key, text,
-                    "a chance from 0 to 1: write for instance 1/1000, or 500 (per million)");
-        return;
-    }
-    *per_million = (uint32_t)(part * MILLION / whole);
+    if (text != NULL)
+        refuse_if(loader, key, text, shares_parse_chance(text, per_million));
+}
+
+uint64_t loader_bound(struct loader *loader, const char *key, const char *text,
+                      const char *figure) {
+    uint64_t bound = 0;
+    if (text != NULL && figure != NULL)
+        refuse_if(loader, key, text, shares_parse_bound(figure, text, &bound));
+    return bound;
 }
 
 /* Cuts "a..b" into its ends; one value is both. */
@@ -122,8 +122,10 @@ void loader_size_range(struct loader *loader, const char *key, const char *text,
 
 static bool parse_offset(struct bytes text, int64_t *milliseconds) {
     struct duration size;
+    text = decimal_trim(text);
     bool negative = text.size > 0 && text.data[0] == '-';
-    if (!quantity_parse_duration(negative ? bytes_slice(text, 1, text.size - 1) : text, &size))
+    if (!quantity_parse_duration(negative ? bytes_slice(text, 1, text.size - 1) : text, &size) ||
+        size.nanoseconds % MILLION != 0)
         return false;
     int64_t value = (int64_t)(size.nanoseconds / MILLION);
     *milliseconds = negative ? -value : value;
@@ -133,7 +135,8 @@ static bool parse_offset(struct bytes text, int64_t *milliseconds) {
 void loader_offset(struct loader *loader, const char *key, const char *text,
                    int64_t *milliseconds) {
     if (text != NULL && !parse_offset(bytes_of_text(text), milliseconds))
-        refuse_text(loader, key, text, "an offset: write for instance 5s or -250ms");
+        refuse_text(loader, key, text,
+                    "an offset in whole milliseconds: write for instance 5s or -250ms");
 }
 
 void loader_offset_range(struct loader *loader, const char *key, const char *text,
@@ -145,7 +148,8 @@ void loader_offset_range(struct loader *loader, const char *key, const char *tex
     split_range(text, &low, &high);
     if (!parse_offset(low, &from) || !parse_offset(high, &until))
         refuse_text(loader, key, text,
-                    "an offset or a range of them: write for instance -5s or -5s..5s");
+                    "an offset in whole milliseconds or a range of them: write for instance -5s or "
+                    "-5s..5s");
     else if (from > until)
         loader_refuse(loader, key, "'%.80s' ends before it begins", text);
     else

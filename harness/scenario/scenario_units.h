@@ -34,9 +34,9 @@ void loader_refuse_setting(struct loader *loader, struct setting_problem *proble
 
 void loader_duration(struct loader *loader, const char *key, const char *text, struct duration *to);
 void loader_size(struct loader *loader, const char *key, const char *text, uint64_t *to);
-/* "1/1000", or a plain number of a usual whole. */
-MUST_USE bool ratio_parse(const char *text, uint64_t usual_whole, uint64_t *part, uint64_t *whole);
-/* The same, per million. */
+/* A bound of the figure with this name; 0 when either is null. */
+uint64_t loader_bound(struct loader *loader, const char *key, const char *text, const char *figure);
+/* "1/1000", "0.1%", or a plain number per million. */
 void loader_chance(struct loader *loader, const char *key, const char *text, uint32_t *per_million);
 /* "5s" or "5s..9s". */
 void loader_duration_range(struct loader *loader, const char *key, const char *text,

@@ -298,7 +298,7 @@ bool shrink_begin(struct shrinking *shrinking, const struct scenario *scenario) 
     snprintf(shrinking->path, sizeof shrinking->path, "/tmp/dunlin-case-%d.yaml", (int)getpid());
     shrinking->own_cpu_nanoseconds = cpu_nanoseconds();
     shrinking->laboratory = laboratory_open();
-    shrinking->tree = tree_read(buffer_bytes(&scenario->text));
+    shrinking->tree = tree_read_scenario(buffer_bytes(&scenario->text));
     run_text(shrinking, buffer_bytes(&scenario->text), 0, outcome);
     if (!outcome->fails)
         return false;

@@ -81,7 +81,7 @@ struct tree *written_run(const struct scenario *scenario, uint64_t seed,
                          const struct written_operations *log, struct instant end) {
     static const char *const KEPT[] = {
         "name", "duration", "converge_within", "seed_offset", "cluster", "network", "disk"};
-    struct tree *from = tree_read(buffer_bytes(&scenario->text));
+    struct tree *from = tree_read_scenario(buffer_bytes(&scenario->text));
     struct tree *to = tree_new(TREE_MAPPING, NULL, NULL);
     for (size_t i = 0; i < sizeof KEPT / sizeof KEPT[0]; i++) {
         const struct tree *kept = tree_find(from, KEPT[i]);

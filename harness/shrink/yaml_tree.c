@@ -1,6 +1,7 @@
 #include "harness/shrink/yaml_tree.h"
 
 #include "engine/base/text.h"
+#include "harness/scenario/scenario_file.h"
 
 #include <stdlib.h>
 #include <yaml.h>
@@ -92,6 +93,15 @@ struct tree *tree_read(struct bytes text) {
         yaml_document_delete(&document);
     }
     yaml_parser_delete(&parser);
+    return tree;
+}
+
+struct tree *tree_read_scenario(struct bytes text) {
+    struct buffer clean = {0};
+    bool is_clean = scenario_file_clean(text, &clean);
+    CHECK(is_clean);
+    struct tree *tree = tree_read(buffer_bytes(&clean));
+    buffer_deinit(&clean);
     return tree;
 }
 

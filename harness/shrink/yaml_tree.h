@@ -28,6 +28,8 @@ struct tree {
 };
 
 struct tree *tree_read(struct bytes text);
+/* Of a scenario without problems, with its numbers, switches and lists in their clean forms. */
+struct tree *tree_read_scenario(struct bytes text);
 struct tree *tree_copy(const struct tree *tree);
 void tree_free(struct tree *tree);
 

@@ -51,7 +51,7 @@ static const cyaml_schema_value_t SCHEMA = {
     CYAML_VALUE_MAPPING(CYAML_FLAG_POINTER, struct config_file, FILE_FIELDS)};
 
 struct config_file *config_file_load(struct bytes text, struct config_problem *problem) {
-    return config_read(text, &SCHEMA, CYAML_CFG_DEFAULT, problem);
+    return config_read(text, &SCHEMA, problem);
 }
 
 void config_file_free(struct config_file *file) {

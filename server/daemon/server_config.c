@@ -128,6 +128,18 @@ static void check_password(struct settings *settings, const struct server_config
     }
 }
 
+/* An empty one is more often an accident than a wish to serve everybody: "password: #Xy7pQ" is a
+ * comment, and --password "$UNSET" must not take the file's password away. */
+static void apply_password(struct settings *settings, struct server_config *config,
+                           const char *flag) {
+    const char *password = flag != NULL && flag[0] != 0 ? flag : config->file->password;
+    if (password != NULL && password[0] == 0)
+        config_refuse(&settings->problem, settings->text, "password",
+                      "the password is empty: quote it if it begins with a symbol such as #, or "
+                      "leave the key out to have none");
+    set_text(password, &config->node.password);
+}
+
 static void apply_all(struct settings *settings, struct server_config *config,
                       const struct server_overrides *overrides) {
     const struct config_file *file = config->file;
@@ -142,7 +154,7 @@ static void apply_all(struct settings *settings, struct server_config *config,
     config->advertise_peers = first_of(overrides->advertise_peers, file->advertise_peers, NULL);
     node->cluster = bytes_of_text(first_of(file->cluster, "dunlin", NULL));
     node->name = bytes_of_text(first_of(overrides->node, file->node, DEFAULT_NODE));
-    set_text(first_of(overrides->password, file->password, NULL), &node->password);
+    apply_password(settings, config, overrides->password);
     apply(settings, "", &GENERAL_TABLE, &file->general, node);
     apply(settings, "--", &GENERAL_TABLE, &overrides->general, node);
     apply(settings, "store.", &STORE_TABLE, &file->store, &node->store);

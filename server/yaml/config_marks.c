@@ -1,5 +1,9 @@
 #include "server/yaml/config_marks.h"
 
+#include "server/yaml/config_events.h"
+
+#include <stdlib.h>
+
 enum { PATH_PART_MAX = 127 };
 
 const yaml_node_pair_t *config_find_field(yaml_document_t *document, const yaml_node_t *node,
@@ -39,44 +43,62 @@ static yaml_node_t *find_entry(yaml_document_t *document, const yaml_node_t *nod
     return entry;
 }
 
+/* One part of a path: a key, or with an empty key the index of an entry. */
+struct step {
+    char key[PATH_PART_MAX + 1];
+    size_t index;
+};
+
+static bool take_step(const char **path, struct step *step) {
+    char *end;
+    *step = (struct step){0};
+    if (**path == '[') {
+        step->index = strtoul(*path + 1, &end, 10);
+        *path = end + (*end == ']');
+        return true;
+    }
+    *path += **path == '.';
+    size_t size = strcspn(*path, ".[");
+    if (size == 0 || size > PATH_PART_MAX)
+        return false;
+    memcpy(step->key, *path, size);
+    *path += size;
+    return true;
+}
+
 uint64_t config_line_in(yaml_document_t *document, const char *path) {
     yaml_node_t *node = yaml_document_get_root_node(document);
     uint64_t line = 1;
-    while (node != NULL && *path != 0) {
-        if (*path == '[') {
-            size_t index = 0;
-            for (path++; *path >= '0' && *path <= '9'; path++)
-                index = index * 10 + (size_t)(*path - '0');
-            path += *path == ']';
-            node = find_entry(document, node, index, &line);
-            continue;
-        }
-        path += *path == '.';
-        char part[PATH_PART_MAX + 1];
-        size_t size = strcspn(path, ".[");
-        if (size > PATH_PART_MAX)
-            break;
-        memcpy(part, path, size);
-        part[size] = 0;
-        path += size;
-        node = find_field(document, node, part, &line);
-    }
+    for (struct step step; node != NULL && take_step(&path, &step);)
+        node = step.key[0] == 0 ? find_entry(document, node, step.index, &line)
+                                : find_field(document, node, step.key, &line);
     return line;
 }
 
-uint64_t config_line_of(struct bytes text, const char *path) {
-    yaml_parser_t parser;
-    yaml_document_t document;
-    if (yaml_parser_initialize(&parser) == 0)
-        return 1;
-    yaml_parser_set_input_string(&parser, text.data, text.size);
-    uint64_t line = 1;
-    if (yaml_parser_load(&parser, &document) != 0) {
-        line = config_line_in(&document, path);
-        yaml_document_delete(&document);
-    } else {
-        line = parser.problem_mark.line + 1;
+/* Reads on to the value that the step names, inside the one that `outer` begins. */
+static struct config_event seek(struct config_events *events, struct config_event outer,
+                                const struct step *step, uint64_t *line) {
+    struct config_event event = {.kind = CONFIG_END};
+    if (outer.kind != (step->key[0] == 0 ? CONFIG_LIST : CONFIG_MAPPING))
+        return event;
+    for (size_t i = 0; (event = config_events_next(events)).kind != CONFIG_END; i++) {
+        bool is_list = outer.kind == CONFIG_LIST;
+        if (is_list ? i == step->index : i % 2 == 0 && strcmp(event.text, step->key) == 0) {
+            *line = event.line;
+            return is_list ? event : config_events_next(events);
+        }
+        config_events_skip(events, event);
     }
-    yaml_parser_delete(&parser);
+    return event;
+}
+
+uint64_t config_line_of(struct bytes text, const char *path) {
+    struct config_problem unused = {0};
+    struct config_events *events = config_events_open(text, &unused);
+    struct config_event event = config_events_next(events);
+    uint64_t line = 1;
+    for (struct step step; take_step(&path, &step);)
+        event = seek(events, event, &step, &line);
+    config_events_close(events);
     return line;
 }

@@ -1,7 +1,7 @@
 /* config_marks: on which line of a YAML text a key stands.
  *
  * libcyaml gives values without their places; an error about an impossible value still has to name
- * its line. This walks libyaml's document by the path of keys.
+ * its line. This walks the file by the path of keys.
  *
  *     config_line_of(text, "faults[2].at")  ->  41       1 when there is no such key
  */

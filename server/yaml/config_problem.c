@@ -6,16 +6,30 @@
 #include <stdarg.h>
 #include <stdio.h>
 
-void config_refuse(struct config_problem *problem, struct bytes text, const char *key,
-                   const char *format, ...) {
-    if (problem->found)
-        return;
-    va_list arguments;
-    va_start(arguments, format);
+__attribute__((format(printf, 4, 0))) static void keep(struct config_problem *problem,
+                                                       uint64_t line, const char *key,
+                                                       const char *format, va_list arguments) {
     problem->found = true;
-    problem->line = config_line_of(text, key);
+    problem->line = line;
     snprintf(problem->key, sizeof problem->key, "%s", key);
     vsnprintf(problem->why, sizeof problem->why, format, arguments);
+}
+
+void config_refuse(struct config_problem *problem, struct bytes text, const char *key,
+                   const char *format, ...) {
+    va_list arguments;
+    va_start(arguments, format);
+    if (!problem->found)
+        keep(problem, config_line_of(text, key), key, format, arguments);
+    va_end(arguments);
+}
+
+void config_refuse_at(struct config_problem *problem, uint64_t line, const char *key,
+                      const char *format, ...) {
+    va_list arguments;
+    va_start(arguments, format);
+    if (!problem->found)
+        keep(problem, line, key, format, arguments);
     va_end(arguments);
 }
 

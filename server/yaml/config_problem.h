@@ -16,10 +16,17 @@ struct config_problem {
     char why[640];
 };
 
+#define CONFIG_KEY_IS_TWICE "is given twice: put both into the one on line %llu"
+#define CONFIG_KEY_IS_NO_WORD "a key must be a word: quote a value that has braces"
+
 /* Keeps the first problem. The key is a path in the text. */
 __attribute__((format(printf, 4, 5))) void config_refuse(struct config_problem *problem,
                                                          struct bytes text, const char *key,
                                                          const char *format, ...);
+/* The same where the line is known. */
+__attribute__((format(printf, 4, 5))) void config_refuse_at(struct config_problem *problem,
+                                                            uint64_t line, const char *key,
+                                                            const char *format, ...);
 /* The same of a setting, which it frees. `group` is where the text has the key: "store." */
 void config_refuse_setting(struct config_problem *problem, struct bytes text, const char *group,
                            struct setting_problem *setting);

@@ -4,7 +4,7 @@
  *     static const cyaml_schema_field_t STORE[] = {STORE_SETTINGS(CONFIG_SETTING) CYAML_FIELD_END};
  *
  *     struct config_problem problem = {0};
- *     struct config_file *file = config_read(text, &SCHEMA, 0, &problem);  // or null
+ *     struct config_file *file = config_read(text, &SCHEMA, &problem);  // or null
  *     config_free(file, &SCHEMA);
  */
 #ifndef DUNLIN_CONFIG_READER_H
@@ -28,8 +28,8 @@ enum { CONFIG_TEXT_MAX = 4096 };
 /* False when the file cannot be read, or is too large. `text` must be empty. */
 MUST_USE bool config_read_text(const char *path, uint32_t mebibytes_max, struct buffer *text,
                                struct config_problem *problem);
-/* `flags` as libcyaml has them. */
-void *config_read(struct bytes text, const cyaml_schema_value_t *schema, cyaml_cfg_flags_t flags,
+/* By the rules of config_clean.h. A schema may have texts, integers, booleans, lists and mappings. */
+void *config_read(struct bytes text, const cyaml_schema_value_t *schema,
                   struct config_problem *problem);
 void config_free(void *file, const cyaml_schema_value_t *schema);
 

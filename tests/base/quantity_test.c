@@ -26,6 +26,11 @@ static void durations_read_as_people_write_them(void **state) {
     assert_int_equal(duration("1.5s"), 1500000000);
     assert_int_equal(duration("2m"), 120000000000);
     assert_int_equal(duration("1h"), 3600000000000);
+    assert_int_equal(duration("100 ms"), duration("0.1s"));
+    assert_int_equal(duration("5min"), duration("300 seconds"));
+    assert_int_equal(duration("1h30m"), duration("90m"));
+    assert_int_equal(duration("1d 1.5h"), duration("1_530m"));
+    assert_int_equal(duration("250\xc2\xb5s"), 250000);
 }
 
 static void sizes_read_as_people_write_them(void **state) {
@@ -34,20 +39,23 @@ static void sizes_read_as_people_write_them(void **state) {
     assert_int_equal(size("64KiB"), 65536);
     assert_int_equal(size("1.5MiB"), 1572864);
     assert_int_equal(size("2GiB"), 2147483648);
+    assert_int_equal(size("64MB"), 64000000);
+    assert_int_equal(size("64 Mi"), 64 << 20);
+    assert_int_equal(size("1.5kB"), size("1_500"));
 }
 
 static void what_is_no_quantity_is_refused(void **state) {
     (void)state;
     static const char *const WRONG[] = {
-        "",      "s",    "5",  "5 s", "-1s", "1.s", "1..5s", "1.5ns", "9999999999999h",
-        "1week", "0x1s", "1s "};
+        "",    "s",     "5",     "30m1h",          "1s1s",  "1h30", "1,5s",    "-1s",
+        "1.s", "1..5s", "1.5ns", "9999999999999h", "1week", "0x1s", "1s or so"};
     for (size_t i = 0; i < sizeof WRONG / sizeof WRONG[0]; i++) {
         struct duration parsed;
         if (quantity_parse_duration(bytes_of_text(WRONG[i]), &parsed))
             fail_msg("accepted '%s'", WRONG[i]);
     }
     uint64_t bytes;
-    assert_false(quantity_parse_size(bytes_of_text("1KB"), &bytes));
+    assert_false(quantity_parse_size(bytes_of_text("1K"), &bytes));
     assert_false(quantity_parse_size(bytes_of_text("99999999999999GiB"), &bytes));
 }
 

@@ -187,7 +187,7 @@ static void a_mistake_in_a_choice_is_named_with_its_line(void **state) {
     assert_refused("name: a\ncluster: {nodes: {between: 1..vnodes}, vnodes: {between: 1..nodes}}\n",
                    "file.yaml:2: ", "leads back to itself");
     assert_refused("name: a\nfaults: &all [{at: 1s}]\nclients: *all\nduration: {between: 1s..2s}\n",
-                   "file.yaml:2: ", "aliases");
+                   "file.yaml:2: ", "clients[0].at: unknown key");
     /* A mistake outside of all choices is reported as in a plain file. */
     assert_refused("name: a\nduration: {between: 1s..2s}\ncluster:\n  knots: 3\n",
                    "file.yaml:4: cluster.knots: ", "unknown key");

@@ -29,7 +29,7 @@ static void disks_are_held_to_what_can_be(void **state) {
         {"{read_latency: {kind: constant, low: 1ms, samples: [1ms]}}",
          "disk.read_latency: ", "samples do not go"},
         {"{read_latency: {parts: [{low: 1ms, weight: 0}]}}",
-         "disk.read_latency.parts[0].weight: ", "0 is not from 1"},
+         "disk.read_latency.parts[0].weight: ", "is not above 0"},
         {"{read_latency: {parts: [{low: 1ms}, {high: soon}]}}",
          "disk.read_latency.parts[1].high: ", "'soon' is not a duration"},
         {"{read_latency: {parts: [{low: 1ms}, {kind: mixture}]}}",

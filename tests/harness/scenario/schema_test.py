@@ -18,6 +18,11 @@ CLIENT = "name: x\nclients: [{%s}]\n"
 FAULT = "name: x\nfaults: [{%s}]\n"
 
 GOOD = [
+    CLUSTER % "nodes: 1_0, request_timeout: 1m 30 s, store: {cache: 64MB, compression: [none, lz4]}",
+    CLIENT % "rate: 0.5, nodes: [n1, n2], failover: False, mix: {read: 70%, put: 30%}",
+    FAULT % "at: 1 s .. 2 s, kind: partition, groups: [[n1, n2], [n3]]",
+    "name: x\nnetwork: {link: {loss: 0.1%}}\n",
+    "name: x\nexpect: {figures: [{figure: availability_permille, at_least: 99.9%}]}\n",
     "name: x\n",
     CLUSTER % "nodes: 5, partitions: 64, request_timeout: 1.5s, store: {sync: always, cache: 0}",
     CLUSTER % "keyspace: {n: 3, strict: yes, sloppy: false}, limits: {value: 64KiB}",
@@ -33,17 +38,21 @@ GOOD = [
     "name: x\nexpect: {lost_writes: measured, figures: [{figure: operations, at_least: 0}]}\n",
 ]
 BAD = [
+    CLIENT % "keys: 15k",
+    CLIENT % "keys: 1.5",
+    CLIENT % "name: [a, b]",
+    "name: x\nnetwork: {link: {loss: 0.01}}\n",
     "proves: nothing has a name\n",
     "name: Two Words\n",
     "name: x\nduratoin: 3s\n",
-    "name: x\nduration: 3 seconds\n",
+    "name: x\nduration: 3 moments\n",
     "name: x\nduration: 3\n",
     CLUSTER % "nodes: many",
     CLUSTER % "partitions: 100000",
     CLUSTER % "store: {sync: sometimes}",
     CLUSTER % "store: {log_spares: 9}",
     CLUSTER % "keyspace: {copies: 3}",
-    CLUSTER % "limits: {value: 1MB}",
+    CLUSTER % "limits: {value: 1M}",
     CLUSTER % "nodes: {among: [3, 4]}",
     CLIENT % "node: stiky",
     CLIENT % "rate: 9, gaps: odd",

@@ -198,7 +198,7 @@ static void what_is_wrong_is_named_with_its_line(void **state) {
     (void)state;
     expect_refusal("node: n1\nstore:\n  filter_bits_per_key: 65\n",
                    ":3: store.filter_bits_per_key: 65 is not from 0 to 64");
-    expect_refusal("store:\n  log_spars: 1\n", ":2: store.log_spars: unknown key");
+    expect_refusal("store:\n  log_spars: 1\n", ":2: store.log_spars: unknown key: did you mean log_spares?");
     expect_refusal("timing:\n  dead_after: soon\n",
                    ":2: timing.dead_after: 'soon' is not a duration: write for instance 250us, "
                    "20ms, 1.5s, 2m");

@@ -1,0 +1,27 @@
+/* config_clean: checks a file against its schema, and writes it again in one clean form.
+ *
+ *     keys: 1_000                   {"keys": 1000,
+ *     failover: False        ->      "failover": false,
+ *     nodes: [n1, n2]                "nodes": "n1 n2"}
+ *     mix:   # none yet
+ *
+ * libcyaml fills the structs from the clean form only. By itself it would take "15k" for 15, and
+ * knows one shape for each key. docs/scenarios.md lists the rules.
+ */
+#ifndef DUNLIN_CONFIG_CLEAN_H
+#define DUNLIN_CONFIG_CLEAN_H
+
+#include "server/yaml/config_problem.h"
+
+#include <cyaml/cyaml.h>
+
+/* What becomes of `n: {east: 3, west: 2}`: libcyaml needs the text "east: 3, west: 2". */
+enum config_mappings { CONFIG_FOLD_MAPPINGS, CONFIG_KEEP_MAPPINGS };
+
+MUST_USE bool config_clean(struct bytes text, const cyaml_schema_value_t *schema,
+                           enum config_mappings mappings, struct buffer *clean,
+                           struct config_problem *problem);
+/* Whether the text under this key is several words, which may also be written as a list. */
+bool config_takes_list(const char *key);
+
+#endif

@@ -1,0 +1,57 @@
+#include "server/yaml/config_hints.h"
+
+#include "engine/base/text.h"
+#include "server/text/quoting.h"
+
+#include <ctype.h>
+
+enum { KEY_MAX = 64 };
+
+static size_t least(size_t left, size_t right) {
+    return left < right ? left : right;
+}
+
+/* Levenshtein's distance, ignoring case. */
+static size_t count_edits(const char *known, const char *written) {
+    size_t row[KEY_MAX + 1] = {0}, size = least(strlen(written), KEY_MAX);
+    for (size_t j = 0; j <= size; j++)
+        row[j] = j;
+    for (; *known != 0; known++) {
+        size_t diagonal = row[0]++;
+        for (size_t j = 1; j <= size; j++) {
+            size_t replaced = diagonal + (*known != tolower((unsigned char)written[j - 1]));
+            diagonal = row[j];
+            row[j] = least(replaced, least(row[j], row[j - 1]) + 1);
+        }
+    }
+    return row[size];
+}
+
+/* Null when no key is near. */
+static const char *find_nearest(const cyaml_schema_field_t *fields, const char *written) {
+    const char *nearest = NULL;
+    size_t fewest = strlen(written) / 3 + 1;
+    for (; fields->key != NULL; fields++) {
+        size_t edits = count_edits(fields->key, written);
+        if (edits < fewest) {
+            fewest = edits;
+            nearest = fields->key;
+        }
+    }
+    return nearest;
+}
+
+void config_hint_at_keys(const cyaml_schema_field_t *fields, const char *written,
+                         struct buffer *to) {
+    const char *nearest = find_nearest(fields, written);
+    if (strchr(written, ':') != NULL) {
+        text_append(to, "write a space after the colon");
+    } else if (nearest != NULL) {
+        append_format(to, "did you mean %s?", nearest);
+    } else if (strpbrk(written, "0123456789") != NULL) {
+        text_append(to, "a comma ends a value between braces, so write 1_000, 0.5 or [n1, n2]");
+    } else {
+        for (size_t i = 0; fields[i].key != NULL; i++)
+            append_format(to, "%s%s", i == 0 ? "the keys here are " : ", ", fields[i].key);
+    }
+}
