@@ -31,9 +31,9 @@ static bool is_readable(struct format found, struct buffer *why) {
         own++;
     if (own < FORMAT_COUNT && found.version <= format_at(own).version)
         return true;
-    text_append(why, "the directory was written by a later version: it has ");
+    text_append(why, "the directory was written by a later version: it has \"");
     text_append_quoted(why, found.name, NAME_SHOWN_MAX);
-    text_append(why, " in format ");
+    text_append(why, "\" in format ");
     text_append_u64(why, found.version);
     if (own == FORMAT_COUNT) {
         text_append(why, ", which this program does not know");
