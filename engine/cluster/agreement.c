@@ -70,7 +70,11 @@ struct cluster_map *agreement_successor(struct agreement *agreement, struct byte
     const struct map_contents *contents = cluster_map_contents(map);
     bool is_next = contents->version == agreement_version(agreement) + 1 ||
                    cluster_map_is_forced(agreement->map, map);
-    if (is_next && contents->lineage[0] == cluster_map_digest(agreement->map))
+    /* First maps come from each member's own settings, and so their addresses may differ. */
+    bool stems_from_it = agreement_version(agreement) == 1
+                             ? contents->birth == cluster_map_contents(agreement->map)->birth
+                             : contents->lineage[0] == cluster_map_digest(agreement->map);
+    if (is_next && stems_from_it)
         return map;
     cluster_map_destroy(map);
     return NULL;
@@ -113,6 +117,15 @@ void agreement_begin(struct agreement *agreement, uint64_t life, const struct cl
     agreement->changed = 1;
     if (map != NULL)
         know(agreement, agreement_copy(agreement, map));
+}
+
+void agreement_replace_first(struct agreement *agreement, const struct cluster_map *map) {
+    CHECK(agreement_version(agreement) == 1 && cluster_map_contents(map)->version == 1);
+    if (agreement->vote.map != NULL || agreement_is_proposing(agreement) ||
+        cluster_map_digest(map) == cluster_map_digest(agreement->map))
+        return;
+    know(agreement, agreement_copy(agreement, map));
+    agreement->changed++;
 }
 
 bool agreement_is_unsaved(const struct agreement *agreement) {

@@ -85,6 +85,9 @@ MUST_USE bool agreement_restore(struct agreement *agreement, struct bytes saved)
 /* `map` is known to be chosen: the founding one, or one that a member gave. Null: the node learns a
  * map as soon as it hears of one. */
 void agreement_begin(struct agreement *agreement, uint64_t life, const struct cluster_map *map);
+/* The settings from which the first map was made have changed. Does nothing while the second map is
+ * being chosen. */
+void agreement_replace_first(struct agreement *agreement, const struct cluster_map *map);
 
 /* The newest map that is known to be chosen; null: none yet. Valid until the next call that takes
  * `now`. */

@@ -54,7 +54,8 @@ enum speaker { ASKS = 1, ANSWERS = 2, EITHER = ASKS | ANSWERS };
     X(MAP_PREPARE, ASKS, "map prepare", PAYLOAD)                                                   \
     X(MAP_PROMISE, ANSWERS, "map promise", PAYLOAD)                                                \
     X(MAP_ACCEPT, ASKS, "map accept", PAYLOAD)                                                     \
-    X(MAP_ACCEPTED, ANSWERS, "map accepted", PAYLOAD)
+    X(MAP_ACCEPTED, ANSWERS, "map accepted", PAYLOAD)                                              \
+    X(INTRODUCTION, EITHER, "introduction", MEMBER | PAYLOAD)
 
 struct peer_kind {
     enum speaker speaker;
@@ -81,6 +82,7 @@ static const char *const STATUS_NAMES[PEER_STATUS_COUNT] = {
     [PEER_LARGE] = "large",
     [PEER_UNWRITTEN] = "unwritten",
     [PEER_OTHER_MAP] = "other map",
+    [PEER_NOT_AT_ADDRESS] = "not at its address",
 };
 
 uint32_t peer_kind_fields(uint32_t kind) {
@@ -91,7 +93,8 @@ uint64_t peer_kind_frame_max(uint32_t kind) {
     uint32_t fields = peer_kind_fields(kind);
     if (kind == PEER_WELCOME)
         return PEER_WELCOME_FRAME_MAX;
-    if (kind != PEER_HELLO && (fields & (KEY | CONTEXT | ITEMS | PAYLOAD)) != 0)
+    bool is_greeting = kind == PEER_HELLO || kind == PEER_INTRODUCTION;
+    if (!is_greeting && (fields & (KEY | CONTEXT | ITEMS | PAYLOAD)) != 0)
         return PEER_FRAME_MAX;
     return PEER_SMALL_FRAME_MAX;
 }

@@ -8,9 +8,9 @@
  *      clock      the sender's hybrid logical timestamp: a receiver's clock follows it
  *
  * A link between peers begins with PEER_HELLO from the side that dialled and PEER_WELCOME in
- * answer; nothing else is accepted before. Requests go out on the link that their sender dialled,
- * replies come back on it, matched by the request number that the sender chose. Decoded bytes are
- * borrowed from the frame.
+ * answer; only PEER_INTRODUCTION may come between. Requests go out on the link that their sender
+ * dialled, replies come back on it, matched by the request number that the sender chose. Decoded
+ * bytes are borrowed from the frame.
  *
  * A frame carries only the fields of its kind (peer_kind.h has the table). Decoding leaves all
  * others zero. docs/formats/peer_protocol.md describes the bytes.
@@ -102,6 +102,9 @@ enum peer_message_kind {
     PEER_MAP_PROMISE,  /* what was accepted before; or a refusal */
     PEER_MAP_ACCEPT,   /* "Accept this map." */
     PEER_MAP_ACCEPTED, /* or a refusal */
+    /* "Which process are you?", and the answer, which also precedes WELCOME. member = the sender;
+     * payload = engine/node/peers/introduction.h */
+    PEER_INTRODUCTION,
     PEER_KIND_COUNT,
 };
 
@@ -125,6 +128,8 @@ enum peer_status {
     /* the partition has other owners than the sender knew, or will have: nothing was done. The
      * newer map comes before this answer, when the receiver has it */
     PEER_OTHER_MAP,
+    /* of a greeting: the dialler is not the process at its member's address. payload = address */
+    PEER_NOT_AT_ADDRESS,
     PEER_STATUS_COUNT,
 };
 

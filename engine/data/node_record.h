@@ -20,6 +20,8 @@
 #define NODE_RECORDS(X)                                                                            \
     X(INCARNATION, "incarnation", 0)                                                               \
     X(MAP, "map", 0)                                                                               \
+    X(CLUSTER, "cluster", 1)                                                                       \
+    X(ADDRESSES, "addresses", 1)                                                                   \
     X(LAYOUT, "layout", 0)                                                                         \
     X(FILED, "filed", 0)                                                                           \
     X(HELD, "held", 0)                                                                             \

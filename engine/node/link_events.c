@@ -19,6 +19,12 @@ void link_events_take_waiting(struct node *node, enum link_role role) {
     }
 }
 
+void link_events_take_checked(struct node *node) {
+    struct node_link *link;
+    while ((link = dial_back_next_decided(node)) != NULL)
+        switch_peer_bytes(node, link, (struct bytes){0});
+}
+
 static void accept_link(struct node *node, const struct event *event) {
     struct node_link *link = link_add(node, event->link, event->role);
     buffer_append(&link->remote, event->remote);

@@ -14,6 +14,8 @@ struct node;
 void link_events_take(struct node *node, const struct event *event);
 /* Links that came early have waited with what they sent. */
 void link_events_take_waiting(struct node *node, enum link_role role);
+/* Greetings whose dial back has ended. */
+void link_events_take_checked(struct node *node);
 /* Sessions end with their links. */
 void link_events_let_go(struct node *node);
 

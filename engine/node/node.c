@@ -151,6 +151,7 @@ static void follow_up(struct node *node, const struct event *event) {
         switch_ready(node);
         if (event->kind == EVENT_DISK_DONE)
             switch_room(node);
+        link_events_take_checked(node);
         carry_gossip(node);
         node_start_save(node);
         coordinator_end_surplus(node);

@@ -89,6 +89,7 @@ struct node_figures {
     uint64_t operation_bytes;
     uint64_t requests_under_way, clients, clients_refused, siblings_created;
     uint64_t incarnation, actor;
+    uint64_t cluster_id; /* 0: the cluster has no identity yet */
     /* Of the agreement on the map: the life of this disk; how many voters there are, 0 before the
      * first change; whether this node is one of them, and whether the map names its life. */
     uint64_t map_life, map_voters;

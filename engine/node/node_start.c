@@ -98,10 +98,16 @@ static enum store_status begin_unsaved(struct node *node) {
 
 /* The records that are read, in the phases that read them. */
 static const enum node_record_kind RECORDS[START_DONE + 1] = {
-    [START_READ_INCARNATION] = NODE_RECORD_INCARNATION, [START_READ_MAP] = NODE_RECORD_MAP,
-    [START_READ_LAYOUT] = NODE_RECORD_LAYOUT,           [START_READ_FILED] = NODE_RECORD_FILED,
-    [START_READ_CONVERTED] = NODE_RECORD_CONVERTED,     [START_READ_HELD] = NODE_RECORD_HELD,
-    [START_READ_HORIZON] = NODE_RECORD_HORIZON,         [START_READ_CLOCK] = NODE_RECORD_CLOCK,
+    [START_READ_INCARNATION] = NODE_RECORD_INCARNATION,
+    [START_READ_MAP] = NODE_RECORD_MAP,
+    [START_READ_CLUSTER] = NODE_RECORD_CLUSTER,
+    [START_READ_ADDRESSES] = NODE_RECORD_ADDRESSES,
+    [START_READ_LAYOUT] = NODE_RECORD_LAYOUT,
+    [START_READ_FILED] = NODE_RECORD_FILED,
+    [START_READ_CONVERTED] = NODE_RECORD_CONVERTED,
+    [START_READ_HELD] = NODE_RECORD_HELD,
+    [START_READ_HORIZON] = NODE_RECORD_HORIZON,
+    [START_READ_CLOCK] = NODE_RECORD_CLOCK,
 };
 
 static bool is_readable(struct node *node, enum node_record_kind kind, struct node_record record) {
@@ -137,8 +143,16 @@ static bool take_record(struct node *node, enum store_status status, struct node
             shape_load(node, value);
         else
             shape_join(node);
-        if (!reshape_begin(node))
-            return false;
+        start->has_saved_map = status == STORE_OK;
+        start->phase = START_READ_CLUSTER;
+        return reshape_begin(node);
+    case START_READ_CLUSTER:
+        start->has_assigned_id = cluster_id_load(node, found);
+        start->phase = START_READ_ADDRESSES;
+        return true;
+    case START_READ_ADDRESSES:
+        address_book_load(node, start->has_assigned_id ? (struct bytes){0} : found,
+                          start->has_saved_map && status != STORE_CORRUPT);
         start->phase = node->map > 1 ? START_READ_FILED : START_READ_LAYOUT;
         return true;
     case START_READ_LAYOUT:
@@ -188,6 +202,14 @@ static void accept_rollback(struct node *node) {
     store_accept_rollback(node->store);
 }
 
+/* The sync of the last one covers all. */
+static enum store_status save_first_records(struct node *node) {
+    enum store_status status = address_book_save(node);
+    if (status == STORE_OK)
+        status = cluster_id_save(node);
+    return status == STORE_OK ? node_start_save_life(node) : status;
+}
+
 /* One phase's work: STORE_OK when there is more to do now, STORE_NEED_BLOCK or STORE_BUSY when it
  * must wait. */
 static enum store_status advance(struct node *node) {
@@ -203,6 +225,8 @@ static enum store_status advance(struct node *node) {
         return STORE_OK;
     case START_READ_INCARNATION:
     case START_READ_MAP:
+    case START_READ_CLUSTER:
+    case START_READ_ADDRESSES:
     case START_READ_LAYOUT:
     case START_READ_FILED:
     case START_READ_CONVERTED:
@@ -216,7 +240,7 @@ static enum store_status advance(struct node *node) {
     case START_CHECK_PARTITIONS:
         return check_partitions(node);
     case START_SAVE_INCARNATION:
-        status = node_start_save_life(node);
+        status = save_first_records(node);
         if (status == STORE_FULL && !store_was_rolled_back(node->store))
             return begin_unsaved(node);
         if (status == STORE_OK)

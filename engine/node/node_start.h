@@ -1,8 +1,9 @@
 /* node_start: from an empty or recovered store to a node that serves.
  *
- *     RECOVERING --> READ_INCARNATION --> READ_MAP --> READ_LAYOUT, or READ_FILED where the map was
- *         changed --> READ_CONVERTED --> CHECK_PARTITIONS --> SAVE_INCARNATION --> READ_HELD
- *         --> READ_HORIZON --> COUNT_HINTS --> DONE
+ *     RECOVERING --> READ_INCARNATION --> READ_MAP --> READ_CLUSTER --> READ_ADDRESSES
+ *         --> READ_LAYOUT, or READ_FILED where the map was changed --> READ_CONVERTED
+ *         --> CHECK_PARTITIONS --> SAVE_INCARNATION --> READ_HELD --> READ_HORIZON
+ *         --> COUNT_HINTS --> DONE
  *
  * An actor names this node in dots for as long as it can vouch for every dot that it gave. A clean
  * close proves that, and so does the end of the process alone, while the machine went on. After
@@ -24,6 +25,8 @@ enum start_phase {
     START_RECOVERING,
     START_READ_INCARNATION,
     START_READ_MAP,
+    START_READ_CLUSTER,
+    START_READ_ADDRESSES,
     START_READ_LAYOUT,
     START_READ_FILED,
     START_READ_CONVERTED,
@@ -39,6 +42,7 @@ enum start_phase {
 
 struct node_start {
     enum start_phase phase;
+    bool has_saved_map, has_assigned_id;
     bool is_waiting; /* for a block */
     uint64_t found;  /* the incarnation that this disk remembered; 0: none, or it was looked into */
     uint64_t boot;   /* see struct event */

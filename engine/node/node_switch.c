@@ -24,6 +24,8 @@ void switch_changes(struct node *node) {
         exchange_stop(node, change.member);
         if (change.kind == PEER_LOST)
             coordinator_member_lost(node, change.member);
+        else
+            address_book_dial_failed(node, change.member);
     }
 }
 

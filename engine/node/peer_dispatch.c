@@ -138,6 +138,8 @@ static bool take(struct node *node, struct node_link *link, const struct peer_me
             return take_farewell_map(node, member, message);
         take_welcome(node, member, message);
         return true;
+    case PEER_INTRODUCTION:
+        return true; /* the peers have taken it */
     case PEER_GOSSIP:
     case PEER_GOSSIP_REPLY:
         peer_hear_seal(node, message);

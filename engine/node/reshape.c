@@ -34,12 +34,13 @@ static void take_members(struct node *node, const struct map_contents *map) {
     for (uint32_t i = 0; i < map->member_count; i++) {
         struct member_config config = config_of(&map->members[i]);
         uint32_t member = member_of_id(node, map->members[i].id);
+        address_book_apply(node, map->members[i].id, &config);
         if (member == MEMBER_NONE) {
             member = node_add_member(node, &config);
         } else {
             node_keep_member(node, member);
             config.only_coordinates = node->members[member].only_coordinates;
-            member_change(node, member, &config);
+            peer_change_member(node, member, &config);
         }
         enum member_standing standing = map->members[i].standing;
         if (is_self(node, member))

@@ -1,7 +1,7 @@
 # Made by dunlin-sim shrink from scenarios/unlucky_node.yaml, seed 2046. It failed by lost_writes:
 # write #1 to other:3 was acknowledged at 0.121930 s and is gone, and nothing superseded it
 name: dead_leaver_beside_a_lost_disk
-duration: 1600ms
+duration: 1700ms
 converge_within: 120s
 cluster:
   nodes: 4
@@ -23,11 +23,11 @@ network: {link: {latency: {low: 300us}}}
 clients:
   - {name: loyal, count: 1, key_prefix: "other:"}
 operations:
-  - {at: 100ms, client: loyal1, set: "other:3"}
+  - {at: 200ms, client: loyal1, set: "other:3"}
 faults:
-  - {at: 140ms, kind: crash, nodes: n1, for: 1460ms, how: power}
-  - {at: 140ms, kind: disk_wipe, nodes: n2, for: 10ms}
-  - {at: 100ms, kind: leave, nodes: n1}
+  - {at: 240ms, kind: crash, nodes: n1, for: 1460ms, how: power}
+  - {at: 240ms, kind: disk_wipe, nodes: n2, for: 10ms}
+  - {at: 200ms, kind: leave, nodes: n1}
 expect: {activity: measured}
 disk:
   read_latency: {low: 100us}

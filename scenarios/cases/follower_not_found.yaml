@@ -4,7 +4,7 @@
 # convergence: the cluster did not converge within 120.000 s after the last fault: n2 and n1 have
 # different trees over partition 0; their owners differ on k443, k610, k923
 name: follower_not_found
-duration: 34ms
+duration: 2500ms
 cluster:
   nodes: 2
   partitions: 1
@@ -22,7 +22,7 @@ operations:
   - {at: 20ms, client: filler1, set: k1336}
   - {at: 30ms, client: writer1, put: k923, size: 2048}
 faults:
-  - {at: 30ms, kind: disk_wipe, nodes: n2, for: 10ms}
+  - {at: 30ms, kind: disk_wipe, nodes: n2, for: 2470ms}
 expect: {activity: off}
 disk:
   write_latency: {low: 50us}

@@ -88,9 +88,10 @@ static bool hear_welcome(void *has_seal, struct link_id link, struct bytes bytes
     static const struct siphash_key NONE;
     struct peer_message message;
     size_t used;
-    if (peer_message_decode(bytes, &used, &message) == PEER_FRAME_OK &&
-        message.kind == PEER_WELCOME)
-        *(bool *)has_seal = memcmp(&message.seal, &NONE, sizeof NONE) != 0;
+    while (peer_message_decode(bytes, &used, &message) == PEER_FRAME_OK) {
+        *(bool *)has_seal |= memcmp(&message.seal, &NONE, sizeof NONE) != 0;
+        bytes = bytes_slice(bytes, used, bytes.size - used);
+    }
     return true;
 }
 

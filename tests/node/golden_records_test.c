@@ -25,9 +25,25 @@ static void save_incarnation(struct node *node) {
 
 static void save_map(struct node *node) {
     struct buffer problem = {0};
+    node->members[0].client_address = node->members[0].address;
     assert_non_null(shape_map(node, &problem));
     shape_save_again(node);
     shape_settle(node);
+}
+
+static void save_cluster(struct node *node) {
+    node->cluster_id =
+        (struct cluster_id){.value = 0xc1c2c3c4c5c6c7c8, .proposed = 0xd0, .is_restored = true};
+    assert_int_equal(cluster_id_save(node), STORE_OK);
+}
+
+static void save_addresses(struct node *node) {
+    struct address_book *book = &node->shape->addresses;
+    book->entries.items[0].correction = CORRECTION_BY_COMMAND;
+    book->entries.items[0].corrected =
+        (struct addresses){bytes_of_text("a:1"), bytes_of_text("b:2")};
+    book->is_unsaved = true;
+    assert_int_equal(address_book_save(node), STORE_OK);
 }
 
 static void save_layout(struct node *node) {
@@ -69,6 +85,8 @@ static void save_converted(struct node *node) {
 static void (*const SAVE[NODE_RECORD_COUNT])(struct node *) = {
     [NODE_RECORD_INCARNATION] = save_incarnation,
     [NODE_RECORD_MAP] = save_map,
+    [NODE_RECORD_CLUSTER] = save_cluster,
+    [NODE_RECORD_ADDRESSES] = save_addresses,
     [NODE_RECORD_LAYOUT] = save_layout,
     [NODE_RECORD_FILED] = save_filed,
     [NODE_RECORD_HELD] = save_held,

@@ -46,7 +46,7 @@ static void line_run_id(const struct info *info) {
 
 static void line_port(const struct info *info) {
     const struct node *node = info->session->node;
-    struct bytes address = node_member(node, node_self(node))->client_address;
+    struct bytes address = member_client_address(node_member(node, node_self(node)));
     size_t from = address.size;
     while (from > 0 && address.data[from - 1] != ':')
         from -= 1;
@@ -219,6 +219,10 @@ static void section_cluster(const struct info *info) {
     const struct node *node = info->session->node;
     const struct keyspace_config *keyspace = node_keyspace_of(node, (struct bytes){0});
     line_number(info, "cluster_enabled", 1);
+    text_append(info->text, "cluster_id:");
+    if (info->node.cluster_id != 0)
+        text_append_hex64(info->text, info->node.cluster_id);
+    text_append(info->text, "\r\n");
     line_text(info, "serves_clients", info->node.is_outvoted ? "no" : "yes");
     line_bytes(info, "settings_problem", info->node.settings_problem);
     line_number(info, "members", members_count(node));

@@ -31,6 +31,8 @@
             "Describes the commands.")                                                             \
     ANSWERS(CONFIG, command_config, 0, -2, NO_KEYS, "server", "2.0.0",                             \
             "Shows the settings of this node.")                                                    \
+    ANSWERS(DADDRESS, command_address, WAITS, -1, NO_KEYS, "cluster", "0.3.0",                     \
+            "Shows or corrects where this node looks for the members.")                            \
     ASKS(DBACKUP, command_backup, command_put_backup, WAITS, -2, NO_KEYS, "server", "0.3.0",       \
          "Reads this node's part of a backup.")                                                    \
     ANSWERS(DBSIZE, command_dbsize, WAITS, -1, NO_KEYS, "server", "1.0.0",                         \

@@ -64,6 +64,7 @@ void node_figures(const struct node *node, struct node_figures *figures) {
     figures->operation_bytes = budget_operations(&node->budget);
     figures->clients = node->peers->links.client_count;
     figures->incarnation = node->identity.incarnation;
+    figures->cluster_id = node->cluster_id_durable.value;
     figures->actor = node->identity.actor;
     figures->map_life = shape_life(node);
     count_voters(node, figures);

@@ -167,6 +167,7 @@ static void fail_by_status(struct node *node, struct request *request, enum peer
     case PEER_IN_DOUBT:
     case PEER_NOT_HELD:
     case PEER_OTHER_LAYOUT:
+    case PEER_NOT_AT_ADDRESS:
     case PEER_LARGE:
     case PEER_UNWRITTEN:
     case PEER_STATUS_COUNT:

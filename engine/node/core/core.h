@@ -8,6 +8,7 @@
 #include "engine/base/prng.h"
 #include "engine/data/object.h"
 #include "engine/node/core/budget.h"
+#include "engine/node/core/cluster_id.h"
 #include "engine/node/core/layout.h"
 #include "engine/node/core/members.h"
 #include "engine/node/core/moving.h"
@@ -128,6 +129,8 @@ struct node {
     struct prng prng;
     uint64_t entropy;
     struct identity identity;
+    /* The node judges others by the first, and tells them the second. */
+    struct cluster_id cluster_id, cluster_id_durable;
     struct deadlines deadlines;
     struct seals seals;
     struct budget budget;

@@ -1,10 +1,14 @@
 #include "engine/node/peers/greeting.h"
 
+#include "engine/base/text.h"
+#include "engine/cluster/cluster_map.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
 #include "engine/node/peers/peers.h"
 
 void greeting_say(struct node *node, struct node_link *link) {
+    struct buffer payload = {0};
+    introduction_encode(node, &payload);
     struct peer_message hello = {
         .kind = PEER_HELLO,
         .clock = node->clock.last,
@@ -16,8 +20,10 @@ void greeting_say(struct node *node, struct node_link *link) {
         .digest = node->layout_digest,
         .dot = {.actor = node->identity.actor, .counter = 1},
         .seal = node->seals.own,
+        .payload = buffer_bytes(&payload),
     };
     peer_message_encode(&hello, link_output(node, link));
+    buffer_deinit(&payload);
 }
 
 /* Takes the same time wherever the two differ. */
@@ -48,6 +54,8 @@ static void welcome(struct node *node, struct node_link *link, enum peer_status 
         layout_encode(&node->layout, &payload);
     if (status == PEER_OTHER_MAP)
         buffer_append(&payload, buffer_bytes(&node->peers->settings_match.map_told));
+    if (status == PEER_NOT_AT_ADDRESS)
+        buffer_append(&payload, node->members[link->dial_back.member].address);
     if (status == PEER_OK) {
         buffer_put_u64(&payload,
                        membership_horizon(node->membership, link->member)->promised.value);
@@ -83,6 +91,36 @@ static void part_with(struct node *node, struct node_link *link, uint32_t member
         narrate(node, NOTE_WARNING, "refuses a peer that is none of its members");
 }
 
+/* The sender knows the password, and is none of this node's members. */
+static void turn_away(struct node *node, struct node_link *link, const struct peer_message *hello,
+                      const struct cluster_id *cluster) {
+    bool is_ours = introduction_is_of_cluster(node, link, MEMBER_NONE, cluster);
+    bool was_removed = settings_match_was_removed(node, hello->member);
+    /* A node that was alone once and has lost its disk has drawn an identity of its own. */
+    if (!was_removed && hello->digest == node->layout_digest &&
+        (is_ours || store_was_born(node->store) || store_count_total(node->store) == 0))
+        settings_match_meets_unknown(node);
+    if (is_ours && was_removed)
+        welcome(node, link, PEER_OTHER_MAP);
+    else if (is_ours)
+        part_with(node, link, MEMBER_NONE);
+}
+
+static void let_in(struct node *node, struct node_link *link, uint32_t member,
+                   const struct peer_message *hello) {
+    settings_match_hears(node, member, true);
+    struct peer *peer = node->peers->members[member];
+    if (peer->accepted != NULL)
+        link_close(node, peer->accepted);
+    peer->accepted = link;
+    link->member = member;
+    link->greeted = true;
+    welcome(node, link, PEER_OK);
+    peer_note_dot(peer, hello->dot);
+    peer_hear_seal(node, hello);
+    peer_has_come(node, member);
+}
+
 static bool take_hello(struct node *node, struct node_link *link,
                        const struct peer_message *message) {
     if (message->kind != PEER_HELLO)
@@ -98,32 +136,44 @@ static bool take_hello(struct node *node, struct node_link *link,
                     "refuses a peer: another cluster, password or version, or its own name");
         return false;
     }
-    if (member == MEMBER_NONE && settings_match_was_removed(node, message->member)) {
-        welcome(node, link, PEER_OTHER_MAP);
+    struct reader payload = reader_of(message->payload);
+    struct introduction introduction = introduction_decode(&payload);
+    introduction_send(node, link);
+    if (member == MEMBER_NONE) {
+        turn_away(node, link, message, &introduction.cluster);
         return false;
     }
-    if (member == MEMBER_NONE && message->digest == node->layout_digest)
-        settings_match_meets_unknown(node);
-    if (member == MEMBER_NONE || message->digest != node->layout_digest) {
+    if (!introduction_is_of_cluster(node, link, member, &introduction.cluster))
+        return false;
+    enum dial_back_verdict verdict = dial_back_check(node, link, member, &introduction);
+    if (verdict == DIAL_BACK_FAILED)
+        welcome(node, link, PEER_NOT_AT_ADDRESS);
+    else if (verdict == DIAL_BACK_MET && message->digest != node->layout_digest)
         part_with(node, link, member);
-        return false;
-    }
-    settings_match_hears(node, member, true);
-    struct peer *peer = node->peers->members[member];
-    if (peer->accepted != NULL)
-        link_close(node, peer->accepted);
-    peer->accepted = link;
-    link->member = member;
-    link->greeted = true;
-    welcome(node, link, PEER_OK);
-    peer_note_dot(peer, message->dot);
-    peer_hear_seal(node, message);
-    peer_has_come(node, member);
-    return true;
+    else if (verdict == DIAL_BACK_MET)
+        let_in(node, link, member, message);
+    return link->greeted || verdict == DIAL_BACK_WAITS;
+}
+
+static void log_not_found(struct node *node, uint32_t member, struct bytes address) {
+    if (!peer_may_warn(node, member, WARNING_NOT_FOUND_BY_IT))
+        return;
+    struct buffer words = {0};
+    text_append(&words, "refuses this node, which it does not find at ");
+    text_append_quoted(&words, address, MAP_TEXT_MAX);
+    text_append(&words, ". If this node is a copy, correct `members` in its file. If it has moved, "
+                        "tell the others: `dunlin cluster address`");
+    buffer_put_u8(&words, 0);
+    narrate_member(node, NOTE_WARNING, member, (const char *)words.data);
+    buffer_deinit(&words);
 }
 
 static bool take_welcome(struct node *node, struct node_link *link,
                          const struct peer_message *message) {
+    if (message->kind == PEER_WELCOME && message->status == PEER_NOT_AT_ADDRESS) {
+        log_not_found(node, link->member, message->payload);
+        return false;
+    }
     bool accepted = message->kind == PEER_WELCOME && message->status == PEER_OK &&
                     message->version == PEER_PROTOCOL_VERSION &&
                     message->member == node->member_ids[link->member];
@@ -140,6 +190,7 @@ static bool take_welcome(struct node *node, struct node_link *link,
     settings_match_hears(node, link->member, true);
     struct peer *peer = node->peers->members[link->member];
     peer->map = map_of(message);
+    member_announces(node, link->member, buffer_bytes(&peer->acquaintance.client_address));
     peer_hear_seal(node, message);
     link->greeted = true;
     peer->phase = PEER_READY;

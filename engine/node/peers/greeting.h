@@ -4,7 +4,9 @@
  *     HELLO    cluster, secret, layout, own life  -->      lets it in, or says why not
  *                  <--  WELCOME   what it remembers of the other: life, dot, promise
  *
- * Both agree on the settings that place keys (settings_match.h), or they do not use each other.
+ * Both are of one cluster (introduction.h), find each other at the addresses on record
+ * (dial_back.h), and agree on the settings that place keys (settings_match.h), or they do not use
+ * each other.
  */
 #ifndef DUNLIN_NODE_GREETING_H
 #define DUNLIN_NODE_GREETING_H
@@ -17,7 +19,7 @@ struct node_link;
 /* On a link that this node dialled. */
 void greeting_say(struct node *node, struct node_link *link);
 /* The first message of a link. False when its sender is not let in, or does not let this node
- * in. */
+ * in. True also when a HELLO must wait for the dial back: then it is to be taken again. */
 MUST_USE bool greeting_take(struct node *node, struct node_link *link,
                             const struct peer_message *message);
 /* What the other side remembers that this node has promised (horizon.h). */

@@ -11,6 +11,7 @@
 
 #include "engine/base/event.h"
 #include "engine/base/id_map.h"
+#include "engine/node/peers/dial_back.h"
 
 struct node;
 struct session;
@@ -44,6 +45,7 @@ struct node_link {
     struct instant told;
     uint64_t queued;  /* bytes given to the host since it last said that all had left */
     uint64_t counted; /* of a peer link: what the budget has for it */
+    struct dial_back dial_back;
 
     /* strangers.c: a client without the password, and its neighbours in the list */
     bool is_stranger;

@@ -27,6 +27,8 @@ static void dial(struct node *node, struct peer *peer) {
     peer->dialled = link_dial(node, peer->member, node->members[peer->member].address);
     peer->phase = PEER_DIALLING;
     peer->stops = false;
+    peer->dials++;
+    peer->dials_back = false;
     deadlines_set(&node->deadlines, &peer->timer,
                   instant_after(node->now, peer_greeting_time(node)));
 }
@@ -39,6 +41,27 @@ void peer_has_come(struct node *node, uint32_t member) {
                       instant_after(node->now, node->config.request_timeout));
     if (peer->phase == PEER_AWAY && node->phase == NODE_SERVING)
         dial(node, peer);
+}
+
+void peer_dial_back(struct node *node, uint32_t member) {
+    struct peer *peer = node->peers->members[member];
+    if (peer->phase != PEER_AWAY && peer->dials_back)
+        return;
+    /* A dial from before the member's machine came up may hang for seconds. */
+    if (peer->phase == PEER_DIALLING) {
+        link_close(node, peer->dialled);
+        peer->dialled = NULL;
+        peer->phase = PEER_AWAY;
+    }
+    peer_has_come(node, member);
+    peer->dials_back = true;
+}
+
+void peer_on_introduced(struct node *node, uint32_t member) {
+    struct peer *peer = node->peers->members[member];
+    if (peer->phase == PEER_GREETING)
+        deadlines_set(&node->deadlines, &peer->timer,
+                      instant_after(node->now, peer_greeting_time(node)));
 }
 
 void peers_start(struct node *node) {
@@ -137,6 +160,27 @@ void peer_give_up(struct node *node, struct node_link *link) {
         return;
     link_close(node, link);
     peer_on_closed(node, link);
+}
+
+void peer_change_member(struct node *node, uint32_t member, const struct member_config *config) {
+    struct peer *peer = node->peers->members[member];
+    bool moves = !bytes_equal(node->members[member].address, config->address);
+    member_change(node, member, config);
+    if (!moves || is_self(node, member))
+        return;
+    member_announces(node, member, (struct bytes){0});
+    peer->acquaintance.is_met = false;
+    if (peer->accepted != NULL)
+        peer_give_up(node, peer->accepted);
+    peer_drop(node, member);
+}
+
+bool peer_may_warn(struct node *node, uint32_t member, enum peer_warning warning) {
+    struct instant *again = &node->peers->members[member]->warns_again[warning];
+    if (!instant_reached(node->now, *again))
+        return false;
+    *again = instant_after(node->now, duration_of_seconds(PEER_WARNS_EVERY_SECONDS));
+    return true;
 }
 
 /* --- what is heard of a member ---------------------------------------------------------------- */

@@ -16,7 +16,10 @@
 
 #include "engine/base/deadlines.h"
 #include "engine/cluster/peer_message.h"
+#include "engine/node/peers/introduction.h"
 #include "engine/node/peers/node_link.h"
+
+struct member_config;
 
 /* A link opens and greets in two journeys there and two back. The network decides how long that
  * takes, not how soon an operator wants requests to be given up: nodes that never link repair
@@ -28,6 +31,17 @@ enum { PEER_BEFORE_LARGE_MAX = 1 << 20 };
 
 enum peer_phase { PEER_AWAY, PEER_DIALLING, PEER_GREETING, PEER_READY };
 
+/* Refusals repeat with every dial, so each kind is logged only now and then. */
+enum peer_warning {
+    WARNING_OTHER_CLUSTER,
+    WARNING_OTHER_MEMBER,
+    WARNING_COPY,
+    WARNING_NOT_THERE,
+    WARNING_NOT_FOUND_BY_IT,
+    PEER_WARNINGS,
+};
+enum { PEER_WARNS_EVERY_SECONDS = 60 };
+
 struct peer {
     uint32_t member;
     enum peer_phase phase;
@@ -37,6 +51,10 @@ struct peer {
     uint64_t map;          /* the version that it went by when it let this node in */
     struct deadline timer; /* when to dial again, or to give up on a greeting or a silent link */
     bool stops;            /* it has said so: not usable until it is dialled anew */
+    struct acquaintance acquaintance;
+    uint64_t dials;  /* so far */
+    bool dials_back; /* the last one was begun because a HELLO waited */
+    struct instant warns_again[PEER_WARNINGS];
 };
 
 enum peer_change_kind {
@@ -63,6 +81,13 @@ struct duration peer_greeting_time(const struct node *node);
 void peers_start(struct node *node);
 /* It has dialled this node: it need not wait until it would be dialled again. */
 void peer_has_come(struct node *node, uint32_t member);
+/* The same while its HELLO waits for that dial. */
+void peer_dial_back(struct node *node, uint32_t member);
+/* The member has answered, and may need to dial back before it lets this node in. */
+void peer_on_introduced(struct node *node, uint32_t member);
+bool peer_may_warn(struct node *node, uint32_t member, enum peer_warning warning);
+/* member_change(). With another address the member's links close, and it must be met there. */
+void peer_change_member(struct node *node, uint32_t member, const struct member_config *config);
 void peer_on_timer(struct node *node, uint32_t member);
 void peer_on_opened(struct node *node, struct node_link *link);
 void peer_on_closed(struct node *node, struct node_link *link);

@@ -7,7 +7,13 @@
 /* A peer may send nothing but a greeting until it has been let in. A greeting is small, so this
  * node never keeps much for a stranger. */
 static bool may_go_on(const struct node_link *link, struct bytes frame) {
-    return link->greeted || peer_message_may_be(frame, link->dialled ? PEER_WELCOME : PEER_HELLO);
+    if (link->greeted)
+        return true;
+    if (link->dialled)
+        return peer_message_may_be(frame, PEER_INTRODUCTION) ||
+               peer_message_may_be(frame, PEER_WELCOME);
+    return peer_message_may_be(frame, PEER_HELLO) &&
+           (!link->dial_back.is_waiting || frame.size <= PEER_SMALL_FRAME_MAX);
 }
 
 /* A large answer is a sign of life long before it is complete, as long as it comes along: a frame
@@ -95,6 +101,8 @@ struct peer_input peer_receive(struct node_link *link, struct bytes bytes) {
 
 /* A link begins with a greeting, and has no other. */
 static bool take(struct node *node, struct node_link *link, const struct peer_message *message) {
+    if (message->kind == PEER_INTRODUCTION)
+        return introduction_take(node, link, message);
     if (!link->greeted)
         return greeting_take(node, link, message);
     logical_clock_observe(&node->clock, message->clock, node->wall);
@@ -115,6 +123,10 @@ bool peer_next_message(struct node *node, struct peer_input *input, struct peer_
     }
     if (status == PEER_FRAME_CORRUPT || !take(node, link, message)) {
         peer_give_up(node, link);
+        return false;
+    }
+    if (link->dial_back.is_waiting) {
+        end(node, input);
         return false;
     }
     input->taken += used;

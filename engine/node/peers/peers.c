@@ -24,8 +24,11 @@ void peers_deinit(struct node *node) {
     unknown_peers_deinit(&node->peers->unknown);
     settings_match_deinit(&node->peers->settings_match);
     LIST_DEINIT(&node->peers->changes);
-    for (uint32_t i = 0; i < node->member_places; i++)
+    for (uint32_t i = 0; i < node->member_places; i++) {
+        buffer_deinit(&node->peers->members[i]->acquaintance.address);
+        buffer_deinit(&node->peers->members[i]->acquaintance.client_address);
         memory_release(node->peers->members[i]);
+    }
     memory_release(node->peers->members);
 }
 

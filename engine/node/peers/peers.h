@@ -5,6 +5,8 @@
  *     settings_match.h       whether all mean the same cluster
  *     peer.h            one other member: dialling, sending
  *     greeting.h        the first words on a link
+ *     introduction.h    which process of which cluster is at the other end
+ *     dial_back.h       whether it is the one at the member's address
  *     peer_input.h      the messages that a peer's link brings
  *     pace.h            how much may be under way on a link
  */

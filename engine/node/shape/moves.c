@@ -154,6 +154,8 @@ struct cluster_map *moves_next_map(const struct node *node, const struct cluster
                                  agreement_life(node->shape->agreement), &problem);
     else if (map != NULL)
         next = advance(node, map, &problem);
+    if (next == NULL)
+        next = address_book_next_map(node, &problem);
     buffer_deinit(&problem);
     return next;
 }

@@ -24,6 +24,7 @@ void shape_init(struct node *node) {
 void shape_deinit(struct node *node) {
     agreement_destroy(node->shape->agreement);
     buffer_deinit(&node->shape->unsaved);
+    LIST_DEINIT(&node->shape->addresses.entries);
 }
 
 const struct agreement *node_agreement(const struct node *node) {
@@ -105,6 +106,15 @@ static uint64_t version_of(const struct node *node) {
     return map == NULL ? 0 : cluster_map_contents(map)->version;
 }
 
+void shape_refresh_first_map(struct node *node) {
+    struct buffer problem = {0};
+    struct cluster_map *founding = version_of(node) == 1 ? founding_map(node, &problem) : NULL;
+    if (founding != NULL)
+        agreement_replace_first(node->shape->agreement, founding);
+    cluster_map_destroy(founding);
+    buffer_deinit(&problem);
+}
+
 void shape_meets(struct node *node, uint32_t member, uint64_t remembered) {
     struct shape *shape = node->shape;
     bool is_older = remembered != 0 && remembered < node->identity.incarnation;
@@ -164,23 +174,28 @@ static void write(struct node *node) {
     }
 }
 
-void shape_save_again(struct node *node) {
+static void take_unsaved(struct node *node) {
     struct shape *shape = node->shape;
-    if (shape->agreement == NULL)
-        return;
     buffer_clear(&shape->unsaved);
     shape->save_number = agreement_save(shape->agreement, &shape->unsaved);
     shape->save_version = version_of(node);
 }
 
+void shape_save_again(struct node *node) {
+    node->shape->cluster_id.is_lost = node->shape->addresses.is_unsaved = true;
+    if (node->shape->agreement != NULL)
+        take_unsaved(node);
+}
+
 bool shape_is_unsaved(const struct node *node) {
-    return node->shape->unsaved.size > 0;
+    const struct shape *shape = node->shape;
+    return shape->unsaved.size > 0 || shape->cluster_id.is_lost || shape->addresses.is_unsaved;
 }
 
 static void save(struct node *node) {
     struct shape *shape = node->shape;
     if (agreement_is_unsaved(shape->agreement))
-        shape_save_again(node);
+        take_unsaved(node);
     if (shape->unsaved.size > 0)
         write(node);
     if (shape->unsaved.size > 0 || shape->save_number == 0 ||
@@ -236,7 +251,7 @@ static bool may_forget_map(const struct node *node) {
     const struct shape *shape = node->shape;
     if (version_of(node) <= 1 || version_of(node) <= node->map_durable)
         return false;
-    return agreement_is_unsaved(shape->agreement) || shape_is_unsaved(node) ||
+    return agreement_is_unsaved(shape->agreement) || shape->unsaved.size > 0 ||
            store_durable(node->store) < shape->save_sequence;
 }
 
@@ -275,6 +290,8 @@ void shape_on_timer(struct node *node) {
 
 void shape_settle(struct node *node) {
     struct shape *shape = node->shape;
+    cluster_id_settle(node);
+    (void)address_book_save(node);
     if (shape->agreement == NULL)
         return;
     save(node);

@@ -23,6 +23,8 @@
 
 #include "engine/base/deadlines.h"
 #include "engine/cluster/agreement.h"
+#include "engine/node/shape/address_book.h"
+#include "engine/node/shape/cluster_id_protocol.h"
 
 struct node;
 
@@ -39,6 +41,9 @@ struct shape {
 
     bool is_awaited; /* what becomes of a proposal that shape_propose() took */
     bool yields;     /* in its place: the node's own proposal, such as that of its new life */
+
+    struct cluster_id_protocol cluster_id;
+    struct address_book addresses;
 };
 
 void shape_init(struct node *node);
@@ -46,6 +51,8 @@ void shape_deinit(struct node *node);
 void shape_load(struct node *node, struct bytes saved);
 /* The same for a node that has saved none: with the map that it was started with, if any. */
 void shape_join(struct node *node);
+/* Before the first change the map follows the settings, and the corrections of addresses. */
+void shape_refresh_first_map(struct node *node);
 /* The disk may have lost what was saved: it is written once more at the end of the step. */
 void shape_save_again(struct node *node);
 bool shape_is_unsaved(const struct node *node);

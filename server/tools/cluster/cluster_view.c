@@ -19,6 +19,8 @@ static bool take_lists(struct cluster_view *view, const char *const *seeds, uint
         ask_nodes(&seeds[i], 1, password, true, &view->lists);
         if (view->lists.kind == NODE_ANSWERED) {
             view->problem[0] = 0; /* of an earlier seed */
+            view->seed = strdup(seeds[i]);
+            CHECK(view->seed != NULL);
             return true;
         }
         snprintf(view->problem, sizeof view->problem, "%s", view->lists.problem.sentence);
@@ -45,7 +47,9 @@ static void ask_members(struct cluster_view *view, const char *password) {
     for (uint32_t i = 0; i < view->node_count; i++) {
         struct node_view *node = &view->nodes[i];
         node->name = map_text(members->element[i], "name");
-        node->address = addresses[i] = map_text(members->element[i], "address");
+        const char *address = map_text(members->element[i], "address");
+        /* A node on a wildcard knows only its port. */
+        node->address = addresses[i] = address[0] == ':' ? view->seed : address;
         node->rack = map_text(members->element[i], "rack");
         node->datacentre = map_text(members->element[i], "datacentre");
         view->by_name[i] = i;
@@ -149,13 +153,53 @@ static bool is_reached_by_others(const struct cluster_view *view, uint32_t membe
     return false;
 }
 
+static void read_cluster_id(const struct node_answer *answer, char id[CLUSTER_ID_SIZE]) {
+    if (answer->kind != NODE_ANSWERED ||
+        !info_text(answer->info, "cluster_id", id, CLUSTER_ID_SIZE))
+        id[0] = 0;
+}
+
+/* The seed's, unless most members have another one. */
+static void find_cluster_id(struct cluster_view *view) {
+    read_cluster_id(&view->lists, view->cluster_id);
+    for (uint32_t i = 0; i < view->node_count; i++) {
+        char id[CLUSTER_ID_SIZE], other[CLUSTER_ID_SIZE];
+        read_cluster_id(&view->answers[i], id);
+        if (id[0] == 0 || strcmp(id, view->cluster_id) == 0)
+            continue;
+        uint32_t same = 0;
+        for (uint32_t j = 0; j < view->node_count; j++) {
+            read_cluster_id(&view->answers[j], other);
+            same += strcmp(id, other) == 0;
+        }
+        if (view->cluster_id[0] == 0 || 2 * same > view->node_count)
+            memcpy(view->cluster_id, id, sizeof id);
+    }
+}
+
+static void check_cluster_id(struct cluster_view *view, uint32_t member) {
+    struct node_view *node = &view->nodes[member];
+    char id[CLUSTER_ID_SIZE];
+    read_cluster_id(&view->answers[member], id);
+    if (id[0] == 0 || strcmp(id, view->cluster_id) == 0)
+        return;
+    node->state = STATE_OTHER_CLUSTER;
+    node->agrees = false;
+    snprintf(node->problem, sizeof node->problem,
+             "the node at %s has the data of cluster %s: correct the address, or start it with an "
+             "empty directory",
+             node->address, id);
+}
+
 static void judge_nodes(struct cluster_view *view) {
+    find_cluster_id(view);
     for (uint32_t i = 0; i < view->node_count; i++) {
         struct node_view *node = &view->nodes[i];
         struct node_answer *answer = &view->answers[i];
         if (answer->kind == NODE_ANSWERED) {
             take_figures(view, i);
             node->state = own_state(node, answer->info);
+            check_cluster_id(view, i);
             continue;
         }
         node->state = answer->kind == NODE_REFUSED ? STATE_REFUSES : STATE_DOWN;
@@ -357,6 +401,7 @@ void cluster_view_free(struct cluster_view *view) {
     node_answer_free(&view->lists);
     cluster_copies_free(&view->copies);
     buffer_deinit(&view->moves_wait);
+    free(view->seed);
     free(view->nodes);
     free(view->by_name);
     free(view->answers);

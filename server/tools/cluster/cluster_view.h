@@ -27,6 +27,7 @@
     X(STATE_DISK_FAILS, "disk fails") /* the same */                                               \
     X(STATE_STARTING, "starting")     /* recovers its data */                                      \
     X(STATE_OTHER_SETTINGS, "misfit") /* places keys by other settings: serves no clients */       \
+    X(STATE_OTHER_CLUSTER, "foreign") /* has the data of another cluster */                        \
     X(STATE_CUT_OFF, "cut off")       /* answers here, but does not reach the others */            \
     X(STATE_REFUSES, "refuses")       /* wants another password, or has too many clients */        \
     X(STATE_SILENT, "silent")         /* does not answer here; others reach it */                  \
@@ -36,6 +37,8 @@
 #define NODE_STATE_NAME(name, text) name,
 enum cluster_state { CLUSTER_STATES(CLUSTER_STATE_NAME) };
 enum node_state { NODE_STATES(NODE_STATE_NAME) };
+
+enum { CLUSTER_ID_SIZE = 17 };
 
 struct node_view {
     const char *name, *address, *rack, *datacentre; /* borrowed from the view */
@@ -62,9 +65,11 @@ struct keyspace_view {
 
 struct cluster_view {
     enum cluster_state state;
-    char problem[512]; /* of an unreachable cluster */
-    bool is_changing;  /* nodes told of different members */
-    bool map_is_stuck; /* too few nodes can vote on a change */
+    char problem[512];                /* of an unreachable cluster */
+    char cluster_id[CLUSTER_ID_SIZE]; /* that most nodes have; empty: none yet */
+    char *seed;                       /* the address that told the members */
+    bool is_changing;                 /* nodes told of different members */
+    bool map_is_stuck;                /* too few nodes can vote on a change */
     uint32_t node_count, partition_count, keyspace_count;
     struct node_view *nodes; /* as the nodes number them */
     uint32_t *by_name;       /* the numbers, in the order of the names: n2 before n10 */

@@ -73,6 +73,8 @@ void status_json_print(const struct cluster_view *view) {
     print_text("state", cluster_state_name(view->state));
     putchar(',');
     print_text("problem", view->problem);
+    putchar(',');
+    print_text("cluster_id", view->cluster_id);
     fputs(",\"moves_wait\":", stdout);
     client_print_json((const char *)view->moves_wait.data, view->moves_wait.size);
     printf(",\"map_is_stuck\":%s", view->map_is_stuck ? "true" : "false");

@@ -155,9 +155,11 @@ void status_screen_print(const struct screen *screen, const struct cluster_view 
     status_verdict_print(screen, view);
     if (view->state == CLUSTER_UNREACHABLE)
         return;
+    if (view->cluster_id[0] != 0)
+        fprintf(screen->file, "Cluster identity: %s\n", view->cluster_id);
     fprintf(screen->file, "\n%-*s%-16s%-16s%s\n", NAME_WIDTH_MAX + 2, "may still fail before",
             "reads stop", "writes stop", "data is lost");
-    uint32_t used = ROWS_AROUND_NODES + 3;
+    uint32_t used = ROWS_AROUND_NODES + 4;
     for (uint32_t i = 0; i < view->keyspace_count; i++) {
         print_keyspace(screen, view, &view->keyspaces[i]);
         for (uint32_t unit = 0; unit < FAILURE_UNITS; unit++)

@@ -1,5 +1,6 @@
 /* dunlin cluster: how a running cluster is, for people (status) and for scripts (health). */
 #include "server/subcommand.h"
+#include "server/tools/cluster/address_command.h"
 #include "server/tools/cluster/change_client.h"
 #include "server/tools/cluster/change_command.h"
 #include "server/tools/cluster/cluster_options.h"
@@ -15,6 +16,7 @@ static const char USAGE[] =
     "usage: dunlin cluster status [OPTIONS]\n"
     "       dunlin cluster health [--wait [TIME]] [OPTIONS]\n"
     "       dunlin cluster probe FILE [OPTIONS]\n"
+    "       dunlin cluster address [NAME=PEERS[,CLIENTS] ...] [OPTIONS]\n"
     "       dunlin cluster add | remove | give-up | replace | weight | place | plan | commit | "
     "cancel ...\n"
     "\n"
@@ -107,6 +109,8 @@ int subcommand_cluster(int argc, char **argv) {
         return run_cluster_change(argc, argv);
     if (argc > 1 && strcmp(argv[1], "probe") == 0)
         return run_cluster_probe(argc - 1, argv + 1);
+    if (argc > 1 && strcmp(argv[1], "address") == 0)
+        return run_cluster_address(argc - 1, argv + 1);
     struct cluster_options options = {0};
     bool watches = false;
     int option;

@@ -31,6 +31,7 @@ static const char *const WORDS[] = {
     "COMMAND COUNT",
     "DMAP",
     "CONFIG GET maxmemory",
+    "DADDRESS nobody a:1 b:1",
     "DBSIZE",
     "DCHECKPOINT LIST",
     "DDEL a \"\"",

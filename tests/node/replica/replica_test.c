@@ -89,7 +89,7 @@ static bool hear(void *context, struct link_id link, struct bytes bytes) {
         assert_int_equal(
             peer_message_decode(bytes_slice(bytes, at, bytes.size - at), &used, &answer),
             PEER_FRAME_OK);
-        if (answer.kind != PEER_WELCOME)
+        if (answer.kind != PEER_WELCOME && answer.kind != PEER_INTRODUCTION)
             take_answer(fixture, &answer);
     }
     return !fixture->round.link_is_full;

@@ -1,3 +1,4 @@
+#include "engine/node/shape/address_book.h"
 #include "tests/node/support/fake_core_parts.h"
 
 #include "engine/base/hash.h"
@@ -253,6 +254,10 @@ uint32_t members_at(const struct node *node, uint32_t place) {
 
 uint32_t members_count(const struct node *node) {
     return node->config.member_count;
+}
+
+void address_book_correct(struct node *node, uint32_t member, struct addresses wanted) {
+    (void)node, (void)member, (void)wanted;
 }
 
 uint32_t node_self(const struct node *node) {

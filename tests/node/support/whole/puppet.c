@@ -58,6 +58,15 @@ static bool answer_of(struct puppet *puppet, const struct peer_message *asked,
     return ANSWERS[asked->kind] != 0;
 }
 
+/* All zero: the process that a HELLO without payload speaks for, of a cluster without identity. */
+static void introduce(struct puppet *puppet, uint32_t node, struct link_id link) {
+    static const uint8_t NOTHING[32] = {0};
+    puppet_says(puppet, node, link,
+                &(struct peer_message){.kind = PEER_INTRODUCTION,
+                                       .member = own_id(puppet),
+                                       .payload = bytes_of(NOTHING, sizeof NOTHING)});
+}
+
 static void hear(void *context, uint32_t node, struct link_id link, struct bytes bytes) {
     struct puppet *puppet = context;
     struct peer_message asked;
@@ -70,8 +79,10 @@ static void hear(void *context, uint32_t node, struct link_id link, struct bytes
         puppet->clock = asked.clock;
         puppet->node = node;
         puppet->link = link;
-        if (asked.kind == PEER_HELLO)
+        if (asked.kind == PEER_HELLO) {
             puppet->layout = asked.digest;
+            introduce(puppet, node, link);
+        }
         struct peer_message answer;
         bool speaks = answer_of(puppet, &asked, &answer);
         if (speaks && (puppet->twist == NULL || puppet->twist(puppet, &asked, &answer)))

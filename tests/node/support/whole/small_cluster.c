@@ -53,10 +53,12 @@ struct small_cluster *small_cluster_create(const struct small_cluster_options *o
     for (uint32_t i = 0; i < options->nodes; i++) {
         (void)snprintf(cluster->names[i], sizeof cluster->names[i], "n%u", i % 10);
         (void)snprintf(cluster->addresses[i], sizeof cluster->addresses[i], "n%u:7001", i % 10);
+        (void)snprintf(cluster->client_addresses[i], sizeof cluster->addresses[i], "n%u:7000",
+                       i % 10);
         cluster->members[i] = (struct member_config){
             .name = bytes_of_text(cluster->names[i]),
             .address = bytes_of_text(cluster->addresses[i]),
-            .client_address = bytes_of_text(cluster->addresses[i]),
+            .client_address = bytes_of_text(cluster->client_addresses[i]),
             .weight = 1,
         };
     }

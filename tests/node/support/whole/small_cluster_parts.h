@@ -66,6 +66,7 @@ struct small_cluster {
     struct member_config members[SMALL_CLUSTER_NODES_MAX];
     struct keyspace_config keyspace;
     char names[SMALL_CLUSTER_NODES_MAX][4], addresses[SMALL_CLUSTER_NODES_MAX][12];
+    char client_addresses[SMALL_CLUSTER_NODES_MAX][12];
     struct small_node nodes[SMALL_CLUSTER_NODES_MAX];
     struct connection connections[CONNECTIONS_MAX];
     uint32_t connection_count;

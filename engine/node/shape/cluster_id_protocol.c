@@ -1,0 +1,138 @@
+#include "engine/node/shape/cluster_id_protocol.h"
+
+#include "engine/base/hash.h"
+#include "engine/base/text.h"
+#include "engine/node/core/core.h"
+#include "engine/node/core/narration.h"
+#include "engine/node/peers/peers.h"
+#include "engine/node/replica/replica.h"
+#include "engine/node/shape/shape.h"
+
+static bool holds_no_objects(const struct node *node) {
+    for (uint32_t page = 0; page < node->config.store.tally_count / STORE_TALLIES_PER_PAGE;
+         page++) {
+        if (store_tally_digests(node->store, page) != NULL)
+            return false;
+    }
+    return true;
+}
+
+bool cluster_id_load(struct node *node, struct bytes saved) {
+    struct cluster_id_record record = cluster_id_record_decode(saved);
+    struct cluster_id id = record.id;
+    /* A node that was started without its members by mistake has founded a cluster of its own. */
+    bool has_more_members = members_count(node) > record.member_count;
+    if (has_more_members && !record.is_assigned && holds_no_objects(node))
+        id = (struct cluster_id){0};
+    if (store_was_rolled_back(node->store) && !record.is_assigned)
+        id.is_restored = true;
+    node->shape->cluster_id.written = record;
+    node->cluster_id = node->cluster_id_durable = id;
+    return record.is_assigned;
+}
+
+enum store_status cluster_id_save(struct node *node) {
+    struct cluster_id_protocol *protocol = &node->shape->cluster_id;
+    struct cluster_id_record record = {.id = node->cluster_id, .member_count = members_count(node)};
+    bool has_count = record.id.value == 0 || record.member_count == protocol->written.member_count;
+    if (cluster_id_equal(&record.id, &protocol->written.id) && has_count && !protocol->is_lost)
+        return STORE_OK;
+    struct buffer body = {0};
+    cluster_id_record_encode(&record, &body);
+    enum store_status status =
+        record_save(node, NODE_RECORD_CLUSTER, buffer_bytes(&body), &protocol->sequence);
+    buffer_deinit(&body);
+    if (status != STORE_OK)
+        return status;
+    protocol->written = record;
+    protocol->is_lost = false;
+    store_want_durable(node->store, protocol->sequence);
+    return STORE_OK;
+}
+
+/* --- agreeing --------------------------------------------------------------------------------- */
+
+/* Null unless the member is linked. */
+static const struct cluster_id *said_by(const struct node *node, uint32_t member) {
+    const struct peer *peer = node->peers->members[member];
+    return peer->phase == PEER_READY ? &peer->acquaintance.cluster : NULL;
+}
+
+static uint64_t draw(const struct node *node) {
+    uint64_t time = hash_mix(node->wall.milliseconds, node->now.nanoseconds);
+    uint64_t drawn = hash_mix(hash_mix(node->entropy, time), node->cluster_id.proposed);
+    return drawn == 0 ? 1 : drawn;
+}
+
+static void lead(struct node *node) {
+    struct cluster_id_protocol *protocol = &node->shape->cluster_id;
+    struct cluster_id *own = &node->cluster_id;
+    bool all_agree = true, all_are_restored = own->is_restored;
+    for (uint32_t member = 0; members_next(node, &member); member++) {
+        if (is_self(node, member))
+            continue;
+        const struct cluster_id *said = said_by(node, member);
+        if (said == NULL || cluster_id_is_settled(said)) {
+            protocol->proposes = false;
+            return;
+        }
+        all_agree &= protocol->proposes && said->proposed == own->proposed;
+        all_are_restored &= said->is_restored;
+    }
+    if (!protocol->proposes)
+        own->proposed = draw(node);
+    protocol->proposes = !all_agree;
+    if (all_agree)
+        *own = (struct cluster_id){.value = own->proposed, .follows_restore = all_are_restored};
+}
+
+static void agree(struct node *node) {
+    struct cluster_id *own = &node->cluster_id;
+    for (uint32_t member = 0; members_next(node, &member); member++) {
+        const struct cluster_id *said = said_by(node, member);
+        if (said != NULL)
+            *own = cluster_id_after_meeting(own, said);
+    }
+    uint32_t first = members_at(node, 0);
+    if (cluster_id_is_settled(own))
+        return;
+    if (is_self(node, first))
+        lead(node);
+    else if (said_by(node, first) != NULL && said_by(node, first)->proposed != 0)
+        own->proposed = said_by(node, first)->proposed;
+}
+
+static void log_change(struct node *node, uint64_t before, uint64_t now) {
+    struct buffer line = {0};
+    text_append(&line, "belongs to cluster ");
+    text_append_hex64(&line, now);
+    if (before != 0) {
+        text_append(&line, ", since all members were restored. Checkpoints of cluster ");
+        text_append_hex64(&line, before);
+        text_append(&line, " no longer restore a single node: make a new backup");
+    }
+    buffer_put_u8(&line, 0);
+    narrate(node, before == 0 ? NOTE_INFO : NOTE_WARNING, (const char *)line.data);
+    buffer_deinit(&line);
+}
+
+static void announce(struct node *node, const struct cluster_id *durable) {
+    const struct peers *peers = node->peers;
+    if (durable->value != node->cluster_id_durable.value && durable->value != 0)
+        log_change(node, node->cluster_id_durable.value, durable->value);
+    node->cluster_id_durable = *durable;
+    for (uint32_t member = 0; members_next(node, &member); member++) {
+        if (peers->members[member]->accepted != NULL)
+            introduction_send(node, peers->members[member]->accepted);
+    }
+}
+
+void cluster_id_settle(struct node *node) {
+    const struct cluster_id_protocol *protocol = &node->shape->cluster_id;
+    if (!cluster_id_is_settled(&node->cluster_id))
+        agree(node);
+    if (cluster_id_save(node) == STORE_OK &&
+        !cluster_id_equal(&protocol->written.id, &node->cluster_id_durable) &&
+        store_durable(node->store) >= protocol->sequence)
+        announce(node, &protocol->written.id);
+}
