@@ -12,8 +12,8 @@
  *     list->items = memory_resize(list->items, list->capacity * sizeof *list->items);
  *     memory_release(node);
  *
- * Callers bound sizes that come from a wire or a disk. Libraries that allocate memory (zstd) get
- * these functions too, because such a jump would lose memory that they had allocated otherwise.
+ * Callers bound sizes that come from a wire or a disk. Only zstd allocates memory by itself;
+ * after such a jump, store_abandon() frees that.
  */
 #ifndef DUNLIN_BASE_MEMORY_H
 #define DUNLIN_BASE_MEMORY_H

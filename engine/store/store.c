@@ -42,6 +42,11 @@ void store_destroy(struct store *store) {
     memory_release(store);
 }
 
+void store_abandon(struct store *store) {
+    if (store != NULL)
+        block_codec_deinit(&store->cache->tables.codec);
+}
+
 void store_start(struct store *store, struct instant now, struct effects *effects) {
     CHECK(store->live->phase == STORE_PHASE_NEW);
     live_enter(store, STORE_PHASE_RECOVERING);

@@ -100,6 +100,9 @@ struct store;
 /* The settings have no problem. */
 struct store *store_create(const struct store_config *config);
 void store_destroy(struct store *store);
+/* For a host that has left a call by a jump, and is about to free all memory that it has lent:
+ * frees the rest. No call may follow. */
+void store_abandon(struct store *store);
 
 /* Before the start, by an owner whose values have formats. `encode` appends a list of them, which
  * the store keeps in its manifests and checkpoints. When `are_readable` refuses the list that an

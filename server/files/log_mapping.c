@@ -1,5 +1,6 @@
 #include "server/files/log_mapping.h"
 
+#include "server/files/bus_signal.h"
 #include "server/files/guarded_copy.h"
 
 #include <sys/mman.h>
@@ -96,7 +97,7 @@ bool log_mapping_write(struct log_mapping *mapping, struct file_id file, int des
         open_mapping(mapping, file, descriptor);
     unmap_last_piece(mapping);
     if (mapping->memory == NULL || offset > mapping->size ||
-        bytes.size > mapping->size - (size_t)offset)
+        bytes.size > mapping->size - (size_t)offset || bus_signal_is_blocked())
         return false;
     make_ready(mapping, (size_t)offset + bytes.size);
     return guarded_copy(mapping->memory + offset, bytes.data, bytes.size);

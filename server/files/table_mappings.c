@@ -1,5 +1,6 @@
 #include "server/files/table_mappings.h"
 
+#include "server/files/bus_signal.h"
 #include "server/files/guarded_copy.h"
 
 #include <stdlib.h>
@@ -130,7 +131,7 @@ static bool copy_watched(struct table_mappings *mappings, uint8_t *to, const uin
 static struct table_mapping *find(struct table_mappings *mappings,
                                   struct store_directory *directory, const struct effect *effect) {
     if (!is_live_table(effect->file) || effect->size >= TABLE_MAPPINGS_READ_MAX ||
-        mappings->bytes_max == 0)
+        mappings->bytes_max == 0 || bus_signal_is_blocked())
         return NULL;
     if (mappings->left_out > 0) {
         mappings->left_out--;

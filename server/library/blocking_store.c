@@ -46,6 +46,7 @@ void blocking_lose(struct blocking_store *blocking) {
              "memory ran out: %zu bytes were not to be had. The store is as after a crash; open it "
              "again",
              blocking->pool.wanted);
+    store_abandon(blocking->store);
     blocking->store = NULL;
     let_go(blocking);
     for (uint32_t i = 0; i < BLOCKING_EFFECT_LISTS; i++)

@@ -3,25 +3,22 @@
 #include "engine/base/memory.h"
 
 #include <lz4.h>
-/* Contexts that take the host's memory are declared only behind this. */
-#define ZSTD_STATIC_LINKING_ONLY
 #include <zstd.h>
 
 /* An LZ4 byte stands for at most 255 bytes. A block within a Zstandard frame takes at least four
  * bytes and stands for at most 128 KiB. */
 enum { LZ4_EXPANSION_MAX = 255, ZSTD_PIECE_SIZE_MIN = 4, ZSTD_PIECE_PLAIN_MAX = 128 * 1024 };
 
-static void *allocate(void *opaque, size_t size) {
-    (void)opaque;
-    return memory_allocate(size);
-}
+enum { ZSTD_CONTEXT_BYTES = 256 * 1024 };
 
-static void release(void *opaque, void *memory) {
-    (void)opaque;
-    memory_release(memory);
+/* Without it a sound block would look damaged. So when zstd finds no memory, the host is asked for
+ * some: it gives up its reserve, or does not return. */
+static ZSTD_DCtx *create_decompressor(void) {
+    ZSTD_DCtx *context;
+    for (size_t wanted = ZSTD_CONTEXT_BYTES; (context = ZSTD_createDCtx()) == NULL; wanted *= 2)
+        memory_release(memory_allocate(wanted));
+    return context;
 }
-
-static const ZSTD_customMem HOST_MEMORY = {.customAlloc = allocate, .customFree = release};
 
 void block_codec_deinit(struct block_codec *codec) {
     ZSTD_freeCCtx(codec->zstd_compressor);
@@ -32,8 +29,10 @@ void block_codec_deinit(struct block_codec *codec) {
 static size_t compress_zstd(struct block_codec *codec, struct bytes contents, uint8_t *to,
                             size_t room) {
     if (codec->zstd_compressor == NULL)
-        codec->zstd_compressor = ZSTD_createCCtx_advanced(HOST_MEMORY);
-    CHECK(codec->zstd_compressor != NULL);
+        codec->zstd_compressor = ZSTD_createCCtx();
+    /* Without memory for zstd, the block is stored uncompressed. */
+    if (codec->zstd_compressor == NULL)
+        return 0;
     size_t size = ZSTD_compressCCtx(codec->zstd_compressor, to, room, contents.data, contents.size,
                                     BLOCK_ZSTD_LEVEL);
     return ZSTD_isError(size) ? 0 : size;
@@ -70,8 +69,7 @@ uint64_t block_codec_plain_size_max(enum block_compression compression, size_t s
 static bool decompress_zstd(struct block_codec *codec, struct bytes stored, uint8_t *to,
                             size_t plain_size) {
     if (codec->zstd_decompressor == NULL)
-        codec->zstd_decompressor = ZSTD_createDCtx_advanced(HOST_MEMORY);
-    CHECK(codec->zstd_decompressor != NULL);
+        codec->zstd_decompressor = create_decompressor();
     size_t size =
         ZSTD_decompressDCtx(codec->zstd_decompressor, to, plain_size, stored.data, stored.size);
     return !ZSTD_isError(size) && size == plain_size;

@@ -2,7 +2,8 @@
  * between calls.
  *
  * A Zstandard context is large and slow to make, so a store has one codec for all of its tables. It
- * is made at the first block that needs it.
+ * is made at the first block that needs it. Its memory is zstd's own: the functions that would take
+ * the host's are not part of the shared library's stable interface.
  *
  *     struct block_codec codec = {0};
  *     size = block_codec_compress(&codec, COMPRESSION_ZSTD, contents, to, room);      // 0: no room
