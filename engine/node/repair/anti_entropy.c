@@ -4,6 +4,7 @@
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
 #include "engine/node/peers/peers.h"
+#include "engine/node/repair/first_copy.h"
 #include "engine/node/repair/repair.h"
 #include "engine/node/replica/replica.h"
 
@@ -13,18 +14,30 @@ struct exchange *exchange_at(struct node *node, uint32_t member) {
     return &node->repair->partners[member]->exchange;
 }
 
+static bool must_compare_with(const struct node *node, uint16_t partition, uint32_t member) {
+    return held_must_compare(node, partition) && !recount_is_due(node, partition) &&
+           !held_is_compared(node, partition, member) && trees_are_shared(node, partition, member);
+}
+
 /* Whether this node has yet to learn from this peer what it should hold. */
 static bool is_eager(const struct node *node, uint32_t member) {
     if (held_left(node) == 0)
         return false;
     for (uint32_t partition = 0; partition < node->config.partition_count; partition++) {
-        if (held_must_compare(node, (uint16_t)partition) &&
-            !recount_is_due(node, (uint16_t)partition) &&
-            !held_is_compared(node, (uint16_t)partition, member) &&
-            trees_are_shared(node, (uint16_t)partition, member))
+        if (must_compare_with(node, (uint16_t)partition, member))
             return true;
     }
     return false;
+}
+
+/* Whether all of that waits for first copies from other peers. */
+static bool others_come_first(const struct node *node, uint32_t member) {
+    for (uint32_t partition = 0; partition < node->config.partition_count; partition++) {
+        if (must_compare_with(node, (uint16_t)partition, member) &&
+            !first_copy_comes_before(node, (uint16_t)partition, member))
+            return false;
+    }
+    return true;
 }
 
 static void schedule(struct node *node, uint32_t member, struct duration after) {
@@ -89,6 +102,7 @@ static void collect_trees(struct node *node, uint32_t member) {
         bool done = !held_must_compare(node, (uint16_t)partition) ||
                     held_is_compared(node, (uint16_t)partition, member);
         if (recount_is_due(node, (uint16_t)partition) ||
+            first_copy_comes_before(node, (uint16_t)partition, member) ||
             (exchange->has_failed && leavers_share(node, (uint16_t)partition, member))) {
             is_whole = false;
             continue;
@@ -242,7 +256,7 @@ void exchange_on_timer(struct node *node, uint32_t member) {
     }
     if (!exchange->eager && node->config.anti_entropy_interval.nanoseconds == 0)
         return;
-    if (exchange->eager && goes_by_older_map(node, member)) {
+    if (exchange->eager && (goes_by_older_map(node, member) || others_come_first(node, member))) {
         schedule(node, member, duration_of_milliseconds(100));
         return;
     }

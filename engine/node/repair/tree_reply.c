@@ -2,6 +2,7 @@
 
 #include "engine/node/core/core.h"
 #include "engine/node/peers/peers.h"
+#include "engine/node/repair/first_copy.h"
 #include "engine/node/repair/repair.h"
 #include "engine/node/repair/tree_payload.h"
 #include "engine/node/replica/replica.h"
@@ -55,10 +56,12 @@ static bool compare_roots(struct node *node, uint32_t member, const struct peer_
     /* Both must know which of them own what, or what was compared would count for too much. */
     if (message->map != node->map || message->item_count > EXCHANGE_TREES_MAX)
         return false;
+    bool is_new = first_copy_may_refuse(node);
     for (uint32_t i = 0; i < message->item_count; i++) {
         struct peer_tree_item item = peer_tree_item_at(message, i);
-        if (!tree_is_valid(node, item.position) ||
-            !can_compare(node, member, partition_of_tree(item.position)))
+        uint16_t partition = partition_of_tree(item.position);
+        if (!tree_is_valid(node, item.position) || !can_compare(node, member, partition) ||
+            (is_new && first_copy_is_missing(node, partition)))
             return false;
         uint64_t root = merkle_root(tree_leaves(node, item.position));
         if (difference_digest(root) == difference_digest(item.digest))

@@ -1,0 +1,37 @@
+#include "engine/node/repair/first_copy.h"
+
+#include "engine/node/core/core.h"
+#include "engine/node/replica/replica.h"
+
+static bool is_current_owner(const struct node *node, uint16_t partition, uint32_t member) {
+    const struct moving_list *list = moving_list_of(&node->moving, partition, KEYS_ANY);
+    if (list == NULL)
+        return member_owns(node, partition, KEYS_ANY, member);
+    return (list->was >> owner_place(node, partition, KEYS_ANY, member) & 1) != 0;
+}
+
+bool first_copy_is_missing(const struct node *node, uint16_t partition) {
+    const struct moving_list *list = moving_list_of(&node->moving, partition, KEYS_ANY);
+    if (node->moving.phase != MOVING_FILLING || list == NULL || !held_misses(node, partition))
+        return false;
+    uint32_t sources = leavers_to_compare_with(node, partition) & list->was;
+    for (uint32_t place = 0; place < list->owners; place++) {
+        if ((sources >> place & 1) != 0 && held_is_compared(node, partition, list->members[place]))
+            return false;
+    }
+    return sources != 0;
+}
+
+bool first_copy_comes_before(const struct node *node, uint16_t partition, uint32_t member) {
+    return first_copy_is_missing(node, partition) && !is_current_owner(node, partition, member);
+}
+
+bool first_copy_may_refuse(const struct node *node) {
+    if (node->moving.phase != MOVING_FILLING)
+        return false;
+    for (uint32_t partition = 0; partition < node->config.partition_count; partition++) {
+        if (is_current_owner(node, (uint16_t)partition, node->self))
+            return false;
+    }
+    return true;
+}
