@@ -44,6 +44,7 @@
     X(STOP_MILLISECONDS_MAX, stop_milliseconds_max)                                                \
     X(FAULTS, faults)                                                                              \
     X(CONVERGED_AFTER_MILLISECONDS, converged_after_milliseconds)                                  \
+    X(MOVE_MILLISECONDS_MAX, move_milliseconds_max)                                                \
     X(HINTS_STORED, hints_stored)                                                                  \
     X(HINTS_DELIVERED, hints_delivered)                                                            \
     X(READ_REPAIRS, read_repairs)                                                                  \

@@ -27,6 +27,8 @@ struct node_host {
     struct node *node; /* null while it is down */
     struct buffer map; /* of a node that has joined */
     uint64_t steps;
+    bool moves; /* partitions, by the last map that it took; then since when: */
+    struct instant moves_since;
 };
 
 struct layout;

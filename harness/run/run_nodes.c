@@ -37,10 +37,20 @@ static void node_host_destroy(void *instance) {
     node_host->node = NULL;
 }
 
+static void time_move(struct node_host *node_host, struct instant now) {
+    uint64_t *longest = &node_host->run->history->figures[FIGURE_MOVE_MILLISECONDS_MAX];
+    if (!node_host->moves)
+        node_host->moves_since = now;
+    uint64_t milliseconds = duration_between(node_host->moves_since, now).nanoseconds / 1000000;
+    *longest = milliseconds > *longest ? milliseconds : *longest;
+    node_host->moves = node_moves(node_host->node);
+}
+
 /* What the node owns no more by its new map it may drop. */
 static void note_map(struct run *run, uint32_t host) {
     struct instant now = world_now(run->world);
     replica_samples_forget(run->samples, host, now);
+    time_move(&run->nodes[host], now);
     const struct cluster_map *map = agreement_map(node_agreement(run->nodes[host].node));
     if (run->roll != NULL)
         roll_hear(run->roll, map);

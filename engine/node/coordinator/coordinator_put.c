@@ -76,6 +76,8 @@ void coordinator_put_finish(struct node *node, struct request *request) {
                                      .object = buffer_bytes(&request->object),
                                      .target = node->member_ids[member]};
         (void)replica_write(node, &hint);
+        if (!instant_before(node->replica->hints.owners_changed_at, request->began))
+            hints_add_to_backlog(node, member);
     }
     request_release(node, request);
 }

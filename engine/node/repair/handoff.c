@@ -163,10 +163,12 @@ static void go_on(struct node *node, uint32_t member) {
     buffer_deinit(&prefix);
     if (handoff->phase != HANDOFF_RUNNING || !handoff->exhausted || handoff->in_flight > 0)
         return;
-    if (is_inherited(node, member) && !handoff->leaves_any)
+    if (is_inherited(node, member) && !handoff->leaves_any) {
         hints_are_passed_on(node, member);
-    else if (!handoff->leaves_any)
+    } else if (!handoff->leaves_any) {
         handoff->passed_map = handoff->map;
+        hints_pass_is_complete(node, member);
+    }
     end_pass(node, member);
 }
 
@@ -209,9 +211,13 @@ static enum store_status change_hands(struct node *node, uint32_t member, struct
     buffer_append(&object, value);
     enum store_status status = STORE_OK;
     uint32_t heirs = heirs_of(node, member, &place);
+    bool is_backlog = is_inherited(node, member) || hints_have_backlog(node, member);
     while (slot->heirs < place.n && status == STORE_OK) {
         uint32_t heir = place.list[slot->heirs];
-        if ((heirs >> slot->heirs & 1) != 0)
+        bool inherits = (heirs >> slot->heirs & 1) != 0;
+        if (inherits && is_backlog)
+            hints_add_to_backlog(node, heir);
+        if (inherits)
             status = keep_for(node, &place, heir, key.key, buffer_bytes(&object), waiter);
         slot->heirs = (uint8_t)(slot->heirs + (status == STORE_OK));
     }
@@ -242,7 +248,8 @@ static bool is_needed_still(const struct node *node, uint32_t member,
     return is_inherited(node, member) && !hands_over && owns_hint(node, member, slot);
 }
 
-/* Removes a delivered hint, unless a newer write was merged into it meanwhile. */
+/* Removes a delivered hint, unless a newer write was merged into it meanwhile. The member has what
+ * was sent all the same, so a key that is written all the time does not leave the pass incomplete. */
 static void remove_hint(struct node *node, uint32_t member, uint32_t place) {
     struct handoff *handoff = handoff_at(node, member);
     struct handoff_slot *slot = &handoff->slots[place];
@@ -253,17 +260,18 @@ static void remove_hint(struct node *node, uint32_t member, uint32_t place) {
     if (status == STORE_NEED_BLOCK)
         return;
     bool unchanged = status == STORE_OK && hash64(value) == slot->hash;
+    bool is_delivered = unchanged || (status == STORE_OK && !is_inherited(node, member));
     /* Later writes have reached enough heirs by themselves. */
     bool heirs_have_it = is_inherited(node, member) && !hints_are_old(node, member);
-    if (unchanged && slot->changes_hands && !heirs_have_it) {
+    if (is_delivered && slot->changes_hands && !heirs_have_it) {
         enum store_status kept = change_hands(node, member, slot, value, waiter);
         /* For heirs it is tried again soon, by pass_on(): what is kept until they take over would
          * be passed on from the beginning otherwise. */
         if (kept == STORE_NEED_BLOCK || (kept != STORE_OK && is_inherited(node, member)))
             return;
-        unchanged = kept == STORE_OK;
+        is_delivered = kept == STORE_OK;
     }
-    if (unchanged && !is_needed_still(node, member, slot)) {
+    if (unchanged && is_delivered && !is_needed_still(node, member, slot)) {
         struct store_batch batch = {.count = 1};
         batch.entries[0] = (struct store_entry){.key = entry, .removed = true};
         uint64_t sequence;
@@ -274,7 +282,7 @@ static void remove_hint(struct node *node, uint32_t member, uint32_t place) {
             handoff->delivered++;
         }
     }
-    handoff->leaves_any |= !unchanged;
+    handoff->leaves_any |= !is_delivered;
     if (status == STORE_BUSY)
         replica_wait_for_room(node, waiter);
     else
@@ -311,6 +319,7 @@ void handoff_on_timer(struct node *node, uint32_t member) {
     }
     handoff->phase = HANDOFF_RUNNING;
     handoff->map = node->map;
+    hints_pass_begins(node, member);
     handoff->exhausted = handoff->leaves_any = false;
     handoff->cursor_is_taken = false;
     buffer_clear(&handoff->cursor);

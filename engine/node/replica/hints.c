@@ -35,9 +35,33 @@ bool hints_are_old(const struct node *node, uint32_t member) {
     return hints_are_kept(node, member) && !node->replica->hints.members[member].is_passed_on;
 }
 
+bool hints_have_backlog(const struct node *node, uint32_t member) {
+    return hints_are_kept(node, member) &&
+           node->replica->hints.members[member].backlog != BACKLOG_IS_DELIVERED;
+}
+
+void hints_add_to_backlog(struct node *node, uint32_t member) {
+    node->replica->hints.members[member].backlog = BACKLOG_WAITS;
+}
+
+void hints_pass_begins(struct node *node, uint32_t member) {
+    struct hints_of_member *kept = &node->replica->hints.members[member];
+    if (kept->backlog == BACKLOG_WAITS)
+        kept->backlog = BACKLOG_IS_SENT;
+}
+
+void hints_pass_is_complete(struct node *node, uint32_t member) {
+    struct hints_of_member *kept = &node->replica->hints.members[member];
+    if (kept->backlog == BACKLOG_IS_SENT)
+        kept->backlog = BACKLOG_IS_DELIVERED;
+}
+
 void hints_owners_changed(struct node *node) {
-    for (uint32_t member = 0; members_next(node, &member); member++)
+    node->replica->hints.owners_changed_at = node->now;
+    for (uint32_t member = 0; members_next(node, &member); member++) {
         node->replica->hints.members[member].is_passed_on = false;
+        hints_add_to_backlog(node, member);
+    }
 }
 
 /* A hint that reappears after damage was never counted, and one that is lost still is. So no more

@@ -11,11 +11,17 @@
 
 #include "engine/base/bytes.h"
 #include "engine/base/list.h"
+#include "engine/base/units.h"
 
 struct node;
 
+/* Of the hints for a member that stays: what has become of those with writes from before the last
+ * change of owners. A move waits for these, because the next owners did not acknowledge them. */
+enum hints_backlog { BACKLOG_WAITS, BACKLOG_IS_SENT, BACKLOG_IS_DELIVERED };
+
 struct hints_of_member {
     uint64_t count, bytes;
+    enum hints_backlog backlog;
     bool is_passed_on; /* all that was kept before partitions got their present owners */
     bool is_fresh;     /* some came since hints_next_fresh() named the member */
 };
@@ -25,6 +31,7 @@ struct hints {
     uint64_t count, bytes;   /* of all */
     LIST_OF(uint32_t) fresh; /* members, in the order of their first hint */
     uint32_t fresh_told;     /* of these, by hints_next_fresh() */
+    struct instant owners_changed_at;
 };
 
 /* Bytes of one hint in the store, as the bound counts them. */
@@ -50,7 +57,14 @@ bool hints_are_kept(const struct node *node, uint32_t member);
 void hints_are_passed_on(struct node *node, uint32_t member);
 /* Whether its heirs may lack some of that. */
 bool hints_are_old(const struct node *node, uint32_t member);
-/* Others may be the heirs now. */
+/* The member stays, and some of its hints may have writes from before the last change of owners. */
+bool hints_have_backlog(const struct node *node, uint32_t member);
+/* A hint for the member may have such a write. It needs a pass that begins from now on. */
+void hints_add_to_backlog(struct node *node, uint32_t member);
+void hints_pass_begins(struct node *node, uint32_t member);
+/* That pass has delivered every hint that it met. */
+void hints_pass_is_complete(struct node *node, uint32_t member);
+/* Others may be the heirs now, and all hints are the backlog. */
 void hints_owners_changed(struct node *node);
 void hints_check(const struct node *node);
 

@@ -2,36 +2,10 @@
 
 #include "engine/node/core/core.h"
 #include "engine/node/peers/peers.h"
+#include "engine/node/replica/readiness.h"
 #include "engine/node/replica/replica.h"
 
 /* --- telling ---------------------------------------------------------------------------------- */
-
-static bool leaves(const struct node *node) {
-    return member_parting(node, node->self) != MEMBER_STAYS;
-}
-
-/* The next owners may lack what is in hints for a member that can be reached, or in old ones for a
- * member that leaves: a write of the time since then needs them. A node that leaves must not take
- * any hint along. */
-static bool owes_hints(struct node *node) {
-    if (node->moving.phase == MOVING_NOT || node->config.handoff_interval.nanoseconds == 0)
-        return false;
-    for (uint32_t member = 0; members_next(node, &member); member++) {
-        bool stays = member_parting(node, member) == MEMBER_STAYS;
-        if (hints_are_kept(node, member) &&
-            (stays ? leaves(node) || peer_is_usable(node, member) : hints_are_old(node, member)))
-            return true;
-    }
-    return false;
-}
-
-/* Nobody waits for partitions that a leaver lacks. Those that it holds and owes it compares: the
- * others may have passed it over while it was away. */
-static uint32_t count_missing(struct node *node) {
-    uint32_t left = leaves(node) ? held_count_to_compare(node) - node->replica->held.missing
-                                 : held_left(node) + held_awaits_disk(node);
-    return left + owes_hints(node) + leavers_count_unseen(node);
-}
 
 void horizon_tell(struct node *node, uint64_t map) {
     struct horizon *horizon = &node->replica->horizon;
@@ -43,7 +17,7 @@ void horizon_tell(struct node *node, uint64_t map) {
                                   .known = horizon->known_least,
                                   .wanted = horizon->wanted,
                                   .map = map,
-                                  .missing = count_missing(node)};
+                                  .missing = readiness_count_left(node)};
     for (uint32_t member = 0; members_next(node, &member); member++) {
         struct timestamp oldest = horizon->partners[member].hint_oldest;
         if (hints_are_kept(node, member) && oldest.value <= told.promised.value)
