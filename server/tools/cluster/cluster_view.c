@@ -1,6 +1,7 @@
 #include "server/tools/cluster/cluster_view.h"
 
 #include "server/tools/cluster/cluster_copies.h"
+#include "server/tools/cluster/cluster_versions.h"
 #include "server/tools/cluster/map_votes.h"
 
 #include <poll.h>
@@ -24,6 +25,7 @@ static bool take_lists(struct cluster_view *view, const char *const *seeds, uint
             return true;
         }
         snprintf(view->problem, sizeof view->problem, "%s", view->lists.problem.sentence);
+        cluster_versions_explain_seed(view, seeds[i]);
         node_answer_free(&view->lists);
     }
     return false;
@@ -205,6 +207,7 @@ static void judge_nodes(struct cluster_view *view) {
         node->state = answer->kind == NODE_REFUSED ? STATE_REFUSES : STATE_DOWN;
         snprintf(node->problem, sizeof node->problem, "%s", answer->problem.sentence);
     }
+    cluster_versions_judge(view);
     leave_out_cut_off(view);
     for (uint32_t i = 0; i < view->node_count; i++) {
         if (view->nodes[i].state == STATE_DOWN && is_reached_by_others(view, i))

@@ -23,15 +23,16 @@
 
 #define NODE_STATES(X)                                                                             \
     X(STATE_UP, "up")                                                                              \
-    X(STATE_DISK_FULL, "disk full")   /* answers reads */                                          \
-    X(STATE_DISK_FAILS, "disk fails") /* the same */                                               \
-    X(STATE_STARTING, "starting")     /* recovers its data */                                      \
-    X(STATE_OTHER_SETTINGS, "misfit") /* places keys by other settings: serves no clients */       \
-    X(STATE_OTHER_CLUSTER, "foreign") /* has the data of another cluster */                        \
-    X(STATE_CUT_OFF, "cut off")       /* answers here, but does not reach the others */            \
-    X(STATE_REFUSES, "refuses")       /* wants another password, or has too many clients */        \
-    X(STATE_SILENT, "silent")         /* does not answer here; others reach it */                  \
-    X(STATE_DOWN, "down")             /* nobody reaches it */
+    X(STATE_DISK_FULL, "disk full")         /* answers reads */                                    \
+    X(STATE_DISK_FAILS, "disk fails")       /* the same */                                         \
+    X(STATE_STARTING, "starting")           /* recovers its data */                                \
+    X(STATE_OTHER_SETTINGS, "misfit")       /* places keys by other settings: serves no clients */ \
+    X(STATE_OTHER_CLUSTER, "foreign")       /* has the data of another cluster */                  \
+    X(STATE_OTHER_VERSION, "other version") /* speaks another peer protocol */                     \
+    X(STATE_CUT_OFF, "cut off")             /* answers here, but does not reach the others */      \
+    X(STATE_REFUSES, "refuses")             /* wants another password, or has too many clients */  \
+    X(STATE_SILENT, "silent")               /* does not answer here; others reach it */            \
+    X(STATE_DOWN, "down")                   /* nobody reaches it */
 
 #define CLUSTER_STATE_NAME(name, text, code) name,
 #define NODE_STATE_NAME(name, text) name,

@@ -36,6 +36,25 @@ static void print_node(const struct node_view *node) {
     putchar('}');
 }
 
+/* As release 0.1 had it: what the node that was asked believes, and each member's own figures. */
+static void print_member(const struct cluster_view *view, uint32_t member) {
+    const struct node_view *node = &view->nodes[member];
+    bool is_seen = map_number(view->lists.members->element[member], "reached") != 0;
+    putchar('{');
+    print_text("name", node->name);
+    putchar(',');
+    print_text("address", node->address);
+    printf(",\"seen_alive\":%s,\"answers\":%s", is_seen ? "true" : "false",
+           node->answers ? "true" : "false");
+    client_print_json_figure("uptime_seconds", node->answers, node->uptime_seconds);
+    client_print_json_figure("keys", node->answers, node->keys);
+    client_print_json_figure("hints_pending", node->answers, node->hints_kept);
+    client_print_json_figure("clients", node->answers, node->clients);
+    client_print_json_figure("incarnation", node->answers,
+                             info_number(view->answers[member].info, "incarnation"));
+    putchar('}');
+}
+
 /* "reads":{"may_fail":1,"without":["n1","n2"],"stopped":0} */
 static void print_loss(const struct cluster_view *view, const struct tolerance *tolerance,
                        enum failure_unit unit, enum loss loss) {
@@ -87,6 +106,11 @@ void status_json_print(const struct cluster_view *view) {
     for (uint32_t i = 0; i < view->node_count; i++) {
         fputs(i > 0 ? "," : "", stdout);
         print_node(&view->nodes[view->by_name[i]]);
+    }
+    fputs("],\"members\":[", stdout);
+    for (uint32_t i = 0; i < view->node_count; i++) {
+        fputs(i > 0 ? "," : "", stdout);
+        print_member(view, i);
     }
     puts("]}");
 }

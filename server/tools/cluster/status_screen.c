@@ -71,7 +71,8 @@ static void write_to_do(const struct node_view *node, char text[TO_DO_SIZE]) {
         add_to_do(text, "compare", compared, "partition");
 }
 
-static void print_node(const struct screen *screen, const struct node_view *node, int width) {
+static void print_node(const struct screen *screen, const struct node_view *node, int width,
+                       int state_width) {
     struct amount bytes = {"-"}, progress = {""};
     char hints[CELL_SIZE] = "-", to_do[TO_DO_SIZE];
     if (node->answers) {
@@ -82,7 +83,8 @@ static void print_node(const struct screen *screen, const struct node_view *node
     if (node->not_held > 0 || node->to_compare > 0)
         progress = amount_of_progress(node->filled_percent, node->seconds_left);
     fprintf(screen->file, "%-*.*s  ", width, width, node->name);
-    print_cell(screen, node_state_name(node->state), 10, node->state == STATE_UP ? NULL : RED);
+    print_cell(screen, node_state_name(node->state), state_width,
+               node->state == STATE_UP ? NULL : RED);
     fprintf(screen->file, " %6.1f %%  %9s  %7s%s%s%s\n", node->share / 100.0, bytes.text, hints,
             to_do[0] == 0 ? "" : "  ", to_do, progress.text);
 }
@@ -109,21 +111,24 @@ static void print_well_nodes(const struct screen *screen, const struct cluster_v
 static void print_nodes(const struct screen *screen, const struct cluster_view *view,
                         uint32_t rows) {
     uint32_t well = 0, longest = 4;
+    int state_width = 10;
     for (uint32_t i = 0; i < view->node_count; i++) {
         uint32_t length = (uint32_t)strlen(view->nodes[i].name);
+        int state = (int)strlen(node_state_name(view->nodes[i].state));
+        state_width = state > state_width ? state : state_width;
         well += node_view_is_well(&view->nodes[i]);
         longest = length > longest ? length : longest;
     }
     int width = (int)(longest < NAME_WIDTH_MAX ? longest : NAME_WIDTH_MAX);
     bool folds = view->node_count > rows && well > 0;
     if (!folds || well < view->node_count)
-        fprintf(screen->file, "%-*s  %-10s %8s  %9s  %7s  still to do\n", width, "node", "state",
-                "share", "bytes", "hints");
+        fprintf(screen->file, "%-*s  %-*s %8s  %9s  %7s  still to do\n", width, "node", state_width,
+                "state", "share", "bytes", "hints");
     for (uint32_t i = 0, left = rows; i < view->node_count && left > 0; i++) {
         const struct node_view *node = &view->nodes[view->by_name[i]];
         if (folds && node_view_is_well(node))
             continue;
-        print_node(screen, node, width);
+        print_node(screen, node, width, state_width);
         left--;
     }
     if (folds)

@@ -196,6 +196,9 @@ static void an_object_that_cannot_be_decoded_is_reported(void **state) {
     freeReplyObject(reply);
     redisFree(client);
     cluster_await_note(&cluster, 0, "cannot read a stored object");
+    assert_ends_with(
+        (char *[]){dunlin, "cluster", "status", "--address", cluster_address(&cluster, 0), NULL}, 3,
+        "n1: it cannot read some of its keys");
     cluster_stop(&cluster);
 }
 
