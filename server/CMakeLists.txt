@@ -7,7 +7,7 @@ target_link_libraries(dunlin_config PUBLIC dunlin_base PkgConfig::CYAML PkgConfi
 
 # The server library (everything but main) and the command dunlin.
 file(GLOB SERVER_SOURCES CONFIGURE_DEPENDS daemon/*.c tools/*.c tools/cluster/*.c
-     tools/store/*.c)
+     tools/backup/*.c tools/store/*.c)
 add_library(dunlin_server STATIC ${SERVER_SOURCES})
 target_compile_definitions(dunlin_server PUBLIC _GNU_SOURCE)
 target_link_libraries(dunlin_server PUBLIC dunlin_config dunlin_node dunlin_blocking_store

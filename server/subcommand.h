@@ -15,6 +15,9 @@ enum { EXIT_DONE = 0, EXIT_FAILED = 1, EXIT_USAGE = 2 };
     X("serve", serve, "run one node")                                                              \
     X("local-cluster", local_cluster, "run a cluster of N nodes on this machine, for trying out")  \
     X("cluster", cluster, "how a running cluster is; add, replace and remove its nodes")           \
+    X("backup", backup, "create, list, verify and restore backups of a whole cluster")             \
+    X("import", import, "copy keys into a cluster, from a running Redis or an export")             \
+    X("export", export, "write all keys of a cluster in the Redis protocol")                       \
     X("checkpoint", checkpoint,                                                                    \
       "make, list and remove checkpoints of a running node, for backups")                          \
     X("store", store, "check, dump, repair and restore the files of a node that is stopped")       \

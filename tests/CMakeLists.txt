@@ -159,6 +159,17 @@ add_test(NAME server/node_files_test
          COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/server/tools/node_files_test.py
                  $<TARGET_FILE:dunlin>)
 
+# Backup, restore, import and export on real processes. Only the deep one needs redis-server.
+set(run_tools_test /usr/bin/python3 -B)
+set(tools ${CMAKE_CURRENT_SOURCE_DIR}/server/tools)
+add_test(NAME server/backup_test
+         COMMAND ${run_tools_test} ${tools}/backup_test.py $<TARGET_FILE:dunlin>)
+add_test(NAME server/import_export_test
+         COMMAND ${run_tools_test} ${tools}/import_export_test.py $<TARGET_FILE:dunlin> Files)
+add_test(NAME server/import_redis_test
+         COMMAND ${run_tools_test} ${tools}/import_export_test.py $<TARGET_FILE:dunlin> Redis)
+set_tests_properties(server/import_redis_test PROPERTIES LABELS deep)
+
 # No key of a scenario is read and then forgotten. That takes hundreds of runs, and minutes with
 # sanitizers.
 if(NOT CMAKE_BUILD_TYPE STREQUAL Debug)

@@ -8,8 +8,8 @@
  *     knowledge := runs of (trees varint, known u64), over trees by class, then by partition
  *
  *     backup_merge_begin(&merge);
- *     for each copy: ok = backup_merge_add(&merge, bytes, known);    // empty bytes: it lacks the key
- *     backup_merge_end(&merge);                                      // merge.object is the result
+ *     for each copy: ok = backup_merge_add(&merge, bytes, known);  // no bytes: it lacks the key
+ *     backup_merge_end(&merge);                                    // merge.object is the result
  */
 #ifndef DUNLIN_DATA_BACKUP_MERGE_H
 #define DUNLIN_DATA_BACKUP_MERGE_H

@@ -5,6 +5,7 @@
 #include "engine/cluster/cluster_map_change.h"
 #include "engine/cluster/member_address.h"
 #include "server/daemon/address.h"
+#include "server/daemon/join_settings.h"
 #include "server/files/store_directory.h"
 #include "server/tools/cluster/change_client.h"
 #include "server/tools/cluster/change_sizes.h"
@@ -13,7 +14,6 @@
 #include <limits.h>
 #include <stdio.h>
 #include <string.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 /* --- coming to the cluster -------------------------------------------------------------------- */
@@ -85,7 +85,7 @@ static void warn_of_space(const struct change_client *client, const struct serve
 static bool await_membership(struct change_client *client, const struct server_config *config,
                              struct buffer *problem) {
     const struct member_config *self = self_of(config);
-    (void)mkdir(config->directory, 0750); /* or it is there */
+    join_settings_warn(client, &config->node);
     bool was_told = false;
     while (cluster_map_find(client->map, hash64(self->name)) == MAP_MEMBER_NONE) {
         if (!can_be_added(client->map, self, problem))
@@ -143,7 +143,7 @@ static bool is_twin(const struct change_client *client, const struct member_conf
 /* The map with which the node has joined lies beside its data. */
 static FILE *open_kept(const struct server_config *config, const char *mode) {
     char path[PATH_MAX];
-    snprintf(path, sizeof path, "%s/joined.map", config->directory);
+    snprintf(path, sizeof path, "%s/" JOINED_MAP_NAME, config->directory);
     return fopen(path, mode);
 }
 
@@ -184,6 +184,11 @@ static struct cluster_map *ask_to_join(const struct server_config *config, const
         .count = 1,
         .password =
             config->node.password.size == 0 ? NULL : (const char *)config->node.password.data};
+    /* A node that cannot use its directory must not get into the plan. */
+    struct store_directory directory;
+    if (!store_directory_open(&directory, config->directory, problem))
+        return NULL;
+    store_directory_close(&directory);
     struct change_client client = {.access = &access};
     struct cluster_map *map = NULL;
     if (!change_client_read(&client)) {

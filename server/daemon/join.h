@@ -17,6 +17,9 @@
 
 #include "server/daemon/server_config.h"
 
+/* In the node's directory: with this map, later starts ask nobody. */
+#define JOINED_MAP_NAME "joined.map"
+
 /* Fills config->node.map, and what a node must know before it has read the map. */
 MUST_USE bool join_cluster(struct server_config *config, const char *address,
                            struct buffer *problem);

@@ -3,6 +3,7 @@
  * crash leaves half done is not taken for a store. */
 #include "server/library/blocking_store.h"
 
+#include "server/files/empty_directory.h"
 #include "server/files/store_directory.h"
 #include "server/memory/host_memory.h"
 
@@ -124,17 +125,10 @@ static bool open_target(struct restoring *restoring) {
     const char *path = restoring->to_path;
     if (mkdir(path, 0750) != 0 && errno != EEXIST)
         return refuse(restoring, path, strerror(errno));
-    DIR *listing = opendir(path);
-    if (listing == NULL)
-        return refuse(restoring, path, strerror(errno));
-    bool is_empty = true;
-    const struct dirent *found;
-    while ((found = readdir(listing)) != NULL)
-        is_empty =
-            is_empty && (strcmp(found->d_name, ".") == 0 || strcmp(found->d_name, "..") == 0);
-    closedir(listing);
-    if (!is_empty)
-        return refuse(restoring, path, "the directory is not empty: restore into a new one");
+    if (!directory_is_empty(path))
+        return refuse(restoring, path,
+                      errno == ENOTEMPTY ? "the directory is not empty: restore into a new one"
+                                         : strerror(errno));
     restoring->to = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     return restoring->to >= 0 || refuse(restoring, path, strerror(errno));
 }

@@ -42,6 +42,7 @@ static uint32_t collect_settings(const struct node_config *config,
         {"proto-max-bulk-len", NULL, config->value_bytes_max},
         {"requests-max", NULL, config->requests_max},
         {"save", "", 0},
+        {"sync-interval-ms", NULL, config->store.sync_interval.nanoseconds / 1000000},
         {"timeout", "0", 0},
         {"value-bytes-max", NULL, config->value_bytes_max},
     };

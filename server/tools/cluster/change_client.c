@@ -190,7 +190,8 @@ bool change_client_edit(struct change_client *client, change_edit *edit, const v
     return outcome == MADE;
 }
 
-redisReply *change_member_info(const struct map_member *member, const char *password) {
+redisReply *change_member_ask(const struct map_member *member, const char *password, int count,
+                              const char **words) {
     enum { INFO_SECONDS = 2 };
     char address[MAP_TEXT_MAX + 1];
     if (member->client_address.size == 0)
@@ -203,10 +204,13 @@ redisReply *change_member_info(const struct map_member *member, const char *pass
     redisContext *connection = client_try_to_open(&options, &problem);
     if (connection == NULL)
         return NULL;
-    redisReply *info =
-        client_try_to_ask(connection, 1, (const char *[]){"INFO"}, (const size_t[]){4}, &problem);
+    redisReply *reply = client_try_to_ask(connection, count, words, NULL, &problem);
     redisFree(connection);
-    return info;
+    return reply;
+}
+
+redisReply *change_member_info(const struct map_member *member, const char *password) {
+    return change_member_ask(member, password, 1, (const char *[]){"INFO"});
 }
 
 bool change_member_answers(const struct map_member *member, const char *password) {

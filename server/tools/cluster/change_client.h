@@ -36,7 +36,9 @@ bool change_client_edit(struct change_client *client, change_edit *edit, const v
 /* Asks the node that gave the map; null when it does not answer. */
 redisReply *change_client_ask(struct change_client *client, int count, const char **words);
 void change_client_close(struct change_client *client);
-/* What this member answers to INFO; null when it does not answer. */
+/* What this member answers to a command, or to INFO; null when it does not answer. */
+redisReply *change_member_ask(const struct map_member *member, const char *password, int count,
+                              const char **words);
 redisReply *change_member_info(const struct map_member *member, const char *password);
 /* Whether a node of the member's name answers at its address for clients. */
 bool change_member_answers(const struct map_member *member, const char *password);

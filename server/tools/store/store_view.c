@@ -126,18 +126,41 @@ void store_view_rewind(struct store_view *view) {
     view->began = false;
 }
 
+/* False when nothing is left that could end the wait. */
+static bool wait_for_block(struct store_view *view) {
+    uint64_t waiter;
+    take_effects(view);
+    if (!step(view) && !store_next_ready(view->store, &waiter))
+        return false;
+    while (store_next_ready(view->store, &waiter))
+        continue;
+    return true;
+}
+
+struct store *store_view_store(struct store_view *view) {
+    return view->store;
+}
+
+enum store_status store_view_step(struct store_view *view, struct store_cursor *cursor,
+                                  struct store_entry *entry) {
+    enum store_status status;
+    while ((status = store_cursor_next(cursor, 1, entry, &view->effects)) == STORE_NEED_BLOCK ||
+           status == STORE_BUSY) {
+        if (!wait_for_block(view))
+            return STORE_FAILED;
+    }
+    take_effects(view);
+    return status;
+}
+
 enum store_status store_view_next(struct store_view *view, struct bytes prefix,
                                   struct store_entry *entry) {
     enum store_status status;
-    uint64_t waiter;
     while ((status = store_scan(view->store, prefix, buffer_bytes(&view->from), view->began, 1,
                                 entry, &view->effects)) == STORE_NEED_BLOCK ||
            status == STORE_BUSY) {
-        take_effects(view);
-        if (!step(view) && !store_next_ready(view->store, &waiter))
+        if (!wait_for_block(view))
             return STORE_FAILED;
-        while (store_next_ready(view->store, &waiter))
-            continue;
     }
     take_effects(view);
     if (status == STORE_OK) {

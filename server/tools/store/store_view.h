@@ -25,6 +25,10 @@ void store_view_close(struct store_view *view);
 /* The next live entry with this prefix, borrowed until the next call; STORE_ABSENT at the end. */
 MUST_USE enum store_status store_view_next(struct store_view *view, struct bytes prefix,
                                            struct store_entry *entry);
+/* For walks side by side: open cursors on the store, and take their entries with the step. */
+struct store *store_view_store(struct store_view *view);
+MUST_USE enum store_status store_view_step(struct store_view *view, struct store_cursor *cursor,
+                                           struct store_entry *entry);
 /* Begins at the front again. */
 void store_view_rewind(struct store_view *view);
 /* Reads everything: the digests and counts that the store keeps up with each write, against its

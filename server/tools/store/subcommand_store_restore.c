@@ -1,14 +1,17 @@
 /* dunlin store restore: a checkpoint becomes a node's directory. */
 #include "server/tools/store/subcommand_store.h"
 
+#include "engine/cluster/agreement.h"
+#include "engine/data/node_record.h"
+#include "server/daemon/join.h"
+#include "server/files/empty_directory.h"
 #include "server/subcommand.h"
 #include "server/tools/store/store_check.h"
+#include "server/tools/store/store_view.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <string.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 enum { COPY_BYTES = 1 << 20 };
@@ -38,6 +41,38 @@ static bool copy_file(const struct stopped_store *from, int to, struct file_id f
     return copied;
 }
 
+static bool write_joined_map(int to, struct bytes saved) {
+    struct agreement *agreement =
+        agreement_create(&(struct agreement_options){.answer_within = duration_of_seconds(1)});
+    bool is_written = true;
+    if (agreement_restore(agreement, saved) && agreement_map(agreement) != NULL) {
+        int descriptor = openat(to, JOINED_MAP_NAME, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0640);
+        is_written = descriptor >= 0 &&
+                     store_file_write(descriptor, 0, cluster_map_bytes(agreement_map(agreement))) ==
+                         DISK_OK &&
+                     fsync(descriptor) == 0;
+        if (descriptor >= 0)
+            close(descriptor);
+    }
+    agreement_destroy(agreement);
+    return is_written;
+}
+
+/* With the checkpoint's map beside it, a node that starts with --join needs no member to ask. */
+static bool keep_map(const struct stopped_store *from, int to) {
+    struct buffer key = {0}, ignored = {0};
+    struct store_view *view = store_view_open(from, &ignored);
+    struct store_entry entry;
+    node_record_key(NODE_RECORD_MAP, &key);
+    bool has_map = view != NULL && store_view_next(view, buffer_bytes(&key), &entry) == STORE_OK &&
+                   bytes_equal(entry.key, buffer_bytes(&key));
+    bool is_kept = !has_map || write_joined_map(to, node_record_decode(entry.value).body);
+    store_view_close(view);
+    buffer_deinit(&key);
+    buffer_deinit(&ignored);
+    return is_kept;
+}
+
 /* Tables first, and the manifest last, so that what a crash leaves half done is not taken for a
  * store. */
 static bool copy_all(const struct stopped_store *from, const struct found_manifest *found, int to) {
@@ -45,25 +80,8 @@ static bool copy_all(const struct stopped_store *from, const struct found_manife
         if (!copy_file(from, to, table_file_id(found->state.tables[i].file)))
             return false;
     }
-    return fsync(to) == 0 && copy_file(from, to, found->file) && fsync(to) == 0;
-}
-
-/* -1 with errno; ENOTEMPTY when something lies in it. */
-static int open_empty(const char *path) {
-    if (mkdir(path, 0750) != 0 && errno != EEXIST)
-        return -1;
-    DIR *directory = opendir(path);
-    if (directory == NULL)
-        return -1;
-    int entries = 0;
-    while (readdir(directory) != NULL)
-        entries++;
-    closedir(directory);
-    if (entries > 2) {
-        errno = ENOTEMPTY;
-        return -1;
-    }
-    return open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    return keep_map(from, to) && fsync(to) == 0 && copy_file(from, to, found->file) &&
+           fsync(to) == 0;
 }
 
 /* True when every byte of what lies there is sound; else the problems have been printed. */
@@ -107,15 +125,21 @@ static int restore(const struct stopped_store *from, const struct found_manifest
         return fail(from->path,
                     "this is not a checkpoint but a node's own directory: make one with "
                     "`dunlin checkpoint create` and restore that");
-    int target = open_empty(to);
-    if (target < 0)
+    if (!directory_is_empty(to) && errno != ENOENT)
         return fail(to, errno == ENOTEMPTY
                             ? "the directory is not empty: restore into a new one, or move what is "
                               "there away first"
                             : strerror(errno));
-    bool copied = copy_all(from, found, target);
+    struct store_directory target;
+    struct buffer problem = {0};
+    if (!store_directory_open(&target, to, &problem)) {
+        fprintf(stderr, "dunlin: %.*s\n", (int)problem.size, (const char *)problem.data);
+        buffer_deinit(&problem);
+        return EXIT_FAILED;
+    }
+    bool copied = copy_all(from, found, target.descriptor);
     int number = errno;
-    close(target);
+    store_directory_close(&target);
     if (!copied)
         return fail(to, strerror(number));
     int code = verify_copy(to);

@@ -1,0 +1,14 @@
+/* empty_directory: whether a restore may write into a directory.
+ *
+ * The root of a new file system has lost+found, and a store that failed to start leaves its lock
+ * file. Neither is data.
+ */
+#ifndef DUNLIN_SERVER_EMPTY_DIRECTORY_H
+#define DUNLIN_SERVER_EMPTY_DIRECTORY_H
+
+#include <stdbool.h>
+
+/* False with errno, which is ENOTEMPTY when it holds anything else. */
+bool directory_is_empty(const char *path);
+
+#endif

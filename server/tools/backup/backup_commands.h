@@ -1,0 +1,26 @@
+/* backup_commands: `dunlin backup create`, `list`, `verify` and `restore`. Each returns an exit
+ * code. */
+#ifndef DUNLIN_SERVER_BACKUP_COMMANDS_H
+#define DUNLIN_SERVER_BACKUP_COMMANDS_H
+
+#include "engine/cluster/cluster_map.h"
+#include "server/tools/cluster/cluster_options.h"
+
+struct backup_options {
+    struct cluster_options common;
+    const char *path;
+    /* Of a restore into a cluster. */
+    bool overwrites, keeps_keyspaces;
+    const char *without[MAP_OWNERS_MAX];
+    uint32_t without_count;
+    /* Of a restore of one node. */
+    const char *node, *directory;
+};
+
+int backup_create(const struct backup_options *options);
+int backup_list(const struct backup_options *options);
+int backup_verify(const struct backup_options *options);
+int backup_restore_cluster(const struct backup_options *options);
+int backup_restore_node(const struct backup_options *options);
+
+#endif

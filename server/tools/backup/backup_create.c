@@ -1,0 +1,246 @@
+/* dunlin backup create: pins every member's store, copies the files, and writes the index.
+ *
+ * A write that was acknowledged lies in a member's data or in a hint. Data leaves a member only
+ * when a partition moves, so all pins must be of one map that moves nothing. A hint leaves when it
+ * is delivered, perhaps after its target was pinned and before its keeper is. So members that keep
+ * hints are pinned twice: once before all others, and once with them.
+ */
+#include "engine/base/text.h"
+#include "engine/node/coordinator/node_backup.h"
+#include "server/files/store_directory.h"
+#include "server/subcommand.h"
+#include "server/tools/backup/backup_commands.h"
+#include "server/tools/backup/backup_fetch.h"
+#include "server/tools/cluster/amounts.h"
+#include "server/tools/cluster/node_answer.h"
+
+#include <ftw.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+#include <time.h>
+
+enum { WALK_DESCRIPTORS = 8 };
+
+/* --- pinning ---------------------------------------------------------------------------------- */
+
+static bool take_files(struct backup_checkpoint *checkpoint, char *lines) {
+    char *rest = NULL;
+    for (char *name = strtok_r(lines, " \n", &rest); name != NULL;
+         name = strtok_r(NULL, " \n", &rest)) {
+        const char *size = strtok_r(NULL, " \n", &rest);
+        struct backup_file file = {0};
+        struct file_id id;
+        if (size == NULL || !file_parse(name, &id) ||
+            !text_parse_u64(bytes_of_text(size), &file.size))
+            return false;
+        file_base_name(id, file.name);
+        *LIST_ADD(&checkpoint->files) = file;
+    }
+    return true;
+}
+
+/* Founders may differ in addresses and quorums until the first change: digests cannot be
+ * compared. */
+static bool has_same_map(const struct backup_index *index, struct bytes bytes) {
+    struct buffer ignored = {0};
+    struct cluster_map *map = cluster_map_decode(bytes, &ignored);
+    const struct map_contents *ours = cluster_map_contents(index->map);
+    bool is_same = map != NULL && cluster_map_contents(map)->version == ours->version &&
+                   cluster_map_contents(map)->birth == ours->birth;
+    cluster_map_destroy(map);
+    buffer_deinit(&ignored);
+    return is_same;
+}
+
+static bool take_pin(struct backup_index *index, struct backup_checkpoint *checkpoint,
+                     const struct member_link *link, const redisReply *reply) {
+    if (!reply_is_strings(reply, BACKUP_PARTS) ||
+        !take_files(checkpoint, reply->element[BACKUP_PART_FILES]->str) ||
+        !info_text(link->info, "run_id", checkpoint->run_id, sizeof checkpoint->run_id))
+        return transfer_say("%s: unexpected reply to DBACKUP", link->name);
+    if (!has_same_map(index, reply_bytes(reply->element[BACKUP_PART_MAP])))
+        return transfer_say("%s has another cluster map than the others: try again when the "
+                            "change has ended",
+                            link->name);
+    struct backup_path folder = backup_path_of(index->path.text, checkpoint->folder);
+    struct backup_path path = backup_path_of(folder.text, BACKUP_KNOWLEDGE);
+    struct backup_file *file = LIST_ADD(&checkpoint->files);
+    *file = (struct backup_file){.name = BACKUP_KNOWLEDGE};
+    if (mkdir(folder.text, 0750) != 0)
+        return transfer_say_errno(folder.text);
+    return backup_write_whole(path.text, reply_bytes(reply->element[BACKUP_PART_KNOWLEDGE])) &&
+           (backup_measure_file(path.text, file, NULL) || transfer_say_errno(path.text));
+}
+
+static bool explain_refusal(const struct member_link *link) {
+    if (strstr(link->problem.sentence, "unknown command") != NULL)
+        return transfer_say("%s runs a release without backups: upgrade it first", link->name);
+    (void)member_link_complain(link);
+    if (strstr(link->problem.sentence, "moving") != NULL)
+        (void)transfer_say("`dunlin cluster commit --wait` returns when the moves have ended");
+    return false;
+}
+
+static bool pin(struct backup_fetch *fetch, const struct member_links *links,
+                const struct member_link *member, const char *suffix) {
+    struct member_link *link = LIST_ADD(&fetch->pins);
+    *link = *member;
+    link->connection = NULL;
+    link->info = NULL;
+    struct backup_checkpoint *checkpoint = LIST_ADD(&fetch->index.checkpoints);
+    *checkpoint = (struct backup_checkpoint){0};
+    backup_folder_of(bytes_of_text(link->name), checkpoint->folder);
+    size_t size = strlen(checkpoint->folder);
+    (void)snprintf(checkpoint->folder + size, sizeof checkpoint->folder - size, "%s", suffix);
+    redisReply *reply = NULL;
+    struct retry retry = {0};
+    if (!member_links_connect(links, link))
+        return member_link_complain(link);
+    while ((reply = member_link_ask(link, "DBACKUP BEGIN")) == NULL) {
+        if (link->connection == NULL || !retry_after(&retry, link->problem.sentence))
+            return explain_refusal(link);
+    }
+    bool is_pinned = take_pin(&fetch->index, checkpoint, link, reply);
+    freeReplyObject(reply);
+    return is_pinned;
+}
+
+static bool pin_all(struct backup_fetch *fetch, const struct member_links *links) {
+    for (uint32_t i = 0; i < links->count; i++) {
+        const struct member_link *member = &links->items[i];
+        if (!member->is_absent && info_number(member->info, "hints_pending") > 0 &&
+            !pin(fetch, links, member, BACKUP_EARLY))
+            return false;
+    }
+    for (uint32_t i = 0; i < links->count; i++) {
+        if (!links->items[i].is_absent && !pin(fetch, links, &links->items[i], ""))
+            return false;
+    }
+    return true;
+}
+
+/* --- the directory ---------------------------------------------------------------------------- */
+
+static int remove_one(const char *path, const struct stat *status, int kind, struct FTW *place) {
+    (void)status, (void)kind, (void)place;
+    return remove(path);
+}
+
+static void remove_tree(const char *path) {
+    if (nftw(path, remove_one, WALK_DESCRIPTORS, FTW_DEPTH | FTW_PHYS | FTW_MOUNT) != 0)
+        (void)transfer_say_errno(path);
+}
+
+/* Candidates come from the newest complete backup and from those that broke off since. */
+static void find_earlier(struct backup_fetch *fetch, const char *directory,
+                         const struct backup_entries *entries) {
+    for (uint32_t i = entries->count; i-- > 0;) {
+        struct backup_path path = backup_entry_path(directory, entries->items[i]);
+        *LIST_ADD(&fetch->earlier) = path;
+        if (entries->items[i].is_partial)
+            continue;
+        if (!backup_index_read(&fetch->previous, path.text))
+            backup_index_deinit(&fetch->previous);
+        return;
+    }
+}
+
+static void describe_cluster(struct backup_index *index, const struct member_links *links) {
+    struct buffer ignored = {0};
+    index->map = cluster_map_decode(cluster_map_bytes(links->client.map), &ignored);
+    CHECK(index->map != NULL);
+    (void)snprintf(index->cluster_id, sizeof index->cluster_id, "%s", links->cluster_id);
+    index->keys = member_links_count_keys(links);
+}
+
+static bool fill(struct backup_fetch *fetch, const struct member_links *links) {
+    if (mkdir(fetch->index.path.text, 0750) != 0)
+        return transfer_say_errno(fetch->index.path.text);
+    fetch->renewed = change_milliseconds_now();
+    if (!pin_all(fetch, links)) {
+        remove_tree(fetch->index.path.text);
+        return false;
+    }
+    fetch->progress = transfer_begin("saved", TRANSFER_BYTES, backup_index_bytes(&fetch->index));
+    bool is_filled = true;
+    for (uint32_t i = 0; is_filled && i < fetch->pins.count; i++)
+        is_filled = backup_fetch_checkpoint(fetch, i);
+    transfer_end(&fetch->progress);
+    return is_filled && backup_index_write(&fetch->index);
+}
+
+static void report(const struct backup_fetch *fetch, const char *path, bool json) {
+    uint64_t bytes = backup_index_bytes(&fetch->index);
+    if (json) {
+        (void)fputs("{\"path\":", stdout);
+        client_print_json(path, strlen(path));
+        printf(",\"bytes\":%" PRIu64 ",\"copied_bytes\":%" PRIu64 "}\n", bytes,
+               fetch->copied_bytes);
+        return;
+    }
+    printf("%s: complete, %s, of which %s copied, in %.1f s\n", path, amount_of_bytes(bytes).text,
+           amount_of_bytes(fetch->copied_bytes).text, transfer_seconds(&fetch->progress));
+}
+
+static bool create_in(const struct backup_options *options, struct backup_fetch *fetch,
+                      const struct member_links *links) {
+    const char *directory = options->path;
+    struct backup_entries entries;
+    if (!backup_entries_list(&entries, directory))
+        return false;
+    struct backup_entry entry = {
+        .number = entries.count == 0 ? 1 : entries.items[entries.count - 1].number + 1};
+    struct backup_path complete = backup_entry_path(directory, entry);
+    entry.is_partial = true;
+    fetch->index.path = backup_entry_path(directory, entry);
+    find_earlier(fetch, directory, &entries);
+    describe_cluster(&fetch->index, links);
+    bool is_made =
+        fill(fetch, links) &&
+        (rename(fetch->index.path.text, complete.text) == 0 || transfer_say_errno(complete.text)) &&
+        backup_sync_path(directory);
+    for (uint32_t i = 0; is_made && i < entries.count; i++) {
+        if (entries.items[i].is_partial)
+            remove_tree(backup_entry_path(directory, entries.items[i]).text);
+    }
+    if (is_made)
+        report(fetch, complete.text, options->common.json);
+    LIST_DEINIT(&entries);
+    return is_made;
+}
+
+/* The lock keeps out a second backup, and a node whose directory was given by mistake. */
+static bool lock_and_create(const struct backup_options *options, struct backup_fetch *fetch,
+                            const struct member_links *links) {
+    struct store_directory directory;
+    struct buffer problem = {0};
+    if (!store_directory_open(&directory, options->path, &problem)) {
+        (void)transfer_say("%.*s", (int)problem.size, (const char *)problem.data);
+        buffer_deinit(&problem);
+        return false;
+    }
+    bool is_made = create_in(options, fetch, links);
+    store_directory_close(&directory);
+    return is_made;
+}
+
+int backup_create(const struct backup_options *options) {
+    struct backup_fetch fetch = {.index = {.began = (uint64_t)time(NULL)}};
+    struct member_links links;
+    bool is_made = member_links_open(&links, &options->common.access) &&
+                   (member_links_connect_all(&links) ||
+                    transfer_say("a backup needs every member: start it, or remove it")) &&
+                   lock_and_create(options, &fetch, &links);
+    if (!is_made)
+        (void)transfer_say("no backup was made");
+    for (uint32_t i = 0; i < fetch.pins.count; i++)
+        member_link_close(&fetch.pins.items[i]);
+    LIST_DEINIT(&fetch.pins);
+    LIST_DEINIT(&fetch.earlier);
+    backup_index_deinit(&fetch.index);
+    backup_index_deinit(&fetch.previous);
+    member_links_close(&links);
+    return is_made ? EXIT_DONE : EXIT_FAILED;
+}

@@ -1,0 +1,257 @@
+#include "server/tools/backup/backup_index.h"
+
+#include "engine/base/hash.h"
+#include "engine/base/text.h"
+#include "server/tools/backup/backup_files.h"
+#include "server/tools/backup/transfer.h"
+
+#include <dirent.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+enum { WORDS_MAX = 4, END_LINE_BYTES = sizeof "end 0123456789abcdef\n" - 1 };
+
+static const char HEADER[] = "dunlin-backup ";
+
+struct backup_path backup_path_of(const char *directory, const char *name) {
+    struct backup_path path;
+    if (snprintf(path.text, sizeof path.text, "%s/%s", directory, name) >= (int)sizeof path.text)
+        path.text[0] = 0;
+    return path;
+}
+
+void backup_folder_of(struct bytes member, char folder[BACKUP_FOLDER_SIZE]) {
+    CHECK(member.size <= MAP_NAME_MAX);
+    size_t size = 0;
+    /* A member called "map" or "index" must not take the place of that file. */
+    bool is_reserved =
+        bytes_equal(member, bytes_of_text("map")) || bytes_equal(member, bytes_of_text("index"));
+    folder[0] = 0;
+    for (size_t i = 0; i < member.size; i++) {
+        uint8_t byte = member.data[i];
+        bool is_plain = (byte >= '0' && byte <= '9') || byte == '-' || byte == '_' ||
+                        ((byte | 0x20) >= 'a' && (byte | 0x20) <= 'z' && !is_reserved);
+        size += (size_t)snprintf(folder + size, BACKUP_FOLDER_SIZE - size,
+                                 is_plain ? "%c" : "%%%02X", byte);
+    }
+}
+
+const struct backup_checkpoint *backup_index_checkpoint(const struct backup_index *index,
+                                                        const char *folder) {
+    for (uint32_t i = 0; i < index->checkpoints.count; i++) {
+        if (strcmp(index->checkpoints.items[i].folder, folder) == 0)
+            return &index->checkpoints.items[i];
+    }
+    return NULL;
+}
+
+uint64_t backup_checkpoint_bytes(const struct backup_checkpoint *checkpoint) {
+    uint64_t bytes = 0;
+    for (uint32_t i = 0; i < checkpoint->files.count; i++)
+        bytes += checkpoint->files.items[i].size;
+    return bytes;
+}
+
+uint64_t backup_index_bytes(const struct backup_index *index) {
+    uint64_t bytes = 0;
+    for (uint32_t i = 0; i < index->checkpoints.count; i++)
+        bytes += backup_checkpoint_bytes(&index->checkpoints.items[i]);
+    return bytes;
+}
+
+void backup_index_deinit(struct backup_index *index) {
+    for (uint32_t i = 0; i < index->checkpoints.count; i++)
+        LIST_DEINIT(&index->checkpoints.items[i].files);
+    LIST_DEINIT(&index->checkpoints);
+    cluster_map_destroy(index->map);
+    index->map = NULL;
+}
+
+/* --- the backups of a directory --------------------------------------------------------------- */
+
+struct backup_path backup_entry_path(const char *directory, struct backup_entry entry) {
+    char name[32];
+    (void)snprintf(name, sizeof name, "backup-%06" PRIu32 "%s", entry.number,
+                   entry.is_partial ? BACKUP_PARTIAL : "");
+    return backup_path_of(directory, name);
+}
+
+static int compare_entries(const void *left, const void *right) {
+    const struct backup_entry *first = left, *second = right;
+    return first->number < second->number ? -1 : first->number > second->number;
+}
+
+bool backup_entries_list(struct backup_entries *entries, const char *directory) {
+    *entries = (struct backup_entries){0};
+    DIR *listing = opendir(directory);
+    if (listing == NULL)
+        return transfer_say_errno(directory);
+    const struct dirent *found;
+    while ((found = readdir(listing)) != NULL) {
+        if (strncmp(found->d_name, "backup-", 7) != 0)
+            continue;
+        char *rest;
+        struct backup_entry entry = {.number = (uint32_t)strtoul(found->d_name + 7, &rest, 10)};
+        entry.is_partial = *rest != 0;
+        if (strcmp(backup_entry_path("", entry).text + 1, found->d_name) == 0)
+            *LIST_ADD(entries) = entry;
+    }
+    (void)closedir(listing);
+    if (entries->count > 1)
+        qsort(entries->items, entries->count, sizeof *entries->items, compare_entries);
+    return true;
+}
+
+/* --- writing ---------------------------------------------------------------------------------- */
+
+static void put_line(struct buffer *to, const char *name, const char *text) {
+    text_append(to, name);
+    text_append(to, text);
+    text_append(to, "\n");
+}
+
+static void put_checkpoint(struct buffer *to, const struct backup_checkpoint *checkpoint) {
+    char line[BACKUP_FOLDER_SIZE + BACKUP_ID_SIZE];
+    (void)snprintf(line, sizeof line, "%s %s", checkpoint->folder, checkpoint->run_id);
+    put_line(to, "checkpoint ", line);
+    for (uint32_t i = 0; i < checkpoint->files.count; i++) {
+        const struct backup_file *file = &checkpoint->files.items[i];
+        (void)snprintf(line, sizeof line, "%s %" PRIu64 " %016" PRIx64, file->name, file->size,
+                       file->checksum);
+        put_line(to, "file ", line);
+    }
+}
+
+static void put_end(struct buffer *to, struct bytes before) {
+    uint64_t checksum = hash64(before);
+    text_append(to, "end ");
+    text_append_hex64(to, checksum);
+    text_append(to, "\n");
+}
+
+bool backup_index_write(const struct backup_index *index) {
+    char head[256];
+    (void)snprintf(head, sizeof head,
+                   "%d\nbegan %" PRIu64 "\nkeys %" PRIu64 "\nmap %016" PRIx64 "\ncluster_id %s",
+                   BACKUP_FORMAT, index->began, index->keys, cluster_map_digest(index->map),
+                   index->cluster_id[0] != 0 ? index->cluster_id : "none");
+    struct buffer text = {0};
+    put_line(&text, HEADER, head);
+    for (uint32_t i = 0; i < index->checkpoints.count; i++)
+        put_checkpoint(&text, &index->checkpoints.items[i]);
+    put_end(&text, buffer_bytes(&text));
+    bool is_written =
+        backup_write_whole(backup_path_of(index->path.text, "map").text,
+                           cluster_map_bytes(index->map)) &&
+        backup_write_whole(backup_path_of(index->path.text, "index").text, buffer_bytes(&text)) &&
+        backup_sync_path(index->path.text);
+    buffer_deinit(&text);
+    return is_written;
+}
+
+/* --- reading ---------------------------------------------------------------------------------- */
+
+/* A name must not lead out of the backup's directory. */
+static bool take_name(char *to, size_t room, const char *word) {
+    return word[0] != '.' && strchr(word, '/') == NULL &&
+           snprintf(to, room, "%s", word) < (int)room;
+}
+
+static bool take_file(struct backup_index *index, char *const *words) {
+    struct backup_file file = {.checksum = strtoull(words[3], NULL, 16)};
+    if (index->checkpoints.count == 0 || !take_name(file.name, sizeof file.name, words[1]) ||
+        !text_parse_u64(bytes_of_text(words[2]), &file.size))
+        return false;
+    struct backup_checkpoint *checkpoint = &index->checkpoints.items[index->checkpoints.count - 1];
+    *LIST_ADD(&checkpoint->files) = file;
+    return true;
+}
+
+/* Lines of other kinds are passed over, so that a later release can add some. */
+static bool take_line(struct backup_index *index, char *line, uint64_t *map_digest) {
+    char *words[WORDS_MAX], *rest = NULL;
+    for (int i = 0; i < WORDS_MAX; i++) {
+        words[i] = strtok_r(i == 0 ? line : NULL, " ", &rest);
+        words[i] = words[i] != NULL ? words[i] : "";
+    }
+    if (strcmp(words[0], "file") == 0)
+        return take_file(index, words);
+    if (strcmp(words[0], "began") == 0)
+        return text_parse_u64(bytes_of_text(words[1]), &index->began);
+    if (strcmp(words[0], "keys") == 0)
+        return text_parse_u64(bytes_of_text(words[1]), &index->keys);
+    if (strcmp(words[0], "cluster_id") == 0 && strcmp(words[1], "none") != 0)
+        return take_name(index->cluster_id, sizeof index->cluster_id, words[1]);
+    if (strcmp(words[0], "map") == 0)
+        *map_digest = strtoull(words[1], NULL, 16);
+    if (strcmp(words[0], "checkpoint") != 0)
+        return true;
+    struct backup_checkpoint *checkpoint = LIST_ADD(&index->checkpoints);
+    *checkpoint = (struct backup_checkpoint){0};
+    return take_name(checkpoint->folder, sizeof checkpoint->folder, words[1]) &&
+           take_name(checkpoint->run_id, sizeof checkpoint->run_id, words[2]);
+}
+
+static bool is_whole(struct bytes text) {
+    if (text.size < END_LINE_BYTES || !bytes_start_with(text, bytes_of_text(HEADER)))
+        return false;
+    size_t before = text.size - END_LINE_BYTES;
+    struct buffer end = {0};
+    put_end(&end, bytes_slice(text, 0, before));
+    bool fits = bytes_equal(buffer_bytes(&end), bytes_slice(text, before, END_LINE_BYTES));
+    buffer_deinit(&end);
+    return fits;
+}
+
+static bool parse(struct backup_index *index, struct buffer *text, uint64_t *map_digest) {
+    bool is_sound = is_whole(buffer_bytes(text));
+    buffer_put_u8(text, 0);
+    char *lines = (char *)text->data, *rest = NULL;
+    if (is_sound && strtoul(lines + strlen(HEADER), NULL, 10) > BACKUP_FORMAT)
+        return transfer_say("%s: a later release of dunlin made this backup", index->path.text);
+    for (char *line = strtok_r(lines, "\n", &rest); is_sound && line != NULL;
+         line = strtok_r(NULL, "\n", &rest))
+        is_sound = take_line(index, line, map_digest);
+    return is_sound || transfer_say("%s/index is damaged", index->path.text);
+}
+
+static bool read_map(struct backup_index *index, uint64_t digest) {
+    struct backup_path path = backup_path_of(index->path.text, "map");
+    struct buffer bytes = {0}, ignored = {0};
+    bool is_read = backup_read_whole(path.text, &bytes);
+    if (is_read && hash64(buffer_bytes(&bytes)) == digest)
+        index->map = cluster_map_decode(buffer_bytes(&bytes), &ignored);
+    buffer_deinit(&bytes);
+    buffer_deinit(&ignored);
+    return is_read && (index->map != NULL || transfer_say("%s is damaged", path.text));
+}
+
+bool backup_index_read(struct backup_index *index, const char *path) {
+    *index = (struct backup_index){0};
+    (void)snprintf(index->path.text, sizeof index->path.text, "%s", path);
+    struct buffer text = {0};
+    uint64_t map_digest = 0;
+    bool is_read = backup_read_whole(backup_path_of(path, "index").text, &text) &&
+                   parse(index, &text, &map_digest) && read_map(index, map_digest);
+    buffer_deinit(&text);
+    return is_read;
+}
+
+bool backup_index_find(struct backup_index *index, const char *path) {
+    *index = (struct backup_index){0};
+    if (access(backup_path_of(path, "index").text, F_OK) == 0)
+        return backup_index_read(index, path);
+    struct backup_entries entries;
+    if (!backup_entries_list(&entries, path))
+        return false;
+    uint32_t count = entries.count;
+    while (count > 0 && entries.items[count - 1].is_partial)
+        count--;
+    bool is_read =
+        count > 0 ? backup_index_read(index, backup_entry_path(path, entries.items[count - 1]).text)
+                  : transfer_say("%s is not a complete backup, and holds none", path);
+    LIST_DEINIT(&entries);
+    return is_read;
+}

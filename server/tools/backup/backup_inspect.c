@@ -1,0 +1,109 @@
+/* dunlin backup list and dunlin backup verify: neither needs a cluster. */
+#include "engine/base/text.h"
+#include "server/subcommand.h"
+#include "server/tools/backup/backup_commands.h"
+#include "server/tools/backup/backup_reader.h"
+#include "server/tools/cluster/amounts.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <time.h>
+
+static void print_json(const char *path, const char *state, const struct backup_index *index) {
+    (void)fputs("{\"path\":", stdout);
+    client_print_json(path, strlen(path));
+    printf(",\"state\":\"%s\"", state);
+    if (index->map != NULL) {
+        const struct map_contents *map = cluster_map_contents(index->map);
+        (void)fputs(",\"cluster\":", stdout);
+        client_print_json((const char *)map->cluster.data, map->cluster.size);
+        (void)fputs(",\"cluster_id\":", stdout);
+        client_print_json(index->cluster_id, strlen(index->cluster_id));
+        client_print_json_figure("began", true, index->began);
+        client_print_json_figure("map_version", true, map->version);
+        client_print_json_figure("members", true, map->member_count);
+        client_print_json_figure("keys", true, index->keys);
+        client_print_json_figure("bytes", true, backup_index_bytes(index));
+    }
+    putchar('}');
+}
+
+static void print_row(const char *path, const char *state, const struct backup_index *index) {
+    printf("%-22s %-10s", strrchr(path, '/') + 1, state);
+    if (index->map != NULL) {
+        const struct map_contents *map = cluster_map_contents(index->map);
+        char began[32] = "";
+        time_t seconds = (time_t)index->began;
+        struct tm parts;
+        if (gmtime_r(&seconds, &parts) != NULL)
+            (void)strftime(began, sizeof began, "%Y-%m-%d %H:%M:%S", &parts);
+        struct buffer name = {0};
+        text_append_quoted(&name, map->cluster, MAP_NAME_MAX);
+        printf(" %-19s %7" PRIu32 " %12" PRIu64 " %10s  %.*s", began, map->member_count,
+               index->keys, amount_of_bytes(backup_index_bytes(index)).text, (int)name.size,
+               (const char *)name.data);
+        buffer_deinit(&name);
+    }
+    putchar('\n');
+}
+
+int backup_list(const struct backup_options *options) {
+    struct backup_entries entries;
+    if (!backup_entries_list(&entries, options->path))
+        return EXIT_FAILED;
+    bool json = options->common.json, is_sound = true;
+    if (json)
+        putchar('[');
+    else if (entries.count == 0)
+        (void)transfer_say("%s holds no backup", options->path);
+    else
+        printf("%-22s %-10s %-19s %7s %12s %10s  %s\n", "backup", "state", "began (UTC)", "members",
+               "keys", "size", "cluster");
+    for (uint32_t i = 0; i < entries.count; i++) {
+        struct backup_path path = backup_entry_path(options->path, entries.items[i]);
+        struct backup_index index = {0};
+        bool is_partial = entries.items[i].is_partial;
+        bool is_damaged = !is_partial && !backup_index_read(&index, path.text);
+        const char *state = is_partial ? "incomplete" : is_damaged ? "damaged" : "complete";
+        if (json && i > 0)
+            putchar(',');
+        (json ? print_json : print_row)(path.text, state, &index);
+        is_sound = is_sound && !is_damaged;
+        backup_index_deinit(&index);
+    }
+    if (json)
+        puts("]");
+    LIST_DEINIT(&entries);
+    return is_sound ? EXIT_DONE : EXIT_FAILED;
+}
+
+/* Reads the backup as a restore does. This also finds what was damaged on the node already. */
+static bool count_keys(struct backup_index *index) {
+    struct backup_reader *reader = backup_reader_open(index, NULL, 0);
+    if (reader == NULL)
+        return false;
+    struct transfer progress = transfer_begin("read", TRANSFER_KEYS, index->keys);
+    struct backup_key key;
+    enum backup_step step;
+    while ((step = backup_reader_next(reader, &key)) == BACKUP_KEY)
+        transfer_advance(&progress, 1);
+    transfer_end(&progress);
+    backup_reader_close(reader);
+    index->keys = progress.done;
+    return step == BACKUP_END;
+}
+
+int backup_verify(const struct backup_options *options) {
+    struct backup_index index;
+    bool is_found = backup_index_find(&index, options->path);
+    bool is_sound = is_found && count_keys(&index);
+    if (options->common.json) {
+        print_json(is_found ? index.path.text : options->path, is_sound ? "ok" : "damaged", &index);
+        putchar('\n');
+    } else if (is_sound) {
+        printf("%s: ok, %" PRIu64 " keys, %s\n", index.path.text, index.keys,
+               amount_of_bytes(backup_index_bytes(&index)).text);
+    }
+    backup_index_deinit(&index);
+    return is_sound ? EXIT_DONE : EXIT_FAILED;
+}

@@ -1,0 +1,35 @@
+/* backup_reader: the keys of a backup, each once, with the values that a read of all its replicas
+ * would give. Deleted keys are left out.
+ *
+ * Data and hints of every checkpoint are sorted alike, so one pass merges them. Memory grows with
+ * the number of members, and with the tables' indexes.
+ *
+ *     struct backup_reader *reader = backup_reader_open(&index, NULL, 0);
+ *     while (backup_reader_next(reader, &key) == BACKUP_KEY)
+ *         use(key.key, key.values, key.value_count);
+ *     backup_reader_close(reader);
+ */
+#ifndef DUNLIN_SERVER_BACKUP_READER_H
+#define DUNLIN_SERVER_BACKUP_READER_H
+
+#include "server/tools/backup/backup_files.h"
+
+struct backup_reader;
+
+/* Borrowed until the next call. */
+struct backup_key {
+    struct bytes key;
+    const struct bytes *values; /* siblings, oldest first: GET shows the last */
+    uint32_t value_count;
+};
+
+enum backup_step { BACKUP_KEY, BACKUP_END, BACKUP_FAILED /* after a message */ };
+
+/* Checks every file against the index first. The checkpoints of the members named in `without` are
+ * not used. Null after a message. */
+struct backup_reader *backup_reader_open(const struct backup_index *index,
+                                         const char *const *without, uint32_t without_count);
+MUST_USE enum backup_step backup_reader_next(struct backup_reader *reader, struct backup_key *key);
+void backup_reader_close(struct backup_reader *reader);
+
+#endif

@@ -1,0 +1,235 @@
+#include "server/tools/backup/export_keys.h"
+
+#include "engine/base/list.h"
+#include "engine/data/entry_key.h"
+#include "engine/data/merkle.h"
+#include "engine/data/slot.h"
+#include "engine/node/client/resp.h"
+#include "server/tools/backup/import_sources.h"
+#include "server/tools/cluster/change_plan.h"
+
+#include <inttypes.h>
+
+enum { BATCH_KEYS = 512, TEXT_SIZE = 64 };
+
+/* The keys of one member. */
+struct listing {
+    redisReply *page; /* null before the first */
+    size_t next;
+    struct buffer place; /* of the next key in the store's order; empty at the end */
+};
+
+struct wanted {
+    size_t from, size; /* of the key in the batch */
+    uint32_t member;   /* one that holds it */
+    bool is_done;
+};
+
+struct export {
+    struct member_links *links;
+    FILE *stream;
+    const char *name;
+    struct transfer *progress;
+    struct listing *listings; /* by member */
+    struct buffer keys, text;
+    LIST_OF(struct wanted) batch;
+};
+
+/* --- writing ---------------------------------------------------------------------------------- */
+
+static bool write_command(struct export *export, const char *name, const struct bytes *words,
+                          uint32_t count) {
+    struct buffer *text = &export->text;
+    buffer_clear(text);
+    resp_put_array(text, 1 + count);
+    resp_put_text(text, name);
+    for (uint32_t i = 0; i < count; i++)
+        resp_put_bulk(text, words[i]);
+    return fwrite(text->data, 1, text->size, export->stream) == text->size ||
+           transfer_say_errno(export->name);
+}
+
+static bool write_echo(struct export *export, const char *text) {
+    struct bytes word = bytes_of_text(text);
+    return write_command(export, "ECHO", &word, 1);
+}
+
+static bool write_key(struct export *export, struct bytes key, struct bytes value) {
+    transfer_advance(export->progress, 1);
+    return write_command(export, "SET", (struct bytes[]){key, value}, 2);
+}
+
+/* --- values ----------------------------------------------------------------------------------- */
+
+static redisReply *ask_patiently(struct export *export, struct member_link *link,
+                                 const char *command, struct bytes word, const char *rest) {
+    char format[TEXT_SIZE];
+    (void)snprintf(format, sizeof format, "%s %%b%s", command, rest);
+    struct retry retry = {0};
+    redisReply *reply = NULL;
+    do {
+        if (member_links_connect(export->links, link))
+            reply = member_link_ask(link, format, word.data, word.size);
+    } while (reply == NULL && strncmp(link->problem.sentence, "SIBLINGS", 8) != 0 &&
+             retry_after(&retry, link->problem.sentence));
+    return reply;
+}
+
+/* Redis has one value per key: the one that GET shows, or else the last that DGET lists. */
+static bool write_sibling(struct export *export, struct member_link *link, struct bytes key,
+                          const redisReply *siblings) {
+    char detail[TEXT_SIZE];
+    (void)snprintf(detail, sizeof detail, "%zu values", siblings->elements - 1);
+    transfer_name_key(export->progress, NAMED_SIBLINGS, key, detail);
+    redisReply *winner = ask_patiently(export, link, "GET", key, "");
+    if (winner == NULL && strncmp(link->problem.sentence, "SIBLINGS", 8) != 0)
+        return member_link_complain(link);
+    const redisReply *value = winner != NULL ? winner : siblings->element[siblings->elements - 1];
+    bool is_written =
+        value->type != REDIS_REPLY_STRING || write_key(export, key, reply_bytes(value));
+    freeReplyObject(winner);
+    return is_written;
+}
+
+/* `reply` is a context and the values; a key without any was deleted since it was listed. */
+static bool write_values(struct export *export, struct member_link *link, struct bytes key,
+                         const redisReply *reply) {
+    if (!reply_is_strings(reply, 1))
+        return transfer_say("%s: unexpected reply to DGET", link->name);
+    if (reply->elements > 2)
+        return write_sibling(export, link, key, reply);
+    return reply->elements == 1 || write_key(export, key, reply_bytes(reply->element[1]));
+}
+
+/* The first pass takes the replies of the pipeline. What failed or has siblings needs further
+ * requests, and waits for the second. */
+static bool take_values(struct export *export, bool is_pipelined) {
+    for (uint32_t i = 0; i < export->batch.count; i++) {
+        struct wanted *wanted = &export->batch.items[i];
+        if (wanted->is_done)
+            continue;
+        struct member_link *link = &export->links->items[wanted->member];
+        struct bytes key = bytes_of(export->keys.data + wanted->from, wanted->size);
+        redisReply *reply =
+            is_pipelined ? member_link_receive(link) : ask_patiently(export, link, "DGET", key, "");
+        if (reply == NULL && !is_pipelined)
+            return member_link_complain(link);
+        wanted->is_done = reply != NULL && (!is_pipelined || reply->elements <= 2);
+        bool has_failed = wanted->is_done && !write_values(export, link, key, reply);
+        freeReplyObject(reply);
+        if (has_failed)
+            return false;
+    }
+    return true;
+}
+
+static bool export_batch(struct export *export) {
+    for (uint32_t i = 0; i < export->batch.count; i++) {
+        const struct wanted *wanted = &export->batch.items[i];
+        redisContext *connection = export->links->items[wanted->member].connection;
+        if (connection != NULL)
+            (void)redisAppendCommand(connection, "DGET %b", export->keys.data + wanted->from,
+                                     wanted->size);
+    }
+    bool is_done = take_values(export, true) && take_values(export, false);
+    export->batch.count = 0;
+    buffer_clear(&export->keys);
+    return is_done;
+}
+
+/* --- keys ------------------------------------------------------------------------------------- */
+
+static bool advance(struct export *export, uint32_t member) {
+    struct listing *listing = &export->listings[member];
+    struct member_link *link = &export->links->items[member];
+    buffer_clear(&listing->place);
+    while (listing->page == NULL || listing->next == listing->page->element[1]->elements) {
+        const char *cursor = listing->page == NULL ? "0" : listing->page->element[0]->str;
+        if (link->is_absent || (listing->page != NULL && strcmp(cursor, "0") == 0))
+            return true;
+        redisReply *page =
+            ask_patiently(export, link, "SCAN", bytes_of_text(cursor), " COUNT 1000 HELD");
+        freeReplyObject(listing->page);
+        *listing = (struct listing){.page = page, .place = listing->place};
+        if (page == NULL)
+            return member_link_complain(link);
+        if (!reply_is_scan(page))
+            return transfer_say("%s: unexpected reply to SCAN", link->name);
+    }
+    struct bytes key = reply_bytes(listing->page->element[1]->element[listing->next++]);
+    uint32_t partitions = cluster_map_contents(export->links->client.map)->partition_count;
+    entry_key_leaf_prefix(partition_of_slot(slot_of_key(key), partitions), merkle_leaf_of_key(key),
+                          &listing->place);
+    buffer_append(&listing->place, key);
+    return true;
+}
+
+/* The member whose next key comes first; links->count at the end. */
+static uint32_t find_least(const struct export *export) {
+    uint32_t count = export->links->count, least = count;
+    for (uint32_t i = 0; i < count; i++) {
+        struct bytes place = buffer_bytes(&export->listings[i].place);
+        if (place.size > 0 &&
+            (least == count ||
+             bytes_compare(place, buffer_bytes(&export->listings[least].place)) < 0))
+            least = i;
+    }
+    return least;
+}
+
+static bool export_all(struct export *export) {
+    uint32_t count = export->links->count;
+    for (uint32_t i = 0; i < count; i++) {
+        if (!advance(export, i))
+            return false;
+    }
+    for (uint32_t least; (least = find_least(export)) < count;) {
+        struct bytes place = buffer_bytes(&export->listings[least].place);
+        *LIST_ADD(&export->batch) =
+            (struct wanted){.from = export->keys.size + ENTRY_LEAF_PREFIX_SIZE,
+                            .size = place.size - ENTRY_LEAF_PREFIX_SIZE,
+                            .member = least};
+        buffer_append(&export->keys, place);
+        /* From the end, because the least one lends `place`. */
+        for (uint32_t i = count; i-- > least;) {
+            if (bytes_equal(buffer_bytes(&export->listings[i].place), place) && !advance(export, i))
+                return false;
+        }
+        if (export->batch.count == BATCH_KEYS && !export_batch(export))
+            return false;
+    }
+    return export_batch(export);
+}
+
+/* A partition that moves may be gone from one member's list before it shows in another's. */
+static bool is_at_rest(struct change_client *client, uint64_t version) {
+    if (!change_client_read(client))
+        return transfer_say("%s", client->problem.sentence);
+    const struct map_contents *map = cluster_map_contents(client->map);
+    bool has_moved = change_partitions_moving(map) > 0;
+    for (uint32_t i = 0; i < map->partition_count; i++)
+        has_moved = has_moved || map->partitions[i].since > version;
+    return !has_moved || transfer_say("partitions are moving, so keys could be missed: export "
+                                      "again after `dunlin cluster commit --wait`");
+}
+
+bool export_keys(struct member_links *links, FILE *stream, const char *name,
+                 struct transfer *progress) {
+    struct export export = {.links = links, .stream = stream, .name = name, .progress = progress};
+    export.listings = memory_allocate_zeroed(links->count, sizeof *export.listings);
+    uint64_t version = cluster_map_contents(links->client.map)->version;
+    bool is_done = is_at_rest(&links->client, version) && write_echo(&export, EXPORT_BEGINS) &&
+                   export_all(&export) && is_at_rest(&links->client, version);
+    char end[TEXT_SIZE];
+    (void)snprintf(end, sizeof end, EXPORT_ENDS "%" PRIu64, progress->done);
+    is_done = is_done && write_echo(&export, end);
+    for (uint32_t i = 0; i < links->count; i++) {
+        freeReplyObject(export.listings[i].page);
+        buffer_deinit(&export.listings[i].place);
+    }
+    memory_release(export.listings);
+    buffer_deinit(&export.keys);
+    buffer_deinit(&export.text);
+    LIST_DEINIT(&export.batch);
+    return is_done;
+}

@@ -1,0 +1,141 @@
+/* Import from a file of commands in the Redis protocol, as `dunlin export` writes it. */
+#include "engine/base/text.h"
+#include "server/tools/backup/import_sources.h"
+
+#include <fcntl.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <unistd.h>
+
+enum { READ_BYTES = 64 << 10, DETAIL_SIZE = 96, SHOWN_NAME_BYTES = 16 };
+
+struct reading {
+    struct import *import;
+    const char *name;
+    uint64_t commands, database;
+    bool is_in_export;
+    uint64_t export_keys; /* since the export began */
+};
+
+static bool is_word(const redisReply *command, size_t place, const char *word) {
+    return text_equal_ignoring_case(reply_bytes(command->element[place]), word);
+}
+
+static bool cut_short(const struct reading *reading) {
+    return transfer_say("%s is incomplete: the export breaks off after %" PRIu64 " keys",
+                        reading->name, reading->export_keys);
+}
+
+static bool take_echo(struct reading *reading, struct bytes text) {
+    size_t at = strlen(EXPORT_ENDS);
+    uint64_t keys = 0;
+    if (bytes_equal(text, bytes_of_text(EXPORT_BEGINS))) {
+        if (reading->is_in_export)
+            return cut_short(reading);
+        reading->is_in_export = true;
+        reading->export_keys = 0;
+    } else if (bytes_start_with(text, bytes_of_text(EXPORT_ENDS))) {
+        if (!text_parse_u64(bytes_slice(text, at, text.size - at), &keys) ||
+            keys != reading->export_keys)
+            return transfer_say("%s is damaged: it has %" PRIu64 " keys, and was exported with "
+                                "%" PRIu64,
+                                reading->name, reading->export_keys, keys);
+        reading->is_in_export = false;
+    }
+    return true;
+}
+
+static void skip(struct reading *reading, enum named_kind kind, const redisReply *command) {
+    struct buffer name = {0};
+    char detail[DETAIL_SIZE];
+    text_append_quoted(&name, reply_bytes(command->element[0]), SHOWN_NAME_BYTES);
+    (void)snprintf(detail, sizeof detail, "command %" PRIu64 ", %.*s", reading->commands,
+                   (int)name.size, name.size > 0 ? (const char *)name.data : "");
+    transfer_name_key(&reading->import->progress, kind,
+                      command->elements > 1 ? reply_bytes(command->element[1]) : (struct bytes){0},
+                      detail);
+    buffer_deinit(&name);
+}
+
+static bool take_command(struct reading *reading, const redisReply *command) {
+    size_t words = command->elements;
+    if (words == 2 && is_word(command, 0, "ECHO"))
+        return take_echo(reading, reply_bytes(command->element[1]));
+    if (words == 2 && is_word(command, 0, "SELECT"))
+        return text_parse_u64(reply_bytes(command->element[1]), &reading->database) ||
+               transfer_say("%s: SELECT needs the number of a database", reading->name);
+    bool is_set = is_word(command, 0, "SET");
+    bool expires = is_set && words == 5 &&
+                   (is_word(command, 3, "EX") || is_word(command, 3, "PX") ||
+                    is_word(command, 3, "EXAT") || is_word(command, 3, "PXAT"));
+    reading->export_keys += is_set;
+    if (reading->database != reading->import->database) {
+        skip(reading, NAMED_OTHER_DATABASE, command);
+    } else if (expires && !reading->import->drops_expiry) {
+        skip(reading, NAMED_EXPIRES, command);
+    } else if (!expires && !(is_set && words == 3)) {
+        skip(reading, NAMED_OTHER_COMMAND, command);
+    } else {
+        struct bytes value = reply_bytes(command->element[2]);
+        if (expires)
+            skip(reading, NAMED_EXPIRY_DROPPED, command);
+        return key_loader_put(reading->import->loader, reply_bytes(command->element[1]), &value, 1);
+    }
+    return true;
+}
+
+static bool malformed(const struct reading *reading) {
+    return transfer_say("%s: command %" PRIu64 " is not in the Redis protocol. Import takes what "
+                        "`dunlin export` writes, unchanged and uncompressed; for an RDB file, "
+                        "start a Redis on it and use --from-redis",
+                        reading->name, reading->commands + 1);
+}
+
+static bool take_commands(struct reading *reading, redisReader *reader) {
+    for (;;) {
+        void *command = NULL;
+        if (redisReaderGetReply(reader, &command) != REDIS_OK)
+            return malformed(reading);
+        if (command == NULL)
+            return true;
+        bool is_taken = reply_is_strings(command, 1) || malformed(reading);
+        reading->commands++;
+        is_taken = is_taken && take_command(reading, command);
+        freeReplyObject(command);
+        if (!is_taken)
+            return false;
+    }
+}
+
+static bool read_all(struct reading *reading, int descriptor, redisReader *reader) {
+    char bytes[READ_BYTES];
+    ssize_t size;
+    while ((size = read(descriptor, bytes, sizeof bytes)) > 0) {
+        CHECK(redisReaderFeed(reader, bytes, (size_t)size) == REDIS_OK);
+        if (!take_commands(reading, reader))
+            return false;
+    }
+    if (size < 0)
+        return transfer_say_errno(reading->name);
+    if (reading->is_in_export)
+        return cut_short(reading);
+    /* The reader is inside a command when it has begun an array, or holds bytes back. */
+    if (reader->ridx > 0 || reader->pos < reader->len)
+        return malformed(reading);
+    return reading->commands > 0 || transfer_say("%s is empty", reading->name);
+}
+
+bool import_from_file(struct import *import, const char *path) {
+    bool is_input = strcmp(path, "-") == 0;
+    struct reading reading = {.import = import, .name = is_input ? "standard input" : path};
+    int descriptor = is_input ? STDIN_FILENO : open(path, O_RDONLY | O_CLOEXEC);
+    if (descriptor < 0)
+        return transfer_say_errno(path);
+    redisReader *reader = redisReaderCreate();
+    CHECK(reader != NULL);
+    bool is_read = read_all(&reading, descriptor, reader);
+    redisReaderFree(reader);
+    if (!is_input)
+        (void)close(descriptor);
+    return is_read;
+}

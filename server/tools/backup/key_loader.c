@@ -1,0 +1,209 @@
+#include "server/tools/backup/key_loader.h"
+
+#include "engine/base/list.h"
+#include "engine/data/slot.h"
+#include "engine/node/client/resp.h"
+
+enum { BATCH_COMMANDS = 1024, BATCH_BYTES = 2 << 20, REDIAL_MILLISECONDS = 5000 };
+
+enum write_state { WRITE_DUE, WRITE_DONE, WRITE_REFUSED };
+
+/* All commands of one key. They begin with a SET, so they can be repeated as a whole. */
+struct write {
+    size_t from, size;         /* of the commands in the batch's text */
+    size_t key_from, key_size; /* within them */
+    uint32_t commands;
+    uint32_t member; /* to which it was sent */
+    enum write_state state;
+};
+
+struct batch {
+    struct buffer text;
+    LIST_OF(struct write) writes;
+    uint32_t commands;
+};
+
+struct key_loader {
+    struct member_links *links;
+    struct transfer *progress;
+    struct batch filling, flying;
+    uint64_t dialled; /* when members without a connection last were */
+    struct client_problem problem;
+};
+
+struct key_loader *key_loader_open(struct member_links *links, struct transfer *progress) {
+    struct key_loader *loader = memory_allocate_zeroed(1, sizeof *loader);
+    loader->links = links;
+    loader->progress = progress;
+    return loader;
+}
+
+void key_loader_close(struct key_loader *loader) {
+    buffer_deinit(&loader->filling.text);
+    buffer_deinit(&loader->flying.text);
+    LIST_DEINIT(&loader->filling.writes);
+    LIST_DEINIT(&loader->flying.writes);
+    memory_release(loader);
+}
+
+static struct bytes key_of(const struct batch *batch, const struct write *write) {
+    return bytes_slice(buffer_bytes(&batch->text), write->key_from, write->key_size);
+}
+
+/* --- sending ---------------------------------------------------------------------------------- */
+
+static void dial(struct key_loader *loader) {
+    if (loader->dialled != 0 && change_milliseconds_now() - loader->dialled < REDIAL_MILLISECONDS)
+        return;
+    for (uint32_t i = 0; i < loader->links->count; i++) {
+        struct member_link *link = &loader->links->items[i];
+        if (!link->is_absent)
+            (void)member_links_connect(loader->links, link); /* others take its keys */
+    }
+    loader->dialled = change_milliseconds_now();
+}
+
+/* The first owner, or else the next member with a connection. Any node serves any key. */
+static uint32_t route(const struct member_links *links, struct bytes key) {
+    const struct map_contents *map = cluster_map_contents(links->client.map);
+    uint16_t partition = partition_of_slot(slot_of_key(key), map->partition_count);
+    uint32_t member = map->partitions[partition].owners.members[0];
+    for (uint32_t i = 0; i < links->count && links->items[member].connection == NULL; i++)
+        member = (member + 1) % links->count;
+    return member;
+}
+
+static void send_batch(struct key_loader *loader) {
+    struct batch *batch = &loader->flying;
+    dial(loader);
+    for (uint32_t i = 0; i < batch->writes.count; i++) {
+        struct write *write = &batch->writes.items[i];
+        if (write->state != WRITE_DUE)
+            continue;
+        write->member = route(loader->links, key_of(batch, write));
+        redisContext *connection = loader->links->items[write->member].connection;
+        if (connection != NULL)
+            (void)redisAppendFormattedCommand(
+                connection, (const char *)batch->text.data + write->from, write->size);
+    }
+    /* An error shows when the replies are read. */
+    for (uint32_t i = 0; i < loader->links->count; i++) {
+        redisContext *connection = loader->links->items[i].connection;
+        int is_sent = connection == NULL;
+        while (!is_sent && redisBufferWrite(connection, &is_sent) == REDIS_OK)
+            continue;
+    }
+}
+
+/* --- replies ---------------------------------------------------------------------------------- */
+
+static enum write_state receive(struct key_loader *loader, const struct write *write) {
+    struct member_link *link = &loader->links->items[write->member];
+    enum write_state state = WRITE_DONE;
+    struct client_problem refusal = {0};
+    for (uint32_t i = 0; i < write->commands; i++) {
+        redisReply *reply = member_link_receive(link);
+        if (reply != NULL) {
+            freeReplyObject(reply);
+        } else if (strncmp(link->problem.sentence, "REFUSED ", 8) == 0) {
+            refusal = link->problem;
+        } else {
+            loader->problem = link->problem;
+            state = WRITE_DUE;
+        }
+    }
+    if (state == WRITE_DUE || !refusal.is_said_by_node)
+        return state;
+    bool is_large = write->commands == 1 && strstr(refusal.sentence, " bytes") != NULL;
+    transfer_name_key(loader->progress, is_large ? NAMED_TOO_LARGE : NAMED_REFUSED,
+                      key_of(&loader->flying, write), refusal.sentence);
+    return WRITE_REFUSED;
+}
+
+/* A later write of the same key is repeated too, or the earlier one would end up last. */
+static void repeat_successors(struct batch *batch, uint32_t place) {
+    struct bytes key = key_of(batch, &batch->writes.items[place]);
+    for (uint32_t i = place + 1; i < batch->writes.count; i++) {
+        struct write *write = &batch->writes.items[i];
+        if (write->state == WRITE_DONE && bytes_equal(key_of(batch, write), key))
+            write->state = WRITE_DUE;
+    }
+}
+
+/* How many writes are still due. */
+static uint32_t receive_batch(struct key_loader *loader) {
+    struct batch *batch = &loader->flying;
+    uint32_t due = 0;
+    for (uint32_t i = 0; i < batch->writes.count; i++) {
+        if (batch->writes.items[i].state == WRITE_DUE)
+            batch->writes.items[i].state = receive(loader, &batch->writes.items[i]);
+    }
+    for (uint32_t i = 0; i < batch->writes.count; i++) {
+        if (batch->writes.items[i].state == WRITE_DUE) {
+            repeat_successors(batch, i);
+            due++;
+        }
+    }
+    return due;
+}
+
+static bool complete_batch(struct key_loader *loader) {
+    struct batch *batch = &loader->flying;
+    struct retry retry = {0};
+    for (uint32_t due, fewest = UINT32_MAX; (due = receive_batch(loader)) > 0;) {
+        if (due < fewest) {
+            fewest = due;
+            retry = (struct retry){0};
+        }
+        if (!retry_after(&retry, loader->problem.sentence))
+            return transfer_say("%s", loader->problem.sentence);
+        send_batch(loader);
+    }
+    uint64_t written = 0;
+    for (uint32_t i = 0; i < batch->writes.count; i++)
+        written += batch->writes.items[i].state == WRITE_DONE;
+    transfer_advance(loader->progress, written);
+    buffer_clear(&batch->text);
+    batch->writes.count = batch->commands = 0;
+    return true;
+}
+
+static bool swap_batches(struct key_loader *loader) {
+    if (!complete_batch(loader))
+        return false;
+    struct batch empty = loader->flying;
+    loader->flying = loader->filling;
+    loader->filling = empty;
+    send_batch(loader);
+    return true;
+}
+
+/* --- what callers ask ------------------------------------------------------------------------- */
+
+bool key_loader_put(struct key_loader *loader, struct bytes key, const struct bytes *values,
+                    uint32_t count) {
+    struct batch *batch = &loader->filling;
+    struct write write = {.from = batch->text.size, .key_size = key.size, .commands = count};
+    for (uint32_t i = 0; i < count; i++) {
+        resp_put_array(&batch->text, i == 0 ? 3 : 4);
+        resp_put_text(&batch->text, i == 0 ? "SET" : "DSET");
+        resp_put_bulk(&batch->text, key);
+        write.key_from = batch->text.size - key.size - 2;
+        if (i > 0)
+            resp_put_text(&batch->text, ""); /* the empty context supersedes nothing */
+        resp_put_bulk(&batch->text, values[i]);
+    }
+    write.size = batch->text.size - write.from;
+    *LIST_ADD(&batch->writes) = write;
+    batch->commands += count;
+    return (batch->commands < BATCH_COMMANDS && batch->text.size < BATCH_BYTES) ||
+           swap_batches(loader);
+}
+
+bool key_loader_finish(struct key_loader *loader) {
+    if (!swap_batches(loader) || !complete_batch(loader))
+        return false;
+    for (uint32_t i = 0; i < loader->links->count; i++)
+        freeReplyObject(member_link_ask(&loader->links->items[i], "DPROBE DISK"));
+    return true;
+}

@@ -1,0 +1,30 @@
+/* key_loader: writes many keys into a running cluster, for restore and import.
+ *
+ * Keys go in pipelined batches, each key to its first owner. One batch is under way while the next
+ * is filled. A write that fails for a passing reason is sent again, through another node if need
+ * be; one that the cluster refuses is named.
+ *
+ *     struct key_loader *loader = key_loader_open(&links, &progress);
+ *     ok = key_loader_put(loader, key, &value, 1);
+ *     ok = key_loader_finish(loader);
+ *     key_loader_close(loader);
+ */
+#ifndef DUNLIN_SERVER_KEY_LOADER_H
+#define DUNLIN_SERVER_KEY_LOADER_H
+
+#include "server/tools/backup/member_links.h"
+#include "server/tools/backup/transfer.h"
+
+struct key_loader;
+
+/* `progress` counts the keys that were written. */
+struct key_loader *key_loader_open(struct member_links *links, struct transfer *progress);
+/* Replaces what the key holds. Several values become siblings, of which GET shows the last. False
+ * after a message: the load cannot go on. */
+MUST_USE bool key_loader_put(struct key_loader *loader, struct bytes key,
+                             const struct bytes *values, uint32_t count);
+/* Waits for all writes, then has every reachable member sync its log. */
+MUST_USE bool key_loader_finish(struct key_loader *loader);
+void key_loader_close(struct key_loader *loader);
+
+#endif

@@ -1,0 +1,62 @@
+/* member_links: a connection to each member of a running cluster.
+ *
+ * A member is reached at the --address where it answers, or else at its client address in the map.
+ * Whoever answers must have the member's name and the cluster's identity: the map of a restored
+ * cluster may still name the machines of its original.
+ *
+ *     struct member_links links;
+ *     if (member_links_open(&links, &access) && member_links_connect_all(&links))
+ *         reply = member_link_ask(&links.items[0], "DBSIZE");
+ *     member_links_close(&links);
+ */
+#ifndef DUNLIN_SERVER_MEMBER_LINKS_H
+#define DUNLIN_SERVER_MEMBER_LINKS_H
+
+#include "server/tools/cluster/change_client.h"
+
+enum { MEMBER_ID_TEXT_SIZE = 48 };
+
+struct member_link {
+    char name[MAP_NAME_MAX + 1], address[MAP_TEXT_MAX + 1];
+    bool is_absent;           /* it was added, but has never started */
+    redisContext *connection; /* null: not connected */
+    redisReply *info;         /* what it said when it was connected */
+    struct client_problem problem;
+};
+
+struct member_links {
+    struct change_client client;
+    char cluster_id[MEMBER_ID_TEXT_SIZE]; /* empty: it has none yet */
+    struct member_link *items;            /* by place in client.map */
+    uint32_t count;
+};
+
+/* Reads the map and connects to no member yet. False after a message. Close it either way. */
+MUST_USE bool member_links_open(struct member_links *links, const struct cluster_access *access);
+void member_links_close(struct member_links *links);
+/* Connects unless it is connected. False with link->problem. */
+bool member_links_connect(const struct member_links *links, struct member_link *link);
+/* All but the absent ones. False after a message for each that does not answer. */
+MUST_USE bool member_links_connect_all(struct member_links *links);
+/* The sum of a figure of INFO over the connected members. */
+uint64_t member_links_sum(const struct member_links *links, const char *figure);
+/* About how many keys the cluster has: each is listed by one member. */
+uint64_t member_links_count_keys(const struct member_links *links);
+void member_link_close(struct member_link *link);
+
+/* Null with link->problem when the reply is an error; also closes the link when there is none. */
+redisReply *member_link_receive(struct member_link *link);
+/* Sends a command in the format of redisCommand(), then as member_link_receive(). */
+redisReply *member_link_ask(struct member_link *link, const char *format, ...);
+/* Prints link->problem with the member's name. Returns false. */
+bool member_link_complain(const struct member_link *link);
+
+static inline struct bytes reply_bytes(const redisReply *reply) {
+    return bytes_of(reply->str, reply->len);
+}
+/* True for an array of at least so many strings, and nothing else. */
+bool reply_is_strings(const redisReply *reply, size_t least);
+/* True for a cursor and an array of keys. */
+bool reply_is_scan(const redisReply *reply);
+
+#endif

@@ -1,0 +1,96 @@
+/* dunlin export: all keys of a running cluster, into a file or a pipe. */
+#include "server/subcommand.h"
+#include "server/tools/backup/backup_index.h"
+#include "server/tools/backup/export_keys.h"
+#include "server/tools/cluster/cluster_options.h"
+
+#include <fcntl.h>
+#include <getopt.h>
+#include <inttypes.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+static const char USAGE[] =
+    "usage: dunlin export FILE [OPTIONS]\n"
+    "\n"
+    "Writes every key of a running cluster as a SET command in the Redis protocol, which\n"
+    "`dunlin import` and `redis-cli --pipe` read. FILE appears when it is complete; - is standard\n"
+    "output. Of a key with siblings only one value is written, and the key is named on standard\n"
+    "error. `dunlin backup` keeps siblings and keyspaces.\n"
+    "\n"
+    "  --address HOST:PORT  a node's client port (default 127.0.0.1:7000); repeat it for members\n"
+    "                       that cannot be reached at the address in the cluster map\n"
+    "  --password TEXT\n"
+    "\n"
+    "exit code: 0 done, 1 failed, 2 wrong usage, 3 done, but siblings were left out\n"
+    "\n"
+    "examples:\n"
+    "  dunlin export keys.resp --address 10.0.0.1:7000\n"
+    "  dunlin export - | redis-cli -p 6379 --pipe\n";
+
+static const struct option OPTIONS[] = {CLUSTER_OPTIONS, {NULL, 0, NULL, 0}};
+
+static bool to_stream(struct member_links *links, FILE *stream, const char *name,
+                      struct transfer *progress) {
+    return export_keys(links, stream, name, progress) &&
+           (fflush(stream) == 0 || transfer_say_errno(name));
+}
+
+/* A regular file is replaced only by a complete export. A pipe or a device is written as it is. */
+static bool to_path(struct member_links *links, const char *path, struct transfer *progress) {
+    struct stat status;
+    bool is_direct = lstat(path, &status) == 0 && !S_ISREG(status.st_mode);
+    char written[PATH_MAX + sizeof BACKUP_PARTIAL];
+    (void)snprintf(written, sizeof written, "%s%s", path, is_direct ? "" : BACKUP_PARTIAL);
+    int descriptor = open(written, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0640);
+    FILE *stream = descriptor < 0 ? NULL : fdopen(descriptor, "wb");
+    if (stream == NULL)
+        return transfer_say_errno(path);
+    bool is_done = to_stream(links, stream, path, progress) &&
+                   (is_direct || fsync(descriptor) == 0 || transfer_say_errno(path));
+    if (fclose(stream) != 0 && is_done)
+        is_done = transfer_say_errno(path);
+    if (is_done && !is_direct && rename(written, path) != 0)
+        is_done = transfer_say_errno(path);
+    if (!is_done && !is_direct)
+        (void)unlink(written);
+    return is_done;
+}
+
+static int run(const struct cluster_access *access, const char *path) {
+    struct member_links links;
+    bool is_done = member_links_open(&links, access) && member_links_connect_all(&links);
+    struct transfer progress =
+        transfer_begin("exported", TRANSFER_KEYS, member_links_count_keys(&links));
+    if (is_done)
+        is_done = strcmp(path, "-") == 0 ? to_stream(&links, stdout, "standard output", &progress)
+                                         : to_path(&links, path, &progress);
+    member_links_close(&links);
+    transfer_end(&progress);
+    if (is_done)
+        (void)transfer_say("exported %" PRIu64 " keys in %.1f s", progress.done,
+                           transfer_seconds(&progress));
+    else
+        (void)transfer_say("the export failed");
+    return transfer_exit_code(&progress, is_done);
+}
+
+int subcommand_export(int argc, char **argv) {
+    struct cluster_options options = {0};
+    bool is_right = true;
+    int option;
+    while (is_right && (option = getopt_long(argc, argv, "", OPTIONS, NULL)) != -1) {
+        if (option == OPTION_HELP) {
+            (void)fputs(USAGE, stdout);
+            return EXIT_DONE;
+        }
+        is_right = cluster_options_take(&options, option, argc, argv);
+    }
+    if (!is_right || options.json || options.waits || argc - optind != 1) {
+        (void)transfer_say("export takes one FILE, or - for standard output, and the options of "
+                           "`dunlin export --help`");
+        return EXIT_USAGE;
+    }
+    cluster_options_settle(&options);
+    return run(&options.access, argv[optind]);
+}

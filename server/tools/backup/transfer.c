@@ -1,0 +1,131 @@
+#include "server/tools/backup/transfer.h"
+
+#include "engine/base/text.h"
+#include "server/subcommand.h"
+#include "server/tools/cluster/amounts.h"
+#include "server/tools/cluster/change_client.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <poll.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+enum {
+    TERMINAL_MILLISECONDS = 250,
+    LOG_MILLISECONDS = 5000,
+    RETRY_MILLISECONDS = 60000,
+    PAUSE_MILLISECONDS_MAX = 1000,
+};
+
+#define NAMED_AS_TEXT(name, text) text,
+static const char *const NAMED_TEXTS[] = {NAMED_KINDS(NAMED_AS_TEXT)};
+
+static const char *erase_line(void) {
+    return isatty(STDERR_FILENO) == 1 ? "\r\033[K" : "";
+}
+
+bool transfer_say(const char *format, ...) {
+    char *sentence = NULL;
+    va_list arguments;
+    va_start(arguments, format);
+    int size = vasprintf(&sentence, format, arguments);
+    va_end(arguments);
+    CHECK(size >= 0);
+    (void)fprintf(stderr, "%sdunlin: %s\n", erase_line(), sentence);
+    free(sentence);
+    return false;
+}
+
+bool transfer_say_errno(const char *path) {
+    return transfer_say("%s: %s", path, strerror(errno));
+}
+
+struct transfer transfer_begin(const char *verb, enum transfer_unit unit, uint64_t total) {
+    uint64_t now = change_milliseconds_now();
+    return (struct transfer){
+        .verb = verb, .unit = unit, .total = total, .began = now, .shown = now};
+}
+
+static struct amount amount_of(const struct transfer *transfer, uint64_t count) {
+    struct amount amount = amount_of_bytes(count);
+    if (transfer->unit == TRANSFER_KEYS)
+        (void)snprintf(amount.text, sizeof amount.text, "%" PRIu64 " keys", count);
+    return amount;
+}
+
+void transfer_advance(struct transfer *transfer, uint64_t amount) {
+    transfer->done += amount;
+    uint64_t now = change_milliseconds_now();
+    if (now - transfer->shown < TERMINAL_MILLISECONDS)
+        return;
+    bool is_terminal = isatty(STDERR_FILENO) == 1;
+    if (!is_terminal && now - transfer->shown < LOG_MILLISECONDS)
+        return;
+    transfer->shown = now;
+    transfer->line_is_open = is_terminal;
+    uint64_t rate = transfer->done * 1000 / (now - transfer->began);
+    bool is_within = transfer->done < transfer->total && rate > 0;
+    struct amount left =
+        amount_of_progress(is_within ? transfer->done * 100 / transfer->total : 0,
+                           is_within ? (transfer->total - transfer->done) / rate : 0);
+    (void)fprintf(stderr, "%s%s %s, %s/s%s%s", erase_line(), transfer->verb,
+                  amount_of(transfer, transfer->done).text, amount_of(transfer, rate).text,
+                  left.text, is_terminal ? "" : "\n");
+}
+
+void transfer_name_key(struct transfer *transfer, enum named_kind kind, struct bytes key,
+                       const char *detail) {
+    struct buffer text = {0};
+    text_append_quoted(&text, key, key.size);
+    buffer_put_u8(&text, 0);
+    (void)transfer_say("%s (%s): %s", NAMED_TEXTS[kind], detail, (const char *)text.data);
+    buffer_deinit(&text);
+    transfer->named[kind]++;
+}
+
+void transfer_end(struct transfer *transfer) {
+    if (transfer->line_is_open)
+        (void)fputs(erase_line(), stderr);
+    transfer->line_is_open = false;
+    for (uint32_t kind = 0; kind < NAMED_KIND_COUNT; kind++) {
+        if (transfer->named[kind] > 0)
+            (void)transfer_say("total %s: %" PRIu64, NAMED_TEXTS[kind], transfer->named[kind]);
+    }
+}
+
+double transfer_seconds(const struct transfer *transfer) {
+    return (double)(change_milliseconds_now() - transfer->began) / 1000;
+}
+
+int transfer_exit_code(const struct transfer *transfer, bool is_done) {
+    if (!is_done)
+        return EXIT_FAILED;
+    for (uint32_t kind = 0; kind < NAMED_KIND_COUNT; kind++) {
+        if (transfer->named[kind] > 0 && kind != NAMED_EXPIRY_DROPPED) /* that was asked for */
+            return EXIT_INCOMPLETE;
+    }
+    return EXIT_DONE;
+}
+
+bool retry_after(struct retry *retry, const char *error) {
+    static const char *const FINAL[] = {"FULL ", "ERR ", "NOAUTH ", "WRONGPASS ", "REFUSED "};
+    for (size_t i = 0; i < sizeof FINAL / sizeof FINAL[0]; i++) {
+        if (bytes_start_with(bytes_of_text(error), bytes_of_text(FINAL[i])))
+            return false;
+    }
+    uint64_t now = change_milliseconds_now();
+    if (retry->pause_milliseconds == 0)
+        *retry = (struct retry){.since = now, .pause_milliseconds = 5};
+    if (now - retry->since > RETRY_MILLISECONDS)
+        return false;
+    if (retry->pause_milliseconds < PAUSE_MILLISECONDS_MAX) {
+        retry->pause_milliseconds *= 2;
+        if (retry->pause_milliseconds >= PAUSE_MILLISECONDS_MAX)
+            (void)transfer_say("%s; trying again for up to a minute", error);
+    }
+    (void)poll(NULL, 0, retry->pause_milliseconds);
+    return true;
+}

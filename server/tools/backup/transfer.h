@@ -1,0 +1,63 @@
+/* transfer: what backup, restore, import and export tell the operator on standard error: errors,
+ * progress, and the keys that they leave out.
+ *
+ *     struct transfer transfer = transfer_begin("copied", TRANSFER_BYTES, total);
+ *     transfer_advance(&transfer, size);              // "copied 1.5 GiB of 3.0 GiB, 210 MiB/s"
+ *     transfer_name_key(&transfer, NAMED_TOO_LARGE, key, "2 MiB");
+ *     transfer_end(&transfer);
+ *     return transfer_exit_code(&transfer, is_done);
+ */
+#ifndef DUNLIN_SERVER_TRANSFER_H
+#define DUNLIN_SERVER_TRANSFER_H
+
+#include "engine/base/bytes.h"
+
+/* The command reached its end, but not with all keys or values. */
+enum { EXIT_INCOMPLETE = 3 };
+
+#define NAMED_KINDS(X)                                                                             \
+    X(OTHER_TYPE, "skipped, not a string")                                                         \
+    X(EXPIRES, "skipped, has an expiry")                                                           \
+    X(TOO_LARGE, "skipped, too large")                                                             \
+    X(OTHER_DATABASE, "skipped, in another database")                                              \
+    X(OTHER_COMMAND, "skipped, not a plain SET")                                                   \
+    X(REFUSED, "skipped, refused by the cluster")                                                  \
+    X(SIBLINGS, "has siblings, one value exported")                                                \
+    X(EXPIRY_DROPPED, "imported without its expiry")
+#define NAMED_AS_ENUMERATOR(name, text) NAMED_##name,
+enum named_kind { NAMED_KINDS(NAMED_AS_ENUMERATOR) NAMED_KIND_COUNT };
+
+enum transfer_unit { TRANSFER_BYTES, TRANSFER_KEYS };
+
+struct transfer {
+    const char *verb;
+    enum transfer_unit unit;
+    uint64_t done, total;  /* total 0: not known */
+    uint64_t began, shown; /* milliseconds */
+    bool line_is_open;
+    uint64_t named[NAMED_KIND_COUNT];
+};
+
+/* Prints "dunlin: ..." on a line of its own. Returns false, for `return transfer_say(...)`. */
+bool transfer_say(const char *format, ...) __attribute__((format(printf, 1, 2)));
+/* The same with "PATH: " and the text of errno. */
+bool transfer_say_errno(const char *path);
+
+struct transfer transfer_begin(const char *verb, enum transfer_unit unit, uint64_t total);
+void transfer_advance(struct transfer *transfer, uint64_t amount);
+void transfer_name_key(struct transfer *transfer, enum named_kind kind, struct bytes key,
+                       const char *detail);
+/* Ends the progress line, and says how many keys of each kind were named. */
+void transfer_end(struct transfer *transfer);
+double transfer_seconds(const struct transfer *transfer);
+int transfer_exit_code(const struct transfer *transfer, bool is_done);
+
+/* Paces the retries of a request that a cluster could not serve. The zero value has not failed. */
+struct retry {
+    uint64_t since;
+    int pause_milliseconds;
+};
+/* Pauses and returns true, unless the error is final or has lasted a minute. */
+bool retry_after(struct retry *retry, const char *error);
+
+#endif

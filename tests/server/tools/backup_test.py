@@ -1,0 +1,253 @@
+#!/usr/bin/env python3
+"""dunlin backup on real processes.
+
+    tests/server/tools/backup_test.py build/release/bin/dunlin
+"""
+import glob
+import json
+import os
+import resource
+import shutil
+import socket
+import subprocess
+import threading
+import unittest
+
+from real_cluster import (DUNLIN, ClusterTest, ReplyError, ask, ask_all, encode, free_ports,
+                          wait_until)
+
+KEYSPACES = """keyspaces:
+  - {name: default, n: 3}
+  - {name: carts, prefix: "cart:", n: 2, r: 2, w: 2, siblings: error}
+"""
+NO_REPAIR = "read_repair: false\ntiming: {handoff_interval: 0}\n"
+QUICK = "timing: {request_timeout: 500ms, gossip_interval: 50ms, anti_entropy_interval: 200ms}\n"
+ODD = {b"": b"empty key", b"empty value": b"", b"\x00\xff\r\n": bytes(range(256)),
+       b"large": os.urandom(700000)}
+
+
+class Backup(ClusterTest):
+    def setUp(self):
+        super().setUp()
+        self.backups = f"{self.directory}/not/there/yet"
+
+    def create(self, cluster):
+        return json.loads(self.dunlin("backup", "create", self.backups, "--address",
+                                      cluster.address, "--json").splitlines()[0])
+
+    def restore(self, cluster, *options, code=0):
+        return self.dunlin("backup", "restore", self.backups, "--address", cluster.address,
+                           *options, code=code)
+
+    def restored(self):
+        cluster = self.cluster(1)
+        self.restore(cluster)
+        return cluster.contents()
+
+    def states(self):
+        return [row["state"]
+                for row in json.loads(self.dunlin("backup", "list", self.backups, "--json"))]
+
+    def test_a_backup_under_load_restores_onto_five_other_nodes(self):
+        old = self.cluster(3, KEYSPACES)
+        ask_all(old.port, [("SET", key, value) for key, value in ODD.items()] +
+                [("SET", f"k{i}", i) for i in range(600)] +
+                [("DEL", f"k{i}") for i in range(0, 600, 3)] +
+                [("DSET", key, "", value) for key in ("cart:1", "pair") for value in "bca"])
+        expected = old.contents()
+        acknowledged, stop = [], threading.Event()
+
+        def write():
+            while not stop.wait(0.002):
+                ask(old.port, "SET", f"load{len(acknowledged)}", "x")
+                acknowledged.append(b"load%d" % len(acknowledged))
+
+        writer = threading.Thread(target=write)
+        writer.start()
+        try:
+            wait_until(lambda: len(acknowledged) > 20, "the load has begun")
+            expected.update((key, [b"x"]) for key in list(acknowledged))
+            self.create(old)
+        finally:
+            stop.set()
+            writer.join()
+        self.assertEqual(glob.glob(f"{old.data('*')}/checkpoint-*"), [])
+        keyspaces = ask(old.port, "CLUSTER", "KEYSPACES")
+        old.kill()
+        shutil.rmtree(old.directory)
+
+        self.assertIn(": ok, ", self.dunlin("backup", "verify", self.backups))
+        new = self.cluster(5)
+        self.restore(new)
+        found = {key: values for key, values in new.contents().items()
+                 if key in expected or key not in acknowledged}
+        self.assertEqual(found, expected)
+        self.assertEqual(ask(new.port, "GET", "pair"), b"a")
+        self.assertEqual(ask(new.port, "CLUSTER", "KEYSPACES"), keyspaces)
+
+        self.assertIn("holds keys already", self.restore(new, code=1))
+        self.restore(new, "--overwrite")
+        self.assertEqual(sorted(ask(new.port, "DGET", "cart:1")[1:]), [b"a", b"b", b"c"])
+
+    def test_a_second_backup_copies_only_new_tables(self):
+        cluster = self.cluster(1)
+        ask(cluster.port, "SET", "old", os.urandom(200000))
+        self.assertGreater(self.create(cluster)["copied_bytes"], 200000)
+        ask(cluster.port, "SET", "new", "1")
+        self.assertLess(self.create(cluster)["copied_bytes"], 100000)
+        cluster.kill()
+        cluster.launch("n1")
+        cluster.wait()
+        self.assertLess(self.create(cluster)["copied_bytes"], 100000)
+        for number in (1, 2):
+            shutil.rmtree(f"{self.backups}/backup-00000{number}")
+        self.assertEqual(self.restored(), cluster.contents())
+
+    def test_a_table_of_the_same_name_and_size_is_not_taken_for_the_old_one(self):
+        cluster = self.cluster(1, "store: {compression: none}\n")
+        for value in (b"a" * 5000, b"b" * 5000):
+            cluster.kill()
+            shutil.rmtree(cluster.data("n1"))
+            cluster.launch("n1")
+            cluster.wait()
+            ask(cluster.port, "SET", "key", value)
+            self.create(cluster)
+        first, second = sorted(glob.glob(f"{self.backups}/*/n1/*.table"))
+        self.assertEqual(os.path.basename(first), os.path.basename(second))
+        self.assertEqual(os.path.getsize(first), os.path.getsize(second))
+        self.assertEqual(self.restored(), {b"key": [b"b" * 5000]})
+
+    def test_damage_is_named_not_inherited_and_can_be_left_out(self):
+        cluster, new = self.cluster(2), self.cluster(1)
+        ask(cluster.port, "SET", "key", "value")
+        self.create(cluster)
+        table = glob.glob(f"{self.backups}/*/n2/*.table")[0]
+        with open(table, "r+b") as file:
+            file.seek(20)
+            file.write(b"rot")
+        self.assertIn(f"{table} is damaged", self.dunlin("backup", "verify", self.backups, code=1))
+        self.assertIn("--without", self.restore(new, code=1))
+        self.assertEqual(new.contents(), {})
+        self.restore(new, "--without", "n2")
+        self.assertEqual(new.contents(), {b"key": [b"value"]})
+        self.create(cluster)
+        self.dunlin("backup", "verify", self.backups)
+        os.truncate(f"{self.backups}/backup-000002/index", 120)
+        self.assertIn("index is damaged", self.dunlin("backup", "list", self.backups, code=1))
+
+    def test_a_backup_that_broke_off_never_looks_complete(self):
+        cluster = self.cluster(2)
+        ask(cluster.port, "SET", "key", os.urandom(200000))
+        done = subprocess.run(
+            [DUNLIN, "backup", "create", self.backups, "--address", cluster.address],
+            capture_output=True, text=True,
+            preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_FSIZE, (50000, 50000)))
+        self.assertEqual(done.returncode, 1, done.stderr)
+        self.assertEqual(self.states(), ["incomplete"])
+        for path in (self.backups, f"{self.backups}/backup-000001.partial"):
+            self.assertIn("not a complete backup", self.dunlin("backup", "verify", path, code=1))
+        self.create(cluster)
+        self.assertEqual(self.states(), ["complete"])
+        cluster.kill("n2")
+        self.assertIn("n2: no node answers", self.dunlin(
+            "backup", "create", self.backups, "--address", cluster.address, code=1))
+        self.assertEqual(self.states(), ["complete"])
+
+    def test_tables_stay_for_as_long_as_the_connection_that_pins_them(self):
+        cluster = self.cluster(1)
+        ask(cluster.port, "SET", "key", "old")
+
+        def rewrite():
+            ask_all(cluster.port, [("SET", "key", "new"), ("SAVE",)])
+            for row in ask(cluster.port, "DCHECKPOINT", "LIST"):
+                ask(cluster.port, "DCHECKPOINT", "REMOVE", row[1])
+
+        with socket.create_connection(("127.0.0.1", cluster.port)) as connection:
+            connection.sendall(encode("DBACKUP", "BEGIN"))
+            connection.recv(1)
+            table, = glob.glob(f"{cluster.data('n1')}/*.table")
+            wait_until(lambda: rewrite() or int(cluster.info("n1")["compactions"]) > 1,
+                       "the table is compacted")
+            self.assertTrue(os.path.exists(table))
+            with self.assertRaisesRegex(ReplyError, "has begun no backup"):
+                ask(cluster.port, "DBACKUP", "READ", os.path.basename(table), 0)
+        wait_until(lambda: not os.path.exists(table), "the table is removed")
+        for name in ("../n1.yaml", "lock", "999999.table"):
+            with self.assertRaisesRegex(ReplyError, "no such file"):
+                ask_all(cluster.port, [("DBACKUP", "BEGIN"), ("DBACKUP", "READ", name, 0)])
+
+    def test_a_write_that_only_a_hint_holds_is_restored(self):
+        cluster = self.cluster(3, NO_REPAIR + "keyspaces: [{name: default, n: 2, r: 1, w: 2}]\n")
+        cluster.kill("n3")
+        for i in range(40):
+            wait_until(lambda: ask(cluster.port, "SET", f"k{i}", "x"), "a fallback takes it")
+        owned = [ask(cluster.port, "DLOCAL", f"k{i}") for i in range(40)]
+        only_hinted = {b"k%d" % i for i in range(40)
+                       if owned[i] and not ask(cluster.ports["n2"][0], "DLOCAL", f"k{i}")}
+        self.assertTrue(only_hinted)
+        # No hint is delivered, and n1 loses its disk: only n2's hints have these keys.
+        cluster.kill("n1")
+        shutil.rmtree(cluster.data("n1"))
+        for name in ("n1", "n3"):
+            cluster.launch(name)
+        cluster.wait()
+        self.create(cluster)
+        self.assertTrue(os.path.isdir(f"{self.backups}/backup-000001/n2.hints"))
+        self.assertLessEqual(only_hinted, set(self.restored()))
+
+    def test_a_value_stays_deleted_when_a_later_checkpoint_has_collected_its_tombstone(self):
+        cluster = self.cluster(2, QUICK)
+        wait_until(lambda: ask(cluster.port, "MSET", "deleted", "x", "kept", "y"), "it is written")
+        self.create(cluster)
+        cluster.kill("n2")
+        shutil.rmtree(cluster.data("n2"))
+        os.makedirs(f"{cluster.data('n2')}/lost+found")
+        self.dunlin("backup", "restore", self.backups, "--node", "n2", "--dir", cluster.data("n2"))
+        shutil.copytree(cluster.data("n2"), f"{self.directory}/old")
+        cluster.launch("n2")
+        cluster.wait()
+        wait_until(lambda: ask(cluster.port, "DEL", "deleted") is not None, "it is deleted")
+        wait_until(lambda: not ask(cluster.port, "DLOCAL", "deleted"), "the tombstone is gone")
+        # n2 comes back old, and cannot reach n1 to learn better.
+        cluster.kill("n2")
+        shutil.rmtree(cluster.data("n2"))
+        shutil.copytree(f"{self.directory}/old", cluster.data("n2"))
+        deaf = socket.socket()
+        self.addCleanup(deaf.close)
+        deaf.bind(("127.0.0.1", 0))
+        cluster.ports["n1"] = (cluster.port, deaf.getsockname()[1])
+        cluster.ports["n2"] = (cluster.ports["n2"][0], free_ports(1)[0])
+        cluster.launch("n2")
+        wait_until(lambda: ask(cluster.ports["n2"][0], "DLOCAL", "deleted"), "n2 has the value")
+        self.create(cluster)
+        self.assertTrue(ask(cluster.ports["n2"][0], "DLOCAL", "deleted"))
+        self.assertEqual(self.restored(), {b"kept": [b"y"]})
+
+    def test_a_node_that_joined_restores_like_a_founder(self):
+        cluster = self.cluster(1, "store: {sync: always}\nlimits: {value: 2MiB}\n"
+                                  "keyspaces: [{name: default, n: 2}]\n")
+        ask(cluster.port, "SET", "key", "value")
+        deep = f"{self.directory}/mount/below/n2"
+        cluster.launch("n2", "--join", cluster.address, "--dir", deep)
+        wait_until(lambda: "planned as a new member" in cluster.log("n2"), "n2 is planned")
+        self.assertIn("store.sync is interval here, and always on n1", cluster.log("n2"))
+        self.assertIn("limits.value is 1MiB here, and 2MiB on n1", cluster.log("n2"))
+        self.dunlin("cluster", "commit", "--wait", "--address", cluster.address)
+        self.assertTrue(os.path.exists(f"{deep}/joined.map"))
+        self.create(cluster)
+        cluster.kill()
+        shutil.rmtree(f"{cluster.directory}/data")
+        for name in ("n2", "n1"):
+            self.dunlin("backup", "restore", self.backups, "--node", name, "--dir",
+                        cluster.data(name))
+        cluster.launch("n2", "--join", cluster.address)
+        wait_until(lambda: cluster.info("n2"), "n2 starts without anybody to ask")
+        cluster.launch("n1")
+        cluster.wait()
+        self.assertEqual(cluster.contents(), {b"key": [b"value"]})
+        self.assertIn("not empty", self.dunlin("backup", "restore", self.backups, "--node", "n1",
+                                               "--dir", cluster.data("n1"), code=1))
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,131 @@
+#!/usr/bin/env python3
+"""dunlin export and dunlin import on real processes. The class Redis needs redis-server.
+
+    tests/server/tools/import_export_test.py build/release/bin/dunlin Files Redis
+"""
+import os
+import subprocess
+import unittest
+
+from real_cluster import ClusterTest, ask, ask_all, encode, free_ports, wait_until
+
+VALUES = {b"": b"empty key", b"empty value": b"", b"\x00\xff\r\n%s": bytes(range(256)),
+          b"large": os.urandom(300000)} | {b"k%d" % i: b"%d" % i for i in range(1500)}
+CONTENTS = {key: [value] for key, value in VALUES.items()}
+SETS = [("SET", key, value) for key, value in VALUES.items()]
+
+
+class Files(ClusterTest):
+    def write(self, data):
+        path = f"{self.directory}/keys.resp"
+        with open(path, "wb") as file:
+            file.write(data)
+        return path
+
+    def test_an_export_has_each_key_once_and_imports_elsewhere(self):
+        old = self.cluster(3, "keyspaces: [{name: default, n: 2}, "
+                              "{name: carts, prefix: 'cart:', n: 2, siblings: error}]\n")
+        ask_all(old.port, SETS + [("SET", "gone", "x"), ("DEL", "gone")] +
+                [("DSET", key, "", value) for key in ("pair", "cart:1") for value in "ba"])
+        path = f"{self.directory}/keys.resp"
+        said = self.dunlin("export", path, "--address", old.address, code=3)
+        for line in ("(2 values): pair", "(2 values): cart:1", "one value exported: 2",
+                     f"exported {len(VALUES) + 2} keys"):
+            self.assertIn(line, said)
+        new = self.cluster(2)
+        self.assertIn(f"imported {len(VALUES) + 2} keys",
+                      self.dunlin("import", path, "--address", new.address))
+        found = new.contents()
+        self.assertIn(found.pop(b"cart:1"), ([b"a"], [b"b"]))
+        self.assertEqual(found, CONTENTS | {b"pair": [ask(old.port, "GET", "pair")]})
+
+        before = os.stat(path)
+        old.kill("n3")
+        self.assertIn("n3: no node answers",
+                      self.dunlin("export", path, "--address", old.address, code=1))
+        self.assertEqual(os.stat(path).st_ino, before.st_ino)
+
+    def test_an_export_that_was_cut_or_changed_fails(self):
+        cluster = self.cluster(1)
+        ask(cluster.port, "MSET", "a", "1", "b", "2")
+        self.dunlin("export", f"{self.directory}/whole", "--address", cluster.address)
+        with open(f"{self.directory}/whole", "rb") as file:
+            whole = file.read()
+        cases = [whole[:size] for size in range(0, len(whole), 3)] + [
+            whole.replace(encode("SET", "a", "1"), b""), whole.replace(b"\r\n", b"\n"),
+            whole[:whole.rindex(b"*2")] + whole, whole + b"*3\r\n", b"REDIS0010", b"SET a 1\n"]
+        for data in cases:
+            self.assertIn("keys.resp", self.dunlin("import", self.write(data), "--address",
+                                                   cluster.address, code=1), data)
+
+    def test_what_a_file_cannot_give_is_named(self):
+        cluster = self.cluster(1, "limits: {key: 16, value: 100}\n")
+        path = self.write(b"".join(encode(*command) for command in [
+            ("set", "twice", "1"), ("HSET", "hash", "f", "v"), ("SET", "brief", "v", "EX", 9),
+            ("SET", "long" * 5, "v"), ("SET", "big", "v" * 101), ("SELECT", 2),
+            ("SET", "other", "v"), ("SELECT", 0), ("SET", "twice", "2")]))
+        said = self.dunlin("import", path, "--address", cluster.address, code=3)
+        for pattern in ("not a plain SET.*HSET.*: hash", "expiry.*: brief", "too large.*: longlong",
+                        "too large.*: big", "another database.*: other", "too large: 2"):
+            self.assertRegex(said, pattern)
+        self.assertEqual(cluster.contents(), {b"twice": [b"2"]})
+
+
+class Redis(ClusterTest):
+    def redis(self, *options):
+        port, bus = free_ports(2)
+        process = subprocess.Popen(
+            ["redis-server", "--port", str(port), "--bind", "127.0.0.1", "--save", "", "--dir",
+             self.directory, "--cluster-port", str(bus), "--cluster-config-file", f"{port}.conf",
+             *options], stdout=subprocess.DEVNULL)
+        self.addCleanup(process.wait)
+        self.addCleanup(process.kill)
+        wait_until(lambda: ask(port, "PING"), "Redis answers")
+        return port, bus
+
+    def take(self, cluster, port, *options, code):
+        return self.dunlin("import", "--from-redis", f"127.0.0.1:{port}", "--address",
+                           cluster.address, *options, code=code)
+
+    def test_strings_are_imported_and_all_else_is_named(self):
+        (port, _), cluster = self.redis(), self.cluster(2)
+        ask_all(port, SETS + [
+            ("HSET", "hash", "f", "v"), ("LPUSH", b"list\n\xff", "v"),
+            ("SET", "big", "v" * 2000000),
+            ("SET", "brief", "v", "EX", 9000), ("SET", "long" * 2000, "v"), ("SELECT", 3),
+            ("SET", "other", "v"), ("CONFIG", "SET", "requirepass", "secret")])
+        self.assertIn("--redis-password", self.take(cluster, port, code=1))
+        self.assertIn("WRONGPASS", self.take(cluster, port, "--redis-password", "no", code=1))
+        said = self.take(cluster, port, "--redis-password", "secret", code=3)
+        for line in ("(hash): hash", "(list): list\\x0a\\xff", "1048576): big", " s): brief",
+                     "(database 3): other", "not a string: 2", "too large: 2", "an expiry: 1",
+                     f"imported {len(VALUES)} keys"):
+            self.assertIn(line, said)
+        self.assertEqual(cluster.contents(), CONTENTS)
+        self.take(cluster, port, "--redis-password", "secret", "--drop-expiry", code=3)
+        self.take(cluster, port, "--redis-password", "secret", "--database", "3", code=3)
+        self.assertEqual(cluster.contents(), CONTENTS | {b"brief": [b"v"], b"other": [b"v"]})
+
+    def test_every_master_of_a_redis_cluster_is_read(self):
+        (one, _), (two, bus) = [self.redis("--cluster-enabled", "yes") for _ in range(2)]
+        ask(one, "CLUSTER", "ADDSLOTSRANGE", 0, 4000, 12001, 16383)
+        ask(two, "CLUSTER", "ADDSLOTSRANGE", 4001, 12000)
+        ask(one, "CLUSTER", "MEET", "127.0.0.1", two, bus)
+        wait_until(lambda: ask(one, "SET", "a", "1") and ask(two, "SET", "c", "2"), "it serves")
+        cluster = self.cluster(1)
+        self.assertIn("imported 2 keys", self.take(cluster, one, code=0))
+        self.assertEqual(cluster.contents(), {b"a": [b"1"], b"c": [b"2"]})
+
+    def test_redis_cli_pipes_an_export_into_redis(self):
+        (port, _), cluster = self.redis(), self.cluster(1)
+        ask_all(cluster.port, SETS)
+        self.dunlin("export", f"{self.directory}/keys", "--address", cluster.address)
+        with open(f"{self.directory}/keys", "rb") as keys:
+            subprocess.run(["redis-cli", "-p", str(port), "--pipe"], stdin=keys, check=True,
+                           capture_output=True)
+        self.assertEqual(ask(port, "DBSIZE"), len(VALUES))
+        self.assertEqual(ask(port, "MGET", *VALUES), list(VALUES.values()))
+
+
+if __name__ == "__main__":
+    unittest.main()
