@@ -39,14 +39,14 @@ ls /usr/share/man/man1/dunlin{,-sim}.1.gz /usr/share/zsh/vendor-completions/_dun
 
 dunlin-sim run /usr/share/dunlin/scenarios/partition_heals.yaml --quiet
 start_node
-dunlin put cart:17 apples >/dev/null
+dunlin put cart:17 apples >/dev/null 2>&1
 stop_node
 
 before=$(data)
 [ -n "$before" ]
-apt-get remove -y dunlin >/dev/null
+apt-get -o Dpkg::Use-Pty=0 remove -y dunlin >/dev/null
 [[ $(data) = "$before" && -e /etc/dunlin/dunlin.yaml && ! -e /usr/bin/dunlin ]]
-apt-get purge -y dunlin dunlin-sim libdunlin-store-dev libdunlin-store0.1 >/dev/null
+apt-get -o Dpkg::Use-Pty=0 purge -y dunlin dunlin-sim 'libdunlin-store*' >/dev/null
 [[ $(data) = "$before" && ! -e /etc/dunlin ]]
 
 dpkg -i /packages/dunlin_*.deb >/dev/null

@@ -65,7 +65,8 @@ may_include() {
         engine_folders; echo harness/bench harness/judge server/{library,files,text} ;;
     server/text) engine_folders; echo server/text ;;
     server/yaml) engine_folders; echo server/{text,yaml} ;;
-    harness* | reports) engine_folders; echo server/{text,yaml,release} sim reports; folders_below harness ;;
+    harness* | reports)
+        engine_folders; echo server/{text,yaml,release} sim reports; folders_below harness ;;
     server*) engine_folders; folders_below server ;;
     esac
 }
