@@ -73,7 +73,8 @@ static void append_comment(const char *words, struct buffer *to) {
     while (*words != 0) {
         size_t size = strcspn(words, " ");
         bool fits = column + 1 + size <= WIDTH;
-        append_format(to, "%s %.*s", fits ? "" : "\n#", (int)size, words);
+        text_append(to, fits ? " " : "\n# ");
+        append_one_line(to, bytes_of(words, size));
         column = (fits ? column : 1) + 1 + size;
         words += size + strspn(words + size, " ");
     }

@@ -100,9 +100,6 @@ static void begin_line(struct clock_writer *writer, uint64_t at, uint32_t host) 
 }
 
 static void end_line(struct clock_writer *writer) {
-    /* A name that a user chose must not begin another line. */
-    for (size_t i = 0; i < writer->line.size; i++)
-        writer->line.data[i] = writer->line.data[i] < ' ' ? ' ' : writer->line.data[i];
     text_append(&writer->line, "\n");
     fwrite(writer->line.data, 1, writer->line.size, writer->to);
 }
@@ -137,7 +134,7 @@ static void write_event(struct clock_writer *writer, const struct fact *fact, co
     begin_line(writer, fact->at, fact->host);
     text_append(&writer->line, what);
     text_append(&writer->line, what[0] != 0 && fact->text[0] != 0 ? ": " : "");
-    text_append(&writer->line, fact->text);
+    append_one_line(&writer->line, bytes_of_text(fact->text));
     end_line(writer);
 }
 

@@ -22,8 +22,10 @@ struct action *planner_add(struct planner *planner, const struct fault_instance 
                            uint64_t at, enum action_kind kind) {
     struct schedule *schedule = planner->schedule;
     static struct action spare;
-    if (schedule->count == SCHEDULE_ACTIONS_MAX)
+    if (schedule->count == SCHEDULE_ACTIONS_MAX) {
+        schedule->cut_short = instance->fault;
         return &spare;
+    }
     struct action *action = LIST_ADD(schedule);
     *action = (struct action){.at = at,
                               .order = schedule->count - 1,

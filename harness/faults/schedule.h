@@ -15,7 +15,8 @@
 
 #include "harness/scenario/name_set.h"
 
-enum { SCHEDULE_ACTIONS_MAX = 20000 };
+/* Of a whole run, of one `flap`, and of one `random`. */
+enum { SCHEDULE_ACTIONS_MAX = 20000, SCHEDULE_FLAPS_MAX = 5000, SCHEDULE_DRAWS_MAX = 2000 };
 
 struct action {
     uint64_t at, order; /* nanoseconds; ties go by order */
@@ -33,7 +34,8 @@ struct action {
 struct schedule {
     struct action *items; /* a list (engine/base/list.h) */
     uint32_t count, capacity;
-    uint32_t fault_count; /* instances */
+    uint32_t fault_count;                   /* instances */
+    const struct scenario_fault *cut_short; /* one that met a limit above, or null */
     uint32_t order[SCENARIO_NODES_MAX];
 };
 

@@ -167,13 +167,12 @@ static void plan_outage(struct planner *planner, const struct fault_instance *in
 
 /* Half of each period nothing passes, the other half everything does. */
 static void plan_flap(struct planner *planner, const struct fault_instance *instance) {
-    enum { FLAPS_MAX = 5000 };
     const struct scenario_fault *fault = instance->fault;
     struct host_set from = planner_hosts(planner, fault->from);
     struct host_set to = planner_hosts(planner, fault->to);
     uint64_t end = planner->scenario->duration.nanoseconds, at = instance->at;
     uint64_t until = instance->until != 0 && instance->until < end ? instance->until : end;
-    for (uint32_t i = 0; at < until && i < FLAPS_MAX; i++) {
+    for (uint32_t i = 0; at < until && i < SCHEDULE_FLAPS_MAX; i++) {
         uint64_t half = planner_draw(planner, fault->period) / 2 + 1;
         planner_block(planner, instance, at, &from, &to, fault->one_way);
         if (!has_blocked(planner, instance))
@@ -181,6 +180,8 @@ static void plan_flap(struct planner *planner, const struct fault_instance *inst
         planner_add(planner, instance, at + half < until ? at + half : until, ACT_UNBLOCK);
         at += half + planner_draw(planner, fault->period) / 2 + 1;
     }
+    if (at < until)
+        planner->schedule->cut_short = fault;
 }
 
 static void plan_link(struct planner *planner, const struct fault_instance *instance) {

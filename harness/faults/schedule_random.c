@@ -199,7 +199,6 @@ static void draw_loss(struct draw *draw, const struct fault_instance *instance) 
 
 void planner_expand_random(struct planner *planner, const struct scenario_fault *fault, uint64_t at,
                            uint64_t until) {
-    enum { DRAWS_MAX = 2000 };
     struct draw draw = {.planner = planner, .fault = fault};
     enum fault_kind kinds[FAULT_KINDS];
     uint32_t kind_count = 0;
@@ -211,7 +210,7 @@ void planner_expand_random(struct planner *planner, const struct scenario_fault 
     for (uint32_t i = 0; i < planner->scenario->cluster.founder_count; i++)
         draw.stays[i] = true;
     at += planner_draw(planner, fault->every);
-    for (uint32_t i = 0; i < DRAWS_MAX && at < until; i++) {
+    for (uint32_t i = 0; i < SCHEDULE_DRAWS_MAX && at < until; i++) {
         enum fault_kind kind = kinds[prng_below(planner->prng, kind_count)];
         uint64_t lasting = planner_draw(planner, fault->lasting);
         struct fault_instance instance =
@@ -229,4 +228,6 @@ void planner_expand_random(struct planner *planner, const struct scenario_fault 
             draw_on_node(&draw, &instance, kind);
         at += planner_draw(planner, fault->every) + 1;
     }
+    if (at < until)
+        planner->schedule->cut_short = fault;
 }

@@ -2,6 +2,7 @@
 #include "harness/scenario/scenario_shares.h"
 #include "harness/scenario/scenario_units.h"
 #include "harness/scenario/scenario_words.h"
+#include "server/text/quoting.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -49,6 +50,21 @@ static void refuse_strays(struct loader *loader, const char *key,
         loader_refuse(loader, key, "parts do not go with kind: %s", DISTRIBUTION_WORDS[kind]);
     if (file->samples_count > 0 && kind != DISTRIBUTION_SAMPLES)
         loader_refuse(loader, key, "samples do not go with kind: %s", DISTRIBUTION_WORDS[kind]);
+}
+
+/* Earlier releases took these keys, so they are not refused. */
+static void warn_of_unused(struct loader *loader, const char *key,
+                           const struct distribution_file *file, enum distribution_kind kind) {
+    const char *unused = file->mean != NULL && kind != DISTRIBUTION_EXPONENTIAL ? "mean"
+                         : file->shape_hundredths != NULL && kind != DISTRIBUTION_PARETO
+                             ? "shape_hundredths"
+                         : file->high != NULL && kind == DISTRIBUTION_CONSTANT ? "high"
+                                                                               : NULL;
+    if (unused != NULL)
+        append_format(
+            &loader->scenario->warnings,
+            "%s%s%s: %s has no effect with kind: %s; name another kind, or leave it out\n",
+            loader->base, loader->base[0] != 0 ? "." : "", key, unused, DISTRIBUTION_WORDS[kind]);
 }
 
 static enum distribution_kind kind_of(struct loader *loader, const char *key,
@@ -99,6 +115,7 @@ static struct distribution load_plain(struct loader *loader, const char *key,
     made.mean = mean.nanoseconds;
     made.plus = plus.nanoseconds;
     refuse_strays(loader, key, file, kind);
+    warn_of_unused(loader, key, file, kind);
     const char *lack = missing(file, kind, made.low, made.mean);
     if (lack != NULL)
         loader_refuse(loader, key, "%s", lack);

@@ -7,7 +7,7 @@
 
 enum { ATTEMPTS_MAX = 1000, PROOFS_MAX = 20000 };
 /* Large draws that fail are given up sooner, so that a refusal comes at once. */
-enum { LARGE_DRAW_STEPS = 10000, LARGE_FAILURES_MAX = 5 };
+enum { LARGE_DRAW_STEPS = 2000, WASTED_STEPS_MAX = 200000 };
 
 struct scenario_source {
     char *path, *name;
@@ -17,7 +17,7 @@ struct scenario_source {
 
 /* One attempt at one seed. */
 static struct scenario *try_draw(const struct scenario_source *source, struct choice_draw draw,
-                                 uint32_t *large_failures, struct config_problem *problem) {
+                                 uint32_t *wasted, struct config_problem *problem) {
     struct buffer plain = {0};
     struct scenario *scenario = NULL;
     uint32_t steps = 0;
@@ -27,7 +27,7 @@ static struct scenario *try_draw(const struct scenario_source *source, struct ch
         if (scenario == NULL)
             problem->line = scenario_choices_line_of(source->choices, &draw, problem->key);
     }
-    *large_failures += scenario == NULL && steps > LARGE_DRAW_STEPS;
+    *wasted += scenario == NULL && steps > LARGE_DRAW_STEPS ? steps : 0;
     buffer_deinit(&plain);
     return scenario;
 }
@@ -38,12 +38,12 @@ struct scenario *scenario_source_draw(const struct scenario_source *source, uint
     struct scenario *scenario = NULL;
     if (source->choices == NULL)
         scenario = scenario_read(buffer_bytes(&source->text), source->path, &found);
-    for (uint32_t i = 0, large = 0; source->choices != NULL && scenario == NULL &&
-                                    i < ATTEMPTS_MAX && large < LARGE_FAILURES_MAX;
+    for (uint32_t i = 0, wasted = 0; source->choices != NULL && scenario == NULL &&
+                                     i < ATTEMPTS_MAX && wasted < WASTED_STEPS_MAX;
          i++) {
         struct choice_draw draw = {.seed = seed, .attempt = i};
         found.found = false;
-        scenario = try_draw(source, draw, &large, &found);
+        scenario = try_draw(source, draw, &wasted, &found);
     }
     if (scenario == NULL)
         config_problem_append(&found, source->path, problem);
@@ -55,11 +55,11 @@ bool scenario_source_prove(const struct scenario_source *source, struct buffer *
         return true;
     struct choice_proofs *proofs = choice_proofs_create(source->choices);
     struct config_problem found = {0};
-    for (uint32_t i = 0, large = 0;
-         i < PROOFS_MAX && large < LARGE_FAILURES_MAX && !choice_proofs_are_whole(proofs); i++) {
+    for (uint32_t i = 0, wasted = 0;
+         i < PROOFS_MAX && wasted < WASTED_STEPS_MAX && !choice_proofs_are_whole(proofs); i++) {
         struct choice_draw draw = {.seed = i, .proofs = proofs};
         found.found = false;
-        struct scenario *scenario = try_draw(source, draw, &large, &found);
+        struct scenario *scenario = try_draw(source, draw, &wasted, &found);
         choice_proofs_settle(proofs, scenario != NULL, &found);
         scenario_destroy(scenario);
     }

@@ -8,6 +8,7 @@
 
 #include <stdarg.h>
 #include <stdio.h>
+#include <strings.h>
 
 enum { MILLION = 1000000 };
 
@@ -179,7 +180,7 @@ unsigned loader_choice(struct loader *loader, const char *key, const char *text,
         return otherwise;
     char known[256] = "";
     for (unsigned i = 0; names[i] != NULL; i++) {
-        if (strcmp(names[i], text) == 0)
+        if (strcasecmp(names[i], text) == 0)
             return i;
         size_t size = strlen(known);
         snprintf(known + size, sizeof known - size, "%s%s", i == 0 ? "" : ", ", names[i]);

@@ -1,6 +1,8 @@
 #include "harness/sweep/sweep.h"
 
 #include "engine/base/hash.h"
+#include "harness/faults/schedule.h"
+#include "server/yaml/config_problem.h"
 
 #include <stdio.h>
 
@@ -26,10 +28,36 @@ static bool is_alone(const struct sweep *sweep, const struct scenario_source *so
     return false;
 }
 
+/* Faults that silently end early would let a run pass that was never tried. One seed stands for
+ * all. */
+static bool has_whole_faults(const struct scenario_source *source, struct buffer *problem) {
+    struct scenario *scenario = scenario_source_draw(source, 1, problem);
+    struct schedule schedule = {0};
+    struct config_problem found = {0};
+    struct prng prng;
+    CHECK(scenario != NULL); /* the source has drawn this seed before */
+    prng_init(&prng, 1, 1);
+    schedule_make(&schedule, scenario, &prng);
+    if (schedule.cut_short != NULL) {
+        char key[32] = "faults";
+        if (!scenario_source_has_choices(source))
+            snprintf(key, sizeof key, "faults[%td]", schedule.cut_short - scenario->faults);
+        config_refuse(&found, scenario_source_text(source), key,
+                      "a run has room for %d periods of a flap, %d faults of a random, and %d "
+                      "beginnings and ends in all: write a longer period or every, or fewer faults",
+                      SCHEDULE_FLAPS_MAX, SCHEDULE_DRAWS_MAX, SCHEDULE_ACTIONS_MAX);
+        config_problem_append(&found, scenario_source_path(source), problem);
+    }
+    schedule_deinit(&schedule);
+    scenario_destroy(scenario);
+    return !found.found;
+}
+
 static bool open_file(struct sweep *sweep, const char *path) {
     struct buffer problem = {0};
     struct scenario_source *source = scenario_source_open(path, &problem);
-    bool is_good = source != NULL && scenario_source_prove(source, &problem);
+    bool is_good = source != NULL && scenario_source_prove(source, &problem) &&
+                   has_whole_faults(source, &problem);
     if (!is_good)
         fprintf(stderr, "%.*s\n", (int)problem.size, (const char *)problem.data);
     buffer_deinit(&problem);

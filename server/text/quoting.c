@@ -131,6 +131,14 @@ void append_xml_text(struct buffer *to, struct bytes text) {
     }
 }
 
+void append_one_line(struct buffer *to, struct bytes text) {
+    while (text.size > 0) {
+        struct character character = take_character(&text);
+        bool is_kept = character.is_valid && is_printable(character.number);
+        buffer_append(to, is_kept ? character.bytes : bytes_of_text(" "));
+    }
+}
+
 void append_shell_word(struct buffer *to, const char *word) {
     static const char PLAIN[] = LETTERS_AND_DIGITS "_-./:,=+@%";
     if (word[0] != 0 && word[strspn(word, PLAIN)] == 0) {

@@ -28,6 +28,8 @@ void append_json_data(struct buffer *to, const char *name, struct bytes data);
 void append_yaml_text(struct buffer *to, const char *text);
 /* For HTML too: the inside of an element, or of an attribute in double quotes. */
 void append_xml_text(struct buffer *to, struct bytes text);
+/* For a comment, or a file of lines: a space for each character that is not printable. */
+void append_one_line(struct buffer *to, struct bytes text);
 /* Quoted only when it must be. */
 void append_shell_word(struct buffer *to, const char *word);
 

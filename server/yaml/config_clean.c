@@ -235,6 +235,8 @@ static void clean_value(struct cleaner *cleaner, const char *key,
                         const cyaml_schema_value_t *schema, struct config_event event,
                         struct buffer *to) {
     if (schema->type == CYAML_MAPPING) {
+        if (strstr(event.text, CONFIG_NO_BREAK_SPACE) != NULL)
+            REFUSE(cleaner, event.line, CONFIG_PLAIN_SPACE);
         if (event.kind != CONFIG_MAPPING)
             REFUSE(cleaner, event.line, "must be a mapping: {key: value, ...}");
         clean_mapping(cleaner, schema->mapping.fields, event.line, to);

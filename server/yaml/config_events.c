@@ -46,10 +46,11 @@ static uint64_t line_at(struct bytes text, size_t offset) {
     return line;
 }
 
-static bool has_tab(struct bytes text, uint64_t line) {
+static bool line_has(struct bytes text, uint64_t line, const char *wanted) {
     for (size_t i = 0; i < text.size && line > 0; i++) {
         line -= text.data[i] == '\n';
-        if (line == 1 && text.data[i] == '\t')
+        if (line == 1 &&
+            bytes_start_with(bytes_slice(text, i, text.size - i), bytes_of_text(wanted)))
             return true;
     }
     return false;
@@ -79,8 +80,13 @@ static void refuse_syntax(struct config_events *events) {
     if (parser->error == YAML_READER_ERROR)
         config_refuse_at(events->problem, line_at(events->text, parser->problem_offset), "",
                          "%s: save the file as text in UTF-8", sentence);
-    else if (may_be_tab && has_tab(events->text, line))
+    else if (may_be_tab && line_has(events->text, line, "\t"))
         config_refuse_at(events->problem, line, "", "YAML allows no tab here: write spaces");
+    else if (line_has(events->text, line, "```"))
+        config_refuse_at(events->problem, line, "", "``` is Markdown: remove this line");
+    else if (line_has(events->text, line, CONFIG_NO_BREAK_SPACE) ||
+             line_has(events->text, parser->context_mark.line + 1, CONFIG_NO_BREAK_SPACE))
+        config_refuse_at(events->problem, line, "", "%s: " CONFIG_PLAIN_SPACE, sentence);
     else if (parser->context != NULL && parser->context_mark.line + 1 != line)
         config_refuse_at(events->problem, line, "", "%s %s that begins on line %zu: %s", sentence,
                          parser->context, parser->context_mark.line + 1, advice_for(sentence));

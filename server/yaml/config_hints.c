@@ -2,6 +2,7 @@
 
 #include "engine/base/text.h"
 #include "server/text/quoting.h"
+#include "server/yaml/config_problem.h"
 
 #include <ctype.h>
 
@@ -44,11 +45,13 @@ static const char *find_nearest(const cyaml_schema_field_t *fields, const char *
 void config_hint_at_keys(const cyaml_schema_field_t *fields, const char *written,
                          struct buffer *to) {
     const char *nearest = find_nearest(fields, written);
-    if (strchr(written, ':') != NULL) {
+    if (strstr(written, CONFIG_NO_BREAK_SPACE) != NULL) {
+        text_append(to, CONFIG_PLAIN_SPACE);
+    } else if (strchr(written, ':') != NULL) {
         text_append(to, "write a space after the colon");
     } else if (nearest != NULL) {
         append_format(to, "did you mean %s?", nearest);
-    } else if (strpbrk(written, "0123456789") != NULL) {
+    } else if (isdigit((unsigned char)written[written[0] == 'n'])) {
         text_append(to, "a comma ends a value between braces, so write 1_000, 0.5 or [n1, n2]");
     } else {
         for (size_t i = 0; fields[i].key != NULL; i++)

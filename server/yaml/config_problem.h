@@ -17,6 +17,9 @@ struct config_problem {
 };
 
 #define CONFIG_KEY_IS_TWICE "is given twice: put both into the one on line %llu"
+/* Text that was copied from a web page often has it. */
+#define CONFIG_NO_BREAK_SPACE "\xc2\xa0"
+#define CONFIG_PLAIN_SPACE "there is a no-break space (U+00A0) here: write a plain one"
 #define CONFIG_KEY_IS_NO_WORD "a key must be a word: quote a value that has braces"
 
 /* Keeps the first problem. The key is a path in the text. */

@@ -2,6 +2,7 @@
 
 #include "engine/base/memory.h"
 #include "engine/base/text.h"
+#include "server/text/quoting.h"
 #include "server/tools/cluster/change_plan.h"
 #include "server/tools/cluster/node_answer.h"
 
@@ -160,14 +161,14 @@ static bool blame_lost_copies(const struct map_contents *map, const char *passwo
 }
 
 static void tell(struct bytes name, struct bytes why, struct buffer *to) {
-    char lines[2048];
-    int size = (int)name.size;
-    const char *text = (const char *)name.data;
-    snprintf(lines, sizeof lines,
-             "the moves wait for %.*s, which is down: %.*s\n"
-             "start %.*s again, or if it is lost for good: `dunlin cluster give-up %.*s --now`\n",
-             size, text, (int)why.size, (const char *)why.data, size, text, size, text);
-    text_append(to, lines);
+    char text[MAP_NAME_MAX + 1];
+    snprintf(text, sizeof text, "%.*s", (int)name.size, (const char *)name.data);
+    append_format(to,
+                  "the moves wait for %s, which is down: %.*s\n"
+                  "start %s again, or if it is lost for good: `dunlin cluster give-up ",
+                  text, (int)why.size, (const char *)why.data, text);
+    append_shell_word(to, text);
+    text_append(to, " --now`\n");
 }
 
 void change_leavers_ask(struct change_client *client, const struct map_contents *map,

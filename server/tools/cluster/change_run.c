@@ -4,6 +4,7 @@
 #include "engine/base/text.h"
 #include "engine/cluster/cluster_map_change.h"
 #include "server/subcommand.h"
+#include "server/text/quoting.h"
 #include "server/tools/cluster/change_keyspace.h"
 #include "server/tools/cluster/change_leavers.h"
 #include "server/tools/cluster/change_print.h"
@@ -166,10 +167,13 @@ static bool gives_up_the_living(const struct change_options *options) {
 
 int change_run_stage(struct change_options *options) {
     if (gives_up_the_living(options)) {
+        struct buffer word = {0};
+        append_shell_word(&word, options->request.name);
         fprintf(stderr,
-                "dunlin: %s answers, so it is not lost: `dunlin cluster remove %s` lets it hand "
+                "dunlin: %s answers, so it is not lost: `dunlin cluster remove %.*s` lets it hand "
                 "its data over. To give it up all the same, stop it first\n",
-                options->request.name, options->request.name);
+                options->request.name, (int)word.size, (const char *)word.data);
+        buffer_deinit(&word);
         return EXIT_FAILED;
     }
     if (options->now && count_others(options) > 0) {

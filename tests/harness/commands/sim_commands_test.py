@@ -282,6 +282,15 @@ class Commands(unittest.TestCase):
         text = re.search(r':keyspace ("(\\.|[^"\\])*"), :n ', text_of("run.edn"))[1]
         self.assertEqual(json.loads(text), name)
 
+    def test_faults_that_would_end_early_are_refused(self):
+        flap = "{at: 0, for: 2s, kind: flap, from: n1, to: n2, period: %s}"
+        for faults in (flap % "100us", ", ".join([flap % "500us"] * 3),
+                       "{at: 0, for: 2s, kind: random, kinds: [pause], every: 1us, lasting: 1ms}"):
+            self.write("many.yaml", f"name: many\nduration: 2s\nfaults: [{faults}]\n")
+            done = subprocess.run([SIM, "run", "many.yaml"], capture_output=True, text=True)
+            self.assertEqual(done.returncode, 2)
+            self.assertRegex(done.stderr, r"many.yaml:3: faults\[\d\]: a run has room for")
+
     def test_a_run_takes_the_flags_and_limits_of_release_0_1(self):
         self.write("good.yaml", GOOD + "cluster: {limits: {peer_output: 1GiB, clients: 1000000}}")
         for _ in range(2):

@@ -194,11 +194,60 @@ static void limits_beyond_the_default_memory_are_adapted_with_a_warning(void **s
     server_config_deinit(&config);
 }
 
+static void a_file_is_read_as_people_type_it(void **state) {
+    (void)state;
+    struct server_config config;
+    struct buffer problem = load("node: a\nvnodes: 1_000\n"
+                                 "members:\n"
+                                 "  - &first {name: a, address: 'h:1', rack: r, weight: 010}\n"
+                                 "  - {<<: *first, name: b, weight: 2}\n"
+                                 "store: {compression: [none, lz4, zstd], cache: 64MB}\n"
+                                 "timing: {dead_after: 1m 30 s}\n"
+                                 "limits:\n  # value: 64KiB\n---\n",
+                                 &config);
+    assert_string_equal((const char *)problem.data, "");
+    assert_int_equal(config.node.vnodes, 1000);
+    assert_int_equal(config.node.members[0].weight, 10);
+    assert_int_equal(config.node.members[1].weight, 2);
+    expect_text(config.node.members[1].name, "b");
+    expect_text(config.node.members[1].rack, "r");
+    assert_int_equal(config.node.store.compression[0], COMPRESSION_NONE);
+    assert_int_equal(config.node.store.compression[STORE_LEVELS - 1], COMPRESSION_ZSTD);
+    assert_int_equal(config.node.store.cache_bytes, 64000000);
+    assert_int_equal(config.node.dead_after.nanoseconds, duration_of_seconds(90).nanoseconds);
+    buffer_deinit(&problem);
+    server_config_deinit(&config);
+    expect_refusal("members: [{name: a, address: 'h:1', weight: 1.5}]\n",
+                   ":1: members[0].weight: '1.5' is not a whole number" SETTING_NUMBER_HINT);
+    expect_refusal("members:\n  - name: a\n", ":2: members[0]: needs the key address");
+}
+
+static void a_password_is_never_lost_by_accident(void **state) {
+    (void)state;
+    static const char *const LOST[] = {"#Xy7pQ",  "''",     "&Xy7pQ", "!Xy7pQ",
+                                       "!Xy 7pQ", "*Xy7pQ", "[Xy7pQ]"};
+    struct server_config config;
+    for (size_t i = 0; i < sizeof LOST / sizeof *LOST; i++) {
+        char text[100];
+        snprintf(text, sizeof text, "password: %s\n", LOST[i]);
+        struct buffer problem = load(text, &config);
+        assert_non_null(strstr((const char *)problem.data, "quote"));
+        assert_null(strstr((const char *)problem.data, "Xy7pQ"));
+        buffer_deinit(&problem);
+    }
+    struct buffer problem =
+        load_with("password: '#Xy7pQ'\n", &(struct server_overrides){.password = ""}, &config);
+    expect_text(config.node.password, "#Xy7pQ");
+    buffer_deinit(&problem);
+    server_config_deinit(&config);
+}
+
 static void what_is_wrong_is_named_with_its_line(void **state) {
     (void)state;
     expect_refusal("node: n1\nstore:\n  filter_bits_per_key: 65\n",
                    ":3: store.filter_bits_per_key: 65 is not from 0 to 64");
-    expect_refusal("store:\n  log_spars: 1\n", ":2: store.log_spars: unknown key: did you mean log_spares?");
+    expect_refusal("store:\n  log_spars: 1\n",
+                   ":2: store.log_spars: unknown key: did you mean log_spares?");
     expect_refusal("timing:\n  dead_after: soon\n",
                    ":2: timing.dead_after: 'soon' is not a duration: write for instance 250us, "
                    "20ms, 1.5s, 2m");
@@ -256,6 +305,8 @@ int main(void) {
         cmocka_unit_test(only_limits_that_are_left_out_are_made_to_fit_a_small_memory),
         cmocka_unit_test(a_file_for_release_0_1_keeps_its_meaning),
         cmocka_unit_test(limits_beyond_the_default_memory_are_adapted_with_a_warning),
+        cmocka_unit_test(a_file_is_read_as_people_type_it),
+        cmocka_unit_test(a_password_is_never_lost_by_accident),
         cmocka_unit_test(what_is_wrong_is_named_with_its_line),
         cmocka_unit_test(what_is_wrong_only_together_has_a_line_too),
         cmocka_unit_test(no_port_beyond_loopback_is_opened_without_a_password),

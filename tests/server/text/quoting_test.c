@@ -70,6 +70,11 @@ static void xml_holds_no_markup_of_others(void **state) {
          "&#60;a b=&#34;c&#34;&#62; &#38; ?\n\xef\xbf\xbd");
 }
 
+static void a_line_stays_one_line(void **state) {
+    (void)state;
+    SAYS(append_one_line(&to, bytes_of_text("a\nb\r\xe2\x80\xa8\xff\xc3\xbc")), "a b   \xc3\xbc");
+}
+
 /* The shell itself judges. */
 static void a_shell_reads_back_the_word_that_was_quoted(void **state) {
     (void)state;
@@ -98,6 +103,7 @@ int main(void) {
         cmocka_unit_test(data_that_is_not_utf8_is_also_written_in_base64),
         cmocka_unit_test(yaml_reads_back_the_text_that_was_quoted),
         cmocka_unit_test(xml_holds_no_markup_of_others),
+        cmocka_unit_test(a_line_stays_one_line),
         cmocka_unit_test(a_shell_reads_back_the_word_that_was_quoted),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
