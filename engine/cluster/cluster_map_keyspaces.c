@@ -79,6 +79,12 @@ static bool promises_are_equal(const struct map_keyspace *left, const struct map
            centres_equal(&left->centres, &right->centres);
 }
 
+bool map_keyspaces_are_equal(const struct map_keyspace *left, const struct map_keyspace *right) {
+    return bytes_equal(left->prefix, right->prefix) && bytes_equal(left->name, right->name) &&
+           left->siblings_are_errors == right->siblings_are_errors &&
+           promises_are_equal(left, right);
+}
+
 static bool any_promise_changes(const struct map_contents *draft) {
     for (uint32_t i = 0; i < draft->next_keyspace_count; i++) {
         const struct map_keyspace *next = &draft->next_keyspaces[i];

@@ -1,6 +1,9 @@
 #include "engine/node/core/keyspaces.h"
 
+#include "engine/cluster/cluster_map_keyspaces.h"
 #include "engine/node/core/core.h"
+#include "engine/node/core/map_promises.h"
+#include "engine/node/core/narration.h"
 
 static uint8_t least(uint32_t left, uint32_t right) {
     return (uint8_t)(left < right ? left : right);
@@ -57,8 +60,33 @@ static void add_to_class(struct node *node, const struct keyspace *keyspace) {
     all->after = fewest(all->after, counts.after);
 }
 
+static bool is_configured(const struct node *node, const struct keyspace_config *wanted) {
+    struct map_keyspace ours = promises_for_map(node_keyspace_of(node, wanted->prefix));
+    struct map_keyspace theirs = promises_for_map(wanted);
+    return map_keyspaces_are_equal(&ours, &theirs);
+}
+
+/* At the start, while the node still has the keyspaces of its file. A file without any has the
+ * default one, and is no reason for a warning. */
+static void tell_that_file_is_ignored(struct node *node, const struct keyspace_terms *terms,
+                                      uint32_t count) {
+    struct keyspace_config fallback = keyspace_config_default();
+    bool differs = count != node->keyspace_count;
+    for (uint32_t i = 0; i < count; i++)
+        differs = differs || !is_configured(node, &terms[i].after);
+    if (differs && (node->keyspace_count > 1 || !is_configured(node, &fallback)))
+        narrate(node, NOTE_WARNING,
+                "ignores the keyspaces in its file, which differ from the cluster map's: change "
+                "them with `dunlin cluster keyspace`");
+    else
+        narrate(node, NOTE_INFO,
+                "takes its keyspaces from the cluster map: those in a file no longer count");
+}
+
 void keyspaces_take(struct node *node, const struct keyspace_terms *terms, uint32_t count,
                     bool is_joint) {
+    if (node->phase == NODE_RECOVERING)
+        tell_that_file_is_ignored(node, terms, count);
     struct keyspace_config *kept = arena_allocate(&node->memory, count * sizeof *kept);
     memset(node->classes, 0, sizeof node->classes);
     for (uint32_t i = 0; i < count; i++) {

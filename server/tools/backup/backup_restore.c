@@ -4,6 +4,7 @@
  * addresses, members and partitions of its own, and nothing ties it to the original.
  */
 #include "engine/cluster/cluster_map_change.h"
+#include "engine/cluster/cluster_map_keyspaces.h"
 #include "server/subcommand.h"
 #include "server/tools/backup/backup_commands.h"
 #include "server/tools/backup/backup_reader.h"
@@ -25,15 +26,7 @@ static bool is_member(const struct backup_index *index, const char *name) {
 static bool has_keyspace(const struct map_contents *map, const struct map_keyspace *wanted) {
     uint32_t count;
     const struct map_keyspace *keyspaces = map_target_keyspaces(map, &count);
-    const struct map_keyspace *present = map_keyspace_of(keyspaces, count, wanted->prefix);
-    struct buffer ours = {0}, theirs = {0};
-    change_keyspace_describe(wanted, &ours);
-    change_keyspace_describe(present, &theirs);
-    bool is_same = bytes_equal(present->prefix, wanted->prefix) &&
-                   bytes_equal(buffer_bytes(&ours), buffer_bytes(&theirs));
-    buffer_deinit(&ours);
-    buffer_deinit(&theirs);
-    return is_same;
+    return map_keyspaces_are_equal(map_keyspace_of(keyspaces, count, wanted->prefix), wanted);
 }
 
 static struct cluster_map *stage_keyspace(const struct cluster_map *map, const void *wanted,

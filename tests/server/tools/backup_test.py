@@ -242,8 +242,12 @@ class Backup(ClusterTest):
                         cluster.data(name))
         cluster.launch("n2", "--join", cluster.address)
         wait_until(lambda: cluster.info("n2"), "n2 starts without anybody to ask")
+        self.assertNotIn("in its file", cluster.log("n1"))
+        cluster.settings = "keyspaces: [{name: default, n: 1}]\n"
         cluster.launch("n1")
         cluster.wait()
+        self.assertIn("ignores the keyspaces in its file", cluster.log("n1"))
+        self.assertNotIn("ignores the keyspaces", cluster.log("n2"))
         self.assertEqual(cluster.contents(), {b"key": [b"value"]})
         self.assertIn("not empty", self.dunlin("backup", "restore", self.backups, "--node", "n1",
                                                "--dir", cluster.data("n1"), code=1))
