@@ -199,6 +199,11 @@ faults:
           - {kind: disk_snapshot, nodes: random, for: {between: 10ms..1s}}
           - {kind: disk_rollback, nodes: random, for: {between: 10ms..1s}}
           - {kind: disk_wipe, nodes: random, for: {between: 10ms..2s}}
+          - for: {between: 10ms..2s}
+            <<:
+              one_of:
+                - {kind: {one_of: [move, readdress]}, nodes: {one_of: [random, "random:2", all]}}
+                - {kind: {one_of: [copy, other_cluster]}, nodes: random}
           - {kind: disk_swap, nodes: "random:2", for: {between: 1500ms..4s}}
           - kind: keyspaces
             cluster:
@@ -208,7 +213,7 @@ faults:
                 w: {between: 1..n}
                 sloppy: {one_of: [~, true, false]}
                 strict: {one_of: [~, true, false]}
-        weights: [12, 1, 1, 2, 1, 1, 1, 1, 1, 1, 1, 1]
+        weights: [12, 1, 1, 2, 1, 1, 1, 1, 1, 1, 3, 1, 1]
   # Checkpoints of different ages, and a restore of one node or of all.
   - {one_of: [~, {at: {between: 300ms..1500ms}, kind: checkpoint, nodes: all}], weights: [1, 2]}
   - {one_of: [~, {at: {between: 1500ms..3s}, kind: checkpoint, nodes: {one_of: [random, "random:2"]}}]}

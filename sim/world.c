@@ -37,6 +37,7 @@ void world_destroy(struct world *world) {
     }
     network_deinit(&world->network);
     id_map_deinit(&world->names);
+    id_map_deinit(&world->routes);
     effects_deinit(&world->effects);
     buffer_deinit(&world->remote);
     delivery_queue_deinit(&world->timeline.deliveries);
@@ -69,6 +70,12 @@ uint32_t world_add_host(struct world *world, const char *name, const struct prog
     id_map_put(&world->names, key, host);
     network_add_host(&world->network);
     return index;
+}
+
+void world_route(struct world *world, struct bytes address, uint32_t host) {
+    id_map_remove(&world->routes, hash64(address));
+    id_map_put(&world->routes, hash64(address),
+               host == WORLD_NO_HOST ? (void *)world : host_at(world, host));
 }
 
 uint32_t world_host_count(const struct world *world) {
@@ -149,7 +156,7 @@ void world_swap_disks(struct world *world, uint32_t left, uint32_t right) {
 
 void world_copy_disk(struct world *to, uint32_t to_host, const struct world *from,
                      uint32_t from_host) {
-    CHECK(to != from && !world_host_is_up(to, to_host));
+    CHECK((to != from || to_host != from_host) && !world_host_is_up(to, to_host));
     simulated_disk_copy(&host_at(to, to_host)->disk, &host_at(from, from_host)->disk);
 }
 

@@ -27,7 +27,7 @@
 
 struct world;
 
-enum { WORLD_HOSTS_MAX = 256 };
+enum { WORLD_HOSTS_MAX = 256, WORLD_NO_HOST = WORLD_HOSTS_MAX };
 
 /* What runs on a host. The world creates it at every start of the host's process, and destroys it
  * at a kill. */
@@ -139,6 +139,8 @@ void world_destroy(struct world *world);
  * the link role of that port (port 7000: LINK_CLIENT, every other: LINK_PEER). Returns the host's
  * index, counted from 0. */
 uint32_t world_add_host(struct world *world, const char *name, const struct program *program);
+/* From now on this one address leads to `host`, or with WORLD_NO_HOST nowhere. */
+void world_route(struct world *world, struct bytes address, uint32_t host);
 uint32_t world_host_count(const struct world *world);
 const char *world_host_name(const struct world *world, uint32_t host);
 
@@ -168,8 +170,8 @@ bool world_keep_checkpoint(struct world *world, uint32_t host);
 void world_restore_checkpoint(struct world *world, uint32_t host);
 /* Each host gets the other's files, snapshots included. Both hosts must be down. */
 void world_swap_disks(struct world *world, uint32_t left, uint32_t right);
-/* A host that is down gets a copy of the disk of a host of another world, as it is at this
- * moment. */
+/* A host that is down gets a copy of the disk of another host, in this world or another, as it is
+ * at this moment. */
 void world_copy_disk(struct world *to, uint32_t to_host, const struct world *from,
                      uint32_t from_host);
 /* Flips so many bits of files whose kind is in `kinds` (bits: 1 << FILE_LOG ...). */

@@ -13,7 +13,8 @@ struct world {
     struct network network;
     struct simulated_host *hosts[WORLD_HOSTS_MAX];
     uint32_t host_count;
-    struct id_map names; /* hash of a name -> host */
+    struct id_map names;  /* hash of a name -> host */
+    struct id_map routes; /* hash of an address -> host, or the world itself for no host */
     struct effects effects;
     struct buffer remote; /* of the link being accepted */
     struct rolling_hash hash;

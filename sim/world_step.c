@@ -2,6 +2,7 @@
  * performed. */
 #include "sim/world_internal.h"
 
+#include "engine/base/hash.h"
 #include "engine/base/text.h"
 
 enum { PORT_CLIENT = 7000, PORT_EPHEMERAL_MIN = 32768, PORT_EPHEMERALS = 28000 };
@@ -16,6 +17,9 @@ static struct simulated_host *find_target(const struct world *world, struct byte
     if (colon == 0 || !text_parse_u64(bytes_slice(address, colon, address.size - colon), &port))
         return NULL;
     *role = port == PORT_CLIENT ? LINK_CLIENT : LINK_PEER;
+    void *routed = id_map_get(&world->routes, hash64(address));
+    if (routed != NULL)
+        return routed == world ? NULL : routed;
     return world_find_host(world, bytes_slice(address, 0, colon - 1));
 }
 

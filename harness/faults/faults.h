@@ -56,6 +56,10 @@ enum fault_key {
     X(DISK_SNAPSHOT, disk_snapshot, KEY_NODES, KEY_FOR, DO_WHILE_DOWN(SNAPSHOT))                   \
     X(DISK_ROLLBACK, disk_rollback, KEY_NODES, KEY_FOR, DO_WHILE_DOWN(ROLLBACK))                   \
     X(DISK_SWAP, disk_swap, KEY_NODES, KEY_FOR, PLAN(swap))                                        \
+    X(MOVE, move, KEY_NODES, KEY_FOR, DO_WHILE_DOWN(MOVE))                                         \
+    X(READDRESS, readdress, KEY_NODES, KEY_FOR, DO_WHILE_DOWN(READDRESS))                          \
+    X(COPY, copy, KEY_NODES, KEY_FOR, DO(COPY, COPY_END))                                          \
+    X(OTHER_CLUSTER, other_cluster, KEY_NODES, KEY_FOR, DO_WHILE_DOWN(OTHER_CLUSTER))              \
     X(BIT_ROT, bit_rot, KEY_NODES, KEY_FILES | KEY_BITS | IS_DRAWN, DO(ROT, ROT))                  \
     X(BAD_SECTOR, bad_sector, KEY_NODES, KEY_FILES, DO(WEAR, WEAR))                                \
     X(CLOCK_STEP, clock_step, KEY_NODES | KEY_BY, IS_DRAWN, PLAN(clock_step))                      \
@@ -114,6 +118,12 @@ enum action_trait {
     X(SNAPSHOT, copy_disk, 0, "copies the disk of {from}")                                         \
     X(ROLLBACK, roll_back_disk, ERASES, "puts the old copy of its disk into {from}")               \
     X(CHECKPOINT, injector_checkpoint, AT_ONCE, "asks {from} for a checkpoint")                    \
+    X(MOVE, injector_move, 0, "gives another address to {from}, and corrects the files")           \
+    X(READDRESS, injector_move, 0, "gives another address to {from}")                              \
+    X(COPY, injector_copy, 0, "starts a copy of {from} beside it")                                 \
+    X(COPY_END, injector_copy, 0, "ends the copy of {from}")                                       \
+    X(OTHER_CLUSTER, injector_other_cluster, 0,                                                    \
+      "starts another cluster's node in place of {from}")                                          \
     X(DISK, change_disk, 0, "changes the disk of {from}")                                          \
     X(DISK_BACK, change_disk, 0, "gives its disk back to {from}")                                  \
     X(ROT, damage_disk, AT_ONCE | ERASES, "flips bits on the disk of {from}")                      \

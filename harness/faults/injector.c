@@ -25,6 +25,9 @@ void injector_destroy(struct injector *injector) {
     if (injector == NULL)
         return;
     archivist_destroy(injector->archivist);
+    mover_destroy(injector->mover);
+    impostor_destroy(injector->impostor);
+    LIST_DEINIT(&injector->identities);
     LIST_DEINIT(&injector->blocks);
     free(injector);
 }
@@ -94,6 +97,8 @@ static uint64_t nodes_missed(const struct injector *injector) {
 static void note_trouble(struct injector *injector) {
     struct history *history = injector->history;
     bool is_wrong = history->faults_active > injector->absences || history->data_was_lost;
+    injector->was_moving = injector->mover != NULL && mover_is_busy(injector->mover);
+    is_wrong |= injector->was_moving;
     history->nodes_down = nodes_down(injector);
     history->nodes_missed = nodes_missed(injector);
     for (uint32_t i = 0; i < injector->scenario->cluster.node_count; i++)
@@ -101,10 +106,10 @@ static void note_trouble(struct injector *injector) {
     history->calm_since = is_wrong ? UINT64_MAX : world_now(injector->world).nanoseconds;
 }
 
-/* Whether the fault ends nodes, and does nothing else to them. */
+/* Whether the fault at most ends nodes, and does nothing else to them. */
 static bool is_absence(const struct action *action) {
     enum fault_kind kind = action->settings->kind;
-    return kind == FAULT_CRASH || kind == FAULT_STOP;
+    return kind == FAULT_CRASH || kind == FAULT_STOP || kind == FAULT_COPY;
 }
 
 /* Whether operators ask for it, and clients are to notice nothing. */
@@ -120,6 +125,7 @@ void injector_perform(struct injector *injector, const struct action *action) {
         injector->history->faults_active++;
         injector->absences += is_absence(action);
     }
+    injector_note_old_disks(injector, action);
     injector_apply(injector, action);
     if (action->ends && injector->history->faults_active > 0) {
         injector->history->faults_active--;
@@ -146,6 +152,9 @@ void injector_watch(struct injector *injector) {
             note_trouble(injector);
         }
     }
+    if (injector_empty_refused_disks(injector) ||
+        (injector->mover != NULL && mover_is_busy(injector->mover) != injector->was_moving))
+        note_trouble(injector);
     /* A node that was asked to stop has done so. */
     if (nodes_missed(injector) != injector->history->nodes_missed)
         note_trouble(injector);
@@ -179,6 +188,8 @@ void injector_end_all(struct injector *injector) {
     const struct scenario *scenario = injector->scenario;
     injector_heal(injector, NULL);
     injector_give_disks_back(injector);
+    if (injector->impostor != NULL)
+        impostor_end_copy(injector->impostor);
     if (injector->roll != NULL)
         roll_replace_lost(injector->roll);
     for (uint32_t i = 0; i < injector->host_count; i++) {

@@ -32,6 +32,15 @@ void injector_meet_administrators(struct injector *injector,
  * a node that cannot tell. */
 struct program injector_archivist(struct injector *injector, void *context,
                                   bool (*keeps_no_hints)(void *context, uint32_t node));
+/* Where the run keeps a node's settings, and the node while it runs. */
+void injector_meet_node(struct injector *injector, uint32_t node, const struct node_config *config,
+                        struct node *const *running);
+/* The programs of the hosts that change addresses (mover.h) and pose as members (impostor.h). */
+void injector_identity_hosts(struct injector *injector, uint32_t impostor_host,
+                             struct program *mover, struct program *impostor);
+/* Before each start of a node: corrects its addresses. `members` is room for them. */
+void injector_prepare_start(struct injector *injector, uint32_t node, struct node_config *config,
+                            struct member_config *members);
 void injector_perform(struct injector *injector, const struct action *action);
 /* A node that gave up by itself is started again once its time has come. */
 void injector_watch(struct injector *injector);

@@ -5,7 +5,9 @@
 #include "engine/base/list.h"
 #include "harness/clients/administrator.h"
 #include "harness/faults/archivist.h"
+#include "harness/faults/impostor.h"
 #include "harness/faults/injector.h"
+#include "harness/faults/mover.h"
 
 /* One direction that one fault holds. */
 struct block {
@@ -27,6 +29,16 @@ struct injector {
     struct archivist *archivist;
     void *nodes_context;
     bool (*keeps_no_hints)(void *context, uint32_t node);
+    struct mover *mover; /* null: no fault needs these two */
+    struct impostor *impostor;
+    bool was_moving; /* at the last look the mover was busy */
+    struct {
+        const struct node_config *config;
+        struct node *const *running;
+        bool had_old_disk;        /* by a rollback or a restore */
+        struct instant fitted_at; /* when there was last no reason to empty it */
+    } nodes[SCENARIO_NODES_MAX];
+    LIST_OF(uint64_t) identities; /* that the cluster has had, the newest last */
     LIST_OF(struct block) blocks;
     bool meant_down[SCENARIO_NODES_MAX], paused[SCENARIO_NODES_MAX];
     bool killed[SCENARIO_NODES_MAX]; /* until it serves again, nothing syncs what it had written */
@@ -57,6 +69,15 @@ void injector_give_disks_back(struct injector *injector);
 /* injector_restore.c */
 void injector_checkpoint(struct injector *injector, const struct action *action, uint32_t node);
 void injector_restore(struct injector *injector, const struct action *action);
+
+/* injector_identity.c */
+void injector_move(struct injector *injector, const struct action *action, uint32_t node);
+void injector_copy(struct injector *injector, const struct action *action, uint32_t node);
+void injector_other_cluster(struct injector *injector, const struct action *action, uint32_t node);
+/* Before each action. */
+void injector_note_old_disks(struct injector *injector, const struct action *action);
+/* True when it has emptied one. */
+bool injector_empty_refused_disks(struct injector *injector);
 
 /* injector_network.c: the rows of PAIR_ACTIONS, and single links. */
 void injector_block(struct injector *injector, const struct action *action);

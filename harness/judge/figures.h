@@ -60,6 +60,8 @@
     X(LOG_RESTARTS, log_restarts)                                                                  \
     X(WRITES_REFUSED_FOR_SPACE, writes_refused_for_space)                                          \
     X(RESTARTS, restarts)                                                                          \
+    X(ADDRESS_CHANGES, address_changes)                                                            \
+    X(IMPOSTOR_GREETINGS, impostor_greetings)                                                      \
     X(HALTS, halts)                                                                                \
     X(RESTORES, restores)
 

@@ -54,6 +54,14 @@ static bool keeps_no_hints(void *context, uint32_t host) {
     return figures.hints_pending == 0;
 }
 
+static void add_mover_and_impostor(struct run *run) {
+    struct program mover, impostor;
+    run->impostor_host = world_host_count(run->world) + 1;
+    injector_identity_hosts(run->injector, run->impostor_host, &mover, &impostor);
+    add_observing_host(run, run->impostor_host - 1, &mover);
+    add_observing_host(run, run->impostor_host, &impostor);
+}
+
 static void add_clients(struct run *run) {
     uint32_t nodes = run->scenario->cluster.node_count;
     run->client_count = scenario_client_count(run->scenario);
@@ -84,6 +92,8 @@ static void add_clients(struct run *run) {
         program = injector_archivist(run->injector, run, keeps_no_hints);
         add_observing_host(run, world_host_count(run->world), &program);
     }
+    if (scenario_has_mover(run->scenario))
+        add_mover_and_impostor(run);
     if (!scenario_has_administrators(run->scenario))
         return;
     run->roll = roll_create(run->scenario);
@@ -123,14 +133,16 @@ struct run *run_create_with(const struct scenario *scenario, uint64_t seed,
     run_place_keys(run);
     run->history->owners = run->owners;
     run->injector = injector_create(scenario, run->world, run->history, run->samples);
+    for (uint32_t i = 0; i < scenario->cluster.node_count; i++)
+        injector_meet_node(run->injector, i, &run->nodes[i].config, &run->nodes[i].node);
     add_clients(run);
     injector_meet_administrators(run->injector, run->administrators, run->roll);
     injector_watch_settings(run->injector, run, run_change_settings);
     injector_end_all(run->injector);
     run->history->figures[FIGURE_RESTARTS] = 0;
-    /* The visitor starts after the run. */
+    /* The visitor starts after the run, the impostor by a fault. */
     for (uint32_t i = scenario->cluster.node_count; i < world_host_count(run->world); i++) {
-        if (i != run_visitor_host(run))
+        if (i != run_visitor_host(run) && i != run->impostor_host)
             world_start_host(run->world, i);
     }
     return run;

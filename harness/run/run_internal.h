@@ -45,6 +45,7 @@ struct run {
     struct visitor *visitor;
     struct administrator *administrators[ADMINISTRATORS]; /* null: the map stays, and so roll */
     struct roll *roll;
+    uint32_t impostor_host; /* 0: there is none */
     struct schedule schedule;
     uint32_t next_action;
     struct node_host nodes[SCENARIO_NODES_MAX];

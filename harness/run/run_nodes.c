@@ -24,7 +24,10 @@ static void *node_host_create(void *context, uint32_t host) {
     if (roll != NULL && roll_lets_run(roll, host))
         buffer_append(&node_host->map, roll_map(roll));
     node_host->config.map = buffer_bytes(&node_host->map);
-    node_host->node = node_create(&node_host->config);
+    struct node_config config = node_host->config;
+    struct member_config members[SCENARIO_NODES_MAX];
+    injector_prepare_start(node_host->run->injector, host, &config, members);
+    node_host->node = node_create(&config);
     return node_host;
 }
 

@@ -20,7 +20,7 @@ uint32_t scenario_client_count(const struct scenario *scenario) {
 
 uint32_t scenario_host_count(const struct scenario *scenario) {
     return scenario->cluster.node_count + scenario_client_count(scenario) + 2 +
-           scenario_has_archivist(scenario) +
+           scenario_has_archivist(scenario) + (scenario_has_mover(scenario) ? 2 : 0) +
            (scenario_has_administrators(scenario) ? ADMINISTRATORS : 0);
 }
 
@@ -34,6 +34,11 @@ static bool has_fault(const struct scenario *scenario, enum fault_kind kind) {
 
 bool scenario_has_archivist(const struct scenario *scenario) {
     return has_fault(scenario, FAULT_CHECKPOINT) || has_fault(scenario, FAULT_RESTORE);
+}
+
+bool scenario_has_mover(const struct scenario *scenario) {
+    return has_fault(scenario, FAULT_MOVE) || has_fault(scenario, FAULT_READDRESS) ||
+           has_fault(scenario, FAULT_COPY) || has_fault(scenario, FAULT_OTHER_CLUSTER);
 }
 
 bool scenario_has_administrators(const struct scenario *scenario) {
@@ -57,9 +62,10 @@ void scenario_host_name(const struct scenario *scenario, uint32_t host,
         }
         host -= scenario->groups[i].count;
     }
-    static const char *const LAST[] = {"inspector", "visitor", "archivist", "administrator1",
-                                       "administrator2"};
+    static const char *const LAST[] = {"inspector", "visitor",        "archivist",     "mover",
+                                       "impostor",  "administrator1", "administrator2"};
     host += host >= 2 && !scenario_has_archivist(scenario);
+    host += host >= 3 && !scenario_has_mover(scenario) ? 2 : 0;
     snprintf(name, 2 * SCENARIO_NAME_MAX, "%s", LAST[host]);
 }
 

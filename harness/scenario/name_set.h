@@ -42,10 +42,13 @@ uint32_t host_set_count(const struct host_set *set);
 enum { ADMINISTRATORS = 2 };
 
 uint32_t scenario_client_count(const struct scenario *scenario);
-/* Nodes, clients, the inspector, the visitor; the archivist and the administrators, if any. */
+/* Nodes, clients, the inspector, the visitor; then, if any, the archivist, the mover and the
+ * impostor, and the administrators. */
 uint32_t scenario_host_count(const struct scenario *scenario);
 /* Whether checkpoints are taken or restored. */
 bool scenario_has_archivist(const struct scenario *scenario);
+/* Whether addresses change or impostors come: then there are two hosts for that. */
+bool scenario_has_mover(const struct scenario *scenario);
 /* Whether the cluster's map is changed; then the last hosts are the administrators'. */
 bool scenario_has_administrators(const struct scenario *scenario);
 /* Writes the host's name, zero-terminated. */

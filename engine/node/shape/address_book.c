@@ -219,8 +219,15 @@ void address_book_dial_failed(struct node *node, uint32_t member) {
     struct addresses mapped = in_map(node, node->member_ids[member]);
     if (entry == NULL || mapped.peers.size == 0 || !may_be_outdated(entry, mapped))
         return;
-    drop_correction(node, entry);
-    put_on_record(node, member, mapped);
+    bool has_tried_map = bytes_equal(node->members[member].address, mapped.peers);
+    put_on_record(node, member, has_tried_map ? entry->corrected : mapped);
+}
+
+void address_book_linked(struct node *node, uint32_t member) {
+    struct address_entry *entry = find(node, node->member_ids[member]);
+    if (entry != NULL && entry->correction != CORRECTION_NONE &&
+        !bytes_equal(node->members[member].address, entry->corrected.peers))
+        drop_correction(node, entry);
 }
 
 /* --- the map catches up ----------------------------------------------------------------------- */
@@ -231,7 +238,8 @@ static bool can_vouch_for(const struct node *node, const struct address_entry *e
     if (is_self(node, member))
         return !moves || members_count(node) == 1;
     const struct peer *peer = node->peers->members[member];
-    if (peer->phase != PEER_READY)
+    if (peer->phase != PEER_READY ||
+        !bytes_equal(node->members[member].address, entry->corrected.peers))
         return false;
     if (entry->correction == CORRECTION_BY_COMMAND && !may_be_outdated(entry, mapped))
         return true;

@@ -10,7 +10,7 @@
  * never enters the map, and nor does a proxy that only one node uses.
  *
  * A correction replaces the address that the map had when it was made. Once the map has another
- * one, the correction may be outdated: it lasts until a dial fails.
+ * one, either may be outdated: the node tries them in turn, and keeps the one that answers.
  */
 #ifndef DUNLIN_NODE_ADDRESS_BOOK_H
 #define DUNLIN_NODE_ADDRESS_BOOK_H
@@ -51,6 +51,7 @@ void address_book_apply(struct node *node, uint64_t id, struct member_config *co
 /* An operator's command. An empty address stays as it is. */
 void address_book_correct(struct node *node, uint32_t member, struct addresses wanted);
 void address_book_dial_failed(struct node *node, uint32_t member);
+void address_book_linked(struct node *node, uint32_t member);
 /* The map with the addresses that this node can vouch for; null when the map has them all. */
 struct cluster_map *address_book_next_map(const struct node *node, struct buffer *problem);
 

@@ -93,6 +93,22 @@ static void check_restored(const struct story *story) {
     assert_true(story->end.hosts[N1].restores == 1);
 }
 
+static void check_moved(const struct story *story) {
+    check_killed(story);
+    assert_true(story->before.hosts[N2].new_addresses == 0 &&
+                story->end.hosts[N2].new_addresses > 0);
+}
+
+static void check_copied(const struct story *story) {
+    assert_true(story->beginning.hosts[N2].copies > 0);
+    assert_int_equal(story->beginning.closed[N1][N2] + story->during.closed[N1][N2], 0);
+}
+
+static void check_foreigner(const struct story *story) {
+    check_down(story);
+    assert_true(story->beginning.hosts[N2].foreigners > 0);
+}
+
 /* The same, but with the disk that it had written to meanwhile. */
 static void check_snapshot_alone(const struct story *story) {
     assert_true(story->during.hosts[N1].files > 0);
@@ -284,6 +300,10 @@ static const struct fault_case CASES[] = {
      "{at: 4s, kind: checkpoint, nodes: n1}, {at: 8s, for: 1s, kind: restore, nodes: n1}",
      check_restored},
     {FAULT_RESTORE, "{at: 4s, for: 3s, kind: restore, nodes: n1}", check_wiped},
+    {FAULT_MOVE, "{at: 4s, for: 3s, kind: move, nodes: n1}", check_moved},
+    {FAULT_READDRESS, "{at: 4s, for: 3s, kind: readdress, nodes: n1}", check_moved},
+    {FAULT_COPY, "{at: 4s, for: 3s, kind: copy, nodes: n1}", check_copied},
+    {FAULT_OTHER_CLUSTER, "{at: 4s, for: 3s, kind: other_cluster, nodes: n1}", check_foreigner},
     {FAULT_DISK_SWAP, "{at: 4s, for: 3s, kind: disk_swap, nodes: \"n1 n2\"}", check_swapped},
     {FAULT_BIT_ROT,
      "{at: 4s, kind: bit_rot, nodes: n1, files: table, bits: 200}, "

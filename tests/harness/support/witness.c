@@ -115,6 +115,11 @@ static void on_event(void *context, struct instant instant, uint32_t host,
         see_disk(witness, at, host, &event->disk);
 }
 
+static bool has_words(const struct effect *effect, enum effect_kind kind, const char *words) {
+    return effect->kind == kind &&
+           memmem(effect->bytes.data, effect->bytes.size, words, strlen(words)) != NULL;
+}
+
 static void on_effect(void *context, struct instant instant, uint32_t host,
                       const struct effect *effect) {
     struct witness *witness = context;
@@ -134,8 +139,10 @@ static void on_effect(void *context, struct instant instant, uint32_t host,
     seen->halts += effect->kind == EFFECT_HALT;
     seen->damages += effect->kind == EFFECT_NOTE && effect->level <= NOTE_WARNING &&
                      memmem(effect->bytes.data, effect->bytes.size, "quarantine", 10) != NULL;
-    seen->restores += effect->kind == EFFECT_NOTE &&
-                      memmem(effect->bytes.data, effect->bytes.size, "starts from a", 13) != NULL;
+    seen->copies += has_words(effect, EFFECT_NOTE, "refuses a copy");
+    seen->foreigners += has_words(effect, EFFECT_NOTE, "another cluster");
+    seen->new_addresses += has_words(effect, EFFECT_CONNECT, ":8001");
+    seen->restores += has_words(effect, EFFECT_NOTE, "starts from a");
 }
 
 static void on_accident(void *context, struct instant instant, uint32_t host,

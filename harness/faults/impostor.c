@@ -1,0 +1,163 @@
+#include "harness/faults/impostor.h"
+
+#include "engine/cluster/peer_message.h"
+#include "harness/faults/injector_internal.h"
+
+#include <stdlib.h>
+
+enum { BIRTH_SECONDS = 2 };
+
+struct impostor {
+    struct injector *injector;
+    uint32_t host;
+    uint32_t member; /* that it poses as */
+    bool is_foreign;
+    struct node *node;
+};
+
+struct impostor *impostor_create(struct injector *injector, uint32_t host) {
+    struct impostor *impostor = calloc(1, sizeof *impostor);
+    CHECK(impostor != NULL);
+    *impostor = (struct impostor){.injector = injector, .host = host};
+    return impostor;
+}
+
+void impostor_destroy(struct impostor *impostor) {
+    free(impostor);
+}
+
+/* --- the second cluster ----------------------------------------------------------------------- */
+
+static void *founder_create(void *context, uint32_t host) {
+    const struct injector *injector = context;
+    struct node_config config = *injector->nodes[host].config;
+    config.map = (struct bytes){0};
+    return node_create(&config);
+}
+
+static void founder_destroy(void *node) {
+    node_destroy(node);
+}
+
+static void founder_step(void *node, const struct event *event, struct effects *effects) {
+    node_step(node, event, effects);
+}
+
+static struct instant founder_deadline(const void *node) {
+    return node_deadline(node);
+}
+
+/* Lets the founders be born once more, in a world of their own. False when they have not drawn an
+ * identity, as with settings that differ. */
+static bool take_foreign_disk(struct impostor *impostor, uint32_t node) {
+    struct injector *injector = impostor->injector;
+    const struct scenario_cluster *cluster = &injector->scenario->cluster;
+    const struct program founder = {injector, founder_create, founder_destroy, founder_step,
+                                    founder_deadline};
+    struct world_defaults defaults;
+    struct node_figures figures = {0};
+    world_defaults_fill(&defaults);
+    struct world *world = world_create(world_hash(injector->world), &defaults);
+    for (uint32_t i = 0; i < cluster->founder_count; i++)
+        world_add_host(world, cluster->nodes[i].name, &founder);
+    for (uint32_t i = 0; i < cluster->founder_count; i++)
+        world_start_host(world, i);
+    world_run_until(world, (struct instant){duration_of_seconds(BIRTH_SECONDS).nanoseconds});
+    if (world_host_is_up(world, node))
+        node_figures(world_program(world, node), &figures);
+    world_copy_disk(injector->world, impostor->host, world, node);
+    world_destroy(world);
+    return figures.cluster_id != 0;
+}
+
+/* --- starting and ending ---------------------------------------------------------------------- */
+
+static void end(struct impostor *impostor) {
+    struct injector *injector = impostor->injector;
+    if (world_host_is_up(injector->world, impostor->host))
+        world_crash_host(injector->world, impostor->host, CRASH_KILL);
+    if (impostor->is_foreign)
+        mover_hand_addresses(injector->mover, impostor->member, impostor->member);
+    impostor->is_foreign = false;
+}
+
+void impostor_end_copy(struct impostor *impostor) {
+    if (!impostor->is_foreign)
+        end(impostor);
+}
+
+void impostor_end_foreigner(struct impostor *impostor) {
+    if (impostor->is_foreign)
+        end(impostor);
+}
+
+void impostor_start_copy(struct impostor *impostor, uint32_t node) {
+    struct world *world = impostor->injector->world;
+    end(impostor);
+    impostor->member = node;
+    world_copy_disk(world, impostor->host, world, node);
+    world_start_host(world, impostor->host);
+}
+
+void impostor_start_foreigner(struct impostor *impostor, uint32_t node) {
+    end(impostor);
+    if (!take_foreign_disk(impostor, node))
+        return;
+    impostor->member = node;
+    impostor->is_foreign = true;
+    mover_hand_addresses(impostor->injector->mover, node, impostor->host);
+    world_start_host(impostor->injector->world, impostor->host);
+}
+
+/* --- the program, and its oracle -------------------------------------------------------------- */
+
+static void judge_frames(const struct impostor *impostor, struct bytes sent) {
+    struct history *history = impostor->injector->history;
+    struct peer_message message;
+    size_t used;
+    while (peer_message_decode(sent, &used, &message) == PEER_FRAME_OK) {
+        sent = bytes_slice(sent, used, sent.size - used);
+        history->figures[FIGURE_IMPOSTOR_GREETINGS] += message.kind == PEER_HELLO;
+        if (message.kind == PEER_HELLO || message.kind == PEER_INTRODUCTION ||
+            (message.kind == PEER_WELCOME && message.status != PEER_OK))
+            continue;
+        history_fail(history, ORACLE_ISOLATION, world_now(impostor->injector->world),
+                     "%s n%u has linked with a member, and sends it \"%s\"",
+                     impostor->is_foreign ? "another cluster's" : "a copy of", impostor->member + 1,
+                     peer_message_name(message.kind));
+    }
+}
+
+static void step(void *instance, const struct event *event, struct effects *effects) {
+    const struct impostor *impostor = instance;
+    node_step(impostor->node, event, effects);
+    for (size_t i = 0; i < effects->count; i++) {
+        if (effects->items[i].kind == EFFECT_SEND)
+            judge_frames(impostor, effects->items[i].bytes);
+    }
+}
+
+static void *start(void *context, uint32_t host) {
+    (void)host;
+    struct impostor *impostor = context;
+    struct member_config members[SCENARIO_NODES_MAX];
+    struct node_config config = *impostor->injector->nodes[impostor->member].config;
+    mover_read_file(impostor->injector->mover, &config, members);
+    config.map = (struct bytes){0};
+    config.note_level = config.note_level > NOTE_WARNING ? NOTE_WARNING : config.note_level;
+    impostor->node = node_create(&config);
+    return impostor;
+}
+
+static void stop(void *instance) {
+    node_destroy(((struct impostor *)instance)->node);
+}
+
+static struct instant deadline(const void *instance) {
+    return node_deadline(((const struct impostor *)instance)->node);
+}
+
+struct program impostor_program(struct impostor *impostor) {
+    return (struct program){
+        .context = impostor, .create = start, .destroy = stop, .step = step, .deadline = deadline};
+}

@@ -1,0 +1,30 @@
+# Proves that a cluster keeps to itself and can move. A copy of a node runs beside it, a node of a
+# second cluster takes a member's address, and members get other addresses: one alone, two of five
+# by the command alone, and all at once. A change of weights first makes the saved map count.
+name: copies_and_moves
+proves: a copy or a second cluster never links with a member, and addresses can change
+duration: 14s
+
+cluster:
+  nodes: 5
+  founders: 4
+  partitions: 16
+  keyspace: {n: 3, r: 2, w: 2}
+  gossip_interval: 200ms
+  anti_entropy_interval: 2s
+
+clients:
+  - {name: client, count: 3, rate: 20, keys: 50, mix: {get: 2, set: 2, remove: 1}}
+
+faults:
+  - {at: 500ms..1500ms, kind: reweigh, nodes: random}
+  - {at: 1s..2s, for: 2s, kind: copy, nodes: random}
+  - {at: 2s..4s, for: 200ms..1s, kind: move, nodes: n1}
+  - {at: 2s..9s, kind: join, nodes: n5}
+  - {at: 5500ms, for: 1500ms, kind: other_cluster, nodes: n1}
+  - {at: 7s..9s, for: 200ms..1s, kind: readdress, nodes: "random:2"}
+  - {at: 9s..11s, for: 200ms..1s, kind: move, nodes: all}
+
+reaches:
+  - {figure: address_changes, at_least: 6}
+  - {figure: impostor_greetings, at_least: 5}
