@@ -2,6 +2,7 @@
 
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
+#include "engine/node/peers/other_version.h"
 #include "engine/node/peers/peers.h"
 
 /* A peer may send nothing but a greeting until it has been let in. A greeting is small, so this
@@ -115,6 +116,8 @@ bool peer_next_message(struct node *node, struct peer_input *input, struct peer_
         return false;
     size_t used = 0;
     struct bytes rest = bytes_slice(input->bytes, input->taken, input->bytes.size - input->taken);
+    if (!link->greeted)
+        other_version_log(node, link, rest);
     enum peer_frame_status status =
         may_go_on(link, rest) ? peer_message_decode(rest, &used, message) : PEER_FRAME_CORRUPT;
     if (status == PEER_FRAME_PARTIAL) {

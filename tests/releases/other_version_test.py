@@ -1,0 +1,96 @@
+#!/usr/bin/env python3
+"""A node of another release is named as such, and `cluster status` keeps the fields of 0.1.
+
+    tests/releases/other_version_test.py build/release/bin/dunlin
+"""
+import json
+import os
+import socket
+import subprocess
+import sys
+import tempfile
+import threading
+import unittest
+
+sys.dont_write_bytecode = True
+from nodes import PATIENCE_SECONDS, Cluster, until  # noqa: E402
+
+DUNLIN = os.path.abspath(sys.argv.pop(1))
+# What the releases' programs sent as n2 of the cluster "flock".
+HELLO_OF_0_1 = ("2e0000009c994870010000000000000000000000000000000001000000642280b3a2010000829dfde5"
+                "ecfe92a7af0105666c6f636b00")
+HELLO_OF_0_2 = ("4f000000b0ffffffac1ac8d5010000000000000000000000000000000005000000d52280b3a2010000"
+                "f11492c1c4113ed5829dfde5ecfe92a7af0101763c2a930900306b743c113a0800306b248e94320ae8"
+                "a8ef05666c6f636b00")
+
+
+def answer_as_0_1(port):
+    """It has INFO, and none of the commands that the status asks next."""
+    info = b"# Server\r\nuptime_in_seconds:7\r\npartitions_not_held:0\r\n"
+    while True:
+        try:
+            connection, _ = port.accept()
+        except OSError:
+            return
+        with connection:
+            while request := connection.recv(4096):
+                connection.sendall(b"$%d\r\n%s\r\n" % (len(info), info) if b"INFO" in request
+                                   else b"-ERR unknown subcommand\r\n")
+
+
+class OtherVersion(unittest.TestCase):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.cluster = Cluster(DUNLIN, folder.name, 3)
+        self.addCleanup(self.cluster.close)
+        self.first, self.second, self.third = self.cluster.nodes
+
+    def status(self, node):
+        return json.loads(subprocess.run(
+            [DUNLIN, "cluster", "status", "--json", "--address", node.clients],
+            capture_output=True, timeout=PATIENCE_SECONDS).stdout)
+
+    def test_a_refused_handshake_names_both_versions(self):
+        for node, hello, words in ((self.first, HELLO_OF_0_1, "1 (release 0.1)"),
+                                   (self.third, HELLO_OF_0_2, "5 (release 0.2)")):
+            self.cluster.start(node)
+            with socket.create_connection(node.ports[1].getsockname()) as link:
+                link.sendall(bytes.fromhex(hello))
+                while link.recv(4096):
+                    pass
+            line = (f"n2 is refused: it speaks peer protocol {words}, and this node speaks "
+                    f"{node.figure('format_peer_protocol')}\n")
+            until("it is logged", lambda: line in node.notes())
+
+    def test_the_status_names_a_node_of_another_version(self):
+        port = self.second.ports[0]
+        port.listen()
+        self.addCleanup(port.shutdown, socket.SHUT_RDWR)
+        threading.Thread(target=answer_as_0_1, args=(port,), daemon=True).start()
+        self.cluster.start(self.first, self.third)
+        until("n2 is named", lambda: [node["state"] for node in self.status(self.first)["nodes"]]
+              == ["up", "other version", "up"])
+        self.assertIn("protocol 1 (release 0.1)", self.status(self.first)["nodes"][1]["problem"])
+        self.assertIn("runs another version, release 0.1", self.status(self.second)["problem"])
+
+    def test_the_status_has_the_members_of_0_1(self):
+        self.cluster.start(self.first, self.third)
+
+        def members():
+            return {member["name"]: member for member in self.status(self.first)["members"]}
+
+        until("n3 is seen", lambda: members()["n3"]["seen_alive"])
+        until("a write is taken", lambda: self.first.ask("SET", "k", "v"))
+        until("there is a hint", lambda: members()["n1"]["hints_pending"] == 1)
+        self.assertEqual(members()["n2"], {
+            "name": "n2", "address": self.second.clients, "seen_alive": False, "answers": False,
+            "uptime_seconds": None, "keys": None, "hints_pending": None, "clients": None,
+            "incarnation": None})
+        third = members()["n3"]
+        self.assertEqual((third["answers"], third["keys"], third["incarnation"]),
+                         (True, 1, self.third.figure("incarnation")))
+
+
+if __name__ == "__main__":
+    unittest.main()
