@@ -159,11 +159,13 @@ add_test(NAME server/node_files_test
          COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/server/tools/node_files_test.py
                  $<TARGET_FILE:dunlin>)
 
-# Backup, restore, import and export on real processes. Only the deep one needs redis-server.
+# Backup, restore, moves, import and export on real processes. Only the deep one needs redis-server.
 set(run_tools_test /usr/bin/python3 -B)
 set(tools ${CMAKE_CURRENT_SOURCE_DIR}/server/tools)
 add_test(NAME server/backup_test
          COMMAND ${run_tools_test} ${tools}/backup_test.py $<TARGET_FILE:dunlin>)
+add_test(NAME server/identity_test
+         COMMAND ${run_tools_test} ${tools}/identity_test.py $<TARGET_FILE:dunlin>)
 add_test(NAME server/import_export_test
          COMMAND ${run_tools_test} ${tools}/import_export_test.py $<TARGET_FILE:dunlin> Files)
 add_test(NAME server/import_redis_test

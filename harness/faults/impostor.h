@@ -1,10 +1,10 @@
 /* impostor: a node that has a member's name and settings, and must never be taken for that member.
  *
  *     copy             a copy of the member's disk, started beside it at an address of its own
- *     other_cluster    the same member of a second cluster that was born from the same files, at the
+ *     other_cluster    the same member of a second cluster born from the same files, at the
  *                      member's addresses. Only the identity tells the two apart
  *
- * The oracle `isolation` reads what the impostor sends. Anything but greetings and refusals fails it.
+ * The oracle `isolation` reads what the impostor sends. All but greetings and refusals fails it.
  *
  *     impostor_start_copy(impostor, node);
  *     impostor_end_copy(impostor);

@@ -4,7 +4,7 @@
  *     readdress    the same, but the files keep the old address
  *
  * A node whose settings lack a member's present address is sent DADDRESS, as by `dunlin cluster
- * address`, once in each of its lives. No other node is told anything. The old address leads nowhere.
+ * address`, once in each of its lives. No other node is told. The old address leads nowhere.
  *
  *     mover_move(mover, node, true);
  *     mover_read_file(mover, &config, members);         // before each start
