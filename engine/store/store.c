@@ -62,7 +62,8 @@ enum store_condition store_condition(const struct store *store) {
     if (store->live->phase == STORE_PHASE_FAILED)
         return STORE_CONDITION_FAILED;
     bool serves_unstarted = store->live->phase == STORE_PHASE_SERVING && !store->live->started;
-    if (serves_unstarted || trouble_refuses_writes(&store->live->troubles))
+    if (serves_unstarted || trouble_refuses_writes(&store->live->troubles) ||
+        reclaim_is_short_of_space(store))
         return STORE_CONDITION_FULL;
     if (store->log->abandoned)
         return STORE_CONDITION_RECOVERING;
@@ -79,6 +80,8 @@ const char *store_condition_name(enum store_condition condition) {
 
 struct bytes store_problem(const struct store *store) {
     bool failed = store->live->phase == STORE_PHASE_FAILED;
+    if (!failed && store->live->troubles.sentence.size == 0 && reclaim_is_short_of_space(store))
+        return bytes_of_text(RECLAIM_SHORT_OF_SPACE);
     return buffer_bytes(failed ? &store->live->failure : &store->live->troubles.sentence);
 }
 

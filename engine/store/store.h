@@ -191,6 +191,15 @@ static const uint32_t STORE_NO_PAGE = UINT32_MAX;
 MUST_USE enum store_status store_remove_prefix(struct store *store, struct bytes prefix,
                                                uint32_t tally_page, struct instant now,
                                                uint64_t *sequence);
+/* For an owner that keeps a reserve of space for deletes: tells how much the disk has left. The
+ * reserve is at most a quarter of that and the tables together; 0 is none. */
+void store_tell_space(struct store *store, uint64_t free_bytes, uint64_t reserve_bytes,
+                      struct effects *effects);
+/* False when only the reserve is left: the owner is to refuse a write that adds data, and it is
+ * counted as refused. store_write() itself does not look at the reserve. */
+MUST_USE bool store_admits_data(struct store *store);
+/* The owner has deleted so many bytes by writing a marker in their place. */
+void store_note_deleted(struct store *store, uint64_t bytes);
 /* Everything up to this sequence number is in the operating system's cache / synced. */
 uint64_t store_written(const struct store *store);
 /* The sequence number that the next write will have. */

@@ -160,6 +160,8 @@ static enum store_status store_merged(struct node *node, struct merge *merge, ui
                          merge->old_tombstone, &batch, &grave);
     }
     enum store_status status = replica_store_write(node, &batch, sequence);
+    if (status == STORE_OK && grave.size > 0 && merge->old.size > merge->value.size)
+        store_note_deleted(node->store, merge->old.size - merge->value.size);
     buffer_deinit(&grave);
     if (status == STORE_OK)
         replica_note_change(node, &merge->place, *sequence);

@@ -68,13 +68,27 @@ void reaper_add_grave(struct node *node, const struct placement *place, struct b
                                          .leaf = place->leaf,
                                          .key = key},
                      grave);
-    struct reaper *reaper = &node->replica->reaper;
     batch->entries[batch->count++] = (struct store_entry){.key = buffer_bytes(grave)};
     /* Where clocks differ, what it deleted may have a later timestamp than the delete itself, but
      * not than this clock. */
     horizon_want(node, newest);
     horizon_want(node, node->clock.last);
-    bool is_left_out = is_passed(node, buffer_bytes(grave));
+}
+
+const struct store_entry *reaper_grave_in(const struct store_batch *batch) {
+    for (uint32_t i = 0; i < batch->count; i++) {
+        if (batch->entries[i].key.data[0] == ENTRY_GRAVE)
+            return &batch->entries[i];
+    }
+    return NULL;
+}
+
+void reaper_note_write(struct node *node, const struct store_batch *batch) {
+    struct reaper *reaper = &node->replica->reaper;
+    const struct store_entry *grave = reaper_grave_in(batch);
+    if (grave == NULL || grave->removed)
+        return;
+    bool is_left_out = is_passed(node, grave->key);
     reaper->graves += reaper->is_counted || is_left_out;
     if (reaper->is_counted && is_left_out)
         begin_anew(reaper);

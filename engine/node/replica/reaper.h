@@ -52,6 +52,10 @@ struct timestamp reaper_newest_tombstone(const struct object *object);
 void reaper_add_grave(struct node *node, const struct placement *place, struct bytes key,
                       const struct object *object, struct timestamp before,
                       struct store_batch *batch, struct buffer *grave);
+/* The grave that a batch adds or removes, of which there is at most one; or null. */
+const struct store_entry *reaper_grave_in(const struct store_batch *batch);
+/* The store has taken the batch: only now its grave counts. */
+void reaper_note_write(struct node *node, const struct store_batch *batch);
 /* For an object whose grave may be lost with a part of the disk. */
 MUST_USE enum store_status reaper_dig_again(struct node *node, struct bytes key,
                                             const struct object *object);

@@ -57,12 +57,25 @@ void replica_deinit(struct replica *replica) {
 
 /* --- the store -------------------------------------------------------------------------------- */
 
+/* Deletes, their collection and the node's own records may use the disk's reserve. */
+static bool adds_data(const struct store_batch *batch) {
+    for (uint32_t i = 0; i < batch->count; i++) {
+        uint8_t space = batch->entries[i].key.data[0];
+        if ((space == ENTRY_DATA || space == ENTRY_HINT) && !batch->entries[i].removed)
+            return reaper_grave_in(batch) == NULL;
+    }
+    return false;
+}
+
 enum store_status replica_store_write(struct node *node, const struct store_batch *batch,
                                       uint64_t *sequence) {
+    if (adds_data(batch) && !store_admits_data(node->store))
+        return STORE_FULL;
     enum store_status status = store_write(node->store, batch, node->now, sequence);
     if (status == STORE_OK) {
         node->replica->last_sequence = *sequence;
         recount_note_write(node, batch);
+        reaper_note_write(node, batch);
         narrate_entries(node, batch);
     }
     return status;

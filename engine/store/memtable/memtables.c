@@ -46,6 +46,8 @@ bool memtables_apply(struct memtables *memtables, const struct store_batch *batc
         return false;
     struct memtable *memtable = open_memtable(memtables);
     memtable_put_batch(memtable, batch);
+    for (uint32_t i = 0; i < batch->count; i++)
+        memtables->removals += batch->entries[i].removed;
     memtable->last_sequence = sequence;
     memtables->log_bytes += logged;
     memtables->writes++;

@@ -25,6 +25,7 @@ struct memtables {
     struct memtable_queue unheld; /* flushed, and no reader looks into them any more */
     struct tallies tallies;
     uint64_t writes, changes;
+    uint64_t removals; /* of single keys, in this life and in the log that it has replayed */
 };
 
 struct memtables *memtables_create(uint64_t budget, uint32_t tally_count);

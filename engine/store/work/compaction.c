@@ -28,6 +28,15 @@ static void add_sources(struct compaction *compaction) {
                       compaction->lower_count);
 }
 
+/* All younger runs are read only to find out what they hide. */
+static void add_reclaim_sources(struct compaction *compaction) {
+    const struct version *version = compaction->version;
+    uint32_t younger = reclaim_younger_runs(version, compaction->level, compaction->reclaimed);
+    for (uint32_t i = 0; i < younger; i++)
+        merge_add_run(&compaction->merge, version->runs[i].tables, version->runs[i].count);
+    merge_add_run(&compaction->merge, upper_level(compaction)->tables + compaction->upper_at, 1);
+}
+
 /* The removed ranges of the inputs go on for as long as something below may lie in them. */
 static void carry_ranges(struct compaction *compaction, const struct version_level *level,
                          uint32_t at, uint32_t count) {
@@ -67,12 +76,17 @@ static bool has_lost_input(const struct store *store, struct compaction *compact
     if (compaction->damages_seen == changes)
         return false;
     compaction->damages_seen = changes;
-    return lost_of_inputs(compaction) != compaction->lost_blocks;
+    return lost_of_inputs(compaction) != compaction->lost_blocks ||
+           (compaction->reclaimed != NULL && store->live->quarantine.damages.count > 0);
 }
 
 static void begin_merge(struct store *store) {
     struct compaction *compaction = &store->work->compaction;
-    add_sources(compaction);
+    const struct table_file *reclaimed = compaction->reclaimed;
+    if (reclaimed != NULL)
+        add_reclaim_sources(compaction);
+    else
+        add_sources(compaction);
     compaction->stream_count = compaction->merge.count;
     compaction->streams =
         memory_allocate_zeroed(compaction->stream_count, sizeof *compaction->streams);
@@ -84,7 +98,16 @@ static void begin_merge(struct store *store) {
                  compaction->upper_count);
     carry_ranges(compaction, lower_level(compaction), compaction->lower_at,
                  compaction->lower_count);
-    compaction->step = merge_seek(&compaction->merge, (struct bytes){0});
+    /* In level 0, its place among the runs is its age. */
+    if (reclaimed != NULL)
+        compaction->output.run = reclaimed->run;
+    compaction->step = merge_seek(
+        &compaction->merge, reclaimed != NULL ? table_file_smallest(reclaimed) : (struct bytes){0});
+}
+
+static bool pick_next(struct store *store, struct compaction_pick *pick) {
+    return (reclaim_is_urgent(store) && reclaim_pick(store, pick)) ||
+           compaction_pick(store, pick) || reclaim_pick(store, pick);
 }
 
 static bool begin(struct store *store, struct effects *effects) {
@@ -95,7 +118,7 @@ static bool begin(struct store *store, struct effects *effects) {
     if (has_expired(compaction->expiry_due, store->wall) ||
         compaction->version_seen != store->live->installs)
         compaction_reconsider(compaction);
-    if (!compaction->nothing_due && !compaction_pick(store, &pick)) {
+    if (!compaction->nothing_due && !pick_next(store, &pick)) {
         compaction->nothing_due = true;
         compaction->version_seen = store->live->installs;
         compaction->expiry_due = compaction_expiry_due(store);
@@ -115,6 +138,7 @@ static bool begin(struct store *store, struct effects *effects) {
     compaction->drops = pick.drops;
     compaction->version = store->live->version;
     version_acquire(compaction->version);
+    compaction->reclaimed = pick.reclaims ? upper_level(compaction)->tables[pick.upper_at] : NULL;
     compaction->phase = COMPACTION_MERGING;
     if (!compaction->moves)
         begin_merge(store);
@@ -124,6 +148,8 @@ static bool begin(struct store *store, struct effects *effects) {
 /* What is removed, or has expired, hides what lies deeper. */
 static bool must_keep(const struct compaction *compaction, struct wall_time wall) {
     const struct merge *merge = &compaction->merge;
+    if (compaction->reclaimed != NULL)
+        return merge->current == &merge->sources[merge->count - 1];
     return (!merge->removed && !has_expired(merge->expires, wall)) ||
            version_is_deeper(compaction->version, compaction->to, compaction->merge.key);
 }
@@ -151,6 +177,11 @@ static void note_answer(struct store *store) {
 
 static void take_entry(struct store *store, uint64_t *bytes) {
     struct compaction *compaction = &store->work->compaction;
+    if (compaction->reclaimed != NULL &&
+        !table_file_reaches(compaction->reclaimed, compaction->merge.key)) {
+        compaction->step = MERGE_END;
+        return;
+    }
     *bytes += compaction->merge.key.size + compaction->merge.value.size;
     if (compaction->level == 0 && store->live->quarantine.damages.count > 0)
         note_answer(store);

@@ -30,12 +30,13 @@ struct store;
 
 struct compaction {
     enum compaction_phase phase;
-    uint32_t level, to;             /* from which tables go, and where to */
-    struct version *version;        /* referenced while under way */
-    uint32_t upper_at, upper_count; /* its tables of `level` that go */
-    uint32_t lower_at, lower_count; /* and those of `to` that they overlap */
-    bool moves;                     /* the inputs only change their level, */
-    bool drops;                     /* or go for good */
+    uint32_t level, to;                 /* from which tables go, and where to */
+    struct version *version;            /* referenced while under way */
+    uint32_t upper_at, upper_count;     /* its tables of `level` that go */
+    uint32_t lower_at, lower_count;     /* and those of `to` that they overlap */
+    bool moves;                         /* the inputs only change their level, */
+    bool drops;                         /* or go for good */
+    const struct table_file *reclaimed; /* the one input that is replaced (reclaim.h), or null */
     struct merge merge;
     enum merge_result step;
     struct block_stream *streams; /* one per source of the merge */

@@ -37,6 +37,7 @@ struct compaction_pick {
     uint32_t lower_at, lower_count; /* indexes into `to` */
     bool moves;                     /* the tables change their level as they are, */
     bool drops;                     /* or, with `moves`, go for good */
+    bool reclaims;                  /* one table loses what younger ones hide: reclaim.h */
 };
 
 /* False when nothing is due. */

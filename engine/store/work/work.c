@@ -9,6 +9,7 @@ enum { DEAD_TABLES_PER_STEP = 16, NANOSECONDS_PER_MILLISECOND = 1000000 };
 struct work *work_create(void) {
     struct work *work = memory_allocate_zeroed(1, sizeof *work);
     checkpoints_init(&work->checkpoints);
+    reclaim_init(&work->reclaim);
     return work;
 }
 
@@ -21,6 +22,7 @@ void work_destroy(struct store *store) {
 
 bool work_pump(struct store *store, struct instant now, struct effects *effects) {
     pacing_note_time(store, now);
+    reclaim_pump(store);
     bool works = !pacing_pauses(store);
     bool flush_left = works && flush_pump(store, effects);
     bool compaction_left =

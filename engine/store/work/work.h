@@ -2,6 +2,7 @@
  *
  *     flush.h        frozen memtables --> level 0
  *     compaction.h   level 0 --> level 1 .. 6
+ *     reclaim.h      the space of deleted entries, and a reserve of space for deletes
  *     checkpoint.h   second names for all tables
  *     pacing.h       how much of that a step does, and when a writer has to wait
  *
@@ -15,11 +16,13 @@
 #include "engine/store/work/compaction.h"
 #include "engine/store/work/flush.h"
 #include "engine/store/work/pacing.h"
+#include "engine/store/work/reclaim.h"
 
 struct work {
     struct flush flush;
     struct compaction compaction;
     struct checkpoints checkpoints;
+    struct reclaim reclaim;
     bool rests;          /* there was no write for a while: see pacing.h */
     uint64_t reads_seen; /* read_count() at the last write */
     struct instant rest_due;

@@ -1,0 +1,176 @@
+#include "engine/store/work/reclaim.h"
+
+#include "engine/store/memtable/memtables.h"
+#include "engine/store/work/work.h"
+
+enum {
+    RESERVE_ONE_IN = 4,   /* of the space that tables have or could have, at most */
+    URGENT_ONE_IN = 4,    /* of the reserve: enough for a pass when space is short */
+    SMALLEST_ONE_IN = 32, /* of a memtable: less is never worth a pass */
+};
+
+static uint64_t smaller(uint64_t left, uint64_t right) {
+    return left < right ? left : right;
+}
+
+void reclaim_init(struct reclaim *reclaim) {
+    *reclaim = (struct reclaim){.short_from_log_bytes = UINT64_MAX};
+}
+
+static uint64_t table_bytes(const struct version *version) {
+    uint64_t bytes = 0;
+    for (uint32_t level = 0; level < VERSION_LEVELS; level++)
+        bytes += version->levels[level].bytes;
+    return bytes;
+}
+
+/* --- the reserve ------------------------------------------------------------------------------ */
+
+static uint64_t unflushed_bytes(const struct memtables *memtables) {
+    uint64_t bytes = memtables->open == NULL ? 0 : memtable_bytes(memtables->open);
+    for (uint32_t i = 0; i < memtables->frozen_count; i++)
+        bytes += memtable_bytes(memtables->frozen[i]);
+    return bytes;
+}
+
+bool reclaim_is_short_of_space(const struct store *store) {
+    return store->log->bytes_written >= store->work->reclaim.short_from_log_bytes;
+}
+
+/* Until the next look at the disk, each byte in the log counts twice: it will be in a table, too. */
+void store_tell_space(struct store *store, uint64_t free_bytes, uint64_t reserve_bytes,
+                      struct effects *effects) {
+    struct reclaim *reclaim = &store->work->reclaim;
+    if (reserve_bytes == 0)
+        return;
+    reclaim->reserve_bytes =
+        smaller(reserve_bytes, (free_bytes + table_bytes(store->live->version)) / RESERVE_ONE_IN);
+    uint64_t needed = reclaim->reserve_bytes + unflushed_bytes(store->memtables);
+    bool is_short = free_bytes <= needed;
+    reclaim->short_from_log_bytes =
+        store->log->bytes_written + (is_short ? 0 : (free_bytes - needed) / 2 + 1);
+    if (is_short && !reclaim->was_short)
+        effects_note(effects, NOTE_WARNING, bytes_of_text(RECLAIM_SHORT_OF_SPACE));
+    if (!is_short && reclaim->was_short)
+        effects_note(effects, NOTE_INFO, bytes_of_text("the disk has space for writes again"));
+    reclaim->was_short = is_short;
+    if (is_short)
+        reclaim->writes_seen = 0;
+}
+
+bool store_admits_data(struct store *store) {
+    bool is_short = reclaim_is_short_of_space(store);
+    store->figures.refusals += is_short;
+    return !is_short;
+}
+
+/* --- when a pass begins ----------------------------------------------------------------------- */
+
+void store_note_deleted(struct store *store, uint64_t bytes) {
+    store->work->reclaim.deleted_bytes += bytes;
+}
+
+/* A removal does not say what it hides, so it counts as an entry of average size. */
+static uint64_t bytes_under_removals(const struct store *store) {
+    const struct version *version = store->live->version;
+    uint64_t removals = store->memtables->removals - store->work->reclaim.removals_before;
+    uint64_t entries = 0;
+    for (uint32_t level = 0; removals > 0 && level < VERSION_LEVELS; level++) {
+        for (uint32_t i = 0; i < version->levels[level].count; i++)
+            entries += version->levels[level].tables[i]->entry_count;
+    }
+    return entries == 0 ? 0 : table_bytes(version) / entries * smaller(removals, entries);
+}
+
+static bool is_worth_a_pass(const struct store *store) {
+    const struct reclaim *reclaim = &store->work->reclaim;
+    uint64_t least = table_bytes(store->live->version) / 100 * COMPACTION_REST_PERCENT;
+    if (reclaim_is_short_of_space(store))
+        least = smaller(least, reclaim->reserve_bytes / URGENT_ONE_IN);
+    if (least < store->config.memtable_bytes / SMALLEST_ONE_IN)
+        least = store->config.memtable_bytes / SMALLEST_ONE_IN;
+    return reclaim->deleted_bytes > least || bytes_under_removals(store) > least;
+}
+
+bool reclaim_is_urgent(const struct store *store) {
+    return reclaim_is_short_of_space(store) ||
+           trouble_is_full(&store->live->troubles, TROUBLE_COMPACTION);
+}
+
+/* What a damaged table hides may be all that is left of its keys. */
+static bool may_work(const struct store *store) {
+    return (store->work->rests || reclaim_is_urgent(store)) &&
+           store->live->quarantine.damages.count == 0 && store->live->closing == CLOSE_NOT_ASKED;
+}
+
+static void begin(struct store *store) {
+    struct reclaim *reclaim = &store->work->reclaim;
+    struct memtables *memtables = store->memtables;
+    memtables_freeze(memtables);
+    uint32_t frozen = memtables->frozen_count;
+    reclaim->awaited_sequence = frozen == 0 ? 0 : memtables->frozen[frozen - 1]->last_sequence;
+    reclaim->deleted_bytes = 0;
+    reclaim->removals_before = memtables->removals;
+    reclaim->phase = RECLAIM_FLUSHING;
+}
+
+void reclaim_pump(struct store *store) {
+    struct reclaim *reclaim = &store->work->reclaim;
+    if (reclaim->phase == RECLAIM_IDLE && reclaim->writes_seen != store->memtables->writes &&
+        may_work(store) && !pacing_must_wait(store, true)) {
+        reclaim->writes_seen = store->memtables->writes;
+        if (is_worth_a_pass(store))
+            begin(store);
+    }
+    if (reclaim->phase == RECLAIM_FLUSHING &&
+        store->live->facts.flushed_sequence >= reclaim->awaited_sequence) {
+        reclaim->first_new_table = store->live->facts.next_file;
+        reclaim->phase = RECLAIM_REWRITING;
+    }
+    if (reclaim->phase == RECLAIM_REWRITING && may_work(store))
+        compaction_reconsider(&store->work->compaction);
+}
+
+/* --- the next table --------------------------------------------------------------------------- */
+
+uint32_t reclaim_younger_runs(const struct version *version, uint32_t level,
+                              const struct table_file *file) {
+    uint32_t count = 0;
+    while (version->runs[count].level < level ||
+           (level == 0 && version->runs[count].tables[0]->run != file->run))
+        count++;
+    return count;
+}
+
+static bool is_under_younger(const struct version *version, uint32_t level,
+                             const struct table_file *file) {
+    struct bytes from = table_file_smallest(file), to = table_file_largest(file);
+    uint32_t younger = reclaim_younger_runs(version, level, file);
+    for (uint32_t i = 0; i < younger; i++) {
+        const struct table_file *other = table_run_find(&version->runs[i], from);
+        if (other != NULL && table_file_overlaps(other, from, to))
+            return true;
+    }
+    return false;
+}
+
+/* The oldest first. Tables with removed ranges are left to the compactions that they make due. */
+bool reclaim_pick(struct store *store, struct compaction_pick *pick) {
+    struct reclaim *reclaim = &store->work->reclaim;
+    const struct version *version = store->live->version;
+    if (reclaim->phase != RECLAIM_REWRITING || !may_work(store))
+        return false;
+    for (uint32_t level = VERSION_LEVELS; level-- > 0;) {
+        for (uint32_t at = version->levels[level].count; at-- > 0;) {
+            const struct table_file *file = version->levels[level].tables[at];
+            if (file->number >= reclaim->first_new_table || file->range_count > 0 ||
+                !is_under_younger(version, level, file))
+                continue;
+            *pick = (struct compaction_pick){
+                .level = level, .to = level, .upper_at = at, .upper_count = 1, .reclaims = true};
+            return true;
+        }
+    }
+    reclaim->phase = RECLAIM_IDLE;
+    return false;
+}

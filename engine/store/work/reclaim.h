@@ -1,0 +1,53 @@
+/* reclaim: gives back the space of deleted entries, also on an idle store and on a full disk.
+ *
+ * A delete takes little room in the memtable and in level 0, so deletes alone make neither a flush
+ * nor a compaction due. The store therefore estimates how many bytes they hide. When that is a fifth
+ * of its tables and it rests, or a little and the disk is nearly full, a pass begins:
+ *
+ *     idle --freeze--> flushing --the deletes lie in a table--> rewriting --no table left--> idle
+ *
+ * The pass rewrites each older table in its own level, without the entries that younger tables hide.
+ * A compaction needs space for all that it merges; this needs space for one table.
+ *
+ * Deletes, their flush and that one table need space, too. So the store tells its owner to stop
+ * adding data while there is still a reserve: see store_tell_space().
+ *
+ *     reclaim_pump(store);                       // once a step
+ *     if (reclaim_pick(store, &pick)) ...        // the next table of the pass
+ */
+#ifndef DUNLIN_STORE_RECLAIM_H
+#define DUNLIN_STORE_RECLAIM_H
+
+#include "engine/store/work/compaction_pick.h"
+
+static const char RECLAIM_SHORT_OF_SPACE[] =
+    "the disk is nearly full: the rest is reserved for deletes, and other writes are refused";
+
+enum reclaim_phase { RECLAIM_IDLE, RECLAIM_FLUSHING, RECLAIM_REWRITING };
+
+struct reclaim {
+    enum reclaim_phase phase;
+    uint64_t awaited_sequence; /* of the last write before the pass */
+    uint64_t first_new_table;  /* the pass rewrites tables with smaller numbers */
+    /* Since the last pass began: bytes of which the owner has told, and the count of removals. */
+    uint64_t deleted_bytes, removals_before;
+    uint64_t writes_seen; /* when a pass was last considered, which walks over all tables */
+    uint64_t reserve_bytes;
+    /* The store is short of space once the log has written so many bytes in all; UINT64_MAX while
+     * nothing is known of the disk. */
+    uint64_t short_from_log_bytes;
+    bool was_short; /* at the last store_tell_space() */
+};
+
+void reclaim_init(struct reclaim *reclaim);
+bool reclaim_is_short_of_space(const struct store *store);
+void reclaim_pump(struct store *store);
+/* Whether the pass comes before all other compactions, which may lack the space that they need. */
+bool reclaim_is_urgent(const struct store *store);
+/* False when there is no pass, or it pauses for writes, or it has just ended. */
+bool reclaim_pick(struct store *store, struct compaction_pick *pick);
+/* The runs that are younger than a table of this level: so many at the front of version->runs. */
+uint32_t reclaim_younger_runs(const struct version *version, uint32_t level,
+                              const struct table_file *file);
+
+#endif
