@@ -149,10 +149,12 @@ add_test(NAME harness/sim_commands_test
                  ${CMAKE_CURRENT_SOURCE_DIR}/harness/commands/sim_commands_test.py
                  $<TARGET_FILE:dunlin-sim>)
 
-# What each release has stored opens whole.
-add_test(NAME releases/open_directories_test
-         COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/releases/open_directories_test.py
-                 $<TARGET_FILE:dunlin>)
+# What each release has stored opens whole, and its nodes are recognized.
+foreach(name open_directories_test other_version_test)
+    add_test(NAME releases/${name}
+             COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/releases/${name}.py
+                     $<TARGET_FILE:dunlin>)
+endforeach()
 
 # What the files of a stopped node tell.
 add_test(NAME server/node_files_test
