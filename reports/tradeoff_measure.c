@@ -1,11 +1,11 @@
 /* The runs, and what is taken from them. */
 #include "harness/faults/schedule.h"
-#include "harness/run/quoting.h"
 #include "harness/run/run.h"
 #include "harness/sweep/progress.h"
 #include "reports/crew.h"
 #include "reports/tradeoff.h"
 #include "reports/visibility.h"
+#include "server/text/quoting.h"
 
 #include <stdlib.h>
 

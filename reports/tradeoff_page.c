@@ -1,8 +1,8 @@
 /* The sentences, and the page that holds everything. */
 #include "engine/base/text.h"
-#include "harness/run/quoting.h"
 #include "reports/template.h"
 #include "reports/tradeoff_files.h"
+#include "server/text/quoting.h"
 
 #include <inttypes.h>
 #include <math.h>

@@ -1,8 +1,8 @@
 /* The gnuplot scripts, and their pictures. */
 #include "engine/base/text.h"
-#include "harness/run/quoting.h"
 #include "reports/plot.h"
 #include "reports/tradeoff_files.h"
+#include "server/text/quoting.h"
 
 #include <math.h>
 

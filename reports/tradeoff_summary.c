@@ -1,8 +1,8 @@
 /* One row for each setting: the columns and files that programs written for release 0.1 read. */
 #include "harness/judge/histogram.h"
-#include "harness/run/quoting.h"
 #include "reports/tradeoff_files.h"
 #include "reports/visibility.h"
+#include "server/text/quoting.h"
 
 #include <inttypes.h>
 

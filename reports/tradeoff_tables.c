@@ -1,7 +1,7 @@
 /* The CSV files. */
 #include "harness/commands/output.h"
-#include "harness/run/quoting.h"
 #include "reports/tradeoff_files.h"
+#include "server/text/quoting.h"
 
 #include <inttypes.h>
 

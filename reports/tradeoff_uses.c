@@ -1,7 +1,7 @@
 /* What to begin with for three common uses, as the measurements have it. */
 #include "engine/base/text.h"
-#include "harness/run/quoting.h"
 #include "reports/tradeoff_files.h"
+#include "server/text/quoting.h"
 
 struct use {
     const char *name, *matters, *with;

@@ -1,8 +1,8 @@
 #include "harness/commands/sim_command.h"
-#include "harness/run/quoting.h"
 #include "harness/scenario/scenario.h"
 #include "harness/sweep/progress.h"
 #include "reports/freshness.h"
+#include "server/text/quoting.h"
 
 #include <getopt.h>
 #include <inttypes.h>

@@ -6,8 +6,8 @@
 #ifndef DUNLIN_HARNESS_RUN_REPORT_H
 #define DUNLIN_HARNESS_RUN_REPORT_H
 
-#include "harness/run/quoting.h"
 #include "harness/run/run.h"
+#include "server/text/quoting.h"
 
 struct run_report {
     const char *scenario, *path;

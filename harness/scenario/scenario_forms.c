@@ -2,10 +2,10 @@
 
 #include "engine/base/text.h"
 #include "harness/judge/figures.h"
-#include "harness/run/quoting.h"
 #include "harness/scenario/scenario.h"
 #include "harness/scenario/scenario_file.h"
 #include "harness/scenario/scenario_words.h"
+#include "server/text/quoting.h"
 
 /* --- texts ------------------------------------------------------------------------------------ */
 

@@ -2,10 +2,10 @@
 
 #include "engine/base/list.h"
 #include "engine/base/text.h"
-#include "harness/run/quoting.h"
 #include "harness/scenario/scenario.h"
 #include "harness/scenario/scenario_file.h"
 #include "harness/scenario/scenario_forms.h"
+#include "server/text/quoting.h"
 #include "server/yaml/config_clean.h"
 
 #include <cyaml/cyaml.h>

@@ -1,7 +1,7 @@
 #include "harness/sweep/progress.h"
 
-#include "harness/run/quoting.h"
 #include "harness/sweep/worker.h"
+#include "server/text/quoting.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -1,10 +1,10 @@
 /* The faults of a seed, written out with their times and names, come to the same actions again. */
 #include "engine/base/list.h"
 #include "harness/faults/schedule.h"
-#include "harness/run/quoting.h"
 #include "harness/run/run.h"
 #include "harness/scenario/scenario_source.h"
 #include "harness/shrink/written_run.h"
+#include "server/text/quoting.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

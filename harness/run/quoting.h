@@ -1,2 +1,0 @@
-/* The writers that the simulator shares with the daemon. */
-#include "server/text/quoting.h"
