@@ -28,7 +28,7 @@ enum { CONFIG_TEXT_MAX = 4096 };
 /* False when the file cannot be read, or is too large. `text` must be empty. */
 MUST_USE bool config_read_text(const char *path, uint32_t mebibytes_max, struct buffer *text,
                                struct config_problem *problem);
-/* By the rules of config_clean.h. A schema may have texts, integers, booleans, lists and mappings. */
+/* As config_clean.h says. A schema may have texts, integers, booleans, lists and mappings. */
 void *config_read(struct bytes text, const cyaml_schema_value_t *schema,
                   struct config_problem *problem);
 void config_free(void *file, const cyaml_schema_value_t *schema);

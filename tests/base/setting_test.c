@@ -86,7 +86,8 @@ static void texts_set_what_they_name_and_nothing_else(void **state) {
 static void what_a_setting_may_not_be_is_refused_with_a_sentence(void **state) {
     (void)state;
     expect_refusal((struct example_texts){.count = "9"}, "count", "9 is not from 0 to 4");
-    expect_refusal((struct example_texts){.count = "many"}, "count", "'many' is not a whole number: write digits only, as in 2 or 15_000");
+    expect_refusal((struct example_texts){.count = "many"}, "count",
+                   "'many' is not a whole number: write digits only, as in 2 or 15_000");
     expect_refusal((struct example_texts){.wait = "0"}, "wait", "0 is not at least 1ms");
     expect_refusal((struct example_texts){.room = "2MiB"}, "room", "2MiB is not from 1KiB to 1MiB");
     expect_refusal((struct example_texts){.slots = "12"}, "slots", "12 is not a power of two");
