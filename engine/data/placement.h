@@ -37,6 +37,9 @@
  * changes moved up to 1.3 times as much, and 1.8 times for a new place. In about one of 4,000 such
  * placements a member holds more than its share, because the search for trades is bounded.
  *
+ * A cluster that was founded balanced computes its owners at each start, so the result for such
+ * arguments must never change. tests/node/core/balanced_test.c pins it.
+ *
  *     struct owners next;
  *     placement_decide(&next, members, member_count, 1024, 3, &former);
  *     const uint16_t *list = placement_owners(&next, partition);   // next.copies member indexes

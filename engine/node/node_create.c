@@ -74,6 +74,7 @@ struct node *node_create(const struct node_config *config) {
     create_membership(node);
     budget_init(&node->budget, config->memory_bytes_max);
     peers_init(node);
+    first_placement_guess(node, false); /* until the store has been read */
     replica_init(node);
     repair_init(node);
     coordinator_init(node);

@@ -44,7 +44,9 @@ void run_place_keys(struct run *run) {
      * never runs can tell it. */
     struct node *member = run_any_member(run);
     bool is_changed = run->roll != NULL && member != NULL;
-    struct node *node = is_changed ? member : node_create(&run->nodes[0].config);
+    struct node_config config = run->nodes[0].config;
+    config.placement = run->scenario->cluster.node.placement; /* that of its birth */
+    struct node *node = is_changed ? member : node_create(&config);
     const struct ring *ring = node_ring(node);
     uint32_t keys = run->history->key_count;
     if (run->owners == NULL)

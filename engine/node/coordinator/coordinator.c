@@ -110,7 +110,12 @@ bool coordinator_prepare(struct node *node, const struct operation *operation,
         refusal = "R and W must be at least 1";
     if (refusal != NULL)
         coordinator_fail_operation(node, operation, OPERATION_REFUSED, refusal);
-    return refusal == NULL;
+    bool is_open = refusal == NULL && first_placement_is_open(node, &place);
+    if (is_open)
+        coordinator_fail_operation(node, operation, OPERATION_UNAVAILABLE,
+                                   "this node is new, and knows the owners of this key only once "
+                                   "all members have met");
+    return refusal == NULL && !is_open;
 }
 
 struct request *coordinator_acquire(struct node *node, const struct request *plan,

@@ -16,7 +16,7 @@ static bool is_served(struct node *node, uint16_t partition) {
         bool fits = coordinator_plan(node, &place, &ANY, &plan);
         CHECK(fits);
         plan.kind = REQUEST_GET;
-        if (!coordinator_get_is_possible(node, &plan))
+        if (first_placement_is_open(node, &place) || !coordinator_get_is_possible(node, &plan))
             return false;
         plan.kind = REQUEST_PUT;
         if (!coordinator_put_is_possible(node, &plan))

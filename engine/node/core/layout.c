@@ -3,10 +3,12 @@
 #include "engine/base/hash.h"
 #include "engine/base/memory.h"
 #include "engine/base/text.h"
+#include "engine/data/fallbacks.h"
 #include "engine/data/spread.h"
 
 /* Also the version of how slots, tokens and lists are computed: other rules are another layout. */
-enum { LAYOUT_VERSION = 1, PARTITIONS_MAX = 16384, VNODES_MAX = 1024 };
+enum { LAYOUT_RING = 1, LAYOUT_BALANCED = 2 };
+enum { PARTITIONS_MAX = 16384, VNODES_MAX = 1024 };
 
 void layout_of_config(const struct node_config *config, struct layout *layout) {
     *layout = (struct layout){
@@ -36,7 +38,7 @@ static struct bytes host_of(const struct member_config *member) {
 
 /* What the ring is computed from, and so the part that two layouts can share. */
 static void encode_ring(const struct layout *layout, struct buffer *to) {
-    buffer_put_u8(to, LAYOUT_VERSION);
+    buffer_put_u8(to, layout->is_balanced ? LAYOUT_BALANCED : LAYOUT_RING);
     buffer_put_varint(to, layout->partitions);
     buffer_put_varint(to, layout->vnodes);
     buffer_put_varint(to, layout->member_count);
@@ -117,13 +119,14 @@ static bool take_all(struct reader *from, struct layout *layout) {
     uint8_t version = reader_u8(from);
     uint64_t partitions = reader_varint(from);
     uint64_t vnodes = reader_varint(from);
-    bool sound = !from->failed && version == LAYOUT_VERSION && partitions >= 1 &&
-                 partitions <= PARTITIONS_MAX && (partitions & (partitions - 1)) == 0 &&
-                 vnodes >= 1 && vnodes <= VNODES_MAX;
+    bool sound = !from->failed && (version == LAYOUT_RING || version == LAYOUT_BALANCED) &&
+                 partitions >= 1 && partitions <= PARTITIONS_MAX &&
+                 (partitions & (partitions - 1)) == 0 && vnodes >= 1 && vnodes <= VNODES_MAX;
     if (!sound)
         return false;
     layout->partitions = (uint32_t)partitions;
     layout->vnodes = (uint32_t)vnodes;
+    layout->is_balanced = version == LAYOUT_BALANCED;
     return take_members(from, layout) && take_keyspaces(from, layout) && reader_finished(from);
 }
 
@@ -200,6 +203,35 @@ bool layout_counts_alike(const struct layout *left, const struct layout *right) 
     return find_other_n(left, left, right) == NULL && find_other_n(right, left, right) == NULL;
 }
 
+/* Changes few of the ring's owners. It balances as many copies as a keyspace can have, so that the
+ * owners of a key do not depend on the n of other keyspaces. */
+static void balance(const struct spread *spread, const struct ring_member *members,
+                    struct ring *ring) {
+    uint32_t copies = ring->list_size < NODE_REPLICAS_MAX ? ring->list_size : NODE_REPLICAS_MAX;
+    /* The lists of members whose weights have not changed would be kept as they are. */
+    struct ring_member *unweighted = memory_allocate(ring->member_count * sizeof *unweighted);
+    for (uint32_t i = 0; i < ring->member_count; i++) {
+        unweighted[i] = members[i];
+        unweighted[i].weight = 0;
+    }
+    struct owners former = {.members = unweighted,
+                            .member_count = ring->member_count,
+                            .partition_count = ring->partition_count,
+                            .copies = copies};
+    former.lists =
+        memory_allocate((size_t)former.partition_count * former.copies * sizeof *former.lists);
+    for (uint32_t i = 0; i < former.partition_count; i++)
+        memcpy(former.lists + (size_t)i * former.copies, ring_preference(ring, (uint16_t)i),
+               former.copies * sizeof *former.lists);
+    struct owners even;
+    spread_decide(spread, &even, members, former.member_count, former.partition_count,
+                  former.copies, &former);
+    ring_build_from_owners(ring, &even);
+    placement_deinit(&even);
+    placement_deinit(&former);
+    memory_release(unweighted);
+}
+
 void layout_build_ring(const struct layout *layout, struct ring *ring) {
     struct ring_member *members = memory_allocate_zeroed(layout->member_count, sizeof *members);
     for (uint32_t i = 0; i < layout->member_count; i++) {
@@ -221,6 +253,8 @@ void layout_build_ring(const struct layout *layout, struct ring *ring) {
     spread_init(&spread, lists, layout->keyspace_count);
     spread_build_ring(&spread, ring, members, layout->member_count, layout->partitions,
                       layout->vnodes);
+    if (layout->is_balanced)
+        balance(&spread, members, ring);
     memory_release(members);
 }
 
@@ -323,6 +357,21 @@ static void append_replicas(struct buffer *to, const struct layout_keyspace *key
         text_append_u64(to, keyspace->n);
 }
 
+static const char *placement_name(const struct layout *layout) {
+    return layout->is_balanced ? "balanced" : "ring";
+}
+
+static void tell_placements(const struct comparison *comparison, const struct layout *left,
+                            const struct layout *right) {
+    buffer_append(comparison->to, comparison->left);
+    text_append(comparison->to, " has placement: ");
+    text_append(comparison->to, placement_name(left));
+    text_append(comparison->to, ", ");
+    buffer_append(comparison->to, comparison->right);
+    text_append(comparison->to, " ");
+    text_append(comparison->to, placement_name(right));
+}
+
 void layout_tell_difference(const struct layout *left, struct bytes left_name,
                             const struct layout *right, struct bytes right_name,
                             struct buffer *to) {
@@ -340,6 +389,8 @@ void layout_tell_difference(const struct layout *left, struct bytes left_name,
     const struct layout_keyspace *keyspace = find_other_n(left, left, right);
     if (keyspace == NULL)
         keyspace = find_other_n(right, left, right);
+    if (keyspace == NULL && left->is_balanced != right->is_balanced)
+        tell_placements(&comparison, left, right);
     if (keyspace == NULL)
         return;
     buffer_append(to, left_name);

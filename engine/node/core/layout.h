@@ -3,7 +3,7 @@
  *
  *     key --slot--> partition --ring--> preference list --n of its keyspace--> owners
  *
- *     version u8, partitions varint, vnodes varint
+ *     version u8 (1; 2 when balanced), partitions varint, vnodes varint
  *     members     count varint, then each by id: name, weight varint, host, rack, datacentre
  *     keyspaces   count varint, then each: prefix, name, n varint; with an n for each data centre,
  *                 0 instead, and these (engine/data/centres.h)
@@ -34,13 +34,14 @@ struct layout_keyspace {
 
 struct layout {
     uint32_t partitions, vnodes;
+    bool is_balanced; /* partitions are dealt out evenly, beginning from the ring */
     uint32_t member_count, keyspace_count;
     const struct member_config *members; /* by id; addresses are not looked at */
     struct layout_keyspace keyspaces[NODE_KEYSPACES_MAX];
     struct member_config *decoded; /* owned by a layout that was decoded, else null */
 };
 
-/* The members must be sorted by id. */
+/* The members must be sorted by id. It is not balanced: peers/first_placement.h decides that. */
 void layout_of_config(const struct node_config *config, struct layout *layout);
 void layout_encode(const struct layout *layout, struct buffer *to);
 /* Texts are borrowed from the bytes. False when no node could have this layout. */

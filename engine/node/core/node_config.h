@@ -23,6 +23,10 @@ enum { NODE_NAME_MAX = 63, NODE_KEYSPACES_MAX = 32, NODE_REPLICAS_MAX = 8 };
       "how many parts the ring has; fixed when the cluster is born")                               \
     X(general, vnodes, SETTING_NUMBER(1, 1024), vnodes, "256",                                     \
       "tokens of a member of weight 1; fixed when the cluster is born")                            \
+    X(general, placement, SETTING_CHOICE(founding_rule, "auto, ring, balanced"), placement,        \
+      "auto",                                                                                      \
+      "how a new cluster shares out its partitions: see [Placement](deploy.md#placement). An "     \
+      "existing cluster keeps what it was born with")                                              \
     X(general, read_repair, SETTING_SWITCH, read_repair, "true",                                   \
       "a read brings replicas up to date that have missed a write")                                \
     X(general, ask_all, SETTING_SWITCH, ask_all, "false",                                          \
@@ -118,6 +122,7 @@ struct keyspace_texts {
 /* The first three fill a node_config, the last one a keyspace_config. */
 extern const struct setting_table GENERAL_TABLE, TIMING_TABLE, LIMITS_TABLE, KEYSPACE_TABLE;
 
+enum founding_rule { FOUNDING_AUTO, FOUNDING_RING, FOUNDING_BALANCED };
 enum keyspace_siblings { KEYSPACE_WINNER, KEYSPACE_ERROR };
 
 /* A keyspace has the keys that begin with its prefix. One has the empty prefix: the default. */

@@ -9,6 +9,7 @@
 void greeting_say(struct node *node, struct node_link *link) {
     struct buffer payload = {0};
     introduction_encode(node, &payload);
+    first_placement_encode(node, &payload);
     struct peer_message hello = {
         .kind = PEER_HELLO,
         .clock = node->clock.last,
@@ -146,6 +147,8 @@ static bool take_hello(struct node *node, struct node_link *link,
     if (!introduction_is_of_cluster(node, link, member, &introduction.cluster))
         return false;
     enum dial_back_verdict verdict = dial_back_check(node, link, member, &introduction);
+    if (verdict == DIAL_BACK_MET && first_placement_hear(node, message->digest, &payload))
+        return false;
     if (verdict == DIAL_BACK_FAILED)
         welcome(node, link, PEER_NOT_AT_ADDRESS);
     else if (verdict == DIAL_BACK_MET && message->digest != node->layout_digest)

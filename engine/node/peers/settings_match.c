@@ -19,6 +19,7 @@ void settings_match_deinit(struct settings_match *match) {
     buffer_deinit(&match->refusal);
     LIST_DEINIT(&match->removed);
     buffer_deinit(&match->map_told);
+    first_placement_deinit(&match->first_placement);
     *match = (struct settings_match){0};
 }
 

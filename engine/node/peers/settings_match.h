@@ -24,6 +24,7 @@
 
 #include "engine/base/bytes.h"
 #include "engine/base/list.h"
+#include "engine/node/peers/first_placement.h"
 
 struct node;
 
@@ -36,6 +37,7 @@ struct settings_match {
     struct buffer refusal;     /* the same for clients; empty: this node serves */
     LIST_OF(uint64_t) removed; /* ids of those who were members once, by the map */
     struct buffer map_told;    /* that map, as agreement_message has it */
+    struct first_placement first_placement;
 };
 
 void settings_match_init(struct node *node);

@@ -249,7 +249,7 @@ static bool is_needed_still(const struct node *node, uint32_t member,
 }
 
 /* Removes a delivered hint, unless a newer write was merged into it meanwhile. The member has what
- * was sent all the same, so a key that is written all the time does not leave the pass incomplete. */
+ * was sent all the same, so a key that is written all the time does not hold up the pass. */
 static void remove_hint(struct node *node, uint32_t member, uint32_t place) {
     struct handoff *handoff = handoff_at(node, member);
     struct handoff_slot *slot = &handoff->slots[place];

@@ -99,13 +99,17 @@ static void tell_difference(const struct node *node, struct buffer *to) {
                            configuration_name(), to);
 }
 
-static void explain_moves(uint32_t moved, struct buffer *why) {
+static void explain_moves(const struct node *node, uint32_t moved, struct buffer *why) {
     text_append(why, ": so ");
     text_append_u64(why, moved);
     text_append(why, " partitions would lose more than one of their nodes, or their only one, and "
-                     "keys with them. Change one member at a time, and wait each time until "
-                     "partitions_not_held is 0 on all nodes; or, if the others have done so "
-                     "already, begin with an empty directory");
+                     "keys with them. ");
+    text_append(why, node->layout.is_balanced
+                         ? "This cluster has placement: balanced. Set the file back, and change "
+                           "members with `dunlin cluster`"
+                         : "Change one member at a time, and wait each time until "
+                           "partitions_not_held is 0 on all nodes; or, if the others have done so "
+                           "already, begin with an empty directory");
 }
 
 static bool take_other(struct node *node, struct buffer *why) {
@@ -128,7 +132,7 @@ static bool take_other(struct node *node, struct buffer *why) {
         narrate_bytes(node, NOTE_WARNING, "goes on with other settings", buffer_bytes(&line));
     } else {
         buffer_append(why, buffer_bytes(&line));
-        explain_moves(moved, why);
+        explain_moves(node, moved, why);
     }
     buffer_deinit(&line);
     return moved == 0;
@@ -138,8 +142,21 @@ bool former_layout_take(struct node *node, struct bytes saved, struct buffer *wh
     struct former_layout *former = &node->replica->former;
     buffer_append(&former->bytes, saved);
     struct reader reader = reader_of(buffer_bytes(&former->bytes));
-    former->is_counted = reader_u8(&reader) == 1;
-    if (reader.failed || !layout_decode(reader_take(&reader, reader.left), &former->layout)) {
+    uint8_t flags = reader_u8(&reader);
+    uint32_t certainty = flags >> 1;
+    former->is_counted = (flags & 1) != 0;
+    bool is_known = !reader.failed && certainty <= PLACEMENT_GUESSED_FROM_SETTINGS &&
+                    layout_decode(reader_take(&reader, reader.left), &former->layout);
+    uint64_t guessed = node->layout_digest;
+    if (is_known)
+        first_placement_use(node, former->layout.is_balanced, (enum placement_certainty)certainty);
+    else
+        first_placement_guess(node, store_count_total(node->store) != 0);
+    if (node->layout_digest != guessed) {
+        held_begin(node);
+        horizon_owners_changed(node);
+    }
+    if (!is_known) {
         /* It is not known under which layout the present data was filed. */
         former->is_counted = store_was_born(node->store);
         former->unsaved = true;
@@ -161,7 +178,8 @@ void former_layout_save(struct node *node) {
     if (!former->unsaved || node->replica->held.unsaved)
         return;
     struct buffer value = {0};
-    buffer_put_u8(&value, former->is_counted);
+    uint32_t certainty = node->peers->settings_match.first_placement.certainty;
+    buffer_put_u8(&value, (uint8_t)(certainty << 1 | former->is_counted));
     layout_encode(&node->layout, &value);
     uint64_t sequence;
     if (record_save(node, NODE_RECORD_LAYOUT, buffer_bytes(&value), &sequence) == STORE_OK)

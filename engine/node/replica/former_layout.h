@@ -8,9 +8,10 @@
  *                            anew before it compares them. A new owner holds nothing yet
  *
  * The layout lies in the store as the entry "layout": one byte that says whether all sums are filed
- * under it, then its bytes. It is saved before the node serves, after the bitmap of held
- * partitions: whatever a crash leaves of the two, the next start sees either the former layout with
- * the former bitmap, or a bitmap that is already the new one.
+ * under it, and how certain its placement is (peers/first_placement.h), then its bytes. It is
+ * saved before the node serves, after the bitmap of held partitions: whatever a crash leaves of the
+ * two, the next start sees either the former layout with the former bitmap, or a bitmap that is
+ * already the new one.
  *
  *     if (!former_layout_take(node, saved, &why)) ...     // the node says why, and ends
  *     former_layout_held(node, partition)                 // did it own all that it owns now?

@@ -3,6 +3,10 @@
 #include "engine/base/memory.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/map_promises.h"
+#include "engine/node/core/narration.h"
+#include "engine/node/peers/peers.h"
+#include "engine/node/repair/repair.h"
+#include "engine/node/replica/replica.h"
 
 /* Every member computes the first map by itself, and some may have stored it under an earlier
  * release. So its bytes never change: it names the first protocol that had maps. */
@@ -62,4 +66,39 @@ struct cluster_map *founding_map(const struct node *node, struct buffer *problem
     memory_release(contents.partitions);
     memory_release(contents.keyspaces);
     return map;
+}
+
+/* Links were made under the former placement, and so was what this node has compared. */
+static void forget_former_owners(struct node *node) {
+    for (uint32_t member = 0; members_next(node, &member); member++) {
+        struct node_link *accepted = node->peers->members[member]->accepted;
+        if (accepted != NULL)
+            peer_give_up(node, accepted);
+        peer_drop(node, member);
+        settings_match_remove(node, member);
+    }
+    for (uint32_t i = 0; i < node->config.partition_count; i++)
+        held_owners_changed(node, (uint16_t)i, false, false);
+    held_count(node);
+    horizon_owners_changed(node);
+    repair_owners_changed(node, false);
+}
+
+bool founding_settle_placement(struct node *node) {
+    const struct settings_match *match = &node->peers->settings_match;
+    const struct first_placement *first = &match->first_placement;
+    if (first->certainty == PLACEMENT_CERTAIN)
+        return false;
+    bool is_agreed = node->map > 1 || match->agreeing + 1 == members_count(node);
+    bool follows = first->must_follow && node->map == 1;
+    enum placement_certainty certainty = is_agreed && !follows ? PLACEMENT_CERTAIN : first->heard;
+    if (certainty == first->certainty)
+        return false;
+    first_placement_use(node, node->layout.is_balanced != follows, certainty);
+    node->replica->former.unsaved |= node->map == 1;
+    if (!follows)
+        return false;
+    narrate(node, NOTE_INFO, "takes over the placement that its cluster was founded with");
+    forget_former_owners(node);
+    return true;
 }

@@ -288,8 +288,24 @@ void shape_on_timer(struct node *node) {
     cluster_map_destroy(next);
 }
 
+/* The first map names the owners, so one that was made from a wrong guess is made again. */
+static void found_again(struct node *node) {
+    struct shape *shape = node->shape;
+    struct buffer problem = {0};
+    if (shape->agreement == NULL)
+        return;
+    agreement_destroy(shape->agreement);
+    shape->agreement = NULL;
+    shape->has_lived_before = true;
+    if (open(node, &problem))
+        shape_save_again(node);
+    buffer_deinit(&problem);
+}
+
 void shape_settle(struct node *node) {
     struct shape *shape = node->shape;
+    if (founding_settle_placement(node))
+        found_again(node);
     cluster_id_settle(node);
     (void)address_book_save(node);
     if (shape->agreement == NULL)

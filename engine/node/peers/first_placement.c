@@ -1,0 +1,82 @@
+#include "engine/node/peers/first_placement.h"
+
+#include "engine/node/core/core.h"
+#include "engine/node/peers/peers.h"
+
+/* Fewer members get nearly even shares from the ring, and only the ring lets them be changed one at
+ * a time in the files. */
+enum { BALANCED_MEMBERS_MIN = 10 };
+
+static struct first_placement *first_of(const struct node *node) {
+    return &node->peers->settings_match.first_placement;
+}
+
+void first_placement_use(struct node *node, bool is_balanced, enum placement_certainty certainty) {
+    struct first_placement *first = first_of(node);
+    if (is_balanced != node->layout.is_balanced) {
+        node->layout.is_balanced = is_balanced;
+        layout_build_ring(&node->layout, &node->ring);
+        node->layout_digest = layout_digest(&node->layout);
+    }
+    first_placement_deinit(first);
+    first->certainty = first->heard = certainty;
+    if (certainty == PLACEMENT_CERTAIN)
+        return;
+    struct layout other = node->layout;
+    other.is_balanced = !is_balanced;
+    first->other_digest = layout_digest(&other);
+    if (certainty == PLACEMENT_GUESSED_FROM_SETTINGS)
+        layout_build_ring(&other, &first->other_ring);
+}
+
+void first_placement_guess(struct node *node, bool has_keys) {
+    bool wants_balance = node->config.placement == FOUNDING_BALANCED ||
+                         (node->config.placement == FOUNDING_AUTO &&
+                          node->layout.member_count >= BALANCED_MEMBERS_MIN);
+    if (!wants_balance)
+        first_placement_use(node, false, PLACEMENT_CERTAIN);
+    else if (has_keys)
+        first_placement_use(node, false, PLACEMENT_GUESSED_FROM_DATA);
+    else
+        first_placement_use(node, true, PLACEMENT_GUESSED_FROM_SETTINGS);
+}
+
+void first_placement_deinit(struct first_placement *first) {
+    ring_deinit(&first->other_ring);
+    *first = (struct first_placement){0};
+}
+
+void first_placement_encode(const struct node *node, struct buffer *to) {
+    const struct first_placement *first = first_of(node);
+    if (first->certainty == PLACEMENT_CERTAIN)
+        return;
+    buffer_put_u8(to, (uint8_t)first->certainty);
+    buffer_put_u64(to, first->other_digest);
+}
+
+bool first_placement_hear(struct node *node, uint64_t digest, struct reader *from) {
+    struct first_placement *first = first_of(node);
+    uint8_t certainty = from->left == 0 ? (uint8_t)PLACEMENT_CERTAIN : reader_u8(from);
+    if (certainty > first->certainty)
+        return reader_u64(from) == node->layout_digest && !from->failed;
+    bool is_other = digest == first->other_digest;
+    if (certainty == first->certainty || (!is_other && digest != node->layout_digest))
+        return false;
+    if (certainty < first->heard) {
+        first->heard = (enum placement_certainty)certainty;
+        first->must_follow = is_other;
+    }
+    return is_other;
+}
+
+bool first_placement_is_open(const struct node *node, const struct placement *place) {
+    const struct first_placement *first = first_of(node);
+    if (first->certainty != PLACEMENT_GUESSED_FROM_SETTINGS)
+        return false;
+    const uint16_t *other = ring_preference(&first->other_ring, place->partition);
+    for (uint32_t i = 0; i < place->n; i++) {
+        if (!member_owns(node, place->partition, place->keyspace->key_class, other[i]))
+            return true;
+    }
+    return false;
+}
