@@ -173,6 +173,10 @@ void former_layout_counted(struct node *node) {
     node->replica->former.is_counted = true;
 }
 
+void former_layout_changed(struct node *node) {
+    node->replica->former.unsaved = true;
+}
+
 void former_layout_save(struct node *node) {
     struct former_layout *former = &node->replica->former;
     if (!former->unsaved || node->replica->held.unsaved)

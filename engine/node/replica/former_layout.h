@@ -42,6 +42,8 @@ bool former_layout_owned(const struct node *node, uint16_t partition);
 bool former_layout_was_single(const struct node *node);
 /* All sums are filed anew. */
 void former_layout_counted(struct node *node);
+/* The placement, or its certainty, is to be saved again. */
+void former_layout_changed(struct node *node);
 /* Notes the present layout in the store; when that has no room, in a later call. */
 void former_layout_save(struct node *node);
 void former_layout_deinit(struct former_layout *former);

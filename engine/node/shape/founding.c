@@ -5,7 +5,6 @@
 #include "engine/node/core/map_promises.h"
 #include "engine/node/core/narration.h"
 #include "engine/node/peers/peers.h"
-#include "engine/node/repair/repair.h"
 #include "engine/node/replica/replica.h"
 
 /* Every member computes the first map by itself, and some may have stored it under an earlier
@@ -81,7 +80,6 @@ static void forget_former_owners(struct node *node) {
         held_owners_changed(node, (uint16_t)i, false, false);
     held_count(node);
     horizon_owners_changed(node);
-    repair_owners_changed(node, false);
 }
 
 bool founding_settle_placement(struct node *node) {
@@ -95,7 +93,8 @@ bool founding_settle_placement(struct node *node) {
     if (certainty == first->certainty)
         return false;
     first_placement_use(node, node->layout.is_balanced != follows, certainty);
-    node->replica->former.unsaved |= node->map == 1;
+    if (node->map == 1)
+        former_layout_changed(node);
     if (!follows)
         return false;
     narrate(node, NOTE_INFO, "takes over the placement that its cluster was founded with");
