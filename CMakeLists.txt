@@ -30,6 +30,10 @@ option(DUNLIN_CHECK_EACH_STEP "An optimized simulator checks the rooms after eac
 
 add_compile_options(-Wall -Wextra -Wpedantic -Wswitch-enum -Wconversion -Wshadow
                     $<$<BOOL:${DUNLIN_WERROR}>:-Werror> -fno-strict-aliasing -ffp-contract=off)
+# Integer constants are enumerators here, and clang 19 warns of each one in a floating-point formula.
+if(CMAKE_C_COMPILER_ID MATCHES "Clang")
+    add_compile_options(-Wno-enum-float-conversion)
+endif()
 # gcc 12 drops a store that a later round of an outer loop still needs;
 # tests/base/dead_stores_test.c is a conforming program that shows it. Keeping all dead stores costs
 # nothing measurable.
