@@ -1,6 +1,7 @@
 # Proves that a cluster keeps to itself and can move. A copy of a node runs beside it, a node of a
-# second cluster takes a member's address, and members get other addresses: one alone, two of five
-# by the command alone, and all at once. A change of weights first makes the saved map count.
+# second cluster takes a member's address, and members get other addresses: all founders by their
+# files alone, two nodes by the command alone, and all again. A change of weights first makes the
+# saved map count.
 name: copies_and_moves
 proves: a copy or a second cluster never links with a member, and addresses can change
 duration: 14s
@@ -19,8 +20,8 @@ clients:
 faults:
   - {at: 500ms..1500ms, kind: reweigh, nodes: random}
   - {at: 1s..2s, for: 2s, kind: copy, nodes: random}
-  - {at: 2s..4s, for: 200ms..1s, kind: move, nodes: n1}
-  - {at: 2s..9s, kind: join, nodes: n5}
+  - {at: 2s..4s, for: 200ms..1s, kind: move, nodes: all}
+  - {at: 5s..9s, kind: join, nodes: n5}
   - {at: 5500ms, for: 1500ms, kind: other_cluster, nodes: n1}
   - {at: 7s..9s, for: 200ms..1s, kind: readdress, nodes: "random:2"}
   - {at: 9s..11s, for: 200ms..1s, kind: move, nodes: all}

@@ -120,6 +120,7 @@ void shape_meets(struct node *node, uint32_t member, uint64_t remembered) {
     bool is_older = remembered != 0 && remembered < node->identity.incarnation;
     if (is_older && store_was_born(node->store) && shape->agreement == NULL)
         shape->has_lived_before = true;
+    address_book_linked(node, member);
     if (version_of(node) > 1)
         agreement_tell(shape->agreement, node->member_ids[member]);
 }

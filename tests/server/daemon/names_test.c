@@ -56,6 +56,16 @@ static void a_name_server_that_never_answers_holds_up_neither_clients_nor_files(
     cluster_stop(&cluster);
 }
 
+static void every_result_of_a_name_is_tried(void **state) {
+    (void)state;
+    struct test_cluster cluster;
+    begin(&cluster, "n1 127.0.0.2,127.0.0.1\nn2 127.0.0.3,127.0.0.2,127.0.0.1\n");
+    redisContext *client = cluster_connect(&cluster, 0);
+    await_answer(client, "OK", "SET fruit apple");
+    redisFree(client);
+    cluster_stop(&cluster);
+}
+
 static void members_are_found_where_they_were_when_the_name_server_is_gone(void **state) {
     (void)state;
     struct test_cluster cluster;
@@ -90,6 +100,7 @@ static void a_member_that_has_no_name_yet_is_met_when_it_has_one(void **state) {
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_name_server_that_never_answers_holds_up_neither_clients_nor_files),
+        cmocka_unit_test(every_result_of_a_name_is_tried),
         cmocka_unit_test(members_are_found_where_they_were_when_the_name_server_is_gone),
         cmocka_unit_test(a_member_that_has_no_name_yet_is_met_when_it_has_one),
     };

@@ -57,16 +57,27 @@ int getaddrinfo(const char *host, const char *service, const struct addrinfo *hi
     }
     while ((found = find_line(host, text)) && strcmp(text, "never") == 0)
         poll(NULL, 0, POLL_MILLISECONDS);
+    /* A name may have several addresses, with commas between them. */
+    struct addrinfo **last = result;
     struct in_addr address;
-    if (!found || inet_pton(AF_INET, text, &address) != 1)
-        return EAI_NONAME;
-    *result =
-        name_answer(address.s_addr, htons((uint16_t)(service == NULL ? 0 : atoi(service))), hints);
-    return *result == NULL ? EAI_MEMORY : 0;
+    char *rest;
+    for (char *one = found ? strtok_r(text, ",", &rest) : NULL;
+         one != NULL && inet_pton(AF_INET, one, &address) == 1; one = strtok_r(NULL, ",", &rest)) {
+        *last = name_answer(address.s_addr, htons((uint16_t)(service == NULL ? 0 : atoi(service))),
+                            hints);
+        if (*last == NULL)
+            abort();
+        last = &(*last)->ai_next;
+    }
+    return last == result ? EAI_NONAME : 0;
 }
 
 void freeaddrinfo(struct addrinfo *answer) {
-    free(answer);
+    while (answer != NULL) {
+        struct addrinfo *next = answer->ai_next;
+        free(answer);
+        answer = next;
+    }
 }
 
 int accept4(int listener, __SOCKADDR_ARG address, socklen_t *size, int flags) {
