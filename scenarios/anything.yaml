@@ -48,9 +48,10 @@ cluster:
         - {nodes: "random:2", host: h1, datacentre: west, rack: r1}
         - {nodes: random, weight: {between: 1..8}}
         - {nodes: random, clock: {offset: {between: -30s..30s}, drift_per_million: {between: -2000..2000}}}
+        - {nodes: {one_of: [random, "random:2"]}, clock: {offset: {between: -72h..72h}}}
         - {nodes: random, step_cost: {low: 5us, high: {between: 10us..2ms}}}
         - {nodes: random, disk: {sync_latency: {low: 1ms, high: {between: 2ms..80ms}}}}
-      weights: [5, 1, 1, 1, 1, 1]
+      weights: [5, 1, 1, 1, 1, 1, 1]
     - {one_of: [~, {nodes: {one_of: [random, "random:2"]}, only_coordinates: true}], weights: [9, 1]}
   partitions: {one_of: [1, 8, 16, 64, 256], weights: [1, 2, 3, 3, 1]}
   vnodes: {one_of: [~, {between: 1..64}]}
@@ -193,7 +194,7 @@ faults:
           - {kind: cut, from: random, to: all}
           - {kind: heal}
           - {kind: {one_of: [join, leave, reweigh, lose]}, nodes: {one_of: [random, "random:2"]}}
-          - {kind: clock_step, nodes: {one_of: [random, all]}, by: {one_of: [{between: -2s..2s}, {between: -2m..2m}]}}
+          - {kind: clock_step, nodes: {one_of: [random, all]}, by: {one_of: [{between: -2s..2s}, {between: -2m..2m}, {between: -72h..72h}]}}
           - {kind: bit_rot, nodes: random, bits: {between: 1..20}, files: {one_of: [~, log, table, manifest]}}
           - {kind: bad_sector, nodes: random, files: {one_of: [~, log, table, manifest]}}
           - {kind: disk_snapshot, nodes: random, for: {between: 10ms..1s}}
@@ -214,6 +215,15 @@ faults:
                 sloppy: {one_of: [~, true, false]}
                 strict: {one_of: [~, true, false]}
         weights: [12, 1, 1, 2, 1, 1, 1, 1, 1, 1, 3, 1, 1]
+  # Late in the run, when deletes have moved the GC watermark: clocks go back, and one or two nodes
+  # return empty, perhaps with nobody but each other to meet.
+  - one_of:
+      - ~
+      - some_of:
+          - {at: 3500ms, kind: clock_step, nodes: {one_of: ["pick:1", "pick:1 pick:2", all]}, by: {one_of: [-2m, -25h]}}
+          - {at: 3500ms, for: 100ms, kind: disk_wipe, nodes: {one_of: ["pick:1", "pick:1 pick:2"]}}
+          - {at: 3400ms, for: {between: 500ms..3s}, kind: partition, groups: ["pick:1 pick:2 clients", rest]}
+    weights: [3, 1]
   # Checkpoints of different ages, and a restore of one node or of all.
   - {one_of: [~, {at: {between: 300ms..1500ms}, kind: checkpoint, nodes: all}], weights: [1, 2]}
   - {one_of: [~, {at: {between: 1500ms..3s}, kind: checkpoint, nodes: {one_of: [random, "random:2"]}}]}

@@ -88,9 +88,8 @@ struct event {
     uint64_t left; /* of a drained link; 0: everything has left */
     struct disk_done disk;
     uint8_t entropy[32]; /* of a start: fresh random bytes */
-    /* of a start: equal to that of an earlier start only when the directory is the same and the
-     * machine has run ever since, so that nothing that was written there can have been lost. 0: not
-     * known */
+    /* of a start: simulated hosts count their losses of power and of disks here. The engine does
+     * not read it */
     uint64_t boot;
     uint64_t disk_free_bytes; /* of some timeouts, for operators to read; 0: no news */
 };

@@ -4,7 +4,7 @@
  *     {.kind = FILE_TABLE, .number = 13}        000013.table        a sorted table
  *     {.kind = FILE_MANIFEST, .number = 4}      000004.manifest     which files live
  *     {.kind = FILE_QUARANTINED, .number = 13}  000013.quarantined  damaged, and kept for people
- *     {.kind = FILE_VOUCHER}                    000000.voucher      the node's: voucher.h
+ *     {.kind = FILE_VOUCHER}                    000000.voucher      of release 0.2; ignored
  *
  * A file with a checkpoint's number lies in that checkpoint's own directory. The host makes the
  * directory with its first file, and removes it with its last:

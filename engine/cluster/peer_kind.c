@@ -30,8 +30,8 @@ enum speaker { ASKS = 1, ANSWERS = 2, EITHER = ASKS | ANSWERS };
       VERSION | INCARNATION | DIGEST | MEMBER | DOT | SEAL | CLUSTER | SECRET | PAYLOAD)           \
     X(WELCOME, ANSWERS, "welcome",                                                                 \
       VERSION | STATUS | INCARNATION | DIGEST | MEMBER | DOT | SEAL | PAYLOAD)                     \
-    X(GOSSIP, ASKS, "gossip", SEAL | PAYLOAD)                                                      \
-    X(GOSSIP_REPLY, ANSWERS, "gossip reply", SEAL | PAYLOAD)                                       \
+    X(GOSSIP, ASKS, "gossip", DIGEST | SEAL | PAYLOAD)                                             \
+    X(GOSSIP_REPLY, ANSWERS, "gossip reply", DIGEST | SEAL | PAYLOAD)                              \
     X(PROBE, ASKS, "probe", MEMBER)                                                                \
     X(PROBE_REPLY, ANSWERS, "probe reply", STATUS | MEMBER)                                        \
     X(PUT, ASKS, "put", FLAGS | QUORUM | DOT | AT | MAP | KEY | CONTEXT | PAYLOAD)                 \
@@ -55,7 +55,8 @@ enum speaker { ASKS = 1, ANSWERS = 2, EITHER = ASKS | ANSWERS };
     X(MAP_PROMISE, ANSWERS, "map promise", PAYLOAD)                                                \
     X(MAP_ACCEPT, ASKS, "map accept", PAYLOAD)                                                     \
     X(MAP_ACCEPTED, ANSWERS, "map accepted", PAYLOAD)                                              \
-    X(INTRODUCTION, EITHER, "introduction", MEMBER | PAYLOAD)
+    X(INTRODUCTION, EITHER, "introduction", MEMBER | PAYLOAD)                                      \
+    X(FLOOR, EITHER, "floor", STATUS | AT | PAYLOAD)
 
 struct peer_kind {
     enum speaker speaker;

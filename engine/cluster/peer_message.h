@@ -58,7 +58,7 @@ enum peer_message_kind {
      * last one that was heard from it; payload = with PEER_OTHER_LAYOUT, the sender's layout; with
      * PEER_OTHER_MAP, the map that has removed the receiver. */
     PEER_WELCOME,
-    /* payload = member records (member_record.h), in both directions */
+    /* payload = member records (member_record.h); digest = the sender's time of day */
     PEER_GOSSIP,
     PEER_GOSSIP_REPLY,
     /* member = whom to probe: the receiver itself, or a member that it should ask for the sender */
@@ -105,6 +105,9 @@ enum peer_message_kind {
     /* "Which process are you?", and the answer, which also precedes WELCOME. member = the sender;
      * payload = engine/node/peers/introduction.h */
     PEER_INTRODUCTION,
+    /* Not answered. at = the sender's floor (write_floor.h); status = OK when it is valid, else
+     * NOT_HELD; payload = the secrets that it knows for sealing contexts */
+    PEER_FLOOR,
     PEER_KIND_COUNT,
 };
 

@@ -29,10 +29,20 @@ struct timestamp logical_clock_tick(struct logical_clock *clock, struct wall_tim
 
 void logical_clock_observe(struct logical_clock *clock, struct timestamp seen,
                            struct wall_time wall) {
-    uint64_t limit =
-        physical_part(wall) + (OBSERVED_AHEAD_MILLISECONDS_MAX << TIMESTAMP_LOGICAL_BITS);
+    uint64_t now = physical_part(wall);
+    uint64_t limit = (now > clock->floor.value ? now : clock->floor.value) +
+                     (OBSERVED_AHEAD_MILLISECONDS_MAX << TIMESTAMP_LOGICAL_BITS);
     if (seen.value <= limit && seen.value > clock->last.value)
         clock->last = seen;
+}
+
+void logical_clock_raise_floor(struct logical_clock *clock, struct timestamp floor) {
+    if (floor.value <= clock->floor.value ||
+        floor.value >> TIMESTAMP_LOGICAL_BITS >= WALL_MILLISECONDS_MAX)
+        return;
+    clock->floor = floor;
+    if (floor.value > clock->last.value)
+        clock->last = floor;
 }
 
 struct timestamp logical_clock_tick_behind(struct logical_clock *clock, struct timestamp seen,

@@ -110,6 +110,7 @@ uint64_t timestamp_lead(struct timestamp at, struct wall_time wall);
 
 struct logical_clock {
     struct timestamp last;
+    struct timestamp floor; /* every clock of the cluster has shown it; never above `last` */
 };
 
 /* Gives a timestamp greater than every one given or observed before. */
@@ -121,9 +122,11 @@ struct timestamp logical_clock_tick_behind(struct logical_clock *clock, struct t
 /* Gives the timestamp right after `seen`, whatever time it is. */
 struct timestamp logical_clock_follow(struct logical_clock *clock, struct timestamp seen,
                                       struct wall_time wall);
-/* Notes a timestamp from another node. Ignores one that is more than a day ahead of `wall`, so that
- * a broken clock does not drag the cluster along. */
+/* Notes a timestamp from another node. Ignores one that is more than a day ahead of both `wall`
+ * and the floor, so that a broken clock does not drag the cluster along. */
 void logical_clock_observe(struct logical_clock *clock, struct timestamp seen,
                            struct wall_time wall);
+/* The clock follows a floor however far ahead it is, unless no clock can have shown it. */
+void logical_clock_raise_floor(struct logical_clock *clock, struct timestamp floor);
 
 #endif

@@ -18,14 +18,14 @@
 
 /* kind, name, the version that this program writes */
 #define NODE_RECORDS(X)                                                                            \
-    X(INCARNATION, "incarnation", 0)                                                               \
+    X(INCARNATION, "incarnation", 1)                                                               \
     X(MAP, "map", 0)                                                                               \
     X(CLUSTER, "cluster", 1)                                                                       \
     X(ADDRESSES, "addresses", 1)                                                                   \
     X(LAYOUT, "layout", 0)                                                                         \
     X(FILED, "filed", 0)                                                                           \
     X(HELD, "held", 0)                                                                             \
-    X(HORIZON, "horizon", 0)                                                                       \
+    X(HORIZON, "horizon", 1)                                                                       \
     X(CONVERTED, "converted", 1)                                                                   \
     X(CLOCK, "clock", 0)
 

@@ -96,10 +96,8 @@ static void owe(struct node *node, const struct map_contents *map, uint16_t part
         !member_owns(node, partition, KEYS_ANY, node->self) ||
         moving_list_of(&node->moving, partition, KEYS_ANY) == NULL)
         return;
-    bool gains = gains_keys(node, partition);
-    horizon_gain(node, partition, gains);
-    if (gains || map->next_keyspace_count > 0 || may_miss_writes(node, partition) ||
-        leavers_may_have_more_of(node, partition))
+    if (gains_keys(node, partition) || map->next_keyspace_count > 0 ||
+        may_miss_writes(node, partition) || leavers_may_have_more_of(node, partition))
         held_owe(node, partition);
 }
 

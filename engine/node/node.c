@@ -22,6 +22,7 @@ static void serve(struct node *node) {
     if (node->map > 1 ? !filing_is_done(node) : !node->replica->former.is_counted)
         healing_recount_all(node);
     horizon_start(node);
+    write_floor_look(node);
     horizon_tell(node, coordinator_settled_map(node));
     membership_start(node->membership, node->identity.incarnation, node->now);
     peers_start(node);
@@ -37,10 +38,11 @@ static void start(struct node *node, const struct event *event) {
     node->phase = NODE_RECOVERING;
     node->started_at = event->now;
     memcpy(&node->entropy, event->entropy, sizeof node->entropy);
-    node->lifecycle->start.boot = event->boot;
-    seals_draw(&node->seals, node->wall, event->entropy + sizeof node->entropy);
+    /* A joining node's secret must not displace the cluster's, however late its clock is. */
+    struct wall_time born =
+        node->config.map.size > 0 ? (struct wall_time){UINT32_MAX * 1000ull} : node->wall;
+    seals_draw(&node->seals, born, event->entropy + sizeof node->entropy);
     prng_init(&node->prng, node->entropy, node->member_ids[node->self]);
-    voucher_seek(node);
     store_start(node->store, node->now, node->effects);
 }
 
@@ -61,9 +63,7 @@ static void take_event(struct node *node, const struct event *event) {
         link_events_take(node, event);
         break;
     case EVENT_DISK_DONE:
-        if (!voucher_on_disk(node, &event->disk))
-            (void)store_on_disk(node->store, &event->disk, node->now, node->effects);
-        switch_answers(node, ANSWERS_RELEASED);
+        (void)store_on_disk(node->store, &event->disk, node->now, node->effects);
         break;
     case EVENT_STOP:
         stopping_begin(node);
@@ -105,6 +105,7 @@ static bool is_gossip_reply(const struct peer_message *message) {
 static void carry_gossip(struct node *node) {
     struct instant due = membership_deadline(node->membership);
     if (instant_reached(node->now, due)) {
+        write_floor_look(node);
         horizon_tell(node, coordinator_settled_map(node));
         membership_tick(node->membership, node->now);
         shape_listen(node);
@@ -114,6 +115,7 @@ static void carry_gossip(struct node *node) {
     while (membership_next_message(node->membership, &member, &message)) {
         struct node_link *accepted = node->peers->members[member]->accepted;
         message.seal = node->seals.known[0];
+        message.digest = node->wall.milliseconds;
         if (!is_gossip_reply(&message))
             (void)peer_send(node, member, &message);
         else if (accepted != NULL)
@@ -158,7 +160,6 @@ static void follow_up(struct node *node, const struct event *event) {
         switch_answers(node, ANSWERS_WRITTEN);
         switch_answers(node, ANSWERS_DURABLE);
         handoff_look(node);
-        voucher_settle(node);
         node_checkpoint_settle(node);
         node_backup_settle(node);
         node_map_settle(node);

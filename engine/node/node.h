@@ -110,6 +110,7 @@ struct node_figures {
     /* since 1970: all members know all writes up to then; 0: none yet */
     uint64_t horizon_milliseconds;
     uint64_t tombstones, tombstones_removed;
+    bool floor_is_valid; /* write_floor.h */
 };
 void node_figures(const struct node *node, struct node_figures *figures);
 /* How many keys a scan of this node shows (listed.h). All nodes together show each key once. */

@@ -132,10 +132,10 @@ static bool take_record(struct node *node, enum store_status status, struct node
     struct bytes found = status == STORE_OK ? value : (struct bytes){0};
     switch (start->phase) {
     case START_READ_INCARNATION:
-        /* Of what is lost, an older value is better than none: the actor is not taken from it. */
-        if (!node_start_owns_directory(node, value))
+        /* Of what is lost, an older value is better than none. */
+        if (!node_start_owns_directory(node, record))
             return false;
-        node_start_take_life(node, value);
+        node_start_take_life(node, record, status == STORE_OK);
         start->phase = START_READ_MAP;
         return true;
     case START_READ_MAP:
@@ -175,7 +175,9 @@ static bool take_record(struct node *node, enum store_status status, struct node
         return true;
     case START_READ_HORIZON:
         if (status == STORE_OK)
-            horizon_load(node, value);
+            horizon_load(node, record);
+        if (status == STORE_CORRUPT)
+            node_start_lose_promise(node);
         start->phase = START_READ_CLOCK;
         return true;
     case START_READ_CLOCK:
@@ -198,7 +200,6 @@ static void accept_rollback(struct node *node) {
     narrate(node, NOTE_WARNING,
             "starts from a copy or a repaired store: its reads do not count until the other owners "
             "have been compared with");
-    horizon_forget(node);
     store_accept_rollback(node->store);
 }
 
@@ -218,8 +219,7 @@ static enum store_status advance(struct node *node) {
     enum store_status status = STORE_NEED_BLOCK;
     switch (start->phase) {
     case START_RECOVERING:
-        if (store_phase(node->store) != STORE_PHASE_SERVING ||
-            node->replica->voucher.phase == VOUCHER_SOUGHT)
+        if (store_phase(node->store) != STORE_PHASE_SERVING)
             return STORE_NEED_BLOCK;
         start->phase = START_READ_INCARNATION;
         return STORE_OK;

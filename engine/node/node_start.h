@@ -5,18 +5,18 @@
  *         --> CHECK_PARTITIONS --> SAVE_INCARNATION --> READ_HELD --> READ_HORIZON
  *         --> COUNT_HINTS --> DONE
  *
- * An actor names this node in dots for as long as it can vouch for every dot that it gave. A clean
- * close proves that, and so does the end of the process alone, while the machine went on. After
- * anything else (a loss of power, a birth, a lost disk) the node draws a new actor and makes it
- * durable before it serves. A store that was rolled back (it is a checkpoint, or was repaired) may
- * lack what this node once acknowledged: with the new actor it forgets, in one write, which
- * partitions it held, and up to when it knew all writes. On a full disk the note is made later:
- * until then nothing at all is written, and so no dot given out.
+ * An actor names this node in dots, and claims to hold every dot that it gave. No directory can
+ * prove that: it may be an older state that was put back. So every start draws a new actor.
+ *
+ * A store that was rolled back (it is a checkpoint, or was repaired) may lack what this node once
+ * acknowledged: with the note of its new life it forgets, in one write, which partitions it held
+ * and that its floor is valid. On a full disk the note is made later.
  */
 #ifndef DUNLIN_NODE_NODE_START_H
 #define DUNLIN_NODE_NODE_START_H
 
 #include "engine/data/causal.h"
+#include "engine/data/node_record.h"
 #include "engine/store/store.h"
 
 struct node;
@@ -44,25 +44,22 @@ struct node_start {
     enum start_phase phase;
     bool has_saved_map, has_assigned_id;
     bool is_waiting; /* for a block */
-    uint64_t found;  /* the incarnation that this disk remembered; 0: none, or it was looked into */
-    uint64_t boot;   /* see struct event */
-    bool actor_is_new; /* it was drawn by this process */
-    /* of a kept actor: the greatest one that can have been given before this life */
-    uint64_t counter_recovered;
+    uint64_t
+        found; /* the incarnation that this disk remembered; 0: none, or it is doubted already */
+    uint64_t first;  /* the incarnation with which this process began */
+    uint32_t rivals; /* how often others have told of a later life than this one */
     struct buffer cursor;
     bool cursor_is_taken;
 };
 
 /* Goes as far as it can; true when the node may serve now. */
 bool node_start_advance(struct node *node);
-/* A peer remembers this incarnation of ours, and has met this dot. When others know of a life after
- * the one that the disk remembers, or of a dot that the disk has lost, then the disk is an old
- * copy. */
-void node_start_check(struct node *node, uint64_t remembered, struct dot met);
+/* A peer remembers this incarnation of ours, and perhaps a later promise than the disk does. When
+ * others know of what came after the disk's last life, then the disk is an old copy. */
+void node_start_check(struct node *node, uint64_t remembered, bool has_promised_more);
 /* Others know a later incarnation of this member than ours: this disk is an old copy, or was lost
- * while the clock ran behind, or another process uses the name. Whatever it is, no dot of ours may
- * be one that was given before: draws a new actor, and compares all partitions before its reads
- * count again. */
+ * while the clock ran behind, or another process uses the name. Begins a later one still, and
+ * compares all partitions before its reads count again. */
 void node_start_anew(struct node *node, uint64_t rival_incarnation);
 /* Begins a life of its own for the dots to come: no dot that was given before can be given
  * again. */
@@ -74,9 +71,11 @@ void node_start_save(struct node *node);
 
 /* False when the directory belongs to another node: no node may go on from the promises of another.
  * `saved` is the note of the last life, or empty. */
-bool node_start_owns_directory(struct node *node, struct bytes saved);
-/* Goes on from the last life: with its actor where this node has lost nothing. */
-void node_start_take_life(struct node *node, struct bytes saved);
+bool node_start_owns_directory(struct node *node, struct node_record saved);
+/* Goes on from the last life. Where the disk is damaged, `saved` may be that of an earlier one. */
+void node_start_take_life(struct node *node, struct node_record saved, bool is_last);
+/* The disk has lost what this node had promised. */
+void node_start_lose_promise(struct node *node);
 /* Writes the note of this life, and wants it durable. */
 enum store_status node_start_save_life(struct node *node);
 

@@ -11,34 +11,37 @@
 #include "engine/node/replica/replica.h"
 #include "engine/node/stopping.h"
 
-enum { COUNTERS_LEAPT = 1 << 20 /* more than a log can hold that was not synced */ };
+/* After a lost or old disk, peers may tell of several earlier lives, one after the other. Only a
+ * process that runs goes on outbidding this one. */
+enum { RIVALS_OF_THE_PAST_MAX = 3 };
 
-/* What a node notes of each of its lives: the entry "incarnation". */
+/* What a node notes of each of its lives: the record "incarnation". */
 struct life {
-    uint64_t actor, incarnation;
+    uint64_t incarnation;
     struct bytes cluster, name;
-    uint64_t boot;
-    uint64_t counter_base;
-    struct seals seals;
+    struct timestamp floor;
+    bool is_valid;
+    struct seals seals; /* none from release 0.1 */
 };
 
 /* False when there is none. */
-static bool decode_life(struct bytes saved, struct life *life) {
+static bool decode_life(struct node_record saved, struct life *life) {
     *life = (struct life){0};
-    struct reader reader = reader_of(saved);
-    life->actor = reader_u64(&reader);
+    struct reader reader = reader_of(saved.body);
+    if (saved.version == 0)
+        (void)reader_u64(&reader); /* the actor */
     life->incarnation = reader_u64(&reader);
     life->cluster = reader_bytes(&reader);
     life->name = reader_bytes(&reader);
-    bool is_of_0_1 = reader_finished(&reader);
-    if (!is_of_0_1) {
-        life->boot = reader_u64(&reader);
-        life->counter_base = reader_u64(&reader);
-        life->seals = seals_decode(&reader);
+    if (saved.version > 0) {
+        life->floor.value = reader_u64(&reader);
+        life->is_valid = reader_u8(&reader) == 1;
+    } else if (reader.left > 0) {
+        (void)reader_take(&reader, 2 * sizeof(uint64_t)); /* what release 0.2 kept its actor by */
     }
+    life->seals = seals_decode(&reader);
     /* A number that no peer would take for an incarnation is none to go on from. */
-    return reader_finished(&reader) && life->actor != 0 && (is_of_0_1 || life->seals.count > 0) &&
-           life->incarnation < MEMBER_INCARNATION_MAX;
+    return reader_finished(&reader) && life->incarnation < MEMBER_INCARNATION_MAX;
 }
 
 /* Differs between nodes that were given the same entropy. */
@@ -46,11 +49,9 @@ static void draw_actor(struct node *node) {
     uint64_t random =
         hash_mix(hash_mix(node->entropy, node->member_ids[node->self]), node->identity.incarnation);
     node->identity.actor = actor_new((struct wall_time){node->identity.incarnation}, random);
-    node->lifecycle->start.actor_is_new = true;
-    node->identity.counter_base = 0;
 }
 
-bool node_start_owns_directory(struct node *node, struct bytes saved) {
+bool node_start_owns_directory(struct node *node, struct node_record saved) {
     struct life life;
     if (!decode_life(saved, &life))
         return true;
@@ -71,47 +72,34 @@ bool node_start_owns_directory(struct node *node, struct bytes saved) {
     return false;
 }
 
-/* A process that ended in whatever way on a machine that went on, and has left its voucher, has
- * lost nothing that another node has seen. Should the disk have lost the end of the log all the
- * same, the counters leap over what was given. */
-static bool keeps_actor(struct node *node, const struct life *life) {
-    bool sound = !healing_begins_with_loss(node) && !store_was_born(node->store) &&
-                 !store_was_rolled_back(node->store);
-    if (!sound || life->actor == 0)
-        return false;
-    node->identity.counter_base = life->counter_base;
-    if (store_was_closed_cleanly(node->store))
-        return true;
-    node->identity.counter_base += COUNTERS_LEAPT;
-    return node->replica->voucher.was_left && life->boot != 0 &&
-           life->boot == node->lifecycle->start.boot;
-}
-
-/* An incarnation is greater than any earlier one, also when the clock was set back. */
-void node_start_take_life(struct node *node, struct bytes saved) {
-    struct life life = {0};
-    if (!decode_life(saved, &life))
+/* Releases 0.1 and 0.2 did not note whether a node is valid. One that holds keys has met others. */
+void node_start_take_life(struct node *node, struct node_record saved, bool is_last) {
+    struct life life;
+    bool is_found = decode_life(saved, &life);
+    if (!is_found)
         life = (struct life){0};
-    else if (life.seals.count > 0)
+    if (life.seals.count > 0)
         node->seals = life.seals;
-    else
-        life.actor = 0; /* of release 0.1, which counted dots in another way */
+    /* An incarnation is greater than any earlier one, also when the clock was set back. */
     uint64_t next = life.incarnation + 1;
     node->identity.incarnation = next > node->wall.milliseconds ? next : node->wall.milliseconds;
-    node->lifecycle->start.found = life.incarnation;
-    if (keeps_actor(node, &life)) {
-        node->identity.actor = life.actor;
-        node->lifecycle->start.counter_recovered =
-            life.counter_base + store_next_sequence(node->store) - 1;
-        narrate(node, NOTE_INFO, "has lost nothing and keeps its actor");
-    } else {
-        draw_actor(node);
-        narrate(node, NOTE_INFO, "draws a new actor for its dots");
-    }
+    node->lifecycle->start.first = node->identity.incarnation;
+    bool is_rolled_back = store_was_rolled_back(node->store);
+    node->lifecycle->start.found = is_rolled_back ? 0 : life.incarnation;
+    node->identity.is_valid = is_found && is_last && !is_rolled_back &&
+                              (saved.version > 0 ? life.is_valid : !trees_are_empty(node));
+    logical_clock_raise_floor(&node->clock, life.floor);
+    draw_actor(node);
+    healing_note_new_actor(node);
+}
+
+void node_start_lose_promise(struct node *node) {
+    node->identity.is_valid = false;
+    node->identity.is_unsaved = true;
 }
 
 /* A copy may lack what was acknowledged since it was made, so it holds no partition. What it knows
- * stays true of its data, and keeps out the deleted values of older copies. Not so after a repair. */
+ * stays true of its data, and keeps out the deleted values of older copies; not after a repair. */
 static void add_removals(const struct node *node, struct store_batch *batch) {
     static const char *const KEYS[] = {"mheld", "mhorizon"}; /* encoded: 'm' and the name */
     for (uint32_t i = 0; i < (store_was_repaired(node->store) ? 2u : 1u); i++)
@@ -121,12 +109,11 @@ static void add_removals(const struct node *node, struct store_batch *batch) {
 
 enum store_status node_start_save_life(struct node *node) {
     struct buffer life = {0};
-    buffer_put_u64(&life, node->identity.actor);
     buffer_put_u64(&life, node->identity.incarnation);
     buffer_put_bytes(&life, node->config.cluster);
     buffer_put_bytes(&life, node->config.name);
-    buffer_put_u64(&life, node->lifecycle->start.boot);
-    buffer_put_u64(&life, node->identity.counter_base);
+    buffer_put_u64(&life, node->clock.floor.value);
+    buffer_put_u8(&life, node->identity.is_valid);
     seals_encode(&node->seals, &life);
     struct store_batch batch = {0};
     if (store_was_rolled_back(node->store))
@@ -143,7 +130,6 @@ enum store_status node_start_save_life(struct node *node) {
 
 static void begin_life(struct node *node, uint64_t incarnation) {
     node->identity.incarnation = incarnation;
-    node->lifecycle->start.found = 0;
     membership_outlive(node->membership, incarnation);
     node->identity.is_unsaved = true;
 }
@@ -158,6 +144,7 @@ void node_start_renew(struct node *node, enum note_level level, const char *why)
 
 /* Reads count again once all other owners have been compared with. */
 static void compare_anew(struct node *node) {
+    node->lifecycle->start.found = 0;
     held_forget(node);
     for (uint32_t member = 0; members_next(node, &member); member++) {
         if (!is_self(node, member))
@@ -165,38 +152,33 @@ static void compare_anew(struct node *node) {
     }
 }
 
-/* No other process has an actor that this one drew. So two processes under one name cost one actor
- * each, however long they go on. */
+/* Two processes under one name cost one actor each, however long they go on. They share one only
+ * when a machine was copied with its memory. */
 void node_start_anew(struct node *node, uint64_t rival_incarnation) {
-    CHECK(node->lifecycle->start.phase == START_DONE &&
-          rival_incarnation >= node->identity.incarnation);
+    struct node_start *start = &node->lifecycle->start;
+    CHECK(start->phase == START_DONE && rival_incarnation >= node->identity.incarnation);
     begin_life(node, rival_incarnation + 1);
-    if (node->lifecycle->start.actor_is_new) {
+    if (start->rivals == 0)
+        draw_actor(node);
+    if (start->rivals < RIVALS_OF_THE_PAST_MAX) {
+        start->rivals++;
+        narrate(node, NOTE_WARNING,
+                "hears of a later life of its own: the disk is an old copy, or was replaced while "
+                "the clock was behind");
+    } else {
         narrate(
             node, NOTE_ERROR,
             "hears of another process under its own name: two nodes must not have the same one, "
             "stop one of them");
-    } else {
-        draw_actor(node);
-        narrate(node, NOTE_WARNING,
-                "hears of a later life of its own: the disk is an old copy or the name is used "
-                "twice; draws a new actor");
     }
     compare_anew(node);
 }
 
-void node_start_check(struct node *node, uint64_t remembered, struct dot met) {
-    struct node_start *start = &node->lifecycle->start;
-    if (start->found == 0 || node->phase != NODE_SERVING)
+void node_start_check(struct node *node, uint64_t remembered, bool has_promised_more) {
+    uint64_t found = node->lifecycle->start.found;
+    if (found == 0 || node->phase != NODE_SERVING)
         return;
-    bool is_old_copy = remembered > start->found && remembered < node->identity.incarnation;
-    bool has_lost_dots = !start->actor_is_new && met.actor == node->identity.actor &&
-                         met.counter > start->counter_recovered &&
-                         met.counter <= node->identity.counter_base;
-    if (!start->actor_is_new && (is_old_copy || has_lost_dots)) {
-        node_start_anew(node, node->identity.incarnation);
-    } else if (is_old_copy) {
-        start->found = 0;
+    if (has_promised_more || (remembered > found && remembered < node->lifecycle->start.first)) {
         narrate(node, NOTE_WARNING, "hears of a later life of its own: the disk is an old copy");
         compare_anew(node);
     }

@@ -10,7 +10,7 @@
 #include "engine/node/replica/replica.h"
 
 static bool is_linked_both_ways(struct node *node, const struct peer *peer) {
-    return peer_is_usable(node, peer->member) && peer->accepted != NULL;
+    return peer_is_usable(node, peer->member) && peer->accepted != NULL && peer->has_told_floor;
 }
 
 /* The member refused, or no process listens there. It is dialled again and again, so this is true

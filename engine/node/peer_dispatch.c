@@ -102,9 +102,8 @@ static void take_read(struct node *node, struct node_link *link,
 
 /* The member is linked. What it remembers of this node may be more than the disk does. */
 static void take_welcome(struct node *node, uint32_t member, const struct peer_message *message) {
-    node_start_check(node, message->digest, message->dot);
-    if (horizon_recall(node, greeting_promise(message)))
-        node_start_anew(node, node->identity.incarnation);
+    node_start_check(node, message->digest, horizon_recall(node, greeting_promise(message)));
+    write_floor_tell(node, member);
     horizon_exchange_answered(node, member, message->incarnation);
     shape_meets(node, member, message->digest);
     handoff_kick(node, member);
@@ -140,9 +139,12 @@ static bool take(struct node *node, struct node_link *link, const struct peer_me
         return true;
     case PEER_INTRODUCTION:
         return true; /* the peers have taken it */
+    case PEER_FLOOR:
+        return write_floor_hear(node, member, message);
     case PEER_GOSSIP:
     case PEER_GOSSIP_REPLY:
         peer_hear_seal(node, message);
+        clock_skew_hear(node, member, (struct wall_time){message->digest});
         return membership_receive(node->membership, member, message, node->now);
     case PEER_PROBE_REPLY:
         node_probe_answered(node, member, message);

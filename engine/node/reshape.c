@@ -183,6 +183,7 @@ static void take_owners(struct node *node, const struct map_contents *map) {
     node->map = map->version;
     node->map_filed = map->filed;
     node->layout_digest = map->birth;
+    horizon_follow_map(node);
     memory_release(indexes);
 }
 

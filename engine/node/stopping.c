@@ -35,8 +35,7 @@ static void begin_close(struct node *node) {
     node->close_began = true;
     for (size_t position = 0; link_at(node, position) != NULL; position++)
         link_close(node, link_at(node, position));
-    /* A clean close vouches for the life that is noted in the store, and this one is not: the disk
-     * was full all the time. */
+    /* The disk has had no room for the note of this life, and would have none for a clean close. */
     if (node->identity.is_unsaved)
         halt(node, bytes_of_text("stopped"));
     else

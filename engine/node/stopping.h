@@ -2,8 +2,6 @@
  *
  *     told to      commands under way are answered, hints stored --> the store is closed --> halted
  *     cannot go on                            all that wait are told that it failed --> halted
- *
- * A clean end vouches for all that was noted, so that the next life keeps its actor (node_start.h).
  */
 #ifndef DUNLIN_NODE_STOPPING_H
 #define DUNLIN_NODE_STOPPING_H

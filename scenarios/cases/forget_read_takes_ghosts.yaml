@@ -3,7 +3,7 @@
 # Made by dunlin-sim shrink from scenarios/old_disk_old_hints.yaml, seed 1. It failed by figures:
 # stale_reads of the run is 1, and at most 0 is expected
 name: forget_read_takes_ghosts
-duration: 3800280us
+duration: 3900280us
 converge_within: 90s
 cluster:
   nodes: 3
@@ -27,14 +27,14 @@ clients:
   - {name: deleter, count: 1}
   - {name: reader, count: 1}
 operations:
-  - {at: 100ms, client: maker1, put: k10}
-  - {at: 900ms, client: deleter1, delete: k10}
-  - {at: 3800ms, client: reader1, read: k10}
+  - {at: 200ms, client: maker1, put: k10}
+  - {at: 1s, client: deleter1, delete: k10}
+  - {at: 3900ms, client: reader1, read: k10}
 faults:
-  - {at: 40ms, kind: crash, nodes: n2, for: 500ms}
-  - {at: 400ms, kind: disk_snapshot, nodes: n3, for: 100ms}
-  - {at: 3400ms, kind: crash, nodes: n2, for: 400ms}
-  - {at: 3620ms, kind: disk_rollback, nodes: n3, for: 10ms}
+  - {at: 140ms, kind: crash, nodes: n2, for: 500ms}
+  - {at: 500ms, kind: disk_snapshot, nodes: n3, for: 100ms}
+  - {at: 3500ms, kind: crash, nodes: n2, for: 400ms}
+  - {at: 3720ms, kind: disk_rollback, nodes: n3, for: 10ms}
 expect: {figures: [{figure: stale_reads, at_most: 0}]}
 network: {link: {latency: {low: 300us}}}
 disk:

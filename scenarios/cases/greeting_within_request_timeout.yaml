@@ -3,16 +3,16 @@
 # Made by dunlin-sim shrink from scenarios/distant_nodes.yaml, seed 1. It failed by convergence:
 # the cluster did not converge within 60.000 s after the last fault: n2 still keeps 1 hints
 name: greeting_within_request_timeout
-duration: 12ms
+duration: 2s
 converge_within: 60s
 cluster: {nodes: 2, keyspace: {w: 1}, request_timeout: 250ms}
 network: {link: {latency: {low: 80ms}}}
 clients:
   - {name: client, count: 1}
 operations:
-  - {at: 10ms, client: client1, node: n2, set: k0}
+  - {at: 1500ms, client: client1, node: n2, set: k0}
 faults:
-  - {at: 10ms, kind: crash, nodes: n2}
+  - {at: 1400ms, kind: crash, nodes: n1}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

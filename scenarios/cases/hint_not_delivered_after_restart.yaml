@@ -2,7 +2,7 @@
 # convergence: the cluster did not converge within 10.000 s after the last fault: n1 still keeps 1
 # hint: k0 for n3
 name: hint_survives_crash
-duration: 70ms
+duration: 270ms
 converge_within: 10s
 cluster:
   nodes: 3
@@ -17,9 +17,9 @@ cluster:
 clients:
   - {name: later, count: 1, context: last}
 operations:
-  - {at: 50ms, client: later1, put: k0}
+  - {at: 250ms, client: later1, put: k0}
 faults:
-  - {at: 20ms, kind: crash, nodes: n3, for: 50ms, how: kill}
+  - {at: 220ms, kind: crash, nodes: n3, for: 50ms, how: kill}
 expect: {figures: []}
 network: {link: {latency: {low: 300us}}}
 disk:

@@ -2,7 +2,7 @@
 # cluster did not converge within 90.000 s after the last fault: n2 still keeps 2 hints: k47 for
 # n3, k64 for n3
 name: hint_window_without_bytes
-duration: 29ms
+duration: 129ms
 converge_within: 90s
 cluster:
   nodes: 3
@@ -14,10 +14,10 @@ network: {datacentres: [{from: b, to: c, link: {bandwidth: 20KiB}}], link: {late
 clients:
   - {name: client, count: 1}
 operations:
-  - {at: 20ms, client: client1, node: n2, set: k64, size: 65536}
-  - {at: 20ms, client: client1, set: k47, size: 65536}
-  - {at: 20ms, client: client1, node: n3, set: k66, size: 65536}
-  - {at: 28ms, client: client1, set: k18, size: 65536}
+  - {at: 120ms, client: client1, node: n2, set: k64, size: 65536}
+  - {at: 120ms, client: client1, set: k47, size: 65536}
+  - {at: 120ms, client: client1, node: n3, set: k66, size: 65536}
+  - {at: 128ms, client: client1, set: k18, size: 65536}
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
 reaches:
   - {figure: writes, at_least: 4}

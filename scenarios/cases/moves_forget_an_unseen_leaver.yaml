@@ -2,7 +2,7 @@
 # lost_writes: write #1 to k0 was acknowledged at 0.282540 s and is gone, and nothing superseded
 # it
 name: moves_forget_an_unseen_leaver
-duration: 1960ms
+duration: 3160ms
 cluster:
   nodes: 3
   keyspace: {n: 2, r: 1, w: 2, sloppy: true}
@@ -15,12 +15,12 @@ cluster:
 clients:
   - {name: loyal, count: 1}
 operations:
-  - {at: 260ms, client: loyal1, set: k0}
+  - {at: 1460ms, client: loyal1, set: k0}
 faults:
-  - {at: 10ms, kind: partition, for: 310ms, groups: ["n1 n2 loyal1", n3]}
-  - {at: 300ms, kind: stop, nodes: n1, for: 1700ms}
-  - {at: 310ms, kind: disk_wipe, nodes: n2, for: 10ms}
-  - {at: 300ms, kind: leave, nodes: n1}
+  - {at: 200ms, kind: partition, for: 1320ms, groups: ["n1 n2 loyal1", n3]}
+  - {at: 1500ms, kind: stop, nodes: n1, for: 1700ms}
+  - {at: 1510ms, kind: disk_wipe, nodes: n2, for: 10ms}
+  - {at: 1500ms, kind: leave, nodes: n1}
 network: {link: {latency: {low: 300us}}}
 disk:
   read_latency: {low: 100us}

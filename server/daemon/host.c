@@ -1,5 +1,4 @@
 #include "server/daemon/host_internal.h"
-#include "server/daemon/machine_boot.h"
 #include "server/daemon/notes.h"
 #include "server/daemon/service_manager.h"
 #include "server/memory/host_memory.h"
@@ -134,7 +133,6 @@ struct host *host_create(const struct host_options *options, struct buffer *prob
 int host_run(struct host *host) {
     struct event start = {.kind = EVENT_START};
     CHECK(getrandom(start.entropy, sizeof start.entropy, 0) == (ssize_t)sizeof start.entropy);
-    start.boot = machine_boot(host->directory.descriptor);
     host_step(host, &start);
     uv_run(&host->loop, UV_RUN_DEFAULT);
     return host->exit_code;

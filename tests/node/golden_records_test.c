@@ -15,10 +15,9 @@
 #include <cmocka.h>
 
 static void save_incarnation(struct node *node) {
-    node->identity.actor = 0xa1a2a3a4a5a6a7a8;
     node->identity.incarnation = 0x1122334455;
-    node->identity.counter_base = 0xc0;
-    node->lifecycle->start.boot = 0xb0;
+    node->identity.is_valid = true;
+    node->clock.floor.value = 0xb0;
     node->seals = (struct seals){.count = 1, .own = {{3, 4}}, .known = {{{1, 2}}}};
     assert_int_equal(node_start_save_life(node), STORE_OK);
 }

@@ -37,7 +37,6 @@
     X("settings_match.c", node->peers->settings_match.agreeing++)                                  \
     X("replica_check.c", node->replica->jobs_in_use++)                                             \
     X("replica_check.c", node->replica->job_bytes++)                                               \
-    X("replica_check.c", node->replica->log_is_late = true)                                        \
     X("replica_wait.c", node->replica->last_sequence = UINT64_MAX)                                 \
     X("replica_wait.c", node->replica->to_release++)                                               \
     X("hints.c", node->replica->hints.count++)                                                     \

@@ -51,7 +51,7 @@ static void with_dw_a_write_is_durable_whatever_the_policy(void **state) {
     small_cluster_destroy(cluster);
 }
 
-static void only_a_loss_of_power_costs_an_actor(void **state) {
+static void every_start_is_a_new_life_with_a_new_actor(void **state) {
     (void)state;
     struct small_cluster *cluster = one_node(STORE_SYNC_INTERVAL);
     struct node_figures born = small_cluster_figures(cluster, 0);
@@ -60,19 +60,19 @@ static void only_a_loss_of_power_costs_an_actor(void **state) {
     assert_string_equal(small_cluster_halt_reason(cluster, 0), "stopped");
     small_cluster_start_all(cluster);
     struct node_figures restarted = small_cluster_figures(cluster, 0);
-    assert_int_equal(restarted.actor, born.actor);
+    assert_int_not_equal(restarted.actor, born.actor);
     assert_true(restarted.incarnation > born.incarnation);
     assert_string_equal(small_cluster_ask(cluster, 0, "GET", "k", NULL), "v");
     small_cluster_crash(cluster, 0, KEEP_WRITTEN);
     small_cluster_start_all(cluster);
     struct node_figures killed = small_cluster_figures(cluster, 0);
-    assert_int_equal(killed.actor, born.actor);
+    assert_int_not_equal(killed.actor, restarted.actor);
     assert_true(killed.incarnation > restarted.incarnation);
     assert_string_equal(small_cluster_ask(cluster, 0, "GET", "k", NULL), "v");
     small_cluster_crash(cluster, 0, LOSE_UNSYNCED);
     small_cluster_start_all(cluster);
     struct node_figures crashed = small_cluster_figures(cluster, 0);
-    assert_int_not_equal(crashed.actor, born.actor);
+    assert_int_not_equal(crashed.actor, killed.actor);
     assert_true(crashed.incarnation > killed.incarnation);
     assert_string_equal(small_cluster_ask(cluster, 0, "GET", "k", NULL), "v");
     small_cluster_destroy(cluster);
@@ -163,7 +163,7 @@ int main(void) {
         cmocka_unit_test(a_value_that_was_set_is_read_back),
         cmocka_unit_test(what_was_synced_survives_a_loss_of_power),
         cmocka_unit_test(with_dw_a_write_is_durable_whatever_the_policy),
-        cmocka_unit_test(only_a_loss_of_power_costs_an_actor),
+        cmocka_unit_test(every_start_is_a_new_life_with_a_new_actor),
         cmocka_unit_test(a_node_that_is_stopped_while_it_starts_ends_and_keeps_everything),
         cmocka_unit_test(a_broken_disk_fails_the_write_and_halts_the_node),
         cmocka_unit_test(a_scan_visits_every_key_once),

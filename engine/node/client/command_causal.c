@@ -80,8 +80,11 @@ void command_causal_write(struct session *session, const struct call *original) 
     if (call->words[2].size > 0 &&
         !context_decode(call->words[2], key, seals->known, seals->count, &context)) {
         session_reply_error(session, call->slot,
-                            "BADCONTEXT the context was changed, cut, or belongs to another key: "
-                            "nothing was written");
+                            node_knows_seals(session->node)
+                                ? "BADCONTEXT the context was changed, cut, or belongs to another "
+                                  "key: nothing was written"
+                                : "UNAVAILABLE this node is new or was restored, and cannot check "
+                                  "the context before it has met the others: nothing was written");
         return;
     }
     write.context = &context;

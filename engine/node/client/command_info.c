@@ -1,6 +1,7 @@
 /* INFO [section...]: figures about this node, in the lines that Redis tools read. */
 #include "engine/base/hash.h"
 #include "engine/node/client/command_internal.h"
+#include "engine/node/peers/peers.h"
 #include "engine/node/repair/repair.h"
 #include "engine/node/replica/replica.h"
 
@@ -186,6 +187,14 @@ static void line_horizon(const struct info *info) {
     buffer_deinit(&why);
 }
 
+static void line_clock(const struct info *info) {
+    struct buffer warning = {0};
+    clock_skew_explain(info->session->node, &warning);
+    line_number(info, "write_floor_valid", info->node.floor_is_valid);
+    line_bytes(info, "clock_warning", buffer_bytes(&warning));
+    buffer_deinit(&warning);
+}
+
 static void section_replication(const struct info *info) {
     const struct node_figures *node = &info->node;
     line_text(info, "role", "master");
@@ -200,6 +209,7 @@ static void section_replication(const struct info *info) {
     line_number(info, "tree_bytes", node->tree_bytes);
     line_number(info, "tree_data_bytes", node->tree_data_bytes);
     line_horizon(info);
+    line_clock(info);
 }
 
 /* In the order of CLUSTER NODES, which has no names. The name comes last: it may have any bytes but

@@ -81,5 +81,6 @@ void node_figures(const struct node *node, struct node_figures *figures) {
     figures->settings_problem = settings_match_problem(node);
     figures->tombstones = node->replica->reaper.graves;
     figures->tombstones_removed = node->replica->reaper.removed;
+    figures->floor_is_valid = node->identity.is_valid;
     figures->horizon_milliseconds = node->replica->horizon.reached.value >> TIMESTAMP_LOGICAL_BITS;
 }

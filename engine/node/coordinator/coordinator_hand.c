@@ -66,6 +66,7 @@ static bool send_put(struct node *node, struct request *request, uint32_t member
     };
     if (request->is_second)
         message.payload = (struct bytes){0};
+    clock_lead_note_forwarded(node);
     return peer_send(node, member, &message);
 }
 
@@ -146,8 +147,10 @@ static void fail_by_status(struct node *node, struct request *request, enum peer
         fail(node, request, OPERATION_BUSY, "the replicas are overloaded");
         break;
     case PEER_UNAVAILABLE:
-        (void)coordinator_put_reaches_enough(node, request, &centre);
-        fail(node, request, OPERATION_UNAVAILABLE, coordinator_too_few(node, centre));
+        fail(node, request, OPERATION_UNAVAILABLE,
+             coordinator_put_reaches_enough(node, request, &centre) && !node->identity.is_valid
+                 ? WRITE_FLOOR_REFUSAL
+                 : coordinator_too_few(node, centre));
         break;
     case PEER_NO_SPACE:
         fail(node, request, OPERATION_FULL, coordinator_full_nodes(node, request));

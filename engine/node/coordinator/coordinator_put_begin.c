@@ -24,10 +24,10 @@ static void begin(struct node *node, struct request *request, const struct opera
     request->tombstone = operation->kind == OPERATION_DELETE;
     request->blind = operation->context == NULL;
     request_start_timer(node, request, timeout);
-    if (node->replica->horizon.is_forgetful)
-        refuse(node, request, "this node is new, or was restored, and has met no other yet");
-    else if (request->kind == REQUEST_HANDED_PUT)
+    if (request->kind == REQUEST_HANDED_PUT)
         coordinator_hand(node, request, operation);
+    else if (!write_floor_allows(node, request->list, request->n))
+        refuse(node, request, WRITE_FLOOR_REFUSAL);
     else if (coordinator_put_reaches_enough(node, request, &centre))
         coordinator_put_mint(node, request, operation->value, operation->context);
     else
@@ -126,6 +126,8 @@ void coordinator_put_for_peer(struct node *node, struct link_id link,
 }
 
 bool coordinator_put_is_possible(struct node *node, const struct request *plan) {
+    if (!write_floor_allows(node, plan->list, plan->n))
+        return false;
     if (plan->self_is_owner)
         return coordinator_put_reaches_enough(node, plan, NULL);
     uint32_t owners = 0;

@@ -79,9 +79,7 @@ struct identity {
     uint64_t incarnation, actor;
     uint64_t sequence; /* of the write that notes it in the store */
     bool is_unsaved;   /* the note is still to be made */
-    /* a dot's counter is this and the sequence number of its write: none is given twice, whatever
-     * became of the key meanwhile */
-    uint64_t counter_base;
+    bool is_valid;     /* its clock's floor bounds every watermark: peers/write_floor.h */
 };
 
 struct operation_result;

@@ -25,7 +25,6 @@ void core_check(const struct node *node) {
     CHECK(node->effects == NULL);
     CHECK(!node->takes_clients || node->phase >= NODE_SERVING);
     CHECK(!node->close_began || node->phase >= NODE_STOPPING);
-    /* A clean close would vouch for the life before this one. */
     CHECK(!node->close_began || !node->identity.is_unsaved);
     members_check(node);
     check_keyspaces(node);

@@ -6,6 +6,10 @@ const struct node_config *node_configuration(const struct node *node) {
     return &node->config;
 }
 
+bool node_knows_seals(const struct node *node) {
+    return node->identity.is_valid;
+}
+
 const struct seals *node_seals(const struct node *node) {
     return &node->seals;
 }

@@ -9,6 +9,8 @@
 
 const struct node_config *node_configuration(const struct node *node);
 const struct seals *node_seals(const struct node *node);
+/* Whether it knows the secrets of all founders (peers/write_floor.h). */
+bool node_knows_seals(const struct node *node);
 struct instant node_now(const struct node *node);
 struct wall_time node_wall(const struct node *node);
 struct instant node_started_at(const struct node *node);

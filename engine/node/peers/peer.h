@@ -16,6 +16,7 @@
 
 #include "engine/base/deadlines.h"
 #include "engine/cluster/peer_message.h"
+#include "engine/node/peers/clock_skew.h"
 #include "engine/node/peers/introduction.h"
 #include "engine/node/peers/node_link.h"
 
@@ -51,6 +52,8 @@ struct peer {
     uint64_t map;          /* the version that it went by when it let this node in */
     struct deadline timer; /* when to dial again, or to give up on a greeting or a silent link */
     bool stops;            /* it has said so: not usable until it is dialled anew */
+    bool has_told_floor;   /* write_floor.h */
+    struct clock_skew skew;
     struct acquaintance acquaintance;
     uint64_t dials;  /* so far */
     bool dials_back; /* the last one was begun because a HELLO waited */

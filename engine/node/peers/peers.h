@@ -8,6 +8,8 @@
  *     introduction.h    which process of which cluster is at the other end
  *     dial_back.h       whether it is the one at the member's address
  *     peer_input.h      the messages that a peer's link brings
+ *     write_floor.h     how new a write must be, as members tell each other
+ *     clock_skew.h      how far their clocks are apart
  *     pace.h            how much may be under way on a link
  */
 #ifndef DUNLIN_NODE_PEERS_H
@@ -20,6 +22,7 @@
 #include "engine/node/peers/peer_input.h"
 #include "engine/node/peers/settings_match.h"
 #include "engine/node/peers/unknown_peers.h"
+#include "engine/node/peers/write_floor.h"
 
 struct peers {
     struct link_table links;

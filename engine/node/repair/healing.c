@@ -91,11 +91,10 @@ static void take_damage(struct node *node, const struct store_damage *damage) {
     }
 }
 
-bool healing_begins_with_loss(struct node *node) {
+void healing_note_new_actor(struct node *node) {
     struct store_damage damage = {0};
     while (store_next_damage(node->store, damage.id, &damage))
         node->repair->healing.actor_covers = damage.id;
-    return node->repair->healing.actor_covers > 0;
 }
 
 enum healing_find healing_look(struct node *node) {

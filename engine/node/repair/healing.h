@@ -45,8 +45,8 @@ void healing_init(struct node *node);
 /* Takes note of the next thing that the store says it has lost: until nothing is found, before
  * anything is read. */
 MUST_USE enum healing_find healing_look(struct node *node);
-/* At the start: whether something is lost already. The actor that is drawn then covers that. */
-bool healing_begins_with_loss(struct node *node);
+/* At the start: the actor that was just drawn covers what is lost already. */
+void healing_note_new_actor(struct node *node);
 /* A recount's next slice, and a look at what may be healed by now. */
 void healing_on_timer(struct node *node);
 void healing_wake(struct node *node);

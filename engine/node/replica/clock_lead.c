@@ -4,11 +4,12 @@
 #include "engine/node/replica/records.h"
 #include "engine/node/replica/replica.h"
 
-enum { NOTED_EVERY_SECONDS = 2 };
+enum { NOTED_EVERY_SECONDS = 2, ROOM_MILLISECONDS_MAX = 1000 };
 
-/* A great lead goes up and down a little with each message: some room saves notes. */
+/* A great lead goes up and down a little with each message: some room saves notes. Every
+ * restart may add that room to the lead, so it is bounded. */
 static uint64_t with_room(uint64_t lead) {
-    return lead + lead / 32;
+    return lead + (lead / 32 < ROOM_MILLISECONDS_MAX ? lead / 32 : ROOM_MILLISECONDS_MAX);
 }
 
 void clock_lead_load(struct node *node, struct bytes saved) {
@@ -30,12 +31,17 @@ static void save(struct node *node, struct clock_lead *lead) {
     buffer_deinit(&value);
 }
 
+void clock_lead_note_forwarded(struct node *node) {
+    node->replica->clock_lead.has_forwarded = true;
+}
+
 void clock_lead_settle(struct node *node) {
     struct clock_lead *lead = &node->replica->clock_lead;
     uint64_t now = timestamp_lead(node->clock.last, node->wall);
-    bool has_written = node->replica->last_sequence != lead->sequence;
+    bool has_written = node->replica->last_sequence != lead->sequence || lead->has_forwarded;
     if (!has_written || (now <= lead->milliseconds && instant_before(node->now, lead->due)))
         return;
+    lead->has_forwarded = false;
     lead->milliseconds = with_room(now);
     lead->due = instant_after(node->now, duration_of_seconds(NOTED_EVERY_SECONDS));
     save(node, lead);

@@ -23,9 +23,12 @@ struct clock_lead {
     uint64_t milliseconds; /* as noted: never less than it was since */
     struct instant due;    /* noted anew then, because it may have become less */
     uint64_t sequence;     /* of the last write when it was noted: an idle node notes nothing */
+    bool has_forwarded;    /* a write since then */
 };
 
 void clock_lead_load(struct node *node, struct bytes saved);
+/* This node has given a timestamp to a write that it does not store. */
+void clock_lead_note_forwarded(struct node *node);
 void clock_lead_settle(struct node *node);
 
 #endif

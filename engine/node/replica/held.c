@@ -138,6 +138,7 @@ static void hold_if_compared(struct node *node, uint16_t partition) {
     if (!held_must_compare(node, partition) || (places_done(node, partition) & wanted) != wanted)
         return;
     pay(held, partition);
+    horizon_compared(node, partition);
     if (node->moving.phase == MOVING_FILLING) {
         held->compared_sequence = node->replica->last_sequence;
         store_want_durable(node->store, held->compared_sequence);
@@ -287,7 +288,6 @@ void held_owners_changed(struct node *node, uint16_t partition, bool owned, bool
         held->doubts++;
         take_out(held->bits, partition);
         held->unsaved = true;
-        horizon_doubt(node, partition);
     }
     if (owned && !owns)
         drop(node, partition);

@@ -38,6 +38,8 @@
 
 #include "engine/base/deadlines.h"
 #include "engine/data/causal.h"
+#include "engine/data/node_record.h"
+#include "engine/node/core/node_config.h"
 #include "engine/store/store.h"
 
 struct node;
@@ -57,24 +59,29 @@ struct horizon_partner {
     struct timestamp hint_oldest; /* the oldest write in a hint for it, or something older */
 };
 
+/* Which keys the rows of `known` are about: the prefixes of keyspaces, the longest first. */
+struct known_keys {
+    uint32_t count;
+    struct bytes prefixes[NODE_KEYSPACES_MAX];
+};
+
 struct horizon {
     struct deadline timer;
     struct horizon_partner *partners; /* by member */
-    uint64_t settings;                /* a hash of what decides which keys this node owns */
 
     /* Promises: noted, then written and kept, then durable and told. */
     struct timestamp noted; /* the slowest clock when the timer fired last */
     struct timestamp promising, promised;
     uint64_t promising_sequence;
-    bool is_forgetful; /* with a new or restored disk, until another member was met */
 
     /* Knowledge: learned by exchanges, then durable and known. */
     struct timestamp learned;
     uint64_t learned_sequence;
-    struct timestamp *known; /* by partition */
-    bool *gains; /* by partition: `known` says nothing yet of the keys that a move brings */
-    struct timestamp known_least; /* over the partitions that this node owns */
+    struct known_keys keys;
+    struct timestamp *known;      /* [keyspace][partition]; 0 for keys that are not this node's */
+    struct timestamp known_least; /* over the keys that this node owns */
     struct timestamp saved;       /* the same, as the store has it */
+    bool knows_more_than_saved;
     /* something is known no more, or from others, and the store does not say so yet */
     bool unsaved;
 
@@ -85,22 +92,22 @@ struct horizon {
 
 void horizon_init(struct node *node);
 void horizon_deinit(struct horizon *horizon);
+/* After every new map: keyspaces may have come or gone, and keys may be this node's no more. */
+void horizon_follow_map(struct node *node);
 /* Partitions have other owners. */
 void horizon_owners_changed(struct node *node);
 void horizon_add(struct node *node, uint32_t member);
 /* The member holds up nothing any more. */
 void horizon_remove(struct node *node, uint32_t member);
 /* Takes over what an earlier life had saved. */
-void horizon_load(struct node *node, struct bytes saved);
+void horizon_load(struct node *node, struct node_record saved);
 /* When the store has no room, horizon.unsaved stays as it is, and a later step saves. */
 enum store_status horizon_save(struct node *node, uint64_t *sequence);
-/* What is here may be an old copy: no client's write is taken in before another member was met. */
-void horizon_forget(struct node *node);
 /* Something of the partition may be lost here. */
 void horizon_doubt(struct node *node, uint16_t partition);
-/* Whether a move brings this node keys of the partition that it did not own. It goes on knowing the
- * others, and knows these when it has compared. */
-void horizon_gain(struct node *node, uint16_t partition, bool gains);
+/* The partition was compared with all other owners: keys that a move has brought are known as far
+ * as the others are. */
+void horizon_compared(struct node *node, uint16_t partition);
 /* This node holds every write of such a key up to then, or what superseded it. */
 struct timestamp horizon_known(const struct node *node, const struct placement *place);
 
@@ -130,10 +137,6 @@ bool horizon_is_closed(const struct node *node, struct timestamp at);
  * does know. STORE_OK when it does. */
 MUST_USE enum store_status horizon_note_removal(struct node *node, struct timestamp removed);
 
-/* True when some key of the partition is this node's; when all of them are the member's, whatever
- * their keyspace. */
-bool horizon_owns(const struct node *node, uint32_t partition);
-bool horizon_owns_all(const struct node *node, uint32_t partition, uint32_t member);
 void horizon_check(const struct node *node);
 
 #endif

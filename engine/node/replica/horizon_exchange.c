@@ -1,26 +1,6 @@
 #include "engine/node/core/core.h"
 #include "engine/node/replica/replica.h"
 
-/* --- what is known ---------------------------------------------------------------------------- */
-
-void horizon_gain(struct node *node, uint16_t partition, bool gains) {
-    node->replica->horizon.gains[partition] = gains;
-}
-
-static bool awaits_keys(const struct node *node, uint16_t partition) {
-    return node->replica->horizon.gains[partition] && held_must_compare(node, partition);
-}
-
-struct timestamp horizon_known(const struct node *node, const struct placement *place) {
-    if (awaits_keys(node, place->partition) &&
-        (place->was >> owner_place(node, place->partition, place->keyspace->key_class, node->self) &
-         1) == 0)
-        return (struct timestamp){0};
-    return node->replica->horizon.known[place->partition];
-}
-
-/* --- exchanges -------------------------------------------------------------------------------- */
-
 void horizon_exchange_begins(struct node *node, uint32_t member, bool is_whole) {
     struct timestamp none = {0};
     node->replica->horizon.partners[member].known = (struct timestamp){UINT64_MAX};
@@ -29,7 +9,7 @@ void horizon_exchange_begins(struct node *node, uint32_t member, bool is_whole) 
 
 /* What was compared before a replica lost something proves nothing: a copy may have been made since
  * on a replica that was compared already, and the one that it was made from is gone. */
-static void forget_exchanges(struct node *node, uint32_t but) {
+void horizon_forget_exchanges(struct node *node, uint32_t but) {
     for (uint32_t member = 0; members_next(node, &member); member++) {
         struct horizon_partner *partner = &node->replica->horizon.partners[member];
         if (member != but)
@@ -43,16 +23,14 @@ void horizon_exchange_answered(struct node *node, uint32_t member, uint64_t inca
     if (partner->incarnation == incarnation)
         return;
     partner->incarnation = incarnation;
-    forget_exchanges(node, member);
+    horizon_forget_exchanges(node, member);
 }
 
 struct timestamp horizon_known_of(const struct node *node, const struct peer_message *roots) {
     struct timestamp least = {UINT64_MAX};
     for (uint32_t i = 0; i < roots->item_count; i++) {
-        uint16_t partition = partition_of_tree(peer_tree_item_at(roots, i).position);
-        if (awaits_keys(node, partition))
-            return (struct timestamp){0};
-        least = timestamp_earlier(least, node->replica->horizon.known[partition]);
+        uint32_t tree = peer_tree_item_at(roots, i).position;
+        least = timestamp_earlier(least, horizon_known_in_tree(node, tree));
     }
     return least;
 }
@@ -70,14 +48,8 @@ static void adopt_knowledge(struct node *node, uint32_t member, const uint32_t *
     struct horizon *horizon = &node->replica->horizon;
     struct timestamp known = horizon->partners[member].known;
     for (uint32_t i = 0; i < count; i++) {
-        uint16_t partition = partition_of_tree(trees[i]);
-        if (timestamp_is_later(horizon->known[partition], known) ||
-            !horizon_owns_all(node, partition, member))
+        if (!horizon_know_tree(node, trees[i], known))
             continue;
-        horizon->gains[partition] = false;
-        if (!timestamp_is_later(known, horizon->known[partition]))
-            continue;
-        horizon->known[partition] = known;
         horizon->unsaved = true;                  /* no tombstone here would tell the next life */
         horizon->learned = (struct timestamp){0}; /* this is to be durable, too */
     }

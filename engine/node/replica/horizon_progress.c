@@ -57,16 +57,6 @@ struct timestamp horizon_of(const struct node *node) {
     return least;
 }
 
-static void find_least_known(struct node *node, struct timestamp when_none_is_owned) {
-    struct horizon *horizon = &node->replica->horizon;
-    struct timestamp least = {UINT64_MAX};
-    for (uint32_t partition = 0; partition < node->config.partition_count; partition++) {
-        if (horizon_owns(node, partition))
-            least = timestamp_earlier(least, horizon->known[partition]);
-    }
-    horizon->known_least = least.value == UINT64_MAX ? when_none_is_owned : least;
-}
-
 /* --- promising -------------------------------------------------------------------------------- */
 
 /* A promise is about what all clocks had left behind when the timer fired before: whatever was
@@ -78,6 +68,7 @@ static struct duration pause_between_promises(const struct node *node) {
 static void promise(struct node *node, struct timestamp promised) {
     struct horizon *horizon = &node->replica->horizon;
     horizon->promising = promised;
+    logical_clock_raise_floor(&node->clock, promised);
     if (horizon_save(node, &horizon->promising_sequence) == STORE_OK)
         store_want_durable(node->store, horizon->promising_sequence);
     else
@@ -86,30 +77,25 @@ static void promise(struct node *node, struct timestamp promised) {
 
 bool horizon_recall(struct node *node, struct timestamp promised) {
     struct horizon *horizon = &node->replica->horizon;
-    bool was_forgetful = horizon->is_forgetful;
-    horizon->is_forgetful = false;
-    logical_clock_observe(&node->clock, promised, node->wall);
+    logical_clock_raise_floor(&node->clock, promised);
     if (!timestamp_is_later(promised, horizon->promising) ||
         timestamp_is_later(promised, node->clock.last))
         return false;
     horizon->promised = horizon->promising = promised;
     horizon->unsaved = true;
-    return !was_forgetful;
+    return true;
 }
 
 void horizon_start(struct node *node) {
     struct horizon *horizon = &node->replica->horizon;
-    bool is_off = node->config.anti_entropy_interval.nanoseconds == 0;
-    bool forgot = horizon->is_forgetful || store_was_born(node->store);
-    horizon->is_forgetful = forgot && !is_off && members_count(node) > 1;
-    if (is_off)
+    if (node->config.anti_entropy_interval.nanoseconds == 0)
         return;
     /* Tombstones of an earlier life. */
     if (!store_was_born(node->store))
         horizon->wanted = logical_clock_tick(&node->clock, node->wall);
     deadlines_set(&node->deadlines, &horizon->timer,
                   instant_after(node->now, pause_between_promises(node)));
-    find_least_known(node, horizon->promised);
+    horizon->known_least = horizon_least_known(node, horizon->promised);
     horizon->saved = horizon->known_least;
     reaper_kick(node);
 }
@@ -143,11 +129,10 @@ static void know(struct node *node) {
     for (uint32_t partition = 0; partition < node->config.partition_count; partition++) {
         if (held_partition(node, (uint16_t)partition) &&
             !held_must_compare(node, (uint16_t)partition) &&
-            !recount_is_due(node, (uint16_t)partition) &&
-            timestamp_is_later(learned, horizon->known[partition]))
-            horizon->known[partition] = learned;
+            !recount_is_due(node, (uint16_t)partition))
+            (void)horizon_know_partition(node, (uint16_t)partition, learned);
     }
-    find_least_known(node, learned);
+    horizon->known_least = horizon_least_known(node, learned);
     /* The horizon may have passed graves while this node knew less. It need not move again. */
     reaper_kick(node);
 }

@@ -11,11 +11,12 @@
 
 #include "engine/data/causal.h"
 
+struct known_keys;
 struct node;
 struct peer_message;
 
 /* Another member remembers this promise of ours, or none. True when it is later than what the disk
- * says: the disk is an old copy, or the last one was lost, and this node must begin a new life. */
+ * says: the disk is an old copy, or the last one was lost. */
 MUST_USE bool horizon_recall(struct node *node, struct timestamp promised);
 /* The node begins to serve. */
 void horizon_start(struct node *node);
@@ -48,5 +49,16 @@ struct timestamp horizon_least_promise(const struct node *node);
 struct timestamp horizon_most_wanted(const struct node *node);
 /* Notes what all exchanges have given. */
 void horizon_learn(struct node *node);
+/* Exchanges so far count for nothing, except those with `but`. */
+void horizon_forget_exchanges(struct node *node, uint32_t but);
+struct timestamp horizon_known_in_tree(const struct node *node, uint32_t tree);
+struct timestamp horizon_least_known(const struct node *node, struct timestamp when_none_is_owned);
+/* Every write up to `known` is here or superseded, of the keys there that this node owns. True when
+ * that is news. */
+bool horizon_know_partition(struct node *node, uint16_t partition, struct timestamp known);
+bool horizon_know_tree(struct node *node, uint32_t tree, struct timestamp known);
+/* Takes over what was known under other keyspaces, of the keys that this node owns now. */
+void horizon_carry_over(struct node *node, const struct known_keys *former,
+                        const struct timestamp *known);
 
 #endif

@@ -5,54 +5,35 @@
 #include "engine/node/replica/records.h"
 #include "engine/node/replica/replica.h"
 
-/* Saved as
+/* The record, as docs/formats/node_state.md describes it:
  *
- *     version u8, promised u64, settings u64
- *     then, for each run of equal partitions: count varint, owns all u8, known u64
+ *     promised u64, number of keyspaces u8
+ *     then, for each keyspace: prefix bytes
+ *         and for each run of partitions that are known equally far: count varint, known u64
  */
-enum { HORIZON_VERSION = 1 };
 
-/* --- what this node owns ---------------------------------------------------------------------- */
-
-bool horizon_owns(const struct node *node, uint32_t partition) {
-    return member_owns(node, (uint16_t)partition, KEYS_ANY, node->self);
-}
-
-/* True when every key of the partition is the member's, whatever its keyspace. */
-bool horizon_owns_all(const struct node *node, uint32_t partition, uint32_t member) {
-    return member_owns(node, (uint16_t)partition, KEYS_ALL, member);
-}
-
-static uint64_t settings_hash(const struct node *node) {
-    size_t size = (size_t)node->ring.partition_count * node->ring.list_size * sizeof(uint16_t);
-    uint64_t hash = hash64(bytes_of(node->ring.preference, size));
-    for (uint32_t i = 0; members_next(node, &i); i++)
-        hash = hash_mix(hash, node->member_ids[i]);
-    for (uint32_t i = 0; i < node->keyspace_count; i++) {
-        struct key_class n = node->classes[node->keyspaces[i].key_class];
-        hash = hash_mix(hash, hash64(node->keyspaces[i].config.prefix));
-        hash = hash_mix(hash, (uint64_t)(n.before ^ n.after) << 8 | n.before);
-    }
-    return hash;
-}
+/* --- members ---------------------------------------------------------------------------------- */
 
 void horizon_init(struct node *node) {
     struct horizon *horizon = &node->replica->horizon;
     horizon->timer.kind = TIMER_HORIZON;
     horizon->partners = memory_allocate_zeroed(node->member_places, sizeof *horizon->partners);
     horizon->known = memory_allocate_zeroed(node->config.partition_count, sizeof *horizon->known);
-    horizon->gains = memory_allocate_zeroed(node->config.partition_count, sizeof *horizon->gains);
+    horizon_follow_map(node);
     horizon_owners_changed(node);
 }
 
+/* Earlier exchanges say nothing of keys that this node did not own then. */
 void horizon_owners_changed(struct node *node) {
     struct horizon *horizon = &node->replica->horizon;
-    horizon->settings = settings_hash(node);
+    horizon->learned = (struct timestamp){0};
+    horizon_forget_exchanges(node, node->self);
     for (uint32_t member = 0; members_next(node, &member); member++)
         horizon->partners[member].shares = false;
-    for (uint32_t partition = 0; partition < node->config.partition_count; partition++) {
-        struct preference preference = preference_of(node, (uint16_t)partition, KEYS_ANY);
-        for (uint32_t i = 0; horizon_owns(node, partition) && i < preference.owners; i++)
+    for (uint16_t partition = 0; partition < node->config.partition_count; partition++) {
+        struct preference preference = preference_of(node, partition, KEYS_ANY);
+        bool owns = member_owns(node, partition, KEYS_ANY, node->self);
+        for (uint32_t i = 0; owns && i < preference.owners; i++)
             horizon->partners[preference.list[i]].shares = !is_self(node, preference.list[i]);
     }
 }
@@ -72,28 +53,30 @@ void horizon_remove(struct node *node, uint32_t member) {
 void horizon_deinit(struct horizon *horizon) {
     memory_release(horizon->partners);
     memory_release(horizon->known);
-    memory_release(horizon->gains);
     *horizon = (struct horizon){0};
 }
 
 /* --- saving ----------------------------------------------------------------------------------- */
 
+static void encode_runs(const struct timestamp *known, uint32_t partitions, struct buffer *to) {
+    for (uint32_t first = 0; first < partitions;) {
+        uint32_t next = first + 1;
+        while (next < partitions && known[next].value == known[first].value)
+            next++;
+        buffer_put_varint(to, next - first);
+        buffer_put_u64(to, known[first].value);
+        first = next;
+    }
+}
+
 static void encode(const struct node *node, struct buffer *to) {
     const struct horizon *horizon = &node->replica->horizon;
     uint32_t partitions = node->config.partition_count;
-    buffer_put_u8(to, HORIZON_VERSION);
     buffer_put_u64(to, horizon->promising.value);
-    buffer_put_u64(to, horizon->settings);
-    for (uint32_t first = 0; first < partitions;) {
-        bool all = horizon_owns_all(node, first, node->self);
-        uint32_t next = first + 1;
-        while (next < partitions && horizon->known[next].value == horizon->known[first].value &&
-               horizon_owns_all(node, next, node->self) == all)
-            next++;
-        buffer_put_varint(to, next - first);
-        buffer_put_u8(to, all);
-        buffer_put_u64(to, horizon->known[first].value);
-        first = next;
+    buffer_put_u8(to, (uint8_t)horizon->keys.count);
+    for (uint32_t i = 0; i < horizon->keys.count; i++) {
+        buffer_put_bytes(to, horizon->keys.prefixes[i]);
+        encode_runs(horizon->known + (size_t)i * partitions, partitions, to);
     }
 }
 
@@ -103,65 +86,124 @@ enum store_status horizon_save(struct node *node, uint64_t *sequence) {
     enum store_status status =
         record_save(node, NODE_RECORD_HORIZON, buffer_bytes(&value), sequence);
     if (status == STORE_OK) {
-        node->replica->horizon.unsaved = false;
+        node->replica->horizon.unsaved = node->replica->horizon.knows_more_than_saved = false;
         node->replica->horizon.saved = node->replica->horizon.known_least;
     }
     buffer_deinit(&value);
     return status;
 }
 
-/* Under other settings a partition may have keys that were not this node's: what was known of it
- * then counts only where all its keys were. */
-void horizon_load(struct node *node, struct bytes saved) {
-    struct horizon *horizon = &node->replica->horizon;
-    struct reader reader = reader_of(saved);
-    if (reader_u8(&reader) != HORIZON_VERSION)
-        return;
-    struct timestamp promised = {reader_u64(&reader)};
-    bool same = reader_u64(&reader) == horizon->settings;
-    uint32_t partition = 0;
-    while (!reader.failed && reader.left > 0) {
-        uint64_t count = reader_varint(&reader);
-        bool all = reader_u8(&reader) != 0;
-        struct timestamp known = {reader_u64(&reader)};
-        for (; !reader.failed && count > 0 && partition < node->config.partition_count; count--)
-            horizon->known[partition++] = same || all ? known : (struct timestamp){0};
-    }
-    if (reader.failed)
-        return;
-    horizon->promised = horizon->promising = promised;
-    if (timestamp_is_later(promised, node->clock.last))
-        node->clock.last = promised;
-}
-
 enum store_status horizon_note_removal(struct node *node, struct timestamp removed) {
     uint64_t sequence;
     const struct horizon *horizon = &node->replica->horizon;
-    bool is_said = !timestamp_is_later(removed, horizon->saved) ||
-                   !timestamp_is_later(horizon->known_least, horizon->saved);
+    bool is_said = !timestamp_is_later(removed, horizon->saved) || !horizon->knows_more_than_saved;
     return is_said ? STORE_OK : horizon_save(node, &sequence);
 }
 
-/* --- what is lost ----------------------------------------------------------------------------- */
+/* --- loading ---------------------------------------------------------------------------------- */
 
-void horizon_forget(struct node *node) {
-    node->replica->horizon.is_forgetful = true;
+struct loaded {
+    struct timestamp promised;
+    struct known_keys keys;
+    struct timestamp *known;
+};
+
+/* Fills so many partitions, and returns the next one. */
+static uint32_t fill(struct timestamp *known, uint32_t partitions, uint32_t first, uint64_t count,
+                     struct timestamp with) {
+    for (; count > 0 && first < partitions; count--)
+        known[first++] = with;
+    return first;
 }
 
-/* What was compared before counts again once this node holds the partition again (know() in
- * horizon_progress.c): by then every other owner has given back what it has. */
-void horizon_doubt(struct node *node, uint16_t partition) {
+static bool decode(struct reader *from, uint32_t partitions, struct loaded *loaded) {
+    loaded->promised.value = reader_u64(from);
+    loaded->keys.count = reader_u8(from);
+    if (loaded->keys.count == 0 || loaded->keys.count > NODE_KEYSPACES_MAX)
+        return false;
+    loaded->known =
+        memory_allocate_zeroed((size_t)loaded->keys.count * partitions, sizeof *loaded->known);
+    for (uint32_t i = 0; i < loaded->keys.count; i++) {
+        loaded->keys.prefixes[i] = reader_bytes(from);
+        for (uint32_t partition = 0; partition < partitions && !from->failed;) {
+            uint64_t count = reader_varint(from);
+            partition = fill(loaded->known + (size_t)i * partitions, partitions, partition, count,
+                             (struct timestamp){reader_u64(from)});
+        }
+    }
+    return reader_finished(from);
+}
+
+/* As releases 0.1 and 0.2 summed up what decides which keys a node owns. */
+static uint64_t settings_hash(const struct node *node) {
+    size_t size = (size_t)node->ring.partition_count * node->ring.list_size * sizeof(uint16_t);
+    uint64_t hash = hash64(bytes_of(node->ring.preference, size));
+    for (uint32_t i = 0; members_next(node, &i); i++)
+        hash = hash_mix(hash, node->member_ids[i]);
+    for (uint32_t i = 0; i < node->keyspace_count; i++) {
+        struct key_class n = node->classes[node->keyspaces[i].key_class];
+        hash = hash_mix(hash, hash64(node->keyspaces[i].config.prefix));
+        hash = hash_mix(hash, (uint64_t)(n.before ^ n.after) << 8 | n.before);
+    }
+    return hash;
+}
+
+/* Version 0 does not name the keys that it is about. Under other settings it counts only for
+ * partitions of which this node owned every key. */
+static bool decode_version_0(const struct node *node, struct reader *from, struct loaded *loaded) {
+    uint32_t partitions = node->config.partition_count;
+    if (reader_u8(from) != 1)
+        return false;
+    loaded->promised.value = reader_u64(from);
+    bool same = reader_u64(from) == settings_hash(node);
+    loaded->keys.count = 1; /* the empty prefix */
+    loaded->known = memory_allocate_zeroed(partitions, sizeof *loaded->known);
+    for (uint32_t partition = 0; !from->failed && from->left > 0;) {
+        uint64_t count = reader_varint(from);
+        bool counts = reader_u8(from) != 0 || same;
+        uint64_t known = reader_u64(from);
+        partition = fill(loaded->known, partitions, partition, count,
+                         (struct timestamp){counts ? known : 0});
+    }
+    return !from->failed;
+}
+
+/* The record may be older than the map. Keys that are on their way here may have been this node's
+ * then, and been dropped since. */
+static void forget_awaited_keys(struct node *node) {
+    uint32_t partitions = node->config.partition_count;
+    for (uint32_t i = 0; node->moving.phase == MOVING_FILLING && i < node->keyspace_count; i++) {
+        uint32_t key_class = node->keyspaces[i].key_class;
+        for (uint16_t partition = 0; partition < partitions; partition++) {
+            const struct moving_list *list = moving_list_of(&node->moving, partition, key_class);
+            struct timestamp *known = &node->replica->horizon.known[i * partitions + partition];
+            if (list == NULL || owner_place(node, partition, key_class, node->self) < list->before)
+                continue;
+            node->replica->horizon.unsaved |= known->value != 0;
+            known->value = 0;
+        }
+    }
+}
+
+void horizon_load(struct node *node, struct node_record saved) {
     struct horizon *horizon = &node->replica->horizon;
-    horizon->unsaved = horizon->unsaved || horizon->known[partition].value != 0;
-    horizon->known[partition] = horizon->learned = (struct timestamp){0};
-    horizon->known_least = horizon->saved = (struct timestamp){0};
+    struct reader reader = reader_of(saved.body);
+    struct loaded loaded = {0};
+    if (saved.version == 0 ? decode_version_0(node, &reader, &loaded)
+                           : decode(&reader, node->config.partition_count, &loaded)) {
+        horizon->unsaved |= saved.version == 0;
+        horizon_carry_over(node, &loaded.keys, loaded.known);
+        forget_awaited_keys(node);
+        horizon->promised = horizon->promising = loaded.promised;
+        logical_clock_raise_floor(&node->clock, loaded.promised);
+    }
+    memory_release(loaded.known);
 }
 
 void horizon_check(const struct node *node) {
     const struct horizon *horizon = &node->replica->horizon;
     CHECK(horizon->promised.value <= horizon->promising.value);
     CHECK(horizon->saved.value <= horizon->known_least.value);
-    for (uint32_t partition = 0; partition < node->config.partition_count; partition++)
-        CHECK(horizon->known_least.value <= horizon->known[partition].value ||
-              !horizon_owns(node, partition));
+    CHECK(horizon->keys.count == node->keyspace_count);
+    CHECK(horizon->known_least.value <= horizon_least_known(node, horizon->known_least).value);
 }

@@ -38,7 +38,6 @@
 #include "engine/node/replica/records.h"
 #include "engine/node/replica/recount.h"
 #include "engine/node/replica/trees.h"
-#include "engine/node/replica/voucher.h"
 
 enum origin_kind {
     ORIGIN_NONE,
@@ -199,7 +198,6 @@ struct replica {
 
     struct held held;
     struct former_layout former;
-    struct voucher voucher;
     struct horizon horizon;
     struct reaper reaper;
     struct recount recount;
@@ -225,7 +223,7 @@ void replica_acknowledge(struct node *node, const struct origin *origin, uint64_
 /* True when others may not be told yet what was minted: ORIGIN_MINTED is answered once the log
  * holds it. */
 MUST_USE bool replica_await_written(struct node *node, uint64_t number, uint64_t sequence);
-/* A killed process must have lost nothing that others have seen. So no client or node is shown what
+/* A kill is to take back nothing that others have seen. So no client or node is shown what
  * this node has minted before its log holds it. True when that concerns this leaf now: the waiter
  * is woken when it is over. */
 MUST_USE bool replica_is_unwritten(struct node *node, uint8_t leaf, uint64_t waiter);
@@ -242,8 +240,7 @@ MUST_USE bool replica_waits_to_keep(struct node *node, const struct placement *p
                                     uint64_t waiter);
 void replica_note_change(struct node *node, const struct placement *place, uint64_t sequence);
 /* A disk that is full or very slow must not hold up clients for long: requests that wait for the
- * log go on as soon as the voucher is gone. Should the process end then, its next life draws a new
- * actor. */
+ * log go on without it. */
 void replica_stop_awaiting_log(struct node *node);
 /* Answers REQUEST origin `number` when the sequence number is safe as the sync policy has it, and
  * when `durable`, once more when it is durable. */

@@ -16,18 +16,9 @@ static void check_jobs(const struct replica *replica) {
     CHECK(in_use == replica->jobs_in_use && bytes == replica->job_bytes);
 }
 
-/* It would vouch for dots that others have seen and a kill takes away. */
-static void check_voucher(const struct node *node) {
-    enum voucher_phase phase = node->replica->voucher.phase;
-    bool log_has_failed = store_condition(node->store) == STORE_CONDITION_RECOVERING;
-    CHECK(!node->replica->log_is_late || phase == VOUCHER_GONE);
-    CHECK(node->phase != NODE_SERVING || !log_has_failed || phase != VOUCHER_STANDS);
-}
-
 void replica_check(const struct node *node) {
     check_jobs(node->replica);
     replica_queues_check(node);
-    check_voucher(node);
     hints_check(node);
     held_check(node);
     recount_check(node);

@@ -45,9 +45,9 @@ static bool settle_timestamp(struct node *node, struct replica_mint *mint,
                              const struct object *object, struct object_write *write) {
     mint->newer = object_newer_than(object, write);
     /* What was promised to be the last may have been deleted and forgotten. */
-    bool is_closed = horizon_is_closed(node, mint->at);
-    if (is_closed && mint->newer.value < node->replica->horizon.promising.value)
-        mint->newer = node->replica->horizon.promising;
+    bool is_closed = !timestamp_is_later(mint->at, node->clock.floor);
+    if (is_closed && timestamp_is_later(node->clock.floor, mint->newer))
+        mint->newer = node->clock.floor;
     if (mint->newer.value == 0)
         return true;
     if (!mint->client_waits)
@@ -87,8 +87,7 @@ static enum mint_outcome change_object(struct node *node, struct replica_mint *m
             raise_successor(node, object, mint);
         return MINT_DONE;
     }
-    struct object_write write = {.counter =
-                                     node->identity.counter_base + store_next_sequence(node->store),
+    struct object_write write = {.counter = store_next_sequence(node->store),
                                  .value = mint->value,
                                  .at = mint->at,
                                  .tombstone = mint->tombstone,

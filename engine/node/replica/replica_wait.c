@@ -177,8 +177,6 @@ bool replica_waits_to_keep(struct node *node, const struct placement *place, uin
 
 void replica_stop_awaiting_log(struct node *node) {
     struct replica *replica = node->replica;
-    if (!voucher_take_back(node))
-        return;
     replica->log_is_late = true;
     /* Those that go on may add others: these need not wait any more. */
     replica->released = 0;

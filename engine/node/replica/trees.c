@@ -24,6 +24,15 @@ const uint64_t *tree_leaves(const struct node *node, uint32_t tree) {
     return store_tally_digests(node->store, page_of_tree(node, tree));
 }
 
+bool trees_are_empty(const struct node *node) {
+    uint32_t pages = node->config.store.tally_count / STORE_TALLIES_PER_PAGE;
+    for (uint32_t page = 0; page < pages; page++) {
+        if (store_tally_digests(node->store, page) != NULL)
+            return false;
+    }
+    return true;
+}
+
 uint64_t tree_keys(const struct node *node, uint32_t tree) {
     int64_t count = 0;
     for (uint32_t leaf = 0; leaf < MERKLE_LEAVES; leaf++)

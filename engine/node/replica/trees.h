@@ -19,6 +19,8 @@ uint16_t partition_of_tree(uint32_t tree);
 bool tree_is_valid(const struct node *node, uint32_t tree);
 /* Null when all are 0. */
 const uint64_t *tree_leaves(const struct node *node, uint32_t tree);
+/* True when this node holds no object, not even a tombstone. */
+bool trees_are_empty(const struct node *node);
 /* How many keys it sums up, but for deleted ones. */
 uint64_t tree_keys(const struct node *node, uint32_t tree);
 /* True when the key belongs to the tree's class. */

@@ -8,23 +8,15 @@
 #include "engine/node/replica/replica.h"
 #include "engine/node/shape/shape.h"
 
-static bool holds_no_objects(const struct node *node) {
-    for (uint32_t page = 0; page < node->config.store.tally_count / STORE_TALLIES_PER_PAGE;
-         page++) {
-        if (store_tally_digests(node->store, page) != NULL)
-            return false;
-    }
-    return true;
-}
-
 bool cluster_id_load(struct node *node, struct bytes saved) {
     struct cluster_id_record record = cluster_id_record_decode(saved);
     struct cluster_id id = record.id;
     /* A node that was started without its members by mistake has founded a cluster of its own. */
     bool has_more_members = members_count(node) > record.member_count;
-    if (has_more_members && !record.is_assigned && holds_no_objects(node))
+    if (has_more_members && !record.is_assigned && trees_are_empty(node))
         id = (struct cluster_id){0};
-    if (store_was_rolled_back(node->store) && !record.is_assigned)
+    bool is_checkpoint = store_was_rolled_back(node->store) && !store_was_repaired(node->store);
+    if (is_checkpoint && !record.is_assigned)
         id.is_restored = true;
     node->shape->cluster_id.written = record;
     node->cluster_id = node->cluster_id_durable = id;

@@ -7,7 +7,10 @@ static void print_text(const char *name, const char *text) {
     client_print_json(text, strlen(text));
 }
 
-static void print_node(const struct node_view *node) {
+static void print_node(const struct node_view *node, const struct node_answer *answer) {
+    char clock_warning[256] = "";
+    if (answer->kind == NODE_ANSWERED)
+        (void)info_text(answer->info, "clock_warning", clock_warning, sizeof clock_warning);
     putchar('{');
     print_text("name", node->name);
     putchar(',');
@@ -20,6 +23,8 @@ static void print_node(const struct node_view *node) {
     print_text("state", node_state_name(node->state));
     putchar(',');
     print_text("problem", node->problem);
+    putchar(',');
+    print_text("clock_warning", clock_warning);
     printf(",\"share\":%.4f", node->share / 10000.0);
     client_print_json_figure("bytes", node->answers, node->bytes);
     client_print_json_figure("keys", node->answers, node->keys);
@@ -105,7 +110,7 @@ void status_json_print(const struct cluster_view *view) {
     fputs("],\"nodes\":[", stdout);
     for (uint32_t i = 0; i < view->node_count; i++) {
         fputs(i > 0 ? "," : "", stdout);
-        print_node(&view->nodes[view->by_name[i]]);
+        print_node(&view->nodes[view->by_name[i]], &view->answers[view->by_name[i]]);
     }
     fputs("],\"members\":[", stdout);
     for (uint32_t i = 0; i < view->node_count; i++) {

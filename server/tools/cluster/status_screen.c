@@ -145,12 +145,27 @@ static bool is_repeated(const struct cluster_view *view, uint32_t place) {
     return false;
 }
 
+/* A wrong clock loses nothing, so it is a warning and no problem. */
+static void print_warnings(FILE *file, const char *name, const struct node_answer *answer) {
+    char text[256];
+    if (answer->kind != NODE_ANSWERED)
+        return;
+    if (info_text(answer->info, "clock_warning", text, sizeof text) && text[0] != 0)
+        fprintf(file, "%s: warning: %s\n", name, text);
+    if (info_text(answer->info, "write_floor_valid", text, sizeof text) && text[0] == '0')
+        fprintf(
+            file,
+            "%s: is new or restored, and takes writes only for keys whose owners it has all met\n",
+            name);
+}
+
 /* What a node says of itself, or why it does not answer. */
 static void print_problems(const struct screen *screen, const struct cluster_view *view) {
     for (uint32_t i = 0; i < view->node_count; i++) {
         const struct node_view *node = &view->nodes[view->by_name[i]];
         if (node->problem[0] != 0 && node->state != STATE_DOWN && !is_repeated(view, i))
             fprintf(screen->file, "%s: %s\n", node->name, node->problem);
+        print_warnings(screen->file, node->name, &view->answers[view->by_name[i]]);
         if (node->damages_lost > 0)
             fprintf(screen->file, "%s: no other node has all that its disk has lost\n", node->name);
     }

@@ -36,28 +36,33 @@ static void a_context_outlives_restarts_of_all_whatever_their_clocks_say(void **
     small_cluster_destroy(cluster);
 }
 
-/* Each node has given one while it was alone. Afterwards all use the oldest secret, and the others
- * are not forgotten. */
+/* The only owner gives one while it is alone. Afterwards all use the oldest secret, which is that
+ * of another node. One of them never meets the giver. */
 static void a_context_from_before_the_nodes_had_met_is_good_on_all(void **state) {
     (void)state;
-    struct small_cluster_options options = {.nodes = NODES, .n = 3, .r = 1, .w = 1};
+    struct small_cluster_options options = {.nodes = NODES, .n = 1, .r = 1, .w = 1};
     struct small_cluster *cluster = small_cluster_create(&options);
-    char contexts[NODES][256];
+    char context[256];
     for (uint32_t node = 0; node < NODES; node++) {
         small_cluster_cut(cluster, node, (node + 1) % NODES);
         small_cluster_start(cluster, node);
     }
     small_cluster_run(cluster, duration_of_seconds(5));
-    for (uint32_t node = 0; node < NODES; node++)
-        strcpy(contexts[node], small_cluster_ask(cluster, node, "DSET", "k", "", "v", NULL));
-    for (uint32_t node = 0; node < NODES; node++) {
-        small_cluster_join(cluster, node, (node + 1) % NODES);
-        small_cluster_run(cluster, duration_of_seconds(10));
-    }
-    for (uint32_t node = 0; node < NODES; node++) {
-        for (uint32_t giver = 0; giver < NODES; giver++)
-            put_with(cluster, node, contexts[giver]);
-    }
+    uint32_t giver = small_cluster_owner(cluster, "k", 0);
+    uint32_t near = (giver + 1) % NODES, far = (giver + 2) % NODES;
+    small_cluster_crash(cluster, giver, LOSE_DISK);
+    small_cluster_start(cluster, giver);
+    small_cluster_run(cluster, duration_of_seconds(5));
+    strcpy(context, small_cluster_ask(cluster, giver, "DSET", "k", "", "v", NULL));
+    assert_non_null(strstr(small_cluster_ask(cluster, far, "DSET", "k", context, "v", NULL),
+                           "cannot check the context"));
+    small_cluster_join(cluster, giver, near);
+    small_cluster_join(cluster, near, far);
+    small_cluster_run(cluster, duration_of_seconds(10));
+    put_with(cluster, giver, context);
+    put_with(cluster, near, context);
+    assert_non_null(strstr(small_cluster_ask(cluster, far, "DSET", "k", context, "v", NULL),
+                           "no replica of the key can be reached"));
     small_cluster_destroy(cluster);
 }
 

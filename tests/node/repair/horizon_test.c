@@ -235,7 +235,7 @@ static void a_node_knows_no_more_than_every_answer_of_an_exchange(void **state) 
         struct small_cluster *cluster = create(3, never);
         struct node *node = small_cluster_node(cluster, 0);
         uint32_t other = (node->self + 1) % 3;
-        const uint32_t tree = 0;
+        const uint32_t tree = (uint32_t)node->keyspaces[0].key_class << TREE_PARTITION_BITS;
         horizon_exchange_begins(node, other, false);
         for (uint32_t i = 0; i < 3; i++)
             horizon_exchange_learns(node, other, (struct timestamp){ANSWERS[order][i]});

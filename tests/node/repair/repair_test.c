@@ -149,6 +149,7 @@ static void a_lost_write_never_lends_its_dot_to_another(void **state) {
         small_cluster_run(cluster, duration_of_seconds(1));
         small_cluster_crash(cluster, 0, MODES[i]);
         small_cluster_start(cluster, 0);
+        small_cluster_run(cluster, duration_of_seconds(1));
         small_cluster_cut(cluster, 0, 1);
         small_cluster_cut(cluster, 0, 2);
         small_cluster_run(cluster, duration_of_seconds(1));

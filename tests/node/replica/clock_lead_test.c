@@ -54,7 +54,6 @@ static void nodes_go_on_where_they_were_when_all_clocks_were_set_back_meanwhile(
         struct node_figures after = small_cluster_figures(cluster, i);
         assert_true(small_cluster_node(cluster, i)->clock.last.value >= written.value);
         assert_true(after.incarnation > before[i].incarnation);
-        assert_int_equal(after.actor, before[i].actor);
         assert_string_equal(small_cluster_ask(cluster, i, "GET", "k", NULL), "v");
     }
     small_cluster_destroy(cluster);

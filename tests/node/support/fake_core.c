@@ -5,6 +5,7 @@
 #include "engine/data/slot.h"
 #include "engine/node/client/session_node.h"
 #include "engine/node/coordinator/reach.h"
+#include "engine/node/peers/clock_skew.h"
 #include "engine/node/repair/filling.h"
 #include "engine/node/replica/horizon_progress.h"
 
@@ -290,6 +291,16 @@ void node_figures(const struct node *node, struct node_figures *figures) {
 struct filling_progress filling_progress(const struct node *node) {
     (void)node;
     return (struct filling_progress){0};
+}
+
+void clock_skew_explain(struct node *node, struct buffer *to) {
+    (void)node;
+    (void)to;
+}
+
+bool node_knows_seals(const struct node *node) {
+    (void)node;
+    return true;
 }
 
 void horizon_explain(const struct node *node, struct buffer *to) {

@@ -1,7 +1,8 @@
-/* A node that is killed again and again: its keys stay as small as they were, and take writes as
- * before. */
+/* A node that is killed again and again: it is a new actor each time, its keys take writes as
+ * before, and their vectors are pruned. */
 #include "tests/server/support/conversation.h"
 
+#include <poll.h>
 #include <setjmp.h>
 #include <signal.h>
 #include <stdarg.h>
@@ -14,9 +15,10 @@
 
 #include <cmocka.h>
 
-enum { KILLS = 24, SETTLED = 4 };
+enum { KILLS = 18, EARLY = 4, PAUSES_MAX = 15 };
 
-static const char ALONE[] = "keyspaces:\n  - {name: default, n: 1, r: 1, w: 1}\n";
+static const char ALONE[] = "keyspaces:\n  - {name: default, n: 1, r: 1, w: 1}\n"
+                            "timing: {request_timeout: 200ms, gossip_interval: 50ms}\n";
 
 /* How long the context of a key is, as clients get it. */
 static size_t context_size(redisContext *client) {
@@ -28,25 +30,30 @@ static size_t context_size(redisContext *client) {
     return size;
 }
 
-static void a_hot_key_does_not_grow_with_the_kills_of_its_node(void **state) {
+/* One entry for each life, until the watermark has passed the key. */
+static void a_key_shrinks_again_after_the_kills_of_its_node(void **state) {
     (void)state;
     struct test_cluster cluster;
     cluster_start(&cluster, 1, ALONE);
-    size_t settled = 0;
+    size_t early = 0;
     for (int i = 0; i < KILLS; i++) {
         redisContext *client = cluster_connect(&cluster, 0);
         if (i > 0)
             expect(client, "value", "GET hot");
         expect(client, "OK", "SET hot value:%d", i);
-        if (i == SETTLED)
-            settled = context_size(client);
-        /* Counters may have a digit more. */
-        if (i > SETTLED)
-            assert_in_range(context_size(client), 1, settled + 4);
+        if (i == EARLY)
+            early = context_size(client);
         redisFree(client);
         assert_true(WIFSIGNALED(cluster_end_node(&cluster, 0, SIGKILL)));
         cluster_start_node(&cluster, 0);
     }
+    redisContext *client = cluster_connect(&cluster, 0);
+    for (int pauses = 1; context_size(client) > early; pauses++) {
+        assert_true(pauses < PAUSES_MAX);
+        expect(client, "OK", "SET hot value");
+        (void)poll(NULL, 0, 500 * pauses);
+    }
+    redisFree(client);
     cluster_stop(&cluster);
 }
 
@@ -63,28 +70,31 @@ static unsigned long long actor_of(const struct test_cluster *cluster) {
     return actor;
 }
 
-/* A copy may be older than the last life, and lack dots that were given. */
-static void a_node_keeps_its_actor_after_a_kill_but_not_in_a_copy_of_its_directory(void **state) {
+/* The directory keeps its inode, and the machine its boot. */
+static void a_directory_that_is_put_back_in_place_gives_no_dot_twice(void **state) {
     (void)state;
     struct test_cluster cluster;
     char command[2 * TEST_PATH_SIZE];
     cluster_start(&cluster, 1, ALONE);
-    unsigned long long actor = actor_of(&cluster);
-    (void)cluster_end_node(&cluster, 0, SIGKILL);
-    cluster_start_node(&cluster, 0);
-    assert_int_equal(actor_of(&cluster), actor);
-    (void)cluster_end_node(&cluster, 0, SIGKILL);
-    snprintf(command, sizeof command, "cd %s && mv n1 old && cp -a old n1", cluster.directory);
+    unsigned long long first = actor_of(&cluster);
+    (void)cluster_end_node(&cluster, 0, SIGTERM);
+    snprintf(command, sizeof command, "cd %s && cp -a n1 old", cluster.directory);
     assert_int_equal(system(command), 0);
     cluster_start_node(&cluster, 0);
-    assert_int_not_equal(actor_of(&cluster), actor);
+    unsigned long long second = actor_of(&cluster);
+    (void)cluster_end_node(&cluster, 0, SIGTERM);
+    snprintf(command, sizeof command, "cd %s && rm n1/* && cp -a old/. n1", cluster.directory);
+    assert_int_equal(system(command), 0);
+    cluster_start_node(&cluster, 0);
+    unsigned long long third = actor_of(&cluster);
+    assert_true(third != first && third != second);
     cluster_stop(&cluster);
 }
 
 int main(void) {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_hot_key_does_not_grow_with_the_kills_of_its_node),
-        cmocka_unit_test(a_node_keeps_its_actor_after_a_kill_but_not_in_a_copy_of_its_directory),
+        cmocka_unit_test(a_key_shrinks_again_after_the_kills_of_its_node),
+        cmocka_unit_test(a_directory_that_is_put_back_in_place_gives_no_dot_twice),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -113,7 +113,6 @@ static void expect_healed(redisContext *connection) {
 
 static void a_restored_node_is_another_actor_and_never_shows_what_was_overwritten(void **state) {
     (void)state;
-    /* After a clean stop the actor would be kept, were it the same disk. */
     static const int ENDS[] = {SIGTERM, SIGKILL};
     for (int i = 0; i < 2; i++) {
         struct test_cluster cluster;

@@ -29,11 +29,17 @@ static void put_record(struct buffer *to, uint64_t id, uint64_t incarnation, uin
 
 /* By what a request is answered; 0: by nothing. */
 static const uint8_t ANSWERS[PEER_KIND_COUNT] = {
-    [PEER_HELLO] = PEER_WELCOME,           [PEER_GOSSIP] = PEER_GOSSIP_REPLY,
-    [PEER_PROBE] = PEER_PROBE_REPLY,       [PEER_PUT] = PEER_PUT_REPLY,
-    [PEER_WRITE] = PEER_WRITE_REPLY,       [PEER_READ] = PEER_READ_REPLY,
-    [PEER_TREE_ROOTS] = PEER_TREE_SUMS,    [PEER_TREE_LEAVES] = PEER_TREE_SUMS,
-    [PEER_TREE_FETCH] = PEER_TREE_ENTRIES, [PEER_TREE_SYNC] = PEER_TREE_SYNC_REPLY,
+    [PEER_HELLO] = PEER_WELCOME,
+    [PEER_GOSSIP] = PEER_GOSSIP_REPLY,
+    [PEER_PROBE] = PEER_PROBE_REPLY,
+    [PEER_PUT] = PEER_PUT_REPLY,
+    [PEER_WRITE] = PEER_WRITE_REPLY,
+    [PEER_READ] = PEER_READ_REPLY,
+    [PEER_TREE_ROOTS] = PEER_TREE_SUMS,
+    [PEER_TREE_LEAVES] = PEER_TREE_SUMS,
+    [PEER_TREE_FETCH] = PEER_TREE_ENTRIES,
+    [PEER_TREE_SYNC] = PEER_TREE_SYNC_REPLY,
+    [PEER_FLOOR] = PEER_FLOOR,
 };
 
 /* What a node that holds nothing would answer. False when nothing is to be said. */

@@ -210,7 +210,6 @@ void small_cluster_start(struct small_cluster *cluster, uint32_t index) {
     cluster->entropy++;
     for (size_t at = 0; at < sizeof start.entropy; at += sizeof cluster->entropy)
         memcpy(start.entropy + at, &cluster->entropy, sizeof cluster->entropy);
-    start.boot = 1 + small->disk_changes;
     step(cluster, index, &start);
 }
 
@@ -238,7 +237,6 @@ void small_cluster_crash(struct small_cluster *cluster, uint32_t index, enum cra
     struct small_node *small = &cluster->nodes[index];
     assert_non_null(small->node);
     end_life(cluster, index);
-    small->disk_changes += mode == LOSE_UNSYNCED || mode == LOSE_DISK;
     small_disk_crash(small, mode);
 }
 

@@ -53,7 +53,6 @@ struct small_node {
     bool files_are_held[FILE_VOUCHER + 1]; /* by kind */
     enum disk_status status_of_writes;
     int64_t clock_offset; /* milliseconds */
-    uint32_t disk_changes;
     struct memory_file files[FILES_MAX], saved[FILES_MAX];
     char halt_reason[256];
     struct link_id client; /* of small_cluster_send() */

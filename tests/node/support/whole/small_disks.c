@@ -174,8 +174,6 @@ void small_cluster_save_disk(struct small_cluster *cluster, uint32_t node) {
 void small_cluster_swap_disks(struct small_cluster *cluster, uint32_t left, uint32_t right) {
     struct small_node *one = &cluster->nodes[left], *other = &cluster->nodes[right];
     assert_true(one->node == NULL && other->node == NULL);
-    one->disk_changes++;
-    other->disk_changes++;
     for (uint32_t i = 0; i < FILES_MAX; i++) {
         struct memory_file kept = one->files[i];
         one->files[i] = other->files[i];
@@ -186,7 +184,6 @@ void small_cluster_swap_disks(struct small_cluster *cluster, uint32_t left, uint
 void small_cluster_restore_disk(struct small_cluster *cluster, uint32_t node) {
     assert_null(cluster->nodes[node].node);
     copy_files(cluster->nodes[node].files, cluster->nodes[node].saved);
-    cluster->nodes[node].disk_changes++;
 }
 
 void small_cluster_restore_checkpoint(struct small_cluster *cluster, uint32_t node,
@@ -197,7 +194,6 @@ void small_cluster_restore_checkpoint(struct small_cluster *cluster, uint32_t no
         file->exists = file->durable_exists = file->exists && file->file.checkpoint == checkpoint;
         file->file.checkpoint = 0;
     }
-    cluster->nodes[node].disk_changes++;
 }
 
 static void flip(struct memory_file *file, size_t at) {

@@ -1,6 +1,5 @@
-# Fails, and is not mended yet. A partition parts n2 and n3 before they have met, and n3 refuses the
-# context that n2 gave. Nothing is lost. The oracle excuses this only for newcomers and on bad
-# links: either it must excuse founders too, or n3 must not take clients so early.
+# A partition parts n2 and n3 before they have met. n3 must still accept the context that n2 gave:
+# it learns the secrets of all founders from n1.
 name: context_before_nodes_meet
 duration: 128ms
 cluster: {nodes: 3, keyspace: {n: 3, r: 2, w: 2}, request_timeout: 200ms}

@@ -1,6 +1,6 @@
-# Fails, and is not mended yet. n3 owns no copy of c0, and hands both writes on. The first gets its
-# timestamp from the fast clock of n1. n3 is killed and cut off from n1, so the second write gets an
-# older timestamp from n2. It is acknowledged, and loses against the first.
+# n3 owns no copy of c0, and forwards both writes. The first gets its timestamp from the fast clock
+# of n1. n3 is killed and cut off from n1, and must remember its clock's offset, or the second write
+# gets an older timestamp and loses against the first.
 name: lead_of_a_node_that_hands_on
 duration: 5835700us
 cluster:

@@ -1,0 +1,37 @@
+/* clock_skew: how far the time of day of other members is from this node's, for operators.
+ *
+ * Gossip carries the sender's time of day. No write depends on it (write_floor.h), but of two
+ * concurrent writes the one from the faster clock wins, and tombstones wait for the slowest.
+ *
+ * A message that was held up looks like one from a clock that is behind. So that finding counts
+ * only when it has lasted; no delay makes a clock look ahead.
+ *
+ *     clock_skew_hear(node, member, told);      // warns in the log when the difference is large
+ *     clock_skew_explain(node, &text);          // "its clock is 25 hours behind that of n1"
+ */
+#ifndef DUNLIN_NODE_CLOCK_SKEW_H
+#define DUNLIN_NODE_CLOCK_SKEW_H
+
+#include "engine/base/bytes.h"
+#include "engine/base/units.h"
+
+struct node;
+
+enum { CLOCK_SKEW_LARGE_SECONDS = 10 };
+
+enum clock_skew_finding { SKEW_UNKNOWN, SKEW_SMALL, SKEW_SUSPECTED, SKEW_LARGE };
+
+/* Of one member. */
+struct clock_skew {
+    enum clock_skew_finding finding;
+    bool is_ahead; /* of this node */
+    uint64_t milliseconds;
+    struct instant suspected_at;
+};
+
+void clock_skew_hear(struct node *node, uint32_t member, struct wall_time told);
+/* A sentence when this node is the odd one: its clock is far from those of most members that
+ * answer. Else nothing. */
+void clock_skew_explain(struct node *node, struct buffer *to);
+
+#endif

@@ -1,0 +1,72 @@
+#include "engine/node/peers/write_floor.h"
+
+#include "engine/node/core/core.h"
+#include "engine/node/core/narration.h"
+#include "engine/node/peers/peers.h"
+
+void write_floor_tell(struct node *node, uint32_t member) {
+    struct buffer seals = {0};
+    seals_encode(&node->seals, &seals);
+    struct peer_message message = {.kind = PEER_FLOOR,
+                                   .status = node->identity.is_valid ? PEER_OK : PEER_NOT_HELD,
+                                   .at = node->clock.floor,
+                                   .payload = buffer_bytes(&seals)};
+    (void)peer_send(node, member, &message);
+    buffer_deinit(&seals);
+}
+
+/* A member that was given up judges no write any more. */
+static bool is_awaited(const struct node *node, uint32_t member) {
+    return !is_self(node, member) && !node->peers->members[member]->has_told_floor &&
+           member_parting(node, member) != MEMBER_IS_LOST;
+}
+
+static bool has_heard_all(const struct node *node) {
+    for (uint32_t member = 0; members_next(node, &member); member++) {
+        if (is_awaited(node, member))
+            return false;
+    }
+    return true;
+}
+
+/* The note of this life saves the floor together with the bit. */
+static void become_valid(struct node *node) {
+    node->identity.is_valid = true;
+    node->identity.is_unsaved = true;
+    narrate(node, NOTE_INFO, "knows how new its writes must be, and takes them for all keys");
+    for (uint32_t member = 0; members_next(node, &member); member++) {
+        if (!is_self(node, member) && node->peers->members[member]->phase == PEER_READY)
+            write_floor_tell(node, member);
+    }
+}
+
+bool write_floor_hear(struct node *node, uint32_t member, const struct peer_message *message) {
+    struct reader reader = reader_of(message->payload);
+    struct seals told = seals_decode(&reader);
+    if (reader.failed || (message->status != PEER_OK && message->status != PEER_NOT_HELD))
+        return false;
+    for (uint32_t i = 0; i < told.count; i++)
+        node->identity.is_unsaved |= seals_hear(&node->seals, told.known[i]);
+    logical_clock_raise_floor(&node->clock, message->at);
+    logical_clock_observe(&node->clock, message->clock, node->wall);
+    node->peers->members[member]->has_told_floor = true;
+    if (!node->identity.is_valid && (message->status == PEER_OK || has_heard_all(node)))
+        become_valid(node);
+    return true;
+}
+
+void write_floor_look(struct node *node) {
+    for (uint32_t member = 0; members_next(node, &member); member++)
+        logical_clock_raise_floor(&node->clock,
+                                  membership_horizon(node->membership, member)->promised);
+    if (!node->identity.is_valid && has_heard_all(node))
+        become_valid(node);
+}
+
+bool write_floor_allows(const struct node *node, const uint16_t *owners, uint32_t count) {
+    for (uint32_t i = 0; !node->identity.is_valid && i < count; i++) {
+        if (is_awaited(node, owners[i]))
+            return false;
+    }
+    return true;
+}

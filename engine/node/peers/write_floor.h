@@ -1,0 +1,40 @@
+/* write_floor: the timestamp above which this node must write, and whether it can know it.
+ *
+ * Owners discard a value at or below their watermark as one that was deleted (replica/horizon.h).
+ * No watermark exceeds the promise of any member. So a write is safe above the *floor*: the
+ * greatest promise that this node has made or heard of. Its clock follows the floor, whatever the
+ * time of day is.
+ *
+ *     empty, restored or repaired --hears a valid member, or all members--> valid, and stays so
+ *                  '-- writes only those keys of which it has heard all owners
+ *
+ * A valid node has kept its own promises, or has a floor from one that has. Hearing all owners is
+ * enough as well, because only they judge the write.
+ *
+ * The message that carries the floor also carries the secrets that seal contexts (core/seals.h).
+ * So a valid node knows the secret of every founder, met or not.
+ *
+ *     write_floor_tell(node, member);                       // the member is linked
+ *     if (!write_floor_allows(node, owners, count)) ...     // refuse with WRITE_FLOOR_REFUSAL
+ */
+#ifndef DUNLIN_NODE_WRITE_FLOOR_H
+#define DUNLIN_NODE_WRITE_FLOOR_H
+
+#include "engine/cluster/peer_message.h"
+
+struct node;
+
+#define WRITE_FLOOR_REFUSAL                                                                        \
+    "this node is new or was restored, and must first meet a member that has kept its data, or "   \
+    "all owners of the key"
+
+void write_floor_tell(struct node *node, uint32_t member);
+/* False when the message makes no sense. */
+MUST_USE bool write_floor_hear(struct node *node, uint32_t member,
+                               const struct peer_message *message);
+/* At the start and with every heartbeat: members promise more, and some are awaited no longer. */
+void write_floor_look(struct node *node);
+/* Whether this node may give a timestamp to a write of a key with these owners. */
+bool write_floor_allows(const struct node *node, const uint16_t *owners, uint32_t count);
+
+#endif

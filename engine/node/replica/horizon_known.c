@@ -1,0 +1,151 @@
+/* What this node knows: one timestamp for the keys of each keyspace in each partition.
+ *
+ * It describes the stored data, and stays true of that data whatever becomes of the cluster. So it
+ * is erased only where data was lost or dropped. */
+#include "engine/base/memory.h"
+#include "engine/node/core/core.h"
+#include "engine/node/replica/replica.h"
+
+static struct timestamp *cell(const struct node *node, uint32_t keyspace, uint32_t partition) {
+    return &node->replica->horizon.known[keyspace * node->config.partition_count + partition];
+}
+
+static bool owns(const struct node *node, uint32_t keyspace, uint32_t partition) {
+    return member_owns(node, (uint16_t)partition, node->keyspaces[keyspace].key_class, node->self);
+}
+
+static bool is_in_tree(const struct node *node, uint32_t keyspace, uint32_t tree) {
+    return node->keyspaces[keyspace].key_class == tree >> TREE_PARTITION_BITS;
+}
+
+/* --- asking ----------------------------------------------------------------------------------- */
+
+struct timestamp horizon_known(const struct node *node, const struct placement *place) {
+    return *cell(node, (uint32_t)(place->keyspace - node->keyspaces), place->partition);
+}
+
+struct timestamp horizon_known_in_tree(const struct node *node, uint32_t tree) {
+    struct timestamp least = {UINT64_MAX};
+    for (uint32_t i = 0; i < node->keyspace_count; i++) {
+        if (is_in_tree(node, i, tree))
+            least = timestamp_earlier(least, *cell(node, i, partition_of_tree(tree)));
+    }
+    return least.value == UINT64_MAX ? (struct timestamp){0} : least;
+}
+
+struct timestamp horizon_least_known(const struct node *node, struct timestamp when_none_is_owned) {
+    struct timestamp least = {UINT64_MAX};
+    for (uint32_t i = 0; i < node->keyspace_count; i++) {
+        for (uint32_t partition = 0; partition < node->config.partition_count; partition++) {
+            if (timestamp_is_later(least, *cell(node, i, partition)) && owns(node, i, partition))
+                least = *cell(node, i, partition);
+        }
+    }
+    return least.value == UINT64_MAX ? when_none_is_owned : least;
+}
+
+/* --- knowing more ----------------------------------------------------------------------------- */
+
+static bool raise_cell(struct node *node, uint32_t keyspace, uint32_t partition,
+                       struct timestamp known) {
+    struct timestamp *at = cell(node, keyspace, partition);
+    if (!timestamp_is_later(known, *at) || !owns(node, keyspace, partition))
+        return false;
+    *at = known;
+    logical_clock_raise_floor(&node->clock, known);
+    node->replica->horizon.knows_more_than_saved = true;
+    return true;
+}
+
+bool horizon_know_partition(struct node *node, uint16_t partition, struct timestamp known) {
+    bool is_news = false;
+    for (uint32_t i = 0; i < node->keyspace_count; i++)
+        is_news |= raise_cell(node, i, partition, known);
+    return is_news;
+}
+
+bool horizon_know_tree(struct node *node, uint32_t tree, struct timestamp known) {
+    bool is_news = false;
+    for (uint32_t i = 0; i < node->keyspace_count; i++)
+        is_news |= is_in_tree(node, i, tree) && raise_cell(node, i, partition_of_tree(tree), known);
+    return is_news;
+}
+
+/* All members had promised the time up to which any keys of the partition are known here. So the
+ * other owners had every write of the new keys until then, and have given it. */
+void horizon_compared(struct node *node, uint16_t partition) {
+    struct timestamp most = {0};
+    for (uint32_t i = 0; i < node->keyspace_count; i++) {
+        if (timestamp_is_later(*cell(node, i, partition), most))
+            most = *cell(node, i, partition);
+    }
+    node->replica->horizon.unsaved |= horizon_know_partition(node, partition, most);
+}
+
+/* --- knowing less ----------------------------------------------------------------------------- */
+
+/* What was compared before counts again once this node holds the partition again (know() in
+ * horizon_progress.c): by then every other owner has given back what it has. */
+void horizon_doubt(struct node *node, uint16_t partition) {
+    struct horizon *horizon = &node->replica->horizon;
+    for (uint32_t i = 0; i < node->keyspace_count; i++) {
+        horizon->unsaved |= cell(node, i, partition)->value != 0;
+        *cell(node, i, partition) = (struct timestamp){0};
+    }
+    horizon->learned = horizon->known_least = horizon->saved = (struct timestamp){0};
+}
+
+/* --- other keyspaces, other owners ------------------------------------------------------------ */
+
+/* A bit for each of the former keyspaces that had keys of this one: the one that had its prefix,
+ * and those with longer prefixes that are gone. Both lists begin with the longest prefix. */
+static uint32_t find_sources(const struct node *node, uint32_t keyspace,
+                             const struct known_keys *former) {
+    uint32_t sources = 0;
+    for (uint32_t i = 0; i < former->count; i++) {
+        if (bytes_start_with(node->keyspaces[keyspace].config.prefix, former->prefixes[i]))
+            return sources | 1u << i;
+        if (keyspace_of(node, former->prefixes[i]) == &node->keyspaces[keyspace])
+            sources |= 1u << i;
+    }
+    return 0;
+}
+
+static struct timestamp least_of(const struct timestamp *known, size_t stride, uint32_t sources) {
+    struct timestamp least = {sources == 0 ? 0 : UINT64_MAX};
+    for (; sources != 0; sources &= sources - 1)
+        least = timestamp_earlier(least, known[(size_t)__builtin_ctz(sources) * stride]);
+    return least;
+}
+
+void horizon_carry_over(struct node *node, const struct known_keys *former,
+                        const struct timestamp *known) {
+    struct horizon *horizon = &node->replica->horizon;
+    size_t partitions = node->config.partition_count;
+    struct timestamp *next =
+        memory_allocate_zeroed(node->keyspace_count * partitions, sizeof *next);
+    struct known_keys keys = {.count = node->keyspace_count};
+    for (uint32_t i = 0; i < keys.count; i++) {
+        uint32_t sources = find_sources(node, i, former);
+        keys.prefixes[i] = node->keyspaces[i].config.prefix;
+        for (uint32_t partition = 0; partition < partitions; partition++) {
+            struct timestamp carried = least_of(known + partition, partitions, sources);
+            logical_clock_raise_floor(&node->clock, carried);
+            if (owns(node, i, partition))
+                next[i * partitions + partition] = carried;
+            else
+                horizon->unsaved |= carried.value != 0;
+        }
+    }
+    memory_release(horizon->known);
+    horizon->known = next;
+    horizon->keys = keys;
+    horizon->known_least =
+        timestamp_earlier(horizon->known_least, horizon_least_known(node, horizon->known_least));
+    horizon->saved = timestamp_earlier(horizon->saved, horizon->known_least);
+}
+
+void horizon_follow_map(struct node *node) {
+    struct horizon *horizon = &node->replica->horizon;
+    horizon_carry_over(node, &horizon->keys, horizon->known);
+}

@@ -1,0 +1,24 @@
+# An empty node whose clock is more than a day late takes a write alone. Its timestamp must lie
+# above the GC watermark, or the other owners discard the write.
+name: floor_clock_a_day_late
+duration: 9s
+cluster:
+  nodes: 3
+  keyspace: {n: 3, r: 1, w: 1}
+  partitions: 1
+  request_timeout: 200ms
+  gossip_interval: 100ms
+  anti_entropy_interval: 300ms
+  store: {sync: always}
+clients:
+  - {name: client, count: 1, failover: false}
+operations:
+  - {at: 500ms, client: client1, node: n1, set: k0}
+  - {at: 600ms, client: client1, node: n1, remove: k0}
+  - {at: 7s, client: client1, node: n2, set: k1}
+faults:
+  - {at: 5s, for: 500ms, kind: disk_wipe, nodes: n2}
+  - {at: 5s, kind: clock_step, nodes: n2, by: -30h}
+reaches:
+  - {figure: tombstones_removed, at_least: 3}
+  - {figure: writes, at_least: 3}
