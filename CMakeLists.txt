@@ -30,7 +30,7 @@ option(DUNLIN_CHECK_EACH_STEP "An optimized simulator checks the rooms after eac
 
 add_compile_options(-Wall -Wextra -Wpedantic -Wswitch-enum -Wconversion -Wshadow
                     $<$<BOOL:${DUNLIN_WERROR}>:-Werror> -fno-strict-aliasing -ffp-contract=off)
-# Integer constants are enumerators here, and clang 19 warns of each one in a floating-point formula.
+# Integer constants are enumerators here, and clang 19 warns of each in a floating-point formula.
 if(CMAKE_C_COMPILER_ID MATCHES "Clang")
     add_compile_options(-Wno-enum-float-conversion)
 endif()
