@@ -19,7 +19,8 @@
 static void serve(struct node *node) {
     node->phase = NODE_SERVING;
     narrate(node, NOTE_INFO, "serves");
-    if (node->map > 1 ? !filing_is_done(node) : !node->replica->former.is_counted)
+    bool is_counted = node->map > 1 ? filing_is_done(node) : node->replica->former.is_counted;
+    if (!is_counted || node->replica->conversion.is_due)
         healing_recount_all(node);
     horizon_start(node);
     write_floor_look(node);
@@ -173,6 +174,7 @@ static void follow_up(struct node *node, const struct event *event) {
         held_save(node);
         former_layout_save(node);
         filing_save(node);
+        conversion_settle(node);
         shape_settle(node);
         reshape_settle(node);
         horizon_settle(node);

@@ -14,7 +14,6 @@ void conversion_load(struct node *node, struct bytes saved) {
         return;
     conversion->unsaved = store_was_born(node->store);
     conversion->is_due = !conversion->unsaved;
-    node->replica->former.is_counted &= !conversion->is_due;
 }
 
 /* A partition is a range of slots. With another number of partitions every key changes its

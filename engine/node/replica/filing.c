@@ -22,11 +22,10 @@ static bool has_one_class(const struct node *node) {
 
 bool filing_is_done(const struct node *node) {
     uint64_t wanted = has_one_class(node) ? node->map_filed : node->map;
-    return node->replica->filed >= wanted && !node->replica->conversion.is_due;
+    return node->replica->filed >= wanted;
 }
 
 void filing_save(struct node *node) {
-    conversion_settle(node);
     if (node->map == 1 || node->replica->recount.left > 0 || filing_is_done(node))
         return;
     struct buffer value = {0};
