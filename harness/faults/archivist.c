@@ -1,6 +1,7 @@
 #include "harness/faults/archivist.h"
 
 #include "engine/base/text.h"
+#include "harness/faults/backup_job.h"
 #include "harness/faults/injector_internal.h"
 
 #include <stdlib.h>
@@ -17,6 +18,7 @@ struct errand {
 struct archivist {
     struct injector *injector;
     struct errand errands[SCENARIO_NODES_MAX];
+    struct backup_job *job;
     uint64_t links_made;
     struct instant due;
 };
@@ -25,11 +27,18 @@ struct archivist *archivist_create(struct injector *injector) {
     struct archivist *archivist = calloc(1, sizeof *archivist);
     CHECK(archivist != NULL);
     archivist->injector = injector;
+    archivist->job = backup_job_create(injector->world, injector->history);
     return archivist;
 }
 
 void archivist_destroy(struct archivist *archivist) {
+    if (archivist != NULL)
+        backup_job_destroy(archivist->job);
     free(archivist);
+}
+
+void archivist_back_up(struct archivist *archivist, uint32_t node) {
+    backup_job_ask(archivist->job, node);
 }
 
 void archivist_ask(struct archivist *archivist, uint32_t node, bool settled) {
@@ -102,6 +111,7 @@ static void step(void *instance, const struct event *event, struct effects *effe
     struct archivist *archivist = instance;
     bool is_time = event->kind == EVENT_START || event->kind == EVENT_TIMEOUT;
     effects_clear(effects);
+    backup_job_step(archivist->job, event, effects);
     for (uint32_t node = 0; node < archivist->injector->scenario->cluster.node_count; node++) {
         const struct errand *errand = &archivist->errands[node];
         if (is_time && errand->is_asked)

@@ -28,6 +28,8 @@ void archivist_destroy(struct archivist *archivist);
 struct program archivist_program(struct archivist *archivist);
 /* `settled`: every acknowledged copy lies with an owner, and stays there. */
 void archivist_ask(struct archivist *archivist, uint32_t node, bool settled);
+/* Of the whole cluster (backup_job.h); the node gives the map. */
+void archivist_back_up(struct archivist *archivist, uint32_t node);
 const struct kept_checkpoint *archivist_kept(const struct archivist *archivist, uint32_t node);
 /* The node has been restored from it. */
 void archivist_forget(struct archivist *archivist, uint32_t node);

@@ -77,6 +77,7 @@ enum fault_key {
     X(KEYSPACES, keyspaces, KEY_CLUSTER, 0, PLAN(keyspaces))                                       \
     X(CHECKPOINT, checkpoint, KEY_NODES, 0, DO(CHECKPOINT, CHECKPOINT))                            \
     X(RESTORE, restore, KEY_NODES, KEY_FOR, DO_WHILE_DOWN(RESTORE))                                \
+    X(BACKUP, backup, KEY_NODES, 0, DO(BACKUP, BACKUP))                                            \
     X(RANDOM, random, KEY_FOR | KEY_RANDOM, KEY_DISK | KEY_FILES | KEY_BITS, DRAWS)
 
 enum fault_kind {
@@ -124,6 +125,7 @@ enum action_trait {
     X(COPY_END, injector_copy, 0, "ends the copy of {from}")                                       \
     X(OTHER_CLUSTER, injector_other_cluster, 0,                                                    \
       "starts another cluster's node in place of {from}")                                          \
+    X(BACKUP, injector_backup, AT_ONCE, "backs the cluster up through {from}")                     \
     X(DISK, change_disk, 0, "changes the disk of {from}")                                          \
     X(DISK_BACK, change_disk, 0, "gives its disk back to {from}")                                  \
     X(ROT, damage_disk, AT_ONCE | ERASES, "flips bits on the disk of {from}")                      \

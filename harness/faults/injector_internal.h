@@ -68,6 +68,7 @@ void injector_give_disks_back(struct injector *injector);
 
 /* injector_restore.c */
 void injector_checkpoint(struct injector *injector, const struct action *action, uint32_t node);
+void injector_backup(struct injector *injector, const struct action *action, uint32_t node);
 void injector_restore(struct injector *injector, const struct action *action);
 
 /* injector_identity.c */

@@ -1,4 +1,4 @@
-/* The actions CHECKPOINT and RESTORE. */
+/* The actions CHECKPOINT, BACKUP and RESTORE. */
 #include "harness/faults/injector_internal.h"
 
 /* A copy that is handed on after one node's checkpoint and before another's is in neither. */
@@ -13,6 +13,11 @@ static bool copies_are_settled(const struct injector *injector) {
 void injector_checkpoint(struct injector *injector, const struct action *action, uint32_t node) {
     (void)action;
     archivist_ask(injector->archivist, node, copies_are_settled(injector));
+}
+
+void injector_backup(struct injector *injector, const struct action *action, uint32_t node) {
+    (void)action;
+    archivist_back_up(injector->archivist, node);
 }
 
 /* The manual lets a whole cluster be restored only from checkpoints of one map. A single node

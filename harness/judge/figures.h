@@ -63,6 +63,8 @@
     X(ADDRESS_CHANGES, address_changes)                                                            \
     X(IMPOSTOR_GREETINGS, impostor_greetings)                                                      \
     X(HALTS, halts)                                                                                \
+    X(BACKUPS, backups)                                                                            \
+    X(BACKUPS_FAILED, backups_failed)                                                              \
     X(RESTORES, restores)
 
 enum figure {

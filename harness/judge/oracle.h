@@ -29,6 +29,11 @@ struct key_end {
 void oracle_check_end(struct history *history, uint32_t key, const struct key_end *end,
                       struct instant now);
 
+/* The same questions about the values that a backup has of a key, for the writes and deletes that
+ * were acknowledged before it began. */
+void oracle_check_backup(struct history *history, uint32_t key, const struct id_set *live,
+                         struct instant began, struct instant now);
+
 /* A request that got no answer, or an error. */
 struct failed_request {
     uint64_t begun;

@@ -1,6 +1,7 @@
 #include "harness/judge/oracle.h"
 
 #include "engine/base/list.h"
+#include "server/text/quoting.h"
 
 /* Goes back from what is still there to everything that it may have superseded:
  *
@@ -92,6 +93,10 @@ static void follow(struct reached *reached, uint32_t key) {
     }
 }
 
+static bool is_acknowledged(const struct write_record *write, uint64_t before) {
+    return write->outcome == WRITE_ACKNOWLEDGED && write->completed < before;
+}
+
 static void report_lost(struct history *history, uint32_t id, const struct id_set *live,
                         const char *key, struct instant now) {
     const struct write_record *write = &history->writes[id];
@@ -112,7 +117,7 @@ static void report_lost(struct history *history, uint32_t id, const struct id_se
 }
 
 static void check_lost(struct history *history, uint32_t key, const struct id_set *live,
-                       const char *name, struct instant now) {
+                       const char *name, uint64_t before, struct instant now) {
     struct reached reached = {.history = history};
     history->mark++;
     for (uint32_t i = 0; i < live->count; i++)
@@ -127,7 +132,7 @@ static void check_lost(struct history *history, uint32_t key, const struct id_se
     uint32_t mark = history->mark;
     for (id = history->keys[key].last_write; id != 0; id = history->writes[id].previous) {
         const struct write_record *write = &history->writes[id];
-        if (write->mark == mark || write->outcome != WRITE_ACKNOWLEDGED || write->deletes)
+        if (write->mark == mark || !is_acknowledged(write, before) || write->deletes)
             continue;
         if (history_is_excused(history, id)) {
             history->figures[FIGURE_WRITES_LOST_EXCUSED]++;
@@ -140,11 +145,11 @@ static void check_lost(struct history *history, uint32_t key, const struct id_se
 
 /* What an acknowledged delete had seen must not be there. */
 static void check_resurrected(struct history *history, uint32_t key, const struct id_set *live,
-                              const char *name, struct instant now) {
+                              const char *name, uint64_t before, struct instant now) {
     uint32_t id = history->keys[key].last_delete;
     for (; id != 0 && live->count > 0; id = history->writes[id].previous_delete) {
         const struct write_record *write = &history->writes[id];
-        if (write->outcome != WRITE_ACKNOWLEDGED || history_is_excused(history, id))
+        if (!is_acknowledged(write, before) || history_is_excused(history, id))
             continue;
         for (uint32_t i = 0; i < live->count; i++) {
             if (history_saw(history, id, live->ids[i]))
@@ -198,12 +203,12 @@ static bool was_passed_on(struct history *history, uint32_t key, uint32_t id) {
 /* Values from before a plain write (SET, DEL) must not be there after it, whichever client wrote
  * them and however late the plain write was carried out. */
 static void check_order(struct history *history, uint32_t key, const struct id_set *live,
-                        const char *name, struct instant now) {
+                        const char *name, uint64_t before, struct instant now) {
     for (uint32_t i = 0; i < live->count; i++) {
         uint32_t id = history->keys[key].last_write;
         for (; id > live->ids[i]; id = history->writes[id].previous) {
             const struct write_record *write = &history->writes[id];
-            if (!write->blind || write->outcome != WRITE_ACKNOWLEDGED ||
+            if (!write->blind || !is_acknowledged(write, before) ||
                 !history_came_before(history, live->ids[i], id) ||
                 history_is_excused(history, id) ||
                 (!have_met(history, live->ids[i], id) && was_passed_on(history, key, id)))
@@ -242,10 +247,25 @@ void oracle_check_end(struct history *history, uint32_t key, const struct key_en
     /* One owner suffices to say that a write is not lost, and one without a deleted value that the
      * delete is not. */
     if (history_admit(history, key, &end->somewhere, now)) {
-        check_order(history, key, &end->everywhere, name, now);
+        check_order(history, key, &end->everywhere, name, UINT64_MAX, now);
         check_antichain(history, &end->everywhere, name, now);
-        check_resurrected(history, key, &end->everywhere, name, now);
-        check_lost(history, key, &end->somewhere, name, now);
+        check_resurrected(history, key, &end->everywhere, name, UINT64_MAX, now);
+        check_lost(history, key, &end->somewhere, name, UINT64_MAX, now);
     }
+    buffer_deinit(&text);
+}
+
+/* Not by history_admit(): a value in a backup has not been shown to any reader. */
+void oracle_check_backup(struct history *history, uint32_t key, const struct id_set *live,
+                         struct instant began, struct instant now) {
+    struct buffer text = {0};
+    history_key_text(history, key, &text);
+    append_format(&text, " in the backup begun at %.6f s", (double)began.nanoseconds / 1e9);
+    buffer_put_u8(&text, 0);
+    const char *name = (const char *)text.data;
+    check_order(history, key, live, name, began.nanoseconds, now);
+    check_antichain(history, live, name, now);
+    check_resurrected(history, key, live, name, began.nanoseconds, now);
+    check_lost(history, key, live, name, began.nanoseconds, now);
     buffer_deinit(&text);
 }

@@ -33,7 +33,8 @@ static bool has_fault(const struct scenario *scenario, enum fault_kind kind) {
 }
 
 bool scenario_has_archivist(const struct scenario *scenario) {
-    return has_fault(scenario, FAULT_CHECKPOINT) || has_fault(scenario, FAULT_RESTORE);
+    return has_fault(scenario, FAULT_CHECKPOINT) || has_fault(scenario, FAULT_RESTORE) ||
+           has_fault(scenario, FAULT_BACKUP);
 }
 
 bool scenario_has_mover(const struct scenario *scenario) {

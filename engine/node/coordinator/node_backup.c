@@ -2,6 +2,7 @@
 
 #include "engine/base/text.h"
 #include "engine/data/backup_merge.h"
+#include "engine/data/backup_protocol.h"
 #include "engine/node/coordinator/coordinator_internal.h"
 #include "engine/node/core/narration.h"
 #include "engine/node/shape/shape.h"

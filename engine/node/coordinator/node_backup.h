@@ -16,10 +16,7 @@
 
 #include "engine/node/coordinator/operation.h"
 
-enum { BACKUP_CHUNK_BYTES = 512 << 10, BACKUP_LEASE_SECONDS = 600, NODE_BACKUPS_MAX = 8 };
-
-/* The places in `keys` of the result of OPERATION_BACKUP_BEGIN. */
-enum backup_part { BACKUP_PART_MAP, BACKUP_PART_KNOWLEDGE, BACKUP_PART_FILES, BACKUP_PARTS };
+enum { NODE_BACKUPS_MAX = 8 };
 
 enum backup_phase { BACKUP_FLUSHING, BACKUP_IDLE, BACKUP_READING };
 

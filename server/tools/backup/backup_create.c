@@ -6,7 +6,7 @@
  * hints are pinned twice: once before all others, and once with them.
  */
 #include "engine/base/text.h"
-#include "engine/node/coordinator/node_backup.h"
+#include "engine/data/backup_protocol.h"
 #include "server/files/store_directory.h"
 #include "server/subcommand.h"
 #include "server/tools/backup/backup_commands.h"

@@ -1,6 +1,6 @@
 #include "server/tools/backup/backup_fetch.h"
 
-#include "engine/node/coordinator/node_backup.h"
+#include "engine/data/backup_protocol.h"
 #include "server/files/store_directory.h"
 
 #include <fcntl.h>

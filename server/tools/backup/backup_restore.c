@@ -152,8 +152,13 @@ int backup_restore_node(const struct backup_options *options) {
     if (backup_index_find(&index, options->path) && is_member(&index, options->node)) {
         char folder[BACKUP_FOLDER_SIZE];
         backup_folder_of(bytes_of_text(options->node), folder);
-        code = store_restore(backup_path_of(index.path.text, folder).text, options->directory,
-                             &(struct store_options){0});
+        const struct backup_checkpoint *checkpoint = backup_index_checkpoint(&index, folder);
+        if (checkpoint == NULL)
+            (void)transfer_say("%s had never started, so the backup has no data of it",
+                               options->node);
+        else if (backup_check_files(&index, checkpoint, NULL))
+            code = store_restore(backup_path_of(index.path.text, folder).text, options->directory,
+                                 &(struct store_options){0});
     }
     backup_index_deinit(&index);
     return code;

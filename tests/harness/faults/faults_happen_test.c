@@ -87,6 +87,11 @@ static void check_rolled_back(const struct story *story) {
     assert_int_equal(story->during.hosts[N1].files_hash, story->end.hosts[N1].files_hash);
 }
 
+static void check_backed_up(const struct story *story) {
+    assert_int_equal(story->before.hosts[N1].backups, 0);
+    assert_true(story->beginning.hosts[N1].backups + story->during.hosts[N1].backups > 0);
+}
+
 static void check_restored(const struct story *story) {
     assert_int_equal(story->during.hosts[N1].starts, 0);
     assert_true(story->end.hosts[N1].starts == 1 && story->end.hosts[N1].files > 0);
@@ -299,6 +304,7 @@ static const struct fault_case CASES[] = {
     {FAULT_CHECKPOINT,
      "{at: 4s, kind: checkpoint, nodes: n1}, {at: 8s, for: 1s, kind: restore, nodes: n1}",
      check_restored},
+    {FAULT_BACKUP, "{at: 4s, kind: backup, nodes: n2}", check_backed_up},
     {FAULT_RESTORE, "{at: 4s, for: 3s, kind: restore, nodes: n1}", check_wiped},
     {FAULT_MOVE, "{at: 4s, for: 3s, kind: move, nodes: n1}", check_moved},
     {FAULT_READDRESS, "{at: 4s, for: 3s, kind: readdress, nodes: n1}", check_moved},

@@ -142,6 +142,8 @@ static void on_effect(void *context, struct instant instant, uint32_t host,
     seen->copies += has_words(effect, EFFECT_NOTE, "refuses a copy");
     seen->foreigners += has_words(effect, EFFECT_NOTE, "another cluster");
     seen->new_addresses += has_words(effect, EFFECT_CONNECT, ":8001");
+    seen->backups += effect->kind == EFFECT_NOTE &&
+                     memmem(effect->bytes.data, effect->bytes.size, "backed up", 9) != NULL;
     seen->restores += has_words(effect, EFFECT_NOTE, "starts from a");
 }
 

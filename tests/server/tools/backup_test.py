@@ -135,6 +135,15 @@ class Backup(ClusterTest):
         os.truncate(f"{self.backups}/backup-000002/index", 120)
         self.assertIn("index is damaged", self.dunlin("backup", "list", self.backups, code=1))
 
+    def test_verify_finds_a_block_that_was_damaged_on_the_node(self):
+        cluster = self.cluster(1)
+        ask_all(cluster.port, [("SET", f"k{i}", os.urandom(500)) for i in range(200)] + [("SAVE",)])
+        with open(glob.glob(f"{cluster.data('n1')}/*.table")[0], "r+b") as table:
+            table.seek(50000)
+            table.write(b"rot")
+        self.create(cluster)
+        self.assertIn("n1 is damaged", self.dunlin("backup", "verify", self.backups, code=1))
+
     def test_a_backup_that_broke_off_never_looks_complete(self):
         cluster = self.cluster(2)
         ask(cluster.port, "SET", "key", os.urandom(200000))

@@ -1,0 +1,203 @@
+#include "harness/faults/backup_copy.h"
+
+#include "engine/data/backup_merge.h"
+#include "engine/data/entry_key.h"
+#include "engine/data/merkle.h"
+#include "engine/data/slot.h"
+#include "engine/store/store.h"
+#include "harness/clients/written_value.h"
+#include "harness/judge/oracle.h"
+
+/* A checkpoint as a store. What it writes goes nowhere. */
+struct opened {
+    const struct copied_checkpoint *checkpoint;
+    struct store *store;
+    struct effects effects;
+    struct timestamp *known; /* by tree */
+    bool has_quarantine;
+};
+
+struct judging {
+    const struct map_contents *map;
+    struct opened *opened;
+    uint32_t count;
+    struct arena values; /* of the key that is being merged */
+    struct buffer key, entry;
+    struct backup_merge merge;
+    struct id_set live;
+};
+
+void backup_copy_deinit(struct backup_copy *copy) {
+    for (uint32_t i = 0; i < copy->checkpoints.count; i++) {
+        struct copied_checkpoint *checkpoint = &copy->checkpoints.items[i];
+        for (uint32_t j = 0; j < checkpoint->contents.count; j++)
+            buffer_deinit(&checkpoint->contents.items[j]);
+        LIST_DEINIT(&checkpoint->contents);
+        LIST_DEINIT(&checkpoint->files);
+        buffer_deinit(&checkpoint->knowledge);
+    }
+    LIST_DEINIT(&copy->checkpoints);
+    cluster_map_destroy(copy->map);
+    copy->map = NULL;
+}
+
+/* --- a store in memory ------------------------------------------------------------------------ */
+
+static struct disk_done perform(const struct copied_checkpoint *checkpoint,
+                                const struct effect *effect) {
+    struct disk_done done = {.ticket = effect->ticket};
+    if (effect->kind == EFFECT_LIST) {
+        done.files = checkpoint->files.items;
+        done.file_count = checkpoint->files.count;
+    }
+    for (uint32_t i = 0; effect->kind == EFFECT_READ && i < checkpoint->files.count; i++) {
+        struct bytes all = buffer_bytes(&checkpoint->contents.items[i]);
+        if (!file_equal(checkpoint->files.items[i].file, effect->file) || effect->offset > all.size)
+            continue;
+        uint64_t left = all.size - effect->offset;
+        done.bytes = bytes_slice(all, effect->offset, effect->size < left ? effect->size : left);
+    }
+    return done;
+}
+
+/* Completions append further effects, so this goes on until the store asks for nothing. */
+static void perform_all(struct opened *opened) {
+    uint64_t waiter;
+    for (size_t i = 0; i < opened->effects.count; i++) {
+        struct disk_done done = perform(opened->checkpoint, &opened->effects.items[i]);
+        if (done.ticket != 0)
+            (void)store_on_disk(opened->store, &done, (struct instant){0}, &opened->effects);
+    }
+    effects_clear(&opened->effects);
+    while (store_next_ready(opened->store, &waiter))
+        continue;
+}
+
+static bool open_checkpoint(struct opened *opened, uint32_t trees) {
+    struct store_config config = store_config_default();
+    struct store_damage damage;
+    config.tally_count = trees * STORE_TALLIES_PER_PAGE;
+    config.salvages = true;
+    opened->store = store_create(&config);
+    opened->known = memory_allocate_zeroed(trees, sizeof *opened->known);
+    store_start(opened->store, (struct instant){0}, &opened->effects);
+    perform_all(opened);
+    while (store_phase(opened->store) == STORE_PHASE_RECOVERING &&
+           store_deadline(opened->store).nanoseconds != INSTANT_NEVER.nanoseconds) {
+        store_pump(opened->store, store_deadline(opened->store), &opened->effects);
+        perform_all(opened);
+    }
+    if (store_phase(opened->store) != STORE_PHASE_SERVING)
+        return false;
+    opened->has_quarantine = store_next_damage(opened->store, 0, &damage);
+    return opened->has_quarantine ||
+           backup_knowledge_decode(buffer_bytes(&opened->checkpoint->knowledge), opened->known,
+                                   trees);
+}
+
+/* --- keys ------------------------------------------------------------------------------------- */
+
+static bool merge_entry(struct judging *judging, struct opened *opened,
+                        const struct entry_key *entry, struct timestamp known) {
+    struct bytes value = {0};
+    enum store_status status;
+    buffer_clear(&judging->entry);
+    entry_key_encode(entry, &judging->entry);
+    /* A store that waits without asking for anything has met a damaged block. */
+    while ((status = store_get(opened->store, buffer_bytes(&judging->entry), 1, &value,
+                               &opened->effects)) == STORE_NEED_BLOCK &&
+           opened->effects.count > 0)
+        perform_all(opened);
+    bool is_salvaged = status == STORE_CORRUPT && opened->has_quarantine;
+    if (status == STORE_ABSENT)
+        value = (struct bytes){0};
+    else if (status != STORE_OK && !is_salvaged)
+        return false;
+    return backup_merge_add(&judging->merge, arena_copy(&judging->values, value), known);
+}
+
+static bool merge_key(struct judging *judging, struct bytes key) {
+    const struct map_contents *map = judging->map;
+    uint16_t partition = partition_of_slot(slot_of_key(key), map->partition_count);
+    uint32_t key_class = map_keyspace_of(map->keyspaces, map->keyspace_count, key)->key_class;
+    bool is_sound = true;
+    arena_clear(&judging->values);
+    backup_merge_begin(&judging->merge);
+    for (uint32_t i = 0; is_sound && i < judging->count; i++) {
+        struct opened *opened = &judging->opened[i];
+        struct entry_key entry = {.space = ENTRY_DATA,
+                                  .partition = partition,
+                                  .leaf = merkle_leaf_of_key(key),
+                                  .key = key};
+        is_sound = merge_entry(judging, opened, &entry,
+                               opened->known[key_class * map->partition_count + partition]);
+        entry.space = ENTRY_HINT;
+        for (uint32_t member = 0; is_sound && member < map->member_count; member++) {
+            entry.target = map->members[member].id;
+            is_sound = merge_entry(judging, opened, &entry, (struct timestamp){0});
+        }
+    }
+    backup_merge_end(&judging->merge);
+    return is_sound;
+}
+
+static void take_live(struct judging *judging, struct history *history, uint32_t key,
+                      struct instant now) {
+    const struct object *object = &judging->merge.object;
+    judging->live.count = 0;
+    for (uint32_t i = 0; i < object->sibling_count; i++) {
+        const struct sibling *sibling = &object->siblings[i];
+        uint32_t id;
+        if ((sibling->flags & SIBLING_TOMBSTONE) != 0)
+            continue;
+        if (written_value_decode(sibling->value, key, &id) && id < history->write_count &&
+            history->writes[id].outcome != WRITE_NOT_WRITTEN)
+            (void)id_set_add(&judging->live, id);
+        else
+            history_saw_phantom(history, key, sibling->value, now);
+    }
+}
+
+static bool merge_all(struct judging *judging, const struct backup_copy *copy,
+                      struct history *history, struct instant now, bool judges) {
+    for (uint32_t key = 0; key < history->key_count; key++) {
+        if (history->keys[key].last_write == 0)
+            continue;
+        buffer_clear(&judging->key);
+        history_key_text(history, key, &judging->key);
+        if (!merge_key(judging, buffer_bytes(&judging->key)))
+            return false;
+        if (!judges)
+            continue;
+        take_live(judging, history, key, now);
+        oracle_check_backup(history, key, &judging->live, copy->began, now);
+    }
+    return true;
+}
+
+bool backup_copy_judge(const struct backup_copy *copy, struct history *history,
+                       struct instant now) {
+    struct judging *judging = memory_allocate_zeroed(1, sizeof *judging);
+    judging->map = cluster_map_contents(copy->map);
+    judging->opened = memory_allocate_zeroed(copy->checkpoints.count, sizeof *judging->opened);
+    bool is_sound = true;
+    while (is_sound && judging->count < copy->checkpoints.count) {
+        struct opened *opened = &judging->opened[judging->count];
+        opened->checkpoint = &copy->checkpoints.items[judging->count++];
+        is_sound = open_checkpoint(opened, MAP_CLASSES_MAX * judging->map->partition_count);
+    }
+    /* As an operator does: verify first, and rely only on what has passed. */
+    is_sound = is_sound && merge_all(judging, copy, history, now, false) &&
+               merge_all(judging, copy, history, now, true);
+    for (uint32_t i = 0; i < judging->count; i++) {
+        store_destroy(judging->opened[i].store);
+        effects_deinit(&judging->opened[i].effects);
+        memory_release(judging->opened[i].known);
+    }
+    arena_deinit(&judging->values);
+    buffer_deinit(&judging->key);
+    buffer_deinit(&judging->entry);
+    memory_release(judging->opened);
+    memory_release(judging);
+    return is_sound;
+}

@@ -1,0 +1,284 @@
+#include "harness/faults/backup_job.h"
+
+#include "engine/base/text.h"
+#include "engine/data/backup_protocol.h"
+#include "harness/clients/reply_reader.h"
+#include "harness/faults/backup_copy.h"
+
+enum { SILENCE_SECONDS = 2 };
+
+/* Odd, and far above the archivist's own. */
+static const uint64_t FIRST_LINK = ((uint64_t)1 << 30) + 1;
+
+enum job_phase { JOB_IDLE, JOB_ASKED, JOB_MAP, JOB_INFO, JOB_PINNING, JOB_READING };
+
+struct pin {
+    uint32_t member;
+    struct link_id link; /* 0: none is open */
+};
+
+struct backup_job {
+    const struct world *world; /* whose time the history has, unlike the events */
+    struct history *history;
+    enum job_phase phase;
+    uint32_t node;
+    uint32_t at; /* the member or pin whose turn it is */
+    LIST_OF(struct pin) pins;
+    struct link_id link; /* on which an answer is awaited */
+    uint64_t links_made;
+    struct instant gives_up;
+    struct buffer command, input;
+    struct backup_copy copy;
+    struct effects *effects; /* of the present step */
+};
+
+struct backup_job *backup_job_create(const struct world *world, struct history *history) {
+    struct backup_job *job = memory_allocate_zeroed(1, sizeof *job);
+    job->world = world;
+    job->history = history;
+    return job;
+}
+
+void backup_job_destroy(struct backup_job *job) {
+    backup_copy_deinit(&job->copy);
+    LIST_DEINIT(&job->pins);
+    buffer_deinit(&job->command);
+    buffer_deinit(&job->input);
+    memory_release(job);
+}
+
+void backup_job_ask(struct backup_job *job, uint32_t node) {
+    if (job->phase != JOB_IDLE)
+        return;
+    job->phase = JOB_ASKED;
+    job->node = node;
+}
+
+/* --- links ------------------------------------------------------------------------------------ */
+
+static void hang_up(struct backup_job *job, struct link_id link, bool is_closed) {
+    if (link.value != 0 && !is_closed)
+        effects_close(job->effects, link);
+    if (job->link.value == link.value)
+        job->link.value = 0;
+    for (uint32_t i = 0; i < job->pins.count; i++) {
+        if (job->pins.items[i].link.value == link.value)
+            job->pins.items[i].link.value = 0;
+    }
+}
+
+static void end(struct backup_job *job, bool is_complete) {
+    hang_up(job, job->link, false);
+    for (uint32_t i = 0; i < job->pins.count; i++)
+        hang_up(job, job->pins.items[i].link, false);
+    job->history->figures[is_complete ? FIGURE_BACKUPS : FIGURE_BACKUPS_FAILED]++;
+    job->pins.count = 0;
+    job->phase = JOB_IDLE;
+    backup_copy_deinit(&job->copy);
+    buffer_clear(&job->input);
+}
+
+static void send_command(struct backup_job *job) {
+    text_append(&job->command, "\r\n");
+    effects_send(job->effects, job->link,
+                 arena_copy(&job->effects->arena, buffer_bytes(&job->command)));
+}
+
+static void dial(struct backup_job *job, struct bytes name, const char *command) {
+    struct buffer address = {0};
+    buffer_append(&address, name);
+    text_append(&address, ":7000");
+    job->link = (struct link_id){FIRST_LINK + 2 * job->links_made++};
+    effects_connect(job->effects, job->link,
+                    arena_copy(&job->effects->arena, buffer_bytes(&address)));
+    buffer_deinit(&address);
+    buffer_clear(&job->command);
+    text_append(&job->command, command);
+}
+
+/* --- what is asked next ----------------------------------------------------------------------- */
+
+static void finish(struct backup_job *job) {
+    struct history *history = job->history;
+    struct instant now = world_now(job->world);
+    bool is_sound = backup_copy_judge(&job->copy, history, now);
+    if (!is_sound && !history->data_was_lost && history->harmful_disks == 0)
+        history_fail(history, ORACLE_LOST_WRITES, now,
+                     "the backup cannot be read, although no disk has damaged anything");
+    end(job, is_sound);
+}
+
+/* False when the checkpoint has all its bytes. */
+static bool ask_for_chunk(struct backup_job *job) {
+    struct copied_checkpoint *checkpoint = &job->copy.checkpoints.items[job->at];
+    uint32_t begun = checkpoint->contents.count;
+    if (begun == 0 ||
+        checkpoint->contents.items[begun - 1].size >= checkpoint->files.items[begun - 1].size) {
+        if (begun == checkpoint->files.count)
+            return false;
+        *LIST_ADD(&checkpoint->contents) = (struct buffer){0};
+        begun++;
+    }
+    char name[FILE_NAME_SIZE];
+    file_name(checkpoint->files.items[begun - 1].file, name);
+    buffer_clear(&job->command);
+    text_append(&job->command, "DBACKUP READ ");
+    text_append(&job->command, name);
+    text_append(&job->command, " ");
+    text_append_u64(&job->command, checkpoint->contents.items[begun - 1].size);
+    job->link = job->pins.items[job->at].link;
+    send_command(job);
+    return true;
+}
+
+static void read_next(struct backup_job *job) {
+    for (; job->at < job->pins.count; job->at++) {
+        if (ask_for_chunk(job))
+            return;
+        hang_up(job, job->pins.items[job->at].link, false);
+    }
+    finish(job);
+}
+
+static void pin_next(struct backup_job *job) {
+    if (job->at == job->pins.count) {
+        job->phase = JOB_READING;
+        job->at = 0;
+        read_next(job);
+        return;
+    }
+    struct pin *pin = &job->pins.items[job->at];
+    dial(job, cluster_map_contents(job->copy.map)->members[pin->member].name, "DBACKUP BEGIN");
+    pin->link = job->link;
+}
+
+static void ask_next_member(struct backup_job *job) {
+    const struct map_contents *map = cluster_map_contents(job->copy.map);
+    while (job->at < map->member_count && map_member_is_absent(&map->members[job->at]))
+        job->at++;
+    if (job->at < map->member_count) {
+        dial(job, map->members[job->at].name, "INFO replication");
+        return;
+    }
+    for (uint32_t i = 0; i < map->member_count; i++) {
+        if (!map_member_is_absent(&map->members[i]))
+            *LIST_ADD(&job->pins) = (struct pin){.member = i};
+    }
+    job->phase = JOB_PINNING;
+    job->at = 0;
+    pin_next(job);
+}
+
+/* --- replies ---------------------------------------------------------------------------------- */
+
+static struct cluster_map *decode_map(struct bytes bytes) {
+    struct buffer ignored = {0};
+    struct cluster_map *map = cluster_map_decode(bytes, &ignored);
+    buffer_deinit(&ignored);
+    return map;
+}
+
+static void take_files(struct copied_checkpoint *checkpoint, struct bytes lines) {
+    while (lines.size > 0) {
+        const uint8_t *blank = memchr(lines.data, ' ', lines.size);
+        const uint8_t *end = memchr(lines.data, '\n', lines.size);
+        char name[FILE_NAME_SIZE] = {0};
+        struct file_entry *entry = LIST_ADD(&checkpoint->files);
+        CHECK(blank != NULL && end > blank && blank - lines.data < FILE_NAME_SIZE);
+        memcpy(name, lines.data, (size_t)(blank - lines.data));
+        CHECK(file_parse(name, &entry->file));
+        CHECK(text_parse_u64(bytes_of(blank + 1, (size_t)(end - blank - 1)), &entry->size));
+        lines = bytes_of(end + 1, lines.size - (size_t)(end + 1 - lines.data));
+    }
+}
+
+static bool take_pin(struct backup_job *job, const struct bytes *parts) {
+    struct cluster_map *map = decode_map(parts[BACKUP_PART_MAP]);
+    const struct map_contents *ours = cluster_map_contents(job->copy.map);
+    bool is_same = map != NULL && cluster_map_contents(map)->version == ours->version &&
+                   cluster_map_contents(map)->birth == ours->birth;
+    cluster_map_destroy(map);
+    struct copied_checkpoint *checkpoint = LIST_ADD(&job->copy.checkpoints);
+    *checkpoint = (struct copied_checkpoint){0};
+    buffer_append(&checkpoint->knowledge, parts[BACKUP_PART_KNOWLEDGE]);
+    take_files(checkpoint, parts[BACKUP_PART_FILES]);
+    return is_same;
+}
+
+/* `parts` are the reply's bulk strings. False when the backup cannot go on. */
+static bool take_reply(struct backup_job *job, const struct bytes *parts) {
+    static const char NO_HINTS[] = "\nhints_pending:0\r";
+    if (job->phase == JOB_MAP) {
+        job->copy.map = decode_map(parts[0]);
+        if (job->copy.map == NULL)
+            return false;
+        hang_up(job, job->link, false);
+        job->phase = JOB_INFO;
+        job->at = 0;
+        ask_next_member(job);
+    } else if (job->phase == JOB_INFO) {
+        if (memmem(parts[0].data, parts[0].size, NO_HINTS, strlen(NO_HINTS)) == NULL)
+            *LIST_ADD(&job->pins) = (struct pin){.member = job->at};
+        hang_up(job, job->link, false);
+        job->at++;
+        ask_next_member(job);
+    } else if (job->phase == JOB_PINNING) {
+        if (!take_pin(job, parts))
+            return false;
+        job->at++;
+        pin_next(job);
+    } else {
+        struct copied_checkpoint *checkpoint = &job->copy.checkpoints.items[job->at];
+        buffer_append(&checkpoint->contents.items[checkpoint->contents.count - 1], parts[1]);
+        read_next(job);
+    }
+    return true;
+}
+
+static void take_bytes(struct backup_job *job, const struct event *event) {
+    size_t size;
+    buffer_append(&job->input, event->bytes);
+    if (reply_is_complete(buffer_bytes(&job->input), &size) == REPLY_CUT)
+        return;
+    struct reply_reader reader = {.bytes = buffer_bytes(&job->input)};
+    struct reply reply;
+    struct bytes parts[BACKUP_PARTS] = {0};
+    uint32_t count = 0;
+    while (count < BACKUP_PARTS && reply_next(&reader, &reply) == REPLY_WHOLE) {
+        if (reply.kind == REPLY_BULK)
+            parts[count++] = reply.text;
+    }
+    if (count == 0 || !take_reply(job, parts))
+        end(job, false);
+    buffer_clear(&job->input);
+}
+
+static bool owns(const struct backup_job *job, struct link_id link) {
+    bool is_ours = link.value == job->link.value;
+    for (uint32_t i = 0; i < job->pins.count; i++)
+        is_ours = is_ours || job->pins.items[i].link.value == link.value;
+    return is_ours && link.value != 0;
+}
+
+void backup_job_step(struct backup_job *job, const struct event *event, struct effects *effects) {
+    job->effects = effects;
+    if (job->phase == JOB_IDLE)
+        return;
+    if (job->phase == JOB_ASKED) {
+        job->phase = JOB_MAP;
+        job->copy.began = world_now(job->world);
+        dial(job, bytes_of_text(job->history->scenario->cluster.nodes[job->node].name), "DMAP");
+    } else if (event->kind == EVENT_LINK_CLOSED && owns(job, event->link)) {
+        hang_up(job, event->link, true);
+        end(job, false);
+    } else if (event->kind == EVENT_LINK_OPENED && event->link.value == job->link.value) {
+        send_command(job);
+    } else if (event->kind == EVENT_LINK_BYTES && event->link.value == job->link.value) {
+        take_bytes(job, event);
+    } else {
+        if (event->kind == EVENT_TIMEOUT && instant_reached(event->now, job->gives_up))
+            end(job, false);
+        return;
+    }
+    job->gives_up = instant_after(event->now, duration_of_seconds(SILENCE_SECONDS));
+}
