@@ -147,12 +147,11 @@ static bool take_record(struct node *node, enum store_status status, struct node
         start->phase = START_READ_CLUSTER;
         return reshape_begin(node);
     case START_READ_CLUSTER:
-        start->has_assigned_id = cluster_id_load(node, found);
+        cluster_id_load(node, found);
         start->phase = START_READ_ADDRESSES;
         return true;
     case START_READ_ADDRESSES:
-        address_book_load(node, start->has_assigned_id ? (struct bytes){0} : found,
-                          start->has_saved_map && status != STORE_CORRUPT);
+        address_book_load(node, found, start->has_saved_map && status != STORE_CORRUPT);
         start->phase = node->map > 1 ? START_READ_FILED : START_READ_LAYOUT;
         return true;
     case START_READ_LAYOUT:

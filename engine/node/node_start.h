@@ -42,7 +42,7 @@ enum start_phase {
 
 struct node_start {
     enum start_phase phase;
-    bool has_saved_map, has_assigned_id;
+    bool has_saved_map;
     bool is_waiting; /* for a block */
     uint64_t
         found; /* the incarnation that this disk remembered; 0: none, or it is doubted already */

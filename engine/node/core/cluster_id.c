@@ -1,7 +1,5 @@
 #include "engine/node/core/cluster_id.h"
 
-#include "engine/data/node_record.h"
-
 enum { FLAG_RESTORED = 1, FLAG_FOLLOWS_RESTORE = 2 };
 
 bool cluster_id_is_settled(const struct cluster_id *id) {
@@ -59,24 +57,11 @@ struct cluster_id cluster_id_decode(struct reader *from) {
 void cluster_id_record_encode(const struct cluster_id_record *record, struct buffer *to) {
     cluster_id_encode(&record->id, to);
     buffer_put_u32(to, record->member_count);
-    buffer_put_u8(to, record->is_assigned);
 }
 
 struct cluster_id_record cluster_id_record_decode(struct bytes body) {
     struct reader from = reader_of(body);
     struct cluster_id_record record = {.id = cluster_id_decode(&from)};
     record.member_count = reader_u32(&from);
-    record.is_assigned = reader_u8(&from) != 0;
     return reader_finished(&from) ? record : (struct cluster_id_record){0};
-}
-
-void cluster_id_assign(uint64_t id, struct buffer *key, struct buffer *value) {
-    CHECK(id != 0);
-    struct cluster_id_record record = {.id = {.value = id, .follows_restore = true},
-                                       .is_assigned = true};
-    struct buffer body = {0};
-    cluster_id_record_encode(&record, &body);
-    node_record_key(NODE_RECORD_CLUSTER, key);
-    node_record_encode(NODE_RECORD_CLUSTER, buffer_bytes(&body), value);
-    buffer_deinit(&body);
 }

@@ -28,7 +28,6 @@ struct cluster_id {
 struct cluster_id_record {
     struct cluster_id id;
     uint32_t member_count; /* when it was saved */
-    bool is_assigned;      /* by cluster_id_assign(), and no node has started with it yet */
 };
 
 bool cluster_id_is_settled(const struct cluster_id *id);
@@ -43,9 +42,5 @@ struct cluster_id cluster_id_decode(struct reader *from);
 void cluster_id_record_encode(const struct cluster_id_record *record, struct buffer *to);
 /* All zero when the bytes are no record. */
 struct cluster_id_record cluster_id_record_decode(struct bytes body);
-
-/* For tools: the store entry that makes a stopped node a member of the new cluster `id` (not 0).
- * At its next start, every address in the node's settings also wins over its saved map. */
-void cluster_id_assign(uint64_t id, struct buffer *key, struct buffer *value);
 
 #endif

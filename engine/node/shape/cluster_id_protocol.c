@@ -8,19 +8,16 @@
 #include "engine/node/replica/replica.h"
 #include "engine/node/shape/shape.h"
 
-bool cluster_id_load(struct node *node, struct bytes saved) {
+void cluster_id_load(struct node *node, struct bytes saved) {
     struct cluster_id_record record = cluster_id_record_decode(saved);
     struct cluster_id id = record.id;
     /* A node that was started without its members by mistake has founded a cluster of its own. */
     bool has_more_members = members_count(node) > record.member_count;
-    if (has_more_members && !record.is_assigned && trees_are_empty(node))
+    if (has_more_members && trees_are_empty(node))
         id = (struct cluster_id){0};
-    bool is_checkpoint = store_was_rolled_back(node->store) && !store_was_repaired(node->store);
-    if (is_checkpoint && !record.is_assigned)
-        id.is_restored = true;
+    id.is_restored |= store_was_rolled_back(node->store) && !store_was_repaired(node->store);
     node->shape->cluster_id.written = record;
     node->cluster_id = node->cluster_id_durable = id;
-    return record.is_assigned;
 }
 
 enum store_status cluster_id_save(struct node *node) {

@@ -27,8 +27,8 @@ struct cluster_id_protocol {
     bool proposes;                    /* this node leads a round, and has kept all its links */
 };
 
-/* At the start, when the members are known. True when a tool has assigned the identity. */
-bool cluster_id_load(struct node *node, struct bytes saved);
+/* At the start, when the members are known. */
+void cluster_id_load(struct node *node, struct bytes saved);
 /* Writes what has changed. At the start this comes before the store forgets that it is a
  * checkpoint. */
 enum store_status cluster_id_save(struct node *node);

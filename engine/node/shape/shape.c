@@ -125,7 +125,16 @@ void shape_meets(struct node *node, uint32_t member, uint64_t remembered) {
         agreement_tell(shape->agreement, node->member_ids[member]);
 }
 
+/* A node with an empty disk must hear from the member's WELCOME whether it has had another disk, or
+ * it would vote with that one's life. What it passes over until then is sent again. */
+static bool may_hear(const struct node *node, uint32_t member) {
+    return node->shape->agreement != NULL || !store_was_born(node->store) ||
+           node->peers->members[member]->phase == PEER_READY;
+}
+
 bool shape_receive(struct node *node, uint32_t member, const struct peer_message *message) {
+    if (peer_message_is_question(message->kind) && !may_hear(node, member))
+        return true;
     struct buffer problem = {0};
     bool is_open = open(node, &problem);
     buffer_deinit(&problem);
@@ -137,7 +146,8 @@ void shape_listen(struct node *node) {
     for (uint32_t member = 0; members_next(node, &member); member++) {
         uint64_t version = membership_horizon(node->membership, member)->map;
         struct buffer problem = {0};
-        if (version > 1 && version > version_of(node) && open(node, &problem))
+        if (version > 1 && version > version_of(node) && may_hear(node, member) &&
+            open(node, &problem))
             agreement_hear(node->shape->agreement, node->member_ids[member], version, 0, node->now);
         buffer_deinit(&problem);
     }

@@ -1,8 +1,9 @@
 /* What a client is told of a change of the map is true, also after a loss of power. */
+#include "engine/cluster/agreement_message.h"
 #include "engine/cluster/cluster_map_change.h"
 #include "engine/node/core/core.h"
 #include "engine/node/shape/shape.h"
-#include "tests/node/support/whole/small_cluster.h"
+#include "tests/node/support/whole/puppet.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -176,6 +177,35 @@ static void a_node_that_lost_its_disk_calls_no_change_agreed_that_was_not_made(v
     small_cluster_destroy(cluster);
 }
 
+static bool never_welcome(struct puppet *puppet, const struct peer_message *asked,
+                          struct peer_message *answer) {
+    (void)puppet, (void)answer;
+    return asked->kind != PEER_HELLO;
+}
+
+/* Only a WELCOME tells it that it has had another disk. A question on the member's own link may
+ * overtake that. */
+static void an_empty_node_takes_no_part_before_it_hears_whether_it_is_remembered(void **state) {
+    (void)state;
+    struct puppet puppet = {.twist = never_welcome};
+    struct small_cluster *cluster =
+        small_cluster_create(&(struct small_cluster_options){.nodes = 2, .n = 2, .r = 1, .w = 1});
+    puppet_play(&puppet, cluster, 1);
+    small_cluster_start(cluster, 0);
+    small_cluster_run(cluster, duration_of_milliseconds(100));
+    struct link_id link = puppet_dial(&puppet, 0);
+    agreement_message_encode(&(struct agreement_message){.version = 2, .digest = 1},
+                             &puppet.payload);
+    puppet_says(
+        &puppet, 0, link,
+        &(struct peer_message){.kind = PEER_MAP_KNOWN, .payload = buffer_bytes(&puppet.payload)});
+    small_cluster_run(cluster, duration_of_milliseconds(100));
+    assert_true(small_cluster_is_open(cluster, 0, link));
+    assert_null(node_agreement(small_cluster_node(cluster, 0)));
+    puppet_end(&puppet);
+    small_cluster_destroy(cluster);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_first_map_says_of_each_member_what_the_files_say),
@@ -183,6 +213,7 @@ int main(void) {
         cmocka_unit_test(the_voters_of_an_agreed_change_agree_on_no_other_after_a_loss_of_power),
         cmocka_unit_test(of_two_changes_at_once_only_the_one_that_is_made_is_called_agreed),
         cmocka_unit_test(a_node_that_lost_its_disk_calls_no_change_agreed_that_was_not_made),
+        cmocka_unit_test(an_empty_node_takes_no_part_before_it_hears_whether_it_is_remembered),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -175,8 +175,9 @@ class IdentityTest(ClusterTest):
         cluster = self.elsewhere(2)
         cluster.founders = []
         with open(f"{self.directory}/both.yaml", "w") as file:
-            file.write("members:\n" + "".join(f"  - {{name: {name}, address: '127.0.0.1:{peers}'}}\n"
-                                              for name, (_, peers) in cluster.ports.items()))
+            file.write("members:\n")
+            for name, (_, peers) in cluster.ports.items():
+                file.write(f"  - {{name: {name}, address: '127.0.0.1:{peers}'}}\n")
         for name, (clients, peers) in cluster.ports.items():
             cluster.launch(name, "--config", file.name, "--node", name, "--dir", cluster.data(name),
                            "--listen", f"127.0.0.1:{clients}",
