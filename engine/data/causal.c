@@ -32,7 +32,7 @@ void logical_clock_observe(struct logical_clock *clock, struct timestamp seen,
     uint64_t now = physical_part(wall);
     uint64_t limit = (now > clock->floor.value ? now : clock->floor.value) +
                      (OBSERVED_AHEAD_MILLISECONDS_MAX << TIMESTAMP_LOGICAL_BITS);
-    if (seen.value <= limit && seen.value > clock->last.value && false)
+    if (seen.value <= limit && seen.value > clock->last.value)
         clock->last = seen;
 }
 
