@@ -222,6 +222,20 @@ static bool tell(const struct readdressing *work, const struct found_node *node)
     return true;
 }
 
+/* Files are easily corrected on some nodes only. */
+static void name_outdated_records(const struct readdressing *work, const struct found_node *node) {
+    for (uint32_t i = 0; i < work->nodes.count; i++) {
+        const char *name = work->nodes.items[i].name;
+        const redisReply *own = find_member(&work->nodes.items[i], name);
+        const redisReply *known = find_member(node, name);
+        if (own != NULL && known != NULL && find_move(work, name) == NULL &&
+            known->element[COLUMN_REACHED]->integer == 0 &&
+            strcmp(column(own, COLUMN_PEERS), column(known, COLUMN_PEERS)) != 0)
+            printf("%s still looks for %s at %s: if it has moved, add %s=%s\n", node->name, name,
+                   column(known, COLUMN_PEERS), name, column(own, COLUMN_PEERS));
+    }
+}
+
 static int tell_all(const struct readdressing *work) {
     for (uint32_t i = 0; i < work->moves.count; i++) {
         if (!may_move(work, &work->moves.items[i]))
@@ -230,6 +244,8 @@ static int tell_all(const struct readdressing *work) {
     bool is_complete = true;
     for (uint32_t i = 0; i < work->nodes.count; i++)
         is_complete &= tell(work, &work->nodes.items[i]);
+    for (uint32_t i = 0; i < work->nodes.count; i++)
+        name_outdated_records(work, &work->nodes.items[i]);
     const struct found_node *first = &work->nodes.items[0];
     for (size_t i = 0; i < first->members->elements; i++) {
         const char *name = column(first->members->element[i], COLUMN_NAME);

@@ -141,6 +141,7 @@ class IdentityTest(ClusterTest):
         shown = self.dunlin("cluster", "address", "--address", moves[1].split(",")[1])
         self.assertEqual(sorted(shown.split()), moves)
         wait_until(lambda: cluster.info("n3"), "n3 runs")
+        self.assertIn("n3 still looks for n1", self.dunlin("cluster", "address", *moves[1:]))
         self.dunlin("cluster", "address", *moves)
         self.await_linked(cluster)
         self.await_map(cluster)
