@@ -130,6 +130,7 @@ clients:
       nodes: {one_of: [~, n1, random, "pick:1"], weights: [4, 1, 1, 1]}
       node: {one_of: [sticky, any]}
       failover: {one_of: [true, false], weights: [3, 1]}
+      half_close: {one_of: [~, true], weights: [6, 1]}
       retries: {one_of: [~, {between: 1..5}]}
       rate: {one_of: [{between: 5..40}, {between: 40..200}], weights: [3, 1]}
       gaps: {one_of: [~, even], weights: [6, 1]}
@@ -175,13 +176,13 @@ faults:
                     one_of:
                       - {nodes: {one_of: [random, all]}, cluster: {store: {sync: always, memtable: 8KiB, compression: none}}}
                       - {nodes: {one_of: [random, all]}, cluster: {anti_entropy_interval: 500ms, request_timeout: 300ms, read_repair: false}}
-                - {kind: pause, nodes: {one_of: [random, "random:2", all]}}
+                - {kind: {one_of: [pause, suspend]}, nodes: {one_of: [random, "random:2", all]}}
                 - {kind: slow, nodes: random, step_cost: {low: 1ms, high: {between: 2ms..50ms}}}
-                - {kind: disk, nodes: {one_of: [random, "random:2", all]}, disk: {capacity: {one_of: [4KiB, 64KiB, 256KiB]}}}
+                - {kind: disk, nodes: {one_of: [random, "random:2", all]}, disk: {capacity: {one_of: [4KiB, 64KiB, 256KiB]}, reports_free_space: {one_of: [~, true]}}}
                 - {kind: disk, nodes: random, disk: {write_latency: {low: 1ms, high: 200ms}, sync_latency: {low: 1ms, high: 900ms}}}
                 - kind: disk
                   nodes: random
-                  disk: {one_of: [{read_error: 1/100}, {write_error: 1/100}, {sync_error: 1/20}, {bit_rot: 1/1000}, {lost_write: 1/500}, {misdirected_write: 1/500}]}
+                  disk: {one_of: [{read_error: 1/100}, {write_error: 1/100}, {sync_error: 1/20}, {refusal: 1/20}, {refusal: 1/1}, {bit_rot: 1/1000}, {lost_write: 1/500}, {misdirected_write: 1/500}]}
                 - {kind: clock_drift, nodes: random, drift_per_million: {between: -200000..200000}}
                 - {kind: clock_freeze, nodes: {one_of: [random, all]}}
                 - {kind: datacentre_outage, datacentre: {one_of: [west, east]}, how: {one_of: [network, kill, power]}}

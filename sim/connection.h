@@ -24,6 +24,9 @@ struct link_end {
     struct link_id link;
     bool attached;
     bool known;
+    bool closes_after_send;   /* its sending side */
+    bool input_has_ended;     /* the other end has closed, and this one may still send */
+    struct instant active_at; /* when bytes last came or were sent */
 };
 
 struct connection {

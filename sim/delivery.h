@@ -23,7 +23,8 @@ struct delivery {
     uint32_t generation;  /* of the end's connection */
     enum disk_status status;
     uint64_t ticket;
-    struct chunk *chunk; /* may be null */
+    struct chunk *chunk;     /* may be null; link bytes without one are the end of the input */
+    struct duration silence; /* before that end */
     uint32_t offset, size;
     uint32_t file_count; /* of a list: the chunk holds file entries */
 };

@@ -171,6 +171,41 @@ static enum disk_status do_list(struct simulated_disk *disk, const struct disk_o
     return DISK_OK;
 }
 
+static enum disk_status perform(struct simulated_disk *disk, struct disk_operation *operation,
+                                struct delivery *delivery) {
+    switch (operation->kind) {
+    case EFFECT_WRITE:
+        return disk_do_write(disk, operation);
+    case EFFECT_ALLOCATE:
+        return disk_do_allocate(disk, operation);
+    case EFFECT_READ:
+        return do_read(disk, operation, delivery);
+    case EFFECT_SYNC:
+    case EFFECT_SYNC_DIRECTORY:
+        return disk_do_sync(disk, operation);
+    case EFFECT_RENAME:
+        return disk_do_rename(disk, operation);
+    case EFFECT_LINK:
+        return disk_do_link(disk, operation);
+    case EFFECT_REMOVE:
+        return disk_do_remove(disk, operation);
+    case EFFECT_LIST:
+        return do_list(disk, operation, delivery);
+    case EFFECT_CONNECT:
+    case EFFECT_SEND:
+    case EFFECT_CLOSE:
+    case EFFECT_NOTE:
+    case EFFECT_HALT:
+        break;
+    }
+    CHECK_UNREACHABLE("this is not asked of a disk");
+}
+
+static enum disk_status draw_refusal(struct simulated_disk *disk) {
+    struct prng *prng = moment_stream_at(&disk->refusal_stream, disk->timeline->now);
+    return (enum disk_status)(DISK_DENIED + prng_below(prng, DISK_UNSUPPORTED - DISK_DENIED + 1));
+}
+
 void simulated_disk_perform(const struct happening *happening) {
     struct disk_operation *operation = happening->subject;
     if (operation->generation != happening->generation)
@@ -178,39 +213,9 @@ void simulated_disk_perform(const struct happening *happening) {
     struct simulated_disk *disk = operation->disk;
     struct delivery delivery = {
         .kind = EVENT_DISK_DONE, .host = disk->host, .ticket = operation->ticket};
-    switch (operation->kind) {
-    case EFFECT_WRITE:
-        delivery.status = disk_do_write(disk, operation);
-        break;
-    case EFFECT_ALLOCATE:
-        delivery.status = disk_do_allocate(disk, operation);
-        break;
-    case EFFECT_READ:
-        delivery.status = do_read(disk, operation, &delivery);
-        break;
-    case EFFECT_SYNC:
-    case EFFECT_SYNC_DIRECTORY:
-        delivery.status = disk_do_sync(disk, operation);
-        break;
-    case EFFECT_RENAME:
-        delivery.status = disk_do_rename(disk, operation);
-        break;
-    case EFFECT_LINK:
-        delivery.status = disk_do_link(disk, operation);
-        break;
-    case EFFECT_REMOVE:
-        delivery.status = disk_do_remove(disk, operation);
-        break;
-    case EFFECT_LIST:
-        delivery.status = do_list(disk, operation, &delivery);
-        break;
-    case EFFECT_CONNECT:
-    case EFFECT_SEND:
-    case EFFECT_CLOSE:
-    case EFFECT_NOTE:
-    case EFFECT_HALT:
-        CHECK_UNREACHABLE("this is not asked of a disk");
-    }
+    bool is_refused = moment_stream_strikes(&disk->refusal_stream, disk->timeline->now,
+                                            disk->settings.refusal_per_million);
+    delivery.status = is_refused ? draw_refusal(disk) : perform(disk, operation, &delivery);
     disk_finish_operation(disk, operation);
     delivery_queue_push(&disk->timeline->deliveries, &delivery);
 }

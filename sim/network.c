@@ -372,7 +372,10 @@ void network_send(struct network *network, uint32_t host, struct link_id link, s
         return;
     struct byte_stream *stream = &end->connection->streams[end->side];
     stream->undrained_bytes += bytes.size;
+    end->active_at = at;
     put_bytes(network, stream, bytes, at);
+    if (end->closes_after_send)
+        network_put_segment(network, stream, SEGMENT_CLOSE, at);
     schedule_drain(network, stream);
 }
 

@@ -39,6 +39,7 @@ struct network_port {
     uint64_t accepted;   /* how many so far, for their numbers: none is used twice */
     bool powered;
     bool listening;
+    bool serves_half_closed; /* as in struct program */
 };
 
 struct network {

@@ -1,13 +1,22 @@
 /* What arriving segments do to the end that they reach, and what its program hears of it. */
 #include "sim/network_internal.h"
 
+static bool outlives_close(const struct network *network, const struct link_end *end) {
+    return end->side == 1 && end->connection->role == LINK_CLIENT &&
+           network->ports[end->host].serves_half_closed;
+}
+
 /* Answers a segment of a connection that this host does not know. A sender that is gone itself
  * needs no answer. */
 static void answer_with_reset(struct network *network, struct connection *connection,
                               uint32_t side) {
-    if (connection->ends[1 - side].attached)
-        network_put_segment(network, &connection->streams[side], SEGMENT_RESET,
-                            network->timeline->now);
+    const struct link_end *sender = &connection->ends[1 - side];
+    if (!sender->attached)
+        return;
+    /* A close has not told this sender that nobody reads any more. */
+    if (outlives_close(network, sender))
+        connection->streams[side].ended = false;
+    network_put_segment(network, &connection->streams[side], SEGMENT_RESET, network->timeline->now);
 }
 
 /* While the way back is blocked, the sender waits for an acknowledgement that does not come. */
@@ -43,6 +52,22 @@ static void receive_accept(struct network *network, struct connection *connectio
     network_update_stream(network, &connection->streams[0], network->timeline->now);
 }
 
+static void receive_close(struct network *network, struct link_end *end) {
+    if (!end->attached || !outlives_close(network, end)) {
+        network_end_died(network, end);
+        return;
+    }
+    if (end->input_has_ended)
+        return;
+    end->input_has_ended = true;
+    *delivery_queue_add(&network->timeline->deliveries) =
+        (struct delivery){.kind = EVENT_LINK_BYTES,
+                          .host = end->host,
+                          .end = end,
+                          .generation = end->connection->generation,
+                          .silence = duration_between(end->active_at, network->timeline->now)};
+}
+
 static void receive_segment(struct network *network, struct byte_stream *stream,
                             struct segment *segment) {
     struct connection *connection = stream->connection;
@@ -59,10 +84,13 @@ static void receive_segment(struct network *network, struct byte_stream *stream,
             answer_with_reset(network, connection, end->side);
             break;
         }
+        end->active_at = network->timeline->now;
         network_tell(network, end, EVENT_LINK_BYTES, segment);
         acknowledge(network, stream);
         break;
     case SEGMENT_CLOSE:
+        receive_close(network, end);
+        break;
     case SEGMENT_RESET:
         network_end_died(network, end);
         break;
@@ -87,7 +115,7 @@ bool network_knows_link(const struct network *network, uint32_t host, struct lin
 
 bool network_has_news_of_end(const struct network *network, uint32_t host, struct link_id link) {
     const struct link_end *end = id_map_get(&network->ports[host].links, link.value);
-    return end != NULL && !end->attached;
+    return end != NULL && (!end->attached || end->input_has_ended);
 }
 
 bool network_take(struct network *network, const struct delivery *delivery, struct event *event) {

@@ -11,6 +11,7 @@ void simulated_disk_draw_from(struct simulated_disk *disk, uint64_t seed) {
     moment_stream_init(&disk->read_error_stream, seed, disk->host, "disk read errors");
     moment_stream_init(&disk->write_error_stream, seed, disk->host, "disk write errors");
     moment_stream_init(&disk->sync_error_stream, seed, disk->host, "disk sync errors");
+    moment_stream_init(&disk->refusal_stream, seed, disk->host, "disk refusals");
     moment_stream_init(&disk->rot_stream, seed, disk->host, "disk bit rot");
     moment_stream_init(&disk->crash_stream, seed, disk->host, "disk crash");
     random_stream_init(&disk->list_stream, seed, disk->host, "disk list");

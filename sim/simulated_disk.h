@@ -61,7 +61,7 @@ struct simulated_disk {
     struct disk_snapshot snapshot, checkpoint;
     struct moment_stream latency_stream, read_error_stream, write_error_stream, sync_error_stream;
     struct moment_stream rot_stream, lost_write_stream, misdirected_write_stream;
-    struct moment_stream crash_stream;
+    struct moment_stream crash_stream, refusal_stream;
     struct prng list_stream, slow_stream, rest_stream;
     struct instant slow_from, slow_until; /* the newest spell; zeros while there are none */
     bool slow_is_told;

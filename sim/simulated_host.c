@@ -58,6 +58,7 @@ void simulated_host_start(struct simulated_host *host) {
     struct duration offset = {
         prng_between(&host->boot_stream, MONOTONIC_START_MIN, MONOTONIC_START_MAX)};
     host_clock_start_process(&host->clock, host->timeline->now, offset);
+    host->suspended_at = INSTANT_NEVER;
     struct delivery start = {.kind = EVENT_START, .host = host->index};
     simulated_host_defer(host, &start);
 }
@@ -86,16 +87,47 @@ void simulated_host_wake(struct simulated_host *host) {
                      HAPPENING_WAKE, host, host->boot);
 }
 
+void simulated_host_end_suspension(struct simulated_host *host) {
+    enum { MILLISECOND = 1000000 };
+    struct instant now = host->timeline->now, suspended_at = host->suspended_at;
+    host->suspended_at = INSTANT_NEVER;
+    if (host->instance == NULL || suspended_at.nanoseconds == UINT64_MAX)
+        return;
+    struct duration passed =
+        duration_between(host->last_now, host_clock_monotonic(&host->clock, now));
+    uint64_t wall_due = host->last_wall.milliseconds + passed.nanoseconds / MILLISECOND;
+    if (host_clock_wall(&host->clock, now).milliseconds < wall_due)
+        return;
+    host_clock_start_process(&host->clock, now, (struct duration){suspended_at.nanoseconds});
+    simulated_host_clock_changed(host);
+}
+
+/* As store_file_free_bytes() has it: 0 is unknown, and 1 is full. */
+static uint64_t free_bytes(struct simulated_host *host) {
+    const struct simulated_disk *disk = &host->disk;
+    host->reports_free_space |= disk->settings.reports_free_space;
+    if (!host->reports_free_space)
+        return 0;
+    uint64_t capacity = disk->settings.capacity != 0 ? disk->settings.capacity : UINT64_MAX / 2;
+    return capacity > disk->used_bytes ? capacity - disk->used_bytes : 1;
+}
+
 void simulated_host_fill_event(struct simulated_host *host, const struct delivery *delivery,
                                struct event *event) {
     event->kind = delivery->kind;
     event->now = host_clock_monotonic(&host->clock, host->timeline->now);
     event->wall = host_clock_wall(&host->clock, host->timeline->now);
+    host->last_now = event->now;
+    host->last_wall = event->wall;
     const struct chunk *chunk = delivery->chunk;
     struct bytes bytes = chunk == NULL ? (struct bytes){0}
                                        : bytes_of(chunk->data + delivery->offset, delivery->size);
     if (delivery->kind == EVENT_LINK_BYTES) {
         event->bytes = bytes;
+        event->ends_input = chunk == NULL;
+        event->silence = delivery->silence;
+    } else if (delivery->kind == EVENT_TIMEOUT) {
+        event->disk_free_bytes = free_bytes(host);
     } else if (delivery->kind == EVENT_DISK_DONE) {
         event->disk.ticket = delivery->ticket;
         event->disk.status = delivery->status;

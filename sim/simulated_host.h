@@ -23,7 +23,11 @@ struct simulated_host {
     uint32_t disk_changes; /* how many times the program may have lost what it had written */
     /* raised at each start and end of the process, so that old wakes and timers are ignored */
     uint32_t boot;
+    bool reports_free_space; /* its disk has done so once: the program needs all later news */
     bool paused;
+    struct instant suspended_at; /* on its monotonic clock; INSTANT_NEVER: it is not */
+    struct instant last_now;     /* what the clocks showed to the program last */
+    struct wall_time last_wall;
     bool halting; /* the program asked to end, and will when all its effects are performed */
     struct buffer halt_reason;
 
@@ -68,6 +72,9 @@ static inline bool simulated_host_is_free(const struct simulated_host *host) {
 void simulated_host_defer(struct simulated_host *host, const struct delivery *delivery);
 /* Makes sure that the host looks into its inbox as soon as it is free. */
 void simulated_host_wake(struct simulated_host *host);
+
+/* A suspension is over: see world_suspend_host(). */
+void simulated_host_end_suspension(struct simulated_host *host);
 
 /* Fills in all of the event that the host itself knows. */
 void simulated_host_fill_event(struct simulated_host *host, const struct delivery *delivery,

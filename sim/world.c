@@ -69,6 +69,7 @@ uint32_t world_add_host(struct world *world, const char *name, const struct prog
     CHECK(id_map_get(&world->names, key) == NULL);
     id_map_put(&world->names, key, host);
     network_add_host(&world->network);
+    world->network.ports[index].serves_half_closed = program->serves_half_closed;
     return index;
 }
 
@@ -132,7 +133,15 @@ void world_pause_host(struct world *world, uint32_t host) {
         host_at(world, host)->paused = true;
 }
 
+void world_suspend_host(struct world *world, uint32_t host) {
+    struct simulated_host *machine = host_at(world, host);
+    world_pause_host(world, host);
+    if (machine->suspended_at.nanoseconds == UINT64_MAX)
+        machine->suspended_at = host_clock_monotonic(&machine->clock, world->timeline.now);
+}
+
 void world_resume_host(struct world *world, uint32_t host) {
+    simulated_host_end_suspension(host_at(world, host));
     host_at(world, host)->paused = false;
     simulated_host_wake(host_at(world, host));
 }
@@ -221,6 +230,12 @@ void world_freeze_wall_clock(struct world *world, uint32_t host, bool frozen) {
 
 void world_links_changed(struct world *world) {
     network_settings_changed(&world->network);
+}
+
+void world_half_close_after_send(struct world *world, uint32_t host, struct link_id link) {
+    struct link_end *end = id_map_get(&world->network.ports[host].links, link.value);
+    if (end != NULL)
+        end->closes_after_send = true;
 }
 
 void world_cut_links(struct world *world, uint32_t left, uint32_t right) {

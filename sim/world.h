@@ -40,6 +40,9 @@ struct program {
      * step. When the deadline has passed already, the event comes a microsecond of virtual time
      * after the step, so that time always goes on. */
     struct instant (*deadline)(const void *instance);
+    /* When a client closes its side, the program hears that the input has ended, and may still
+     * send. Otherwise it hears that the link is closed. */
+    bool serves_half_closed;
 };
 
 /* --- network: per directed pair of hosts ------------------------------------------------------ */
@@ -89,6 +92,9 @@ struct disk_settings {
     uint64_t capacity; /* bytes; an operation that needs more gets DISK_FULL; 0 is unlimited */
     uint32_t read_error_per_million, write_error_per_million, sync_error_per_million;
     enum sync_error_aftermath sync_error_aftermath;
+    /* Per operation: the system refuses it, as for want of permission, and nothing is done. */
+    uint32_t refusal_per_million;
+    bool reports_free_space; /* of its capacity, with each EVENT_TIMEOUT */
     /* One stored bit flips for good: in what a read asks for (a chance per read), or anywhere on
      * the disk (every `rot_every` nanoseconds; never when that can only be 0). */
     uint32_t bit_rot_per_million;
@@ -157,6 +163,9 @@ bool world_host_is_up(const struct world *world, uint32_t host);
 struct bytes world_host_halt_reason(const struct world *world, uint32_t host);
 /* The process stands still: events for the host wait until world_resume_host(). */
 void world_pause_host(struct world *world, uint32_t host);
+/* A pause in which the host's monotonic clock stands still, provided that its wall clock shows the
+ * pause: no program can notice one that both clocks hide. */
+void world_suspend_host(struct world *world, uint32_t host);
 void world_resume_host(struct world *world, uint32_t host);
 void world_wipe_disk(struct world *world, uint32_t host); /* the host must be down */
 /* A rollback gives the disk the contents that it had at the last world_snapshot_disk(). The host
@@ -199,6 +208,8 @@ void world_links_changed(struct world *world);
  * reach them. */
 void world_cut_links(struct world *world, uint32_t left, uint32_t right);
 
+/* The host closes its sending side of this link behind its next EFFECT_SEND, and goes on reading. */
+void world_half_close_after_send(struct world *world, uint32_t host, struct link_id link);
 /* The id that the host at the other end uses for this link; 0 when no program there has accepted it
  * yet. */
 struct link_id world_link_beyond(const struct world *world, uint32_t host, struct link_id link);

@@ -31,7 +31,8 @@ enum event_kind {
     EVENT_LINK_ACCEPTED,
     /* link: an EFFECT_CONNECT succeeded */
     EVENT_LINK_OPENED,
-    /* link, bytes */
+    /* link, bytes. Or link, ends_input, silence, and no bytes: a client has closed its sending
+     * side or its whole connection, and the link stays open for replies. */
     EVENT_LINK_BYTES,
     /* link, left: of all that was sent so far, only `left` bytes are still in the host's queue */
     EVENT_LINK_DRAINED,
@@ -76,6 +77,9 @@ struct disk_done {
     size_t file_count;
 };
 
+/* A client whose input ends after so much silence may have given up waiting for a reply. */
+static const struct duration CLIENTS_WAITED = {20 * 1000 * 1000};
+
 struct event {
     enum event_kind kind;
     struct instant now;
@@ -85,7 +89,9 @@ struct event {
     enum link_role role; /* of an accepted link: by the port that it came in on */
     struct bytes remote; /* of an accepted link: the other side's address as text */
     struct bytes bytes;
-    uint64_t left; /* of a drained link; 0: everything has left */
+    bool ends_input;
+    struct duration silence; /* before the input ended: no bytes passed in either direction */
+    uint64_t left;           /* of a drained link; 0: everything has left */
     struct disk_done disk;
     uint8_t entropy[32]; /* of a start: fresh random bytes */
     /* of a start: simulated hosts count their losses of power and of disks here. The engine does

@@ -55,7 +55,9 @@ static void receive(struct node *node, const struct event *event) {
     if (link == NULL || node->close_began)
         return;
     bool knows_peers = node->phase == NODE_SERVING || node->phase == NODE_STOPPING;
-    if (link->role == LINK_PEER && knows_peers)
+    if (event->ends_input)
+        clients_end_input(node, link, event->silence);
+    else if (link->role == LINK_PEER && knows_peers)
         switch_peer_bytes(node, link, event->bytes);
     else if (link->session != NULL)
         session_receive(link->session, event->bytes);

@@ -53,8 +53,11 @@ static void take_event(struct node *node, const struct event *event) {
         start(node, event);
         break;
     case EVENT_TIMEOUT:
-        if (event->disk_free_bytes != 0)
+        if (event->disk_free_bytes != 0) {
             node->figures.disk_free_bytes = event->disk_free_bytes;
+            store_tell_space(node->store, event->disk_free_bytes, node->config.disk_reserve_bytes,
+                             node->effects);
+        }
         break; /* whatever is due is done in every step */
     case EVENT_LINK_ACCEPTED:
     case EVENT_LINK_OPENED:

@@ -87,7 +87,7 @@ struct node_figures {
     uint64_t tree_data_bytes; /* keys and objects that its own exchanges have moved */
     /* of memory that clients' operations hold: none when nothing is under way */
     uint64_t operation_bytes;
-    uint64_t requests_under_way, clients, clients_refused, siblings_created;
+    uint64_t requests_under_way, clients, clients_accepted, clients_refused, siblings_created;
     uint64_t incarnation, actor;
     uint64_t cluster_id; /* 0: the cluster has no identity yet */
     /* Of the agreement on the map: the life of this disk; how many voters there are, 0 before the

@@ -48,6 +48,12 @@ static void drop_link(struct client_link *link) {
     buffer_clear(&link->input);
 }
 
+static void close_link(struct client_link *link, struct effects *effects) {
+    if (link->state != CLIENT_LINK_NONE)
+        effects_close(effects, link->id);
+    drop_link(link);
+}
+
 static void connect_to_node(struct client *client, struct effects *effects) {
     struct client_link *link = &client->links[client->node];
     const char *name =
@@ -103,6 +109,8 @@ static void attempt(struct client *client, struct instant now, struct effects *e
 static void finish(struct client *client, bool failed, struct instant now,
                    struct effects *effects) {
     struct written_operations *log = client->setup->log;
+    if (client->group->half_closes)
+        close_link(&client->links[client->node], effects);
     if (failed && log != NULL && log->failed_count < WRITTEN_FAILURES_MAX)
         log->failed[log->failed_count++] = client->logged;
     if (failed && client->group->failover)
@@ -126,10 +134,7 @@ static void on_timeout(struct client *client, struct instant now, struct effects
         attempt(client, now, effects);
         return;
     }
-    struct client_link *link = &client->links[client->node];
-    if (link->state != CLIENT_LINK_NONE)
-        effects_close(effects, link->id);
-    drop_link(link);
+    close_link(&client->links[client->node], effects);
     client_give_up(client);
     finish(client, true, now, effects);
 }

@@ -48,6 +48,13 @@ static void add_option(struct words *words, const char *name, uint8_t number) {
 static void send_words(struct client *client, const struct words *words, struct effects *effects) {
     buffer_clear(&client->command);
     reply_put_command(&client->command, words->words, words->count);
+    bool is_last = client->phase == CLIENT_WRITING || client->action == ACTION_GET ||
+                   client->action == ACTION_READ;
+    if (client->group->half_closes && is_last)
+        world_half_close_after_send(client->setup->world,
+                                    client->history->scenario->cluster.node_count +
+                                        client->setup->client,
+                                    client->links[client->node].id);
     effects_send(effects, client->links[client->node].id,
                  arena_copy(&effects->arena, buffer_bytes(&client->command)));
 }

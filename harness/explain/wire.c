@@ -236,7 +236,7 @@ void wire_on_event(struct wire *wire, struct instant at, uint32_t host, const st
     if (event->kind == EVENT_START) {
         while (wire->sides[host] != NULL)
             forget_side(wire, wire->sides[host]);
-    } else if (event->kind == EVENT_LINK_BYTES) {
+    } else if (event->kind == EVENT_LINK_BYTES && !event->ends_input) {
         struct side *side = find_or_accept(wire, host, event->link);
         if (side != NULL)
             on_received(wire, side, at, event->bytes.size);

@@ -49,6 +49,7 @@ enum fault_key {
     X(RESTART, restart, KEY_NODES, 0, DO(START, START))                                            \
     X(STOP, stop, KEY_NODES, KEY_FOR | IS_DRAWN, DO(STOP, START))                                  \
     X(PAUSE, pause, KEY_NODES, KEY_FOR | IS_DRAWN, DO(PAUSE, RESUME))                              \
+    X(SUSPEND, suspend, KEY_NODES, KEY_FOR, DO(SUSPEND, RESUME))                                   \
     X(RESUME, resume, KEY_NODES, 0, DO(RESUME, RESUME))                                            \
     X(SLOW, slow, KEY_NODES | KEY_STEP_COST, KEY_FOR | IS_DRAWN, DO(STEP_COST, STEP_COST_BACK))    \
     X(DISK_WIPE, disk_wipe, KEY_NODES, KEY_FOR | IS_DRAWN, DO_WHILE_DOWN(WIPE))                    \
@@ -112,6 +113,7 @@ enum action_trait {
     X(START, start_node, AT_ONCE, "starts {from}")                                                 \
     X(SETTINGS, change_settings, 0, "gives other settings to {from}")                              \
     X(PAUSE, pause_node, 0, "pauses {from}")                                                       \
+    X(SUSPEND, suspend_node, 0, "suspends the machine of {from}")                                  \
     X(RESUME, pause_node, AT_ONCE, "resumes {from}")                                               \
     X(STEP_COST, set_step_cost, 0, "slows the processor of {from}")                                \
     X(STEP_COST_BACK, set_step_cost, 0, "gives its processor back to {from}")                      \

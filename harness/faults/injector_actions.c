@@ -31,6 +31,12 @@ static void pause_node(struct injector *injector, const struct action *action, u
     injector_pause(injector, node, action->kind == ACT_PAUSE);
 }
 
+static void suspend_node(struct injector *injector, const struct action *action, uint32_t node) {
+    (void)action;
+    injector_pause(injector, node, true);
+    world_suspend_host(injector->world, node);
+}
+
 /* A node that has served for a while has made its disk its own, whatever happens next. */
 static void note_whose(struct injector *injector, uint32_t node) {
     struct instant since = injector->serves_since[node];
@@ -150,7 +156,8 @@ static struct disk_settings without_refusals(const struct injector *injector,
 static void note_refusals(struct injector *injector, uint32_t node,
                           const struct disk_settings *disk) {
     uint64_t *until = &injector->history->refused_until[node];
-    if (disk->write_error_per_million > 0 || disk->sync_error_per_million > 0 || disk->capacity > 0)
+    if (disk->write_error_per_million > 0 || disk->sync_error_per_million > 0 ||
+        disk->refusal_per_million > 0 || disk->capacity > 0)
         *until = UINT64_MAX;
     else if (*until == UINT64_MAX)
         *until = world_now(injector->world).nanoseconds;

@@ -202,6 +202,7 @@ static void describe_disk(const struct disk_settings *disk, struct buffer *to) {
         {"read errors per million", disk->read_error_per_million},
         {"write errors per million", disk->write_error_per_million},
         {"sync errors per million", disk->sync_error_per_million},
+        {"refusals per million", disk->refusal_per_million},
         {"bits rotting per million reads", disk->bit_rot_per_million},
         {"lost writes per million", disk->lost_write_per_million},
         {"misdirected writes per million", disk->misdirected_write_per_million},

@@ -69,9 +69,10 @@ static bool is_good_node(const struct scenario_node *node) {
     return is_quicker_than(&disk->read_latency, DISK_MAX) &&
            is_quicker_than(&disk->write_latency, DISK_MAX) &&
            is_quicker_than(&disk->sync_latency, DISK_MAX) && disk->slow_factor <= 1 &&
-           disk->capacity == 0 && disk->read_error_per_million == 0 &&
-           disk->write_error_per_million == 0 && disk->sync_error_per_million == 0 &&
-           !disk_settings_harm(disk) && is_quicker_than(&node->step_cost, STEP_MAX);
+           disk->capacity == 0 && disk->refusal_per_million == 0 &&
+           disk->read_error_per_million == 0 && disk->write_error_per_million == 0 &&
+           disk->sync_error_per_million == 0 && !disk_settings_harm(disk) &&
+           is_quicker_than(&node->step_cost, STEP_MAX);
 }
 
 /* Whether no limit is lower than usual: a scenario that lowers one wants requests to be refused by

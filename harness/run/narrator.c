@@ -79,7 +79,9 @@ static void on_event(void *context, struct instant at, uint32_t host, const stru
     bool on_link = event->kind >= EVENT_LINK_ACCEPTED && event->kind <= EVENT_LINK_CLOSED;
     if (on_link)
         append_format(&line, " %" PRIu64, event->link.value);
-    if (event->kind == EVENT_LINK_BYTES)
+    if (event->ends_input)
+        text_append(&line, " the end of the input");
+    else if (event->kind == EVENT_LINK_BYTES)
         append_format(&line, ", %zu bytes", event->bytes.size);
     if (event->kind == EVENT_DISK_DONE)
         append_format(&line, " %" PRIu64 "%s", event->disk.ticket,

@@ -60,14 +60,26 @@ static void note_map(struct run *run, uint32_t host) {
     oracle_check_map(run->history, map, now);
 }
 
+/* The node knows that no client waits on a link when it is closed, or its input has ended after a
+ * silence. */
+static void note_departures(struct run *run, uint32_t host, const struct event *event,
+                            const struct effects *effects) {
+    struct instant now = world_now(run->world);
+    if (event->kind == EVENT_LINK_CLOSED ||
+        event->silence.nanoseconds >= CLIENTS_WAITED.nanoseconds)
+        history_note_link_closed(run->history, host, event->link, now);
+    for (size_t i = 0; i < effects->count; i++) {
+        if (effects->items[i].kind == EFFECT_CLOSE)
+            history_note_link_closed(run->history, host, effects->items[i].link, now);
+    }
+}
+
 static void node_host_step(void *instance, const struct event *event, struct effects *effects) {
     struct node_host *node_host = instance;
     uint32_t host = (uint32_t)(node_host - node_host->run->nodes);
-    if (event->kind == EVENT_LINK_CLOSED)
-        history_note_link_closed(node_host->run->history, host, event->link,
-                                 world_now(node_host->run->world));
     uint64_t map = node_map_version(node_host->node);
     node_step(node_host->node, event, effects);
+    note_departures(node_host->run, host, event, effects);
     if (node_map_version(node_host->node) != map)
         note_map(node_host->run, host);
     injector_note_phase(node_host->run->injector, host,
@@ -146,7 +158,8 @@ void run_add_nodes(struct run *run) {
                                   .create = node_host_create,
                                   .destroy = node_host_destroy,
                                   .step = node_host_step,
-                                  .deadline = node_host_deadline};
+                                  .deadline = node_host_deadline,
+                                  .serves_half_closed = true};
         uint32_t host = world_add_host(run->world, cluster->nodes[i].name, &program);
         CHECK(host == i);
         world_stream(run->world, i, "lies", &node_host->liar.prng);

@@ -118,6 +118,7 @@ struct client_group {
     uint32_t count;
     const char *nodes; /* which nodes it speaks to, as a set of names (name_set.h) */
     enum node_choice choice;
+    bool half_closes;     /* a connection for each operation, closed for sending behind it */
     bool failover;        /* after an error go on with another node */
     uint64_t rate_millis; /* operations per 1,000 seconds of one client; 0: closed loop */
     enum gap_choice gaps; /* between operations at a rate */

@@ -36,7 +36,8 @@ struct disk_file {
     struct distribution_file *read_latency, *write_latency, *sync_latency, *slow_every,
         *slow_lasting, *rot_every;
     char *capacity, *sector, *read_error, *write_error, *sync_error, *after_sync_error, *unsynced,
-        *bit_rot, *lost_write, *misdirected_write;
+        *bit_rot, *lost_write, *misdirected_write, *refusal;
+    bool *reports_free_space;
     uint32_t *slow_factor;
 };
 
@@ -114,7 +115,7 @@ struct client_file {
     char *name, *nodes, *node, *rate, *start, *stop, *timeout, *key_prefix, *distribution,
         *value_size, *context, *gaps;
     uint32_t *count, *keys, *retries;
-    bool *failover;
+    bool *failover, *half_close;
     struct distribution_file *think_time, *read_after;
     struct mix_file *mix;
     struct request_file *request;

@@ -74,6 +74,7 @@ static const struct {
     {"disk", "read_error", A_CHANCE, NULL},
     {"disk", "write_error", A_CHANCE, NULL},
     {"disk", "sync_error", A_CHANCE, NULL},
+    {"disk", "refusal", A_CHANCE, NULL},
     {"disk", "bit_rot", A_CHANCE, NULL},
     {"disk", "lost_write", A_CHANCE, NULL},
     {"disk", "misdirected_write", A_CHANCE, NULL},

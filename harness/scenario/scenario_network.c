@@ -66,6 +66,9 @@ void loader_disk(struct loader *loader, const char *key, const struct disk_file 
     loader_chance(loader, INSIDE("read_error"), file->read_error, &to->read_error_per_million);
     loader_chance(loader, INSIDE("write_error"), file->write_error, &to->write_error_per_million);
     loader_chance(loader, INSIDE("sync_error"), file->sync_error, &to->sync_error_per_million);
+    loader_chance(loader, INSIDE("refusal"), file->refusal, &to->refusal_per_million);
+    if (file->reports_free_space != NULL)
+        to->reports_free_space = *file->reports_free_space;
     loader_chance(loader, INSIDE("bit_rot"), file->bit_rot, &to->bit_rot_per_million);
     loader_chance(loader, INSIDE("lost_write"), file->lost_write, &to->lost_write_per_million);
     loader_chance(loader, INSIDE("misdirected_write"), file->misdirected_write,

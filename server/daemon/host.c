@@ -56,7 +56,7 @@ static void perform(struct host *host, const struct effect *effect) {
 void host_step(struct host *host, struct event *event) {
     if (host->halted)
         return;
-    event->now = (struct instant){uv_hrtime()};
+    event->now = host_now();
     event->wall = wall_now();
     event->memory_is_short = host_memory_is_short();
     node_step(host->node, event, &host->effects);
@@ -86,6 +86,8 @@ static void on_prepare(uv_prepare_t *prepare) {
         uv_stop(&host->loop);
     else
         host_set_timer(host);
+    host->polls++;
+    host->poll_began_milliseconds = uv_hrtime() / 1000000;
 }
 
 static void start_handles(struct host *host) {
@@ -119,6 +121,7 @@ struct host *host_create(const struct host_options *options, struct buffer *prob
     host->resolver = resolver_create(&host->loop, host_on_resolved, host);
     notes_set_level(options->node->note_level);
     host->patience_milliseconds = options->node->request_timeout.nanoseconds / 1000000 + 1;
+    host->keepalive = options->node->tcp_keepalive;
     host->node = create_node(*options->node);
     if (!store_directory_open(&host->directory, options->directory, problem) ||
         !host_listen(host, LINK_CLIENT, options->client_address, problem) ||

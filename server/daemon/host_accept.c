@@ -34,6 +34,7 @@ static void take(struct host_listener *listener, int descriptor) {
         host_forget_link(link);
         return;
     }
+    host_socket_keep_alive(descriptor, host->keepalive);
     link->is_client = listener->role == LINK_CLIENT;
     if (link->is_client)
         link->kept = HOST_KEPT_CLIENT_BYTES;

@@ -63,11 +63,12 @@ struct host_link {
     bool is_dirty; /* in the host's list of links to flush */
     bool is_writing;
     bool close_after_output;
-    bool is_overdue;    /* has been closing for as long as a request may take */
-    uint64_t undrained; /* bytes sent of which the node was not told that they are gone */
-    bool is_paused;     /* not read: the node has enough of it for now */
-    bool is_lost;       /* the other side is gone: in the host's list of such links */
-    bool is_closed;     /* uv_close() was called */
+    bool is_overdue;            /* has been closing for as long as a request may take */
+    uint64_t undrained;         /* bytes sent of which the node was not told that they are gone */
+    uint64_t unwatched_at_poll; /* host->polls when it last sent, or was not being read */
+    bool is_paused;             /* not read: the node has enough of it for now */
+    bool is_lost;               /* the other side is gone: in the host's list of such links */
+    bool is_closed;             /* uv_close() was called */
 };
 
 struct host_listener {
@@ -92,6 +93,7 @@ struct host {
     int alarm_descriptor;
     uv_timer_t sweep; /* for links whose last output is not taken */
     uint64_t patience_milliseconds;
+    struct duration keepalive;
     uv_prepare_t prepare;
     uv_check_t check;
     uv_signal_t signals[HOST_SIGNALS];
@@ -99,6 +101,7 @@ struct host {
 
     struct id_map links;
     uint64_t links_accepted;
+    uint64_t polls, poll_began_milliseconds; /* of the loop so far; when the last one began */
     LIST_OF(struct host_link *) dirty;
     LIST_OF(struct link_id) paused, lost;
     uint8_t *read_buffer;
@@ -130,6 +133,12 @@ MUST_USE bool host_listen(struct host *host, enum link_role role, const char *ad
                           struct buffer *problem);
 void host_stop_listening(struct host *host);
 
+/* --- host_socket.c */
+/* An interval of 0 changes nothing. */
+void host_socket_keep_alive(int descriptor, struct duration interval);
+/* The other side has closed its sending side: for how long no data had passed before that. */
+struct duration host_socket_silence_before_end(int descriptor);
+
 /* --- host_dial.c */
 void host_connect(struct host *host, struct link_id id, struct bytes address);
 void host_on_resolved(void *context, const struct resolver_answer *answer);
@@ -158,6 +167,8 @@ uint64_t host_look_at_space(struct host *host);
 void host_close_files(struct host *host);
 
 /* --- host_timer.c */
+/* The node's clock. It goes on while the machine is suspended. */
+struct instant host_now(void);
 void host_open_timer(struct host *host);
 /* At the end of a turn: the loop is to wake at the node's deadline. */
 void host_set_timer(struct host *host);

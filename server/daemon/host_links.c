@@ -85,11 +85,38 @@ static void pause_link(struct host_link *link) {
     *LIST_ADD(&link->host->paused) = link->id;
 }
 
+/* The kernel's figure is too large when replies went out after the end had come. That cannot be if
+ * a poll since the last reply has found no end. Otherwise only the wait in this poll is certain. */
+static struct duration silence_before_end(const struct host_link *link, int descriptor) {
+    const struct host *host = link->host;
+    struct duration silence = host_socket_silence_before_end(descriptor);
+    if (link->unwatched_at_poll + 1 < host->polls)
+        return silence;
+    uint64_t now = uv_now(&host->loop), began = host->poll_began_milliseconds;
+    struct duration waited = duration_of_milliseconds(now > began ? now - began : 0);
+    return waited.nanoseconds < silence.nanoseconds ? waited : silence;
+}
+
+/* A client that sends no more may still want its replies. If it has gone, a write will fail. */
+static void end_input(struct host_link *link) {
+    uv_os_fd_t descriptor = -1;
+    uv_read_stop((uv_stream_t *)&link->socket);
+    if (link->close_after_output || uv_fileno((uv_handle_t *)&link->socket, &descriptor) != 0)
+        return;
+    struct event event = {.kind = EVENT_LINK_BYTES,
+                          .link = link->id,
+                          .ends_input = true,
+                          .silence = silence_before_end(link, descriptor)};
+    host_step(link->host, &event);
+}
+
 static void on_read(uv_stream_t *stream, ssize_t size, const uv_buf_t *from) {
     struct host_link *link = (struct host_link *)stream;
     if (size == UV_ENOBUFS) {
         if (!link->is_closed && !link->is_paused)
             pause_link(link);
+    } else if (size == UV_EOF && link->is_client) {
+        end_input(link);
     } else if (size < 0) {
         host_lose_link(link);
     } else if (size > 0 && !link->close_after_output) {
@@ -196,6 +223,7 @@ static void write_slice(struct host_link *link) {
     link->is_writing = true;
     link->write.data = link;
     link->slice = size;
+    link->unwatched_at_poll = link->host->polls;
     uv_buf_t part = uv_buf_init((char *)link->writing.data + link->written, (unsigned)size);
     if (uv_write(&link->write, (uv_stream_t *)&link->socket, &part, 1, on_written) != 0) {
         link->is_writing = false;
@@ -225,6 +253,7 @@ static void flush_link(struct host_link *link) {
         return;
     if (link->output.size > 0) {
         uv_buf_t part = uv_buf_init((char *)link->output.data, (unsigned)link->output.size);
+        link->unwatched_at_poll = link->host->polls;
         int sent = uv_try_write((uv_stream_t *)&link->socket, &part, 1);
         if (sent < 0 && sent != UV_EAGAIN) {
             host_lose_link(link);
@@ -273,6 +302,7 @@ static void resume_links(struct host *host) {
             continue;
         }
         link->is_paused = false;
+        link->unwatched_at_poll = host->polls;
         uv_read_start((uv_stream_t *)&link->socket, on_allocate, on_read);
     }
     host->paused.count = kept;

@@ -5,12 +5,21 @@
 #include "server/daemon/host_internal.h"
 
 #include <sys/timerfd.h>
+#include <time.h>
 #include <unistd.h>
 
 enum { NANOSECONDS_PER_SECOND = 1000000000 };
 
+/* CLOCK_MONOTONIC stands still while the machine is suspended, which would hide that pause. */
+struct instant host_now(void) {
+    struct timespec time;
+    clock_gettime(CLOCK_BOOTTIME, &time);
+    return (struct instant){(uint64_t)time.tv_sec * NANOSECONDS_PER_SECOND +
+                            (uint64_t)time.tv_nsec};
+}
+
 static bool is_due(const struct host *host) {
-    return node_deadline(host->node).nanoseconds <= uv_hrtime();
+    return instant_reached(host_now(), node_deadline(host->node));
 }
 
 /* The only source of timeouts, so the loop reads the sockets between any two of them. A node that
@@ -33,7 +42,7 @@ static void on_alarm(uv_poll_t *alarm, int status, int events) {
 
 void host_open_timer(struct host *host) {
     host->alarm_due = INSTANT_NEVER;
-    host->alarm_descriptor = timerfd_create(CLOCK_MONOTONIC, TFD_NONBLOCK | TFD_CLOEXEC);
+    host->alarm_descriptor = timerfd_create(CLOCK_BOOTTIME, TFD_NONBLOCK | TFD_CLOEXEC);
     CHECK(uv_poll_init(&host->loop, &host->alarm, host->alarm_descriptor) == 0);
     uv_idle_init(&host->loop, &host->at_once);
     host->alarm.data = host->at_once.data = host;

@@ -1,8 +1,8 @@
 /* bus_signal: whether guarded_copy() can protect the calling thread.
  *
  * When a thread that blocks SIGBUS touches a page that cannot be read, Linux ends the process
- * without calling any handler (sigprocmask(2) leaves the result undefined). Such a thread has to use
- * system calls instead of mappings.
+ * without calling any handler (sigprocmask(2) leaves the result undefined). Such a thread has to
+ * use system calls instead of mappings.
  *
  *     if (bus_signal_is_blocked() || !guarded_copy(to, mapping + offset, size))
  *         -> pread()

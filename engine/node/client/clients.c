@@ -11,10 +11,24 @@ enum { SERVED_PER_STEP_MAX = 1024, REFUSAL_QUIET_SECONDS = 10 };
 
 void clients_take(struct node *node, struct node_link *link) {
     link->session = session_create(node, link->id, buffer_bytes(&link->remote));
-    if (link->input.size == 0)
-        return;
-    session_receive_late(link->session, buffer_bytes(&link->input), link->heard);
+    if (link->input.size > 0)
+        session_receive_late(link->session, buffer_bytes(&link->input), link->heard);
     buffer_deinit(&link->input);
+    if (link->input_has_ended)
+        session_end_input(link->session);
+}
+
+void clients_end_input(struct node *node, struct node_link *link, struct duration silence) {
+    link->input_has_ended = true;
+    link->may_be_gone = silence.nanoseconds >= CLIENTS_WAITED.nanoseconds;
+    if (link->session == NULL) {
+        if (link->may_be_gone || link->input.size == 0)
+            link_close(node, link);
+        return;
+    }
+    if (link->may_be_gone && session_is_writing(link->session))
+        coordinator_client_left(node, link->id);
+    session_end_input(link->session);
 }
 
 void clients_refuse(struct node *node, struct node_link *link, const char *reply) {
@@ -38,6 +52,7 @@ void clients_accept(struct node *node, struct node_link *link) {
         refuse_surplus_client(node, link);
         return;
     }
+    node->figures.clients_accepted++;
     if (node->config.password.size > 0)
         strangers_add(node, link);
     if (node->takes_clients)
@@ -86,7 +101,9 @@ void clients_serve(struct node *node) {
         budget->used_most = used;
     bool somebody_owes =
         budget->replies > 0 || budget->slack > 0 || budget->rooms[BUDGET_INPUT].count > 0;
-    if (somebody_owes && node->clients->timer.position == 0)
+    bool may_be_idle =
+        node->config.client_idle_timeout.nanoseconds > 0 && node->peers->links.client_count > 0;
+    if ((somebody_owes || may_be_idle) && node->clients->timer.position == 0)
         deadlines_set(&node->deadlines, &node->clients->timer,
                       instant_after(node->now, duration_of_seconds(1)));
 }
@@ -133,11 +150,16 @@ void clients_serve_soon(struct node *node) {
 }
 
 void clients_on_timer(struct node *node) {
+    struct duration idle_timeout = node->config.client_idle_timeout;
     bool others_wait = node->budget.rooms[BUDGET_INPUT].count > 0;
     for (size_t position = 0; link_at(node, position) != NULL; position++) {
         struct node_link *link = link_at(node, position);
         if (link->session == NULL || link->closing)
             continue;
+        if (idle_timeout.nanoseconds > 0 && session_is_idle_for(link->session, idle_timeout)) {
+            session_stop(link->session);
+            continue;
+        }
         session_rest(link->session);
         const char *why = session_stands_still(link->session, others_wait);
         if (why == NULL)

@@ -3,7 +3,17 @@
  *
  *     a step frees room --> clients_serve() --> the first in line for each kind of room goes on
  *     every second      --> ends each client that has taken no replies for client_patience, or
- *                           sends a large request so slowly that others wait for nothing
+ *                           sends a large request so slowly that others wait for nothing,
+ *                           or has been idle for client_idle_timeout
+ *
+ * TCP shows no difference between a client that has closed its sending side and one that has gone.
+ * The first wants all its commands run. The second may write again elsewhere, and its old writes
+ * must not come after that. The time tells them apart: a client gives up only after it has waited.
+ *
+ *     commands, end            everything runs. If the client has gone after all, the first reply
+ *                              is answered by a reset, which closes the link
+ *     commands, silence, end   everything is answered, but no write begins any more, and none is
+ *                              given a later timestamp
  */
 #ifndef DUNLIN_NODE_CLIENTS_H
 #define DUNLIN_NODE_CLIENTS_H
@@ -27,6 +37,8 @@ void clients_forget(struct node *node, struct node_link *link);
 void clients_accept(struct node *node, struct node_link *link);
 /* Gives it a session, which begins with what the client has sent so far. */
 void clients_take(struct node *node, struct node_link *link);
+/* No more bytes will come. For `silence` before that, none had passed in either direction. */
+void clients_end_input(struct node *node, struct node_link *link, struct duration silence);
 void clients_refuse(struct node *node, struct node_link *link, const char *reply);
 /* At the end of every step. */
 void clients_serve(struct node *node);

@@ -110,7 +110,7 @@ static void put_slot_range(struct session *session, struct buffer *out,
         resp_put_bulk(out, endpoint.host);
         resp_put_integer(out, (int64_t)endpoint.port);
         put_node_id(session, out, range->members[i]);
-        resp_put_array(out, 0);
+        resp_put_map(out, session->protocol, 0);
     }
 }
 
@@ -151,7 +151,7 @@ static void put_shard_member(struct session *session, struct buffer *out, uint32
     resp_put_text(out, "replication-offset");
     resp_put_integer(out, 0);
     resp_put_text(out, "health");
-    resp_put_text(out, is_alive(session, member) ? "online" : "failed");
+    resp_put_text(out, is_alive(session, member) ? "online" : "fail");
 }
 
 static void put_shards(struct session *session, struct buffer *out) {

@@ -124,6 +124,7 @@ static void section_persistence(const struct info *info) {
     struct filling_progress filling = filling_progress(info->session->node);
     line_number(info, "loading", node_phase(info->session->node) == NODE_SERVING ? 0 : 1);
     line_number(info, "aof_enabled", 1);
+    line_number(info, "aof_rewrite_in_progress", 0);
     line_text(info, "store_state", store_condition_name(store_condition(store)));
     line_bytes(info, "store_problem", store_problem(store));
     line_number(info, "store_disk_errors", info->store.disk_errors);
@@ -160,6 +161,7 @@ static void section_persistence(const struct info *info) {
 
 static void section_stats(const struct info *info) {
     const struct node_figures *node = &info->node;
+    line_number(info, "total_connections_received", node->clients_accepted);
     line_number(info, "total_commands_processed", node->reads + node->writes);
     line_number(info, "reads", node->reads);
     line_number(info, "writes", node->writes);

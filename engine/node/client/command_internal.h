@@ -84,6 +84,10 @@ COMMANDS(DECLARE_ANSWER, DECLARE_ASK, DECLARE_PUT)
 bool command_name_is_valid(struct bytes name);
 /* The node id that Redis tools expect: 40 hexadecimal digits, always the same for one member id. */
 void command_append_node_id(struct buffer *to, uint64_t member_id);
+/* command_client_list.c: CLIENT INFO, LIST and KILL. */
+void command_client_info(struct session *session, struct buffer *out);
+void command_client_list(struct session *session, const struct call *call, struct buffer *out);
+void command_client_kill(struct session *session, const struct call *call, struct buffer *out);
 /* command_copies.c: those of CLUSTER that tell where copies lie. False for any other. */
 bool command_cluster_copies(struct session *session, const struct call *call, struct buffer *out);
 

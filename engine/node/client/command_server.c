@@ -23,6 +23,12 @@ static const char *fsync_policy(enum store_sync sync) {
     CHECK_UNREACHABLE("each policy has its name");
 }
 
+/* Rounded up, because 0 means never. */
+static uint64_t whole_seconds(struct duration time) {
+    uint64_t second = duration_of_seconds(1).nanoseconds;
+    return time.nanoseconds / second + (time.nanoseconds % second != 0);
+}
+
 static uint32_t collect_settings(const struct node_config *config,
                                  struct setting settings[SETTINGS_MAX]) {
     const struct setting all[] = {
@@ -43,7 +49,8 @@ static uint32_t collect_settings(const struct node_config *config,
         {"requests-max", NULL, config->requests_max},
         {"save", "", 0},
         {"sync-interval-ms", NULL, config->store.sync_interval.nanoseconds / 1000000},
-        {"timeout", "0", 0},
+        {"tcp-keepalive", NULL, whole_seconds(config->tcp_keepalive)},
+        {"timeout", NULL, whole_seconds(config->client_idle_timeout)},
         {"value-bytes-max", NULL, config->value_bytes_max},
     };
     _Static_assert(sizeof all / sizeof all[0] <= SETTINGS_MAX, "every setting has room");

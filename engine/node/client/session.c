@@ -101,13 +101,17 @@ static uint64_t input_max(const struct session *session) {
     return session->limits.request_bytes_max + SESSION_INPUT_EXTRA;
 }
 
+void session_drop(struct session *session) {
+    session->phase = SESSION_CLOSED;
+    node_drop_link(session->node, session->link);
+}
+
 /* A client that sends on and on while its replies are not taken, to a host that does not hold it
  * back. */
 static void give_up(struct session *session) {
-    session->phase = SESSION_CLOSED;
+    session_drop(session);
     buffer_deinit(&session->input);
     session->input_from = 0;
-    node_drop_link(session->node, session->link);
 }
 
 /* A stranger has nothing to say that is long, and gets no long answers: one that does not read them
@@ -143,6 +147,10 @@ static void go_on(struct session *session) {
         session_go_on_with_larges(session);
         run_buffered(session);
     }
+    /* What is left of the input then is a part of a command, which will never be completed. */
+    if (session->input_has_ended && session_may_go_on(session) &&
+        reply_queue_count(&session->queue) == 0)
+        session_stop(session);
     session_ask_for_input(session, input_left(session), session_may_go_on(session));
     session_count(session);
 }
@@ -158,6 +166,11 @@ void session_receive_late(struct session *session, struct bytes bytes, struct in
 
 void session_receive(struct session *session, struct bytes bytes) {
     session_receive_late(session, bytes, node_now(session->node));
+}
+
+void session_end_input(struct session *session) {
+    session->input_has_ended = true;
+    go_on(session);
 }
 
 void session_stop(struct session *session) {
@@ -242,6 +255,14 @@ uint64_t session_gathered(const struct session *session) {
 static bool is_past(const struct session *session, struct instant since, uint64_t seconds) {
     return instant_reached(node_now(session->node),
                            instant_after(since, duration_of_seconds(seconds)));
+}
+
+bool session_is_idle_for(const struct session *session, struct duration time) {
+    struct instant now = node_now(session->node);
+    bool waits_for_node = reply_queue_count(&session->queue) > 0 || session->waits_for_input ||
+                          !session_may_go_on(session) || session->output_unsent > BUDGET_SEND_TOLD;
+    return !waits_for_node && instant_reached(now, instant_after(session->active_at, time)) &&
+           instant_reached(now, instant_after(session->answered_at, time));
 }
 
 /* Nothing came for a while, or little in all the time. While the client had no room, this node read

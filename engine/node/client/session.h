@@ -24,6 +24,8 @@ bool session_is_writing(const struct session *session);
 void session_receive(struct session *session, struct bytes bytes);
 /* The same for bytes that have been waiting since then. */
 void session_receive_late(struct session *session, struct bytes bytes, struct instant heard);
+/* No more bytes will come: the link closes once every whole command is answered. */
+void session_end_input(struct session *session);
 void session_complete(struct session *session, uint64_t tag, const struct operation_result *result);
 /* The host's queue for this link is down to `left` bytes: goes on with commands if output had grown
  * too large. */
@@ -40,6 +42,8 @@ uint64_t session_wants_bytes(const struct session *session);
 void session_serve(struct session *session, enum budget_room_kind kind);
 /* A client that has asked for nothing for a while keeps little. */
 void session_rest(struct session *session);
+/* Whether the client has sent nothing, and has waited for nothing, for so long. */
+bool session_is_idle_for(const struct session *session, struct duration time);
 /* Bytes of a reply that is not complete yet. */
 uint64_t session_gathered(const struct session *session);
 /* Null, or why its link is to be closed: it takes no replies, or blocks room for requests of others

@@ -1,6 +1,6 @@
 /* session_internal: what the commands see of a session.
  *
- *     OPEN --QUIT or a protocol error--> CLOSING --last reply has gone out--> CLOSED
+ *     OPEN --QUIT, bad or ended input--> CLOSING --last reply has gone out--> CLOSED
  *
  * A reply is written between session_open_reply() and session_close_reply(), with nothing submitted
  * in between. At the head of the queue it goes straight into the link's output; behind a command
@@ -82,6 +82,7 @@ struct session {
     bool is_running;         /* commands are being read or completed: do not begin again */
     bool replies_off;        /* CLIENT REPLY OFF */
     bool skips_next;         /* CLIENT REPLY SKIP */
+    bool input_has_ended;    /* the client has closed its sending side */
     bool refuses_until_exec; /* a MULTI was refused, and so is what belongs to it */
 
     struct resp_parser parser;
@@ -114,7 +115,7 @@ struct session {
     struct buffer remote, name, library_name, library_version;
     struct buffer scratch;
     const struct command *last_command;
-    struct instant connected_at, active_at;
+    struct instant connected_at, active_at, answered_at;
 };
 
 /* One command, while it is being run: then it has its words, which are borrowed; and when an
@@ -171,6 +172,8 @@ bool session_may_go_on(const struct session *session);
 
 /* --- session.c --- */
 
+/* Closes at once: no further command runs, and no further reply is sent. */
+void session_drop(struct session *session);
 /* As the keyspace has it in everything. */
 struct operation session_operation(enum operation_kind kind, struct bytes key);
 /* `index` counts the operations of one command. */

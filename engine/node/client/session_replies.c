@@ -41,6 +41,7 @@ void session_close_reply(struct session *session, struct reply_slot *slot) {
     if (session->direct != NULL)
         session->output_unsent += session->direct->size - session->direct_before;
     session->direct = NULL;
+    session->answered_at = node_now(session->node);
     session->output_stored += slot->reply.size;
     session_give_room(session, &slot->claim);
     reply_queue_done(&session->queue, slot);

@@ -87,8 +87,10 @@ void coordinator_put_finish(struct node *node, struct request *request) {
 /* A client whose connection is gone may have written again on another one, and been answered. This
  * write must not come after that. */
 bool coordinator_put_client_waits(const struct node *node, const struct request *request) {
-    return !request->from_peer && !standstill_concerns(node, request->began) &&
-           link_find(node, request->link) != NULL;
+    if (request->from_peer || standstill_concerns(node, request->began))
+        return false;
+    const struct node_link *link = link_find(node, request->link);
+    return link != NULL && !link->may_be_gone;
 }
 
 bool coordinator_put_catches_up(struct node *node, struct request *request) {
@@ -158,8 +160,8 @@ static void judge(struct node *node, struct request *request) {
             answer(node, request);
         else if (is_met)
             answer_in_doubt(node, request,
-                            "this node stood still or owns the key no more, and something newer "
-                            "was written");
+                            "this node stood still, owns the key no more or took the client for "
+                            "gone, and something newer was written");
         else if (!quorum_of_write_can_be_met(request))
             answer_in_doubt(node, request, coordinator_doubt(node, request));
     }

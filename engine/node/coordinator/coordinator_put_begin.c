@@ -34,16 +34,23 @@ static void begin(struct node *node, struct request *request, const struct opera
         refuse(node, request, coordinator_too_few(node, centre));
 }
 
+/* Null, or why no write may begin for this client now. */
+static const char *reason_to_come_back(const struct node *node, const struct operation *operation) {
+    const struct node_link *link = link_find(node, operation->link);
+    if (standstill_concerns(node, operation->heard))
+        return "this node stood still, and the command may be an old one";
+    if (link != NULL && link->may_be_gone)
+        return "the client closed its sending side while it waited, and may have given up";
+    return node->memory_is_short ? "this node is short of memory" : NULL;
+}
+
 void coordinator_put(struct node *node, const struct operation *operation) {
     struct request plan = {0};
     if (!coordinator_prepare(node, operation, &plan))
         return;
-    bool may_be_old = standstill_concerns(node, operation->heard);
-    if (node->memory_is_short || may_be_old) {
-        coordinator_fail_operation(node, operation, OPERATION_BUSY,
-                                   may_be_old
-                                       ? "this node stood still, and the command may be an old one"
-                                       : "this node is short of memory");
+    const char *reason = reason_to_come_back(node, operation);
+    if (reason != NULL) {
+        coordinator_fail_operation(node, operation, OPERATION_BUSY, reason);
         return;
     }
     bool mints = plan.self_is_reader ||

@@ -3,6 +3,8 @@
 #include "engine/node/coordinator/coordinator_internal.h"
 #include "engine/node/core/narration.h"
 
+enum { NANOSECONDS_PER_MILLISECOND = 1000000 };
+
 /* The least that it takes a busy host to read what lies in its sockets. */
 static const struct duration READING_TIME = {100 * 1000 * 1000};
 
@@ -37,13 +39,26 @@ static void go_on_waking(struct node *node) {
     standstill->is_ending = true;
 }
 
+/* On some machines the monotonic clock stands still with them, and only the time of day goes on. */
+static bool wall_has_leapt(const struct node *node) {
+    const struct standstill *standstill = &node->coordinator->standstill;
+    if (node->wall.milliseconds <= standstill->stepped_at_wall.milliseconds)
+        return false;
+    struct duration passed = duration_between(standstill->stepped_at, node->now);
+    uint64_t shown = node->wall.milliseconds - standstill->stepped_at_wall.milliseconds;
+    /* One more for the rounding of the wall clock. */
+    return shown > (passed.nanoseconds + least(node).nanoseconds) / NANOSECONDS_PER_MILLISECOND + 1;
+}
+
 void standstill_look(struct node *node, enum event_kind kind, struct instant due) {
     struct standstill *standstill = &node->coordinator->standstill;
     /* The host may call a little before the deadline. */
     if (instant_before(due, standstill->stepped_at))
         due = standstill->stepped_at;
+    bool is_late =
+        instant_reached(node->now, instant_after(due, least(node))) || wall_has_leapt(node);
     standstill->stepped_at = node->now;
-    bool is_late = instant_reached(node->now, instant_after(due, least(node)));
+    standstill->stepped_at_wall = node->wall;
     if (is_late && node->phase == NODE_SERVING) {
         narrate(node, NOTE_WARNING, "stood still: refuses writes that may have waited for long");
         wake(node);

@@ -8,8 +8,9 @@
  *     stands still      wakes                 everything that lay there has been read
  *     ------------------|-- writes are refused: BUSY, nothing was written --|-- serves as before
  *
- * The node notices when an event comes much later than a deadline that it had. What lay there is
- * read once the host has told of two timeouts: it polls all its links between them.
+ * The node notices when an event comes much later than a deadline that it had, or when the time of
+ * day has leapt ahead of its monotonic clock. What lay there is read once the host has told of two
+ * timeouts: it polls all its links between them.
  *
  *     standstill_look(node, event->kind, due);             // at the beginning of each step
  *     if (standstill_concerns(node, operation->heard)) ... // refuse
@@ -23,6 +24,7 @@ struct node;
 
 struct standstill {
     struct instant stepped_at;
+    struct wall_time stepped_at_wall;
     struct instant awake_since; /* INSTANT_NEVER while old commands may still come */
     struct instant until;       /* the earliest end of that */
     bool is_ending;             /* one timeout has come since then */

@@ -40,6 +40,11 @@ enum { NODE_NAME_MAX = 63, NODE_KEYSPACES_MAX = 32, NODE_REPLICAS_MAX = 8 };
       "how long a request may take: see [Distant nodes](deploy.md#distant-nodes)")                 \
     X(timing, client_patience, SETTING_DURATION(1), client_patience, "30s",                        \
       "how long a client may take none of its replies: see [Memory](deploy.md#memory)")            \
+    X(timing, client_idle_timeout, SETTING_DURATION(0), client_idle_timeout, "0",                  \
+      "closes a client's connection that has been idle for so long; 0: never")                     \
+    X(timing, tcp_keepalive, SETTING_DURATION(0), tcp_keepalive, "300s",                           \
+      "probes a silent connection after this time, and closes it after twice this time if the "    \
+      "other machine is gone; 0: no probes")                                                       \
     X(timing, hedge_after, SETTING_DURATION(0), hedge_after, "50ms",                               \
       "when another replica helps a slow one; 0: never")                                           \
     X(timing, gossip_interval, SETTING_DURATION(1), gossip_interval, "500ms",                      \
@@ -73,6 +78,9 @@ enum { NODE_NAME_MAX = 63, NODE_KEYSPACES_MAX = 32, NODE_REPLICAS_MAX = 8 };
       "[Memory](deploy.md#memory). In a node's file, the default is a quarter of what the "        \
       "process may use, 1GiB at most")                                                             \
     X(limits, hints, SETTING_SIZE(0, UINT64_MAX), hint_bytes_max, "1GiB", "bytes of hints")        \
+    X(limits, disk_reserve, SETTING_SIZE(0, UINT64_MAX), disk_reserve_bytes, "256MiB",             \
+      "free space that only deletes may use, at most a quarter of the disk: see "                  \
+      "[A full disk](runbook.md#a-disk-is-full-or-failing). 0: none")                              \
     X(limits, repair_rate, SETTING_SIZE(0, UINT64_MAX), repair_rate, "64MiB",                      \
       "bytes a second that the node sends and asks for to bring nodes up to date, while it "       \
       "answers requests: see [Streaming rate](topology.md#streaming-rate). 0: no "                 \

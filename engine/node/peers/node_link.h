@@ -34,10 +34,11 @@ struct node_link {
     bool dialled; /* by this node */
     bool greeted; /* of a peer link: HELLO or WELCOME was accepted */
     bool closing, dirty;
-    bool drops;              /* closing without what has not left yet */
-    uint32_t member;         /* of a peer link, once known */
-    struct session *session; /* of a client's link: the room of the clients keeps it */
-    struct instant heard;    /* of a client that came early: when its first bytes did */
+    bool drops;                        /* closing without what has not left yet */
+    bool input_has_ended, may_be_gone; /* of a client: see clients.h */
+    uint32_t member;                   /* of a peer link, once known */
+    struct session *session;           /* of a client's link: the room of the clients keeps it */
+    struct instant heard;              /* of a client that came early: when its first bytes did */
     struct buffer input, output, remote;
     size_t input_noted; /* of a peer's unfinished frame, when it last counted as coming along */
     struct instant frame_began; /* of a peer's unfinished frame: when its first bytes came */

@@ -168,6 +168,15 @@ static enum mint_outcome write_and_store(struct node *node, struct replica_mint 
     return MINT_DONE;
 }
 
+static enum mint_outcome replace(struct node *node, struct replica_mint *mint,
+                                 const struct placement *place, struct object *object,
+                                 size_t old_size) {
+    enum mint_outcome outcome = write_and_store(node, mint, place, object);
+    if (outcome == MINT_DONE && mint->tombstone && old_size > mint->object->size)
+        store_note_deleted(node->store, old_size - mint->object->size);
+    return outcome;
+}
+
 enum mint_outcome replica_mint(struct node *node, struct replica_mint *mint) {
     struct placement place = placement_of(node, mint->key);
     CHECK(place.self_is_owner && node->identity.actor != 0);
@@ -182,7 +191,7 @@ enum mint_outcome replica_mint(struct node *node, struct replica_mint *mint) {
     object_clear(&object);
     switch (status) {
     case STORE_OK:
-        return object_decode(old, &object) ? write_and_store(node, mint, &place, &object)
+        return object_decode(old, &object) ? replace(node, mint, &place, &object, old.size)
                                            : MINT_CORRUPT;
     case STORE_ABSENT:
         return write_and_store(node, mint, &place, &object);

@@ -37,12 +37,14 @@ bool reclaim_is_short_of_space(const struct store *store) {
     return store->log->bytes_written >= store->work->reclaim.short_from_log_bytes;
 }
 
-/* Until the next look at the disk, each byte in the log counts twice: it will be in a table, too. */
+/* Until the next look at the disk, a byte in the log counts twice: a table will have it, too. */
 void store_tell_space(struct store *store, uint64_t free_bytes, uint64_t reserve_bytes,
                       struct effects *effects) {
     struct reclaim *reclaim = &store->work->reclaim;
     if (reserve_bytes == 0)
         return;
+    /* A compaction gives back what it has taken, however it ends. */
+    free_bytes += store->work->compaction.output.bytes_written;
     reclaim->reserve_bytes =
         smaller(reserve_bytes, (free_bytes + table_bytes(store->live->version)) / RESERVE_ONE_IN);
     uint64_t needed = reclaim->reserve_bytes + unflushed_bytes(store->memtables);

@@ -1,13 +1,13 @@
 /* reclaim: gives back the space of deleted entries, also on an idle store and on a full disk.
  *
  * A delete takes little room in the memtable and in level 0, so deletes alone make neither a flush
- * nor a compaction due. The store therefore estimates how many bytes they hide. When that is a fifth
- * of its tables and it rests, or a little and the disk is nearly full, a pass begins:
+ * nor a compaction due. The store therefore estimates how many bytes they hide. When that is a
+ * fifth of its tables and it rests, or a little and the disk is nearly full, a pass begins:
  *
  *     idle --freeze--> flushing --the deletes lie in a table--> rewriting --no table left--> idle
  *
- * The pass rewrites each older table in its own level, without the entries that younger tables hide.
- * A compaction needs space for all that it merges; this needs space for one table.
+ * The pass rewrites each older table in its own level, without the entries that younger tables
+ * hide. A compaction needs space for all that it merges; this needs space for one table.
  *
  * Deletes, their flush and that one table need space, too. So the store tells its owner to stop
  * adding data while there is still a reserve: see store_tell_space().

@@ -269,6 +269,7 @@ static const struct fault_case CASES[] = {
      "{at: 4s, for: 3s, kind: settings, nodes: n1, how: power, cluster: {hedge_after: 9ms}}",
      check_powerless},
     {FAULT_PAUSE, "{at: 4s, for: 3s, kind: pause, nodes: n1}", check_paused},
+    {FAULT_SUSPEND, "{at: 4s, for: 3s, kind: suspend, nodes: n1}", check_paused},
     {FAULT_RESUME, "{at: 4s, kind: pause, nodes: n1}, {at: 7s, kind: resume, nodes: n1}",
      check_paused},
     {FAULT_SLOW, "{at: 4s, for: 3s, kind: slow, nodes: n1, step_cost: {low: 20ms}}", check_slowed},

@@ -48,6 +48,7 @@ CHANGES = """
     handoff_interval: 200ms, anti_entropy_interval: 3s, keyspace: {n: 2}, keyspaces: [{prefix: p, n: 1}],
     node_settings: [{nodes: n1, weight: 3}], store: {sync: always}, limits: {requests: 1}, clock: {offset: 1s},
     step_cost: {low: 1ms}}]
+- [cluster, cluster, {}, {client_idle_timeout: 1ms}]
 - [cluster, cluster, {cluster: {read_repair: false}}, {ask_all: true}]
 - [cluster, cluster, {measured: &measured {clients: {low: 1ms}, step_cost: {low: 9us},
       links: [{nodes: [1, 2], latency: {low: 1ms}}],
@@ -70,6 +71,8 @@ CHANGES = """
     read_error: 1/10, write_error: 1/10, sync_error: 1/10, bit_rot: 1/10, lost_write: 1/10, misdirected_write: 1/10,
     rot_every: {low: 100ms}}]
 - [disk, disk, {cluster: {store: {sync: never}}}, {sector: 64, unsynced: lost}]
+- [disk, disk, {disk: {capacity: 40KiB}}, {refusal: 1/10, reports_free_space: true}]
+- [limits, cluster.limits, {disk: {capacity: 40KiB, reports_free_space: true}}, {disk_reserve: 0}]
 - [disk, disk, {disk: {sync_error: 1/3}}, {after_sync_error: shows}]
 - [disk, disk, {disk: {slow_factor: 10, slow_every: {low: 1s}, slow_lasting: {low: 1s}}},
     {slow_factor: 5, slow_every: {low: 2s}, slow_lasting: {low: 2s}}]
@@ -104,7 +107,7 @@ CHANGES = """
 - [mix, clients.0.mix, {}, {get: 2, read: 1, put: 1, delete: 2, set: 1, remove: 1, merge: 2}]
 - [clients.entry, clients.0, {}, {nodes: n1 n2, node: any, rate: 50, start: 1s, stop: 3s, timeout: 20ms, key_prefix: q,
     distribution: zipf, value_size: 60, context: none, count: 2, keys: 3, retries: 5, failover: false, gaps: even,
-    read_after: {low: 5ms}, mix: {put: 1}, request: {r: 1}}]
+    half_close: true, read_after: {low: 5ms}, mix: {put: 1}, request: {r: 1}}]
 - [clients.entry, clients.0, {clients: [{}]}, {think_time: {low: 20ms}}]
 - [request, clients.0.request, {}, {r: 1, w: 3, dw: 2, pr: 2, pw: 2}]
 - [faults.entry, faults.0, {<<: *much, faults: [{at: 3s, kind: bit_rot, nodes: n1, files: table, bits: 9000}]}, {files: log, bits: 9}]
@@ -141,7 +144,7 @@ FAULTS = """
 # come across: other tests look after them.
 ELSEWHERE = {
     "scenario": "name proves expect reaches tradeoff",
-    "cluster": "log_level client_patience",
+    "cluster": "log_level client_patience tcp_keepalive",
     "keyspace": "name",
     "limits": "value pipeline client_output peer_output memory",
     "links.entry": "nodes",

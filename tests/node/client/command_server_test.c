@@ -102,12 +102,15 @@ static void clients_can_be_named_and_listed(void **state) {
                     "+OK\r\n+OK\r\n");
     fake_core_set_time(client.core, 107, 0);
     const char *list = transcript_reply(&client, "CLIENT LIST\r\n");
-    assert_non_null(strstr(list, "id=1 addr=10.9.9.9:1234 name=worker age=7 idle=0 "));
-    assert_non_null(strstr(list, " cmd=client user=default resp=2 lib-name=lib lib-ver=1.2\n"));
-    assert_non_null(strstr(list, "\nid=3 addr=10.9.9.9:1234 name= age=7 idle=7 "));
+    assert_non_null(strstr(list, "id=1 addr=10.9.9.9:1234 laddr="));
+    assert_non_null(strstr(list, " name=worker age=7 idle=0 "));
+    assert_non_null(
+        strstr(list, " cmd=client user=default redir=-1 resp=2 lib-name=lib lib-ver=1.2\n"));
+    assert_non_null(strstr(list, "\nid=3 addr=10.9.9.9:1234 "));
+    assert_non_null(strstr(list, " name= age=7 idle=7 "));
     assert_null(strstr(transcript_reply(&client, "CLIENT INFO\r\n"), "id=3"));
     transcript_says_begin(&client, "CLIENT SETNAME \"a b\"\r\n", "-ERR Client names cannot");
-    transcript_says_begin(&client, "CLIENT KILL x\r\n", "-ERR unknown subcommand");
+    transcript_says_begin(&client, "CLIENT PAUSE 1\r\n", "-ERR unknown subcommand");
     transcript_close(&client);
 }
 

@@ -10,7 +10,8 @@
  * "never" is a name server that does not answer: the call waits until the line says something else.
  * The main thread serves clients and must not wait for names: there, the call ends the process.
  * While there is a file "full" in that directory, the system has no descriptor for a connection.
- * Each attempt makes the file a byte longer.
+ * Each attempt makes the file a byte longer. A file "suspended" has the milliseconds for which all
+ * clocks but CLOCK_BOOTTIME have stood still.
  */
 #include "tests/server/support/name_answer.h"
 
@@ -91,24 +92,31 @@ int accept4(int listener, __SOCKADDR_ARG address, socklen_t *size, int flags) {
     return -1;
 }
 
-static long read_clock(void) {
-    FILE *file = open_setting("clock", "r");
-    long seconds = 0;
-    if (file != NULL && fscanf(file, "%ld", &seconds) != 1)
-        seconds = 0;
+static long read_number(const char *name) {
+    FILE *file = open_setting(name, "r");
+    long number = 0;
+    if (file != NULL && fscanf(file, "%ld", &number) != 1)
+        number = 0;
     if (file != NULL)
         fclose(file);
-    return seconds;
+    return number;
+}
+
+static void set_back(struct timespec *time, long milliseconds) {
+    long long nanoseconds = time->tv_sec * 1000000000LL + time->tv_nsec - milliseconds * 1000000LL;
+    *time = (struct timespec){nanoseconds / 1000000000, nanoseconds % 1000000000};
 }
 
 int clock_gettime(clockid_t clock, struct timespec *time) {
     static bool is_read;
     static long ahead;
     int code = (int)syscall(SYS_clock_gettime, clock, time);
+    if (clock != CLOCK_BOOTTIME)
+        set_back(time, read_number("suspended"));
     if (clock != CLOCK_REALTIME)
         return code;
     if (!is_read)
-        ahead = read_clock();
+        ahead = read_number("clock");
     is_read = true;
     time->tv_sec += ahead;
     return code;

@@ -37,8 +37,8 @@ static void finish_work(void) {
 /* Scattered keys, so that every run spans all of them. */
 static void fill(void) {
     struct store_config config = store_host_small_config();
-    config.memtable_bytes = 64 * 1024;
-    config.table_bytes = config.log_segment_bytes = 16 * 1024;
+    config.memtable_bytes = 64 << 10;
+    config.table_bytes = config.log_segment_bytes = 16 << 10;
     for (uint32_t level = 0; level < STORE_LEVELS; level++)
         config.compression[level] = COMPRESSION_NONE;
     memory_disk_init(&disk, 1);
@@ -95,7 +95,7 @@ static void leave_only_the_reserve(void) {
     assert_int_equal(store_condition(host.store), STORE_CONDITION_FULL);
 }
 
-/* What is left is several times as large as the free space, so no merge of whole levels would fit. */
+/* What is left is several times the free space, so no merge of whole levels would fit. */
 static void deletes_free_space_on_a_disk_that_has_room_for_few_tables(void **state) {
     (void)state;
     fill();
