@@ -6,7 +6,7 @@ proves: a backup of a serving cluster holds what was acknowledged before it bega
 duration: 10s
 converge_within: 60s
 cluster:
-  nodes: {between: 3..5}
+  nodes: 4
   keyspace: {n: {between: 2..3}, r: 1, w: {between: 1..2}}
   partitions: 8
   request_timeout: 200ms
@@ -22,6 +22,8 @@ faults:
   - {at: 4500ms, kind: checkpoint, nodes: n1}
   - {at: 5s, kind: backup, nodes: random}
   - {at: 5030ms, for: {between: 500ms..1500ms}, kind: pause, nodes: random}
+  # n1 is back with values whose tombstones the others have collected, and cannot learn of it.
+  - {at: 8s, for: 1s, kind: partition, groups: [n1, "n2 n3 n4"]}
   - {at: 8s, for: 100ms, kind: restore, nodes: n1}
   - {at: {between: 8100ms..8400ms}, kind: backup, nodes: n2}
 expect:

@@ -89,6 +89,16 @@ class Backup(ClusterTest):
         self.restore(new, "--overwrite")
         self.assertEqual(sorted(ask(new.port, "DGET", "cart:1")[1:]), [b"a", b"b", b"c"])
 
+    def test_what_the_new_cluster_cannot_take_is_named(self):
+        old = self.cluster(1, "keyspaces: [{name: default, n: {east: 1}}]\n", "datacentre: east, ")
+        ask(old.port, "MSET", "small", "x", "large", "x" * 200)
+        self.create(old)
+        new = self.cluster(1, "limits: {value: 100}\n")
+        self.assertRegex(self.restore(new, code=1), "(?s)data centre east.*--keep-keyspaces")
+        self.assertEqual(new.contents(), {})
+        self.assertRegex(self.restore(new, "--keep-keyspaces", code=3), "too large.*: large")
+        self.assertEqual(new.contents(), {b"small": [b"x"]})
+
     def test_a_second_backup_copies_only_new_tables(self):
         cluster = self.cluster(1)
         ask(cluster.port, "SET", "old", os.urandom(200000))

@@ -71,10 +71,10 @@ def ask(port: int, *words: Word) -> Any:
 
 
 class Cluster:
-    """Nodes n1, n2, ...; `settings` is more text for each node's file."""
+    """Nodes n1, n2, ...; `settings` is more text for each founder's file, `place` for each member."""
 
-    def __init__(self, directory: str, count: int, settings: str) -> None:
-        self.directory, self.settings = directory, settings
+    def __init__(self, directory: str, count: int, settings: str, place: str = "") -> None:
+        self.directory, self.settings, self.place = directory, settings, place
         os.makedirs(directory)
         ports = free_ports(2 * count)
         self.ports = {f"n{i + 1}": (ports[2 * i], ports[2 * i + 1]) for i in range(count)}
@@ -96,7 +96,8 @@ class Cluster:
                 f"listen_peers: 127.0.0.1:{self.ports[name][1]}\n")
         if name in self.founders:
             text += "cluster: shop\npartitions: 16\n" + self.settings + "members:\n" + "".join(
-                f"  - {{name: {one}, client_address: '127.0.0.1:{self.ports[one][0]}', "
+                f"  - {{name: {one}, {self.place}"
+                f"client_address: '127.0.0.1:{self.ports[one][0]}', "
                 f"address: '127.0.0.1:{self.ports[one][1]}'}}\n" for one in self.founders)
         path = f"{self.directory}/{name}.yaml"
         with open(path, "w") as file, open(f"{self.directory}/{name}.log", "a") as log:
@@ -141,8 +142,8 @@ class ClusterTest(unittest.TestCase):
         self.addCleanup(directory.cleanup)
         self.directory = directory.name
 
-    def cluster(self, count: int, settings: str = "") -> Cluster:
-        cluster = Cluster(f"{tempfile.mkdtemp(dir=self.directory)}/cluster", count, settings)
+    def cluster(self, count: int, settings: str = "", place: str = "") -> Cluster:
+        cluster = Cluster(f"{tempfile.mkdtemp(dir=self.directory)}/cluster", count, settings, place)
         self.addCleanup(cluster.kill)
         for name in cluster.founders:
             cluster.launch(name)
