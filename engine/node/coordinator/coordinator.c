@@ -6,6 +6,7 @@ void coordinator_init(struct node *node) {
     uint32_t members = node->member_places;
     coordinator->farewells = memory_allocate_zeroed(members, sizeof *coordinator->farewells);
     coordinator->repairs = memory_allocate_zeroed(members, sizeof *coordinator->repairs);
+    coordinator->forwards = memory_allocate_zeroed(members, sizeof *coordinator->forwards);
 }
 
 void coordinator_deinit(struct node *node) {
@@ -13,6 +14,7 @@ void coordinator_deinit(struct node *node) {
     request_pool_deinit(&node->coordinator->requests);
     memory_release(node->coordinator->farewells);
     memory_release(node->coordinator->repairs);
+    memory_release(node->coordinator->forwards);
     memory_release(node->coordinator->scan_keys);
 }
 
@@ -22,6 +24,9 @@ void coordinator_add_member(struct node *node, uint32_t member) {
         memory_resize(coordinator->farewells, (member + 1) * sizeof *coordinator->farewells);
     coordinator->repairs =
         memory_resize(coordinator->repairs, (member + 1) * sizeof *coordinator->repairs);
+    coordinator->forwards =
+        memory_resize(coordinator->forwards, (member + 1) * sizeof *coordinator->forwards);
+    coordinator->forwards[member] = (struct forward_watch){0};
     coordinator->farewells[member] = (struct farewell){0};
     coordinator->repairs[member] = (struct repairs_under_way){0};
 }

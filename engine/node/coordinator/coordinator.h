@@ -15,6 +15,7 @@
 
 #include "engine/cluster/peer_message.h"
 #include "engine/node/coordinator/farewell.h"
+#include "engine/node/coordinator/forward_watch.h"
 #include "engine/node/coordinator/listed.h"
 #include "engine/node/coordinator/node_backup.h"
 #include "engine/node/coordinator/node_checkpoint.h"
@@ -41,6 +42,7 @@ struct coordinator {
     struct standstill standstill;
     struct farewell *farewells;        /* by member */
     struct repairs_under_way *repairs; /* by member */
+    struct forward_watch *forwards;    /* by member */
     struct bytes *scan_keys;           /* room for the answer of a scan */
     size_t scan_key_capacity;
 };

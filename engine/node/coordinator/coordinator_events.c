@@ -27,6 +27,7 @@ static void take_read_reply(struct node *node, struct request *request, uint32_t
 
 /* The peer chose the reply's kind, so it must fit the kind of the request that it names. */
 void coordinator_on_reply(struct node *node, uint32_t member, const struct peer_message *message) {
+    forward_watch_hear(node, member);
     if (message->kind == PEER_WRITE_REPLY && message->request == 0)
         read_repair_answered(node, member);
     struct request *request = request_find(node, message->request);
@@ -62,6 +63,7 @@ void coordinator_answered(struct node *node, const struct replica_answer *answer
 void coordinator_member_lost(struct node *node, uint32_t member) {
     node->coordinator->farewells[member].is_owed = false;
     node->coordinator->repairs[member] = (struct repairs_under_way){0};
+    node->coordinator->forwards[member].is_silent = false;
     /* Requests that begin while this walks do not wait for the member: it is not usable. */
     uint32_t capacity = request_capacity(node);
     for (uint32_t i = 0; i < capacity; i++) {
@@ -92,6 +94,8 @@ static void hedge(struct node *node, struct request *request) {
         coordinator_get_hedge(node, request);
     else if (request->kind == REQUEST_PUT)
         coordinator_put_hedge(node, request);
+    else if (request->kind == REQUEST_HANDED_PUT)
+        coordinator_hand_hedge(node, request);
 }
 
 /* Whoever waits is answered, and a put leaves hints for those that owe an answer. */

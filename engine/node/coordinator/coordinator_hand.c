@@ -2,11 +2,11 @@
 
 enum { HAND_TRIES_MAX = 16 };
 
-/* A put is handed to one replica at a time. The next one is tried when the former said that nothing
- * was done. When its link closes instead, the put may have been done. A blind one goes to the next
- * replica all the same: two copies with one timestamp count as one write. A put with a context
- * would be its own sibling, so it is in doubt. An owner whose own disk is full hands on what it was
- * asked to coordinate. */
+/* A put is handed to one replica at a time, unless that falls silent (coordinator_hand_hedge.c).
+ * The next one is tried when the former said that nothing was done. When its link closes instead,
+ * the put may have been done. A blind one goes to the next replica all the same: two copies with
+ * one timestamp count as one write. A put with a context would be its own sibling, so it is in
+ * doubt. An owner whose own disk is full hands on what it was asked to coordinate. */
 
 static void complete_put(struct node *node, struct request *request,
                          const struct peer_message *message) {
@@ -23,6 +23,19 @@ static void complete_put(struct node *node, struct request *request,
     node->complete(node, request->link, request->tag, &result);
 }
 
+/* A replica that stops waits for the end of the puts that it was handed, also of hedged ones. */
+static void release(struct node *node, struct request *request) {
+    uint16_t asked[REQUEST_SLOTS_MAX];
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < request->slot_count; i++) {
+        if (request->slots[i].state == SLOT_ASKED)
+            asked[count++] = request->slots[i].member;
+    }
+    request_release(node, request);
+    for (uint32_t i = 0; i < count; i++)
+        farewell_settle(node, asked[i]);
+}
+
 static void fail(struct node *node, struct request *request, enum operation_status status,
                  const char *reason) {
     if (request->may_be_done)
@@ -30,7 +43,7 @@ static void fail(struct node *node, struct request *request, enum operation_stat
                          "the replica that took the write was lost");
     else
         coordinator_fail(node, request, status, reason);
-    request_release(node, request);
+    release(node, request);
 }
 
 static uint32_t milliseconds_left(const struct node *node, const struct request *request) {
@@ -48,6 +61,7 @@ static bool plans_by_itself(const struct node *node, const struct request *reque
 static bool send_put(struct node *node, struct request *request, uint32_t member,
                      const struct version_vector *context) {
     bool wishes = plans_by_itself(node, request);
+    request->handed_at = node->now;
     struct peer_message message = {
         .kind = PEER_PUT,
         .request = request->number,
@@ -84,14 +98,31 @@ bool coordinator_hand_finds_reader(struct node *node, const struct request *plan
     return false;
 }
 
-static bool should_take(struct node *node, const struct request *request, uint32_t place) {
-    bool is_reader = (request->readers >> place & 1) != 0;
-    return can_take(node, request, place) &&
-           (is_reader || !coordinator_hand_finds_reader(node, request, place));
+static bool is_reader(const struct request *request, uint32_t place) {
+    return (request->readers >> place & 1) != 0;
 }
 
-/* Hands the put to the next replica that can be reached; false when there is none left. */
-static bool hand_on(struct node *node, struct request *request) {
+static bool finds_reader_that_answers(struct node *node, const struct request *request,
+                                      uint32_t first) {
+    for (uint32_t place = first; place < request->n; place++) {
+        if (is_reader(request, place) && can_take(node, request, place) &&
+            !forward_watch_is_silent(node, request->list[place]))
+            return true;
+    }
+    return false;
+}
+
+static bool should_take(struct node *node, struct request *request, uint32_t place) {
+    uint32_t member = request->list[place];
+    if (!can_take(node, request, place) || request_asked_slot(request, member) != NULL)
+        return false;
+    if (!is_reader(request, place))
+        return !coordinator_hand_finds_reader(node, request, place);
+    return !forward_watch_is_silent(node, member) ||
+           !finds_reader_that_answers(node, request, place);
+}
+
+bool coordinator_hand_on(struct node *node, struct request *request) {
     struct version_vector context;
     struct reader reader = reader_of(buffer_bytes(&request->context));
     if (request->has_context) {
@@ -107,6 +138,7 @@ static bool hand_on(struct node *node, struct request *request) {
         if (should_take(node, request, slot->stands_for) &&
             send_put(node, request, slot->member, request->has_context ? &context : NULL)) {
             slot->state = SLOT_ASKED;
+            coordinator_hand_watch(node, request);
             return true;
         }
         slot->state = SLOT_FAILED;
@@ -123,7 +155,7 @@ void coordinator_hand(struct node *node, struct request *request,
         vector_encode(operation->context, &request->context);
     /* A fallback cannot take the replicas' part here: it would mint dots from a hint that is gone
      * once it was delivered, and so mint the same ones again. */
-    if (!hand_on(node, request))
+    if (!coordinator_hand_on(node, request))
         fail(node, request, OPERATION_UNAVAILABLE, "no replica of the key can be reached");
 }
 
@@ -132,7 +164,7 @@ bool coordinator_hand_over(struct node *node, struct request *request) {
         return false;
     request->kind = REQUEST_HANDED_PUT;
     request_move(node, request, REQUEST_HANDED);
-    if (!hand_on(node, request))
+    if (!coordinator_hand_on(node, request))
         fail(node, request, OPERATION_FULL, coordinator_full_nodes(node, request));
     return true;
 }
@@ -182,7 +214,7 @@ static void fail_by_status(struct node *node, struct request *request, enum peer
 static void complete_and_release(struct node *node, struct request *request,
                                  const struct peer_message *message) {
     complete_put(node, request, message);
-    request_release(node, request);
+    release(node, request);
 }
 
 /* Something newer is held. The same replica is asked once more, with a later timestamp: for the
@@ -219,16 +251,10 @@ static bool repeat_second_round(struct node *node, struct request *request, uint
            send_put(node, request, member, NULL);
 }
 
-static void take_reply(struct node *node, struct request *request, uint32_t member,
-                       const struct peer_message *message) {
-    struct request_slot *slot = request_asked_slot(request, member);
-    if (slot == NULL)
-        return;
-    request->existed = request->existed || (message->flags & PEER_FLAG_EXISTED) != 0;
-    if (message->status == PEER_OK) {
-        complete_and_release(node, request, message);
-        return;
-    }
+/* No other replica owes an answer. */
+static void take_failure(struct node *node, struct request *request, struct request_slot *slot,
+                         const struct peer_message *message) {
+    uint32_t member = slot->member;
     /* What is newer may have seen the lost replica's copy, so this one keeps its timestamp. */
     if (message->status == PEER_OVERTAKEN && !request->is_second && !request->may_be_done) {
         go_behind(node, request, member, message);
@@ -246,12 +272,30 @@ static void take_reply(struct node *node, struct request *request, uint32_t memb
     bool nothing_was_done = !request->is_second &&
                             (message->status == PEER_BUSY || message->status == PEER_UNAVAILABLE ||
                              message->status == PEER_NO_SPACE || message->status == PEER_OTHER_MAP);
-    if (nothing_was_done && hand_on(node, request))
+    if (nothing_was_done && coordinator_hand_on(node, request))
         return;
     request->awaits_map =
         nothing_was_done && message->status == PEER_OTHER_MAP && coordinator_awaits_map(node);
     if (!request->awaits_map)
         fail_by_status(node, request, message->status);
+}
+
+static void take_reply(struct node *node, struct request *request, uint32_t member,
+                       const struct peer_message *message) {
+    struct request_slot *slot = request_asked_slot(request, member);
+    if (slot == NULL)
+        return;
+    request->existed = request->existed || (message->flags & PEER_FLAG_EXISTED) != 0;
+    if (message->status == PEER_OK) {
+        bool is_hedged =
+            request_asked_count(request) > 1 && slot != &request->slots[request->slot_count - 1];
+        forward_watch_time(node, member, is_hedged ? request->began : request->handed_at);
+        complete_and_release(node, request, message);
+    } else if (!coordinator_hand_sets_aside(node, request, slot, message)) {
+        struct peer_message reply = *message;
+        slot = coordinator_hand_resume(request, slot, &reply);
+        take_failure(node, request, slot, &reply);
+    }
 }
 
 void coordinator_hand_anew(struct node *node, struct request *request) {
@@ -261,7 +305,7 @@ void coordinator_hand_anew(struct node *node, struct request *request) {
         return;
     request->awaits_map = false;
     request->tries = request->slot_count = 0;
-    if (!hand_on(node, request))
+    if (!coordinator_hand_on(node, request))
         fail_by_status(node, request, PEER_OTHER_MAP);
 }
 
@@ -277,17 +321,18 @@ void coordinator_hand_lost(struct node *node, struct request *request, uint32_t 
         return;
     slot->state = SLOT_FAILED;
     request->may_be_done = true;
-    if (!request->blind || request->is_second || !hand_on(node, request))
+    if (request_asked_count(request) > 0)
+        return;
+    /* A dot is that of a second round, or of a hedged copy that has met a newer write. */
+    if (!request->blind || request->dot.counter != 0 || !coordinator_hand_on(node, request))
         fail_by_status(node, request, PEER_IN_DOUBT);
 }
 
 void coordinator_hand_expire(struct node *node, struct request *request) {
-    uint32_t last = request->slots[request->slot_count - 1].member;
     if (request->awaits_map)
         fail_by_status(node, request, PEER_OTHER_MAP);
     else
         fail(node, request, OPERATION_IN_DOUBT, "the replica that took the write did not answer");
-    farewell_settle(node, last);
 }
 
 bool coordinator_hand_awaits(struct node *node, uint32_t member) {

@@ -10,6 +10,7 @@
  *     coordinator_put_begin.c, coordinator_put_mint.c, coordinator_put_ask.c, coordinator_put.c
  *                                a write: it begins, gets its dot, is sent, and is answered
  *     coordinator_hand.c         a write that another replica coordinates
+ *     coordinator_hand_hedge.c   the same, when that replica falls silent
  *     relay.c                    a write that crosses the distance once
  *     scan.c                     the keys of this node
  */
@@ -191,6 +192,21 @@ void coordinator_hand_lost(struct node *node, struct request *request, uint32_t 
 void coordinator_hand_expire(struct node *node, struct request *request);
 /* Whether a put that was handed to this member waits for its answer. */
 bool coordinator_hand_awaits(struct node *node, uint32_t member);
+/* Hands the put to the next replica that can be reached; false when there is none left. */
+bool coordinator_hand_on(struct node *node, struct request *request);
+
+/* --- coordinator_hand_hedge.c: a put that several replicas may have */
+
+/* Sets the timer to when the replica that was asked last is overdue. */
+void coordinator_hand_watch(struct node *node, struct request *request);
+void coordinator_hand_hedge(struct node *node, struct request *request);
+/* Notes a reply that is no success. False when no other replica owes one: then it is not noted. */
+MUST_USE bool coordinator_hand_sets_aside(struct node *node, struct request *request,
+                                          struct request_slot *slot,
+                                          const struct peer_message *reply);
+/* Of the last reply and those set aside: leaves the one to act on in `reply`, gives its slot. */
+struct request_slot *coordinator_hand_resume(struct request *request, struct request_slot *last,
+                                             struct peer_message *reply);
 
 /* --- scan.c */
 void scan_begin(struct node *node, const struct operation *operation);

@@ -117,6 +117,13 @@ void coordinator_put_mint(struct node *node, struct request *request, struct byt
 void coordinator_put_wake(struct node *node, struct request *request) {
     if (request->phase != REQUEST_MINTING)
         return;
+    /* The node that forwarded it may have hedged it by now (coordinator_hand_hedge.c). */
+    if (request->from_peer && request->blind && !request->is_second &&
+        instant_reached(node->now,
+                        instant_after(request->began, forward_watch_hedge_delay(node)))) {
+        coordinator_put_expire(node, request);
+        return;
+    }
     const struct version_vector *context = NULL;
     struct reader reader = reader_of(buffer_bytes(&request->context));
     struct version_vector decoded;

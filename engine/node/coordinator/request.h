@@ -115,6 +115,7 @@ struct request {
     struct timestamp known;
 
     struct instant began, expires;
+    struct instant handed_at; /* of a handed put: when it was last sent */
 
     bool met_other_owners; /* of a put: a new map came while it was under way */
     bool has_company;      /* of a put: other values stand beside it */

@@ -34,6 +34,7 @@
 #include "engine/node/replica/horizon.h"
 #include "engine/node/replica/horizon_progress.h"
 #include "engine/node/replica/leavers.h"
+#include "engine/node/replica/readiness.h"
 #include "engine/node/replica/reaper.h"
 #include "engine/node/replica/records.h"
 #include "engine/node/replica/recount.h"

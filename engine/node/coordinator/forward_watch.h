@@ -1,0 +1,40 @@
+/* forward_watch: tells a replica that has stopped answering forwarded writes from a distant or busy
+ * one, long before the failure detector does.
+ *
+ *     forwarded     last reply of any kind          overdue
+ *     ----|-------------------|--- hedge_after + twice its usual time ---|-- silent, until a reply
+ *
+ * Writes are forwarded to a silent replica only if no other one can take them.
+ *
+ *     if (instant_reached(node->now, forward_watch_due(node, member, sent_at)))
+ *         forward_watch_give_up(node, member);
+ */
+#ifndef DUNLIN_NODE_FORWARD_WATCH_H
+#define DUNLIN_NODE_FORWARD_WATCH_H
+
+#include "engine/base/units.h"
+
+struct node;
+
+struct forward_watch {
+    struct instant heard_at;
+    struct duration usual; /* a slowly falling maximum of its times; 0: not known yet */
+    bool is_silent;
+};
+
+/* The member has replied to any request. */
+void forward_watch_hear(struct node *node, uint32_t member);
+/* It has answered a write that was forwarded at this time. */
+void forward_watch_time(struct node *node, uint32_t member, struct instant sent_at);
+/* The later of this time and the member's last reply. */
+struct instant forward_watch_silent_since(const struct node *node, uint32_t member,
+                                          struct instant sent_at);
+/* When a write that was forwarded at this time is overdue, unless the member is heard before. */
+struct instant forward_watch_due(const struct node *node, uint32_t member, struct instant sent_at);
+/* How long a replica must be silent before a write is hedged: a pause of this length never goes
+ * unnoticed (standstill.h). */
+struct duration forward_watch_hedge_delay(const struct node *node);
+void forward_watch_give_up(struct node *node, uint32_t member);
+bool forward_watch_is_silent(const struct node *node, uint32_t member);
+
+#endif
