@@ -1,6 +1,6 @@
 # Proves that a backup holds every write and delete that was acknowledged before it began. Backups
 # are taken while hints are delivered after an outage, while tombstones are collected, and while
-# small memtables are flushed and compacted. A paused node puts time between the members' checkpoints.
+# small memtables are flushed and compacted. A pause puts time between the members' checkpoints.
 name: backup_under_load
 proves: a backup of a serving cluster holds what was acknowledged before it began
 duration: 10s

@@ -29,6 +29,7 @@ struct key_loader {
     struct batch filling, flying;
     uint64_t dialled; /* when members without a connection last were */
     struct client_problem problem;
+    bool has_failed; /* no reply is on its way any more */
 };
 
 struct key_loader *key_loader_open(struct member_links *links, struct transfer *progress) {
@@ -155,7 +156,8 @@ static bool complete_batch(struct key_loader *loader) {
             fewest = due;
             retry = (struct retry){0};
         }
-        if (!retry_after(&retry, loader->problem.sentence))
+        loader->has_failed = !retry_after(&retry, loader->problem.sentence);
+        if (loader->has_failed)
             return transfer_say("%s", loader->problem.sentence);
         send_batch(loader);
     }
@@ -201,7 +203,7 @@ bool key_loader_put(struct key_loader *loader, struct bytes key, const struct by
 }
 
 bool key_loader_finish(struct key_loader *loader) {
-    if (!swap_batches(loader) || !complete_batch(loader))
+    if (loader->has_failed || !swap_batches(loader) || !complete_batch(loader))
         return false;
     for (uint32_t i = 0; i < loader->links->count; i++)
         freeReplyObject(member_link_ask(&loader->links->items[i], "DPROBE DISK"));

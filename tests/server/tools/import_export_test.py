@@ -4,6 +4,7 @@
     tests/server/tools/import_export_test.py build/release/bin/dunlin Files Redis
 """
 import os
+import resource
 import subprocess
 import unittest
 
@@ -57,6 +58,13 @@ class Files(ClusterTest):
         for data in cases:
             self.assertIn("keys.resp", self.dunlin("import", self.write(data), "--address",
                                                    cluster.address, code=1), data)
+
+    def test_an_import_ends_when_the_cluster_is_full(self):
+        cluster = self.cluster(1)
+        resource.prlimit(cluster.processes["n1"].pid, resource.RLIMIT_FSIZE, (1, 1))
+        path = self.write(b"".join(encode("SET", i, "x" * 9000) for i in range(9000)))
+        self.assertIn("import failed",
+                      self.dunlin("import", path, "--address", cluster.address, code=1))
 
     def test_what_a_file_cannot_give_is_named(self):
         cluster = self.cluster(1, "limits: {key: 16, value: 100}\n")

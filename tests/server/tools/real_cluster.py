@@ -71,7 +71,7 @@ def ask(port: int, *words: Word) -> Any:
 
 
 class Cluster:
-    """Nodes n1, n2, ...; `settings` is more text for each founder's file, `place` for each member."""
+    """Nodes n1, n2, ...; `settings` is more text for the founders' files, `place` for members."""
 
     def __init__(self, directory: str, count: int, settings: str, place: str = "") -> None:
         self.directory, self.settings, self.place = directory, settings, place
