@@ -232,6 +232,9 @@ faults:
       - ~
       - {at: {between: 3s..3900ms}, for: {between: 10ms..1s}, kind: restore, nodes: {one_of: [random, all]}}
     weights: [5, 1]
+  # Backups of the whole cluster, whatever else goes on.
+  - {one_of: [~, {at: {between: 500ms..2500ms}, kind: backup, nodes: random}], weights: [2, 1]}
+  - {one_of: [~, {at: {between: 2500ms..3900ms}, kind: backup, nodes: random}]}
 
 expect:
   # A seed may draw a cluster that no client can reach, or clients that give up before any answer
