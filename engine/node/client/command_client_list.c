@@ -133,7 +133,7 @@ static bool fits(const struct client_filter *filter, const struct session *sessi
 
 /* --- LIST ------------------------------------------------------------------------------------- */
 
-/* An id that is named twice is shown once, so that the reply is never longer than the whole list. */
+/* An id that is named twice is shown once, so the reply is never longer than the whole list. */
 static bool is_repeated(const struct buffer *shown, uint64_t id) {
     for (size_t at = 0; at < shown->size; at += sizeof id) {
         if (memcmp(shown->data + at, &id, sizeof id) == 0)

@@ -368,6 +368,12 @@ bool compaction_pump(struct store *store, struct instant now, struct effects *ef
     if (compaction->phase == COMPACTION_MERGING && !compaction->moves &&
         has_lost_input(store, compaction))
         compaction->phase = COMPACTION_ABANDONING;
+    if (compaction->phase == COMPACTION_MERGING && !compaction->output.ended &&
+        reclaim_stops_compaction(store)) {
+        trouble_note(store, TROUBLE_COMPACTION, "write", compaction->output.file, DISK_FULL,
+                     effects);
+        compaction->phase = COMPACTION_ABANDONING;
+    }
     if (compaction->phase == COMPACTION_MERGING && !compaction->moves && !compaction->output.done) {
         if (!pacing_may_merge(store, now))
             return false;

@@ -14,7 +14,7 @@ bool pacing_must_wait(const struct store *store, bool full) {
 
 bool pacing_may_flush(const struct store *store) {
     return store->live->version->run_count < PACING_RUNS_MAX ||
-           store->live->closing != CLOSE_NOT_ASKED;
+           store->live->closing != CLOSE_NOT_ASKED || reclaim_lets_level_0_grow(store);
 }
 
 uint64_t pacing_slice_bytes(const struct store *store) {

@@ -6,7 +6,10 @@
 enum {
     RESERVE_ONE_IN = 4,   /* of the space that tables have or could have, at most */
     URGENT_ONE_IN = 4,    /* of the reserve: enough for a pass when space is short */
+    KEPT_ONE_IN = 2,      /* of the reserve: out of the reach of ordinary compactions */
     SMALLEST_ONE_IN = 32, /* of a memtable: less is never worth a pass */
+    QUIET_SECONDS = 2,
+    QUIET_LOG_BYTES = 64 << 10, /* in that time */
 };
 
 static uint64_t smaller(uint64_t left, uint64_t right) {
@@ -14,7 +17,8 @@ static uint64_t smaller(uint64_t left, uint64_t right) {
 }
 
 void reclaim_init(struct reclaim *reclaim) {
-    *reclaim = (struct reclaim){.short_from_log_bytes = UINT64_MAX};
+    *reclaim =
+        (struct reclaim){.short_from_log_bytes = UINT64_MAX, .compaction_bytes_max = UINT64_MAX};
 }
 
 static uint64_t table_bytes(const struct version *version) {
@@ -48,6 +52,8 @@ void store_tell_space(struct store *store, uint64_t free_bytes, uint64_t reserve
     reclaim->reserve_bytes =
         smaller(reserve_bytes, (free_bytes + table_bytes(store->live->version)) / RESERVE_ONE_IN);
     uint64_t needed = reclaim->reserve_bytes + unflushed_bytes(store->memtables);
+    uint64_t kept = needed - reclaim->reserve_bytes + reclaim->reserve_bytes / KEPT_ONE_IN;
+    reclaim->compaction_bytes_max = free_bytes > kept ? free_bytes - kept : 0;
     bool is_short = free_bytes <= needed;
     reclaim->short_from_log_bytes =
         store->log->bytes_written + (is_short ? 0 : (free_bytes - needed) / 2 + 1);
@@ -58,6 +64,16 @@ void store_tell_space(struct store *store, uint64_t free_bytes, uint64_t reserve
     reclaim->was_short = is_short;
     if (is_short)
         reclaim->writes_seen = 0;
+}
+
+bool reclaim_lets_level_0_grow(const struct store *store) {
+    return store->work->reclaim.reserve_bytes > 0 && reclaim_is_urgent(store);
+}
+
+bool reclaim_stops_compaction(const struct store *store) {
+    const struct compaction *compaction = &store->work->compaction;
+    return compaction->reclaimed == NULL &&
+           compaction->output.bytes_written > store->work->reclaim.compaction_bytes_max;
 }
 
 bool store_admits_data(struct store *store) {
@@ -95,13 +111,13 @@ static bool is_worth_a_pass(const struct store *store) {
 }
 
 bool reclaim_is_urgent(const struct store *store) {
-    return reclaim_is_short_of_space(store) ||
+    return store->work->reclaim.is_urgent || reclaim_is_short_of_space(store) ||
            trouble_is_full(&store->live->troubles, TROUBLE_COMPACTION);
 }
 
 /* What a damaged table hides may be all that is left of its keys. */
 static bool may_work(const struct store *store) {
-    return (store->work->rests || reclaim_is_urgent(store)) &&
+    return (store->work->rests || store->work->reclaim.is_quiet || reclaim_is_urgent(store)) &&
            store->live->quarantine.damages.count == 0 && store->live->closing == CLOSE_NOT_ASKED;
 }
 
@@ -116,14 +132,29 @@ static void begin(struct store *store) {
     reclaim->phase = RECLAIM_FLUSHING;
 }
 
+/* A store that is never without writes, as under a node's own records or a health check, does not
+ * rest. It has time to spare all the same. */
+static void note_load(struct store *store) {
+    struct reclaim *reclaim = &store->work->reclaim;
+    bool is_little = store->log->bytes_written - reclaim->log_bytes_at_window < QUIET_LOG_BYTES;
+    reclaim->is_quiet = reclaim->is_quiet && is_little;
+    if (!instant_reached(store->now, reclaim->window_ends))
+        return;
+    reclaim->is_quiet = is_little && reclaim->window_ends.nanoseconds != 0;
+    reclaim->log_bytes_at_window = store->log->bytes_written;
+    reclaim->window_ends = instant_after(store->now, duration_of_seconds(QUIET_SECONDS));
+}
+
 void reclaim_pump(struct store *store) {
     struct reclaim *reclaim = &store->work->reclaim;
+    note_load(store);
     if (reclaim->phase == RECLAIM_IDLE && reclaim->writes_seen != store->memtables->writes &&
         may_work(store) && !pacing_must_wait(store, true)) {
         reclaim->writes_seen = store->memtables->writes;
         if (is_worth_a_pass(store))
             begin(store);
     }
+    reclaim->is_urgent = reclaim->phase != RECLAIM_IDLE && reclaim_is_urgent(store);
     if (reclaim->phase == RECLAIM_FLUSHING &&
         store->live->facts.flushed_sequence >= reclaim->awaited_sequence) {
         reclaim->first_new_table = store->live->facts.next_file;
@@ -174,5 +205,6 @@ bool reclaim_pick(struct store *store, struct compaction_pick *pick) {
         }
     }
     reclaim->phase = RECLAIM_IDLE;
+    reclaim->is_urgent = false;
     return false;
 }

@@ -2,7 +2,7 @@
  *
  * A delete takes little room in the memtable and in level 0, so deletes alone make neither a flush
  * nor a compaction due. The store therefore estimates how many bytes they hide. When that is a
- * fifth of its tables and it rests, or a little and the disk is nearly full, a pass begins:
+ * fifth of its tables and it is quiet, or a little and the disk is nearly full, a pass begins:
  *
  *     idle --freeze--> flushing --the deletes lie in a table--> rewriting --no table left--> idle
  *
@@ -27,12 +27,17 @@ enum reclaim_phase { RECLAIM_IDLE, RECLAIM_FLUSHING, RECLAIM_REWRITING };
 
 struct reclaim {
     enum reclaim_phase phase;
+    bool is_urgent; /* space has run short during this pass, so it does not pause for writes */
     uint64_t awaited_sequence; /* of the last write before the pass */
     uint64_t first_new_table;  /* the pass rewrites tables with smaller numbers */
     /* Since the last pass began: bytes of which the owner has told, and the count of removals. */
     uint64_t deleted_bytes, removals_before;
     uint64_t writes_seen; /* when a pass was last considered, which walks over all tables */
+    bool is_quiet;        /* the log has taken little in this window of time and the one before */
+    struct instant window_ends;
+    uint64_t log_bytes_at_window;
     uint64_t reserve_bytes;
+    uint64_t compaction_bytes_max; /* that an ordinary compaction may write */
     /* The store is short of space once the log has written so many bytes in all; UINT64_MAX while
      * nothing is known of the disk. */
     uint64_t short_from_log_bytes;
@@ -41,6 +46,11 @@ struct reclaim {
 
 void reclaim_init(struct reclaim *reclaim);
 bool reclaim_is_short_of_space(const struct store *store);
+/* Whether the compaction under way is about to take the space that deletes need. */
+bool reclaim_stops_compaction(const struct store *store);
+/* A full level 0 that lacks the space to be compacted must not hold deletes up. The reserve limits
+ * its growth instead. */
+bool reclaim_lets_level_0_grow(const struct store *store);
 void reclaim_pump(struct store *store);
 /* Whether the pass comes before all other compactions, which may lack the space that they need. */
 bool reclaim_is_urgent(const struct store *store);

@@ -74,6 +74,19 @@ static void an_idle_store_gives_back_what_deletes_in_its_memtable_hide(void **st
     store_host_check(&host);
 }
 
+static void a_write_every_second_does_not_keep_the_space_from_coming_back(void **state) {
+    (void)state;
+    fill();
+    remove_every(1);
+    for (uint32_t second = 0; second < 10; second++) {
+        host.now = instant_after(host.now, duration_of_seconds(1));
+        assert_int_equal(store_host_write(&host, 0, 10), STORE_OK);
+        finish_work();
+    }
+    assert_in_range(table_bytes(), 0, KEYS * VALUE_BYTES / 20);
+    store_host_check(&host);
+}
+
 static void a_few_deletes_rewrite_nothing(void **state) {
     (void)state;
     fill();
@@ -128,6 +141,8 @@ static void a_crash_in_the_middle_of_a_pass_brings_no_key_back(void **state) {
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_teardown(an_idle_store_gives_back_what_deletes_in_its_memtable_hide,
+                                  tear_down),
+        cmocka_unit_test_teardown(a_write_every_second_does_not_keep_the_space_from_coming_back,
                                   tear_down),
         cmocka_unit_test_teardown(a_few_deletes_rewrite_nothing, tear_down),
         cmocka_unit_test_teardown(deletes_free_space_on_a_disk_that_has_room_for_few_tables,
