@@ -208,7 +208,7 @@ void world_links_changed(struct world *world);
  * reach them. */
 void world_cut_links(struct world *world, uint32_t left, uint32_t right);
 
-/* The host closes its sending side of this link behind its next EFFECT_SEND, and goes on reading. */
+/* The host closes its sending side of this link behind its next EFFECT_SEND, and reads on. */
 void world_half_close_after_send(struct world *world, uint32_t host, struct link_id link);
 /* The id that the host at the other end uses for this link; 0 when no program there has accepted it
  * yet. */

@@ -296,6 +296,8 @@ static void the_slots_of_a_lone_node_are_one_range(void **state) {
     (void)snprintf(id, sizeof id, "%.40s", transcript_reply(&client, "CLUSTER MYID\r\n") + 5);
     assert_non_null(strstr(transcript_reply(&client, "CLUSTER NODES\r\n"), id));
     transcript_says_begin(&client, "CLUSTER MEET x\r\n", "-ERR unknown subcommand");
+    assert_non_null(
+        strstr(transcript_reply(&client, "HELLO 3\r\nCLUSTER SLOTS\r\n"), "\r\n%0\r\n"));
     transcript_close(&client);
 }
 

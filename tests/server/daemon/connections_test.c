@@ -39,6 +39,8 @@ static void clients_are_listed_by_type_and_id_with_the_fields_of_redis(void **st
     expect(other, "OK", "CLIENT SETNAME other");
     for (size_t i = 0; i < sizeof FIELDS / sizeof FIELDS[0]; i++)
         expect(one, FIELDS[i], "CLIENT INFO");
+    expect(one, "total_connections_received:", "INFO");
+    expect(one, "aof_rewrite_in_progress:0", "INFO");
     expect(one, "name=other", "CLIENT LIST TYPE normal");
     assert_false(answers(one, "name=", "CLIENT LIST TYPE pubsub"));
     expect(one, "name=other", "CLIENT LIST ID 0 999999 %lld", id_of(other));

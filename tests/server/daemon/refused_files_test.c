@@ -137,6 +137,22 @@ static void tools_neither_report_nor_repair_a_file_that_they_may_not_read(void *
     expect_all_keys(&cluster);
 }
 
+static void a_delete_that_finds_no_space_is_no_tombstone(void **state) {
+    (void)state;
+    struct test_cluster cluster;
+    fill(&cluster);
+    cluster_start_node(&cluster, 0);
+    redisContext *client = cluster_connect(&cluster, 0);
+    cluster_tell(&cluster, "faults", "pwrite ENOSPC .table 0 100000");
+    for (int key = KEYS; answers(client, "OK", "SET key:%d %0200d", key, key); key++) {
+    }
+    expect(client, "FULL", "DEL key:1");
+    expect(client, "tombstones:0\r", "INFO replication");
+    redisFree(client);
+    (void)cluster_end_node(&cluster, 0, SIGKILL);
+    expect_all_keys(&cluster);
+}
+
 static void only_errors_of_the_medium_and_missing_files_count_as_damage(void **state) {
     (void)state;
     for (int number = 1; number < ERRNO_MAX; number++) {
@@ -151,6 +167,7 @@ int main(void) {
         cmocka_unit_test(a_refused_start_gives_advice_and_changes_no_file),
         cmocka_unit_test(a_refused_read_of_a_serving_node_quarantines_nothing),
         cmocka_unit_test(tools_neither_report_nor_repair_a_file_that_they_may_not_read),
+        cmocka_unit_test(a_delete_that_finds_no_space_is_no_tombstone),
         cmocka_unit_test(only_errors_of_the_medium_and_missing_files_count_as_damage),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
