@@ -41,7 +41,7 @@ enum speaker { ASKS = 1, ANSWERS = 2, EITHER = ASKS | ANSWERS };
     X(READ, ASKS, "read", FLAGS | MEMBER | MAP | KEY)                                              \
     X(READ_REPLY, ANSWERS, "read reply", STATUS | DIGEST | AT | PAYLOAD)                           \
     X(TREE_ROOTS, ASKS, "tree roots", MAP | ITEMS)                                                 \
-    X(TREE_SUMS, ANSWERS, "tree sums", STATUS | INCARNATION | AT | PAYLOAD)                        \
+    X(TREE_SUMS, ANSWERS, "tree sums", STATUS | FLAGS | INCARNATION | AT | PAYLOAD)                \
     X(TREE_LEAVES, ASKS, "tree leaves", FLAGS | PAYLOAD)                                           \
     X(TREE_FETCH, ASKS, "tree fetch", FLAGS | PAYLOAD)                                             \
     X(TREE_ENTRIES, ANSWERS, "tree entries", STATUS | FLAGS | INCARNATION | PAYLOAD)               \

@@ -144,6 +144,7 @@ enum peer_flag {
     PEER_FLAG_EXISTED = 16,  /* the put replaced a live value, or a delete that was sent met one */
     PEER_FLAG_MORE = 32,     /* of a tree message: more follow */
     PEER_FLAG_ALL = 64,      /* of a tree message: whatever there is, and not only what differs */
+    PEER_FLAG_UNKNOWN = 16,  /* of tree sums: they begin with the trees that `at` is not about */
     PEER_FLAG_ANY_SIZE = 32, /* of a read: answer it also with a large object */
     /* The sender will come again when something newer is held. So the receiver of a write does not
      * merge it then; the receiver of a put mints it all the same. */

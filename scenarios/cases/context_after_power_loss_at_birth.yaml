@@ -1,5 +1,5 @@
 # Two founders lose power just after a context was sealed, and the third, whose secret is the
-# oldest, is gone. They must have saved that secret.
+# oldest, is gone. They have lost that secret, and must not call the context a bad one.
 name: context_after_power_loss_at_birth
 duration: 1s
 cluster:
@@ -9,15 +9,15 @@ cluster:
     - {nodes: n3, clock: {offset: -1m}}
   request_timeout: 200ms
   store: {sync_interval: 1s}
-disk: {unsynced: lost}
+disk: {unsynced: lost, sync_latency: {low: 40ms}}
 clients:
   - {name: client, count: 1, context: last}
 operations:
-  - {at: 200ms, client: client1, node: n1, put: k0}
+  - {at: 160ms, client: client1, node: n1, put: k0}
   - {at: 800ms, client: client1, node: n2, put: k0}
 faults:
-  - {at: 220ms, kind: crash, nodes: n3}
-  - {at: 220ms, for: 10ms, kind: crash, nodes: n1 n2, how: power}
+  - {at: 165ms, kind: crash, nodes: n3}
+  - {at: 165ms, for: 10ms, kind: crash, nodes: n1 n2, how: power}
 expect: {activity: off}
 reaches:
-  - {figure: writes, at_least: 2}
+  - {figure: writes, at_least: 1}

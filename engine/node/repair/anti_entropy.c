@@ -96,7 +96,7 @@ static void collect_trees(struct node *node, uint32_t member) {
     struct exchange *exchange = exchange_at(node, member);
     bool is_whole = !exchange->eager;
     bool is_reversed = begins_at_the_end(node, member);
-    exchange->trees.count = 0;
+    exchange->trees.count = exchange->known.count = 0;
     for (uint32_t i = 0; i < node->config.partition_count; i++) {
         uint32_t partition = partition_at(node, is_reversed, i);
         bool done = !held_must_compare(node, (uint16_t)partition) ||
@@ -156,6 +156,9 @@ static void complete(struct node *node, uint32_t member) {
     /* What was lost meanwhile may have been compared before. */
     if (exchange->doubts != node->replica->held.doubts)
         exchange->trees.count = 0;
+    for (uint32_t i = 0; i < exchange->trees.count && i < exchange->known.count; i++)
+        horizon_adopt(node, exchange->trees.items[i], exchange->known.items[i]);
+    horizon_settle(node); /* saves that first: a move waits for the disk only up to here */
     for (uint32_t i = 0; i < exchange->trees.count; i++)
         held_compared(node, partition_of_tree(exchange->trees.items[i]), member);
     if (exchange->covers_all && exchange->trees.count > 0)
@@ -164,7 +167,7 @@ static void complete(struct node *node, uint32_t member) {
     exchange->has_failed = false;
     exchange->left_to_peer = 0;
     filling_note(node);
-    horizon_exchange_ends(node, member, exchange->trees.items, exchange->trees.count);
+    horizon_exchange_ends(node, member);
     if (exchange->synced > 0)
         narrate_count(node, NOTE_INFO, "compared and synced", exchange->synced, "keys with",
                       member);
@@ -309,6 +312,7 @@ void exchange_wake(struct node *node, uint64_t waiter) {
 
 void exchange_deinit(struct exchange *exchange) {
     LIST_DEINIT(&exchange->trees);
+    LIST_DEINIT(&exchange->known);
     LIST_DEINIT(&exchange->leaves);
     LIST_DEINIT(&exchange->found);
     difference_deinit(&exchange->sums);

@@ -188,10 +188,30 @@ static bool leaves_it_to_peer(struct node *node, uint32_t member) {
            exchange->left_to_peer++ < EXCHANGE_POSTPONED_MAX;
 }
 
+/* A tree may be asked about twice. The first answer counts, because all else came after it. */
+static bool read_known(struct exchange *exchange, const struct peer_message *message,
+                       struct reader *from) {
+    uint32_t unknown[EXCHANGE_TREES_MAX], count = 0, next = 0;
+    if ((message->flags & PEER_FLAG_UNKNOWN) != 0 &&
+        !tree_read_numbers(from, unknown, EXCHANGE_TREES_MAX, &count))
+        return false;
+    for (uint32_t i = exchange->tree_batch; i < exchange->tree_next; i++) {
+        bool is_unknown = next < count && unknown[next] == i - exchange->tree_batch;
+        next += is_unknown;
+        if (i == exchange->known.count)
+            *LIST_ADD(&exchange->known) = is_unknown ? (struct timestamp){0} : message->at;
+    }
+    return true;
+}
+
 static void take_trees(struct node *node, uint32_t member, const struct peer_message *message) {
     struct exchange *exchange = exchange_at(node, member);
     struct reader reader = reader_of(message->payload);
     exchange->is_whole = false;
+    if (!read_known(exchange, message, &reader)) {
+        exchange_fail(node, member);
+        return;
+    }
     bool peer_has_less = false;
     bool fetches = read_differing(node, member, &reader, &peer_has_less);
     if (reader.failed || (!fetches && peer_has_less && leaves_it_to_peer(node, member))) {
@@ -363,7 +383,6 @@ void exchange_on_sums(struct node *node, uint32_t member, const struct peer_mess
     horizon_exchange_answered(node, member, message->incarnation);
     exchange_touch(node, member);
     if (exchange->phase == EXCHANGE_ROOTS) {
-        horizon_exchange_learns(node, member, message->at);
         take_trees(node, member, message);
     } else if (exchange->phase == EXCHANGE_SUMMING) {
         exchange->has_arrived = true;

@@ -75,6 +75,28 @@ static bool compare_roots(struct node *node, uint32_t member, const struct peer_
     return true;
 }
 
+/* Up to when this node knows the trees of the question. Those of which it knows nothing are named,
+ * so that a move which brings it some keys does not hide what it knows of the others. */
+static void tell_known(const struct node *node, const struct peer_message *roots,
+                       struct peer_message *answer, struct buffer *payload) {
+    uint32_t unknown[EXCHANGE_TREES_MAX], count = 0;
+    for (uint32_t i = 0; i < roots->item_count; i++) {
+        struct timestamp known = horizon_known_in_tree(node, peer_tree_item_at(roots, i).position);
+        if (known.value == 0)
+            unknown[count++] = i;
+        else if (answer->at.value == 0 || timestamp_is_later(answer->at, known))
+            answer->at = known;
+    }
+    if (count == 0 || answer->at.value == 0)
+        return;
+    struct buffer rest = *payload;
+    *payload = (struct buffer){0};
+    answer->flags = PEER_FLAG_UNKNOWN;
+    tree_put_numbers(payload, unknown, count);
+    buffer_append(payload, buffer_bytes(&rest));
+    buffer_deinit(&rest);
+}
+
 void tree_reply_roots(struct node *node, uint32_t member, struct link_id link,
                       const struct peer_message *message) {
     struct tree_reply *reply = tree_reply_at(node, member);
@@ -88,9 +110,9 @@ void tree_reply_roots(struct node *node, uint32_t member, struct link_id link,
             tree_sum_up_leaves(node, reply->trees, reply->tree_count, &reply->sums);
         difference_put(&reply->sums, 0, reply->tree_count, &payload);
         reply->sums_sent = reply->tree_count;
-        struct peer_message answer = {.kind = PEER_TREE_SUMS,
-                                      .at = horizon_known_of(node, message),
-                                      .payload = buffer_bytes(&payload)};
+        struct peer_message answer = {.kind = PEER_TREE_SUMS};
+        tell_known(node, message, &answer, &payload);
+        answer.payload = buffer_bytes(&payload);
         tree_reply_answer(node, member, &answer);
     } else {
         tree_reply_refuse(node, link, PEER_TREE_SUMS, message->request);

@@ -138,7 +138,6 @@ static void hold_if_compared(struct node *node, uint16_t partition) {
     if (!held_must_compare(node, partition) || (places_done(node, partition) & wanted) != wanted)
         return;
     pay(held, partition);
-    horizon_compared(node, partition);
     if (node->moving.phase == MOVING_FILLING) {
         held->compared_sequence = node->replica->last_sequence;
         store_want_durable(node->store, held->compared_sequence);

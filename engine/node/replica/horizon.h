@@ -53,7 +53,6 @@ struct horizon_partner {
     bool is_caught_up;            /* all that they share was compared since this node started */
     uint64_t incarnation;         /* that answered last; 0: none yet */
     struct timestamp base;        /* the least promise when the exchange under way began */
-    struct timestamp known;       /* the least that it said it knows of this exchange's trees */
     struct timestamp met;         /* base of the last complete exchange since a member has lost
                              * something */
     struct timestamp hint_oldest; /* the oldest write in a hint for it, or something older */
@@ -105,9 +104,11 @@ void horizon_load(struct node *node, struct node_record saved);
 enum store_status horizon_save(struct node *node, uint64_t *sequence);
 /* Something of the partition may be lost here. */
 void horizon_doubt(struct node *node, uint16_t partition);
-/* The partition was compared with all other owners: keys that a move has brought are known as far
- * as the others are. */
-void horizon_compared(struct node *node, uint16_t partition);
+/* This node has got all that another owner holds of the tree, and so knows what that one knew. From
+ * then on it refuses values from before a delete, which a third owner may still hold. */
+void horizon_adopt(struct node *node, uint32_t tree, struct timestamp known);
+/* The least of horizon_known() over the keys of a tree. */
+struct timestamp horizon_known_in_tree(const struct node *node, uint32_t tree);
 /* This node holds every write of such a key up to then, or what superseded it. */
 struct timestamp horizon_known(const struct node *node, const struct placement *place);
 

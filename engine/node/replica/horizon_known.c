@@ -57,29 +57,19 @@ static bool raise_cell(struct node *node, uint32_t keyspace, uint32_t partition,
     return true;
 }
 
-bool horizon_know_partition(struct node *node, uint16_t partition, struct timestamp known) {
-    bool is_news = false;
+void horizon_know_partition(struct node *node, uint16_t partition, struct timestamp known) {
     for (uint32_t i = 0; i < node->keyspace_count; i++)
-        is_news |= raise_cell(node, i, partition, known);
-    return is_news;
+        (void)raise_cell(node, i, partition, known);
 }
 
-bool horizon_know_tree(struct node *node, uint32_t tree, struct timestamp known) {
-    bool is_news = false;
-    for (uint32_t i = 0; i < node->keyspace_count; i++)
-        is_news |= is_in_tree(node, i, tree) && raise_cell(node, i, partition_of_tree(tree), known);
-    return is_news;
-}
-
-/* All members had promised the time up to which any keys of the partition are known here. So the
- * other owners had every write of the new keys until then, and have given it. */
-void horizon_compared(struct node *node, uint16_t partition) {
-    struct timestamp most = {0};
+void horizon_adopt(struct node *node, uint32_t tree, struct timestamp known) {
+    struct horizon *horizon = &node->replica->horizon;
     for (uint32_t i = 0; i < node->keyspace_count; i++) {
-        if (timestamp_is_later(*cell(node, i, partition), most))
-            most = *cell(node, i, partition);
+        if (!is_in_tree(node, i, tree) || !raise_cell(node, i, partition_of_tree(tree), known))
+            continue;
+        horizon->unsaved = true;                  /* no tombstone here would tell the next life */
+        horizon->learned = (struct timestamp){0}; /* this is to be durable, too */
     }
-    node->replica->horizon.unsaved |= horizon_know_partition(node, partition, most);
 }
 
 /* --- knowing less ----------------------------------------------------------------------------- */

@@ -130,7 +130,7 @@ static void know(struct node *node) {
         if (held_partition(node, (uint16_t)partition) &&
             !held_must_compare(node, (uint16_t)partition) &&
             !recount_is_due(node, (uint16_t)partition))
-            (void)horizon_know_partition(node, (uint16_t)partition, learned);
+            horizon_know_partition(node, (uint16_t)partition, learned);
     }
     horizon->known_least = horizon_least_known(node, learned);
     /* The horizon may have passed graves while this node knew less. It need not move again. */

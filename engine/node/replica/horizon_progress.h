@@ -3,7 +3,7 @@
  *
  *     horizon_exchange_begins(node, member, is_whole);        // repair tells of its exchanges
  *     horizon_exchange_answered(node, member, incarnation);
- *     horizon_exchange_ends(node, member, trees, count);
+ *     horizon_exchange_ends(node, member);
  *     struct timestamp horizon = horizon_of(node);
  */
 #ifndef DUNLIN_NODE_HORIZON_PROGRESS_H
@@ -13,7 +13,6 @@
 
 struct known_keys;
 struct node;
-struct peer_message;
 
 /* Another member remembers this promise of ours, or none. True when it is later than what the disk
  * says: the disk is an old copy, or the last one was lost. */
@@ -30,14 +29,8 @@ void horizon_settle(struct node *node);
 void horizon_exchange_begins(struct node *node, uint32_t member, bool is_whole);
 /* Each answer tells which life of the member gave it. */
 void horizon_exchange_answered(struct node *node, uint32_t member, uint64_t incarnation);
-/* Of the first answers: every write up to `known` that belongs to the trees that were asked about
- * is there, or superseded. */
-void horizon_exchange_learns(struct node *node, uint32_t member, struct timestamp known);
-/* What the answer to an exchange says of that. */
-struct timestamp horizon_known_of(const struct node *node, const struct peer_message *roots);
-/* Both sides have the same now of what these trees sum up. */
-void horizon_exchange_ends(struct node *node, uint32_t member, const uint32_t *trees,
-                           uint32_t count);
+/* Both sides have the same now. */
+void horizon_exchange_ends(struct node *node, uint32_t member);
 
 struct timestamp horizon_of(const struct node *node);
 /* Why the horizon does not reach the newest tombstone: "n3 is dead". Nothing when it does. */
@@ -51,12 +44,9 @@ struct timestamp horizon_most_wanted(const struct node *node);
 void horizon_learn(struct node *node);
 /* Exchanges so far count for nothing, except those with `but`. */
 void horizon_forget_exchanges(struct node *node, uint32_t but);
-struct timestamp horizon_known_in_tree(const struct node *node, uint32_t tree);
 struct timestamp horizon_least_known(const struct node *node, struct timestamp when_none_is_owned);
-/* Every write up to `known` is here or superseded, of the keys there that this node owns. True when
- * that is news. */
-bool horizon_know_partition(struct node *node, uint16_t partition, struct timestamp known);
-bool horizon_know_tree(struct node *node, uint32_t tree, struct timestamp known);
+/* Every write up to `known` is here or superseded, of the keys there that this node owns. */
+void horizon_know_partition(struct node *node, uint16_t partition, struct timestamp known);
 /* Takes over what was known under other keyspaces, of the keys that this node owns now. */
 void horizon_carry_over(struct node *node, const struct known_keys *former,
                         const struct timestamp *known);

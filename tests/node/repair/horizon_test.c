@@ -227,22 +227,21 @@ static void a_delete_that_was_forgotten_is_remembered_after_a_kill(void **state)
     }
 }
 
-/* A node with many partitions is told in several answers. */
-static void a_node_knows_no_more_than_every_answer_of_an_exchange(void **state) {
+/* The other owner is down, so the empty node can only take over what the first one knows. */
+static void a_node_adopts_what_a_peer_knows_tree_by_tree(void **state) {
     (void)state;
-    static const uint64_t ANSWERS[][3] = {{5, 9, 9}, {9, 5, 9}, {9, 9, 5}};
-    for (uint32_t order = 0; order < 3; order++) {
-        struct small_cluster *cluster = create(3, never);
-        struct node *node = small_cluster_node(cluster, 0);
-        uint32_t other = (node->self + 1) % 3;
-        const uint32_t tree = (uint32_t)node->keyspaces[0].key_class << TREE_PARTITION_BITS;
-        horizon_exchange_begins(node, other, false);
-        for (uint32_t i = 0; i < 3; i++)
-            horizon_exchange_learns(node, other, (struct timestamp){ANSWERS[order][i]});
-        horizon_exchange_ends(node, other, &tree, 1);
-        assert_int_equal(node->replica->horizon.known[partition_of_tree(tree)].value, 5);
-        small_cluster_destroy(cluster);
-    }
+    struct small_cluster *cluster = create(3, repair_cluster_repairs_often);
+    delete_a_key(cluster);
+    small_cluster_run(cluster, duration_of_seconds(15));
+    small_cluster_crash(cluster, 2, KEEP_WRITTEN);
+    small_cluster_crash(cluster, 1, LOSE_DISK);
+    horizon_doubt(small_cluster_node(cluster, 0), 5);
+    small_cluster_start(cluster, 1);
+    small_cluster_run(cluster, duration_of_seconds(5));
+    const struct node *node = small_cluster_node(cluster, 1);
+    for (uint32_t partition = 0; partition < node->config.partition_count; partition++)
+        assert_int_equal(node->replica->horizon.known[partition].value == 0, partition == 5);
+    small_cluster_destroy(cluster);
 }
 
 /* A promise covers its own timestamp. */
@@ -341,7 +340,7 @@ int main(void) {
         cmocka_unit_test(it_does_not_go_back_with_a_restart),
         cmocka_unit_test(a_promise_is_durable_before_it_is_told),
         cmocka_unit_test(a_delete_that_was_forgotten_is_remembered_after_a_kill),
-        cmocka_unit_test(a_node_knows_no_more_than_every_answer_of_an_exchange),
+        cmocka_unit_test(a_node_adopts_what_a_peer_knows_tree_by_tree),
         cmocka_unit_test(a_promise_stays_below_every_write_in_a_hint),
         cmocka_unit_test(what_a_node_has_doubted_it_does_not_know_again_after_a_kill),
         cmocka_unit_test(a_restored_node_keeps_what_it_knew_and_holds_nothing_at_any_start),
