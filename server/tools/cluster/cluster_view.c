@@ -63,12 +63,18 @@ static void ask_members(struct cluster_view *view, const char *password) {
 
 /* --- who of them serves ----------------------------------------------------------------------- */
 
+static uint64_t map_version(const struct node_answer *answer) {
+    return info_number(answer->info, "map_version");
+}
+
 static void take_figures(struct cluster_view *view, uint32_t member) {
     struct node_view *node = &view->nodes[member];
     const redisReply *info = view->answers[member].info;
     node->answers = true;
+    /* Once a map says who the members are, nodes learn of a change one after the other. */
+    bool has_map = map_version(&view->lists) > 1 || map_version(&view->answers[member]) > 1;
     node->agrees = info_number(info, "partitions") == view->partition_count &&
-                   view->answers[member].members->elements == view->node_count;
+                   (has_map || view->answers[member].members->elements == view->node_count);
     node->uptime_seconds = info_number(info, "uptime_in_seconds");
     node->clients = info_number(info, "connected_clients");
     node->keys = info_number(info, "keys_held");
@@ -328,8 +334,26 @@ static bool says_that_it_serves(const redisReply *info) {
     return info_text(info, "serves_clients", serves, sizeof serves) && strcmp(serves, "yes") == 0;
 }
 
-/* The address of another node, when the seed has other settings than most; else null. */
+/* A node with the newest map, when that is newer than the seed's; else null. What such a node says
+ * does not fit the seed's members and lists. */
+static const struct node_view *find_newer_map(const struct cluster_view *view) {
+    const struct node_view *found = NULL;
+    uint64_t newest = map_version(&view->lists);
+    for (uint32_t i = 0; i < view->node_count; i++) {
+        if (view->nodes[i].agrees && map_version(&view->answers[i]) > newest) {
+            newest = map_version(&view->answers[i]);
+            found = &view->nodes[i];
+        }
+    }
+    return found;
+}
+
+/* The address of another node, when the seed has an old map or other settings than most; else
+ * null. */
 static char *better_seed(const struct cluster_view *view) {
+    const struct node_view *newer = find_newer_map(view);
+    if (newer != NULL)
+        return strdup(newer->address);
     for (uint32_t i = 0; i < view->node_count && !says_that_it_serves(view->lists.info); i++) {
         if (says_that_it_serves(view->answers[i].info))
             return strdup(view->nodes[i].address);
@@ -356,11 +380,12 @@ static void take_once(struct cluster_view *view, const char *const *seeds, uint3
         cluster_view_free(view);
         bool is_taken = take_nodes(view, (const char *const[]){seed}, 1, password);
         free(seed);
+        view->is_changing = !is_taken; /* it may have left just now */
         if (!is_taken)
             return;
     }
     take_keyspaces(view);
-    if (!cluster_copies_take(view)) {
+    if (find_newer_map(view) != NULL || !cluster_copies_take(view)) {
         cluster_view_free(view);
         view->state = CLUSTER_UNREACHABLE;
         view->is_changing = true;

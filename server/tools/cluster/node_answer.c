@@ -58,7 +58,12 @@ static bool ask_all(redisContext *connection, struct node_answer *answer, bool l
     if (!ask_pages(connection, answer, "COPIES", &answer->copies[0]))
         return false;
     poll(NULL, 0, SAMPLE_MILLISECONDS);
-    return ask_pages(connection, answer, "COPIES", &answer->copies[1]);
+    if (!ask_pages(connection, answer, "COPIES", &answer->copies[1]))
+        return false;
+    /* Again, so that its version of the map is at least that of all the other answers. */
+    freeReplyObject(answer->info);
+    answer->info = ask(connection, answer, 1, (const char *[]){"INFO"});
+    return answer->info != NULL;
 }
 
 static struct node_answer ask_node(const struct client_options *options, bool lists) {

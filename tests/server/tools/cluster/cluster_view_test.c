@@ -33,6 +33,7 @@ static struct fake {
     bool reaches[NODES];
     uint64_t hints[NODES];
     uint64_t r, w;
+    int member_count; /* it knows so many of the first nodes */
 } fakes[NODES];
 
 /* --- what a node answers ---------------------------------------------------------------------- */
@@ -58,13 +59,14 @@ static void put_number(struct buffer *to, const char *name, uint64_t number) {
 
 static void put_info(struct buffer *to, const struct fake *fake) {
     char text[TEXT_SIZE];
-    snprintf(text, sizeof text, "# node\r\npartitions:%d\r\n%s", PARTITIONS, fake->says);
+    snprintf(text, sizeof text, "# node\r\nformat_peer_protocol:6\r\npartitions:%d\r\n%s",
+             PARTITIONS, fake->says);
     put_text(to, text);
 }
 
 static void put_members(struct buffer *to, const struct fake *fake) {
-    put_count(to, '*', NODES);
-    for (int i = 0; i < NODES; i++) {
+    put_count(to, '*', (uint64_t)fake->member_count);
+    for (int i = 0; i < fake->member_count; i++) {
         char name[] = {'n', (char)('1' + i), 0};
         put_count(to, '*', 10);
         put_text(to, "name");
@@ -89,12 +91,12 @@ static void put_keyspaces(struct buffer *to, const struct fake *fake) {
     put_number(to, "sloppy", 1);
 }
 
-static void put_preferences(struct buffer *to) {
+static void put_preferences(struct buffer *to, uint64_t members) {
     put_count(to, '*', PARTITIONS);
     for (uint64_t partition = 0; partition < PARTITIONS; partition++) {
-        put_count(to, '*', NODES);
-        for (uint64_t i = 0; i < NODES; i++)
-            put_count(to, ':', (partition + i) % NODES);
+        put_count(to, '*', members);
+        for (uint64_t i = 0; i < members; i++)
+            put_count(to, ':', (partition + i) % members);
     }
 }
 
@@ -120,7 +122,7 @@ static void answer(const struct fake *fake, const char *question, struct buffer 
     else if (strstr(question, "KEYSPACES") != NULL)
         put_keyspaces(to, fake);
     else if (strstr(question, "PREFERENCES") != NULL)
-        put_preferences(to);
+        put_preferences(to, (uint64_t)fake->member_count);
     else
         put_copies(to);
 }
@@ -170,6 +172,7 @@ static void make_all_well(void) {
         fakes[i].is_down = false;
         fakes[i].says = SOUND;
         fakes[i].r = fakes[i].w = 2;
+        fakes[i].member_count = NODES;
         for (int j = 0; j < NODES; j++) {
             fakes[i].reaches[j] = true;
             fakes[i].hints[j] = 0;
@@ -234,6 +237,32 @@ static void each_state_is_told_by_its_name(void **state) {
     }
 }
 
+/* n4 joins or leaves, and one node is a map ahead of the others, or behind them. */
+static void nodes_that_learn_of_a_change_one_after_the_other_all_serve(void **state) {
+    (void)state;
+    static const char OLD[] = "serves_clients:yes\r\nstore_state:ok\r\nmap_version:4\r\n";
+    static const char NEW[] = "serves_clients:yes\r\nstore_state:ok\r\nmap_version:5\r\n";
+    for (int way = 0; way < 4; way++) {
+        bool joins = way % 2 == 0, seed_is_ahead = way >= 2;
+        make_all_well();
+        for (int i = 0; i < NODES; i++) {
+            bool is_ahead = (i == 0) == seed_is_ahead;
+            fakes[i].says = is_ahead ? NEW : OLD;
+            fakes[i].member_count = is_ahead == joins || i == NODES - 1 ? NODES : NODES - 1;
+        }
+        struct cluster_view view;
+        cluster_view_take(&view, (const char *const[]){fakes[0].address}, 1, NULL);
+        assert_int_equal(view.node_count, joins ? NODES : NODES - 1);
+        uint32_t up = 0;
+        for (uint32_t i = 0; i < view.node_count; i++) {
+            assert_int_not_equal(view.nodes[i].state, STATE_OTHER_SETTINGS);
+            up += view.nodes[i].state == STATE_UP;
+        }
+        assert_true(up >= NODES - 1);
+        cluster_view_free(&view);
+    }
+}
+
 static void the_most_demanding_quorums_count_whichever_node_has_them(void **state) {
     (void)state;
     for (int node = 0; node < NODES; node++) {
@@ -263,7 +292,8 @@ static void each_figure_comes_under_its_name(void **state) {
     char *status[] = {"dunlin", "cluster", "status", "--json", "--address", fakes[0].address, NULL};
     (void)run_program(status, output, sizeof output);
     static const char WANTED[] =
-        "\"state\":\"up\",\"problem\":\"\",\"share\":0.2500,\"bytes\":1415,\"keys\":13,"
+        "\"state\":\"up\",\"problem\":\"\",\"clock_warning\":\"\","
+        "\"share\":0.2500,\"bytes\":1415,\"keys\":13,"
         "\"clients\":12,\"uptime_seconds\":11,\"hints_kept\":16,\"hints_due\":21,"
         "\"partitions_to_fetch\":2,\"partitions_to_compare\":0,"
         "\"filled_percent\":22,\"filled_in_seconds\":23,\"damages\":18,"
@@ -276,6 +306,7 @@ int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_node_is_cut_off_that_does_not_reach_the_others_or_is_not_reached),
         cmocka_unit_test(each_state_is_told_by_its_name),
+        cmocka_unit_test(nodes_that_learn_of_a_change_one_after_the_other_all_serve),
         cmocka_unit_test(the_most_demanding_quorums_count_whichever_node_has_them),
         cmocka_unit_test(each_figure_comes_under_its_name),
     };
