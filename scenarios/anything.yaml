@@ -55,6 +55,7 @@ cluster:
     - {one_of: [~, {nodes: {one_of: [random, "random:2"]}, only_coordinates: true}], weights: [9, 1]}
   partitions: {one_of: [1, 8, 16, 64, 256], weights: [1, 2, 3, 3, 1]}
   vnodes: {one_of: [~, {between: 1..64}]}
+  placement: {one_of: [~, balanced], weights: [2, 1]}
   request_timeout: {one_of: [{between: 150ms..400ms}, {between: 400ms..2s}]}
   hedge_after: {one_of: [~, 0, {between: 1ms..100ms}]}
   gossip_interval: {between: 50ms..500ms}
@@ -235,6 +236,11 @@ faults:
   # Backups of the whole cluster, whatever else goes on.
   - {one_of: [~, {at: {between: 500ms..2500ms}, kind: backup, nodes: random}], weights: [2, 1]}
   - {one_of: [~, {at: {between: 2500ms..3900ms}, kind: backup, nodes: random}]}
+  # One node pauses again and again.
+  - one_of:
+      - ~
+      - {repeat: 3..12, of: {at: 500ms..3900ms, for: {between: 20ms..200ms}, kind: pause, nodes: "pick:2"}}
+    weights: [5, 1]
 
 expect:
   # A seed may draw a cluster that no client can reach, or clients that give up before any answer
