@@ -247,6 +247,10 @@ static void section_cluster(const struct info *info) {
     text_append(info->text, "actor:");
     text_append_hex64(info->text, info->node.actor);
     text_append(info->text, "\r\n");
+    line_number(info, "map_version", node_map_version(node));
+    text_append(info->text, "move_waits_for:");
+    readiness_explain(info->session->node, info->text);
+    text_append(info->text, "\r\n");
     line_number(info, "map_life", info->node.map_life);
     line_number(info, "map_voters", info->node.map_voters);
     line_number(info, "map_voter", info->node.is_voter);

@@ -5,8 +5,8 @@
  * for their second round, and take their later timestamp. So the hedge waits until a paused replica
  * is sure to refuse the write (standstill.h). Later writes avoid the replica much sooner.
  *
- * If it had minted the write before, that has two dots. Whatever hides one hides the other, but only
- * while their timestamps are equal. So the write gets a later timestamp only when every other
+ * If it had minted the write before, that has two dots. Whatever hides one hides the other, but
+ * only while their timestamps are equal. So the write gets a later timestamp only when every other
  * replica has said that it wrote nothing. */
 #include "engine/node/coordinator/coordinator_internal.h"
 

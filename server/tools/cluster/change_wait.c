@@ -9,9 +9,10 @@
 #include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <unistd.h>
 
-enum { PAUSE_MILLISECONDS = 1000, TOLD_MAX = 6 };
+enum { PAUSE_MILLISECONDS = 1000, TOLD_MAX = 6, REASON_SIZE = 512 };
 
 /* --- what keeps the moves from ending --------------------------------------------------------- */
 
@@ -21,26 +22,27 @@ static void append_name(struct buffer *to, const char *name, size_t size) {
     text_append_quoted(to, bytes_of(name, size), MAP_NAME_MAX);
 }
 
-/* Partitions that the member owns, or will own, and has yet to get or to compare. */
-static uint64_t count_missing(const redisReply *info) {
-    return info_number(info, "partitions_not_held") + info_number(info, "partitions_to_compare");
-}
-
-/* "n4 has yet to get or compare 300 partitions (40 %, about 9 s left), n5 does not answer" */
-static void describe_member(const struct map_member *member, const redisReply *info,
-                            struct buffer *to) {
-    uint64_t missing = count_missing(info);
-    append_name(to, (const char *)member->name.data, member->name.size);
+/* "has yet to get or compare 300 partitions (40 %, about 9 s left)". Nothing when the moves do not
+ * wait for the member. Of a leaving node that is down, change_leavers.h knows more. */
+static void describe_member(const struct map_contents *map, const struct map_member *member,
+                            const redisReply *info, struct buffer *to) {
+    char reason[REASON_SIZE] = "";
     if (info == NULL) {
-        text_append(to, map_member_is_absent(member) ? " has not come yet" : " does not answer");
+        if (!map_member_leaves(member))
+            text_append(to, map_member_is_absent(member) ? "has not come yet" : "does not answer");
         return;
     }
-    text_append(to, " has yet to get or compare ");
-    text_append_u64(to, missing);
-    text_append(to, missing == 1 ? " partition" : " partitions");
+    uint64_t version = info_number(info, "map_version");
+    if (version != 0 && version < map->version) {
+        text_append(to, "has not got the newest cluster map");
+        return;
+    }
+    (void)info_text(info, "move_waits_for", reason, sizeof reason);
+    text_append(to, reason);
     struct amount progress = amount_of_progress(info_number(info, "filled_percent"),
                                                 info_number(info, "filled_in_seconds"));
-    text_append(to, progress.text);
+    if (strstr(reason, " partition") != NULL)
+        text_append(to, progress.text);
 }
 
 static int compare_members(const void *left, const void *right) {
@@ -56,19 +58,23 @@ static bool describe_progress(const struct change_client *client, bool leaver_is
     uint32_t count = 0, told = 0, others = 0;
     bool all_answer = true;
     for (uint32_t i = 0; i < map->member_count; i++) {
-        /* A leaver gets nothing any more. */
-        if (!map_member_leaves(&map->members[i]) && map->members[i].client_address.size > 0)
+        if (map->members[i].standing != STANDING_LOST && map->members[i].client_address.size > 0)
             members[count++] = &map->members[i];
     }
     qsort(members, count, sizeof *members, compare_members);
     for (uint32_t i = 0; i < count; i++) {
         redisReply *info = change_member_info(members[i], client->access->password);
-        bool is_awaited = info == NULL || count_missing(info) > 0;
-        all_answer &= info != NULL;
-        if (is_awaited && told++ < TOLD_MAX)
-            describe_member(members[i], info, to);
-        else
-            others += is_awaited;
+        struct buffer reason = {0};
+        describe_member(map, members[i], info, &reason);
+        all_answer &= info != NULL || map_member_leaves(members[i]);
+        if (reason.size > 0 && told++ < TOLD_MAX) {
+            append_name(to, (const char *)members[i]->name.data, members[i]->name.size);
+            text_append(to, " ");
+            buffer_append(to, buffer_bytes(&reason));
+        } else {
+            others += reason.size > 0;
+        }
+        buffer_deinit(&reason);
         freeReplyObject(info);
     }
     if (others > 0) {
@@ -80,6 +86,21 @@ static bool describe_progress(const struct change_client *client, bool leaver_is
         text_append(to, leaver_is_awaited ? "the nodes wait for one that is down"
                                           : "all copies are there, and the nodes hand over");
     return all_answer;
+}
+
+void change_wait_explain(struct change_client *client, struct buffer *to) {
+    const struct map_contents *map = cluster_map_contents(client->map);
+    uint32_t moving = change_partitions_moving(map);
+    if (moving == 0)
+        return;
+    struct buffer progress = {0};
+    change_leavers_ask(client, map, to);
+    (void)describe_progress(client, to->size > 0, &progress);
+    text_append_u64(to, moving);
+    text_append(to, moving == 1 ? " partition moves: " : " partitions move: ");
+    buffer_append(to, buffer_bytes(&progress));
+    text_append(to, "\n");
+    buffer_deinit(&progress);
 }
 
 /* --- waiting ---------------------------------------------------------------------------------- */

@@ -12,5 +12,7 @@
 /* Tells the progress on standard error. False when the time is over, or no node answers any more.
  * Without a patience (0), it waits for as long as it takes. */
 bool change_wait(struct change_client *client, struct duration patience);
+/* Fills an empty buffer with lines about what the moves of the client's map wait for, if any. */
+void change_wait_explain(struct change_client *client, struct buffer *to);
 
 #endif

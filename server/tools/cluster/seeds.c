@@ -1,6 +1,6 @@
 #include "server/tools/cluster/seeds.h"
 
-#include "server/tools/cluster/change_leavers.h"
+#include "server/tools/cluster/change_wait.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -22,17 +22,16 @@ static void learn(struct seeds *seeds, const struct cluster_view *view) {
     }
 }
 
-static void ask_of_leavers(const struct seeds *seeds, struct cluster_view *view) {
-    bool any_is_down = false;
-    for (uint32_t i = 0; i < view->node_count; i++)
-        any_is_down |= view->nodes[i].state == STATE_DOWN;
-    if (!any_is_down || seeds->learned_count == 0)
+/* A map has voters from its first change on. */
+static void ask_about_moves(const struct seeds *seeds, struct cluster_view *view) {
+    if (view->state == CLUSTER_UNREACHABLE || seeds->learned_count == 0 ||
+        info_number(view->lists.info, "map_voters") == 0)
         return;
     struct cluster_access access = {
         .addresses = {seeds->learned[0]}, .count = 1, .password = seeds->access->password};
     struct change_client client = {.access = &access};
     if (change_client_read(&client))
-        change_leavers_ask(&client, cluster_map_contents(client.map), &view->moves_wait);
+        change_wait_explain(&client, &view->moves_wait);
     change_client_close(&client);
 }
 
@@ -46,5 +45,5 @@ void seeds_ask(struct seeds *seeds, struct cluster_view *view) {
     cluster_view_take(view, addresses, count, seeds->access->password);
     if (view->state != CLUSTER_UNREACHABLE)
         learn(seeds, view);
-    ask_of_leavers(seeds, view);
+    ask_about_moves(seeds, view);
 }

@@ -207,6 +207,25 @@ static void no_room_stays_taken_once_all_hints_are_gone(void **state) {
     small_cluster_destroy(cluster);
 }
 
+static void a_move_waits_for_a_whole_pass_that_began_after_it_and_for_no_later_hint(void **state) {
+    (void)state;
+    struct small_cluster *cluster = repair_cluster_create(3, true, false, repair_cluster_no_repair);
+    struct node *node = small_cluster_node(cluster, 0);
+    hints_count(node, 1, 0, 100);
+    hints_pass_begins(node, 1);
+    hints_owners_changed(node);
+    hints_pass_is_complete(node, 1);
+    assert_true(hints_have_backlog(node, 1));
+    hints_pass_begins(node, 1);
+    hints_count(node, 1, 0, 100);
+    assert_true(hints_have_backlog(node, 1));
+    hints_pass_is_complete(node, 1);
+    assert_false(hints_have_backlog(node, 1));
+    hints_add_to_backlog(node, 1);
+    assert_true(hints_have_backlog(node, 1));
+    small_cluster_destroy(cluster);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_fallback_keeps_a_hint_and_delivers_it_on_return),
@@ -218,6 +237,7 @@ int main(void) {
         cmocka_unit_test(a_node_counts_all_its_hints_when_it_starts_again),
         cmocka_unit_test(hints_are_bounded),
         cmocka_unit_test(no_room_stays_taken_once_all_hints_are_gone),
+        cmocka_unit_test(a_move_waits_for_a_whole_pass_that_began_after_it_and_for_no_later_hint),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -265,6 +265,17 @@ static void the_removal_of_a_dead_node_ends_when_it_is_given_up(void **state) {
     cluster_stop(&cluster);
 }
 
+static void status_tells_what_each_node_has_yet_to_do_for_a_move(void **state) {
+    (void)state;
+    struct test_cluster cluster;
+    start_with_dead_n4(&cluster, "[{name: default, n: 3, r: 2, w: 2}]");
+    expect_said(&cluster, (char *[WORDS_MAX]){"remove", "n3", "--now"}, 0, "committed");
+    const char *said = expect_said(&cluster, (char *[WORDS_MAX]){"status"}, 4,
+                                   "partitions move: n1 has yet to get or compare");
+    assert_non_null(strstr(said, "n4 does not answer"));
+    cluster_stop(&cluster);
+}
+
 static void nobody_is_told_to_give_up_a_dead_node_that_is_passed_over(void **state) {
     (void)state;
     struct test_cluster cluster;
@@ -320,6 +331,7 @@ int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(no_request_fails_and_nothing_is_lost_while_all_nodes_are_exchanged),
         cmocka_unit_test(the_removal_of_a_dead_node_ends_when_it_is_given_up),
+        cmocka_unit_test(status_tells_what_each_node_has_yet_to_do_for_a_move),
         cmocka_unit_test(nobody_is_told_to_give_up_a_dead_node_that_is_passed_over),
         cmocka_unit_test(a_plan_tells_that_an_owner_without_its_copy_waits_for_a_dead_leaver),
         cmocka_unit_test(only_the_member_itself_joins_under_its_name),
