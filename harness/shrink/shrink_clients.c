@@ -32,19 +32,24 @@ bool shrink_drop_idle_clients(struct tree *tree) {
     return changed;
 }
 
-/* Lets the first client of a group do what another one does. */
-static void merge_clients(struct shrinking *shrinking) {
+static bool try_merge(struct shrinking *shrinking, uint32_t group, uint32_t from, uint32_t into) {
     const struct tree *clients = tree_find(shrinking->tree, "clients");
-    for (uint32_t i = 0; clients != NULL && i < clients->count; i++) {
-        const char *number = tree_text(clients->children[i], "count");
+    struct tree *merged = tree_copy(shrinking->tree);
+    struct renaming *renaming = renaming_new();
+    renaming_add(renaming, tree_text(clients->children[group], "name"), from, into);
+    renaming_end(renaming, merged);
+    return shrink_try(shrinking, merged);
+}
+
+/* Lets the first client of a group do what another one does, or else the second: many failures
+ * need one client that reads while another writes. */
+static void merge_clients(struct shrinking *shrinking) {
+    for (uint32_t i = 0; i < tree_count(shrinking->tree, "clients"); i++) {
+        const char *number = tree_text(tree_find(shrinking->tree, "clients")->children[i], "count");
         uint32_t count = number == NULL ? 1 : (uint32_t)strtoul(number, NULL, 10);
         for (uint32_t j = count; j > 1 && !shrink_is_over(shrinking); j--) {
-            struct tree *merged = tree_copy(shrinking->tree);
-            struct renaming *renaming = renaming_new();
-            renaming_add(renaming, tree_text(clients->children[i], "name"), j, 1);
-            renaming_end(renaming, merged);
-            (void)shrink_try(shrinking, merged);
-            clients = tree_find(shrinking->tree, "clients");
+            if (!try_merge(shrinking, i, j, 1) && j > 2)
+                (void)try_merge(shrinking, i, j, 2);
         }
     }
 }
