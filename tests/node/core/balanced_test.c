@@ -23,7 +23,7 @@ static int compare_ids(const void *left, const void *right) {
 }
 
 static struct layout layout_of_equals(void) {
-    static char names[MEMBERS][8];
+    static char names[MEMBERS][16];
     for (int i = 0; i < MEMBERS; i++) {
         (void)snprintf(names[i], sizeof names[i], "n%d", i + 1);
         members[i] = (struct member_config){.name = bytes_of_text(names[i]), .weight = 1};
