@@ -46,6 +46,7 @@ struct administrator {
     uint32_t done;
     struct buffer refusal; /* the last one of the present order */
     struct roll *roll;
+    struct scenario_cluster changed; /* see administrator_last_keyspaces() */
 };
 
 struct administrator *administrator_create(const struct scenario *scenario, struct world *world,
@@ -84,19 +85,30 @@ void administrator_ask_keyspaces(struct administrator *administrator,
             (struct order){.kind = MAP_KEYSPACE, .cluster = cluster, .keyspace = i};
 }
 
-const struct scenario_cluster *
-administrator_last_keyspaces(const struct administrator *administrator) {
-    const struct scenario_cluster *last = NULL;
-    bool is_refused = false;
+static void put_keyspace(struct scenario_cluster *cluster, const struct keyspace_config *keyspace) {
+    uint32_t i = 0;
+    while (i < cluster->node.keyspace_count &&
+           !bytes_equal(cluster->keyspaces[i].prefix, keyspace->prefix))
+        i++;
+    if (i == NODE_KEYSPACES_MAX)
+        return; /* the map has refused it */
+    cluster->keyspaces[i] = *keyspace;
+    cluster->node.keyspace_count += i == cluster->node.keyspace_count;
+}
+
+const struct scenario_cluster *administrator_last_keyspaces(struct administrator *administrator) {
+    struct scenario_cluster *changed = &administrator->changed;
+    bool is_changed = false;
+    *changed = administrator->scenario->cluster;
+    changed->node.keyspaces = changed->keyspaces;
     for (uint32_t i = 0; i < administrator->done; i++) {
         const struct order *order = &administrator->orders.items[i];
-        if (order->cluster == NULL)
+        if (order->cluster == NULL || order->is_refused)
             continue;
-        is_refused = order->is_refused || (is_refused && order->keyspace > 0);
-        if (!is_refused && order->keyspace + 1 == order->cluster->node.keyspace_count)
-            last = order->cluster;
+        put_keyspace(changed, &order->cluster->keyspaces[order->keyspace]);
+        is_changed = true;
     }
-    return last;
+    return is_changed ? changed : NULL;
 }
 
 /* Whether the keyspace has, or is getting, the copies that the order asks for. */

@@ -26,9 +26,9 @@ void administrator_ask(struct administrator *administrator, enum map_change_kind
 /* The keyspaces get the promises that they have in this cluster. */
 void administrator_ask_keyspaces(struct administrator *administrator,
                                  const struct scenario_cluster *cluster);
-/* The last of these that was carried out in full; null: none. */
-const struct scenario_cluster *
-administrator_last_keyspaces(const struct administrator *administrator);
+/* The cluster after those of them that were carried out; null: none was. A keyspace that an order
+ * leaves out stays as it was. */
+const struct scenario_cluster *administrator_last_keyspaces(struct administrator *administrator);
 /* All that was asked for has been committed. */
 bool administrator_is_done(const struct administrator *administrator);
 /* What it still asks for: "for another weight of n2, and was told last: UNAVAILABLE ...". */

@@ -369,8 +369,17 @@ static void note_departure(struct client *client) {
         history_note_departure(client->history, client->write, node, link);
 }
 
+/* A machine that loses its power closes nothing, so its clients learn of that only by their next
+ * request. No node ever sees that request. */
+static struct bytes explain_silence(struct client *client, uint64_t begun) {
+    uint64_t lost_at = client->history->power_lost_at[client->setup->nodes[client->node]];
+    if (lost_at <= client->links[client->node].connected.nanoseconds || lost_at > begun)
+        return bytes_of_text("no answer came");
+    history_count(client->history, client->setup->client, FIGURE_REQUESTS_ON_DEAD_CONNECTIONS, 1);
+    return bytes_of_text("its connection had died when the node lost power");
+}
+
 void client_give_up(struct client *client) {
-    static const char UNANSWERED[] = "no answer came";
     struct instant now = now_of(client);
     struct history *history = client->history;
     switch (client->phase) {
@@ -383,12 +392,14 @@ void client_give_up(struct client *client) {
         return;
     case CLIENT_READING:
         history_read_failed(history, &client->read, now);
-        note_failure(client, client->read.begun, false, bytes_of_text(UNANSWERED));
+        note_failure(client, client->read.begun, false,
+                     explain_silence(client, client->read.begun));
         return;
     case CLIENT_WRITING:
         history_end_write(history, client->write, WRITE_IN_DOUBT, now);
         note_departure(client);
-        note_failure(client, history->writes[client->write].begun, true, bytes_of_text(UNANSWERED));
+        note_failure(client, history->writes[client->write].begun, true,
+                     explain_silence(client, history->writes[client->write].begun));
         return;
     }
 }

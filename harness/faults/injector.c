@@ -11,6 +11,8 @@ struct injector *injector_create(const struct scenario *scenario, struct world *
     injector->history = history;
     injector->samples = samples;
     injector->host_count = scenario_host_count(scenario);
+    injector->effects = calloc(scenario->fault_count + 1, sizeof *injector->effects);
+    CHECK(injector->effects != NULL);
     for (uint32_t i = 0; i < scenario->cluster.node_count; i++) {
         injector->clocks[i] = scenario->cluster.nodes[i].clock;
         injector->disk_of[i] = i;
@@ -29,6 +31,8 @@ void injector_destroy(struct injector *injector) {
     impostor_destroy(injector->impostor);
     LIST_DEINIT(&injector->identities);
     LIST_DEINIT(&injector->blocks);
+    LIST_DEINIT(&injector->holds);
+    free(injector->effects);
     free(injector);
 }
 
@@ -98,12 +102,14 @@ static void note_trouble(struct injector *injector) {
     struct history *history = injector->history;
     bool is_wrong = history->faults_active > injector->absences || history->data_was_lost;
     injector->was_moving = injector->mover != NULL && mover_is_busy(injector->mover);
-    is_wrong |= injector->was_moving;
+    is_wrong |= injector->was_moving || injector_founding_is_stalled(injector);
     history->nodes_down = nodes_down(injector);
     history->nodes_missed = nodes_missed(injector);
     for (uint32_t i = 0; i < injector->scenario->cluster.node_count; i++)
         is_wrong |= has_halted(injector, i);
-    history->calm_since = is_wrong ? UINT64_MAX : world_now(injector->world).nanoseconds;
+    uint64_t now = world_now(injector->world).nanoseconds;
+    uint64_t since = injector->aftermath_until > now ? injector->aftermath_until : now;
+    history->calm_since = is_wrong ? UINT64_MAX : since;
 }
 
 /* Whether the fault at most ends nodes, and does nothing else to them. */
@@ -125,8 +131,11 @@ void injector_perform(struct injector *injector, const struct action *action) {
         injector->history->faults_active++;
         injector->absences += is_absence(action);
     }
-    injector_note_old_disks(injector, action);
-    injector_apply(injector, action);
+    if (injector_note_effect(injector, action)) {
+        injector_note_old_disks(injector, action);
+        injector_apply_among_others(injector, action);
+        injector_note_aftermath(injector, action);
+    }
     if (action->ends && injector->history->faults_active > 0) {
         injector->history->faults_active--;
         injector->absences -= is_absence(action);
@@ -152,6 +161,7 @@ void injector_watch(struct injector *injector) {
             note_trouble(injector);
         }
     }
+    injector_watch_old_disks(injector);
     if (injector_empty_refused_disks(injector) ||
         (injector->mover != NULL && mover_is_busy(injector->mover) != injector->was_moving))
         note_trouble(injector);
@@ -186,6 +196,7 @@ bool injector_node_lies(const struct injector *injector, uint32_t node) {
 
 void injector_end_all(struct injector *injector) {
     const struct scenario *scenario = injector->scenario;
+    injector->holds.count = 0;
     injector_heal(injector, NULL);
     injector_give_disks_back(injector);
     if (injector->impostor != NULL)

@@ -42,6 +42,13 @@ void injector_identity_hosts(struct injector *injector, uint32_t impostor_host,
 void injector_prepare_start(struct injector *injector, uint32_t node, struct node_config *config,
                             struct member_config *members);
 void injector_perform(struct injector *injector, const struct action *action);
+/* What injector_perform() would do now: the end of one fault leaves out the nodes that another one
+ * still holds. */
+struct action injector_without_held(const struct injector *injector, const struct action *action);
+/* When the workload is over: counts the scenario's faults that have done nothing. */
+void injector_count_ineffective(struct injector *injector);
+/* The first of those and why, or an empty text. */
+void injector_name_ineffective(const struct injector *injector, char *text, size_t size);
 /* A node that gave up by itself is started again once its time has come. */
 void injector_watch(struct injector *injector);
 void injector_end_all(struct injector *injector);

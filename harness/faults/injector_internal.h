@@ -15,6 +15,11 @@ struct block {
     uint16_t from, to;
 };
 
+struct fault_effect {
+    bool happened;
+    const char *why_not; /* null: none of its actions was ever due */
+};
+
 struct injector {
     const struct scenario *scenario;
     struct world *world;
@@ -37,9 +42,16 @@ struct injector {
         struct node *const *running;
         bool had_old_disk;        /* by a rollback or a restore */
         struct instant fitted_at; /* when there was last no reason to empty it */
+        bool has_snapshot;
+        uint64_t removed_at_snapshot; /* bits: the nodes that were removed by then */
+        bool has_yet_to_hear;         /* that its disk is an old copy */
+        uint64_t first_refusal;       /* of its disk, plus one; 0: none yet */
     } nodes[SCENARIO_NODES_MAX];
     LIST_OF(uint64_t) identities; /* that the cluster has had, the newest last */
     LIST_OF(struct block) blocks;
+    LIST_OF(struct action) holds; /* that have yet to be undone, the oldest first */
+    struct fault_effect *effects; /* one for each fault of the scenario */
+    uint64_t aftermath_until;     /* of faults that have ended */
     bool meant_down[SCENARIO_NODES_MAX], paused[SCENARIO_NODES_MAX];
     bool killed[SCENARIO_NODES_MAX]; /* until it serves again, nothing syncs what it had written */
     struct instant stop_asked[SCENARIO_NODES_MAX]; /* INSTANT_NEVER: not, or it has ended */
@@ -59,6 +71,20 @@ struct injector {
 /* Performs it, whatever it is. */
 void injector_apply(struct injector *injector, const struct action *action);
 
+/* injector_overlaps.c: the same, but an end leaves other faults in force. */
+void injector_apply_among_others(struct injector *injector, const struct action *action);
+
+/* injector_effects.c: before each action. False when it must be left out. */
+bool injector_note_effect(struct injector *injector, const struct action *action);
+
+/* injector_aftermath.c: what outlasts a fault. */
+/* After each action. */
+void injector_note_aftermath(struct injector *injector, const struct action *action);
+/* Whether a founder is down that another one has yet to compare its empty disk with. */
+bool injector_founding_is_stalled(const struct injector *injector);
+/* Tells the history of nodes that cannot learn that their disk is an old copy. */
+void injector_watch_old_disks(struct injector *injector);
+
 /* injector_actions.c: what one node lives through. */
 void injector_start(struct injector *injector, uint32_t node);
 void injector_pause(struct injector *injector, uint32_t node, bool paused);
@@ -69,6 +95,7 @@ void injector_give_disks_back(struct injector *injector);
 /* injector_restore.c */
 void injector_checkpoint(struct injector *injector, const struct action *action, uint32_t node);
 void injector_backup(struct injector *injector, const struct action *action, uint32_t node);
+bool injector_restore_keeps_map(const struct injector *injector, const struct action *action);
 void injector_restore(struct injector *injector, const struct action *action);
 
 /* injector_identity.c */

@@ -22,7 +22,7 @@ void injector_backup(struct injector *injector, const struct action *action, uin
 
 /* The manual lets a whole cluster be restored only from checkpoints of one map. A single node
  * learns the present map from the others. */
-static bool keeps_map(const struct injector *injector, const struct action *action) {
+bool injector_restore_keeps_map(const struct injector *injector, const struct action *action) {
     bool all_are_current = true;
     for (uint32_t i = 0; injector->roll != NULL && i < injector->scenario->cluster.node_count;
          i++) {
@@ -49,8 +49,6 @@ static void restore_node(struct injector *injector, uint32_t node) {
 
 /* A disk that was swapped stays as it is, as with every fault that erases. */
 void injector_restore(struct injector *injector, const struct action *action) {
-    if (!keeps_map(injector, action))
-        return;
     for (uint32_t i = 0; i < injector->scenario->cluster.node_count; i++) {
         if (host_set_has(&action->from, i) && injector->disk_of[i] == i)
             restore_node(injector, i);

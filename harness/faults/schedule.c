@@ -189,6 +189,7 @@ static void append_hosts(const struct host_set *set, const struct scenario *scen
         text_append(to, name);
         first = false;
     }
+    text_append(to, first ? "no node" : "");
 }
 
 /* What is special about a disk. */

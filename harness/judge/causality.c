@@ -7,6 +7,11 @@
  * more than the run itself. */
 enum { SEARCH_STEPS_MAX = 20000 };
 
+static bool give_up(struct history *history) {
+    history->figures[FIGURE_SEARCHES_GIVEN_UP]++;
+    return true;
+}
+
 uint64_t history_effective_end(const struct history *history, uint32_t id) {
     const struct write_record *write = &history->writes[id];
     return write->completed < write->visible ? write->completed : write->visible;
@@ -92,7 +97,7 @@ bool history_may_cover(struct history *history, uint32_t later, uint32_t earlier
         uint32_t id = history->stack[--depth];
         const struct write_record *write = &history->writes[id];
         if (++steps > SEARCH_STEPS_MAX)
-            return true;
+            return give_up(history);
         if (write->blind && write->key == target->key && id != earlier &&
             !history_came_before(history, id, earlier))
             return true;
@@ -115,7 +120,7 @@ static bool delete_may_cover(struct history *history, uint32_t id, struct instan
     for (uint32_t steps = 0; other != 0; steps++) {
         const struct write_record *write = &history->writes[other];
         if (steps > SEARCH_STEPS_MAX)
-            return true;
+            return give_up(history);
         if (other != id && write->outcome != WRITE_NOT_WRITTEN && write->begun <= now.nanoseconds &&
             history_may_cover(history, other, id))
             return true;

@@ -38,7 +38,14 @@
     X(SIBLINGS_AT_END_MAX, siblings_at_end_max)                                                    \
     X(KEYS_LINEARIZABLE, keys_linearizable)                                                        \
     X(KEYS_NOT_LINEARIZABLE, keys_not_linearizable)                                                \
+    X(WRITES_LOST, writes_lost)                                                                    \
     X(WRITES_LOST_EXCUSED, writes_lost_excused)                                                    \
+    X(WRITES_LOST_UNSYNCED, writes_lost_unsynced)                                                  \
+    X(DELETES_LOST_EXCUSED, deletes_lost_excused)                                                  \
+    X(STALE_READS_EXCUSED, stale_reads_excused)                                                    \
+    X(SEARCHES_GIVEN_UP, searches_given_up)                                                        \
+    X(REQUESTS_ON_DEAD_CONNECTIONS, requests_on_dead_connections)                                  \
+    X(FAULTS_WITHOUT_EFFECT, faults_without_effect)                                                \
     X(REPLICA_SAMPLES, replica_samples)                                                            \
     X(OPERATIONS_IN_FAULTS, operations_in_faults)                                                  \
     X(STOP_MILLISECONDS_MAX, stop_milliseconds_max)                                                \

@@ -160,6 +160,13 @@ void history_count(struct history *history, uint32_t client, enum figure figure,
         history->group_figures[history->client_group[client]][figure] += more;
 }
 
+void history_raise(struct history *history, uint32_t client, enum figure figure, uint64_t value) {
+    CHECK(figure < FIGURE_GROUP_COUNT);
+    uint64_t *of_group = &history->group_figures[history->client_group[client]][figure];
+    *of_group = value > *of_group ? value : *of_group;
+    history->figures[figure] = value > history->figures[figure] ? value : history->figures[figure];
+}
+
 static void count_attempt(struct history *history, uint32_t client, bool writes, bool failed) {
     uint32_t group = history->client_group[client];
     history_count(history, client, FIGURE_OPERATIONS, 1);
@@ -350,8 +357,7 @@ void history_end_read(struct history *history, const struct read_record *read,
                   now.nanoseconds - read->begun);
     if (!history_admit(history, read->key, ids, now))
         return;
-    if (ids->count > history->figures[FIGURE_SIBLINGS_MAX])
-        history->figures[FIGURE_SIBLINGS_MAX] = ids->count;
+    history_raise(history, read->client, FIGURE_SIBLINGS_MAX, ids->count);
     oracle_check_read(history, read, ids, now);
     remember_read(history, read, ids);
     /* Strict reads repair before they answer, so a read must not miss what an earlier one has

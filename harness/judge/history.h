@@ -187,6 +187,8 @@ struct history {
     /* Since then nothing has been wrong, except that some nodes are down. UINT64_MAX: a fault goes
      * on, or has done harm that lasts. */
     uint64_t calm_since;
+    /* When each node last lost its power, and with it its connections; 0: never. */
+    uint64_t power_lost_at[SCENARIO_NODES_MAX];
     uint64_t nodes_down;    /* bits */
     uint64_t nodes_missed;  /* of them those that have a part in the cluster */
     uint64_t nodes_removed; /* that are members by no map any more */
@@ -247,6 +249,8 @@ void history_note_loss(struct history *history, uint32_t host, enum loss_kind ki
 /* A host has only a checkpoint left, with its copies of writes that were complete by `covers`. */
 void history_note_restore(struct history *history, uint32_t host, uint64_t covers,
                           struct instant now);
+/* A host serves from its old disk, and nobody can tell it that the disk is old. */
+void history_note_unaware(struct history *history, uint32_t host);
 void history_note_pause(struct history *history, uint32_t host, bool stands, struct instant now);
 /* The client of a write in doubt has closed its link. Until the node hears of it the write is
  * adrift: the node may still give it a later timestamp, as it does for a client that waits. */
@@ -271,7 +275,10 @@ bool history_may_miss(const struct history *history, uint32_t id, uint32_t unask
 /* True when so many nodes lost what they held that all copies which the write's acknowledgement
  * promised may be gone. */
 bool history_is_excused(const struct history *history, uint32_t id);
-/* The same for any write: one that was not acknowledged may have had a single copy. */
+/* Of an excused write: it would be there if it had been synced before the power failed. */
+bool history_was_lost_unsynced(const struct history *history, uint32_t id);
+/* The same as history_is_excused() for any write: one that was not acknowledged may have had a
+ * single copy. */
 bool history_may_be_lost(const struct history *history, uint32_t id);
 
 /* True when `later` was issued by a client that had seen `earlier`, directly or through others. */
@@ -296,5 +303,7 @@ __attribute__((format(printf, 4, 5))) void history_fail(struct history *history,
                                                         struct instant now, const char *format,
                                                         ...);
 void history_count(struct history *history, uint32_t client, enum figure figure, uint64_t more);
+/* For a figure that is a maximum. */
+void history_raise(struct history *history, uint32_t client, enum figure figure, uint64_t value);
 
 #endif

@@ -58,7 +58,7 @@ void history_note_node_ended(struct history *history, uint32_t node, struct inst
     uint64_t ended = 1ull << node;
     history->nodes_down |= ended;
     history->nodes_missed |= ended & ~history->nodes_removed;
-    if (history->calm_since != UINT64_MAX && (history->nodes_removed & ended) == 0)
+    if (history->calm_since < now.nanoseconds && (history->nodes_removed & ended) == 0)
         history->calm_since = now.nanoseconds;
     for (uint32_t i = history->departure_count; i-- > 0;) {
         if (history->departures[i].node == node)

@@ -32,6 +32,15 @@ void history_note_restore(struct history *history, uint32_t host, uint64_t cover
         history->losses[place].spares = covers;
 }
 
+void history_note_unaware(struct history *history, uint32_t host) {
+    for (uint32_t i = history->loss_count; i-- > 0;) {
+        if (history->losses[i].host == host && history->losses[i].kind != LOSS_UNSYNCED) {
+            history->losses[i].kind = LOSS_TOTAL;
+            return;
+        }
+    }
+}
+
 void history_note_pause(struct history *history, uint32_t host, bool stands, struct instant now) {
     for (uint32_t i = history->pause_count; !stands && i-- > 0;) {
         struct pause_record *pause = &history->pauses[i];
@@ -175,6 +184,12 @@ bool history_is_excused(const struct history *history, uint32_t id) {
     uint32_t durable_copies = copies_there(history, write->key, write->durable_copies, &losers);
     return count_bits(losers.total | losers.unsynced) >= copies &&
            count_bits(losers.total) >= durable_copies;
+}
+
+bool history_was_lost_unsynced(const struct history *history, uint32_t id) {
+    const struct write_record *write = &history->writes[id];
+    struct losers losers = find_losers(history, write);
+    return count_bits(losers.total) < copies_there(history, write->key, write->copies, &losers);
 }
 
 bool history_may_be_lost(const struct history *history, uint32_t id) {

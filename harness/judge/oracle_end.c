@@ -116,6 +116,20 @@ static void report_lost(struct history *history, uint32_t id, const struct id_se
         key, (double)write->completed / 1e9);
 }
 
+static void count_lost(struct history *history, uint32_t id, const char *key, struct instant now) {
+    bool is_excused = history_is_excused(history, id);
+    bool was_unsynced = is_excused && history_was_lost_unsynced(history, id);
+    history->figures[FIGURE_WRITES_LOST]++;
+    history->figures[FIGURE_WRITES_LOST_EXCUSED] += is_excused;
+    history->figures[FIGURE_WRITES_LOST_UNSYNCED] += was_unsynced;
+    history_fail(history, ORACLE_DURABILITY, now,
+                 "write #%u to %s was acknowledged at %.6f s and is gone: %s", id, key,
+                 (double)history->writes[id].completed / 1e9,
+                 was_unsynced ? "the power failed before it was synced"
+                 : is_excused ? "faults destroyed the disks that held it"
+                              : "no fault explains that");
+}
+
 static void check_lost(struct history *history, uint32_t key, const struct id_set *live,
                        const char *name, uint64_t before, struct instant now) {
     struct reached reached = {.history = history};
@@ -129,17 +143,42 @@ static void check_lost(struct history *history, uint32_t key, const struct id_se
     }
     follow(&reached, key);
     LIST_DEINIT(&reached.work);
-    uint32_t mark = history->mark;
+    /* They are listed first, because every further search overwrites the marks. */
+    LIST_OF(uint32_t) lost = {0};
     for (id = history->keys[key].last_write; id != 0; id = history->writes[id].previous) {
         const struct write_record *write = &history->writes[id];
-        if (write->mark == mark || !is_acknowledged(write, before) || write->deletes)
+        if (write->mark != history->mark && is_acknowledged(write, before) && !write->deletes)
+            *LIST_ADD(&lost) = id;
+    }
+    for (uint32_t i = 0; i < lost.count; i++) {
+        if (!history->verdict.failed && !history_is_excused(history, lost.items[i]))
+            report_lost(history, lost.items[i], live, name, now);
+        /* What a backup lacks is not counted a second time. */
+        if (before == UINT64_MAX)
+            count_lost(history, lost.items[i], name, now);
+    }
+    LIST_DEINIT(&lost);
+}
+
+/* A lost delete shows by a value that it had removed. */
+static void count_lost_deletes(struct history *history, uint32_t key, const struct id_set *live,
+                               const char *name, struct instant now) {
+    uint32_t id = history->keys[key].last_delete;
+    for (; id != 0 && live->count > 0; id = history->writes[id].previous_delete) {
+        const struct write_record *write = &history->writes[id];
+        if (write->outcome != WRITE_ACKNOWLEDGED || !history_is_excused(history, id))
             continue;
-        if (history_is_excused(history, id)) {
-            history->figures[FIGURE_WRITES_LOST_EXCUSED]++;
+        bool is_undone = false;
+        for (uint32_t i = 0; i < live->count; i++)
+            is_undone |= history_saw(history, id, live->ids[i]) ||
+                         (write->blind && history_came_before(history, live->ids[i], id));
+        if (!is_undone)
             continue;
-        }
-        report_lost(history, id, live, name, now);
-        return;
+        history->figures[FIGURE_DELETES_LOST_EXCUSED]++;
+        history_fail(history, ORACLE_DURABILITY, now,
+                     "delete #%u of %s was acknowledged at %.6f s, and the value is back: faults "
+                     "destroyed the copies of the delete",
+                     id, name, (double)write->completed / 1e9);
     }
 }
 
@@ -251,6 +290,7 @@ void oracle_check_end(struct history *history, uint32_t key, const struct key_en
         check_antichain(history, &end->everywhere, name, now);
         check_resurrected(history, key, &end->everywhere, name, UINT64_MAX, now);
         check_lost(history, key, &end->somewhere, name, UINT64_MAX, now);
+        count_lost_deletes(history, key, &end->everywhere, name, now);
     }
     buffer_deinit(&text);
 }

@@ -82,12 +82,10 @@ static void measure_staleness(struct history *history, const struct read_record 
     if (oldest_missed == 0)
         return;
     history_count(history, read->client, FIGURE_STALE_READS, 1);
-    uint64_t milliseconds = (read->begun - oldest_missed) / MILLION;
-    if (milliseconds > history->figures[FIGURE_STALENESS_MILLISECONDS_MAX])
-        history->figures[FIGURE_STALENESS_MILLISECONDS_MAX] = milliseconds;
-    uint32_t versions = count_missed_versions(history, read, ids, now);
-    if (versions > history->figures[FIGURE_STALENESS_VERSIONS_MAX])
-        history->figures[FIGURE_STALENESS_VERSIONS_MAX] = versions;
+    history_raise(history, read->client, FIGURE_STALENESS_MILLISECONDS_MAX,
+                  (read->begun - oldest_missed) / MILLION);
+    history_raise(history, read->client, FIGURE_STALENESS_VERSIONS_MAX,
+                  count_missed_versions(history, read, ids, now));
 }
 
 static void report_stale(struct history *history, const struct read_record *read,
@@ -116,6 +114,7 @@ static void report_stale(struct history *history, const struct read_record *read
 static void check_freshness(struct history *history, const struct read_record *read,
                             const struct id_set *ids, struct instant now) {
     uint64_t newest = 0, oldest_missed = 0;
+    bool is_stale = false;
     for (uint32_t i = 0; i < read->frontier_count; i++) {
         const struct write_record *write = &history->writes[read->frontier[i]];
         uint64_t end = history_effective_end(history, read->frontier[i]);
@@ -123,10 +122,15 @@ static void check_freshness(struct history *history, const struct read_record *r
         if (shows(history, read, read->frontier[i], ids, now))
             continue;
         oldest_missed = oldest_missed == 0 || end < oldest_missed ? end : oldest_missed;
-        if (write->outcome == WRITE_ACKNOWLEDGED || write->visible < read->begun)
-            report_stale(history, read, ids, read->frontier[i], now);
+        if (write->outcome != WRITE_ACKNOWLEDGED && write->visible >= read->begun)
+            continue;
+        report_stale(history, read, ids, read->frontier[i], now);
+        is_stale = true;
     }
     measure_staleness(history, read, ids, newest, oldest_missed, now);
+    if (is_stale && !history->verdict.failed &&
+        history->scenario->expect.modes[ORACLE_REGULAR_READS] == ORACLE_CHECKED)
+        history->figures[FIGURE_STALE_READS_EXCUSED]++;
 }
 
 static void note_session(struct history *history, const struct read_record *read,

@@ -173,8 +173,10 @@ static void perform_due(struct run *run) {
     while (run->next_action < run->schedule.count &&
            run->schedule.items[run->next_action].at <= now) {
         const struct action *action = &run->schedule.items[run->next_action++];
-        if (run->watch != NULL)
-            run->watch(run->watch_context, world_now(run->world), action);
+        if (run->watch != NULL) {
+            struct action performed = injector_without_held(run->injector, action);
+            run->watch(run->watch_context, world_now(run->world), &performed);
+        }
         injector_perform(run->injector, action);
     }
 }
@@ -221,6 +223,8 @@ static void fill_result(const struct run *run, struct run_result *result) {
     result->hash = world_hash(run->world);
     result->events = world_event_count(run->world);
     result->ended = world_now(run->world);
+    injector_name_ineffective(run->injector, result->fault_without_effect,
+                              sizeof result->fault_without_effect);
     memcpy(result->figures, run->history->figures, sizeof result->figures);
     if (!verdict->failed)
         return;
@@ -242,6 +246,7 @@ void run_execute(struct run *run, struct instant until, struct run_result *resul
     *result = (struct run_result){.status = RUN_PASSED};
     bool whole = run_workload(run, until);
     if (whole) {
+        injector_count_ineffective(run->injector);
         injector_end_all(run->injector);
         whole = run_converge(run, until) && run_visit(run, until);
     }

@@ -31,6 +31,7 @@ struct run_result {
     enum oracle oracle; /* of a run that failed */
     uint64_t violated_at;
     char sentence[1024];
+    char fault_without_effect[128]; /* the first one, and why; empty: none */
     uint64_t figures[FIGURE_COUNT];
 };
 

@@ -85,7 +85,8 @@ void run_judge(struct run *run) {
         history->strangers |= (uint64_t)!run_has_node(run, i) << i;
     judge_activity(run);
     oracle_check_linearizability(history, world_now(run->world));
-    for (uint32_t key = 0; key < history->key_count && !history->verdict.failed; key++) {
+    /* Also after a failure, so that all lost writes are counted. */
+    for (uint32_t key = 0; key < history->key_count; key++) {
         if (history->keys[key].last_write == 0 || !inspector_tell_end(run->inspector, key, &end))
             continue;
         oracle_check_end(history, key, &end, world_now(run->world));

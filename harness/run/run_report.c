@@ -2,6 +2,7 @@
 
 #include "engine/base/text.h"
 #include "harness/commands/sim_command.h"
+#include "harness/run/caveats.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -56,6 +57,33 @@ const char *run_report_reason(const struct run_report *report) {
     return report->crashed ? crash_sentence(report) : report->result.sentence;
 }
 
+/* "  [3 of 90 requests failed (3.3%)]", or nothing. */
+static void append_caveats(const struct run_result *result, struct buffer *to) {
+    if (!caveats_exist(result->figures))
+        return;
+    text_append(to, "  [");
+    caveats_append(result->figures, result->fault_without_effect, to);
+    text_append(to, "]");
+}
+
+/* The hash stays the last word, where programs look for it. */
+static void append_pass(const struct run_report *report, struct buffer *to) {
+    const struct run_result *result = &report->result;
+    append_format(to,
+                  "  %8" PRIu64 " events  %6" PRIu64 " operations  %7.2f s virtual  %6.3f s cpu",
+                  result->events, result->figures[FIGURE_OPERATIONS],
+                  (double)result->ended.nanoseconds / 1e9, (double)report->cpu_nanoseconds / 1e9);
+    append_caveats(result, to);
+    append_format(to, "  %016" PRIx64 "\n", result->hash);
+}
+
+static void append_fail(const struct run_result *result, struct buffer *to) {
+    append_format(to, "  %s at %.6f s", oracle_name(result->oracle),
+                  (double)result->violated_at / 1e9);
+    append_caveats(result, to);
+    text_append(to, "\n");
+}
+
 void run_report_append_line(const struct run_report *report, struct buffer *to) {
     const struct run_result *result = &report->result;
     bool passed = run_report_exit_code(report) == EXIT_PASSED;
@@ -76,15 +104,9 @@ void run_report_append_line(const struct run_report *report, struct buffer *to) 
     else if (result->status == RUN_OUT_OF_DATE)
         append_format(to, "  the case is out of date: %s\n", result->sentence);
     else if (!passed)
-        append_format(to, "  %s at %.6f s\n", oracle_name(result->oracle),
-                      (double)result->violated_at / 1e9);
+        append_fail(result, to);
     else
-        append_format(to,
-                      "  %8" PRIu64 " events  %6" PRIu64
-                      " operations  %7.2f s virtual  %6.3f s cpu  %016" PRIx64 "\n",
-                      result->events, result->figures[FIGURE_OPERATIONS],
-                      (double)result->ended.nanoseconds / 1e9,
-                      (double)report->cpu_nanoseconds / 1e9, result->hash);
+        append_pass(report, to);
 }
 
 static void append_indented(struct bytes lines, const char *before, struct buffer *to) {
@@ -168,11 +190,31 @@ void run_report_append_json(const struct run_report *report, struct buffer *to) 
         buffer_deinit(&replay);
         buffer_deinit(&place);
     }
+    struct buffer caveats = {0};
+    caveats_append(result->figures, result->fault_without_effect, &caveats);
+    append_json_field(to, "caveats", buffer_bytes(&caveats));
+    buffer_deinit(&caveats);
+    append_format(to, ", \"requests_failed\": %" PRIu64, caveats_failed_requests(result->figures));
+    if (result->fault_without_effect[0] != 0)
+        append_json_field(to, "fault_without_effect", bytes_of_text(result->fault_without_effect));
     text_append(to, ", \"figures\": {");
     for (uint32_t i = 0; i < FIGURE_COUNT; i++)
         append_format(to, "%s\"%s\": %" PRIu64, i == 0 ? "" : ", ", figure_name((enum figure)i),
                       result->figures[i]);
     text_append(to, "}}\n");
+}
+
+/* Build servers show a case's output also when it has passed. */
+static void append_junit_end(const struct run_result *result, struct buffer *to) {
+    if (caveats_exist(result->figures)) {
+        struct buffer caveats = {0};
+        caveats_append(result->figures, result->fault_without_effect, &caveats);
+        text_append(to, "    <system-out>");
+        append_xml_text(to, buffer_bytes(&caveats));
+        text_append(to, "</system-out>\n");
+        buffer_deinit(&caveats);
+    }
+    text_append(to, "  </testcase>\n");
 }
 
 void run_report_append_junit_case(const struct run_report *report, struct buffer *to) {
@@ -185,8 +227,13 @@ void run_report_append_junit_case(const struct run_report *report, struct buffer
         text_append(to, "><skipped message=\"ran out of real time\"/></testcase>\n");
         return;
     }
-    if (property == NULL) {
+    if (property == NULL && !caveats_exist(report->result.figures)) {
         text_append(to, "/>\n");
+        return;
+    }
+    if (property == NULL) {
+        text_append(to, ">\n");
+        append_junit_end(&report->result, to);
         return;
     }
     const char *element = report->crashed ? "error" : "failure";
@@ -196,6 +243,7 @@ void run_report_append_junit_case(const struct run_report *report, struct buffer
     append_xml_text(to, bytes_of_text(run_report_reason(report)));
     text_append(to, "\">");
     append_xml_text(to, buffer_bytes(&details));
-    append_format(to, "</%s>\n  </testcase>\n", element);
+    append_format(to, "</%s>\n", element);
+    append_junit_end(&report->result, to);
     buffer_deinit(&details);
 }

@@ -2,6 +2,7 @@
 
 #include "harness/commands/output.h"
 #include "harness/commands/sim_command.h"
+#include "harness/run/caveats.h"
 
 #include <inttypes.h>
 
@@ -52,6 +53,8 @@ void results_add(struct results *results, const struct run_report *report) {
     results->out_of_date += code == EXIT_OUT_OF_DATE;
     results->failed += code != EXIT_PASSED && code != EXIT_CUT_SHORT && code != EXIT_OUT_OF_DATE;
     results->worst = worse(results->worst, code);
+    for (uint32_t i = 0; i < FIGURE_COUNT; i++)
+        results->figures[i] += report->result.figures[i];
     bool is_new = causes_add(&results->causes, report);
     run_report_append_json(report, &json);
     print_run(results, report, &json, is_new || code == EXIT_CUT_SHORT || code == EXIT_OUT_OF_DATE);
@@ -72,6 +75,9 @@ static void print_summary(const struct results *results) {
     uint64_t done = count_done(results);
     struct buffer text = {0};
     causes_append(&results->causes, &text);
+    append_format(&text, "in all: ");
+    caveats_append(results->figures, "", &text);
+    append_format(&text, "\n");
     append_format(&text, "%" PRIu64 " passed, %" PRIu64 " failed", results->passed,
                   results->failed);
     if (results->cut_short > 0)

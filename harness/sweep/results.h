@@ -3,7 +3,7 @@
  *
  *     each run     a line, or with --jsonl an object            standard output
  *                  a case of the JUnit file, a line of results.jsonl
- *     at the end   each cause of failures once, then the counts
+ *     at the end   each cause of failures once, the caveats of all runs, then the counts
  *
  *     struct results results = {.settings = {.junit = "results.xml"}};
  *     if (!results_begin(&results, total)) ...    // a file cannot be written; it has said so
@@ -28,7 +28,8 @@ struct results {
     struct results_settings settings;
     struct causes causes;
     uint64_t total, passed, failed, cut_short, out_of_date;
-    int worst; /* exit code */
+    uint64_t figures[FIGURE_COUNT]; /* the sums over all runs */
+    int worst;                      /* exit code */
     struct progress progress;
     struct junit_file junit;
     FILE *lines;

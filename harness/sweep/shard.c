@@ -24,8 +24,18 @@ static const cyaml_schema_field_t HEAD_FIELDS[] = {
 static const cyaml_schema_value_t HEAD = {
     CYAML_VALUE_MAPPING(CYAML_FLAG_POINTER, struct head, HEAD_FIELDS)};
 
-/* What run_report_append_json() writes, but for the figures. */
+/* An earlier release wrote fewer of them. */
+struct line_figures {
+    uint64_t of[FIGURE_COUNT];
+};
+#define FIGURE_FIELD(enumerator, name)                                                             \
+    CYAML_FIELD_UINT(#name, CYAML_FLAG_OPTIONAL, struct line_figures, of[FIGURE_##enumerator]),
+static const cyaml_schema_field_t FIGURE_FIELDS[] = {FIGURES(FIGURE_FIELD) CYAML_FIELD_END};
+
+/* What run_report_append_json() writes, but for what follows from the figures. */
 struct run_line {
+    struct line_figures figures;
+    char *fault_without_effect;
     char *scenario, *result, *hash, *property, *because, *crash, *story, *file, *directory;
     uint64_t seed, events, operations;
     double virtual_seconds, cpu_seconds, wall_seconds, *failed_at_seconds;
@@ -39,6 +49,8 @@ struct run_line {
 #define FAILED_AT                                                                                  \
     CYAML_FIELD_FLOAT_PTR("failed_at_seconds", CYAML_FLAG_POINTER | CYAML_FLAG_OPTIONAL,           \
                           struct run_line, failed_at_seconds)
+#define ALL_FIGURES                                                                                \
+    CYAML_FIELD_MAPPING("figures", CYAML_FLAG_OPTIONAL, struct run_line, figures, FIGURE_FIELDS)
 static const cyaml_schema_field_t LINE_FIELDS[] = {TEXT(scenario, CYAML_FLAG_DEFAULT),
                                                    TEXT(file, CYAML_FLAG_DEFAULT),
                                                    TEXT(result, CYAML_FLAG_DEFAULT),
@@ -55,6 +67,8 @@ static const cyaml_schema_field_t LINE_FIELDS[] = {TEXT(scenario, CYAML_FLAG_DEF
                                                    TEXT(story, CYAML_FLAG_OPTIONAL),
                                                    FAILED_AT,
                                                    TEXT(directory, CYAML_FLAG_OPTIONAL),
+                                                   TEXT(fault_without_effect, CYAML_FLAG_OPTIONAL),
+                                                   ALL_FIGURES,
                                                    CYAML_FIELD_END};
 static const cyaml_schema_value_t LINE = {
     CYAML_VALUE_MAPPING(CYAML_FLAG_POINTER, struct run_line, LINE_FIELDS)};
@@ -149,7 +163,10 @@ static bool fill(const struct run_line *line, const char *directory, struct run_
     result->hash = strtoull(line->hash, NULL, 16);
     result->events = line->events;
     result->ended.nanoseconds = nanoseconds_of(line->virtual_seconds);
+    memcpy(result->figures, line->figures.of, sizeof result->figures);
     result->figures[FIGURE_OPERATIONS] = line->operations;
+    snprintf(result->fault_without_effect, sizeof result->fault_without_effect, "%s",
+             or_empty(line->fault_without_effect));
     if (line->failed_at_seconds != NULL)
         result->violated_at = nanoseconds_of(*line->failed_at_seconds);
     snprintf(result->sentence, sizeof result->sentence, "%s", or_empty(line->because));

@@ -22,7 +22,7 @@ operations:
 faults:
   - {at: 3970us, kind: disk, nodes: n3, for: 300ms, disk: {capacity: 1KiB}}
   - {at: 20970us, kind: crash, nodes: n3, for: 1ms}
-  - {at: 203970us, kind: stop, nodes: n3}
+  - {at: 203970us, kind: stop, nodes: n3, for: 135ms}
   - {at: 333970us, kind: crash, nodes: "n1 n2 n3", for: 10ms}
 disk:
   read_latency: {low: 100us}

@@ -19,7 +19,7 @@ faults:
   - {at: 10ms, kind: crash, nodes: "n1 n2 n3", for: 10ms}
   - {at: 30ms, kind: disk, nodes: n3, for: 300ms, disk: {capacity: 1KiB}}
   - {at: 29ms, kind: crash, nodes: n3, for: 1ms, how: power}
-  - {at: 300ms, kind: stop, nodes: n3}
+  - {at: 300ms, kind: stop, nodes: n3, for: 45ms}
   - {at: 340ms, kind: crash, nodes: "n1 n2 n3", for: 10ms}
 disk:
   read_latency: {low: 100us}

@@ -26,7 +26,7 @@ clients:
     start: 1120ms
     mix: {get: 1}
 faults:
-  - {at: 950ms, kind: crash, nodes: n3}
+  - {at: 950ms, for: 100ms, kind: crash, nodes: n3}
   - {at: 1s, for: 100ms, kind: disk_wipe, nodes: n3}
 expect: {figures: [{figure: read_microseconds_p99, at_most: 6000}]}
 reaches:

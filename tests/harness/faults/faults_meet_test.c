@@ -40,14 +40,12 @@ static const struct fault_case PASSING[] = {
     {FAULT_CRASH, "{at: 4200ms, for: 300ms, kind: crash, nodes: n1}", NULL},
 };
 
-/* Two of one kind may take turns with the same setting. Only a pause ends with the process. */
+/* Only a pause ends with the process. */
 static void a_fault_goes_on_while_another_one_comes_and_ends(void **state) {
     (void)state;
     for (size_t i = 0; i < sizeof LASTING / sizeof LASTING[0]; i++) {
         for (size_t j = 0; j < sizeof PASSING / sizeof PASSING[0]; j++) {
             char faults[512];
-            if (LASTING[i].kind == PASSING[j].kind && LASTING[i].kind != FAULT_PARTITION)
-                continue;
             if (LASTING[i].kind == FAULT_PAUSE && PASSING[j].kind == FAULT_CRASH)
                 continue;
             snprintf(faults, sizeof faults, "%s, %s", LASTING[i].faults, PASSING[j].faults);

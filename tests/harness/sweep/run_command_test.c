@@ -145,6 +145,26 @@ static void merged_shards_say_what_one_run_says(void **state) {
     assert_string_equal(text, "10\n");
 }
 
+static void a_pass_says_what_was_lost_in_every_form(void **state) {
+    (void)state;
+    assert_int_equal(shell("mkdir lossy"), 0);
+    write_scenario("lossy/lossy.yaml", "lossy",
+                   "faults: [{at: 990ms, kind: disk_wipe, nodes: all},\n"
+                   "         {at: 1ms, kind: partition, groups: [all, rest]}]\n");
+    assert_int_equal(shell("dunlin-sim run lossy/lossy.yaml --seeds 1..2 --out l --junit l.xml | "
+                           "tee l.txt; dunlin-sim merge l | cmp - l.txt"),
+                     0);
+    assert_said("acknowledged writes lost (excused: faults destroyed the disks that held them); ");
+    assert_said("1 fault did nothing (faults[1], partition: it parts nobody)]");
+    assert_said("; 2 faults did nothing\n2 passed, 0 failed\n");
+    assert_int_equal(shell("grep -cE '^pass .* requests failed .*  [0-9a-f]{16}$' l.txt; "
+                           "grep -c '<system-out>[1-9].* writes lost (excused' l.xml; "
+                           "grep -c '\"caveats\": \"[1-9].*\"writes_lost\": [1-9]' l/*.jsonl; "
+                           "dunlin-sim merge l --jsonl 2>/dev/null | cmp - l/results.jsonl"),
+                     0);
+    assert_string_equal(text, "2\n2\n2\n");
+}
+
 static void merge_names_shards_that_are_missing_or_cut_off(void **state) {
     (void)state;
     assert_int_equal(shell("for i in 1 2 4; do "
@@ -191,6 +211,7 @@ int main(void) {
         cmocka_unit_test(the_first_failure_ends_a_run_that_shall_fail_fast),
         cmocka_unit_test(an_interrupted_run_leaves_a_summary_and_whole_files),
         cmocka_unit_test(merged_shards_say_what_one_run_says),
+        cmocka_unit_test(a_pass_says_what_was_lost_in_every_form),
         cmocka_unit_test(merge_names_shards_that_are_missing_or_cut_off),
         cmocka_unit_test(what_cannot_work_is_named_before_the_work_begins),
     };

@@ -1,0 +1,83 @@
+/* What outlasts a fault, and so decides what the oracles may demand after it. */
+#include "harness/faults/injector_internal.h"
+
+#include "engine/store/live/trouble.h"
+#include "sim/world_traffic.h"
+
+static void last_until(struct injector *injector, uint64_t until) {
+    if (until > injector->aftermath_until)
+        injector->aftermath_until = until;
+}
+
+/* A store doubles the delay between its tries. So when the disk works again, the next try is at
+ * most as far away as the first refusal. */
+static void note_retry(struct injector *injector, const struct action *action, uint32_t node) {
+    uint64_t now = world_now(injector->world).nanoseconds;
+    uint64_t *first = &injector->nodes[node].first_refusal;
+    if (injector->history->refused_until[node] == UINT64_MAX && *first == 0)
+        *first = now + 1;
+    if (injector->history->refused_until[node] != now || *first == 0)
+        return;
+    struct duration most = duration_of_milliseconds(action->settings->disk.capacity > 0
+                                                        ? TROUBLE_FULL_DELAY_MILLISECONDS_MAX
+                                                        : TROUBLE_DELAY_MILLISECONDS_MAX);
+    uint64_t delay =
+        now - *first + duration_of_milliseconds(TROUBLE_DELAY_MILLISECONDS_MIN).nanoseconds;
+    last_until(injector, now + (delay < most.nanoseconds ? delay : most.nanoseconds));
+}
+
+void injector_note_aftermath(struct injector *injector, const struct action *action) {
+    if (action->kind == ACT_LINK_BACK)
+        last_until(injector, world_last_arrival(injector->world).nanoseconds);
+    for (uint32_t i = 0; i < injector->scenario->cluster.node_count; i++) {
+        if (!host_set_has(&action->from, i))
+            continue;
+        if (action->kind == ACT_DISK || action->kind == ACT_DISK_BACK)
+            note_retry(injector, action, i);
+        if (action->kind == ACT_POWER || action->kind == ACT_LOSE)
+            injector->history->power_lost_at[i] = world_now(injector->world).nanoseconds;
+        if (action->kind == ACT_SNAPSHOT) {
+            injector->nodes[i].has_snapshot = true;
+            injector->nodes[i].removed_at_snapshot = injector->history->nodes_removed;
+        }
+        injector->nodes[i].has_yet_to_hear |= action->kind == ACT_ROLLBACK;
+    }
+}
+
+/* docs/deploy.md, "The first start". A founder that has served for a while excuses nothing. */
+bool injector_founding_is_stalled(const struct injector *injector) {
+    bool is_missing = false, is_awaited = false;
+    for (uint32_t i = 0; i < injector->scenario->cluster.founder_count; i++) {
+        const struct node *node = *injector->nodes[i].running;
+        struct node_figures figures = {0};
+        is_missing |= injector->blank[i] && injector->meant_down[i];
+        if (node != NULL && node_phase(node) == NODE_SERVING)
+            node_figures(node, &figures);
+        is_awaited |= figures.partitions_not_held > 0 ||
+                      (node != NULL && node_phase(node) != NODE_SERVING && injector->blank[i]);
+    }
+    return is_missing && is_awaited;
+}
+
+static bool reaches_a_peer(const struct injector *injector, uint32_t node) {
+    for (uint32_t i = 0; i < injector->scenario->cluster.node_count; i++) {
+        if (i != node && world_host_is_up(injector->world, i) && !injector->paused[i] &&
+            !world_link(injector->world, node, i)->blocked &&
+            !world_link(injector->world, i, node)->blocked)
+            return true;
+    }
+    return false;
+}
+
+/* Only a peer can tell a node that its disk is old. It waits a second for one, and then serves. */
+void injector_watch_old_disks(struct injector *injector) {
+    struct instant now = world_now(injector->world);
+    for (uint32_t i = 0; i < injector->scenario->cluster.node_count; i++) {
+        if (!injector->nodes[i].has_yet_to_hear || !world_host_is_up(injector->world, i))
+            continue;
+        if (instant_reached(now, instant_after(injector->started_at[i], duration_of_seconds(1))))
+            injector->nodes[i].has_yet_to_hear = false;
+        else if (!reaches_a_peer(injector, i))
+            history_note_unaware(injector->history, i);
+    }
+}

@@ -1,0 +1,120 @@
+/* Whether each fault of the scenario did anything. A run that passes proves nothing about a fault
+ * that parted nobody, or paused a node that was down. So such faults are counted, and named. */
+#include "harness/faults/injector_internal.h"
+
+#include <stdio.h>
+
+/* Whether the fault is about this action, which is neither its preparation nor its end. */
+static bool is_essential(const struct action *action) {
+    enum fault_kind fault = action->fault_kind;
+    enum action_kind kind = action->kind;
+    if (kind == ACT_KILL || kind == ACT_POWER)
+        return fault == FAULT_CRASH || fault == FAULT_DATACENTRE_OUTAGE || fault == FAULT_SETTINGS;
+    if (kind == ACT_START || kind == ACT_RESUME)
+        return fault == FAULT_RESTART || fault == FAULT_RESUME;
+    return action->begins || !action->ends;
+}
+
+static bool has_pair(const struct injector *injector, const struct action *action) {
+    for (uint32_t from = 0; from < injector->host_count; from++) {
+        uint32_t others = host_set_count(&action->to) - host_set_has(&action->to, from);
+        if (host_set_has(&action->from, from) && others > 0)
+            return true;
+    }
+    return false;
+}
+
+/* Null when the action does something to the node. */
+static const char *why_not_to_node(const struct injector *injector, enum action_kind kind,
+                                   uint32_t node) {
+    const struct roll *roll = injector->roll;
+    bool is_up = world_host_is_up(injector->world, node);
+    bool is_swapped = injector->disk_of[node] != node;
+    if (kind == ACT_JOIN)
+        return roll_has_member(roll, node) ? "its nodes were members already" : NULL;
+    /* A node that has yet to join may still meet the fault. */
+    if ((injector->history->nodes_removed >> node & 1) != 0 && !is_up)
+        return "its nodes had left";
+    if (kind == ACT_LOSE && !roll_needs(roll, node))
+        return "its nodes were no members";
+    if (kind == ACT_START)
+        return is_up && !injector->meant_down[node] ? "its nodes were up" : NULL;
+    if (kind == ACT_RESUME)
+        return injector->paused[node] ? NULL : "its nodes were not paused";
+    if (kind == ACT_PAUSE || kind == ACT_SUSPEND || kind == ACT_CHECKPOINT || kind == ACT_BACKUP)
+        return is_up ? NULL : "its nodes were down";
+    if (kind == ACT_WIPE || kind == ACT_ROLLBACK || kind == ACT_RESTORE || kind == ACT_ROT ||
+        kind == ACT_WEAR || kind == ACT_LOSE)
+        return is_swapped ? "its disks were swapped" : NULL;
+    return NULL;
+}
+
+static const char *why_not(const struct injector *injector, const struct action *action) {
+    const char *why = "it names no node";
+    if (action->kind == ACT_KEYSPACES)
+        return NULL;
+    if (action->kind == ACT_HEAL)
+        return injector->blocks.count > 0 ? NULL : "nothing was blocked";
+    if (action->kind == ACT_UNBLOCK || action->kind == ACT_LINK_BACK)
+        return "it parts nobody";
+    if (action->kind == ACT_BLOCK || action->kind == ACT_CUT || action->kind == ACT_LINK)
+        return has_pair(injector, action) ? NULL : "it parts nobody";
+    for (uint32_t i = 0; why != NULL && i < injector->scenario->cluster.node_count; i++) {
+        if (!host_set_has(&action->from, i))
+            continue;
+        if (action->kind == ACT_SWAP && (injector->blank[i] || injector->damaged[i]))
+            return "an empty or damaged disk is not swapped";
+        why = why_not_to_node(injector, action->kind, i);
+    }
+    return action->kind == ACT_SWAP ? NULL : why;
+}
+
+/* If all members go back to before a node was removed, they wait for that node for ever. */
+static bool forgets_a_removal(const struct injector *injector, const struct action *action) {
+    for (uint32_t i = 0; injector->roll != NULL && i < injector->scenario->cluster.node_count;
+         i++) {
+        bool forgets = host_set_has(&action->from, i) && injector->nodes[i].has_snapshot &&
+                       injector->nodes[i].removed_at_snapshot != injector->history->nodes_removed;
+        if (roll_needs(injector->roll, i) && !forgets)
+            return false;
+    }
+    return injector->roll != NULL;
+}
+
+/* What no cluster could recover from is left out. */
+static const char *why_impossible(const struct injector *injector, const struct action *action) {
+    if (action->kind == ACT_ROLLBACK && forgets_a_removal(injector, action))
+        return "impossible to survive: no member would know that a node was removed";
+    if (action->kind == ACT_RESTORE && !injector_restore_keeps_map(injector, action))
+        return "impossible to survive: not every checkpoint has the present map";
+    return NULL;
+}
+
+bool injector_note_effect(struct injector *injector, const struct action *action) {
+    struct fault_effect *effect = &injector->effects[action->settings - injector->scenario->faults];
+    const char *impossible = why_impossible(injector, action);
+    if (!effect->happened && is_essential(action)) {
+        effect->why_not = impossible != NULL ? impossible : why_not(injector, action);
+        effect->happened = effect->why_not == NULL;
+    }
+    return impossible == NULL;
+}
+
+void injector_count_ineffective(struct injector *injector) {
+    for (uint32_t i = 0; i < injector->scenario->fault_count; i++)
+        injector->history->figures[FIGURE_FAULTS_WITHOUT_EFFECT] += !injector->effects[i].happened;
+}
+
+void injector_name_ineffective(const struct injector *injector, char *text, size_t size) {
+    uint32_t first = 0;
+    text[0] = 0;
+    if (injector->history->figures[FIGURE_FAULTS_WITHOUT_EFFECT] == 0)
+        return;
+    while (injector->effects[first].happened)
+        first++;
+    enum fault_kind kind = injector->scenario->faults[first].kind;
+    const char *why = injector->effects[first].why_not;
+    if (why == NULL)
+        why = kind == FAULT_RANDOM ? "it drew nothing" : "it parts nobody";
+    (void)snprintf(text, size, "faults[%u], %s: %s", first, fault_kind_name(kind), why);
+}

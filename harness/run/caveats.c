@@ -1,0 +1,80 @@
+#include "harness/run/caveats.h"
+
+#include "server/text/quoting.h"
+
+#include <inttypes.h>
+
+/* These are told only when they happened, in this order. */
+static const struct {
+    enum figure figure;
+    const char *one, *many, *what;
+} RARE[] = {
+    {FIGURE_REQUESTS_ON_DEAD_CONNECTIONS, "request", "requests",
+     "went into a connection that had died in a power loss"},
+    {FIGURE_DELETES_LOST_EXCUSED, "acknowledged delete", "acknowledged deletes",
+     "lost (excused: faults destroyed the copies)"},
+    {FIGURE_STALE_READS_EXCUSED, "stale read", "stale reads",
+     "excused (disks had lost too many copies of the write)"},
+    {FIGURE_SEARCHES_GIVEN_UP, "search", "searches",
+     "of the oracles gave up, so a stale read may have been missed"},
+    {FIGURE_FAULTS_WITHOUT_EFFECT, "fault", "faults", "did nothing"},
+};
+enum { RARE_COUNT = sizeof RARE / sizeof RARE[0] };
+
+uint64_t caveats_failed_requests(const uint64_t figures[FIGURE_COUNT]) {
+    return figures[FIGURE_READS_FAILED] + figures[FIGURE_WRITES_REFUSED] +
+           figures[FIGURE_WRITES_IN_DOUBT];
+}
+
+bool caveats_exist(const uint64_t figures[FIGURE_COUNT]) {
+    bool exist = figures[FIGURE_WRITES_LOST] > 0 || caveats_failed_requests(figures) > 0;
+    for (uint32_t i = 0; i < RARE_COUNT; i++)
+        exist |= figures[RARE[i].figure] > 0;
+    return exist;
+}
+
+static void append_losses(const uint64_t figures[FIGURE_COUNT], struct buffer *to) {
+    uint64_t lost = figures[FIGURE_WRITES_LOST], excused = figures[FIGURE_WRITES_LOST_EXCUSED];
+    uint64_t unsynced = figures[FIGURE_WRITES_LOST_UNSYNCED];
+    const struct {
+        uint64_t count;
+        const char *why;
+    } parts[] = {{lost - excused, "NOT excused"},
+                 {excused - unsynced, "excused: faults destroyed the disks that held them"},
+                 {unsynced, "excused: the power failed before they were synced"}};
+    const char *joint = " (";
+    append_format(to, "%" PRIu64 " of %" PRIu64 " acknowledged writes lost", lost,
+                  figures[FIGURE_WRITES]);
+    for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++) {
+        if (parts[i].count == 0)
+            continue;
+        append_format(to, "%s", joint);
+        if (parts[i].count < lost)
+            append_format(to, "%" PRIu64 " ", parts[i].count);
+        append_format(to, "%s", parts[i].why);
+        joint = ", ";
+    }
+    if (lost > 0)
+        append_format(to, ")");
+}
+
+/* The share is rounded up, so that no failure reads as 0.0%. */
+static void append_failures(const uint64_t figures[FIGURE_COUNT], struct buffer *to) {
+    uint64_t failed = caveats_failed_requests(figures), all = figures[FIGURE_OPERATIONS];
+    uint64_t permille = all == 0 ? 0 : (failed * 1000 + all - 1) / all;
+    append_format(to, "; %" PRIu64 " of %" PRIu64 " requests failed (%" PRIu64 ".%" PRIu64 "%%)",
+                  failed, all, permille / 10, permille % 10);
+}
+
+void caveats_append(const uint64_t figures[FIGURE_COUNT], const char *fault, struct buffer *to) {
+    append_losses(figures, to);
+    append_failures(figures, to);
+    for (uint32_t i = 0; i < RARE_COUNT; i++) {
+        uint64_t count = figures[RARE[i].figure];
+        if (count > 0)
+            append_format(to, "; %" PRIu64 " %s %s", count, count == 1 ? RARE[i].one : RARE[i].many,
+                          RARE[i].what);
+    }
+    if (fault[0] != 0)
+        append_format(to, " (%s)", fault);
+}

@@ -1,0 +1,21 @@
+/* caveats: what a verdict alone does not say: what was lost and why that is excused, what failed,
+ * and what the run did not try.
+ *
+ *     1572 of 1772 acknowledged writes lost (excused: faults destroyed the disks that held them);
+ *     4 of 1776 requests failed (0.2%)
+ *
+ * The figures are those of one run, or the sums over a sweep.
+ */
+#ifndef DUNLIN_HARNESS_CAVEATS_H
+#define DUNLIN_HARNESS_CAVEATS_H
+
+#include "engine/base/bytes.h"
+#include "harness/judge/figures.h"
+
+uint64_t caveats_failed_requests(const uint64_t figures[FIGURE_COUNT]);
+/* False when nothing was lost, failed, excused or left undone. */
+bool caveats_exist(const uint64_t figures[FIGURE_COUNT]);
+/* Without the end of the line. `fault` names a fault without effect, or is empty. */
+void caveats_append(const uint64_t figures[FIGURE_COUNT], const char *fault, struct buffer *to);
+
+#endif

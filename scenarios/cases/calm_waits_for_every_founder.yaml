@@ -1,0 +1,15 @@
+# New nodes answer no read until they have compared with all replicas, and one of those never came.
+name: calm_waits_for_every_founder
+duration: 3s
+cluster:
+  request_timeout: 200ms
+  gossip_interval: 20ms
+  suspect_after: 80ms
+clients: [{name: c, count: 1}]
+operations:
+  - {at: 2500ms, client: c1, node: n1, get: k0}
+faults:
+  - {at: 0, kind: crash, nodes: n2}
+expect: {activity: off}
+reaches:
+  - {figure: reads_failed, at_least: 1}

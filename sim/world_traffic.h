@@ -1,0 +1,14 @@
+/* world_traffic: what is on its way through the network. A segment keeps the latency that it left
+ * with, so it may arrive long after a slow link was set right.
+ *
+ *     struct instant clear = world_last_arrival(world);
+ */
+#ifndef DUNLIN_SIM_WORLD_TRAFFIC_H
+#define DUNLIN_SIM_WORLD_TRAFFIC_H
+
+#include "sim/world.h"
+
+/* When all that is in flight will have arrived; now, if nothing is. */
+struct instant world_last_arrival(const struct world *world);
+
+#endif
