@@ -54,9 +54,9 @@ enum peer_message_kind {
      * name the version. What a version adds goes into the payload. */
     PEER_HELLO = 1,
     /* "You are in", or with another status than PEER_OK a refusal, after which the link is closed.
-     * digest = the last incarnation of the dialling member that was known here, 0: none; dot = the
-     * last one that was heard from it; payload = with PEER_OTHER_LAYOUT, the sender's layout; with
-     * PEER_OTHER_MAP, the map that has removed the receiver. */
+     * digest = the last incarnation of the dialling member that was known here, 0: none;
+     * payload = with PEER_OTHER_LAYOUT, the sender's layout; with PEER_OTHER_MAP, the map that has
+     * removed the receiver. */
     PEER_WELCOME,
     /* payload = member records (member_record.h); digest = the sender's time of day */
     PEER_GOSSIP,

@@ -63,7 +63,7 @@ static void take_write(struct node *node, struct node_link *sender,
     if (!is_hint && (message->flags & PEER_FLAG_PASS_ON) != 0)
         relay_pass_on(node, link->member, message);
     if (message->dot.counter != 0)
-        peer_note_dot(node->peers->members[link->member], message->dot);
+        node->peers->members[link->member]->actor = message->dot.actor;
     struct replica_write write = {
         .key = message->key,
         .object = message->payload,

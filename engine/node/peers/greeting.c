@@ -48,8 +48,6 @@ static void welcome(struct node *node, struct node_link *link, enum peer_status 
     };
     if (link->member != MEMBER_NONE)
         message.digest = membership_incarnation(node->membership, link->member);
-    if (link->member != MEMBER_NONE)
-        message.dot = node->peers->members[link->member]->met;
     struct buffer payload = {0};
     if (status == PEER_OTHER_LAYOUT)
         layout_encode(&node->layout, &payload);
@@ -117,7 +115,7 @@ static void let_in(struct node *node, struct node_link *link, uint32_t member,
     link->member = member;
     link->greeted = true;
     welcome(node, link, PEER_OK);
-    peer_note_dot(peer, hello->dot);
+    peer->actor = hello->dot.actor;
     peer_hear_seal(node, hello);
     peer_has_come(node, member);
 }

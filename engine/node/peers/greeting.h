@@ -2,7 +2,7 @@
  *
  *     the member that dialled                              the one that accepted
  *     HELLO    cluster, secret, layout, own life  -->      lets it in, or says why not
- *                  <--  WELCOME   what it remembers of the other: life, dot, promise
+ *                  <--  WELCOME   what it remembers of the other: life, promise
  *
  * Both are of one cluster (introduction.h), find each other at the addresses on record
  * (dial_back.h), and agree on the settings that place keys (settings_match.h), or they do not use

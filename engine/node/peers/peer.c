@@ -191,11 +191,6 @@ void peer_hear_seal(struct node *node, const struct peer_message *message) {
         node->identity.is_unsaved = true;
 }
 
-void peer_note_dot(struct peer *peer, struct dot dot) {
-    if (dot.actor != peer->met.actor || dot.counter > peer->met.counter)
-        peer->met = dot;
-}
-
 /* --- sending ---------------------------------------------------------------------------------- */
 
 /* The peers share their part of the memory. */

@@ -48,7 +48,7 @@ struct peer {
     enum peer_phase phase;
     struct node_link *dialled;
     struct node_link *accepted;
-    struct dot met;        /* the last one that the member gave, as far as was heard here */
+    uint64_t actor;        /* the last one that the member was heard to use */
     uint64_t map;          /* the version that it went by when it let this node in */
     struct deadline timer; /* when to dial again, or to give up on a greeting or a silent link */
     bool stops;            /* it has said so: not usable until it is dialled anew */
@@ -74,8 +74,6 @@ struct peer_change {
 /* What has become of links since the last call that returned false. */
 MUST_USE bool peers_next_change(struct node *node, struct peer_change *change);
 
-/* A dot that the member gave. */
-void peer_note_dot(struct peer *peer, struct dot dot);
 /* Greetings and gossip bring the secrets that contexts are sealed with. */
 void peer_hear_seal(struct node *node, const struct peer_message *message);
 /* How long the other side may take, whichever side dialled. */

@@ -64,7 +64,7 @@ static void find_lasting(const struct node *node, const struct object *object,
     vector_clear(lasting);
     for (uint32_t member = 0; members_next(node, &member); member++) {
         uint64_t actor =
-            is_self(node, member) ? node->identity.actor : node->peers->members[member]->met.actor;
+            is_self(node, member) ? node->identity.actor : node->peers->members[member]->actor;
         bool fits = vector_counter(&object->vector, actor) == 0 ||
                     vector_raise(lasting, (struct dot){.actor = actor, .counter = 1});
         CHECK(fits);

@@ -26,6 +26,12 @@ static uint32_t unit_of(const redisReply *members, uint32_t member, enum failure
     return member;
 }
 
+static bool lacks_floor(const struct node_answer *answer) {
+    char valid[2];
+    return answer->kind == NODE_ANSWERED &&
+           info_text(answer->info, "write_floor_valid", valid, sizeof valid) && valid[0] == '0';
+}
+
 static void take_members(struct cluster_view *view) {
     struct copies_member *members = allocate(view->node_count, sizeof *members);
     for (uint32_t i = 0; i < view->node_count; i++) {
@@ -34,6 +40,7 @@ static void take_members(struct cluster_view *view) {
         members[i] = (struct copies_member){
             .serves = node->state == STATE_UP || fails,
             .takes_writes = !fails,
+            .lacks_floor = lacks_floor(&view->answers[i]),
             .has_disk = node->agrees,
         };
         for (uint32_t unit = 0; unit < FAILURE_UNITS; unit++)

@@ -162,10 +162,23 @@ static struct tolerance of_takers(const struct copies *copies, uint32_t partitio
     return leave_less_than(groups, needed);
 }
 
+static bool owners_lack_floor(const struct copies *copies, uint32_t partition, uint32_t n) {
+    bool any_serves = false;
+    for (uint32_t i = 0; i < n; i++) {
+        size_t place = (size_t)partition * copies->list_size + i;
+        const struct copies_member *member = &copies->members[copies->preference[place]];
+        if (member->serves && !member->lacks_floor)
+            return false;
+        any_serves |= member->serves;
+    }
+    return any_serves;
+}
+
 static struct tolerance of_writes(const struct copies *copies, const struct needs *needs,
                                   uint32_t partition, enum failure_unit unit,
                                   struct groups *groups) {
-    struct tolerance owners = of_takers(copies, partition, needs->n, needs->owners, unit, groups);
+    uint32_t needed = owners_lack_floor(copies, partition, needs->n) ? needs->n : needs->owners;
+    struct tolerance owners = of_takers(copies, partition, needs->n, needed, unit, groups);
     struct tolerance takers =
         of_takers(copies, partition, needs->has_stand_ins ? copies->list_size : needs->n,
                   needs->takers, unit, groups);

@@ -9,6 +9,7 @@
  *               strict read repairs before it answers, as many as w says
  *     writes    an owner, and as many as pw says; of owners, or in a sloppy keyspace also of those
  *               that may stand in for them, as many as w and dw say
+ *               While no owner knows the write floor, all owners are needed
  *               With the quorums local and each, as many in each data centre as they say there; but
  *               a data centre that fails as a whole stops no local requests elsewhere
  *     data      one copy that is complete. An owner that waits for hints has one together with
@@ -28,6 +29,7 @@ enum loss { LOSES_READS, LOSES_WRITES, LOSES_DATA, LOSSES };
 struct copies_member {
     bool serves;                   /* answers requests of the others */
     bool takes_writes;             /* its disk has space */
+    bool lacks_floor;              /* is empty or restored, and has met no valid member */
     bool has_disk;                 /* its process runs, whether it serves or not */
     uint32_t units[FAILURE_UNITS]; /* numbers: members with the same one fail together */
 };

@@ -60,6 +60,7 @@ static void a_cluster_sees_the_newest_write_whoever_has_the_late_clock(void **st
     (void)state;
     struct test_cluster cluster;
     cluster_start_with(&cluster, 3, THREE, "dunlin_other_host");
+    await_calm(&cluster);
     write_all(&cluster, 0, "before");
     assert_true(WIFEXITED(cluster_end_node(&cluster, 1, SIGTERM)));
     start_with_clock(&cluster, 1, "-86400");
@@ -72,10 +73,43 @@ static void a_cluster_sees_the_newest_write_whoever_has_the_late_clock(void **st
     cluster_stop(&cluster);
 }
 
+static void await_status(const struct test_cluster *cluster, int node, const char *words) {
+    char *status[] = {(char *)dunlin_program(),       "cluster", "status", "--address",
+                      cluster_address(cluster, node), NULL};
+    char output[8192] = "";
+    for (uint64_t until = 0; strstr(output, words) == NULL;) {
+        assert_true(keeps_waiting(&until));
+        (void)run_program(status, output, sizeof output);
+    }
+}
+
+static void operators_are_told_of_a_late_clock_and_of_refused_writes(void **state) {
+    (void)state;
+    struct test_cluster cluster;
+    cluster_start_with(&cluster, 3, THREE, "dunlin_other_host");
+    await_calm(&cluster);
+    (void)cluster_end_node(&cluster, 2, SIGKILL);
+    cluster_replace_disk(&cluster, 0);
+    cluster_replace_disk(&cluster, 1);
+    cluster_start_node(&cluster, 0);
+    cluster_start_node(&cluster, 1);
+    await_status(&cluster, 0, "2 of 3 nodes serve");
+    await_status(&cluster, 0, "Writes of default are stopped for 100 %");
+    redisContext *client = cluster_connect(&cluster, 0);
+    expect(client, "must first meet a member that has kept its data", "SET key value");
+    start_with_clock(&cluster, 2, "-90000");
+    await_answer(client, "OK", "SET key value");
+    redisFree(client);
+    cluster_await_note(&cluster, 2, "has a clock that is 25 hours ahead of this node's");
+    await_status(&cluster, 0, "n3: warning: its clock is 25 hours behind");
+    cluster_stop(&cluster);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_node_alone_writes_on_after_its_clock_was_set_back),
         cmocka_unit_test(a_cluster_sees_the_newest_write_whoever_has_the_late_clock),
+        cmocka_unit_test(operators_are_told_of_a_late_clock_and_of_refused_writes),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
