@@ -208,6 +208,15 @@ static bool add_term(const struct scenario *scenario, struct bytes term, struct 
     return add_run(scenario, term, set) || add_clients(scenario, term, set);
 }
 
+bool name_set_has_term(const char *text, const char *word) {
+    for (; *text != 0; text += strspn(text, " ,\t\n")) {
+        if (strcspn(text, " ,\t\n:") == strlen(word) && strncmp(text, word, strlen(word)) == 0)
+            return true;
+        text += strcspn(text, " ,\t\n");
+    }
+    return false;
+}
+
 bool name_set_resolve(const struct scenario *scenario, const char *text, struct prng *prng,
                       const uint32_t *order, struct host_set *set, struct buffer *problem) {
     *set = (struct host_set){0};

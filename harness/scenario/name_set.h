@@ -58,6 +58,8 @@ void scenario_host_name(const struct scenario *scenario, uint32_t host,
 /* A shuffled order of the nodes, from which "pick:i" takes. */
 void name_set_shuffle(const struct scenario *scenario, struct prng *prng,
                       uint32_t order[SCENARIO_NODES_MAX]);
+/* Whether the text has this term, alone or before a colon: a node's name may contain the word. */
+bool name_set_has_term(const char *text, const char *word);
 /* False when the text names something that is not there; `problem` gets one sentence. */
 MUST_USE bool name_set_resolve(const struct scenario *scenario, const char *text, struct prng *prng,
                                const uint32_t *order, struct host_set *set, struct buffer *problem);

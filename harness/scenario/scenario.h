@@ -28,7 +28,7 @@ enum {
     SCENARIO_LIMITS_MAX = 64,
     SCENARIO_TRADEOFF_MAX = 8,
     SCENARIO_PARTITION_GROUPS_MAX = 16,
-    SCENARIO_NAME_MAX = 31,
+    SCENARIO_NAME_MAX = NODE_NAME_MAX,
 };
 
 /* A value between both ends, drawn once per seed. */
@@ -120,6 +120,7 @@ struct client_group {
     enum node_choice choice;
     bool half_closes;     /* a connection for each operation, closed for sending behind it */
     bool failover;        /* after an error go on with another node */
+    bool tries_each_node; /* a request that one node leaves unanswered goes to the next at once */
     uint64_t rate_millis; /* operations per 1,000 seconds of one client; 0: closed loop */
     enum gap_choice gaps; /* between operations at a rate */
     struct distribution think_time;
@@ -248,7 +249,10 @@ struct scenario {
 /* From the bytes of a plain file, in which nothing is left open (scenario_source.h reads the
  * others); `path` is what reports call it. Null when it is wrong: the problem says why. */
 struct scenario *scenario_read(struct bytes text, const char *path, struct config_problem *problem);
-/* The same, with the problem as one line "path:line: key: why". */
+/* The same on the cluster of a node's configuration file; null: as the text says. */
+struct scenario *scenario_read_on(struct bytes text, const char *path, const char *node_file,
+                                  struct config_problem *problem);
+/* As scenario_read(), with the problem as one line "path:line: key: why". */
 struct scenario *scenario_load_bytes(struct bytes text, const char *path, struct buffer *problem);
 void scenario_destroy(struct scenario *scenario);
 /* Clients are numbered through all groups, from 0. */

@@ -10,8 +10,8 @@
 enum { RETRIES_MAX = 100, RATE_MAX = 1000000, VALUE_MIN = 16 };
 enum { VALUE_DEFAULT = 100, KEYS_DEFAULT = 100 };
 
-/* "100", "0.5" or "1/10" operations a second, of the whole group; kept as operations of one client in
- * 1,000 seconds. */
+/* "100", "0.5" or "1/10" operations a second, of the whole group; kept as operations of one client
+ * in 1,000 seconds. */
 static void load_rate(struct loader *loader, const char *text, struct client_group *group) {
     if (text == NULL)
         return;
@@ -184,7 +184,7 @@ static void check_nodes(struct loader *loader) {
     for (uint32_t i = 0; i < scenario->group_count && !loader->failed; i++) {
         loader_enter(loader, "clients[%u]", i);
         loader_name_set(loader, "nodes", scenario->groups[i].nodes);
-        if (strstr(scenario->groups[i].nodes, "rest") != NULL)
+        if (name_set_has_term(scenario->groups[i].nodes, "rest"))
             loader_refuse(loader, "nodes", "'rest' belongs into the groups of a partition");
     }
 }

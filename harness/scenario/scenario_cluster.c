@@ -1,6 +1,6 @@
 #include "engine/node/core/limits_fit.h"
 #include "harness/scenario/name_set.h"
-#include "harness/scenario/scenario_units.h"
+#include "harness/scenario/scenario_names.h"
 #include "sim/file_image.h"
 
 #include <stdio.h>
@@ -213,6 +213,8 @@ struct scenario_cluster *scenario_change_cluster(struct loader *loader, const ch
     if (changes->nodes != NULL || changes->resizes != NULL || changes->clock != NULL ||
         changes->step_cost != NULL)
         loader_refuse(loader, "", "nodes, resizes, clock and step_cost are no settings of a node");
+    if (changes->config != NULL || changes->names_count > 0)
+        loader_refuse(loader, "", "config and names belong to the scenario's own cluster");
     load_settings(loader, path, changes);
     loader_enter(loader, "%s", path);
     for (uint32_t i = 0; i < cluster->node_count; i++) {
@@ -261,6 +263,8 @@ void scenario_load_cluster(struct loader *loader, const struct scenario_file *fi
     loader_disk(loader, "disk", file->disk, &scenario->world.disk);
     loader_enter(loader, "cluster");
     if (from != NULL) {
+        if (from->names_count > 0 && from->names_count <= SCENARIO_NODES_MAX)
+            cluster->node_count = from->names_count;
         loader_number(loader, "nodes", from->nodes, 1, SCENARIO_NODES_MAX, &cluster->node_count);
         if (from->resizes != NULL && *from->resizes && scenario_measured_members(file) > 0)
             cluster->node_count = scenario_measured_members(file);
@@ -271,7 +275,9 @@ void scenario_load_cluster(struct loader *loader, const struct scenario_file *fi
         loader_distribution(loader, "step_cost", from->step_cost, &scenario->world.step_cost);
     }
     name_nodes(scenario);
-    if (from != NULL)
+    if (from != NULL) {
+        scenario_load_names(loader, from);
         load_settings(loader, "cluster", from);
+    }
     cluster->machine_count = scenario_count_machines(cluster, UINT64_MAX);
 }

@@ -13,7 +13,7 @@ static bool resolve(struct loader *loader, const char *text, struct host_set *se
     struct buffer why = {0};
     prng_init(&prng, 1, 1);
     name_set_shuffle(loader->scenario, &prng, order);
-    bool is_named = text != NULL && strstr(text, "random") == NULL &&
+    bool is_named = text != NULL && !name_set_has_term(text, "random") &&
                     name_set_resolve(loader->scenario, text, &prng, order, set, &why);
     buffer_deinit(&why);
     return is_named;
@@ -74,8 +74,8 @@ static void check_datacentres(struct loader *loader, const struct cluster_file *
             if (!host_set_has(&set, node))
                 continue;
             if (said[node] != NULL && strcmp(said[node], settings->datacentre) != 0)
-                loader_refuse(loader, "datacentre", "n%u stands in '%.80s' already", node + 1,
-                              said[node]);
+                loader_refuse(loader, "datacentre", "%s stands in '%.80s' already",
+                              loader->scenario->cluster.nodes[node].name, said[node]);
             said[node] = settings->datacentre;
         }
     }

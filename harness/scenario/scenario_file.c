@@ -99,7 +99,9 @@ static const cyaml_schema_field_t STORE[] = {STORE_SETTINGS(CONFIG_SETTING) CYAM
 static const cyaml_schema_field_t LIMITS[] = {LIMITS_SETTINGS(CONFIG_SETTING) CYAML_FIELD_END};
 
 static const cyaml_schema_field_t CLUSTER[] = {
+    TEXT(cluster_file, config),
     NUMBER(cluster_file, nodes),
+    LIST(cluster_file, names, TEXT_ENTRY),
     NUMBER(cluster_file, founders),
     SWITCH(cluster_file, resizes),
     LIST(cluster_file, node_settings, NODE_SETTINGS_ENTRY),

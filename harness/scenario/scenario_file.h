@@ -56,6 +56,9 @@ struct node_settings_file {
 };
 
 struct cluster_file {
+    char *config;
+    char **names;
+    uint32_t names_count;
     uint32_t *nodes, *founders;
     bool *resizes;
     struct node_settings_file *node_settings;

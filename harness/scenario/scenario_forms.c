@@ -55,6 +55,8 @@ static const struct {
     {"scenario", "duration", A_DURATION, NULL},
     {"scenario", "converge_within", A_DURATION, NULL},
     {"scenario", "seed_offset", A_WHOLE, NULL},
+    {"cluster", "config", ANY_TEXT, NULL},
+    {"cluster", "names.entry", ANY_TEXT, NULL},
     {"cluster", "restart_after_halt", A_DURATION, NULL},
     {"node_settings.entry", "datacentre", ANY_TEXT, NULL},
     {"node_settings.entry", "rack", ANY_TEXT, NULL},

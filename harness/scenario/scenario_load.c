@@ -1,5 +1,7 @@
 #include "engine/base/decimal.h"
-#include "harness/scenario/scenario_units.h"
+#include "harness/scenario/scenario_names.h"
+#include "harness/scenario/scenario_node_file.h"
+#include "server/yaml/config_marks.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -54,6 +56,7 @@ static void load_parts(struct loader *loader, const struct scenario_file *file) 
     scenario_load_clients(loader, file);
     scenario_load_operations(loader, file);
     scenario_load_faults(loader, file);
+    scenario_check_names(loader);
     scenario_load_expectations(loader, file);
     scenario_refuse_contradictions(loader, file);
     loader_enter(loader, "cluster");
@@ -61,11 +64,9 @@ static void load_parts(struct loader *loader, const struct scenario_file *file) 
         scenario_check_node(loader, scenario->cluster.founder_count);
 }
 
-struct scenario *scenario_read(struct bytes text, const char *path,
-                               struct config_problem *problem) {
-    struct scenario_file *file = scenario_file_load(text, problem);
-    if (file == NULL)
-        return NULL;
+/* Takes the file. */
+static struct scenario *load_file(struct scenario_file *file, struct bytes text, const char *path,
+                                  struct config_problem *problem) {
     struct scenario *scenario = calloc(1, sizeof *scenario);
     CHECK(scenario != NULL);
     scenario->file = file;
@@ -78,6 +79,40 @@ struct scenario *scenario_read(struct bytes text, const char *path,
         return scenario;
     scenario_destroy(scenario);
     return NULL;
+}
+
+static struct scenario *load_with_node_file(struct bytes text, const char *path,
+                                            const char *node_file, struct config_problem *problem) {
+    struct buffer plain = {0};
+    struct scenario *scenario = NULL;
+    if (scenario_take_node_file(text, path, node_file, &plain, problem))
+        scenario = scenario_read(buffer_bytes(&plain), path, problem);
+    if (scenario == NULL) /* nobody has seen the lines of the plain file */
+        problem->line = config_line_of(text, problem->key);
+    buffer_deinit(&plain);
+    return scenario;
+}
+
+struct scenario *scenario_read_on(struct bytes text, const char *path, const char *node_file,
+                                  struct config_problem *problem) {
+    struct scenario_file *file = scenario_file_load(text, problem);
+    if (file == NULL && scenario_is_node_file(text)) {
+        problem->found = false;
+        config_refuse_at(problem, 1, "",
+                         "this is the configuration of a node: write a scenario that names it, as "
+                         "in cluster: {config: FILE}");
+    }
+    if (file == NULL)
+        return NULL;
+    if (node_file == NULL && (file->cluster == NULL || file->cluster->config == NULL))
+        return load_file(file, text, path, problem);
+    scenario_file_free(file);
+    return load_with_node_file(text, path, node_file, problem);
+}
+
+struct scenario *scenario_read(struct bytes text, const char *path,
+                               struct config_problem *problem) {
+    return scenario_read_on(text, path, NULL, problem);
 }
 
 struct scenario *scenario_load_bytes(struct bytes text, const char *path, struct buffer *problem) {

@@ -60,6 +60,17 @@ static void read_links(struct loader *loader, const struct measured_file *file,
     }
 }
 
+/* The probe numbers members in the order of their names, whatever order a node's file has. */
+static uint32_t place_of(const struct scenario *scenario, uint32_t node) {
+    const struct cluster_file *file = scenario->file->cluster;
+    uint32_t members = scenario_measured_members(scenario->file), place = 0;
+    if (file == NULL || node >= members || members > file->names_count)
+        return node;
+    for (uint32_t i = 0; i < members; i++)
+        place += strcmp(file->names[i], file->names[node]) < 0;
+    return place;
+}
+
 static void load_links(struct loader *loader, const struct measured_file *file, uint32_t members) {
     struct scenario *scenario = loader->scenario;
     uint32_t nodes = scenario->cluster.node_count;
@@ -69,7 +80,8 @@ static void load_links(struct loader *loader, const struct measured_file *file, 
     read_links(loader, file, links);
     loader_enter(loader, "measured");
     for (uint32_t i = 0; i < nodes * nodes && !loader->failed; i++) {
-        uint32_t from = i / nodes % members + 1, to = i % nodes % members + 1;
+        uint32_t from = place_of(scenario, i / nodes) % members + 1;
+        uint32_t to = place_of(scenario, i % nodes) % members + 1;
         const struct measured_link *link = find_link(links, file->links_count, from, to);
         scenario->measured_links[i] = scenario->world.link;
         if (link != NULL)
@@ -83,9 +95,10 @@ static void load_links(struct loader *loader, const struct measured_file *file, 
 static void load_disks(struct loader *loader, const struct measured_file *file) {
     struct scenario_cluster *cluster = &loader->scenario->cluster;
     for (uint32_t i = 0; i < cluster->node_count; i++) {
-        const struct measured_disk_file *from = &file->disks[i % file->disks_count];
+        uint32_t member = place_of(loader->scenario, i) % file->disks_count;
+        const struct measured_disk_file *from = &file->disks[member];
         struct disk_settings *to = &cluster->nodes[i].disk;
-        loader_enter(loader, "measured.disks[%u]", i % file->disks_count);
+        loader_enter(loader, "measured.disks[%u]", member);
         loader_distribution(loader, "write_latency", from->write_latency, &to->write_latency);
         loader_distribution(loader, "sync_latency", from->sync_latency, &to->sync_latency);
     }
@@ -94,7 +107,7 @@ static void load_disks(struct loader *loader, const struct measured_file *file) 
 void scenario_load_measured(struct loader *loader, const struct scenario_file *file) {
     const struct measured_file *measured = file->measured;
     struct scenario *scenario = loader->scenario;
-    if (measured == NULL)
+    if (measured == NULL || loader->failed)
         return;
     loader_enter(loader, "measured");
     loader_distribution(loader, "clients", measured->clients, &scenario->world.link.latency);

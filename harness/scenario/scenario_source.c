@@ -11,6 +11,7 @@ enum { LARGE_DRAW_STEPS = 2000, WASTED_STEPS_MAX = 200000 };
 
 struct scenario_source {
     char *path, *name;
+    const char *node_file; /* replaces the cluster; or null */
     struct buffer text;
     struct scenario_choices *choices; /* null: a plain file */
 };
@@ -23,7 +24,7 @@ static struct scenario *try_draw(const struct scenario_source *source, struct ch
     uint32_t steps = 0;
     draw.steps = &steps;
     if (scenario_choices_draw(source->choices, &draw, &plain, problem)) {
-        scenario = scenario_read(buffer_bytes(&plain), source->path, problem);
+        scenario = scenario_read_on(buffer_bytes(&plain), source->path, source->node_file, problem);
         if (scenario == NULL)
             problem->line = scenario_choices_line_of(source->choices, &draw, problem->key);
     }
@@ -37,7 +38,8 @@ struct scenario *scenario_source_draw(const struct scenario_source *source, uint
     struct config_problem found = {0};
     struct scenario *scenario = NULL;
     if (source->choices == NULL)
-        scenario = scenario_read(buffer_bytes(&source->text), source->path, &found);
+        scenario =
+            scenario_read_on(buffer_bytes(&source->text), source->path, source->node_file, &found);
     for (uint32_t i = 0, wasted = 0; source->choices != NULL && scenario == NULL &&
                                      i < ATTEMPTS_MAX && wasted < WASTED_STEPS_MAX;
          i++) {
@@ -74,9 +76,15 @@ bool scenario_source_prove(const struct scenario_source *source, struct buffer *
 
 struct scenario_source *scenario_source_of_bytes(struct bytes text, const char *path,
                                                  struct buffer *problem) {
+    return scenario_source_on(text, path, NULL, problem);
+}
+
+struct scenario_source *scenario_source_on(struct bytes text, const char *path,
+                                           const char *node_file, struct buffer *problem) {
     struct scenario_source *source = calloc(1, sizeof *source);
     struct config_problem found = {0};
     CHECK(source != NULL);
+    source->node_file = node_file;
     source->path = strdup(path);
     CHECK(source->path != NULL);
     buffer_append(&source->text, text);

@@ -28,6 +28,13 @@ void renaming_add(struct renaming *renaming, const char *prefix, uint32_t from, 
         snprintf(renaming->names[i].to, NAME_MAX, "%s%u", prefix, to);
 }
 
+void renaming_add_name(struct renaming *renaming, const char *from, const char *to) {
+    CHECK(renaming->count < WORLD_HOSTS_MAX);
+    uint32_t i = renaming->count++;
+    snprintf(renaming->names[i].from, NAME_MAX, "%s", from);
+    snprintf(renaming->names[i].to, NAME_MAX, "%s", to);
+}
+
 static bool has_word(const char *text, const char *word, size_t size) {
     while (*text != 0) {
         size_t length = strcspn(text, " ");

@@ -15,6 +15,8 @@ struct renaming;
 
 struct renaming *renaming_new(void);
 void renaming_add(struct renaming *renaming, const char *prefix, uint32_t from, uint32_t to);
+/* The same for names without a number; to "": the host is gone. */
+void renaming_add_name(struct renaming *renaming, const char *from, const char *to);
 /* Renames in the tree, and forgets the names. */
 void renaming_end(struct renaming *renaming, struct tree *tree);
 /* The same, in one operation or fault. */

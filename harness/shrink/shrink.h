@@ -147,6 +147,11 @@ bool shrink_drop_idle_clients(struct tree *tree);
 uint32_t shrink_node_count(const struct tree *tree);
 /* `gone` counts from 0. What names this node alone goes too (shrink_nodes.c). */
 void shrink_drop_node(struct tree *tree, uint32_t gone);
+struct node_name {
+    char text[SCENARIO_NAME_MAX + 1];
+};
+/* Nodes are counted from 0. */
+struct node_name shrink_node_name(const struct tree *tree, uint32_t node);
 
 /* --- a limit of a figure (shrink_limit.c) ----------------------------------------------------- */
 

@@ -4,6 +4,7 @@
 #include "harness/shrink/shrink.h"
 #include "harness/shrink/written_run.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 
 /* Who owns which key. */
@@ -112,15 +113,31 @@ static void move_keys(struct move *move, const struct tree *operations) {
 }
 
 uint32_t shrink_node_count(const struct tree *tree) {
-    return (uint32_t)tree_number(tree, "cluster.nodes", 3);
+    uint32_t named = tree_count(tree, "cluster.names");
+    return named > 0 ? named : (uint32_t)tree_number(tree, "cluster.nodes", 3);
+}
+
+struct node_name shrink_node_name(const struct tree *tree, uint32_t node) {
+    struct node_name name;
+    if (node < tree_count(tree, "cluster.names"))
+        snprintf(name.text, sizeof name.text, "%s",
+                 tree_find(tree, "cluster.names")->children[node]->text);
+    else
+        snprintf(name.text, sizeof name.text, "n%u", node + 1);
+    return name;
 }
 
 void shrink_drop_node(struct tree *tree, uint32_t gone) {
     uint32_t count = shrink_node_count(tree);
     uint64_t founders = tree_number(tree, "cluster.founders", 0);
     struct renaming *renaming = renaming_new();
-    for (uint32_t i = 0; i < count; i++)
-        renaming_add(renaming, "n", i + 1, i == gone ? 0 : i < gone ? i + 1 : i);
+    if (tree_count(tree, "cluster.names") > 0) {
+        renaming_add_name(renaming, shrink_node_name(tree, gone).text, "");
+        tree_remove(tree_find(tree, "cluster.names"), gone);
+    } else {
+        for (uint32_t i = 0; i < count; i++)
+            renaming_add(renaming, "n", i + 1, i == gone ? 0 : i < gone ? i + 1 : i);
+    }
     renaming_end(renaming, tree);
     tree_set_number(tree, "cluster.nodes", count - 1);
     if (gone < founders)

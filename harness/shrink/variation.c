@@ -55,15 +55,14 @@ static struct tree *draw_operation(const struct variation *variation) {
     return draw_from(variation, tree_find(variation->tree, "operations"));
 }
 
-static void set_node(struct tree *operation, uint32_t number) {
-    char name[16];
-    snprintf(name, sizeof name, "n%u", number);
-    tree_set(operation, "node", name);
+static struct node_name draw_node(const struct variation *variation) {
+    return shrink_node_name(variation->tree,
+                            variation_draw(variation, shrink_node_count(variation->tree)));
 }
 
 static void change_node(const struct variation *variation, struct tree *operation) {
     if (shrink_may(variation->shrinking, LIBERTY_PLACES))
-        set_node(operation, 1 + variation_draw(variation, shrink_node_count(variation->tree)));
+        tree_set(operation, "node", draw_node(variation).text);
 }
 
 /* A client does one thing at a time. A further one lets operations overlap. */
@@ -169,11 +168,11 @@ static void crowd_together(const struct variation *variation) {
 static void change_victim(const struct variation *variation) {
     if (tree_count(variation->tree, "faults") == 0)
         return;
-    uint32_t one = 1 + variation_draw(variation, shrink_node_count(variation->tree));
-    uint32_t other = 1 + variation_draw(variation, shrink_node_count(variation->tree));
+    struct node_name one = draw_node(variation);
+    struct node_name other = draw_node(variation);
     struct renaming *renaming = renaming_new();
-    renaming_add(renaming, "n", one, other);
-    renaming_add(renaming, "n", other, one);
+    renaming_add_name(renaming, one.text, other.text);
+    renaming_add_name(renaming, other.text, one.text);
     renaming_end_in_entry(renaming, draw_from(variation, tree_find(variation->tree, "faults")));
 }
 
@@ -181,16 +180,16 @@ static void change_victim(const struct variation *variation) {
 static void drop_node(const struct variation *variation) {
     uint32_t count = shrink_node_count(variation->tree),
              gone = 1 + variation_draw(variation, count);
-    char name[16];
-    snprintf(name, sizeof name, "n%u", gone);
+    struct node_name name = shrink_node_name(variation->tree, gone - 1);
+    struct node_name next = shrink_node_name(variation->tree, gone % count);
     if (!shrink_may(variation->shrinking, LIBERTY_PLACES) ||
         count <= tree_number(variation->tree, "cluster.keyspace.n", 1) ||
-        tree_has_entry(variation->tree, "faults", "nodes", name))
+        tree_has_entry(variation->tree, "faults", "nodes", name.text))
         return;
     for (uint32_t i = 0; i < tree_count(variation->tree, "operations"); i++) {
         const char *node = tree_text(entry_at(variation->tree, i), "node");
-        if (node != NULL && strcmp(node, name) == 0)
-            set_node(entry_at(variation->tree, i), gone % count + 1);
+        if (node != NULL && strcmp(node, name.text) == 0)
+            tree_set(entry_at(variation->tree, i), "node", next.text);
     }
     shrink_drop_node(variation->tree, gone - 1);
 }

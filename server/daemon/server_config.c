@@ -5,15 +5,13 @@
 #include "engine/node/core/limits_fit.h"
 #include "server/daemon/address.h"
 #include "server/daemon/advertise.h"
-#include "server/daemon/config_file.h"
-#include "server/daemon/former_values.h"
 #include "server/memory/machine_memory.h"
+#include "server/yaml/config_file.h"
 #include "server/yaml/config_reader.h"
+#include "server/yaml/former_values.h"
 
 #include <stdio.h>
 #include <stdlib.h>
-
-enum { FILE_MEBIBYTES_MAX = 1 };
 
 #define LIMITS_MEMORY_DEFAULT_MAX ((uint64_t)1 << 30)
 static const char DEFAULT_LISTEN[] = "127.0.0.1:7000";
@@ -201,7 +199,7 @@ bool server_config_load(struct server_config *config, const char *path,
     memset(config, 0, sizeof *config);
     if (path == NULL)
         text_append(&text, "{}");
-    if (path == NULL || config_read_text(path, FILE_MEBIBYTES_MAX, &text, &settings.problem))
+    if (path == NULL || config_read_text(path, CONFIG_FILE_MEBIBYTES_MAX, &text, &settings.problem))
         config->file = config_file_load(buffer_bytes(&text), &settings.problem);
     if (config->file != NULL) {
         settings.text = buffer_bytes(&text);

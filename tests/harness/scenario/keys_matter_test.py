@@ -144,7 +144,7 @@ FAULTS = """
 # come across: other tests look after them.
 ELSEWHERE = {
     "scenario": "name proves expect reaches tradeoff",
-    "cluster": "log_level client_patience tcp_keepalive",
+    "cluster": "config names log_level client_patience tcp_keepalive",
     "keyspace": "name",
     "limits": "value pipeline client_output peer_output memory",
     "links.entry": "nodes",

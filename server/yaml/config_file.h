@@ -6,6 +6,8 @@
 #include "engine/node/node.h"
 #include "server/yaml/config_problem.h"
 
+enum { CONFIG_FILE_MEBIBYTES_MAX = 1 };
+
 struct member_file {
     char *name, *address, *client_address, *host, *rack, *datacentre;
     uint32_t weight;

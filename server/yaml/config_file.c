@@ -1,4 +1,4 @@
-#include "server/daemon/config_file.h"
+#include "server/yaml/config_file.h"
 
 #include "server/yaml/config_reader.h"
 

@@ -1,4 +1,4 @@
-#include "server/daemon/former_values.h"
+#include "server/yaml/former_values.h"
 
 #include "engine/base/text.h"
 

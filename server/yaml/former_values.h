@@ -8,7 +8,7 @@
 #ifndef DUNLIN_SERVER_FORMER_VALUES_H
 #define DUNLIN_SERVER_FORMER_VALUES_H
 
-#include "server/daemon/config_file.h"
+#include "server/yaml/config_file.h"
 
 /* Rewrites them in the file, and appends one line to `warnings` for each. */
 void former_values_translate(struct config_file *file, struct buffer *warnings);
