@@ -9,7 +9,8 @@ set(TEXTS explain/page.html=PAGE_TEMPLATE ../reports/tradeoff.html=TRADEOFF_PAGE
     ../reports/plot.gnuplot=PLOT_BEGIN ../reports/latency.gnuplot=PLOT_LATENCY
     ../reports/choice.gnuplot=PLOT_CHOICE ../reports/freshness.gnuplot=PLOT_FRESHNESS
     ../reports/availability.gnuplot=PLOT_AVAILABILITY ../reports/staleness.gnuplot=PLOT_STALENESS
-    ../reports/likelihood.gnuplot=PLOT_LIKELIHOOD)
+    ../reports/partition.gnuplot=PLOT_PARTITION ../reports/likelihood.gnuplot=PLOT_LIKELIHOOD
+    ../scenarios/tradeoff.yaml=TRADEOFF_SCENARIO)
 foreach(text ${TEXTS})
     string(REGEX MATCH "^(.*)=(.*)$" text ${text})
     set(file ${CMAKE_CURRENT_SOURCE_DIR}/${CMAKE_MATCH_1})

@@ -11,6 +11,7 @@
 #ifndef DUNLIN_REPORTS_INTERVAL_H
 #define DUNLIN_REPORTS_INTERVAL_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
 struct interval {
@@ -22,6 +23,11 @@ struct interval {
 struct tally {
     uint32_t hits, all;
 };
+
+static inline void tally_count(struct tally *tally, bool hits) {
+    tally->all++;
+    tally->hits += hits;
+}
 
 /* The share of hits, from 0 to 1. Without anything to count it may be anything. */
 struct interval share_of(const struct tally *runs, uint32_t count);

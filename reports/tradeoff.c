@@ -12,7 +12,8 @@ const double TRADEOFF_PERCENTILES[PERCENTILES] = {0.5, 0.9, 0.99, 0.999, 0.9999}
 struct tradeoff *tradeoff_create(const struct scenario *scenario,
                                  const struct tradeoff_setting *settings, uint32_t count) {
     struct tradeoff *tradeoff = calloc(1, sizeof *tradeoff);
-    const struct keyspace_config usual = keyspace_config_default();
+    const struct keyspace_config keyspace = keyspace_config_default();
+    const struct tradeoff_setting usual = {.n = keyspace.n, .r = keyspace.r, .w = keyspace.w};
     CHECK(tradeoff != NULL);
     *tradeoff = (struct tradeoff){
         .scenario = scenario, .rows = calloc(count, sizeof *tradeoff->rows), .count = count};
@@ -20,8 +21,7 @@ struct tradeoff *tradeoff_create(const struct scenario *scenario,
     for (uint32_t i = 0; i < count; i++) {
         const struct tradeoff_setting *setting = &settings[i];
         tradeoff->rows[i].setting = *setting;
-        tradeoff->rows[i].is_default =
-            setting->n == usual.n && setting->r == usual.r && setting->w == usual.w;
+        tradeoff->rows[i].is_default = tradeoff_setting_equal(setting, &usual);
     }
     return tradeoff;
 }
@@ -32,8 +32,10 @@ void tradeoff_destroy(struct tradeoff *tradeoff) {
         series_deinit(&row->read_times);
         series_deinit(&row->write_times);
         series_deinit(&row->read_ages);
-        LIST_DEINIT(&row->answers[SLOPPY]);
-        LIST_DEINIT(&row->answers[STRICT]);
+        for (int j = 0; j < QUORUMS; j++) {
+            LIST_DEINIT(&row->answers[j]);
+            LIST_DEINIT(&row->splits[j]);
+        }
     }
     free(tradeoff->rows);
     free(tradeoff);
@@ -42,12 +44,49 @@ void tradeoff_destroy(struct tradeoff *tradeoff) {
 /* --- figures ---------------------------------------------------------------------------------- */
 
 /* What one tally of each run's answers comes to; `offset` is where it stands in them. */
-static struct interval share_at(const struct tradeoff_row *row, enum quorum quorum, size_t offset) {
+static struct interval share_in(const void *answers, size_t size, uint32_t count, size_t offset) {
     struct tally runs[RUNS_MAX];
-    uint32_t count = row->answers[quorum].count;
     for (uint32_t i = 0; i < count; i++)
-        memcpy(&runs[i], (const char *)&row->answers[quorum].items[i] + offset, sizeof runs[i]);
+        memcpy(&runs[i], (const char *)answers + i * size + offset, sizeof runs[i]);
     return share_of(runs, count);
+}
+
+static struct interval share_at(const struct tradeoff_row *row, enum quorum quorum, size_t offset) {
+    return share_in(row->answers[quorum].items, sizeof(struct run_answers),
+                    row->answers[quorum].count, offset);
+}
+
+static struct interval split_share_at(const struct tradeoff_row *row, enum quorum quorum,
+                                      size_t offset) {
+    return share_in(row->splits[quorum].items, sizeof(struct split_answers),
+                    row->splits[quorum].count, offset);
+}
+
+bool tradeoff_has_split(const struct tradeoff *tradeoff) {
+    return split_count_cut_off(&tradeoff->scenario->cluster) > 0;
+}
+
+void tradeoff_split_at(const struct tradeoff_row *row, enum quorum quorum, uint32_t moment,
+                       struct interval *answered, struct interval *stale) {
+    size_t at = moment * sizeof(struct tally);
+    *answered = split_share_at(row, quorum, offsetof(struct split_answers, answered_at) + at);
+    *stale = split_share_at(row, quorum, offsetof(struct split_answers, stale_at) + at);
+}
+
+static struct split_figures sum_up_split(const struct tradeoff_row *row, enum quorum quorum) {
+    struct split_figures figures = {
+        .answered = split_share_at(row, quorum, offsetof(struct split_answers, answered)),
+        .stale = split_share_at(row, quorum, offsetof(struct split_answers, stale)),
+        .stale_after = split_share_at(row, quorum, offsetof(struct split_answers, stale_after))};
+    for (uint32_t i = 0; i < row->splits[quorum].count; i++) {
+        uint64_t last = row->splits[quorum].items[i].last_stale;
+        figures.last_stale = last > figures.last_stale ? last : figures.last_stale;
+    }
+    return figures;
+}
+
+double tradeoff_time_of(const struct tradeoff_row *row) {
+    return row->reads[AT_999].value + row->writes[AT_999].value;
 }
 
 struct interval tradeoff_answered(const struct tradeoff_row *row, enum quorum quorum,
@@ -99,6 +138,7 @@ static void sum_up_row(struct tradeoff_row *row) {
     }
     row->fresh_after = visibility_moment(&row->read_ages, RARE);
     for (int i = 0; i < QUORUMS; i++) {
+        row->in_split[i] = sum_up_split(row, (enum quorum)i);
         row->in_faults[i].answered = answered_in_faults(row, (enum quorum)i);
         row->in_faults[i].stale =
             share_at(row, (enum quorum)i, offsetof(struct run_answers, stale));
@@ -116,9 +156,12 @@ static struct interval exactly(double value) {
 }
 
 /* Better in something, where the intervals do not meet, and worse in nothing, as far as they tell.
- * Of each pair less is better. The copies that an acknowledged write has count, too. */
+ * Of each pair less is better. What a setting promises counts too, and no measurement outweighs it.
+ * A greater N buys durability with disk space, and neither is measured here. */
 static bool beats(const struct tradeoff_row *left, const struct tradeoff_row *right) {
-    struct interval copies[] = {exactly(-left->setting.w), exactly(-right->setting.w)};
+    const struct tradeoff_setting *one = &left->setting, *other = &right->setting;
+    if (one->n != other->n)
+        return false;
     const struct interval pairs[][2] = {
         {left->reads[AT_999], right->reads[AT_999]},
         {left->writes[AT_999], right->writes[AT_999]},
@@ -127,7 +170,15 @@ static bool beats(const struct tradeoff_row *left, const struct tradeoff_row *ri
         {left->in_faults[SLOPPY].stale, right->in_faults[SLOPPY].stale},
         {right->in_faults[STRICT].answered, left->in_faults[STRICT].answered},
         {left->in_faults[STRICT].stale, right->in_faults[STRICT].stale},
-        {copies[0], copies[1]}};
+        {right->in_split[SLOPPY].answered, left->in_split[SLOPPY].answered},
+        {left->in_split[SLOPPY].stale, right->in_split[SLOPPY].stale},
+        {right->in_split[STRICT].answered, left->in_split[STRICT].answered},
+        {left->in_split[STRICT].stale, right->in_split[STRICT].stale},
+        {exactly(tradeoff_setting_overlaps(other)), exactly(tradeoff_setting_overlaps(one))},
+        {exactly(other->w), exactly(one->w)},
+        {exactly(other->dw), exactly(one->dw)},
+        {exactly(other->pr), exactly(one->pr)},
+        {exactly(other->pw), exactly(one->pw)}};
     bool is_better = false;
     for (size_t i = 0; i < sizeof pairs / sizeof pairs[0]; i++) {
         struct interval less = pairs[i][0], more = pairs[i][1];
@@ -168,11 +219,16 @@ bool tradeoff_is_certain(const struct tradeoff *tradeoff) {
 }
 
 void tradeoff_sum_up(struct tradeoff *tradeoff) {
-    for (uint32_t i = 0; i < tradeoff->count; i++)
+    for (uint32_t i = 0; i < tradeoff->count; i++) {
         sum_up_row(&tradeoff->rows[i]);
+        tradeoff->rows[i].wanted = runs_wanted(&tradeoff->rows[i]);
+    }
+    tradeoff_compare(tradeoff);
+}
+
+void tradeoff_compare(struct tradeoff *tradeoff) {
     for (uint32_t i = 0; i < tradeoff->count; i++) {
         struct tradeoff_row *row = &tradeoff->rows[i];
-        row->wanted = runs_wanted(row);
         row->beaten_by = NULL;
         for (uint32_t j = 0; j < tradeoff->count && row->beaten_by == NULL; j++)
             row->beaten_by = beats(&tradeoff->rows[j], row) ? &tradeoff->rows[j] : NULL;

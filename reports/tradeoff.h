@@ -3,6 +3,7 @@
  *     each seed:   calm                     latency, and how soon a write shows in reads
  *                  faults, sloppy quorums   answers, and reads that miss a write
  *                  faults, strict quorums   the same
+ *                  a split, with each       the same with clients on both sides (tradeoff_split.h)
  *
  * A seed's run has keys of its own, which lie on other nodes than those of the next: so placement
  * does not decide. Every figure has its interval (interval.h).
@@ -18,8 +19,9 @@
 #ifndef DUNLIN_REPORTS_TRADEOFF_H
 #define DUNLIN_REPORTS_TRADEOFF_H
 
-#include "harness/scenario/scenario.h"
 #include "reports/series.h"
+#include "reports/tradeoff_settings.h"
+#include "reports/tradeoff_split.h"
 
 /* 50, 90, 99, 99.9 and 99.99 %. */
 enum { AT_500, AT_900, AT_990, AT_999, AT_9999, PERCENTILES };
@@ -29,7 +31,10 @@ extern const double TRADEOFF_PERCENTILES[PERCENTILES];
 enum { MOMENTS = 60 };
 /* Times since a write: from a sixteenth of a millisecond, two to a doubling. */
 enum { AGES = 32 };
-enum { TRADEOFF_ROWS_MAX = SCENARIO_TRADEOFF_MAX * SCENARIO_TRADEOFF_MAX * SCENARIO_TRADEOFF_MAX };
+enum {
+    TRADEOFF_ROWS_MAX =
+        SCENARIO_TRADEOFF_MAX * SCENARIO_TRADEOFF_MAX * SCENARIO_TRADEOFF_MAX + TRADEOFF_ADDED_MAX
+};
 enum { TRADEOFF_RUNS_MAX = 200 }; /* of a setting, unless more are asked for */
 enum { RARE = 1000 }; /* a write counts as visible when only one read in so many misses it */
 
@@ -42,8 +47,9 @@ struct run_answers {
     struct tally stale; /* reads begun during the faults */
 };
 
-struct tradeoff_setting {
-    uint8_t n, r, w;
+struct split_figures {
+    struct interval answered, stale, stale_after;
+    uint64_t last_stale; /* of all runs: nanoseconds after the partition has healed */
 };
 
 struct tradeoff_row {
@@ -52,6 +58,7 @@ struct tradeoff_row {
 
     struct series read_times, write_times, read_ages;
     LIST_OF(struct run_answers) answers[QUORUMS];
+    LIST_OF(struct split_answers) splits[QUORUMS];
     uint64_t operations; /* of all runs */
     uint32_t runs;       /* so far, with a seed each */
     uint32_t wanted;     /* about how many it takes until the intervals are narrow */
@@ -62,6 +69,7 @@ struct tradeoff_row {
     struct {
         struct interval answered, by_kind[REQUEST_KINDS], stale;
     } in_faults[QUORUMS];
+    struct split_figures in_split[QUORUMS];
     const struct tradeoff_row *beaten_by; /* better in something, worse in nothing; or null */
 };
 
@@ -82,6 +90,8 @@ void tradeoff_want(struct tradeoff *tradeoff, uint32_t runs);
  * guesses are rough. The progress counts those of all rows. */
 void tradeoff_measure(struct tradeoff *tradeoff, uint64_t first_seed, struct progress *progress);
 void tradeoff_sum_up(struct tradeoff *tradeoff);
+/* The last part of that: finds for each row one that beats it. */
+void tradeoff_compare(struct tradeoff *tradeoff);
 /* No row wants more runs. */
 bool tradeoff_is_certain(const struct tradeoff *tradeoff);
 
@@ -92,5 +102,11 @@ struct interval tradeoff_freshness(const struct tradeoff_row *row, uint32_t age,
 uint64_t tradeoff_age_begin(uint32_t age);
 struct interval tradeoff_answered(const struct tradeoff_row *row, enum quorum quorum,
                                   uint32_t moment);
+/* A single node has no partition. */
+bool tradeoff_has_split(const struct tradeoff *tradeoff);
+void tradeoff_split_at(const struct tradeoff_row *row, enum quorum quorum, uint32_t moment,
+                       struct interval *answered, struct interval *stale);
+/* Of a read and a write together. */
+double tradeoff_time_of(const struct tradeoff_row *row);
 
 #endif

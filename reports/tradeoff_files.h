@@ -2,7 +2,8 @@
  * that they draw, and the page.
  *
  *     out/page.html   settings.csv  latency_summary.csv  availability_summary.csv
- *         choice  freshness  staleness  latency  availability   each .csv .gnuplot .svg .png
+ *         choice  freshness  staleness  latency  availability  partition
+ *                                                              each .csv .gnuplot .svg .png
  */
 #ifndef DUNLIN_REPORTS_TRADEOFF_FILES_H
 #define DUNLIN_REPORTS_TRADEOFF_FILES_H
@@ -27,10 +28,30 @@ void tradeoff_latency_summary(const struct tradeoff *tradeoff, struct buffer *to
 void tradeoff_availability_summary(const struct tradeoff *tradeoff, struct buffer *to);
 void tradeoff_staleness_table(const struct tradeoff *tradeoff, struct buffer *to);
 
+/* "N3R2W2" */
+void tradeoff_append_configuration(const struct tradeoff_row *row, struct buffer *to);
+/* A share and its interval as three columns, which are empty if no request counts for it. */
+void tradeoff_append_columns(struct buffer *to, struct interval share);
+/* The beginning of a row of the page's tables, and one of its cells. */
+void tradeoff_append_row_head(const struct tradeoff *tradeoff, const struct tradeoff_row *row,
+                              struct buffer *to);
+void tradeoff_append_cell(struct buffer *to, struct interval interval, double unit, int digits);
+
+/* The partition with clients on both sides: what happens, what a setting makes of it, the rows of
+ * its table on the page, and partition.csv. */
+void tradeoff_append_split_about(const struct tradeoff *tradeoff, struct buffer *to);
+void tradeoff_append_split(const struct tradeoff *tradeoff, const struct tradeoff_row *row,
+                           enum quorum quorum, struct buffer *to);
+void tradeoff_append_split_rows(const struct tradeoff *tradeoff, struct buffer *to);
+void tradeoff_split_table(const struct tradeoff *tradeoff, struct buffer *to);
+
 /* "R=2 W=2", and with N where settings differ in it. */
 void tradeoff_append_name(const struct tradeoff *tradeoff, const struct tradeoff_row *row,
                           struct buffer *to);
-/* What the setting costs and buys, in one sentence. */
+/* What holds whatever the measurements say, in one sentence. */
+const char *tradeoff_guarantee(const struct tradeoff_row *row);
+void tradeoff_append_latencies(const struct tradeoff_row *row, struct buffer *to);
+/* What the setting was measured to cost and buy, in one sentence. */
 void tradeoff_append_sentence(const struct tradeoff *tradeoff, const struct tradeoff_row *row,
                               struct buffer *to);
 /* "0.70 ms"; "99.8 %", rounded down. */
@@ -43,10 +64,16 @@ const char *tradeoff_faults_mean(const struct tradeoff *tradeoff);
 enum { USE_CART, USE_SESSIONS, USE_ORDERS, TRADEOFF_USES };
 /* The setting to begin with; null when none of those that were measured will do. */
 const struct tradeoff_row *tradeoff_choose(const struct tradeoff *tradeoff, uint32_t use);
-/* The same as rows of a table. */
+/* The same as a table, and as a node's file has them. */
 void tradeoff_append_uses(const struct tradeoff *tradeoff, struct buffer *to);
-/* ... and as a node's file has them. */
-void tradeoff_append_keyspaces(const struct tradeoff *tradeoff, struct buffer *to);
+
+/* The setting that gives one of the scenario's keyspaces fresh reads with `sloppy: false`, and
+ * takes no copy away from its writes; null when none that was measured does. */
+const struct tradeoff_row *tradeoff_choose_guarantee(const struct tradeoff *tradeoff,
+                                                     uint32_t keyspace);
+/* On each of those keyspaces, for the page and for a terminal. */
+void tradeoff_append_advice_table(const struct tradeoff *tradeoff, struct buffer *to);
+void tradeoff_append_advice_lines(const struct tradeoff *tradeoff, struct buffer *to);
 /* Writes the text into a file of the directory. */
 bool tradeoff_write_file(const char *directory, const char *name, const struct buffer *text);
 

@@ -9,7 +9,20 @@
 
 #include <stdlib.h>
 
-enum { CALM = QUORUMS, RUNS_OF_SEED };
+/* What a run is for. Calm runs have sloppy quorums. */
+enum trial { TRIAL_CALM, TRIAL_FAULTS, TRIAL_SPLIT };
+
+/* One run of one setting. */
+struct piece {
+    struct tradeoff_row *row;
+    uint64_t seed;
+    enum trial trial;
+    enum quorum quorum;
+    struct scenario *scenario;
+    struct buffer prefixes;
+    struct split split;
+    struct run *run;
+};
 
 /* --- one run ---------------------------------------------------------------------------------- */
 
@@ -23,35 +36,36 @@ static void ask_seldom(struct client_group *group, struct duration timeout) {
 }
 
 /* The scenario with this setting for every key, and its keys renamed for the seed. */
-static struct scenario *copy_for(const struct scenario *scenario, struct tradeoff_setting setting,
-                                 int how, uint64_t seed, struct buffer *prefixes) {
+static struct scenario *copy_for(const struct scenario *scenario, struct piece *piece) {
+    struct buffer *prefixes = &piece->prefixes;
     struct scenario *copy = malloc(sizeof *copy);
     size_t at[SCENARIO_GROUPS_MAX];
     CHECK(copy != NULL);
     *copy = *scenario;
     copy->cluster.node.keyspaces = copy->cluster.keyspaces;
+    if (piece->trial == TRIAL_CALM)
+        copy->fault_count = 0;
+    if (piece->trial == TRIAL_SPLIT)
+        split_arrange(&piece->split, copy);
     for (uint32_t i = 0; i < copy->cluster.node.keyspace_count; i++) {
         struct keyspace_config *keyspace = &copy->cluster.keyspaces[i];
-        keyspace->n = setting.n;
-        keyspace->r = setting.r;
-        keyspace->w = setting.w;
-        keyspace->dw = keyspace->pr = keyspace->pw = 0;
-        keyspace->sloppy = how != STRICT;
+        tradeoff_setting_apply(&piece->row->setting, &scenario->cluster, keyspace);
+        keyspace->sloppy = piece->quorum == SLOPPY;
     }
     for (uint32_t i = 0; i < copy->group_count; i++) {
         struct client_group *group = &copy->groups[i];
         group->r = group->w = group->dw = group->pr = group->pw = 0;
-        if (how != CALM)
+        group->tries_each_node = group->failover;
+        if (piece->trial != TRIAL_CALM)
             ask_seldom(group, copy->cluster.node.request_timeout);
         at[i] = prefixes->size;
-        append_format(prefixes, "%s%llu.%c", group->key_prefix, (unsigned long long)seed, 0);
+        append_format(prefixes, "%s%llu.%c", group->key_prefix, (unsigned long long)piece->seed, 0);
     }
     for (uint32_t i = 0; i < copy->group_count; i++)
         copy->groups[i].key_prefix = (const char *)prefixes->data + at[i];
     for (uint32_t i = 0; i < ORACLE_COUNT; i++)
         copy->expect.modes[i] = ORACLE_MEASURED;
     copy->expect.sample_every = (struct duration){0};
-    copy->fault_count = how == CALM ? 0 : scenario->fault_count;
     return copy;
 }
 
@@ -87,40 +101,43 @@ static bool is_trouble(struct trouble *trouble, uint64_t at) {
     return trouble->active > 0;
 }
 
-static void count(struct tally *tally, bool hits) {
-    tally->all++;
-    tally->hits += hits;
-}
+/* A client's request, which may take several attempts. */
+struct asked {
+    uint64_t begun;
+    uint32_t failures;
+    bool is_in_trouble;
+};
 
 static void take_answers(const struct run *run, struct run_answers *answers) {
     const struct operation_log *log = run_history(run)->log;
     struct trouble trouble = {.schedule = run_schedule(run)};
     uint64_t step = run_scenario(run)->duration.nanoseconds / MOMENTS + 1;
+    struct asked requests[SCENARIO_CLIENTS_MAX] = {0};
     for (uint32_t i = 0; i < log->count; i++) {
         const struct logged_operation *operation = &log->operations[i];
-        bool is_answered = operation->end == OPERATION_DONE;
-        if (operation->end == OPERATION_UNDER_WAY)
+        struct asked *request = &requests[operation->client];
+        bool is_in_trouble = is_trouble(&trouble, operation->begun);
+        if (request->failures == 0)
+            *request = (struct asked){.begun = operation->begun, .is_in_trouble = is_in_trouble};
+        uint32_t failures = request->failures;
+        request->failures = operation->is_retried ? failures + 1 : 0;
+        /* Waiting for a fault to end is no failover. If the fault ends during the first attempt,
+         * nobody knows what the second would have got. */
+        bool has_outlasted = request->is_in_trouble && !is_in_trouble;
+        bool is_answered = operation->end == OPERATION_DONE && !has_outlasted;
+        if (operation->is_retried || (has_outlasted && failures == 1) ||
+            (operation->end == OPERATION_UNDER_WAY && failures < 2))
             continue;
-        count(&answers->moments[operation->begun / step], is_answered);
-        if (!is_trouble(&trouble, operation->begun))
+        tally_count(&answers->moments[request->begun / step], is_answered);
+        if (!request->is_in_trouble)
             continue;
-        count(&answers->in_faults[operation->write != 0 ? A_WRITE : A_READ], is_answered);
+        tally_count(&answers->in_faults[operation->write != 0 ? A_WRITE : A_READ], is_answered);
         if (operation->write == 0 && is_answered && operation->since_write != UINT64_MAX)
-            count(&answers->stale, operation->is_stale);
+            tally_count(&answers->stale, operation->is_stale);
     }
 }
 
 /* --- all of them ------------------------------------------------------------------------------ */
-
-/* One run of one setting. */
-struct piece {
-    struct tradeoff_row *row;
-    uint64_t seed;
-    int how;
-    struct scenario *scenario;
-    struct buffer prefixes;
-    struct run *run;
-};
 
 struct plan {
     const struct scenario *scenario;
@@ -133,8 +150,7 @@ static void *simulate(void *context, uint32_t number) {
     const struct plan *plan = context;
     struct piece *piece = &plan->pieces.items[number];
     struct run_result result;
-    piece->scenario =
-        copy_for(plan->scenario, piece->row->setting, piece->how, piece->seed, &piece->prefixes);
+    piece->scenario = copy_for(plan->scenario, piece);
     piece->run =
         run_create_with(piece->scenario, piece->seed, &(struct run_setup){.keeps_log = true});
     run_execute(piece->run, (struct instant){piece->scenario->duration.nanoseconds}, &result);
@@ -147,34 +163,47 @@ static void take(void *context, uint32_t number, void *result) {
     struct tradeoff_row *row = piece->row;
     (void)number;
     row->operations += run_history(piece->run)->log->count;
-    if (piece->how == CALM) {
+    if (piece->trial == TRIAL_CALM) {
         take_times(run_history(piece->run)->log, row);
         row->runs++;
+    } else if (piece->trial == TRIAL_SPLIT) {
+        split_take_answers(run_history(piece->run)->log, split_times_of(&plan->scenario->cluster),
+                           LIST_ADD(&row->splits[piece->quorum]));
     } else {
-        struct run_answers *answers = LIST_ADD(&row->answers[piece->how]);
+        struct run_answers *answers = LIST_ADD(&row->answers[piece->quorum]);
         *answers = (struct run_answers){0};
         take_answers(piece->run, answers);
     }
     run_destroy(piece->run);
     free(piece->scenario);
     buffer_deinit(&piece->prefixes);
+    split_deinit(&piece->split);
     progress_show(plan->progress, ++plan->done, "measured");
 }
 
 void tradeoff_measure(struct tradeoff *tradeoff, uint64_t first_seed, struct progress *progress) {
+    static const struct piece OF_SEED[] = {{.trial = TRIAL_CALM, .quorum = SLOPPY},
+                                           {.trial = TRIAL_FAULTS, .quorum = SLOPPY},
+                                           {.trial = TRIAL_FAULTS, .quorum = STRICT},
+                                           {.trial = TRIAL_SPLIT, .quorum = SLOPPY},
+                                           {.trial = TRIAL_SPLIT, .quorum = STRICT}};
+    uint64_t pieces = sizeof OF_SEED / sizeof OF_SEED[0];
+    pieces -= tradeoff_has_split(tradeoff) ? 0 : QUORUMS;
     struct plan plan = {.scenario = tradeoff->scenario, .progress = progress};
     progress->total = 0;
     for (uint32_t i = 0; i < tradeoff->count; i++) {
         struct tradeoff_row *row = &tradeoff->rows[i];
         uint32_t most = row->runs == 0 ? row->wanted : 2 * row->runs;
         for (uint32_t run = row->runs; run < row->wanted && run < most; run++) {
-            for (int how = 0; how < RUNS_OF_SEED; how++)
-                *LIST_ADD(&plan.pieces) =
-                    (struct piece){.row = row, .seed = first_seed + run, .how = how};
+            for (uint32_t j = 0; j < pieces; j++) {
+                struct piece *piece = LIST_ADD(&plan.pieces);
+                *piece = OF_SEED[j];
+                piece->row = row;
+                piece->seed = first_seed + run;
+            }
         }
-        plan.done += (uint64_t)row->runs * RUNS_OF_SEED;
-        progress->total +=
-            (uint64_t)(row->wanted > row->runs ? row->wanted : row->runs) * RUNS_OF_SEED;
+        plan.done += row->runs * pieces;
+        progress->total += (row->wanted > row->runs ? row->wanted : row->runs) * pieces;
     }
     crew_work(&(struct crew_task){
         .context = &plan, .count = plan.pieces.count, .work = simulate, .take = take});

@@ -28,7 +28,7 @@ void tradeoff_append_name(const struct tradeoff *tradeoff, const struct tradeoff
                           struct buffer *to) {
     if (compares_n(tradeoff))
         append_format(to, "N=%u ", row->setting.n);
-    append_format(to, "R=%u W=%u", row->setting.r, row->setting.w);
+    tradeoff_setting_append(&row->setting, "=", " ", to);
 }
 
 /* Three digits at most: the intervals are wider than a fourth would be. */
@@ -67,18 +67,28 @@ const char *tradeoff_faults_mean(const struct tradeoff *tradeoff) {
     return told != NULL ? told : "the faults last";
 }
 
-void tradeoff_append_sentence(const struct tradeoff *tradeoff, const struct tradeoff_row *row,
-                              struct buffer *to) {
+const char *tradeoff_guarantee(const struct tradeoff_row *row) {
+    return tradeoff_setting_overlaps(&row->setting)
+               ? "Fresh reads are guaranteed only with sloppy: false."
+               : "Fresh reads are not guaranteed: a read and a write need not share a replica.";
+}
+
+void tradeoff_append_latencies(const struct tradeoff_row *row, struct buffer *to) {
     text_append(to, "99.9 % of reads take at most ");
     tradeoff_append_time(to, row->reads[AT_999].value);
     text_append(to, ", of writes ");
     tradeoff_append_time(to, row->writes[AT_999].value);
+}
+
+void tradeoff_append_sentence(const struct tradeoff *tradeoff, const struct tradeoff_row *row,
+                              struct buffer *to) {
+    tradeoff_append_latencies(row, to);
     if (row->fresh_after.value > 0) {
         text_append(to, "; 99.9 % of reads are fresh ");
         tradeoff_append_time(to, row->fresh_after.value);
         text_append(to, " after the write");
     } else {
-        text_append(to, "; reads are fresh at once");
+        text_append(to, "; without faults, 99.9 % of reads were fresh at once");
     }
     if (tradeoff->scenario->fault_count > 0) {
         append_format(to, "; while %s, ", tradeoff_faults_mean(tradeoff));
@@ -97,11 +107,12 @@ static void append_sentences(const struct tradeoff *tradeoff, struct buffer *to)
         const struct tradeoff_row *row = &tradeoff->rows[i];
         append_format(to,
                       "<li%s data-reads=\"%.6f\" data-writes=\"%.6f\" data-fresh=\"%.6f\" "
-                      "data-answered=\"%.4f\"><b>",
+                      "data-answered=\"%.4f\" data-guaranteed=\"%d\"><b>",
                       row->beaten_by != NULL ? " class=\"beaten\"" : "",
                       row->reads[AT_999].value / MILLISECOND,
                       row->writes[AT_999].value / MILLISECOND, row->fresh_after.value / MILLISECOND,
-                      row->in_faults[SLOPPY].answered.value * 100);
+                      row->in_faults[SLOPPY].answered.value * 100,
+                      tradeoff_setting_overlaps(&row->setting));
         tradeoff_append_name(tradeoff, row, to);
         append_format(to, "</b>%s: ", row->is_default ? " <em>(default)</em>" : "");
         struct buffer sentence = {0};
@@ -113,11 +124,11 @@ static void append_sentences(const struct tradeoff *tradeoff, struct buffer *to)
             tradeoff_append_name(tradeoff, row->beaten_by, to);
             text_append(to, " is better in something and worse in nothing.</small>");
         }
-        text_append(to, "</li>\n");
+        append_format(to, " <span class=\"guarantee\">%s</span></li>\n", tradeoff_guarantee(row));
     }
 }
 
-static void append_cell(struct buffer *to, struct interval interval, double unit, int digits) {
+void tradeoff_append_cell(struct buffer *to, struct interval interval, double unit, int digits) {
     if (interval.requests == 0) { /* no read was answered that could have been stale */
         text_append(to, "<td>&ndash;</td>");
         return;
@@ -127,19 +138,24 @@ static void append_cell(struct buffer *to, struct interval interval, double unit
                   interval.high / unit, interval.requests);
 }
 
+void tradeoff_append_row_head(const struct tradeoff *tradeoff, const struct tradeoff_row *row,
+                              struct buffer *to) {
+    text_append(to, "<tr><th>");
+    tradeoff_append_name(tradeoff, row, to);
+    append_format(to, "%s</th>", row->is_default ? " <em>(default)</em>" : "");
+}
+
 static void append_table(const struct tradeoff *tradeoff, struct buffer *to) {
     for (uint32_t i = 0; i < tradeoff->count; i++) {
         const struct tradeoff_row *row = &tradeoff->rows[i];
-        text_append(to, "<tr><th>");
-        tradeoff_append_name(tradeoff, row, to);
-        append_format(to, "%s</th>", row->is_default ? " <em>(default)</em>" : "");
-        append_cell(to, row->reads[AT_999], MILLISECOND, 2);
-        append_cell(to, row->writes[AT_999], MILLISECOND, 2);
-        append_cell(to, row->fresh_after, MILLISECOND, 2);
+        tradeoff_append_row_head(tradeoff, row, to);
+        tradeoff_append_cell(to, row->reads[AT_999], MILLISECOND, 2);
+        tradeoff_append_cell(to, row->writes[AT_999], MILLISECOND, 2);
+        tradeoff_append_cell(to, row->fresh_after, MILLISECOND, 2);
         for (int j = 0; j < QUORUMS; j++) {
-            append_cell(to, row->in_faults[j].by_kind[A_READ], 0.01, 1);
-            append_cell(to, row->in_faults[j].by_kind[A_WRITE], 0.01, 1);
-            append_cell(to, row->in_faults[j].stale, 0.01, 1);
+            tradeoff_append_cell(to, row->in_faults[j].by_kind[A_READ], 0.01, 1);
+            tradeoff_append_cell(to, row->in_faults[j].by_kind[A_WRITE], 0.01, 1);
+            tradeoff_append_cell(to, row->in_faults[j].stale, 0.01, 1);
         }
         text_append(to, "</tr>\n");
     }
@@ -192,28 +208,37 @@ bool tradeoff_write_page(const struct tradeoff *tradeoff, const char *directory)
         FAULTS,
         SENTENCES,
         USES,
-        KEYSPACES,
+        SPLIT_HIDDEN,
+        SPLIT_ABOUT,
+        SPLIT_ROWS,
         TABLE,
         CHOICE,
         FRESHNESS,
         LATENCY,
         AVAILABILITY,
+        PARTITION,
         PARTS
     };
-    static const char *const NAMES[PARTS] = {"TITLE",     "ABOUT",     "FAULTS",      "SENTENCES",
-                                             "USES",      "KEYSPACES", "TABLE",       "choice",
-                                             "freshness", "latency",   "availability"};
+    static const char *const NAMES[PARTS] = {
+        "TITLE",      "ABOUT", "FAULTS", "SENTENCES", "USES",    "SPLIT_HIDDEN", "SPLIT_ABOUT",
+        "SPLIT_ROWS", "TABLE", "choice", "freshness", "latency", "availability", "partition"};
     struct buffer parts[PARTS] = {0}, page = {0};
     struct template_value values[PARTS];
     append_xml_text(&parts[TITLE], bytes_of_text(tradeoff->scenario->name));
     append_about(tradeoff, &parts[ABOUT]);
     append_xml_text(&parts[FAULTS], bytes_of_text(tradeoff_faults_mean(tradeoff)));
     append_sentences(tradeoff, &parts[SENTENCES]);
-    tradeoff_append_uses(tradeoff, &parts[USES]);
-    tradeoff_append_keyspaces(tradeoff, &parts[KEYSPACES]);
+    if (tradeoff_has_keyspaces(tradeoff->scenario))
+        tradeoff_append_advice_table(tradeoff, &parts[USES]);
+    else
+        tradeoff_append_uses(tradeoff, &parts[USES]);
+    bool has_split = tradeoff_has_split(tradeoff);
+    text_append(&parts[SPLIT_HIDDEN], has_split ? "" : " hidden");
+    tradeoff_append_split_about(tradeoff, &parts[SPLIT_ABOUT]);
+    tradeoff_append_split_rows(tradeoff, &parts[SPLIT_ROWS]);
     append_table(tradeoff, &parts[TABLE]);
     bool good = true;
-    for (int i = CHOICE; good && i < PARTS; i++)
+    for (int i = CHOICE; good && i < (has_split ? PARTS : PARTITION); i++)
         good = append_picture(directory, NAMES[i], &parts[i]);
     for (int i = 0; i < PARTS; i++) {
         buffer_put_u8(&parts[i], 0);

@@ -16,8 +16,8 @@ static void append_names(const struct tradeoff *tradeoff, struct buffer *to) {
 
 static void append_configurations(const struct tradeoff *tradeoff, struct buffer *to) {
     for (uint32_t i = 0; i < tradeoff->count; i++) {
-        const struct tradeoff_setting *setting = &tradeoff->rows[i].setting;
-        append_format(to, "N%uR%uW%u ", setting->n, setting->r, setting->w);
+        tradeoff_append_configuration(&tradeoff->rows[i], to);
+        text_append(to, " ");
     }
 }
 
@@ -70,9 +70,11 @@ static void append_faults(const struct tradeoff *tradeoff, struct buffer *to) {
 }
 
 bool tradeoff_draw(const struct tradeoff *tradeoff, const char *directory) {
-    enum { NAMES, CURVES, FAULTS, COUNT, SECONDS, DEFAULT, UNTIL, CONFIGURATIONS, PARTS };
+    enum { NAMES, CURVES, FAULTS, COUNT, SECONDS, DEFAULT, UNTIL, CONFIGURATIONS };
+    enum { CUT = CONFIGURATIONS + 1, HEALED, END, PARTS };
     static const char *const PART_NAMES[PARTS] = {"NAMES",   "CURVES",  "FAULTS", "COUNT",
-                                                  "SECONDS", "DEFAULT", "UNTIL",  "CONFIGURATIONS"};
+                                                  "SECONDS", "DEFAULT", "UNTIL",  "CONFIGURATIONS",
+                                                  "CUT",     "HEALED",  "END"};
     const struct {
         const char *name, *text;
     } scripts[] = {{"choice", PLOT_CHOICE},
@@ -90,6 +92,10 @@ bool tradeoff_draw(const struct tradeoff *tradeoff, const char *directory) {
     append_format(&parts[SECONDS], "%g", (double)tradeoff->scenario->duration.nanoseconds / 1e9);
     append_format(&parts[DEFAULT], "%u", place_of_default(tradeoff));
     append_until(tradeoff, &parts[UNTIL]);
+    struct split_times split = split_times_of(&tradeoff->scenario->cluster);
+    append_format(&parts[CUT], "%g", (double)split.cut / 1e9);
+    append_format(&parts[HEALED], "%g", (double)split.healed / 1e9);
+    append_format(&parts[END], "%g", (double)split.end / 1e9);
     for (int i = 0; i < PARTS; i++) {
         buffer_put_u8(&parts[i], 0);
         values[i + 1] = (struct template_value){PART_NAMES[i], (const char *)parts[i].data};
@@ -97,6 +103,8 @@ bool tradeoff_draw(const struct tradeoff *tradeoff, const char *directory) {
     bool good = true;
     for (size_t i = 0; good && i < sizeof scripts / sizeof scripts[0]; i++)
         good = plot_draw(directory, scripts[i].name, scripts[i].text, values, PARTS + 1);
+    if (good && tradeoff_has_split(tradeoff))
+        good = plot_draw(directory, "partition", PLOT_PARTITION, values, PARTS + 1);
     for (int i = 0; i < PARTS; i++)
         buffer_deinit(&parts[i]);
     return good;

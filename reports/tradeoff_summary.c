@@ -14,9 +14,14 @@ const char TRADEOFF_LATENCY_COLUMNS[] =
 const char TRADEOFF_AVAILABILITY_COLUMNS[] =
     "configuration,n,r,w,reads,reads_failed,reads_answered,writes,writes_failed,writes_answered\n";
 
+void tradeoff_append_configuration(const struct tradeoff_row *row, struct buffer *to) {
+    append_format(to, "N%u", row->setting.n);
+    tradeoff_setting_append(&row->setting, "", "", to);
+}
+
 static void append_setting(const struct tradeoff_row *row, struct buffer *to) {
-    unsigned n = row->setting.n, r = row->setting.r, w = row->setting.w;
-    append_format(to, "N%uR%uW%u,%u,%u,%u", n, r, w, n, r, w);
+    tradeoff_append_configuration(row, to);
+    append_format(to, ",%u,%u,%u", row->setting.n, row->setting.r, row->setting.w);
 }
 
 void tradeoff_append_latency(const struct tradeoff_row *row, struct buffer *to) {

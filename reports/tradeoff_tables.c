@@ -20,6 +20,33 @@ static void append_interval(struct buffer *to, struct interval interval, double 
                   interval.high / unit);
 }
 
+void tradeoff_append_columns(struct buffer *to, struct interval share) {
+    if (share.requests > 0)
+        append_interval(to, share, 1);
+    else
+        append_format(to, ",,,");
+}
+
+static void append_split_names(struct buffer *to) {
+    static const char *const NAMES[] = {"answered", "stale", "stale_after"};
+    static const char *const ENDS[] = {"", "_low", "_high"};
+    for (int i = 0; i < QUORUMS; i++) {
+        const char *quorum = i == SLOPPY ? "sloppy" : "strict";
+        for (size_t j = 0; j < 3 * (sizeof NAMES / sizeof NAMES[0]); j++)
+            append_format(to, ",partition_%s_%s%s", quorum, NAMES[j / 3], ENDS[j % 3]);
+        append_format(to, ",partition_%s_last_stale_ms", quorum);
+    }
+}
+
+static void append_split_columns(const struct tradeoff_row *row, struct buffer *to) {
+    for (int i = 0; i < QUORUMS; i++) {
+        tradeoff_append_columns(to, row->in_split[i].answered);
+        tradeoff_append_columns(to, row->in_split[i].stale);
+        tradeoff_append_columns(to, row->in_split[i].stale_after);
+        append_format(to, ",%.3f", (double)row->in_split[i].last_stale / MILLISECOND);
+    }
+}
+
 /* The row's place, from 1 on, and its name. */
 static void append_begin(const struct tradeoff *tradeoff, uint32_t row, struct buffer *to) {
     append_format(to, "%u,", row + 1);
@@ -34,6 +61,8 @@ static void settings_table(const struct tradeoff *tradeoff, struct buffer *to) {
                                         "strict_writes",   "strict_stale"};
     for (size_t i = 0; i < sizeof NAMES / sizeof NAMES[0]; i++)
         append_format(to, ",%s,%s_low,%s_high", NAMES[i], NAMES[i], NAMES[i]);
+    append_format(to, ",strict_guaranteed");
+    append_split_names(to);
     append_format(to, "\n");
     for (uint32_t i = 0; i < tradeoff->count; i++) {
         const struct tradeoff_row *row = &tradeoff->rows[i];
@@ -49,6 +78,8 @@ static void settings_table(const struct tradeoff *tradeoff, struct buffer *to) {
             append_interval(to, row->in_faults[j].by_kind[A_WRITE], 1);
             append_interval(to, row->in_faults[j].stale, 1);
         }
+        append_format(to, ",%d", tradeoff_setting_overlaps(&row->setting));
+        append_split_columns(row, to);
         append_format(to, "\n");
     }
 }
@@ -97,7 +128,7 @@ static void choice_table(const struct tradeoff *tradeoff, struct buffer *to) {
     }
     place_names(x, y, tradeoff->count, names);
     append_format(to, "setting,fresh_after_ms,low,high,read_and_write_ms,low,high,name_at,"
-                      "frontier\n");
+                      "frontier,strict_guaranteed\n");
     for (uint32_t i = 0; i < tradeoff->count; i++) {
         double least = y[i].value; /* of all that are as fresh */
         for (uint32_t j = 0; j < tradeoff->count; j++)
@@ -105,7 +136,8 @@ static void choice_table(const struct tradeoff *tradeoff, struct buffer *to) {
         tradeoff_append_name(tradeoff, &tradeoff->rows[i], to);
         append_interval(to, x[i], MILLISECOND);
         append_interval(to, y[i], MILLISECOND);
-        append_format(to, ",%.6f,%.6f\n", names[i] / MILLISECOND, least / MILLISECOND);
+        append_format(to, ",%.6f,%.6f,%d\n", names[i] / MILLISECOND, least / MILLISECOND,
+                      tradeoff_setting_overlaps(&tradeoff->rows[i].setting));
     }
 }
 
@@ -175,6 +207,7 @@ bool tradeoff_write_tables(const struct tradeoff *tradeoff, const char *director
                   {"freshness.csv", freshness_table},
                   {"latency.csv", latency_table},
                   {"availability.csv", availability_table},
+                  {"partition.csv", tradeoff_split_table},
                   {"staleness.csv", tradeoff_staleness_table},
                   {"latency_summary.csv", tradeoff_latency_summary},
                   {"availability_summary.csv", tradeoff_availability_summary}};

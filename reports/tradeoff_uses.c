@@ -13,10 +13,6 @@ struct use {
                  struct buffer *to);
 };
 
-static double time_of(const struct tradeoff_row *row) {
-    return row->reads[AT_999].value + row->writes[AT_999].value;
-}
-
 static struct interval writes_taken(const struct tradeoff_row *row) {
     return row->in_faults[SLOPPY].by_kind[A_WRITE];
 }
@@ -51,7 +47,7 @@ static void tell_sessions(const struct tradeoff *tradeoff, const struct tradeoff
                           struct buffer *to) {
     text_append(to, "99.9 % of reads take at most ");
     tradeoff_append_time(to, row->reads[AT_999].value);
-    text_append(to, ", and are fresh ");
+    text_append(to, ", and were measured to be fresh ");
     if (row->fresh_after.value > 0) {
         tradeoff_append_time(to, row->fresh_after.value);
         text_append(to, " after the write.");
@@ -63,15 +59,15 @@ static void tell_sessions(const struct tradeoff *tradeoff, const struct tradeoff
 
 static void tell_orders(const struct tradeoff *tradeoff, const struct tradeoff_row *row,
                         struct buffer *to) {
-    text_append(to, "No answer is old.");
+    text_append(to, "Guaranteed: no answer is old.");
     tell_faults(tradeoff, row->in_faults[STRICT].answered,
                 " of requests are answered, and the others refused.", to);
 }
 
 static const struct use USES[] = {
     {.name = "A shopping cart",
-     .matters =
-         "Every change is taken and shows at once. Changes made at the same time are merged.",
+     .matters = "Every change is taken, and shows at once unless a fallback took part. Changes "
+                "made at the same time are merged.",
      .with = ", with <code>DGET</code> and <code>DSET</code>",
      .keyspace = "name: carts, prefix: \"cart:\"",
      .more = "",
@@ -97,7 +93,7 @@ static const struct use USES[] = {
 
 /* An acknowledged write has two copies at least: else the loss of one disk could take it away. */
 static bool suits(const struct use *use, const struct tradeoff_setting *setting) {
-    return setting->w >= 2 && (!use->shows_at_once || setting->r + setting->w > setting->n);
+    return setting->w >= 2 && (!use->shows_at_once || tradeoff_setting_overlaps(setting));
 }
 
 /* The quickest of those whose share may be the greatest, as far as the intervals tell. */
@@ -112,13 +108,13 @@ const struct tradeoff_row *tradeoff_choose(const struct tradeoff *tradeoff, uint
     for (uint32_t i = 0; i < tradeoff->count; i++) {
         const struct tradeoff_row *row = &tradeoff->rows[i];
         if (suits(&USES[use], &row->setting) && USES[use].share(row).value >= greatest.low &&
-            (best == NULL || time_of(row) < time_of(best)))
+            (best == NULL || tradeoff_time_of(row) < tradeoff_time_of(best)))
             best = row;
     }
     return best;
 }
 
-void tradeoff_append_uses(const struct tradeoff *tradeoff, struct buffer *to) {
+static void append_rows(const struct tradeoff *tradeoff, struct buffer *to) {
     _Static_assert(sizeof USES / sizeof USES[0] == TRADEOFF_USES, "each use has its row");
     for (uint32_t i = 0; i < TRADEOFF_USES; i++) {
         const struct tradeoff_row *row = tradeoff_choose(tradeoff, i);
@@ -138,7 +134,7 @@ void tradeoff_append_uses(const struct tradeoff *tradeoff, struct buffer *to) {
     }
 }
 
-void tradeoff_append_keyspaces(const struct tradeoff *tradeoff, struct buffer *to) {
+static void append_keyspaces(const struct tradeoff *tradeoff, struct buffer *to) {
     text_append(to, "keyspaces:\n  - {name: default, prefix: \"\"}\n");
     for (uint32_t i = 0; i < TRADEOFF_USES; i++) {
         const struct tradeoff_row *row = tradeoff_choose(tradeoff, i);
@@ -146,4 +142,15 @@ void tradeoff_append_keyspaces(const struct tradeoff *tradeoff, struct buffer *t
             append_format(to, "  - {%s, n: %u, r: %u, w: %u%s}\n", USES[i].keyspace, row->setting.n,
                           row->setting.r, row->setting.w, USES[i].more);
     }
+}
+
+void tradeoff_append_uses(const struct tradeoff *tradeoff, struct buffer *to) {
+    text_append(to, "<div class=\"wide\"><table id=\"uses\">\n<thead><tr><th>You keep</th>"
+                    "<th>What matters</th><th>Begin with</th><th>What you get</th></tr></thead>\n"
+                    "<tbody>\n");
+    append_rows(tradeoff, to);
+    text_append(to, "</tbody></table></div>\n<p>In all three an acknowledged write is on two nodes "
+                    "at least. In the file of every node:</p>\n<pre>");
+    append_keyspaces(tradeoff, to);
+    text_append(to, "</pre>\n");
 }

@@ -13,4 +13,4 @@ clients: # few keys tell how soon a write shows, many keys who answers during th
   - {name: wide, count: 60, nodes: "third:1 third:2", rate: 50, start: 1s, key_prefix: w, keys: 30, mix: {read: 1, set: 1}}
 faults:
   - {at: 8s, for: 16s, kind: partition, groups: ["third:1 third:2 hot wide", "third:3"]}
-tradeoff: {n: [3], r: [1, 2, 3], w: [1, 2, 3], faults_mean: a third of the nodes is cut off}
+tradeoff: {n: [3, 5], r: [1, 2, 3], w: [1, 2, 3], faults_mean: a third of the nodes is cut off}

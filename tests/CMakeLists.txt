@@ -149,6 +149,12 @@ add_test(NAME harness/sim_commands_test
                  ${CMAKE_CURRENT_SOURCE_DIR}/harness/commands/sim_commands_test.py
                  $<TARGET_FILE:dunlin-sim>)
 
+# The simulator takes its cluster from the file of a real node.
+add_test(NAME harness/real_cluster_file_test
+         COMMAND /usr/bin/python3
+                 ${CMAKE_CURRENT_SOURCE_DIR}/harness/scenario/real_cluster_file_test.py
+                 $<TARGET_FILE_DIR:dunlin-sim> ${PROJECT_SOURCE_DIR}/docs/deploy.md)
+
 # What each release has stored opens whole, and its nodes are recognized.
 foreach(name open_directories_test other_version_test)
     add_test(NAME releases/${name}

@@ -70,6 +70,7 @@ static void wait_for_next(struct client *client, struct instant now) {
     const struct client_group *group = client->group;
     client->phase = CLIENT_IDLE;
     client->setup->is_idle = true;
+    client->silent_nodes = 0;
     client->due = client_draw_due(client, now);
     struct duration active =
         group->stop.nanoseconds != 0 ? group->stop : client->history->scenario->duration;
@@ -117,11 +118,23 @@ static void finish(struct client *client, bool failed, struct instant now,
         client_change_node(client);
     if (failed && client->retries_left > 0) {
         client->retries_left--;
+        operation_log_note_retry(client->history->log, client->setup->client);
         attempt(client, now, effects);
         return;
     }
     client->reads_after = client->group->reads_after && !failed && client->phase == CLIENT_WRITING;
     wait_for_next(client, now);
+}
+
+static void finish_unanswered(struct client *client, struct instant now, struct effects *effects) {
+    uint32_t nodes = client->setup->node_count;
+    if (!client->group->tries_each_node || ++client->silent_nodes >= nodes) {
+        finish(client, true, now, effects);
+        return;
+    }
+    client->node = (client->node + 1) % nodes;
+    operation_log_note_retry(client->history->log, client->setup->client);
+    attempt(client, now, effects);
 }
 
 static void on_timeout(struct client *client, struct instant now, struct effects *effects) {
@@ -136,7 +149,7 @@ static void on_timeout(struct client *client, struct instant now, struct effects
     }
     close_link(&client->links[client->node], effects);
     client_give_up(client);
-    finish(client, true, now, effects);
+    finish_unanswered(client, now, effects);
 }
 
 static void on_opened(struct client *client, struct client_link *link, struct effects *effects) {
@@ -159,7 +172,7 @@ static void on_closed(struct client *client, struct client_link *link, struct in
     /* A node that is down refuses at once: no use in asking it again in the same instant. */
     if (was_refused && !client->group->failover)
         client->retries_left = 0;
-    finish(client, true, now, effects);
+    finish_unanswered(client, now, effects);
 }
 
 static void on_bytes(struct client *client, struct client_link *link, const struct event *event,

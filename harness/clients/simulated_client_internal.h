@@ -46,6 +46,7 @@ struct client {
     bool reads_after;         /* the next operation reads what the last one wrote */
     enum client_action action;
     uint32_t key, retries_left, sequence;
+    uint32_t silent_nodes; /* that have left this request unanswered */
     uint32_t operation;  /* of the scenario's, when it writes them out: the next to look at */
     uint32_t value_size; /* of this one; 0: drawn */
     uint32_t logged;     /* where this attempt stands in the log */

@@ -1,6 +1,7 @@
 #include "engine/base/text.h"
 #include "harness/commands/output.h"
 #include "harness/commands/sim_command.h"
+#include "harness/scenario/scenario_node_file.h"
 #include "harness/scenario/scenario_source.h"
 #include "harness/sweep/progress.h"
 #include "reports/tradeoff_files.h"
@@ -20,10 +21,13 @@ static const char HELP[] =
     "under sloppy and strict quorums, for availability. Writes DIR/page.html, and what is behind "
     "it\n"
     "as .csv, .svg, .png and the .gnuplot scripts that draw them. docs/tradeoff.md explains it.\n\n"
+    "FILE is a scenario, or a node's configuration file. That one gets the workload of\n"
+    "scenarios/tradeoff.yaml.\n\n"
     "  -o, --out DIR    where the files go\n"
     "  --n, --r, --w    lists such as 1,3 or 1..3, in place of the file's own (tradeoff: {n: [3], "
     "r:\n"
     "                   [1, 2], ...})\n"
+    "  --config FILE    a node's configuration file, in place of the scenario's cluster\n"
     "  --measured FILE  simulates the network and the disks of a real cluster, as dunlin cluster "
     "probe\n"
     "                   has measured them\n"
@@ -32,7 +36,10 @@ static const char HELP[] =
     "                   first draws what the file leaves open\n\n"
     "Examples:\n"
     "  dunlin-sim tradeoff scenarios/tradeoff.yaml -o out/tradeoff\n"
-    "  dunlin-sim tradeoff scenarios/tradeoff.yaml -o out/five --n 3,5 --r 1..3 --w 1..3\n";
+    "  dunlin-sim tradeoff /etc/dunlin/n1.yaml -o out/ours\n";
+
+/* scenarios/tradeoff.yaml, by way of harness/CMakeLists.txt. */
+extern const char TRADEOFF_SCENARIO[];
 
 /* Fewer runs do not tell how much runs differ. */
 enum { RUNS_FIRST = 10 };
@@ -43,7 +50,7 @@ struct list {
 };
 
 struct tradeoff_options {
-    const char *out, *measured;
+    const char *out, *measured, *config;
     uint64_t first_seed, last_seed;
     bool has_seeds;
     struct list n, r, w;
@@ -95,6 +102,7 @@ static uint32_t combine(const struct scenario *scenario, struct tradeoff_options
                         struct tradeoff_setting *settings) {
     const struct scenario_tradeoff *asked = &scenario->tradeoff;
     const uint8_t own_n = scenario->cluster.keyspaces[0].n;
+    bool is_narrowed = options->n.count + options->r.count + options->w.count > 0;
     uint32_t count = 0;
     choose(&options->n, asked->n_count > 0 ? asked->n_count : 1,
            asked->n_count > 0 ? asked->n : &own_n, 0);
@@ -109,7 +117,7 @@ static uint32_t combine(const struct scenario *scenario, struct tradeoff_options
             setting.n <= scenario->cluster.machine_count)
             settings[count++] = setting;
     }
-    return count;
+    return is_narrowed ? count : tradeoff_add_own_settings(scenario, settings, count);
 }
 
 /* The seeds that were asked for, or as many as it takes until the intervals are narrow. */
@@ -129,11 +137,14 @@ static void measure(struct tradeoff *tradeoff, const struct tradeoff_options *op
 static void print_sentences(const struct tradeoff *tradeoff) {
     struct buffer text = {0};
     for (uint32_t i = 0; i < tradeoff->count; i++) {
-        tradeoff_append_name(tradeoff, &tradeoff->rows[i], &text);
-        append_format(&text, "%s: ", tradeoff->rows[i].is_default ? " (default)" : "");
-        tradeoff_append_sentence(tradeoff, &tradeoff->rows[i], &text);
-        append_format(&text, "\n");
+        const struct tradeoff_row *row = &tradeoff->rows[i];
+        tradeoff_append_name(tradeoff, row, &text);
+        append_format(&text, "%s: ", row->is_default ? " (default)" : "");
+        tradeoff_append_sentence(tradeoff, row, &text);
+        append_format(&text, " %s\n", tradeoff_guarantee(row));
     }
+    if (tradeoff_has_keyspaces(tradeoff->scenario))
+        tradeoff_append_advice_lines(tradeoff, &text);
     fwrite(text.data, 1, text.size, stdout);
     buffer_deinit(&text);
 }
@@ -157,9 +168,16 @@ static struct scenario *load(const char *path, const struct tradeoff_options *op
     struct buffer text = {0};
     struct scenario_source *source = NULL;
     struct scenario *scenario = NULL;
-    if (append_file(path, &text, problem) &&
-        (options->measured == NULL || append_file(options->measured, &text, problem)))
-        source = scenario_source_of_bytes(buffer_bytes(&text), path, problem);
+    const char *config = options->config;
+    bool good = append_file(path, &text, problem);
+    if (good && config == NULL && scenario_is_node_file(buffer_bytes(&text))) {
+        config = path;
+        path = "scenarios/tradeoff.yaml";
+        buffer_clear(&text);
+        text_append(&text, TRADEOFF_SCENARIO);
+    }
+    if (good && (options->measured == NULL || append_file(options->measured, &text, problem)))
+        source = scenario_source_on(buffer_bytes(&text), path, config, problem);
     if (source != NULL)
         scenario = scenario_source_draw(source, options->first_seed, problem);
     scenario_source_close(source);
@@ -185,15 +203,12 @@ static int report(const struct scenario *scenario, struct tradeoff_options *opti
 }
 
 int sim_command_tradeoff(int count, char **arguments) {
-    static const struct option OPTIONS[] = {{"out", required_argument, NULL, 'o'},
-                                            {"n", required_argument, NULL, 'N'},
-                                            {"r", required_argument, NULL, 'R'},
-                                            {"w", required_argument, NULL, 'W'},
-                                            {"measured", required_argument, NULL, 'm'},
-                                            {"seeds", required_argument, NULL, 's'},
-                                            {"seed", required_argument, NULL, 's'},
-                                            {"help", no_argument, NULL, 'h'},
-                                            {NULL, 0, NULL, 0}};
+    static const struct option OPTIONS[] = {
+        {"out", required_argument, NULL, 'o'},      {"n", required_argument, NULL, 'N'},
+        {"r", required_argument, NULL, 'R'},        {"w", required_argument, NULL, 'W'},
+        {"measured", required_argument, NULL, 'm'}, {"config", required_argument, NULL, 'c'},
+        {"seeds", required_argument, NULL, 's'},    {"seed", required_argument, NULL, 's'},
+        {"help", no_argument, NULL, 'h'},           {NULL, 0, NULL, 0}};
     struct tradeoff_options options = {.first_seed = 1, .last_seed = 1};
     int option;
     while ((option = getopt_long(count, arguments, "o:s:h", OPTIONS, NULL)) != -1) {
@@ -209,6 +224,8 @@ int sim_command_tradeoff(int count, char **arguments) {
             options.out = optarg;
         else if (option == 'm')
             options.measured = optarg;
+        else if (option == 'c')
+            options.config = optarg;
         else if (option == 's' &&
                  command_parse_seeds(optarg, &options.first_seed, &options.last_seed) != NULL)
             return usage("--seeds takes a range, for instance 1..10");

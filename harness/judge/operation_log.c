@@ -60,6 +60,11 @@ void operation_log_judge(struct operation_log *log, uint32_t client, uint64_t si
     log->operations[log->latest[client]].is_stale = is_stale;
 }
 
+void operation_log_note_retry(struct operation_log *log, uint32_t client) {
+    if (log != NULL)
+        log->operations[log->latest[client]].is_retried = true;
+}
+
 void operation_log_explain(struct operation_log *log, uint32_t client, struct bytes why) {
     if (log == NULL)
         return;

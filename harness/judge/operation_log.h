@@ -37,6 +37,7 @@ struct logged_operation {
     uint8_t end;
     bool one_winner; /* GET: other siblings do not show */
     bool is_stale;   /* it missed an acknowledged write */
+    bool is_retried; /* it failed, and its client's next operation is the same request again */
 };
 
 /* The zero value is an empty log. */
@@ -58,6 +59,7 @@ void operation_log_end(struct operation_log *log, uint32_t client, enum operatio
 /* What is known of the client's latest read once it has ended. */
 void operation_log_judge(struct operation_log *log, uint32_t client, uint64_t since_write,
                          bool is_stale);
+void operation_log_note_retry(struct operation_log *log, uint32_t client);
 /* Why the client's latest operation was not done. */
 void operation_log_explain(struct operation_log *log, uint32_t client, struct bytes why);
 void operation_log_deinit(struct operation_log *log);

@@ -61,6 +61,12 @@ const claims = {
     assert.equal(await page.locator("svg g.missed").count(), 0);
   },
 
+  async "a box leaves the settings whose quorums overlap"(page) {
+    await page.check("input[name=guaranteed]");
+    assert.deepEqual(await seen(page), ["R=1 W=3", "R=2 W=2", "R=2 W=3", "R=3 W=1", "R=3 W=2", "R=3 W=3"]);
+    await page.uncheck("input[name=guaranteed]");
+  },
+
   async "settings sort by speed and back"(page) {
     const before = await seen(page);
     await page.selectOption("select", "speed");
@@ -76,7 +82,7 @@ const claims = {
     const still = await context.newPage();
     await still.goto(address);
     assert.equal(await still.locator("#settings li:visible").count(), 9);
-    assert.equal(await still.locator("svg:visible").count(), 4);
+    assert.equal(await still.locator("svg:visible").count(), 5);
     assert.equal(await still.locator("#figures tbody tr:visible").count(), 9);
     assert.equal(await still.locator("#uses tbody tr:visible").count(), 3);
     assert.ok(!await still.isVisible("#needs"));

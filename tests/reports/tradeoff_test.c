@@ -3,6 +3,7 @@
 #include "engine/base/text.h"
 #include "harness/sweep/progress.h"
 #include "reports/tradeoff_files.h"
+#include "server/text/quoting.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -24,8 +25,9 @@ static const char SCENARIO[] =
     "tradeoff: {faults_mean: n4 is cut off}\n";
 
 enum { FAST, DEFAULT, SAFE, SETTINGS_COUNT };
-static const struct tradeoff_setting SETTINGS[] = {
-    [FAST] = {3, 1, 1}, [DEFAULT] = {3, 2, 2}, [SAFE] = {3, 3, 3}};
+static const struct tradeoff_setting SETTINGS[] = {[FAST] = {.n = 3, .r = 1, .w = 1},
+                                                   [DEFAULT] = {.n = 3, .r = 2, .w = 2},
+                                                   [SAFE] = {.n = 3, .r = 3, .w = 3}};
 
 static struct scenario *scenario;
 static struct tradeoff *measured;
@@ -86,13 +88,73 @@ only_a_setting_that_is_worse_in_something_and_better_in_nothing_is_beaten(void *
     (void)state;
     assert_null(measured->rows[FAST].beaten_by);
     assert_null(measured->rows[DEFAULT].beaten_by);
-    struct tradeoff_row *safe = &measured->rows[SAFE];
-    assert_null(safe->beaten_by); /* its writes have the most copies */
-    safe->setting.w = 2;
-    tradeoff_sum_up(measured);
-    assert_ptr_equal(safe->beaten_by, &measured->rows[DEFAULT]);
-    safe->setting.w = 3;
-    tradeoff_sum_up(measured);
+    assert_null(measured->rows[SAFE].beaten_by);
+}
+
+/* Both have the same answers in faults, and the first is quicker. */
+static bool quicker_beats(struct tradeoff_setting quick, struct tradeoff_setting slow) {
+    struct tradeoff_row rows[] = {measured->rows[FAST], measured->rows[FAST]};
+    struct tradeoff pair = {.scenario = scenario, .rows = rows, .count = 2};
+    rows[0].setting = quick;
+    rows[1].setting = slow;
+    rows[1].reads[AT_999] = (struct interval){.value = 2e9, .low = 1e9, .high = 3e9};
+    tradeoff_compare(&pair);
+    assert_null(rows[0].beaten_by);
+    return rows[1].beaten_by == &rows[0];
+}
+
+static void no_measurement_outweighs_a_guarantee(void **state) {
+    (void)state;
+    const struct tradeoff_setting one = {.n = 3, .r = 1, .w = 1}, two = {.n = 3, .r = 2, .w = 1};
+    assert_true(quicker_beats(one, two));
+    assert_false(quicker_beats(two, (struct tradeoff_setting){.n = 3, .r = 3, .w = 1}));
+    assert_false(quicker_beats(one, (struct tradeoff_setting){.n = 3, .r = 1, .w = 2}));
+    assert_false(quicker_beats(one, (struct tradeoff_setting){.n = 3, .r = 1, .w = 1, .dw = 1}));
+    assert_false(quicker_beats(one, (struct tradeoff_setting){.n = 5, .r = 1, .w = 1}));
+}
+
+static void with_clients_on_both_sides_a_setting_answers_or_is_fresh(void **state) {
+    (void)state;
+    const struct split_figures *fast = &measured->rows[FAST].in_split[SLOPPY];
+    const struct split_figures *sure = &measured->rows[DEFAULT].in_split[STRICT];
+    assert_true(fast->answered.low > sure->answered.high + 0.2);
+    assert_true(fast->stale.low > 0.2);
+    /* Without fallbacks there are no hints, so repair takes a while. */
+    const struct split_figures *unhinted = &measured->rows[FAST].in_split[STRICT];
+    assert_true(unhinted->last_stale > 0 && unhinted->stale_after.value > 0);
+    assert_true(unhinted->stale_after.value < unhinted->stale.value);
+    assert_true(sure->stale.requests > 100 && sure->stale.value == 0 && sure->last_stale == 0);
+}
+
+static double answered_during(const char *fault, const char *failover) {
+    struct buffer text = {0}, problem = {0};
+    struct progress progress;
+    append_format(&text,
+                  "name: down\nduration: 16s\nfaults: [{at: 2s, for: 12s, %s}]\n"
+                  "clients: [{count: 20, node: any, rate: 10, start: 1s, failover: %s}]\n",
+                  fault, failover);
+    struct scenario *down = scenario_load_bytes(buffer_bytes(&text), "down.yaml", &problem);
+    assert_non_null(down);
+    struct tradeoff *tradeoff = tradeoff_create(down, &SETTINGS[FAST], 1);
+    progress_begin(&progress, 0);
+    tradeoff_want(tradeoff, 1);
+    tradeoff_measure(tradeoff, 1, &progress);
+    tradeoff_sum_up(tradeoff);
+    struct interval answered = tradeoff->rows[0].in_faults[SLOPPY].answered;
+    assert_true(answered.requests >= 15);
+    tradeoff_destroy(tradeoff);
+    scenario_destroy(down);
+    buffer_deinit(&text);
+    buffer_deinit(&problem);
+    return answered.value;
+}
+
+static void a_request_that_succeeds_after_failover_is_answered(void **state) {
+    (void)state;
+    assert_true(answered_during("kind: crash, nodes: n3, how: kill", "true") == 1);
+    assert_true(answered_during("kind: partition, groups: [n3, n1 n2 client]", "true") == 1);
+    assert_true(answered_during("kind: crash, nodes: n3, how: kill", "false") < 0.85);
+    assert_true(answered_during("kind: partition, groups: [all, client]", "true") == 0);
 }
 
 static void each_use_gets_a_setting_whose_writes_have_two_copies(void **state) {
@@ -118,7 +180,7 @@ static void each_use_gets_the_quickest_setting_that_keeps_its_promise(void **sta
             for (uint32_t i = 0; i < (uint32_t)n * n; i++) {
                 struct tradeoff_row *row = &rows[tradeoff.count++];
                 *row = (struct tradeoff_row){
-                    .setting = {n, (uint8_t)(1 + i / n), (uint8_t)(1 + i % n)}};
+                    .setting = {.n = n, .r = (uint8_t)(1 + i / n), .w = (uint8_t)(1 + i % n)}};
                 row->reads[AT_999].value = prng_below(&prng, 1000000);
                 for (uint32_t use = 0; use < TRADEOFF_USES; use++) {
                     bool keeps = use == USE_SESSIONS || row->setting.r + row->setting.w > n;
@@ -181,7 +243,8 @@ static void only_rows_that_want_more_runs_get_them_and_at_most_as_many_as_they_h
 
 static void a_sentence_says_what_a_setting_costs_and_buys(void **state) {
     (void)state;
-    struct tradeoff_row row = {.setting = {3, 1, 1}, .fresh_after = {.value = 2.04e6}};
+    struct tradeoff_row row = {.setting = {.n = 3, .r = 1, .w = 1},
+                               .fresh_after = {.value = 2.04e6}};
     struct tradeoff tradeoff = {.scenario = scenario, .rows = &row, .count = 1};
     struct buffer text = {0};
     row.reads[AT_999].value = 0.7e6;
@@ -204,7 +267,7 @@ static void a_sentence_says_what_a_setting_costs_and_buys(void **state) {
 static void each_column_has_what_its_name_says(void **state) {
     (void)state;
     char directory[] = "/tmp/dunlin-tradeoff-XXXXXX", path[64], lines[2][4096];
-    struct tradeoff_row row = {.setting = {3, 1, 2}, .operations = 5};
+    struct tradeoff_row row = {.setting = {.n = 3, .r = 1, .w = 2}, .operations = 5};
     struct tradeoff one = {.scenario = scenario, .rows = &row, .count = 1};
     struct {
         const char *name;
@@ -258,6 +321,9 @@ int main(void) {
         cmocka_unit_test(quorums_that_overlap_are_fresh_at_once),
         cmocka_unit_test(sloppy_quorums_answer_more_during_faults),
         cmocka_unit_test(only_a_setting_that_is_worse_in_something_and_better_in_nothing_is_beaten),
+        cmocka_unit_test(no_measurement_outweighs_a_guarantee),
+        cmocka_unit_test(with_clients_on_both_sides_a_setting_answers_or_is_fresh),
+        cmocka_unit_test(a_request_that_succeeds_after_failover_is_answered),
         cmocka_unit_test(each_use_gets_a_setting_whose_writes_have_two_copies),
         cmocka_unit_test(each_use_gets_the_quickest_setting_that_keeps_its_promise),
         cmocka_unit_test(what_was_not_read_is_not_called_stale),
