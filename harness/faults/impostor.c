@@ -122,8 +122,9 @@ static void judge_frames(const struct impostor *impostor, struct bytes sent) {
             (message.kind == PEER_WELCOME && message.status != PEER_OK))
             continue;
         history_fail(history, ORACLE_ISOLATION, world_now(impostor->injector->world),
-                     "%s n%u has linked with a member, and sends it \"%s\"",
-                     impostor->is_foreign ? "another cluster's" : "a copy of", impostor->member + 1,
+                     "%s %s has linked with a member, and sends it \"%s\"",
+                     impostor->is_foreign ? "another cluster's" : "a copy of",
+                     history->scenario->cluster.nodes[impostor->member].name,
                      peer_message_name(message.kind));
     }
 }

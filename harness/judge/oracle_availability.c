@@ -193,9 +193,9 @@ static void report_failure(struct history *history, const struct failed_request 
     struct buffer key = {0};
     history_key_text(history, failed->key, &key);
     history_fail(history, ORACLE_AVAILABILITY, now,
-                 "a %s of %.*s through n%u, begun at %.6f s, failed although %s for %.3f s: %.*s",
+                 "a %s of %.*s through %s, begun at %.6f s, failed although %s for %.3f s: %.*s",
                  failed->writes ? "write" : "read", (int)key.size, (const char *)key.data,
-                 failed->node + 1, (double)failed->begun / 1e9,
+                 history->scenario->cluster.nodes[failed->node].name, (double)failed->begun / 1e9,
                  history->nodes_missed == 0 ? "nothing had been wrong"
                                             : "enough owners had been there",
                  (double)(failed->begun - history->calm_since) / 1e9, (int)failed->why.size,
@@ -231,8 +231,9 @@ void oracle_check_failure(struct history *history, const struct failed_request *
                     failed->begun - history->calm_since > settling_time(history);
     if (refuses_own_context(history, failed, was_calm)) {
         history_fail(history, ORACLE_AVAILABILITY, now,
-                     "n%u refuses a context that a node had given: %.*s", failed->node + 1,
-                     (int)failed->why.size, (const char *)failed->why.data);
+                     "%s refuses a context that a node had given: %.*s",
+                     history->scenario->cluster.nodes[failed->node].name, (int)failed->why.size,
+                     (const char *)failed->why.data);
         return;
     }
     if (!was_calm || !was_patient(history, group, failed, now) || !history->expects_answers ||
@@ -261,7 +262,7 @@ void oracle_check_stop(struct history *history, uint32_t node, struct instant as
     if (history->expects_answers && history->faults_active <= 1 &&
         lasted > stop_limit(history->scenario).nanoseconds)
         history_fail(history, ORACLE_GRACEFUL_STOP, now,
-                     "n%u was asked to stop at %.6f s and %s %.3f s later", node + 1,
-                     (double)asked.nanoseconds / 1e9, ended ? "ended" : "still runs",
-                     (double)lasted / 1e9);
+                     "%s was asked to stop at %.6f s and %s %.3f s later",
+                     history->scenario->cluster.nodes[node].name, (double)asked.nanoseconds / 1e9,
+                     ended ? "ended" : "still runs", (double)lasted / 1e9);
 }

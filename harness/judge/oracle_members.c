@@ -45,7 +45,8 @@ void oracle_check_map(struct history *history, const struct cluster_map *map, st
             record->stayed = version;
         if (record->left != 0 && record->left < record->stayed)
             history_fail(history, ORACLE_REMOVED_MEMBERS, now,
-                         "n%u was removed by map %llu, and is a member again by map %llu", i + 1,
-                         (unsigned long long)record->left, (unsigned long long)record->stayed);
+                         "%s was removed by map %llu, and is a member again by map %llu",
+                         history->scenario->cluster.nodes[i].name, (unsigned long long)record->left,
+                         (unsigned long long)record->stayed);
     }
 }

@@ -102,10 +102,10 @@ static void report_loss(struct history *history, uint32_t node, uint32_t id,
         text_append_u64(&present, live->ids[i]);
     }
     history_fail(history, ORACLE_REPLICA_MONOTONE, now,
-                 "n%u held #%u of %.*s, and holds neither it nor what superseded it any more, "
+                 "%s held #%u of %.*s, and holds neither it nor what superseded it any more, "
                  "but %.*s",
-                 node + 1, id, (int)name.size, (const char *)name.data, (int)present.size,
-                 (const char *)present.data);
+                 history->scenario->cluster.nodes[node].name, id, (int)name.size,
+                 (const char *)name.data, (int)present.size, (const char *)present.data);
     buffer_deinit(&name);
     buffer_deinit(&present);
 }

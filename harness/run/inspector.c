@@ -165,7 +165,8 @@ static void take_answer(struct inspector *inspector, uint32_t node, struct bytes
     }
     if (!decode_state(inspector, bytes, question.key)) {
         history_fail(inspector->setup.history, ORACLE_PHANTOM_VALUES, now,
-                     "n%u answered DLOCAL with what is no reply to it", node + 1);
+                     "%s answered DLOCAL with what is no reply to it",
+                     inspector->setup.history->scenario->cluster.nodes[node].name);
         return;
     }
     if (!inspector->setup.has_given_away(inspector->setup.context, node, question.key))
@@ -187,7 +188,8 @@ static void on_bytes(struct inspector *inspector, uint32_t node, struct bytes by
         if (state == REPLY_MALFORMED || link->count == 0) {
             history_fail(inspector->setup.history, ORACLE_PHANTOM_VALUES,
                          world_now(inspector->setup.world),
-                         "n%u sent the inspector bytes that are no reply to anything", node + 1);
+                         "%s sent the inspector bytes that are no reply to anything",
+                         inspector->setup.history->scenario->cluster.nodes[node].name);
             effects_close(effects, link->id);
             link->state = INSPECTOR_LINK_NONE;
             return;

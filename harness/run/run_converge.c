@@ -10,8 +10,8 @@ enum { LOOK_EVERY_MILLISECONDS = 200, INSPECTION_SILENCE_SECONDS = 30 };
 /* Their keys are named only when the time is over, because that takes a look at the disk. */
 static void complain_of_hints(struct run *run, uint32_t node, uint64_t count, bool is_over) {
     struct buffer text = {0};
-    append_format(&text, "n%u still keeps %llu hint%s", node + 1, (unsigned long long)count,
-                  count == 1 ? "" : "s");
+    append_format(&text, "%s still keeps %llu hint%s", run->scenario->cluster.nodes[node].name,
+                  (unsigned long long)count, count == 1 ? "" : "s");
     if (is_over)
         run_name_hints(run, node, &text);
     snprintf(run->why_not, sizeof run->why_not, "%.*s", (int)text.size, (const char *)text.data);
@@ -25,12 +25,14 @@ static bool nodes_serve(struct run *run, bool is_over) {
             continue;
         if (node == NULL) {
             struct bytes reason = world_host_halt_reason(run->world, i);
-            snprintf(run->why_not, sizeof run->why_not, "n%u has given up: %.*s", i + 1,
-                     (int)reason.size, (const char *)reason.data);
+            snprintf(run->why_not, sizeof run->why_not, "%s has given up: %.*s",
+                     run->scenario->cluster.nodes[i].name, (int)reason.size,
+                     (const char *)reason.data);
             return false;
         }
         if (node_phase(node) != NODE_SERVING) {
-            snprintf(run->why_not, sizeof run->why_not, "n%u does not serve yet", i + 1);
+            snprintf(run->why_not, sizeof run->why_not, "%s does not serve yet",
+                     run->scenario->cluster.nodes[i].name);
             return false;
         }
         struct node_figures figures;
@@ -63,15 +65,16 @@ static bool trees_agree(struct run *run) {
         for (uint32_t i = 0; i < cluster->keyspaces[0].n && i < ring->owners; i++) {
             uint32_t node = run_node_of_member(run, run_any_member(run), list[i]);
             if (run->nodes[node].node == NULL) {
-                snprintf(run->why_not, sizeof run->why_not, "n%u owns partition %u and is down",
-                         node + 1, partition);
+                snprintf(run->why_not, sizeof run->why_not, "%s owns partition %u and is down",
+                         run->scenario->cluster.nodes[node].name, partition);
                 return false;
             }
             uint64_t root = node_partition_root(run->nodes[node].node, (uint16_t)partition);
             if (i > 0 && root != first) {
                 snprintf(run->why_not, sizeof run->why_not,
-                         "n%u and n%u have different trees over partition %u", first_node + 1,
-                         node + 1, partition);
+                         "%s and %s have different trees over partition %u",
+                         run->scenario->cluster.nodes[first_node].name,
+                         run->scenario->cluster.nodes[node].name, partition);
                 run->unlike_nodes[0] = first_node;
                 run->unlike_nodes[1] = node;
                 run->unlike_partition = partition;

@@ -14,15 +14,16 @@ bool run_holds_nothing(struct run *run) {
         node_figures(run->nodes[i].node, &figures);
         if (figures.hints_pending == 0 && figures.hint_bytes > 0) {
             snprintf(run->why_not, sizeof run->why_not,
-                     "n%u keeps no hint, and counts %llu bytes of hints", i + 1,
-                     (unsigned long long)figures.hint_bytes);
+                     "%s keeps no hint, and counts %llu bytes of hints",
+                     run->scenario->cluster.nodes[i].name, (unsigned long long)figures.hint_bytes);
             return false;
         }
         if (figures.requests_under_way == 0 && figures.operation_bytes == 0)
             continue;
         snprintf(run->why_not, sizeof run->why_not,
-                 "n%u still has %llu requests under way, and keeps %llu bytes for operations",
-                 i + 1, (unsigned long long)figures.requests_under_way,
+                 "%s still has %llu requests under way, and keeps %llu bytes for operations",
+                 run->scenario->cluster.nodes[i].name,
+                 (unsigned long long)figures.requests_under_way,
                  (unsigned long long)figures.operation_bytes);
         return false;
     }
@@ -49,8 +50,8 @@ bool run_keeps_no_moved_keys(struct run *run) {
             if (left_over(node, (uint16_t)partition) == 0)
                 continue;
             snprintf(run->why_not, sizeof run->why_not,
-                     "n%u keeps keys of partition %u that are not its own any more", i + 1,
-                     partition);
+                     "%s keeps keys of partition %u that are not its own any more",
+                     run->scenario->cluster.nodes[i].name, partition);
             return false;
         }
     }

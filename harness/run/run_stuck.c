@@ -56,6 +56,7 @@ void run_name_hints(struct run *run, uint32_t node, struct buffer *to) {
 /* --- what a tree lacks ------------------------------------------------------------------------ */
 
 struct unsummed {
+    const struct scenario_cluster *cluster;
     uint32_t partition;
     uint64_t off[MERKLE_LEAVES]; /* by how much a leaf differs from the entries that lie there */
     struct object object;
@@ -93,8 +94,8 @@ static void name_unsummed(void *context, struct instant at, uint32_t host, struc
         unsummed->count++ >= NAMED_MAX)
         return;
     if (unsummed->count == 1)
-        append_format(unsummed->text, "; the tree of n%u does not sum up what it has of ",
-                      host + 1);
+        append_format(unsummed->text, "; the tree of %s does not sum up what it has of ",
+                      unsummed->cluster->nodes[host].name);
     else
         text_append(unsummed->text, ", ");
     buffer_append(unsummed->text, entry.key);
@@ -103,6 +104,7 @@ static void name_unsummed(void *context, struct instant at, uint32_t host, struc
 void run_name_unsummed(struct run *run, uint32_t node, uint32_t partition, struct buffer *to) {
     struct unsummed *unsummed = calloc(1, sizeof *unsummed);
     CHECK(unsummed != NULL);
+    unsummed->cluster = &run->scenario->cluster;
     unsummed->partition = partition;
     unsummed->text = to;
     for (uint32_t i = 0; i < KEY_CLASSES; i++) {

@@ -1,5 +1,6 @@
 #include "harness/scenario/scenario_source.h"
 
+#include "engine/base/hash.h"
 #include "harness/scenario/scenario_choices.h"
 #include "server/yaml/config_reader.h"
 
@@ -13,6 +14,7 @@ struct scenario_source {
     char *path, *name;
     const char *node_file; /* replaces the cluster; or null */
     struct buffer text;
+    uint64_t digest;
     struct scenario_choices *choices; /* null: a plain file */
 };
 
@@ -96,6 +98,7 @@ struct scenario_source *scenario_source_on(struct bytes text, const char *path,
         first = scenario_source_draw(source, 1, problem);
     if (first != NULL) {
         config_print_warnings("dunlin-sim", path, buffer_bytes(&first->warnings));
+        source->digest = hash_mix(hash64(text), hash64(buffer_bytes(&first->text)));
         source->name = strdup(first->name);
         CHECK(source->name != NULL);
         scenario_destroy(first);
@@ -137,6 +140,10 @@ const char *scenario_source_name(const struct scenario_source *source) {
 
 struct bytes scenario_source_text(const struct scenario_source *source) {
     return buffer_bytes(&source->text);
+}
+
+uint64_t scenario_source_digest(const struct scenario_source *source) {
+    return source->digest;
 }
 
 bool scenario_source_has_choices(const struct scenario_source *source) {

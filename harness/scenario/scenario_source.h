@@ -33,6 +33,8 @@ const char *scenario_source_path(const struct scenario_source *source);
 const char *scenario_source_name(const struct scenario_source *source);
 /* The file as it is written. */
 struct bytes scenario_source_text(const struct scenario_source *source);
+/* A hash of that text, and of what it takes from a node's file. */
+uint64_t scenario_source_digest(const struct scenario_source *source);
 bool scenario_source_has_choices(const struct scenario_source *source);
 
 /* Null when no draw of this seed makes a scenario. */

@@ -117,6 +117,6 @@ uint64_t sweep_digest(const struct sweep *sweep) {
     uint64_t digest = hash_mix(sweep->first_seed, sweep->last_seed);
     digest = hash_mix(digest, sweep->shards);
     for (uint32_t i = 0; i < sweep->sources.count; i++)
-        digest = hash_mix(digest, hash64(scenario_source_text(sweep->sources.items[i])));
+        digest = hash_mix(digest, scenario_source_digest(sweep->sources.items[i]));
     return digest;
 }
