@@ -18,5 +18,6 @@ do for [kind in 'svg png'] {
            lw 2 dt 2 lc rgb '#9aa5bd' title 'frontier', \
        for [i=1:count] 'choice.csv' skip i every ::0::0 using 2:5:3:4:6:7 with xyerrorbars \
            pt (guaranteed[i] > 0 ? 7 : 6) ps 1.2 lw 1.5 lc rgb colour(i) title word(names, i), \
-       'choice.csv' skip 1 using 2:8:(shown(int($0) + 1)) with labels left offset 1,.6 noenhanced title 'names'
+       'choice.csv' skip 1 using 2:8:(shown(int($0) + 1)):(colour(int($0) + 1)) \
+           with labels left offset 1,.6 noenhanced tc rgb variable title 'names'
 }

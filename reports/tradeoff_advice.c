@@ -71,7 +71,7 @@ static void tell_figures(const struct tradeoff *tradeoff, const struct tradeoff_
 
 static void tell_measured(const struct subject *subject, struct buffer *to) {
     if (subject->row == NULL)
-        text_append(to, "Not measured: leave out --n, --r and --w to include it.");
+        text_append(to, "This setting was not among those asked for.");
     else
         tell_figures(subject->tradeoff, subject->row, subject->keyspace->sloppy ? SLOPPY : STRICT,
                      to);
@@ -116,11 +116,12 @@ static void tell_advice(const struct subject *subject, struct buffer *to) {
         text_append(to, " is better in something and worse in nothing.");
     } else if (subject->row != NULL) {
         text_append(to, "No measured setting beats it.");
+    } else {
+        text_append(to, "Leave out --n, --r and --w to measure it.");
     }
     if (is_guaranteed(subject) || fresh == NULL)
         return;
-    text_append(to, subject->row != NULL ? " " : "");
-    text_append(to, "If reads must be fresh, use ");
+    text_append(to, " If reads must be fresh, use ");
     tradeoff_append_name(tradeoff, fresh, to);
     text_append(to, " with sloppy: false. Then ");
     tell_figures(tradeoff, fresh, STRICT, to);

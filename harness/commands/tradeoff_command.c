@@ -170,7 +170,8 @@ static struct scenario *load(const char *path, const struct tradeoff_options *op
     struct scenario *scenario = NULL;
     const char *config = options->config;
     bool good = append_file(path, &text, problem);
-    if (good && config == NULL && scenario_is_node_file(buffer_bytes(&text))) {
+    bool is_node_file = good && config == NULL && scenario_is_node_file(buffer_bytes(&text));
+    if (is_node_file) {
         config = path;
         path = "scenarios/tradeoff.yaml";
         buffer_clear(&text);
@@ -180,6 +181,14 @@ static struct scenario *load(const char *path, const struct tradeoff_options *op
         source = scenario_source_on(buffer_bytes(&text), path, config, problem);
     if (source != NULL)
         scenario = scenario_source_draw(source, options->first_seed, problem);
+    if (is_node_file && scenario != NULL && scenario->cluster.node_count == 1) {
+        append_format(problem,
+                      "%s: a single node has nothing to choose: give a file that lists "
+                      "the cluster's members",
+                      config);
+        scenario_destroy(scenario);
+        scenario = NULL;
+    }
     scenario_source_close(source);
     buffer_deinit(&text);
     return scenario;

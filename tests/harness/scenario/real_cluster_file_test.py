@@ -141,6 +141,21 @@ class RealClusterFile(unittest.TestCase):
         self.assertLess(seconds_of_writes("a"), 0.02)
         self.assertGreater(seconds_of_writes("b"), 0.02)
 
+    def test_a_failure_names_the_node_as_the_file_does(self):
+        write("ours.yaml", SCENARIO % "node.yaml" + "converge_within: 1us\n" +
+              "faults: [{at: 1s, kind: crash, nodes: db3}]\n")
+        self.assertRegex(self.sim("run", "ours.yaml", "--seed", "1", code=3),
+                         "db3 does not serve|(forest|db2) still keeps")
+
+    def test_shards_of_different_clusters_do_not_merge(self):
+        write("ours.yaml", SCENARIO % "node.yaml")
+        for shard, hedge in (1, "20ms"), (2, "20ms"), (2, "30ms"):
+            write("node.yaml", NODE.replace("20ms", hedge))
+            self.sim("run", "ours.yaml", "--seeds", "1..2", "--shard", f"{shard}/2", "--out",
+                     f"{shard}-{hedge}")
+        self.sim("merge", "1-20ms", "2-20ms")
+        self.sim("merge", "1-20ms", "2-30ms", code=2)
+
     def test_a_mistake_is_reported_with_its_own_file_and_line(self):
         write("ours.yaml", SCENARIO % "node.yaml")
         for old, new, said in [("20ms", "soon", "node.yaml:15: timing.hedge_after: "),
@@ -153,6 +168,8 @@ class RealClusterFile(unittest.TestCase):
                              "^ours.yaml:3: .*" + re.escape(said))
         write("node.yaml", NODE)
         self.assertIn("cluster: {config: FILE}", self.sim("run", "node.yaml", code=2))
+        self.assertIn("a single node has nothing to choose",
+                      self.sim("tradeoff", write("lone.yaml", "node: a\n"), "-o", "out", code=2))
         for text, said in [(SCENARIO % "gone.yaml", "3: cluster.config: gone.yaml:1: No such"),
                            (SCENARIO % "node.yaml, nodes: 3", "3: cluster.nodes: is 3, and 4"),
                            (SCENARIO % "node.yaml" + CRASH % "n2", "5: faults[0].nodes: 'n2'")]:
