@@ -1,4 +1,3 @@
-#include "engine/node/shape/address_book.h"
 #include "tests/node/support/fake_core_parts.h"
 
 #include "engine/base/hash.h"
@@ -8,6 +7,8 @@
 #include "engine/node/peers/clock_skew.h"
 #include "engine/node/repair/filling.h"
 #include "engine/node/replica/horizon_progress.h"
+#include "engine/node/replica/readiness.h"
+#include "engine/node/shape/address_book.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -294,6 +295,16 @@ struct filling_progress filling_progress(const struct node *node) {
 }
 
 void clock_skew_explain(struct node *node, struct buffer *to) {
+    (void)node;
+    (void)to;
+}
+
+uint64_t node_map_version(const struct node *node) {
+    (void)node;
+    return 0;
+}
+
+void readiness_explain(struct node *node, struct buffer *to) {
     (void)node;
     (void)to;
 }
