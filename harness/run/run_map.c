@@ -156,16 +156,17 @@ static bool map_is_changing(struct run *run) {
         if (!run_has_node(run, i))
             continue;
         if (run->nodes[i].node == NULL) {
-            snprintf(run->why_not, sizeof run->why_not, "n%u has yet to start", i + 1);
+            snprintf(run->why_not, sizeof run->why_not, "%s has yet to start",
+                     run->scenario->cluster.nodes[i].name);
             return true;
         }
         uint64_t own = node_map_version(run->nodes[i].node);
         if (own == version && !node_moves(run->nodes[i].node))
             continue;
         snprintf(run->why_not, sizeof run->why_not,
-                 own == version ? "partitions still move, by map %llu of n%u"
-                                : "others do not go by map %llu of n%u",
-                 (unsigned long long)own, i + 1);
+                 own == version ? "partitions still move, by map %llu of %s"
+                                : "others do not go by map %llu of %s",
+                 (unsigned long long)own, run->scenario->cluster.nodes[i].name);
         return true;
     }
     return members_change(run);
