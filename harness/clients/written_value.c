@@ -41,6 +41,11 @@ void written_value_encode(uint32_t id, uint32_t key, size_t size, struct buffer 
     to->size += size;
 }
 
+uint32_t written_value_claimed_id(struct bytes value) {
+    uint32_t id;
+    return value.size >= WRITTEN_VALUE_MIN && take_hex(value.data, &id) ? id : 0;
+}
+
 bool written_value_decode(struct bytes value, uint32_t key, uint32_t *id) {
     uint32_t sealed;
     if (value.size < WRITTEN_VALUE_MIN || !take_hex(value.data, id) ||

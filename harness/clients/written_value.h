@@ -16,5 +16,7 @@ enum { WRITTEN_VALUE_MIN = 16 };
 /* Appends `size` bytes, at least WRITTEN_VALUE_MIN. */
 void written_value_encode(uint32_t id, uint32_t key, size_t size, struct buffer *to);
 MUST_USE bool written_value_decode(struct bytes value, uint32_t key, uint32_t *id);
+/* The id that a value claims, for a caller that does not know its key yet; 0: none. */
+uint32_t written_value_claimed_id(struct bytes value);
 
 #endif

@@ -39,6 +39,14 @@ enum write_outcome {
     WRITE_NOT_WRITTEN, /* refused, unavailable, busy: it must never be seen */
 };
 
+/* What a look at all disks has shown of a write (oracle_copies.h). */
+enum write_fate {
+    FATE_UNKNOWN,   /* no fault has destroyed anything since it began */
+    FATE_KEPT,      /* a copy outlived the last fault that did */
+    FATE_DESTROYED, /* none did */
+    FATE_VANISHED,  /* it was gone before a fault came, and not by an earlier one */
+};
+
 /* `completed` stays UINT64_MAX unless the write was acknowledged. */
 struct write_record {
     uint64_t begun, completed;
@@ -49,6 +57,9 @@ struct write_record {
     /* When its client got the context that came with the write; 0: none came. Such a context covers
      * all that was superseded by then, also by writes that no reply has shown. */
     uint64_t context_at;
+    /* Bits: the nodes that had it after the last destructive fault, and those that were to get it
+     * as a hint. */
+    uint64_t kept_by, hinted_for;
     uint32_t key;
     uint32_t seen_from; /* into history->seen */
     uint32_t previous;  /* the key's write before this one; 0 none */
@@ -56,7 +67,7 @@ struct write_record {
     uint32_t mark; /* of the last search that looked at it */
     uint16_t client;
     uint16_t seen_count;
-    uint8_t outcome;
+    uint8_t outcome, fate;
     uint8_t copies;         /* how many replicas an acknowledgement stands for */
     uint8_t durable_copies; /* how many of them must have it on disk */
     uint8_t owners;         /* of the key, when only they may acknowledge; 0: others may stand in */
@@ -267,6 +278,8 @@ void history_note_node_ended(struct history *history, uint32_t node, struct inst
 /* True when all that a host has shown from `since` to `at` was on its disk by then, and the disk
  * has lost nothing since. */
 bool history_is_on_disk(const struct history *history, uint32_t host, uint64_t since, uint64_t at);
+/* Bits: the nodes that own the key; none, while that is not known. */
+uint64_t history_owners_of(const struct history *history, uint32_t key);
 /* How many nodes may have taken the write and lost it since. */
 uint32_t history_copies_lost(const struct history *history, uint32_t id);
 /* True when disks may have lost so many of the write's copies that a read of all owners but

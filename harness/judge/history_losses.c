@@ -113,15 +113,21 @@ struct losers {
     uint32_t machines;  /* the fewest that served at one of these losses */
 };
 
-/* The nodes whose copies can count towards an acknowledgement. */
-static uint64_t holders(const struct history *history, const struct write_record *write) {
-    if (history->owners == NULL || !history->keys_stay || write->owners == 0)
-        return UINT64_MAX;
-    const uint8_t *owners = history->owners + (size_t)write->key * NODE_REPLICAS_MAX;
+uint64_t history_owners_of(const struct history *history, uint32_t key) {
+    if (history->owners == NULL)
+        return 0;
+    const uint8_t *owners = history->owners + (size_t)key * NODE_REPLICAS_MAX;
     uint64_t bits = 0;
     for (uint32_t i = 0; i < NODE_REPLICAS_MAX && owners[i] < SCENARIO_NODES_MAX; i++)
         bits |= (uint64_t)1 << owners[i];
     return bits;
+}
+
+/* The nodes whose copies can count towards an acknowledgement. */
+static uint64_t holders(const struct history *history, const struct write_record *write) {
+    if (history->owners == NULL || !history->keys_stay || write->owners == 0)
+        return UINT64_MAX;
+    return history_owners_of(history, write->key);
 }
 
 static struct losers find_losers(const struct history *history, const struct write_record *write) {

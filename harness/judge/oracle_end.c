@@ -1,6 +1,7 @@
 #include "harness/judge/oracle.h"
 
 #include "engine/base/list.h"
+#include "harness/judge/oracle_copies.h"
 #include "server/text/quoting.h"
 
 /* Goes back from what is still there to everything that it may have superseded:
@@ -117,11 +118,16 @@ static void report_lost(struct history *history, uint32_t id, const struct id_se
 }
 
 static void count_lost(struct history *history, uint32_t id, const char *key, struct instant now) {
-    bool is_excused = history_is_excused(history, id);
+    const char *despite = oracle_refutes_excuse(history, id);
+    bool is_excused = history_is_excused(history, id) && despite == NULL;
     bool was_unsynced = is_excused && history_was_lost_unsynced(history, id);
     history->figures[FIGURE_WRITES_LOST]++;
     history->figures[FIGURE_WRITES_LOST_EXCUSED] += is_excused;
     history->figures[FIGURE_WRITES_LOST_UNSYNCED] += was_unsynced;
+    if (despite != NULL)
+        history_fail(history, ORACLE_LOST_WRITES, now,
+                     "write #%u to %s was acknowledged at %.6f s and is gone, although %s", id, key,
+                     (double)history->writes[id].completed / 1e9, despite);
     history_fail(history, ORACLE_DURABILITY, now,
                  "write #%u to %s was acknowledged at %.6f s and is gone: %s", id, key,
                  (double)history->writes[id].completed / 1e9,

@@ -11,6 +11,7 @@
     X(CONVERGENCE, convergence, CHECKED)                                                           \
     X(LOST_WRITES, lost_writes, CHECKED)                                                           \
     X(DURABILITY, durability, MEASURED) /* no write is lost, whatever the excuse */                \
+    X(REPAIR, repair, CHECKED)          /* missing copies are restored in time */                  \
     X(PHANTOM_VALUES, phantom_values, CHECKED)                                                     \
     X(FALSE_CONCURRENCY, false_concurrency, CHECKED)                                               \
     X(LOST_CONCURRENCY, lost_concurrency, CHECKED)                                                 \

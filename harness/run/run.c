@@ -177,6 +177,7 @@ static void perform_due(struct run *run) {
             struct action performed = injector_without_held(run->injector, action);
             run->watch(run->watch_context, world_now(run->world), &performed);
         }
+        run_census_before(run, action);
         injector_perform(run->injector, action);
     }
 }
@@ -247,6 +248,7 @@ void run_execute(struct run *run, struct instant until, struct run_result *resul
     bool whole = run_workload(run, until);
     if (whole) {
         injector_count_ineffective(run->injector);
+        run_census_at_end(run);
         injector_end_all(run->injector);
         whole = run_converge(run, until) && run_visit(run, until);
     }

@@ -3,6 +3,7 @@
  *     run.c            clients, the main loop
  *     run_nodes.c      nodes, and what settings they are started with
  *     run_progress.c   lets time go on, and notices when it does not
+ *     run_census.c     looks at all disks around each fault that destroys data
  *     run_map.c        who owns which key, and whether the map has come to rest
  *     run_converge.c   after healing: do all owners agree?
  *     run_rest.c       what must be true when the cluster rests
@@ -31,6 +32,13 @@ struct node_host {
     struct instant moves_since;
 };
 
+struct census_state {
+    uint32_t losses_seen; /* of the history's, at the last look */
+    bool is_due;          /* a fault has destroyed something since */
+    uint64_t untrusted;   /* bits: disks that may lose at any time what they seem to hold */
+    uint64_t last_action_at;
+};
+
 struct layout;
 
 struct run {
@@ -48,6 +56,7 @@ struct run {
     uint32_t impostor_host; /* 0: there is none */
     struct schedule schedule;
     uint32_t next_action;
+    struct census_state census;
     struct node_host nodes[SCENARIO_NODES_MAX];
     const struct scenario_cluster *cluster; /* as it was last configured */
     struct layout *layouts;
@@ -84,6 +93,10 @@ uint32_t run_node_of_member(const struct run *run, const struct node *node, uint
 void run_watch_voters(struct run *run);
 /* False, with the reason in why_not, while the map changes. When it rests, it places the keys. */
 bool run_map_rests(struct run *run);
+/* Before each action; before time goes on; when the workload is over. */
+void run_census_before(struct run *run, const struct action *action);
+void run_census_after(struct run *run);
+void run_census_at_end(struct run *run);
 /* Lets the world go on until then; a run in which too much happens for that fails, and its time
  * stands still. */
 void run_on(struct run *run, struct instant until);

@@ -1,0 +1,111 @@
+/* A loss is excused by what happened to the copies, not by how many disks failed. */
+#include "harness/run/run.h"
+#include "tests/harness/support/scenario_text.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <stdio.h>
+
+#include <cmocka.h>
+
+enum { NODES = 3 };
+
+/* Two of three disks fail, one after the other: as many as have acknowledged the write. */
+#define TWO_WIPES                                                                                  \
+    "{at: 1s, for: 100ms, kind: disk_wipe, nodes: n1}, "                                           \
+    "{at: 2s, for: 100ms, kind: disk_wipe, nodes: n2}"
+
+struct trial {
+    const char *duration, *faults;
+    enum sabotage sabotage;
+    uint64_t
+        forgets_at; /* milliseconds; then all nodes lose their data, and no fault is to blame */
+};
+
+static void forget_everything(struct world *world) {
+    for (uint32_t i = 0; i < NODES; i++) {
+        world_crash_host(world, i, CRASH_KILL);
+        world_wipe_disk(world, i);
+        world_start_host(world, i);
+    }
+}
+
+static struct run_result run_trial(struct trial trial) {
+    char text[1024], problem[512];
+    struct run_result result;
+    (void)snprintf(text, sizeof text,
+                   "name: test\nduration: %s\nclients: [{name: c, count: 1}]\n"
+                   "cluster: {nodes: 3, partitions: 8, keyspace: {n: 3, r: 2, w: 2}}\n"
+                   "operations: [{at: 500ms, client: c1, set: k0}]\n"
+                   "expect: {replica_monotone: off}\nfaults: [%s]\n",
+                   trial.duration, trial.faults);
+    struct scenario *scenario = scenario_text_load(text, problem, sizeof problem);
+    if (scenario == NULL)
+        fail_msg("%s", problem);
+    struct run *run = run_create_with(scenario, 1, &(struct run_setup){.sabotage = trial.sabotage});
+    if (trial.forgets_at != 0) {
+        struct instant at = {duration_of_milliseconds(trial.forgets_at).nanoseconds};
+        assert_true(run_go_to(run, at));
+        forget_everything(run_world(run));
+    }
+    run_execute(run, INSTANT_NEVER, &result);
+    run_destroy(run);
+    scenario_destroy(scenario);
+    return result;
+}
+
+static void assert_fails(struct run_result result, enum oracle oracle, const char *words) {
+    if (result.status != RUN_FAILED || result.oracle != oracle ||
+        strstr(result.sentence, words) == NULL)
+        fail_msg("'%s' was expected, and not '%s'", words, result.sentence);
+}
+
+static void faults_that_a_copy_has_outlived_excuse_nothing(void **state) {
+    (void)state;
+    struct run_result result = run_trial((struct trial){"4s", TWO_WIPES, .forgets_at = 3000});
+    assert_fails(result, ORACLE_LOST_WRITES, "a copy outlived the last fault");
+    assert_int_equal(result.figures[FIGURE_WRITES_LOST], 1);
+    assert_int_equal(result.figures[FIGURE_WRITES_LOST_EXCUSED], 0);
+}
+
+static void faults_that_come_after_a_loss_excuse_nothing(void **state) {
+    (void)state;
+    assert_fails(run_trial((struct trial){"4s", TWO_WIPES, .forgets_at = 700}), ORACLE_LOST_WRITES,
+                 "it had left every disk before");
+}
+
+static void faults_that_destroy_every_copy_in_turn_are_an_excuse(void **state) {
+    (void)state;
+    struct run_result result =
+        run_trial((struct trial){"4s",
+                                 "{at: 900ms, kind: partition, groups: [n1, n2, n3]}, " TWO_WIPES
+                                 ", {at: 3s, for: 100ms, kind: disk_wipe, nodes: n3}",
+                                 .forgets_at = 0});
+    assert_int_equal(result.status, RUN_PASSED);
+    assert_int_equal(result.figures[FIGURE_WRITES_LOST_EXCUSED], 1);
+}
+
+/* The second fault would hide it: in the end no node has the write. */
+static void a_missing_copy_must_be_back_in_time(void **state) {
+    (void)state;
+    struct trial trial = {.duration = "14s",
+                          .faults = "{at: 1s, for: 100ms, kind: disk_wipe, nodes: n1}, "
+                                    "{at: 13s, for: 100ms, kind: disk_wipe, nodes: n2 n3}"};
+    struct run_result result = run_trial(trial);
+    assert_int_equal(result.status, RUN_PASSED);
+    assert_int_equal(result.figures[FIGURE_WRITES_LOST], 0);
+    trial.sabotage = SABOTAGE_TREES_SKIPPED;
+    assert_fails(run_trial(trial), ORACLE_REPAIR, "n1 still lacks write #1 to k0");
+}
+
+int main(void) {
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(faults_that_a_copy_has_outlived_excuse_nothing),
+        cmocka_unit_test(faults_that_come_after_a_loss_excuse_nothing),
+        cmocka_unit_test(faults_that_destroy_every_copy_in_turn_are_an_excuse),
+        cmocka_unit_test(a_missing_copy_must_be_back_in_time),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
