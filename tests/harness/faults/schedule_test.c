@@ -108,7 +108,7 @@ static void random_faults_take_every_form(void **state) {
     (void)state;
     struct scenario *scenario = load(RANDOM);
     bool back = false, forth = false, one_way = false, both_ways = false;
-    uint32_t kinds = 0;
+    uint64_t kinds = 0;
     int down_most = 0;
     for (uint64_t seed = 1; seed <= 200; seed++) {
         struct schedule schedule;
@@ -119,7 +119,7 @@ static void random_faults_take_every_form(void **state) {
             bool is_block = action->kind == ACT_BLOCK;
             bool goes_on = i > 0 && schedule.items[i - 1].kind == ACT_BLOCK &&
                            schedule.items[i - 1].at == action->at;
-            kinds |= 1u << action->kind;
+            kinds |= 1ull << action->kind;
             back |= action->kind == ACT_CLOCK_STEP && action->milliseconds < -1000;
             forth |= action->kind == ACT_CLOCK_STEP && action->milliseconds > 1000;
             both_ways |= is_block && goes_on;
@@ -130,9 +130,9 @@ static void random_faults_take_every_form(void **state) {
         }
         schedule_deinit(&schedule);
     }
-    uint32_t expected = 1u << ACT_BLOCK | 1u << ACT_UNBLOCK | 1u << ACT_KILL | 1u << ACT_POWER |
-                        1u << ACT_START | 1u << ACT_WIPE | 1u << ACT_PAUSE | 1u << ACT_RESUME |
-                        1u << ACT_CLOCK_STEP;
+    uint64_t expected = 1ull << ACT_BLOCK | 1ull << ACT_UNBLOCK | 1ull << ACT_KILL |
+                        1ull << ACT_POWER | 1ull << ACT_START | 1ull << ACT_WIPE |
+                        1ull << ACT_PAUSE | 1ull << ACT_RESUME | 1ull << ACT_CLOCK_STEP;
     assert_int_equal(kinds, expected);
     assert_true(back && forth && one_way && both_ways);
     assert_int_equal(down_most, 2);
