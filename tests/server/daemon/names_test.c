@@ -45,10 +45,12 @@ static void a_name_server_that_never_answers_holds_up_neither_clients_nor_files(
     cluster_start_node(&cluster, 0);
     redisContext *client = cluster_connect(&cluster, 0);
     cluster_await_note(&cluster, 0, "cannot be looked up (the name server does not answer)");
-    /* A new node takes no writes before it has met another member, but says so at once, and its
-     * files are synced. */
+    /* A new node that has met nobody writes only the keys that it owns alone, an eighth of them.
+     * It refuses the others at once, and its files are synced. */
+    int written = 0;
     for (int i = 0; i < 100; i++)
-        assert_false(answers(client, "OK", "SET key:%d value", i));
+        written += answers(client, "OK", "SET key:%d value", i);
+    assert_in_range(written, 1, 25);
     expect(client, "OK", "SAVE");
     redisFree(client);
     int status = cluster_end_node(&cluster, 0, SIGTERM);
