@@ -28,7 +28,7 @@ static const char LIVELY[] =
 static const char AWAY[] =
     "name: away\nduration: 3s\nconverge_within: 6s\n"
     "cluster: {nodes: 3, keyspace: {n: 3, r: 1, w: 1}, handoff_interval: 200ms}\n"
-    "clients: [{nodes: n1, rate: 20, keys: 1, mix: {put: 1}}]\n"
+    "clients: [{nodes: n1, rate: 20, stop: 1900ms, keys: 1, mix: {put: 1}}]\n"
     "faults: [{at: 1s, for: 1s, kind: crash, nodes: n3}]\n";
 
 static struct scenario *load(const char *text) {
