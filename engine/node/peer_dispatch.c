@@ -62,8 +62,7 @@ static void take_write(struct node *node, struct node_link *sender,
     }
     if (!is_hint && (message->flags & PEER_FLAG_PASS_ON) != 0)
         relay_pass_on(node, link->member, message);
-    if (message->dot.counter != 0)
-        node->peers->members[link->member]->actor = message->dot.actor;
+    peer_hear_dot(node, link->member, message->dot);
     struct replica_write write = {
         .key = message->key,
         .object = message->payload,

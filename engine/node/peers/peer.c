@@ -191,6 +191,11 @@ void peer_hear_seal(struct node *node, const struct peer_message *message) {
         node->identity.is_unsaved = true;
 }
 
+void peer_hear_dot(struct node *node, uint32_t member, struct dot dot) {
+    if (dot.counter != 0)
+        node->peers->members[member]->actor = dot.actor;
+}
+
 /* --- sending ---------------------------------------------------------------------------------- */
 
 /* The peers share their part of the memory. */

@@ -76,6 +76,8 @@ MUST_USE bool peers_next_change(struct node *node, struct peer_change *change);
 
 /* Greetings and gossip bring the secrets that contexts are sealed with. */
 void peer_hear_seal(struct node *node, const struct peer_message *message);
+/* Notes the actor of a write that the member has minted; a counter of 0 stands for no dot. */
+void peer_hear_dot(struct node *node, uint32_t member, struct dot dot);
 /* How long the other side may take, whichever side dialled. */
 struct duration peer_greeting_time(const struct node *node);
 /* Dials all; when the node begins to serve. */
