@@ -75,11 +75,15 @@ class OtherVersion(unittest.TestCase):
         self.assertIn("runs another version, release 0.1", self.status(self.second)["problem"])
 
     def test_the_status_has_the_members_of_0_1(self):
-        self.cluster.start(self.first, self.third)
+        self.cluster.start(self.first, self.second, self.third)
+        for node in self.cluster.nodes:  # new nodes write only once they have met
+            until("the founders have met", lambda: node.figure("partitions_not_held") == 0)
+        self.second.stop()
 
         def members():
             return {member["name"]: member for member in self.status(self.first)["members"]}
 
+        until("n2 is missed", lambda: not members()["n2"]["seen_alive"])
         until("n3 is seen", lambda: members()["n3"]["seen_alive"])
         until("a write is taken", lambda: self.first.ask("SET", "k", "v"))
         until("there is a hint", lambda: members()["n1"]["hints_pending"] == 1)

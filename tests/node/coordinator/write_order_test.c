@@ -29,6 +29,12 @@ static void assert_everywhere(struct small_cluster *cluster, uint32_t nodes, con
         assert_string_equal(small_cluster_ask(cluster, node, "GET", key, NULL), value);
 }
 
+/* A node takes a leap of its clock for a pause, and refuses writes for a moment. */
+static void set_clock(struct small_cluster *cluster, uint32_t node, int64_t milliseconds) {
+    small_cluster_set_clock(cluster, node, milliseconds);
+    small_cluster_run(cluster, duration_of_seconds(1));
+}
+
 static void a_write_that_a_frozen_owner_carries_out_later_stays_behind_the_delete(void **state) {
     (void)state;
     struct small_cluster *cluster = create(5, true);
@@ -36,7 +42,7 @@ static void a_write_that_a_frozen_owner_carries_out_later_stays_behind_the_delet
     uint32_t first = stranger_of(cluster, "k", 0);
     uint32_t second = stranger_of(cluster, "k", 1);
     small_cluster_freeze(cluster, owner, true);
-    assert_true(begins_with(small_cluster_ask(cluster, first, "SET", "k", "v", NULL), "-INDOUBT"));
+    assert_string_equal(small_cluster_ask(cluster, first, "SET", "k", "v", NULL), "+OK");
     small_cluster_run(cluster, duration_of_seconds(20));
     assert_true(begins_with(small_cluster_ask(cluster, second, "DEL", "k", NULL), ":"));
     small_cluster_freeze(cluster, owner, false);
@@ -52,7 +58,7 @@ static void a_write_that_lay_in_a_stalled_link_stays_behind_the_delete(void **st
     uint32_t owner = small_cluster_owner(cluster, "k", 0);
     uint32_t first = stranger_of(cluster, "k", 0);
     small_cluster_stall(cluster, first, owner, true);
-    assert_true(begins_with(small_cluster_ask(cluster, first, "SET", "k", "v", NULL), "-INDOUBT"));
+    assert_string_equal(small_cluster_ask(cluster, first, "SET", "k", "v", NULL), "+OK");
     assert_true(begins_with(
         small_cluster_ask(cluster, stranger_of(cluster, "k", 1), "DEL", "k", NULL), ":"));
     small_cluster_stall(cluster, first, owner, false);
@@ -109,9 +115,9 @@ static void the_later_write_wins_through_whatever_nodes_and_clocks(void **state)
     for (uint32_t first = 0; first < 5; first++) {
         for (uint32_t second = 0; second < 5; second++) {
             struct small_cluster *cluster = create(5, false);
-            small_cluster_set_clock(cluster, first, 30 * HOUR);
+            set_clock(cluster, first, 30 * HOUR);
             if (second != first)
-                small_cluster_set_clock(cluster, second, -HOUR);
+                set_clock(cluster, second, -HOUR);
             assert_string_equal(small_cluster_ask(cluster, first, "SET", "k", "one", NULL), "+OK");
             assert_string_equal(small_cluster_ask(cluster, second, "SET", "k", "two", NULL), "+OK");
             assert_everywhere(cluster, 5, "k", "two");
@@ -128,7 +134,7 @@ static void make_first_owner_late(struct small_cluster *cluster, const char *key
     uint32_t late = small_cluster_owner(cluster, key, 0);
     uint32_t other = small_cluster_owner(cluster, key, 1);
     uint32_t third = small_cluster_owner(cluster, key, 2);
-    small_cluster_set_clock(cluster, other, 60 * 1000);
+    set_clock(cluster, other, 60 * 1000);
     small_cluster_cut(cluster, late, other);
     small_cluster_cut(cluster, late, third);
     assert_string_equal(small_cluster_ask(cluster, other, "SET", key, "ahead", NULL), "+OK");
@@ -168,10 +174,10 @@ static void write_after_two_others(const int64_t ahead[3]) {
     struct small_cluster *cluster = small_cluster_create(&(struct small_cluster_options){
         .nodes = 3, .n = 3, .r = 3, .w = 1, .configure = n0_alone_waits_for_all});
     small_cluster_start_all(cluster);
-    for (uint32_t node = 0; node < 3; node++) {
-        small_cluster_set_clock(cluster, node, ahead[node]);
+    for (uint32_t node = 0; node < 3; node++)
+        set_clock(cluster, node, ahead[node]);
+    for (uint32_t node = 0; node < 3; node++)
         small_cluster_cut(cluster, node, (node + 1) % 3);
-    }
     for (uint32_t node = 1; node < 3; node++)
         assert_string_equal(small_cluster_ask(cluster, node, "SET", "k", "earlier", NULL), "+OK");
     for (uint32_t node = 0; node < 3; node++)
@@ -209,7 +215,7 @@ static void the_later_timestamp_is_on_as_many_disks_as_the_write_asks_for(void *
         .nodes = 3, .n = 3, .r = 1, .w = 1, .sync = STORE_SYNC_NEVER, .configure = without_repairs};
     struct small_cluster *cluster = small_cluster_create(&options);
     small_cluster_start_all(cluster);
-    small_cluster_set_clock(cluster, 1, 2 * 24 * 3600 * 1000);
+    set_clock(cluster, 1, 2 * 24 * 3600 * 1000);
     small_cluster_cut(cluster, 0, 1);
     assert_string_equal(small_cluster_ask(cluster, 1, "SET", "k", "a", NULL), "+OK");
     small_cluster_run(cluster, duration_of_milliseconds(1));

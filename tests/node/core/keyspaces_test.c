@@ -17,6 +17,7 @@ static struct small_cluster *create(void) {
     struct small_cluster *cluster = small_cluster_create(
         &(struct small_cluster_options){.nodes = NODES, .n = NODES, .r = 1, .w = 1});
     small_cluster_start(cluster, 0);
+    small_cluster_run(cluster, duration_of_milliseconds(10)); /* until it has recovered */
     return cluster;
 }
 
