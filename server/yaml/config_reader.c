@@ -3,10 +3,20 @@
 #include "server/yaml/config_clean.h"
 
 #include <errno.h>
+#include <malloc.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <sys/stat.h>
 
-static const cyaml_config_t SETTINGS = {.mem_fn = cyaml_mem, .log_level = CYAML_LOG_ERROR};
+/* libcyaml grows a list by one entry at a time. Where realloc() always copies, as it does under the
+ * address sanitizer, a list of 30,000 entries would take minutes. */
+static void *resize(void *context, void *memory, size_t size) {
+    if (memory == NULL || size == 0)
+        return cyaml_mem(context, memory, size);
+    return size <= malloc_usable_size(memory) ? memory : realloc(memory, size + size / 2);
+}
+
+static const cyaml_config_t SETTINGS = {.mem_fn = resize, .log_level = CYAML_LOG_ERROR};
 
 void *config_read(struct bytes text, const cyaml_schema_value_t *schema,
                   struct config_problem *problem) {
