@@ -179,6 +179,8 @@ add_test(NAME server/import_export_test
 add_test(NAME server/import_redis_test
          COMMAND ${run_tools_test} ${tools}/import_export_test.py $<TARGET_FILE:dunlin> Redis)
 set_tests_properties(server/import_redis_test PROPERTIES LABELS deep)
+set_tests_properties(releases/open_directories_test server/backup_test server/identity_test
+                     PROPERTIES COST 2000)
 
 # No key of a scenario is read and then forgotten. That takes hundreds of runs, and minutes with
 # sanitizers.
