@@ -1,7 +1,7 @@
 # Made by dunlin-sim shrink from scenarios/anything.yaml, seed 730040091. It failed by placement:
 # the 1 copies of k0 lie on 1 hosts, and could lie on 3
 name: agreed_map_not_yet_in_force
-duration: 715ms
+duration: 805ms
 converge_within: 180s
 cluster:
   nodes: 3
@@ -46,12 +46,12 @@ disk:
 clients:
   - {name: client_b, count: 1}
 operations:
-  - {at: 700ms, client: client_b1, set: k0}
+  - {at: 790ms, client: client_b1, set: k0}
 faults:
   - at: 100ms
     kind: keyspaces
     cluster: {keyspace: {n: 4, r: 1, w: 4, sloppy: true, strict: false}}
-  - {at: 510ms, kind: stop, nodes: "n1 n2", for: 200ms}
+  - {at: 600ms, kind: stop, nodes: "n1 n2", for: 200ms}
 expect: {activity: measured}
 reaches:
   - {figure: writes, at_least: 1}
