@@ -43,7 +43,8 @@ CHANGES = """
     disk: {sync_latency: {low: 9ms}}, clients: [{rate: 9}], faults: [], measured: {clients: {low: 3ms}},
     operations: [{at: 1s, client: plain1, set: p1}], seed_offset: 1}]
 - [scenario, "", {faults: [{at: 5900ms, kind: disk_wipe, nodes: n1}]}, {converge_within: 1ms}]
-- [cluster, cluster, {}, {nodes: 4, founders: 4, partitions: 32, vnodes: 8, read_repair: false, request_timeout: 60ms,
+- [cluster, cluster, {}, {nodes: 4, founders: 4, partitions: 32, vnodes: 8, placement: balanced,
+    read_repair: false, request_timeout: 60ms,
     hedge_after: 1ms, gossip_interval: 300ms, suspect_after: 900ms, dead_after: 300ms, reconnect_after: 20ms,
     handoff_interval: 200ms, anti_entropy_interval: 3s, keyspace: {n: 2}, keyspaces: [{prefix: p, n: 1}],
     node_settings: [{nodes: n1, weight: 3}], store: {sync: always}, limits: {requests: 1}, clock: {offset: 1s},
