@@ -38,3 +38,4 @@ disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {lo
 reaches:
   - {figure: writes, at_least: 1}
   - {figure: reads, at_least: 1}
+seed_offset: 1

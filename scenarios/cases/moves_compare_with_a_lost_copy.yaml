@@ -30,4 +30,4 @@ reaches:
   - {figure: writes, at_least: 1}
   - {figure: flushes, at_least: 1}
   - {figure: restarts, at_least: 1}
-seed_offset: 7
+seed_offset: 9
