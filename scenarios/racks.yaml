@@ -6,6 +6,7 @@ proves: no host, rack or data centre holds two copies while there is another
 duration: 24s
 cluster:
   nodes: 10
+  placement: {one_of: [ring, balanced]}
   partitions: 256
   keyspace: {n: 3, r: 2, w: 2}
   gossip_interval: 200ms
