@@ -86,6 +86,9 @@ foreach(source ${tests})
     set_tests_properties(server/${name} PROPERTIES COST 1000)
 endforeach()
 
+# It compares the statistics of long simulations with a model.
+set_tests_properties(reports/freshness_test PROPERTIES LABELS deep)
+
 add_dependencies(run_command_test dunlin-sim)
 add_dependencies(cluster_probe_test dunlin-sim)
 

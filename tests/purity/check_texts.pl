@@ -139,7 +139,8 @@ sub check_width {
 sub comments_of {
     my ($text) = @_;
     my $comments = '';
-    while ($text =~ m{\G(?:(/\*.*?\*/|//[^\n]*)|("(?:[^"\\\n]|\\.)*"|'(?:[^'\\\n]|\\.)*'|.))}gs) {
+    my $code = qr{"(?:[^"\\\n]|\\.)*"|'(?:[^'\\\n]|\\.)*'|[^"'/]+|.}s;
+    while ($text =~ m{\G(?:(/\*.*?\*/|//[^\n]*)|($code))}gs) {
         $comments .= defined $1 ? $1 : $2 =~ s/[^\n]//gr;
     }
     return $comments;
