@@ -13,6 +13,7 @@ set(FLOOR_LIBRARY_server dunlin_server)
 # An object, not an archive: the floors that need it come after it on the linker's line. The engine
 # of a test is lent its memory as the daemon's is.
 add_library(dunlin_test_support OBJECT support/check_failed.c
+            ${PROJECT_SOURCE_DIR}/server/last_words.c
             ${PROJECT_SOURCE_DIR}/server/memory/host_memory.c)
 
 foreach(folder base data store cluster node sim harness reports server)
@@ -182,6 +183,7 @@ add_test(NAME server/import_export_test
 add_test(NAME server/import_redis_test
          COMMAND ${run_tools_test} ${tools}/import_export_test.py $<TARGET_FILE:dunlin> Redis)
 set_tests_properties(server/import_redis_test PROPERTIES LABELS deep)
+add_test(NAME server/log_test COMMAND ${run_tools_test} ${tools}/log_test.py $<TARGET_FILE:dunlin>)
 set_tests_properties(releases/open_directories_test server/backup_test server/identity_test
                      PROPERTIES COST 2000)
 

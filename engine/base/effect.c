@@ -127,6 +127,21 @@ void effects_note(struct effects *effects, enum note_level level, struct bytes s
     effect->bytes = sentence;
 }
 
+void effects_note_fields(struct effects *effects, enum note_level level, struct bytes sentence,
+                         const struct note_field *fields) {
+    effects_note(effects, level, arena_copy(&effects->arena, sentence));
+    if (fields == NULL)
+        return;
+    size_t count = 0;
+    while (fields[count].name != NULL)
+        count++;
+    struct note_field *copies = arena_allocate(&effects->arena, (count + 1) * sizeof *copies);
+    memcpy(copies, fields, (count + 1) * sizeof *copies);
+    for (size_t i = 0; i < count; i++)
+        copies[i].text = arena_copy(&effects->arena, fields[i].text);
+    effects->items[effects->count - 1].fields = copies;
+}
+
 void effects_halt(struct effects *effects, struct bytes why) {
     append(effects, EFFECT_HALT)->bytes = why;
 }

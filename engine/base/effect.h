@@ -47,7 +47,7 @@ enum effect_kind {
     /* ticket, file.checkpoint. Lists the files of that directory whose name file_parse() knows; for
      * the live directory (0) also those of all checkpoints. */
     EFFECT_LIST,
-    /* level, bytes: one sentence for people, without a newline */
+    /* level, bytes: one sentence for people, without a newline; fields */
     EFFECT_NOTE,
     /* bytes: why. The node is finished: the host gives it no further event. */
     EFFECT_HALT,
@@ -65,6 +65,14 @@ enum note_level {
     NOTE_ENTRY,
 };
 
+/* A fact of a note's sentence, for programs that read the log. */
+struct note_field {
+    const char *name; /* a constant; null ends a list */
+    struct bytes text;
+    uint64_t number;
+    bool is_number;
+};
+
 struct effect {
     enum effect_kind kind;
     struct link_id link;
@@ -72,7 +80,10 @@ struct effect {
     struct file_id to; /* of a rename or a link: the new name */
     uint64_t ticket;
     uint64_t offset; /* bytes from the start of the file */
-    uint64_t size;   /* bytes to read, or to take space for */
+    union {
+        uint64_t size;                   /* bytes to read, or to take space for */
+        const struct note_field *fields; /* of a note; may be null */
+    };
     struct bytes bytes;
     enum note_level level;
     bool drops; /* of a close */
@@ -112,6 +123,9 @@ void effects_remove(struct effects *effects, uint64_t ticket, struct file_id fil
 void effects_list(struct effects *effects, uint64_t ticket);
 void effects_list_checkpoint(struct effects *effects, uint64_t ticket, uint32_t checkpoint);
 void effects_note(struct effects *effects, enum note_level level, struct bytes sentence);
+/* Unlike the others, this copies the sentence and the fields. */
+void effects_note_fields(struct effects *effects, enum note_level level, struct bytes sentence,
+                         const struct note_field *fields);
 void effects_halt(struct effects *effects, struct bytes why);
 
 #endif

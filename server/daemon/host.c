@@ -45,7 +45,7 @@ static void perform(struct host *host, const struct effect *effect) {
         host_perform_disk(host, effect);
         break;
     case EFFECT_NOTE:
-        note_print(effect->level, effect->bytes);
+        note_print_fields(effect->level, effect->bytes, effect->fields);
         break;
     case EFFECT_HALT:
         halt(host, effect->bytes);

@@ -73,8 +73,7 @@ static void warn_of_space(const struct change_client *client, const struct serve
         row->free_bytes = store_file_free_bytes(directory);
         change_sizes_warn(&plan, row, &text);
     }
-    if (text.size > 0)
-        fprintf(stderr, "dunlin: warning: %.*s", (int)text.size, (const char *)text.data);
+    note_report_warnings(NULL, buffer_bytes(&text));
     change_plan_free(&plan);
     buffer_deinit(&text);
     close(directory);
@@ -93,9 +92,8 @@ static bool await_membership(struct change_client *client, const struct server_c
         (void)change_client_edit(client, stage_self, self);
         if (!was_told && is_planned(client->map, self->name)) {
             warn_of_space(client, config);
-            fputs("dunlin: this node is planned as a new member: `dunlin cluster commit` lets it "
-                  "in\n",
-                  stderr);
+            note_report(NOTE_INFO,
+                        "this node is planned as a new member: `dunlin cluster commit` lets it in");
             was_told = true;
         }
         sleep(1);
@@ -169,9 +167,8 @@ static void keep(const struct server_config *config, const struct cluster_map *m
     FILE *file = open_kept(config, "wb");
     bool is_kept = file != NULL && fwrite(bytes.data, 1, bytes.size, file) == bytes.size;
     if ((file != NULL && fclose(file) != 0) || !is_kept)
-        fprintf(stderr,
-                "dunlin: cannot write %s/joined.map: the next start must ask a node again\n",
-                config->directory);
+        note_report(NOTE_ERROR, "cannot write %s/joined.map: the next start must ask a node again",
+                    config->directory);
 }
 
 /* --- the whole -------------------------------------------------------------------------------- */

@@ -2,9 +2,8 @@
 
 #include "engine/base/quantity.h"
 #include "engine/base/text.h"
+#include "server/daemon/notes.h"
 #include "server/tools/cluster/node_answer.h"
-
-#include <stdio.h>
 
 enum unit { UNIT_POLICY, UNIT_MILLISECONDS, UNIT_BYTES, UNIT_COUNT };
 
@@ -54,9 +53,8 @@ static void compare(struct compared *row, const redisReply *settings, struct byt
     append_value(&text, row->unit, theirs);
     text_append(&text, " on ");
     text_append_quoted(&text, member, MAP_NAME_MAX);
-    (void)fprintf(stderr,
-                  "dunlin: warning: %s is %.*s. It is not inherited: set it in this node's file\n",
-                  row->setting, (int)text.size, (const char *)text.data);
+    note_report(NOTE_WARNING, "%s is %.*s. It is not inherited: set it in this node's file",
+                row->setting, (int)text.size, (const char *)text.data);
     buffer_deinit(&text);
     row->is_settled = true;
 }

@@ -138,6 +138,20 @@ static void apply_password(struct settings *settings, struct server_config *conf
     set_text(password, &config->node.password);
 }
 
+static void apply_log_style(struct settings *settings, struct server_config *config,
+                            const struct server_overrides *overrides) {
+    const char *from_file = config->file != NULL ? config->file->log_format : NULL;
+    const char *format = first_of(overrides->log_format, from_file, "text");
+    config->log.is_json = strcmp(format, "json") == 0;
+    if (!config->log.is_json && strcmp(format, "text") != 0)
+        config_refuse(&settings->problem, settings->text,
+                      overrides->log_format != NULL ? "--log_format" : "log_format",
+                      "'%s' is not one of: text, json", format);
+    snprintf(config->log.node, sizeof config->log.node, "%s",
+             config->file != NULL ? first_of(overrides->node, config->file->node, DEFAULT_NODE)
+                                  : first_of(overrides->node, "", NULL));
+}
+
 static void apply_all(struct settings *settings, struct server_config *config,
                       const struct server_overrides *overrides) {
     const struct config_file *file = config->file;
@@ -201,8 +215,9 @@ bool server_config_load(struct server_config *config, const char *path,
         text_append(&text, "{}");
     if (path == NULL || config_read_text(path, CONFIG_FILE_MEBIBYTES_MAX, &text, &settings.problem))
         config->file = config_file_load(buffer_bytes(&text), &settings.problem);
+    settings.text = buffer_bytes(&text);
+    apply_log_style(&settings, config, overrides);
     if (config->file != NULL) {
-        settings.text = buffer_bytes(&text);
         apply_all(&settings, config, overrides);
         check_whole(&settings, &config->node);
     }
@@ -210,7 +225,9 @@ bool server_config_load(struct server_config *config, const char *path,
     if (!settings.problem.found)
         return true;
     tell(&settings.problem, path, problem);
+    struct log_style log = config->log;
     server_config_deinit(config);
+    config->log = log;
     return false;
 }
 

@@ -12,6 +12,7 @@
 #define DUNLIN_SERVER_SERVER_CONFIG_H
 
 #include "engine/node/node.h"
+#include "server/daemon/notes.h"
 
 /* Flags of the command line; null or empty means "as the file says". */
 struct server_overrides {
@@ -20,6 +21,7 @@ struct server_overrides {
     const char *listen, *listen_peers;
     const char *advertise, *advertise_peers;
     const char *password;
+    const char *log_format;
     struct general_texts general;
     struct store_texts store;
 };
@@ -32,6 +34,7 @@ struct server_config {
     const char *listen, *listen_peers;
     const char *advertise, *advertise_peers; /* null: not set. See advertise.h */
     struct buffer announced;
+    struct log_style log;     /* also after a failure to load, as far as it was known by then */
     struct config_file *file; /* owns the texts */
     struct buffer warnings;   /* one line for each value that was adapted */
     struct member_config *members;

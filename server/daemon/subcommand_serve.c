@@ -7,7 +7,6 @@
 #include "server/daemon/server_config.h"
 #include "server/memory/host_memory.h"
 #include "server/subcommand.h"
-#include "server/yaml/config_problem.h"
 
 #include "engine/base/text.h"
 
@@ -35,6 +34,7 @@ static const char USAGE[] =
     "  --sync POLICY        when the log is synced: always, interval or never\n"
     "  --sync-interval TIME for --sync interval (default 1s)\n"
     "  --log-level LEVEL    none, error, warning, info or detail\n"
+    "  --log-format FORMAT  text, or json for one object a line\n"
     "\n"
     "examples:\n"
     "  dunlin serve --dir /tmp/one --listen 127.0.0.1:7000\n"
@@ -55,6 +55,7 @@ enum option_name {
     OPTION_SYNC,
     OPTION_SYNC_INTERVAL,
     OPTION_LOG_LEVEL,
+    OPTION_LOG_FORMAT,
     OPTION_HELP,
 };
 
@@ -72,6 +73,7 @@ static const struct option OPTIONS[] = {
     {"sync", required_argument, NULL, OPTION_SYNC},
     {"sync-interval", required_argument, NULL, OPTION_SYNC_INTERVAL},
     {"log-level", required_argument, NULL, OPTION_LOG_LEVEL},
+    {"log-format", required_argument, NULL, OPTION_LOG_FORMAT},
     {"help", no_argument, NULL, OPTION_HELP},
     {NULL, 0, NULL, 0},
 };
@@ -88,10 +90,9 @@ static bool share_descriptors(struct node_config *node, uint32_t *files, struct 
         return false;
     }
     if (shares.clients < node->clients_max) {
-        fprintf(
-            stderr,
-            "dunlin: takes %u clients at once, not %u: the system allows %llu file descriptors\n",
-            shares.clients, node->clients_max, (unsigned long long)limit);
+        note_report(NOTE_INFO,
+                    "takes %u clients at once, not %u: the system allows %llu file descriptors",
+                    shares.clients, node->clients_max, (unsigned long long)limit);
         node->clients_max = shares.clients;
     }
     *files = shares.files;
@@ -101,14 +102,28 @@ static bool share_descriptors(struct node_config *node, uint32_t *files, struct 
 /* Beside the store's own memory, all clients and peers of this node share one budget. */
 static void print_memory(const struct node_config *node) {
     unsigned part = (unsigned)((node->memory_bytes_max / BUDGET_PARTS) >> 20);
-    fprintf(
-        stderr,
-        "dunlin: memory: %u MiB for clients and peers (limits.memory), %u MiB each for requests "
+    note_report(
+        NOTE_INFO,
+        "memory: %u MiB for clients and peers (limits.memory), %u MiB each for requests "
         "that arrive, operations, replies, and peers; beside it the store, with a memtable of %u "
         "MiB "
-        "and a cache of %u MiB\n",
+        "and a cache of %u MiB",
         (unsigned)(node->memory_bytes_max >> 20), part,
         (unsigned)(node->store.memtable_bytes >> 20), (unsigned)(node->store.cache_bytes >> 20));
+}
+
+static void print_start(const struct server_config *config) {
+    const struct note_field fields[] = {
+        {.name = "cluster", .text = config->node.cluster},
+        {.name = "listen", .text = bytes_of_text(config->listen)},
+        {.name = "listen_peers", .text = bytes_of_text(config->listen_peers)},
+        {.name = "directory", .text = bytes_of_text(config->directory)},
+        {0}};
+    note_report_fields(NOTE_INFO, fields,
+                       "node %.*s of cluster %.*s, clients at %s, peers at %s, data in %s",
+                       (int)config->node.name.size, (const char *)config->node.name.data,
+                       (int)config->node.cluster.size, (const char *)config->node.cluster.data,
+                       config->listen, config->listen_peers, config->directory);
 }
 
 static int run(struct server_config *config, struct buffer *problem) {
@@ -122,10 +137,7 @@ static int run(struct server_config *config, struct buffer *problem) {
     struct host *host = host_create(&options, problem);
     if (host == NULL)
         return EXIT_FAILED;
-    fprintf(stderr, "dunlin: node %.*s of cluster %.*s, clients at %s, peers at %s, data in %s\n",
-            (int)config->node.name.size, (const char *)config->node.name.data,
-            (int)config->node.cluster.size, (const char *)config->node.cluster.data, config->listen,
-            config->listen_peers, config->directory);
+    print_start(config);
     print_memory(&config->node);
     int code = host_run(host) == 0 ? EXIT_DONE : EXIT_FAILED;
     host_destroy(host);
@@ -152,8 +164,10 @@ static int serve(const char *path, const char *join, bool only_checks,
     struct buffer problem = {0};
     struct server_config config;
     int code = EXIT_USAGE;
-    if (server_config_load(&config, path, overrides, &problem)) {
-        config_print_warnings("dunlin", path, buffer_bytes(&config.warnings));
+    bool is_loaded = server_config_load(&config, path, overrides, &problem);
+    notes_set_style(&config.log);
+    if (is_loaded) {
+        note_report_warnings(path, buffer_bytes(&config.warnings));
         if (only_checks)
             code = check(&config, path, join, &problem);
         else if (join == NULL || join_cluster(&config, join, &problem))
@@ -163,9 +177,34 @@ static int serve(const char *path, const char *join, bool only_checks,
         server_config_deinit(&config);
     }
     if (problem.size > 0)
-        fprintf(stderr, "dunlin: %.*s\n", (int)problem.size, (const char *)problem.data);
+        note_report(NOTE_ERROR, "%.*s", (int)problem.size, (const char *)problem.data);
     buffer_deinit(&problem);
     return code;
+}
+
+/* A mistake in the options is reported in the format that they ask for, wherever they do. So they
+ * are read twice, and getopt's own messages are for text only. */
+static void find_log_format(int argc, char **argv) {
+    struct log_style style = {0};
+    int option;
+    opterr = 0;
+    while ((option = getopt_long(argc, argv, "-", OPTIONS, NULL)) != -1) {
+        if (option == OPTION_LOG_FORMAT)
+            style.is_json = strcmp(optarg, "json") == 0;
+    }
+    notes_set_style(&style);
+    opterr = !style.is_json;
+    optind = 0;
+}
+
+static int refuse_option(const char *word) {
+    if (opterr)
+        note_report(NOTE_ERROR, "`dunlin serve --help` tells the options");
+    else
+        note_report(NOTE_ERROR,
+                    "'%.*s' is unknown or lacks its value; `dunlin serve --help` tells the options",
+                    (int)strcspn(word, "="), word);
+    return EXIT_USAGE;
 }
 
 int subcommand_serve(int argc, char **argv) {
@@ -173,6 +212,7 @@ int subcommand_serve(int argc, char **argv) {
     const char *path = NULL, *join = NULL;
     bool only_checks = false;
     int option;
+    find_log_format(argc, argv);
     while ((option = getopt_long(argc, argv, "", OPTIONS, NULL)) != -1) {
         switch (option) {
         case OPTION_CONFIG:
@@ -214,17 +254,19 @@ int subcommand_serve(int argc, char **argv) {
         case OPTION_LOG_LEVEL:
             overrides.general.log_level = optarg;
             break;
+        case OPTION_LOG_FORMAT:
+            overrides.log_format = optarg;
+            break;
         case OPTION_HELP:
             fputs(USAGE, stdout);
             return EXIT_DONE;
         default:
-            fputs("dunlin: `dunlin serve --help` tells the options\n", stderr);
-            return EXIT_USAGE;
+            return refuse_option(argv[optind - 1]);
         }
     }
     if (optind < argc) {
-        fprintf(stderr, "dunlin: '%s' was not expected; `dunlin serve --help` tells the options\n",
-                argv[optind]);
+        note_report(NOTE_ERROR, "'%s' was not expected; `dunlin serve --help` tells the options",
+                    argv[optind]);
         return EXIT_USAGE;
     }
     return serve(path, join, only_checks, &overrides);

@@ -5,8 +5,8 @@ include(GNUInstallDirs)
 
 # A store on a real directory as a library, for programs that have no event loop.
 find_package(Threads REQUIRED)
-file(GLOB BLOCKING_STORE_SOURCES CONFIGURE_DEPENDS server/check_failed.c server/files/*.c
-     server/memory/*.c server/library/*.c)
+file(GLOB BLOCKING_STORE_SOURCES CONFIGURE_DEPENDS server/check_failed.c server/last_words.c
+     server/files/*.c server/memory/*.c server/library/*.c)
 add_library(dunlin_blocking_store STATIC ${BLOCKING_STORE_SOURCES})
 target_compile_definitions(dunlin_blocking_store PUBLIC _GNU_SOURCE)
 # The engine's archives come later on the linker's line and need these functions of this one.

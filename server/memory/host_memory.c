@@ -1,8 +1,9 @@
 #include "server/memory/host_memory.h"
 
+#include "server/last_words.h"
+
 #include <malloc.h>
 #include <stdalign.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -105,7 +106,7 @@ static bool give_up_reserve(void) {
 static _Noreturn void end(size_t wanted) {
     struct host_memory_pool *pool = entered;
     if (pool == NULL) {
-        fprintf(stderr, "dunlin: out of memory: %zu bytes are not to be had\n", wanted);
+        last_words("out of memory: %zu bytes are not to be had", wanted);
         /* Ends without flushing any stream, because only the log on disk counts. */
         _Exit(HOST_MEMORY_EXIT);
     }

@@ -37,6 +37,7 @@ static const cyaml_schema_field_t FILE_FIELDS[] = {
     CONFIG_TEXT(config_file, advertise),
     CONFIG_TEXT(config_file, advertise_peers),
     CONFIG_TEXT(config_file, password),
+    CONFIG_TEXT(config_file, log_format),
     CYAML_FIELD_SEQUENCE("members", CYAML_FLAG_POINTER | CYAML_FLAG_OPTIONAL, struct config_file,
                          members, &MEMBER_ENTRY, 1, MEMBERS_MAX),
     CYAML_FIELD_SEQUENCE("keyspaces", CYAML_FLAG_POINTER | CYAML_FLAG_OPTIONAL, struct config_file,

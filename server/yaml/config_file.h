@@ -16,6 +16,7 @@ struct member_file {
 struct config_file {
     char *cluster, *node, *directory, *listen, *listen_peers, *password;
     char *advertise, *advertise_peers;
+    char *log_format;
     struct member_file *members;
     uint32_t members_count;
     struct keyspace_texts *keyspaces;

@@ -9,9 +9,23 @@ bool narrates(const struct node *node, enum note_level level) {
     return level <= node->config.note_level;
 }
 
-/* Effects live until the next step, and so does what they say. */
+void narrate_fields(struct node *node, enum note_level level, struct bytes sentence,
+                    const struct note_field *fields) {
+    if (narrates(node, level))
+        effects_note_fields(node->effects, level, sentence, fields);
+}
+
 static void note(struct node *node, enum note_level level, struct buffer *line) {
-    effects_note(node->effects, level, arena_copy(&node->effects->arena, buffer_bytes(line)));
+    narrate_fields(node, level, buffer_bytes(line), NULL);
+    buffer_deinit(line);
+}
+
+/* `more` may be {0}. */
+static void note_member(struct node *node, enum note_level level, struct buffer *line,
+                        uint32_t member, struct note_field more) {
+    const struct note_field fields[] = {
+        {.name = "member", .text = node->members[member].name}, more, {0}};
+    narrate_fields(node, level, buffer_bytes(line), fields);
     buffer_deinit(line);
 }
 
@@ -34,7 +48,7 @@ void narrate_member(struct node *node, enum note_level level, uint32_t member, c
     append_member(node, member, &line);
     text_append(&line, " ");
     text_append(&line, words);
-    note(node, level, &line);
+    note_member(node, level, &line, member, (struct note_field){0});
 }
 
 void narrate_count(struct node *node, enum note_level level, const char *before, uint64_t count,
@@ -49,7 +63,8 @@ void narrate_count(struct node *node, enum note_level level, const char *before,
     text_append(&line, after);
     text_append(&line, " ");
     append_member(node, member, &line);
-    note(node, level, &line);
+    note_member(node, level, &line, member,
+                (struct note_field){.name = "count", .number = count, .is_number = true});
 }
 
 void narrate_about_key(struct node *node, enum note_level level, const char *words, uint32_t member,
@@ -61,8 +76,10 @@ void narrate_about_key(struct node *node, enum note_level level, const char *wor
     text_append(&line, " ");
     append_member(node, member, &line);
     text_append(&line, ": key ");
+    size_t start = line.size;
     text_append_quoted(&line, key, NARRATED_KEY_MAX);
-    note(node, level, &line);
+    struct bytes quoted = bytes_slice(buffer_bytes(&line), start, line.size - start);
+    note_member(node, level, &line, member, (struct note_field){.name = "key", .text = quoted});
 }
 
 void narrate_bytes(struct node *node, enum note_level level, const char *words, struct bytes why) {
@@ -72,7 +89,9 @@ void narrate_bytes(struct node *node, enum note_level level, const char *words, 
     text_append(&line, words);
     text_append(&line, ": ");
     buffer_append(&line, why);
-    note(node, level, &line);
+    narrate_fields(node, level, buffer_bytes(&line),
+                   (const struct note_field[]){{.name = "detail", .text = why}, {0}});
+    buffer_deinit(&line);
 }
 
 void narrate_entries(struct node *node, const struct store_batch *batch) {

@@ -25,6 +25,9 @@ void narrate_about_key(struct node *node, enum note_level level, const char *wor
                        struct bytes key);
 /* "cannot go on: <why>" */
 void narrate_bytes(struct node *node, enum note_level level, const char *words, struct bytes why);
+/* The sentence, and its facts for a structured log. The list ends with {0}. */
+void narrate_fields(struct node *node, enum note_level level, struct bytes sentence,
+                    const struct note_field *fields);
 
 /* What the store has taken, for tools that follow a key (NOTE_ENTRY). */
 void narrate_entries(struct node *node, const struct store_batch *batch);

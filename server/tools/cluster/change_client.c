@@ -1,6 +1,7 @@
 #include "server/tools/cluster/change_client.h"
 
 #include "server/daemon/address.h"
+#include "server/daemon/notes.h"
 #include "server/tools/cluster/node_answer.h"
 
 #include <poll.h>
@@ -183,7 +184,7 @@ bool change_client_edit(struct change_client *client, change_edit *edit, const v
         cluster_map_destroy(next);
         buffer_deinit(&problem);
         if (outcome == OVERTAKEN)
-            fputs("dunlin: another change came first; this one is made anew after it\n", stderr);
+            note_report(NOTE_INFO, "another change came first; this one is made anew after it");
     }
     if (outcome == OVERTAKEN)
         say(client, "other changes come first again and again: try again later");

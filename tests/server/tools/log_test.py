@@ -1,0 +1,83 @@
+"""The log of real nodes: JSON whatever happens."""
+import json
+import os
+import subprocess
+import unittest
+
+from real_cluster import DUNLIN, ClusterTest, wait_until
+
+ODD = b'a "b"\\\n\t\x01\xff\xc3 \xe2\x82\xac'
+
+
+def records(test, text):
+    lines = text.split(b"\n")
+    test.assertEqual(lines.pop(), b"")
+    parsed = [json.loads(line.decode("utf-8")) for line in lines]
+    for line, record in zip(lines, parsed):
+        test.assertLess(len(line), 4096)
+        test.assertRegex(record["time"], r"^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$")
+        test.assertIn(record["level"], ("error", "warning", "info", "detail"))
+        test.assertIn("node", record)
+        test.assertTrue(record["message"])
+    return parsed
+
+
+class Json(ClusterTest):
+    def failed_start(self, *words, code=2):
+        done = subprocess.run([DUNLIN, "serve", *words], capture_output=True, cwd=self.directory)
+        self.assertEqual((done.returncode, done.stdout), (code, b""), done.stderr)
+        return done.stderr
+
+    def only_error(self, *words, code=2):
+        (record,) = records(self, self.failed_start(*words, code=code))
+        self.assertEqual(record["level"], "error")
+        return record
+
+    def file(self, text):
+        path = os.path.join(self.directory, "node.yaml")
+        with open(path, "w") as file:
+            file.write(text)
+        return path
+
+    def test_every_line_of_a_cluster_is_an_object_with_its_fields(self):
+        cluster = self.cluster(2, "log_format: json\n")
+        cluster.kill("n2")
+        wait_until(lambda: "no longer linked" in cluster.log("n1"), "n1 misses n2")
+        cluster.processes["n1"].terminate()
+        cluster.processes["n1"].wait()
+        lines = records(self, cluster.log("n1").encode())
+        self.assertEqual({line["node"] for line in lines}, {"n1"})
+        self.assertIn(("shop", cluster.address),
+                      [(line.get("cluster"), line.get("listen")) for line in lines])
+        self.assertIn(("n2 is linked", "n2"),
+                      [(line["message"], line.get("member")) for line in lines])
+        self.assertEqual(lines[-1]["message"], "stopped")
+
+    def test_mistakes_in_the_options_are_json_wherever_the_flag_stands(self):
+        for mistake in ("--nonsense", "stray", "--sync=sometimes", "--config=missing.yaml"):
+            for words in ([mistake, "--log-format", "json"], ["--log-format=json", mistake]):
+                self.assertIn(mistake.split("=")[-1], self.only_error(*words)["message"])
+
+    def test_a_bad_value_in_the_file_is_reported_in_the_format_of_that_file(self):
+        path = self.file("node: n7\npartitions: 3\nlog_format: json\n")
+        record = self.only_error("--config", path)
+        self.assertEqual(record["node"], "n7")
+        self.assertIn("partitions", record["message"])
+        self.assertRegex(self.failed_start("--config", path, "--log-format", "text"), b"^dunlin: ")
+
+    def test_an_unknown_format_is_refused(self):
+        self.assertIn(b"--log-format: 'xml' is not one of: text, json",
+                      self.failed_start("--log-format", "xml"))
+        self.assertIn(b"node.yaml:1", self.failed_start("--config", self.file("log_format: xml\n")))
+
+    def test_any_bytes_stay_one_valid_line(self):
+        message = self.only_error("--log-format=json", ODD)["message"]
+        self.assertIn('a "b"\\\n\t\x01\xff\xc3 \u20ac', message)
+        for long in (ODD * 900, b"\x01" * 9000, "\u20ac".encode() * 3000):
+            record = self.only_error("--log-format=json", long)
+            self.assertTrue(record["message"].endswith("..."))
+        self.assertEqual(set(record["message"]), set("'\u20ac."))
+
+
+if __name__ == "__main__":
+    unittest.main()
