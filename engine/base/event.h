@@ -80,11 +80,14 @@ struct disk_done {
 /* A client whose input ends after so much silence may have given up waiting for a reply. */
 static const struct duration CLIENTS_WAITED = {20 * 1000 * 1000};
 
+struct host_report; /* host_report.h */
+
 struct event {
     enum event_kind kind;
     struct instant now;
     struct wall_time wall;
     bool memory_is_short; /* the host has used up its reserve, and can give little more memory */
+    const struct host_report *report; /* of any event, for metrics; null in the simulator */
     struct link_id link;
     enum link_role role; /* of an accepted link: by the port that it came in on */
     struct bytes remote; /* of an accepted link: the other side's address as text */

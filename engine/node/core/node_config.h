@@ -45,6 +45,8 @@ enum { NODE_NAME_MAX = 63, NODE_KEYSPACES_MAX = 32, NODE_REPLICAS_MAX = 8 };
     X(timing, tcp_keepalive, SETTING_DURATION(0), tcp_keepalive, "300s",                           \
       "probes a silent connection after this time, and closes it after twice this time if the "    \
       "other machine is gone; 0: no probes")                                                       \
+    X(timing, slowlog_after, SETTING_DURATION(0), slowlog_after, "10ms",                           \
+      "a command that takes this long enters the slow log, see `SLOWLOG`")                         \
     X(timing, hedge_after, SETTING_DURATION(0), hedge_after, "50ms",                               \
       "when another replica helps a slow one; 0: never")                                           \
     X(timing, gossip_interval, SETTING_DURATION(1), gossip_interval, "500ms",                      \
@@ -77,6 +79,8 @@ enum { NODE_NAME_MAX = 63, NODE_KEYSPACES_MAX = 32, NODE_REPLICAS_MAX = 8 };
       "everything that clients and other nodes can make this node hold: see "                      \
       "[Memory](deploy.md#memory). In a node's file, the default is a quarter of what the "        \
       "process may use, 1GiB at most")                                                             \
+    X(limits, slowlog, SETTING_NUMBER(0, 10000), slowlog_max, "128",                               \
+      "entries of the slow log; 0: none are kept")                                                 \
     X(limits, hints, SETTING_SIZE(0, UINT64_MAX), hint_bytes_max, "1GiB", "bytes of hints")        \
     X(limits, disk_reserve, SETTING_SIZE(0, UINT64_MAX), disk_reserve_bytes, "256MiB",             \
       "free space that only deletes may use, at most a quarter of the disk: see "                  \

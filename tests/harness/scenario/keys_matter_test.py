@@ -145,9 +145,9 @@ FAULTS = """
 # come across: other tests look after them.
 ELSEWHERE = {
     "scenario": "name proves expect reaches tradeoff",
-    "cluster": "config names log_level client_patience tcp_keepalive",
+    "cluster": "config names log_level client_patience tcp_keepalive slowlog_after",
     "keyspace": "name",
-    "limits": "value pipeline client_output peer_output memory",
+    "limits": "value pipeline client_output peer_output memory slowlog",
     "links.entry": "nodes",
     "clients.entry": "name",
 }
