@@ -69,7 +69,7 @@ static void warn_of_space(const struct change_client *client, const struct serve
                                   : NULL;
     buffer_clear(&text);
     if (row != NULL) {
-        change_sizes_ask(&plan, client->access->password);
+        change_sizes_ask(&plan);
         row->free_bytes = store_file_free_bytes(directory);
         change_sizes_warn(&plan, row, &text);
     }
@@ -118,7 +118,7 @@ static bool is_twin(const struct change_client *client, const struct member_conf
                     struct buffer *problem) {
     uint16_t place = cluster_map_find(client->map, hash64(self->name));
     const struct map_member *member = &cluster_map_contents(client->map)->members[place];
-    bool answers = change_member_answers(member, client->access->password);
+    bool answers = change_member_answers(member);
     bool is_elsewhere = !map_member_is_absent(member) && is_definite(member->address) &&
                         is_definite(self->address) && !bytes_equal(member->address, self->address);
     if (!answers && !is_elsewhere)
@@ -176,11 +176,8 @@ static void keep(const struct server_config *config, const struct cluster_map *m
 /* Null when the node cannot join; the map else. */
 static struct cluster_map *ask_to_join(const struct server_config *config, const char *address,
                                        struct buffer *problem) {
-    const struct cluster_access access = {
-        .addresses = {address},
-        .count = 1,
-        .password =
-            config->node.password.size == 0 ? NULL : (const char *)config->node.password.data};
+    const struct cluster_access access = {.addresses = {address}, .count = 1};
+    connect_as((struct login){.password = (const char *)config->node.password.data});
     /* A node that cannot use its directory must not get into the plan. */
     struct store_directory directory;
     if (!store_directory_open(&directory, config->directory, problem))

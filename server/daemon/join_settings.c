@@ -76,8 +76,7 @@ void join_settings_warn(const struct change_client *client, const struct node_co
         const struct map_member *member = &map->members[i];
         if (bytes_equal(member->name, config->name))
             continue;
-        redisReply *settings = change_member_ask(member, client->access->password, 3,
-                                                 (const char *[]){"CONFIG", "GET", "*"});
+        redisReply *settings = change_member_ask(member, 3, (const char *[]){"CONFIG", "GET", "*"});
         for (size_t j = 0; settings != NULL && j < sizeof rows / sizeof rows[0]; j++)
             compare(&rows[j], settings, member->name);
         freeReplyObject(settings);

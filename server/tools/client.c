@@ -12,12 +12,15 @@
 
 enum { CONNECT_SECONDS = 3 };
 
-/* Null when the password is refused. */
-static redisContext *give_password(redisContext *connection, const char *password,
-                                   struct client_problem *problem) {
-    const char *argv[] = {"AUTH", password};
-    const size_t sizes[] = {4, strlen(password)};
-    redisReply *reply = client_try_to_ask(connection, 2, argv, sizes, problem);
+/* Null when the login is refused. */
+static redisContext *log_in(redisContext *connection, struct client_problem *problem) {
+    struct login login = connect_login();
+    if (login.user == NULL && login.password == NULL)
+        return connection;
+    const char *argv[3] = {"AUTH", login.user};
+    int argc = login.user == NULL ? 2 : 3;
+    argv[argc - 1] = login.password == NULL ? "" : login.password;
+    redisReply *reply = client_try_to_ask(connection, argc, argv, NULL, problem);
     if (reply == NULL) {
         redisFree(connection);
         return NULL;
@@ -67,8 +70,7 @@ redisContext *client_try_to_open(const struct client_options *options,
         struct timeval patience = {.tv_sec = options->answer_seconds};
         (void)redisSetTimeout(connection, patience);
     }
-    return options->password == NULL ? connection
-                                     : give_password(connection, options->password, problem);
+    return log_in(connection, problem);
 }
 
 redisReply *client_try_to_ask(redisContext *connection, int argc, const char **argv,

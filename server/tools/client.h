@@ -5,6 +5,7 @@
 
 #include "engine/base/bytes.h"
 #include "engine/base/units.h"
+#include "server/tools/connect_options.h"
 
 #include <hiredis/hiredis.h>
 #include <stdbool.h>
@@ -13,7 +14,6 @@
 
 struct client_options {
     const char *address;  /* "host:port"; null: the default */
-    const char *password; /* null: none */
     int answer_seconds;   /* how long an answer is waited for; 0: as long as it takes */
 };
 
@@ -23,7 +23,6 @@ enum { CLUSTER_ADDRESSES_MAX = 16 };
 struct cluster_access {
     const char *addresses[CLUSTER_ADDRESSES_MAX]; /* "host:port"; the first that answers is taken */
     uint32_t count;
-    const char *password; /* null: none */
 };
 
 struct client_problem {

@@ -24,8 +24,7 @@ static const char USAGE[] =
     "  list                 the complete ones\n"
     "  remove NUMBER        removes one\n"
     "\n"
-    "  --address HOST:PORT  of the node's client port (default 127.0.0.1:7000)\n"
-    "  --password TEXT\n"
+    "  --address HOST:PORT  of the node's client port (default 127.0.0.1:7000)\n" CONNECT_USAGE
     "  --json               one JSON value on standard output\n"
     "\n"
     "exit code: 0 done, 1 failed, 2 wrong usage\n"
@@ -128,11 +127,11 @@ static int drop(const struct client_options *options, const char *text, bool jso
     return EXIT_DONE;
 }
 
-enum option_name { OPTION_ADDRESS = 256, OPTION_PASSWORD, OPTION_JSON, OPTION_HELP };
+enum option_name { OPTION_ADDRESS = 256, OPTION_JSON, OPTION_HELP };
 
 static const struct option OPTIONS[] = {
     {"address", required_argument, NULL, OPTION_ADDRESS},
-    {"password", required_argument, NULL, OPTION_PASSWORD},
+    CONNECT_OPTIONS,
     {"json", no_argument, NULL, OPTION_JSON},
     {"help", no_argument, NULL, OPTION_HELP},
     {NULL, 0, NULL, 0},
@@ -160,9 +159,6 @@ int subcommand_checkpoint(int argc, char **argv) {
         case OPTION_ADDRESS:
             options.address = optarg;
             break;
-        case OPTION_PASSWORD:
-            options.password = optarg;
-            break;
         case OPTION_JSON:
             json = true;
             break;
@@ -170,6 +166,8 @@ int subcommand_checkpoint(int argc, char **argv) {
             fputs(USAGE, stdout);
             return EXIT_DONE;
         default:
+            if (connect_options_take(option))
+                break;
             fputs("dunlin: `dunlin checkpoint --help` tells the options\n", stderr);
             return EXIT_USAGE;
         }

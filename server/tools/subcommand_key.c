@@ -19,8 +19,7 @@ static const char USAGE[] =
     "they supersede what that context has seen, and what was written meanwhile stays as a "
     "sibling.\n"
     "\n"
-    "  --address HOST:PORT  of any node (default 127.0.0.1:7000)\n"
-    "  --password TEXT\n"
+    "  --address HOST:PORT  of any node (default 127.0.0.1:7000)\n" CONNECT_USAGE
     "  --r N, --w N         wait for N replicas instead of the keyspace's quorum\n"
     "  --json               one JSON object on standard output\n"
     "\n"
@@ -40,18 +39,11 @@ struct key_command {
     const char *key, *value;
 };
 
-enum option_name {
-    OPTION_ADDRESS = 256,
-    OPTION_PASSWORD,
-    OPTION_CONTEXT,
-    OPTION_QUORUM,
-    OPTION_JSON,
-    OPTION_HELP
-};
+enum option_name { OPTION_ADDRESS = 256, OPTION_CONTEXT, OPTION_QUORUM, OPTION_JSON, OPTION_HELP };
 
 static const struct option OPTIONS[] = {
     {"address", required_argument, NULL, OPTION_ADDRESS},
-    {"password", required_argument, NULL, OPTION_PASSWORD},
+    CONNECT_OPTIONS,
     {"context", required_argument, NULL, OPTION_CONTEXT},
     {"r", required_argument, NULL, OPTION_QUORUM},
     {"w", required_argument, NULL, OPTION_QUORUM},
@@ -68,9 +60,6 @@ static int parse(struct key_command *command, int argc, char **argv, int texts) 
         case OPTION_ADDRESS:
             command->client.address = optarg;
             break;
-        case OPTION_PASSWORD:
-            command->client.password = optarg;
-            break;
         case OPTION_CONTEXT:
             command->context = optarg;
             break;
@@ -84,6 +73,8 @@ static int parse(struct key_command *command, int argc, char **argv, int texts) 
             fputs(USAGE, stdout);
             return EXIT_DONE;
         default:
+            if (connect_options_take(option))
+                break;
             fprintf(stderr, "dunlin: `dunlin %s --help` tells the options\n", argv[0]);
             return EXIT_USAGE;
         }

@@ -75,9 +75,8 @@ bool reply_is_scan(const redisReply *reply) {
 
 /* --- connecting ------------------------------------------------------------------------------- */
 
-static bool dial(const struct member_links *links, struct member_link *link) {
+static bool dial(struct member_link *link) {
     const struct client_options options = {.address = link->address,
-                                           .password = links->client.access->password,
                                            .answer_seconds = ANSWER_SECONDS * 5};
     link->connection = client_try_to_open(&options, &link->problem);
     link->info = member_link_ask(link, "INFO");
@@ -97,7 +96,7 @@ bool member_links_connect(const struct member_links *links, struct member_link *
                        "its client address is not known: give it with another --address");
         return false;
     }
-    if (!dial(links, link))
+    if (!dial(link))
         return false;
     char name[MAP_NAME_MAX + 1] = "", id[MEMBER_ID_TEXT_SIZE] = "";
     (void)info_text(link->info, "node_name", name, sizeof name);
@@ -143,7 +142,7 @@ static void take_present_addresses(struct member_links *links) {
 static void take_given_address(struct member_links *links, const char *address) {
     struct member_link given = {0};
     copy_text(given.address, sizeof given.address, bytes_of_text(address));
-    if (!dial(links, &given))
+    if (!dial(&given))
         return;
     (void)info_text(given.info, "node_name", given.name, sizeof given.name);
     if (links->cluster_id[0] == 0)

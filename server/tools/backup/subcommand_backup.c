@@ -23,8 +23,8 @@ static const char USAGE[] =
     "BACKUP is DIR/backup-00000N, or DIR for the newest complete backup in it.\n"
     "\n"
     "  --address HOST:PORT  a node's client port (default 127.0.0.1:7000); repeat it for members\n"
-    "                       that cannot be reached at the address in the cluster map\n"
-    "  --password TEXT\n"
+    "                       that cannot be reached at the address in the cluster "
+    "map\n" CONNECT_USAGE
     "  --json               create, list, verify: one JSON value on standard output\n"
     "  --overwrite          restore into a cluster that has keys; those of the backup replace "
     "them\n"

@@ -18,8 +18,7 @@ static const char USAGE[] =
     "is left out is named on standard error: other types, keys with an expiry, keys or values\n"
     "over the cluster's limits, and keys of other databases.\n"
     "\n"
-    "  --address HOST:PORT     a node's client port (default 127.0.0.1:7000)\n"
-    "  --password TEXT         of the Dunlin cluster\n"
+    "  --address HOST:PORT     a node's client port (default 127.0.0.1:7000)\n" CONNECT_USAGE
     "  --from-redis HOST:PORT  the Redis to read; nothing is written to it\n"
     "  --redis-password TEXT   also taken from REDISCLI_AUTH\n"
     "  --redis-user NAME\n"

@@ -18,8 +18,8 @@ static const char USAGE[] =
     "needed. Without a NAME it shows the addresses that one node has on record.\n"
     "\n"
     "  --address HOST:PORT  of any node's client port (default " CLIENT_DEFAULT_ADDRESS ");\n"
-    "                       may be given several times. Every CLIENTS is asked as well\n"
-    "  --password TEXT\n"
+    "                       may be given several times. Every CLIENTS is asked as "
+    "well\n" CONNECT_USAGE
     "  --force              also when the member is still reached at its old address, as when it\n"
     "                       only gets another name\n"
     "\n"
@@ -50,7 +50,6 @@ struct found_node {
 };
 
 struct readdressing {
-    const char *password;
     bool is_forced;
     LIST_OF(struct move) moves;
     LIST_OF(const char *) to_ask;
@@ -120,8 +119,8 @@ static redisReply *ask_word(struct readdressing *work, const struct found_node *
 }
 
 static bool ask(struct readdressing *work, struct found_node *node) {
-    const struct client_options options = {
-        .address = node->address, .password = work->password, .answer_seconds = 3 * ANSWER_SECONDS};
+    const struct client_options options = {.address = node->address,
+                                           .answer_seconds = 3 * ANSWER_SECONDS};
     node->connection = client_try_to_open(&options, &work->problem);
     redisReply *info = node->connection == NULL ? NULL : ask_word(work, node, "INFO");
     if (info == NULL)
@@ -317,7 +316,6 @@ static int run(struct readdressing *work, struct cluster_options *options, char 
     /* Only as a last resort: the original of a copy may be at the default address. */
     if (work->to_ask.count == 0)
         plan_to_ask(work, CLIENT_DEFAULT_ADDRESS);
-    work->password = options->access.password;
     if (!find_nodes(work))
         return EXIT_FAILED;
     return work->moves.count == 0 ? show(&work->nodes.items[0]) : tell_all(work);

@@ -81,8 +81,7 @@ static bool take_map(struct change_client *client) {
 }
 
 static bool ask_at(struct change_client *client, const char *address) {
-    const struct client_options options = {
-        .address = address, .password = client->access->password, .answer_seconds = DMAP_SECONDS};
+    const struct client_options options = {.address = address, .answer_seconds = DMAP_SECONDS};
     hang_up(client);
     client->connection = client_try_to_open(&options, &client->problem);
     return client->connection != NULL && take_map(client);
@@ -191,16 +190,14 @@ bool change_client_edit(struct change_client *client, change_edit *edit, const v
     return outcome == MADE;
 }
 
-redisReply *change_member_ask(const struct map_member *member, const char *password, int count,
-                              const char **words) {
+redisReply *change_member_ask(const struct map_member *member, int count, const char **words) {
     enum { INFO_SECONDS = 2 };
     char address[MAP_TEXT_MAX + 1];
     if (member->client_address.size == 0)
         return NULL;
     snprintf(address, sizeof address, "%.*s", (int)member->client_address.size,
              (const char *)member->client_address.data);
-    const struct client_options options = {
-        .address = address, .password = password, .answer_seconds = INFO_SECONDS};
+    const struct client_options options = {.address = address, .answer_seconds = INFO_SECONDS};
     struct client_problem problem;
     redisContext *connection = client_try_to_open(&options, &problem);
     if (connection == NULL)
@@ -210,13 +207,13 @@ redisReply *change_member_ask(const struct map_member *member, const char *passw
     return reply;
 }
 
-redisReply *change_member_info(const struct map_member *member, const char *password) {
-    return change_member_ask(member, password, 1, (const char *[]){"INFO"});
+redisReply *change_member_info(const struct map_member *member) {
+    return change_member_ask(member, 1, (const char *[]){"INFO"});
 }
 
-bool change_member_answers(const struct map_member *member, const char *password) {
+bool change_member_answers(const struct map_member *member) {
     char name[MAP_NAME_MAX + 2];
-    redisReply *info = change_member_info(member, password);
+    redisReply *info = change_member_info(member);
     bool answers = info != NULL && info_text(info, "node_name", name, sizeof name) &&
                    bytes_equal(bytes_of_text(name), member->name);
     freeReplyObject(info);

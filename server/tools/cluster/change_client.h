@@ -37,11 +37,10 @@ bool change_client_edit(struct change_client *client, change_edit *edit, const v
 redisReply *change_client_ask(struct change_client *client, int count, const char **words);
 void change_client_close(struct change_client *client);
 /* What this member answers to a command, or to INFO; null when it does not answer. */
-redisReply *change_member_ask(const struct map_member *member, const char *password, int count,
-                              const char **words);
-redisReply *change_member_info(const struct map_member *member, const char *password);
+redisReply *change_member_ask(const struct map_member *member, int count, const char **words);
+redisReply *change_member_info(const struct map_member *member);
 /* Whether a node of the member's name answers at its address for clients. */
-bool change_member_answers(const struct map_member *member, const char *password);
+bool change_member_answers(const struct map_member *member);
 /* On a clock that never steps. */
 uint64_t change_milliseconds_now(void);
 

@@ -42,8 +42,7 @@ static const char USAGE[] =
     "  --weight N           of a new node: its share, from 1 to 64 (default 1)\n"
     "  --host, --rack, --datacentre NAME   where it stands: copies of a key are spread over these\n"
     "  --address HOST:PORT  of any node's client port (default " CLIENT_DEFAULT_ADDRESS ");\n"
-    "                       may be given several times\n"
-    "  --password TEXT\n"
+    "                       may be given several times\n" CONNECT_USAGE
     "  --json               the plan as one JSON object on standard output\n"
     "\n"
     "exit code:\n"
@@ -54,9 +53,9 @@ static const char USAGE[] =
     "\n"
     "examples:\n"
     "  dunlin serve --node n4 --join 10.0.0.1:7000 --dir /var/lib/dunlin/n4 \\\n"
-    "      --listen 10.0.0.4:7000 --listen-peers 10.0.0.4:8000 --password correct-horse &\n"
-    "  dunlin cluster plan --address 10.0.0.1:7000 --password correct-horse\n"
-    "  dunlin cluster commit --wait --address 10.0.0.1:7000 --password correct-horse\n"
+    "      --listen 10.0.0.4:7000 --listen-peers 10.0.0.4:8000 --password-file pw &\n"
+    "  dunlin cluster plan --address 10.0.0.1:7000 --password-file pw\n"
+    "  dunlin cluster commit --wait --address 10.0.0.1:7000 --password-file pw\n"
     "  dunlin cluster replace n1 n5 --peers 10.0.0.5:8000 --clients 10.0.0.5:7000\n"
     "  dunlin cluster remove n2 --now --wait 10m\n"
     "  dunlin cluster keyspace n=5 r=3 w=3         # of all keys that no other keyspace has\n"
@@ -66,7 +65,7 @@ static const char USAGE[] =
 
 enum {
     WORDS_ANY = -1, /* one or more */
-    /* What a command takes beside --address, --password and --json. */
+    /* What a command takes beside --address, --json and the login. */
     TAKES_PLACE = 1,
     TAKES_NEWCOMER = 2,
     TAKES_NOW = 4,

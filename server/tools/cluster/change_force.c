@@ -12,7 +12,6 @@
 struct force {
     char **names;
     int count;
-    const char *password;
 };
 
 static bool complain(struct buffer *problem, struct bytes name, const char *why) {
@@ -37,9 +36,9 @@ static bool mark_lost(const struct cluster_map *map, const struct force *force,
 }
 
 /* Members that are given up while they run could go on with a map of their own. */
-static bool ask_member(const struct map_member *member, const char *password, struct map_fate *fate,
+static bool ask_member(const struct map_member *member, struct map_fate *fate,
                        struct buffer *problem) {
-    redisReply *info = change_member_info(member, password);
+    redisReply *info = change_member_info(member);
     bool answers = info != NULL, is_ready = answers && info_number(info, "loading") == 0;
     fate->life = info_number(info, "map_life");
     freeReplyObject(info);
@@ -63,7 +62,7 @@ static struct cluster_map *edit(const struct cluster_map *map, const void *wante
         const struct map_member *member = &now->members[i];
         if (member->standing == STANDING_LOST)
             continue;
-        if (!ask_member(member, force->password, &fates[i], problem))
+        if (!ask_member(member, &fates[i], problem))
             return NULL;
         changes |= fates[i].is_lost || fates[i].life != member->life;
     }
@@ -72,7 +71,7 @@ static struct cluster_map *edit(const struct cluster_map *map, const void *wante
 
 int change_force(struct change_options *options, char **names, int count) {
     struct change_client *client = &options->client;
-    const struct force force = {names, count, client->access->password};
+    const struct force force = {names, count};
     if (!change_client_edit(client, edit, &force)) {
         fprintf(stderr, "dunlin: %s\n", client->problem.sentence);
         return EXIT_FAILED;

@@ -101,8 +101,8 @@ static void find_down(struct change_client *client, const struct map_contents *m
         bool counts = map->is_joint
                           ? member->standing != STANDING_LOST && !map_member_is_absent(member)
                           : member->standing == STANDING_LEAVING;
-        is_down[i] = counts && says(members, member->name, "reached", 0) &&
-                     !change_member_answers(member, client->access->password);
+        is_down[i] =
+            counts && says(members, member->name, "reached", 0) && !change_member_answers(member);
     }
     freeReplyObject(members);
 }
@@ -131,8 +131,7 @@ static bool lacks_shared(const struct map_contents *map, const struct node_answe
 }
 
 /* An owner that does not vouch for what it has acknowledged passes no leaver over. */
-static bool blame_lost_copies(const struct map_contents *map, const char *password, uint32_t leaver,
-                              struct buffer *why) {
+static bool blame_lost_copies(const struct map_contents *map, uint32_t leaver, struct buffer *why) {
     char(*texts)[MAP_TEXT_MAX + 1] = memory_allocate_zeroed(map->member_count, sizeof *texts);
     const char *addresses[MAP_MEMBERS_MAX];
     uint32_t places[MAP_MEMBERS_MAX], count = 0;
@@ -145,7 +144,7 @@ static bool blame_lost_copies(const struct map_contents *map, const char *passwo
     }
     struct node_answer *answers = memory_allocate_zeroed(map->member_count, sizeof *answers);
     if (count > 0)
-        ask_nodes(addresses, count, password, false, answers);
+        ask_nodes(addresses, count, false, answers);
     for (uint32_t i = 0; i < count; i++) {
         if (why->size == 0 && lacks_shared(map, &answers[i], places[i], leaver)) {
             text_append_quoted(why, map->members[places[i]].name, MAP_NAME_MAX);
@@ -178,8 +177,8 @@ void change_leavers_ask(struct change_client *client, const struct map_contents 
         find_down(client, map, is_down);
     for (uint32_t i = 0; i < map->member_count; i++) {
         struct buffer why = {0};
-        if (is_down[i] && (change_leavers_explain(map, is_down, i, &why) ||
-                           blame_lost_copies(map, client->access->password, i, &why)))
+        if (is_down[i] &&
+            (change_leavers_explain(map, is_down, i, &why) || blame_lost_copies(map, i, &why)))
             tell(map->members[i].name, buffer_bytes(&why), to);
         buffer_deinit(&why);
     }

@@ -60,7 +60,7 @@ static bool show(struct change_options *options, void (*print)(const struct chan
     bool is_sound = change_plan_make(&plan, options->client.map, &problem);
     if (is_sound) {
         warn_of_down_nodes(&options->client, &plan);
-        change_sizes_ask(&plan, options->client.access->password);
+        change_sizes_ask(&plan);
         for (uint32_t i = 0; i < plan.member_count; i++)
             change_sizes_warn(&plan, &plan.members[i], &plan.warnings);
         (options->common.json ? change_print_json : print)(&plan);
@@ -161,8 +161,7 @@ static bool gives_up_the_living(const struct change_options *options) {
     const struct cluster_map *map = options->client.map;
     uint16_t member = cluster_map_find(map, hash64(bytes_of_text(options->request.name)));
     return member != MAP_MEMBER_NONE &&
-           change_member_answers(&cluster_map_contents(map)->members[member],
-                                 options->client.access->password);
+           change_member_answers(&cluster_map_contents(map)->members[member]);
 }
 
 int change_run_stage(struct change_options *options) {

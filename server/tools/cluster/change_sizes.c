@@ -8,11 +8,11 @@
 /* Compaction writes new tables before it removes the old ones. */
 enum { SPACE_PERCENT = 150 };
 
-void change_sizes_ask(struct change_plan *plan, const char *password) {
+void change_sizes_ask(struct change_plan *plan) {
     uint64_t bytes = 0, copies = 0;
     for (uint32_t i = 0; i < plan->member_count && plan->to_get > 0; i++) {
         struct plan_member *row = &plan->members[i];
-        redisReply *info = row->is_down ? NULL : change_member_info(row->member, password);
+        redisReply *info = row->is_down ? NULL : change_member_info(row->member);
         if (info == NULL)
             continue;
         row->free_bytes = info_number(info, "disk_free_bytes");

@@ -3,7 +3,7 @@
  * The map knows partitions, and only the nodes know bytes. Keys spread evenly, so each copy of a
  * partition counts as the mean of all. That is too much where stores have yet to compact.
  *
- *     change_sizes_ask(&plan, password);
+ *     change_sizes_ask(&plan);
  *     change_sizes_warn(&plan, &plan.members[0], &plan.warnings);
  */
 #ifndef DUNLIN_SERVER_CHANGE_SIZES_H
@@ -12,7 +12,7 @@
 #include "server/tools/cluster/change_plan.h"
 
 /* Asks the members that are up, and notes `copy_bytes` and each one's `free_bytes` in the plan. */
-void change_sizes_ask(struct change_plan *plan, const char *password);
+void change_sizes_ask(struct change_plan *plan);
 /* Appends a line when the member is known to have too little space. */
 void change_sizes_warn(const struct change_plan *plan, const struct plan_member *row,
                        struct buffer *to);

@@ -63,7 +63,7 @@ static bool describe_progress(const struct change_client *client, bool leaver_is
     }
     qsort(members, count, sizeof *members, compare_members);
     for (uint32_t i = 0; i < count; i++) {
-        redisReply *info = change_member_info(members[i], client->access->password);
+        redisReply *info = change_member_info(members[i]);
         struct buffer reason = {0};
         describe_member(map, members[i], info, &reason);
         all_answer &= info != NULL || map_member_leaves(members[i]);

@@ -10,9 +10,6 @@ bool cluster_options_take(struct cluster_options *options, int option, int argc,
             return false;
         access->addresses[access->count++] = optarg;
         return true;
-    case OPTION_PASSWORD:
-        access->password = optarg;
-        return true;
     case OPTION_JSON:
         options->json = true;
         return true;
@@ -20,7 +17,7 @@ bool cluster_options_take(struct cluster_options *options, int option, int argc,
         options->waits = true;
         return client_take_patience(argc, argv, &options->patience);
     default:
-        return false;
+        return connect_options_take(option);
     }
 }
 

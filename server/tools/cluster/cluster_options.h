@@ -1,5 +1,5 @@
-/* cluster_options: what the commands of `dunlin cluster` have in common: --address, --password,
- * --json and --wait.
+/* cluster_options: what the commands of `dunlin cluster` have in common: --address, --json,
+ * --wait, and those of connect_options.h.
  *
  *     static const struct option OPTIONS[] = {
  *         CLUSTER_OPTIONS,
@@ -20,7 +20,6 @@ struct cluster_options {
 
 enum {
     OPTION_ADDRESS = 256,
-    OPTION_PASSWORD,
     OPTION_JSON,
     OPTION_WAIT,
     OPTION_HELP,
@@ -28,8 +27,7 @@ enum {
 };
 
 #define CLUSTER_OPTIONS                                                                            \
-    {"address", required_argument, NULL, OPTION_ADDRESS},                                          \
-        {"password", required_argument, NULL, OPTION_PASSWORD},                                    \
+    {"address", required_argument, NULL, OPTION_ADDRESS}, CONNECT_OPTIONS,                         \
         {"json", no_argument, NULL, OPTION_JSON}, {"wait", optional_argument, NULL, OPTION_WAIT},  \
     {                                                                                              \
         "help", no_argument, NULL, OPTION_HELP                                                     \

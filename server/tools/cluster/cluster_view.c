@@ -14,10 +14,9 @@ enum { LOOKS_MAX = 4, LOOK_AGAIN_MILLISECONDS = 1000 };
 /* --- who belongs to it ------------------------------------------------------------------------ */
 
 /* The members and their preference lists, as the first seed tells them that answers. */
-static bool take_lists(struct cluster_view *view, const char *const *seeds, uint32_t seed_count,
-                       const char *password) {
+static bool take_lists(struct cluster_view *view, const char *const *seeds, uint32_t seed_count) {
     for (uint32_t i = 0; i < seed_count; i++) {
-        ask_nodes(&seeds[i], 1, password, true, &view->lists);
+        ask_nodes(&seeds[i], 1, true, &view->lists);
         if (view->lists.kind == NODE_ANSWERED) {
             view->problem[0] = 0; /* of an earlier seed */
             view->seed = strdup(seeds[i]);
@@ -36,7 +35,7 @@ static int compare_names(const void *left, const void *right, void *context) {
     return strverscmp(nodes[*(const uint32_t *)left].name, nodes[*(const uint32_t *)right].name);
 }
 
-static void ask_members(struct cluster_view *view, const char *password) {
+static void ask_members(struct cluster_view *view) {
     const redisReply *members = view->lists.members;
     view->node_count = (uint32_t)members->elements;
     view->partition_count = (uint32_t)info_number(view->lists.info, "partitions");
@@ -57,7 +56,7 @@ static void ask_members(struct cluster_view *view, const char *password) {
         view->by_name[i] = i;
     }
     qsort_r(view->by_name, view->node_count, sizeof *view->by_name, compare_names, view->nodes);
-    ask_nodes(addresses, view->node_count, password, false, view->answers);
+    ask_nodes(addresses, view->node_count, false, view->answers);
     free(addresses);
 }
 
@@ -361,24 +360,22 @@ static char *better_seed(const struct cluster_view *view) {
     return NULL;
 }
 
-static bool take_nodes(struct cluster_view *view, const char *const *seeds, uint32_t seed_count,
-                       const char *password) {
+static bool take_nodes(struct cluster_view *view, const char *const *seeds, uint32_t seed_count) {
     *view = (struct cluster_view){.state = CLUSTER_UNREACHABLE};
-    if (!take_lists(view, seeds, seed_count, password))
+    if (!take_lists(view, seeds, seed_count))
         return false;
-    ask_members(view, password);
+    ask_members(view);
     judge_nodes(view);
     return true;
 }
 
-static void take_once(struct cluster_view *view, const char *const *seeds, uint32_t seed_count,
-                      const char *password) {
-    if (!take_nodes(view, seeds, seed_count, password))
+static void take_once(struct cluster_view *view, const char *const *seeds, uint32_t seed_count) {
+    if (!take_nodes(view, seeds, seed_count))
         return;
     char *seed = better_seed(view);
     if (seed != NULL) {
         cluster_view_free(view);
-        bool is_taken = take_nodes(view, (const char *const[]){seed}, 1, password);
+        bool is_taken = take_nodes(view, (const char *const[]){seed}, 1);
         free(seed);
         view->is_changing = !is_taken; /* it may have left just now */
         if (!is_taken)
@@ -413,13 +410,12 @@ static bool only_differs(const struct cluster_view *view) {
 
 /* Owners remove tombstones one after the other. For a moment their copies differ, which means
  * nothing. Nor do members change for longer than a moment. */
-void cluster_view_take(struct cluster_view *view, const char *const *seeds, uint32_t seed_count,
-                       const char *password) {
-    take_once(view, seeds, seed_count, password);
+void cluster_view_take(struct cluster_view *view, const char *const *seeds, uint32_t seed_count) {
+    take_once(view, seeds, seed_count);
     for (uint32_t i = 0; i < LOOKS_MAX && (only_differs(view) || view->is_changing); i++) {
         cluster_view_free(view);
         poll(NULL, 0, LOOK_AGAIN_MILLISECONDS);
-        take_once(view, seeds, seed_count, password);
+        take_once(view, seeds, seed_count);
     }
 }
 

@@ -4,7 +4,7 @@
  * those nodes count that answer here and reach one another; the others count as failed.
  *
  *     struct cluster_view view;
- *     cluster_view_take(&view, addresses, 1, password);
+ *     cluster_view_take(&view, addresses, 1);
  *     if (view.state == CLUSTER_UNREACHABLE) puts(view.problem);
  *     cluster_view_free(&view);
  */
@@ -81,8 +81,7 @@ struct cluster_view {
     struct node_answer lists, *answers;
 };
 
-void cluster_view_take(struct cluster_view *view, const char *const *seeds, uint32_t seed_count,
-                       const char *password);
+void cluster_view_take(struct cluster_view *view, const char *const *seeds, uint32_t seed_count);
 void cluster_view_free(struct cluster_view *view);
 
 /* What node `from`, which has answered, says of node `to`; null when it does not know it. */

@@ -130,7 +130,6 @@ static void leave(struct round *round) {
         struct question *question = &round->questions[i];
         node_answer_free(&question->answer);
         free((void *)(uintptr_t)question->options.address);
-        free((void *)(uintptr_t)question->options.password);
     }
     pthread_mutex_destroy(&round->lock);
     pthread_cond_destroy(&round->news);
@@ -166,8 +165,7 @@ static void start_thread(struct question *question) {
     pthread_mutex_unlock(&round->lock);
 }
 
-static struct round *begin_round(const char *const *addresses, uint32_t count, const char *password,
-                                 bool lists) {
+static struct round *begin_round(const char *const *addresses, uint32_t count, bool lists) {
     struct round *round = calloc(1, sizeof *round + count * sizeof round->questions[0]);
     CHECK(round != NULL);
     pthread_condattr_t attributes;
@@ -182,21 +180,19 @@ static struct round *begin_round(const char *const *addresses, uint32_t count, c
         round->questions[i] = (struct question){
             .round = round,
             .lists = lists,
-            .options = {.address = copy_text(addresses[i]),
-                        .password = copy_text(password),
-                        .answer_seconds = ANSWER_SECONDS},
+            .options = {.address = copy_text(addresses[i]), .answer_seconds = ANSWER_SECONDS},
         };
         start_thread(&round->questions[i]);
     }
     return round;
 }
 
-void ask_nodes(const char *const *addresses, uint32_t count, const char *password, bool lists,
+void ask_nodes(const char *const *addresses, uint32_t count, bool lists,
                struct node_answer *answers) {
     struct timespec until;
     clock_gettime(CLOCK_MONOTONIC, &until);
     until.tv_sec += ANSWER_SECONDS;
-    struct round *round = begin_round(addresses, count, password, lists);
+    struct round *round = begin_round(addresses, count, lists);
     pthread_mutex_lock(&round->lock);
     while (round->unanswered > 0 && pthread_cond_timedwait(&round->news, &round->lock, &until) == 0)
         continue;

@@ -1,6 +1,6 @@
 /* node_answer: what one node says of itself and of the others, and many nodes asked at once.
  *
- *     ask_nodes(addresses, 3, password, false, answers) --> a thread for each node
+ *     ask_nodes(addresses, 3, false, answers) --> a thread for each node
  *              '-- after ANSWER_SECONDS: goes on without those that have not answered
  *
  * A node that stands still, or a name server that does not answer, holds up no one: their threads
@@ -42,7 +42,7 @@ struct node_answer {
 
 /* With `lists`, nodes are asked for preference lists, else for their own copies. The answers are to
  * be freed one by one. */
-void ask_nodes(const char *const *addresses, uint32_t count, const char *password, bool lists,
+void ask_nodes(const char *const *addresses, uint32_t count, bool lists,
                struct node_answer *answers);
 void node_answer_free(struct node_answer *answer);
 

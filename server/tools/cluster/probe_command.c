@@ -12,8 +12,8 @@ static const char USAGE[] =
     "Has the members measure how long messages between them and synced writes take, and writes\n"
     "FILE. dunlin-sim tradeoff --measured FILE then says what N, R and W cost in this cluster.\n"
     "\n"
-    "  --address HOST:PORT  of any node's client port (default " CLIENT_DEFAULT_ADDRESS ")\n"
-    "  --password TEXT\n"
+    "  --address HOST:PORT  of any node's client port (default " CLIENT_DEFAULT_ADDRESS
+    ")\n" CONNECT_USAGE
     "  --seconds S          for how long (default: from 20 to 120, until it is known to 5 % "
     "within\n"
     "                       which time 99 % of all answers come)\n"
@@ -32,17 +32,11 @@ enum { ANSWER_SECONDS = 3 };
 enum { SECONDS_AT_ONCE = 20, SECONDS_MAX = 120 };
 #define ERROR_MAX 0.05
 
-enum option_name {
-    OPTION_ADDRESS = 256,
-    OPTION_PASSWORD,
-    OPTION_SECONDS,
-    OPTION_RATE,
-    OPTION_HELP
-};
+enum option_name { OPTION_ADDRESS = 256, OPTION_SECONDS, OPTION_RATE, OPTION_HELP };
 
 static const struct option OPTIONS[] = {
     {"address", required_argument, NULL, OPTION_ADDRESS},
-    {"password", required_argument, NULL, OPTION_PASSWORD},
+    CONNECT_OPTIONS,
     {"seconds", required_argument, NULL, OPTION_SECONDS},
     {"rate", required_argument, NULL, OPTION_RATE},
     {"help", no_argument, NULL, OPTION_HELP},
@@ -94,9 +88,6 @@ int run_cluster_probe(int argc, char **argv) {
         case OPTION_ADDRESS:
             options.address = optarg;
             break;
-        case OPTION_PASSWORD:
-            options.password = optarg;
-            break;
         case OPTION_SECONDS:
         case OPTION_RATE:
             if (!parse_number(optarg, option == OPTION_RATE ? &rate : &seconds))
@@ -106,6 +97,8 @@ int run_cluster_probe(int argc, char **argv) {
             fputs(USAGE, stdout);
             return EXIT_DONE;
         default:
+            if (connect_options_take(option))
+                break;
             return refuse("that option is not known or lacks its value");
         }
     }

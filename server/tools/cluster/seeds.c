@@ -27,8 +27,7 @@ static void ask_about_moves(const struct seeds *seeds, struct cluster_view *view
     if (view->state == CLUSTER_UNREACHABLE || seeds->learned_count == 0 ||
         info_number(view->lists.info, "map_voters") == 0)
         return;
-    struct cluster_access access = {
-        .addresses = {seeds->learned[0]}, .count = 1, .password = seeds->access->password};
+    struct cluster_access access = {.addresses = {seeds->learned[0]}, .count = 1};
     struct change_client client = {.access = &access};
     if (change_client_read(&client))
         change_wait_explain(&client, &view->moves_wait);
@@ -42,7 +41,7 @@ void seeds_ask(struct seeds *seeds, struct cluster_view *view) {
         addresses[count++] = seeds->learned[i];
     for (uint32_t i = 0; i < seeds->access->count; i++)
         addresses[count++] = seeds->access->addresses[i];
-    cluster_view_take(view, addresses, count, seeds->access->password);
+    cluster_view_take(view, addresses, count);
     if (view->state != CLUSTER_UNREACHABLE)
         learn(seeds, view);
     ask_about_moves(seeds, view);

@@ -27,9 +27,8 @@ static const char USAGE[] =
     "data. `status` also shows each node; `health` is for scripts.\n"
     "\n"
     "  --address HOST:PORT  of any node's client port (default " CLIENT_DEFAULT_ADDRESS ");\n"
-    "                       may be given several times: the first that answers is taken\n"
-    "  --password TEXT\n"
-    "  --json               one JSON object on standard output\n"
+    "                       may be given several times: the first that answers is "
+    "taken\n" CONNECT_USAGE "  --json               one JSON object on standard output\n"
     "  --watch              of `status`: shows it anew every two seconds, until Ctrl-C\n"
     "  --wait [TIME]        of `health`: until another node may fail, but no longer than\n"
     "                       TIME, such as 5m\n"
@@ -44,7 +43,7 @@ static const char USAGE[] =
     "\n"
     "examples:\n"
     "  dunlin cluster status --watch\n"
-    "  dunlin cluster status --address 10.0.0.2:7000 --password correct-horse --json\n"
+    "  dunlin cluster status --address 10.0.0.2:7000 --password-file admin.password --json\n"
     "  systemctl restart dunlin@n1 && dunlin cluster health --wait 5m\n";
 
 enum { PAUSE_MILLISECONDS = 500 };

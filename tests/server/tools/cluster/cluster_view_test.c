@@ -183,7 +183,7 @@ static void make_all_well(void) {
 /* The last node is asked for the members. */
 static void expect_states(const enum node_state wanted[NODES]) {
     struct cluster_view view;
-    cluster_view_take(&view, (const char *const[]){fakes[NODES - 1].address}, 1, NULL);
+    cluster_view_take(&view, (const char *const[]){fakes[NODES - 1].address}, 1);
     assert_int_equal(view.node_count, NODES);
     for (int i = 0; i < NODES; i++) {
         if (view.nodes[i].state != wanted[i])
@@ -251,7 +251,7 @@ static void nodes_that_learn_of_a_change_one_after_the_other_all_serve(void **st
             fakes[i].member_count = is_ahead == joins || i == NODES - 1 ? NODES : NODES - 1;
         }
         struct cluster_view view;
-        cluster_view_take(&view, (const char *const[]){fakes[0].address}, 1, NULL);
+        cluster_view_take(&view, (const char *const[]){fakes[0].address}, 1);
         assert_int_equal(view.node_count, joins ? NODES : NODES - 1);
         uint32_t up = 0;
         for (uint32_t i = 0; i < view.node_count; i++) {
@@ -270,7 +270,7 @@ static void the_most_demanding_quorums_count_whichever_node_has_them(void **stat
         make_all_well();
         fakes[node].r = 3;
         fakes[(node + 1) % NODES].w = 3;
-        cluster_view_take(&view, (const char *const[]){fakes[0].address}, 1, NULL);
+        cluster_view_take(&view, (const char *const[]){fakes[0].address}, 1);
         assert_int_equal(view.keyspaces[0].config.r, 3);
         assert_int_equal(view.keyspaces[0].config.w, 3);
         cluster_view_free(&view);
