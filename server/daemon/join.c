@@ -145,8 +145,7 @@ static FILE *open_kept(const struct server_config *config, const char *mode) {
     return fopen(path, mode);
 }
 
-/* Null: there is none, or it was not written in full. */
-static struct cluster_map *read_kept(const struct server_config *config) {
+struct cluster_map *join_read_kept(const struct server_config *config) {
     FILE *file = open_kept(config, "rb");
     if (file == NULL)
         return NULL;
@@ -173,11 +172,15 @@ static void keep(const struct server_config *config, const struct cluster_map *m
 
 /* --- the whole -------------------------------------------------------------------------------- */
 
+void join_log_in(const struct server_config *config) {
+    connect_as((struct login){.password = (const char *)config->node.password.data});
+}
+
 /* Null when the node cannot join; the map else. */
 static struct cluster_map *ask_to_join(const struct server_config *config, const char *address,
                                        struct buffer *problem) {
     const struct cluster_access access = {.addresses = {address}, .count = 1};
-    connect_as((struct login){.password = (const char *)config->node.password.data});
+    join_log_in(config);
     /* A node that cannot use its directory must not get into the plan. */
     struct store_directory directory;
     if (!store_directory_open(&directory, config->directory, problem))
@@ -199,7 +202,7 @@ static struct cluster_map *ask_to_join(const struct server_config *config, const
 }
 
 bool join_cluster(struct server_config *config, const char *address, struct buffer *problem) {
-    struct cluster_map *map = read_kept(config);
+    struct cluster_map *map = join_read_kept(config);
     if (map == NULL)
         map = ask_to_join(config, address, problem);
     if (map == NULL)

@@ -15,11 +15,16 @@
 #ifndef DUNLIN_SERVER_JOIN_H
 #define DUNLIN_SERVER_JOIN_H
 
+#include "engine/cluster/cluster_map.h"
 #include "server/daemon/server_config.h"
 
 /* In the node's directory: with this map, later starts ask nobody. */
 #define JOINED_MAP_NAME "joined.map"
 
+/* That map; null: there is none, or it was not written in full. */
+struct cluster_map *join_read_kept(const struct server_config *config);
+/* From now on, this process logs in at other nodes with this node's secret. */
+void join_log_in(const struct server_config *config);
 /* Fills config->node.map, and what a node must know before it has read the map. */
 MUST_USE bool join_cluster(struct server_config *config, const char *address,
                            struct buffer *problem);

@@ -58,13 +58,16 @@ static void set_text(const char *text, struct bytes *bytes) {
         *bytes = bytes_of_text(text);
 }
 
-static void apply_members(struct server_config *config) {
+static void apply_members(struct server_config *config, bool discovers) {
     const struct config_file *file = config->file;
-    config->node.member_count = file->members_count == 0 ? 1 : file->members_count;
+    for (uint32_t i = 0; i < file->members_count; i++)
+        config->is_founder |= bytes_equal(bytes_of_text(file->members[i].name), config->node.name);
+    bool is_alone = file->members_count == 0 || (discovers && !config->is_founder);
+    config->node.member_count = is_alone ? 1 : file->members_count;
     config->members = calloc(config->node.member_count, sizeof config->members[0]);
     CHECK(config->members != NULL);
     config->node.members = config->members;
-    if (file->members_count == 0) {
+    if (is_alone) {
         config->members[0] = (struct member_config){.name = config->node.name,
                                                     .address = bytes_of_text(config->listen_peers),
                                                     .client_address = bytes_of_text(config->listen),
@@ -175,7 +178,7 @@ static void apply_all(struct settings *settings, struct server_config *config,
     apply_limits(settings, &file->limits, node);
     if (file->limits.memory == NULL)
         limits_fit(node, &config->warnings);
-    apply_members(config);
+    apply_members(config, overrides->discover != NULL);
     advertise_apply(config);
     apply_keyspaces(settings, config);
     check_password(settings, config);

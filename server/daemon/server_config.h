@@ -22,6 +22,7 @@ struct server_overrides {
     const char *advertise, *advertise_peers;
     const char *password;
     const char *log_format;
+    const char *discover; /* with it, the node need not be among the file's members: discover.h */
     struct general_texts general;
     struct store_texts store;
 };
@@ -38,6 +39,7 @@ struct server_config {
     struct config_file *file; /* owns the texts */
     struct buffer warnings;   /* one line for each value that was adapted */
     struct member_config *members;
+    bool is_founder; /* the file lists this node in `members` */
     struct keyspace_config *keyspaces;
     /* Of a node that joins: join.h. */
     struct buffer map;

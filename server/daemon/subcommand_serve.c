@@ -2,6 +2,7 @@
 #include "engine/node/core/budget.h"
 #include "server/daemon/config_check.h"
 #include "server/daemon/descriptors.h"
+#include "server/daemon/discover.h"
 #include "server/daemon/host.h"
 #include "server/daemon/join.h"
 #include "server/daemon/server_config.h"
@@ -11,7 +12,9 @@
 #include "engine/base/text.h"
 
 #include <getopt.h>
+#include <signal.h>
 #include <stdio.h>
+#include <unistd.h>
 
 /* Enough to survive one request that asks for too much while memory is short. */
 enum { MEMORY_RESERVE_BYTES = 4 << 20 };
@@ -25,6 +28,8 @@ static const char USAGE[] =
     "  --check              only checks the file and the options: exit code 0 or 2\n"
     "  --node NAME          which of the file's members this node is\n"
     "  --join HOST:PORT     come to the cluster of this node (its port for clients)\n"
+    "  --discover HOST:PORT founds, joins or rejoins the cluster whose nodes have this name,\n"
+    "                       so that all nodes can have the same command line\n"
     "  --dir DIRECTORY      where it keeps its data (default dunlin-data)\n"
     "  --listen HOST:PORT   for clients (default 127.0.0.1:7000)\n"
     "  --listen-peers HOST:PORT   for the other nodes (default 127.0.0.1:8000)\n"
@@ -46,6 +51,7 @@ enum option_name {
     OPTION_CHECK,
     OPTION_NODE,
     OPTION_JOIN,
+    OPTION_DISCOVER,
     OPTION_DIRECTORY,
     OPTION_LISTEN,
     OPTION_LISTEN_PEERS,
@@ -64,6 +70,7 @@ static const struct option OPTIONS[] = {
     {"check", no_argument, NULL, OPTION_CHECK},
     {"node", required_argument, NULL, OPTION_NODE},
     {"join", required_argument, NULL, OPTION_JOIN},
+    {"discover", required_argument, NULL, OPTION_DISCOVER},
     {"dir", required_argument, NULL, OPTION_DIRECTORY},
     {"listen", required_argument, NULL, OPTION_LISTEN},
     {"listen-peers", required_argument, NULL, OPTION_LISTEN_PEERS},
@@ -159,8 +166,24 @@ static int check(const struct server_config *config, const char *path, const cha
     return EXIT_DONE;
 }
 
+static void stop_waiting(int number) {
+    (void)number;
+    _exit(EXIT_DONE);
+}
+
+/* This may wait for days. The first process of a container ignores signals that it does not handle,
+ * so there is a handler until the host has its own. */
+static bool find_cluster(struct server_config *config, const char *path, const char *join,
+                         struct server_overrides *overrides, struct buffer *problem) {
+    signal(SIGTERM, stop_waiting);
+    signal(SIGINT, stop_waiting);
+    if (overrides->discover != NULL)
+        return discover_cluster(config, path, overrides, problem);
+    return join == NULL || join_cluster(config, join, problem);
+}
+
 static int serve(const char *path, const char *join, bool only_checks,
-                 const struct server_overrides *overrides) {
+                 struct server_overrides *overrides) {
     struct buffer problem = {0};
     struct server_config config;
     int code = EXIT_USAGE;
@@ -170,7 +193,7 @@ static int serve(const char *path, const char *join, bool only_checks,
         note_report_warnings(path, buffer_bytes(&config.warnings));
         if (only_checks)
             code = check(&config, path, join, &problem);
-        else if (join == NULL || join_cluster(&config, join, &problem))
+        else if (find_cluster(&config, path, join, overrides, &problem))
             code = run(&config, &problem);
         else
             code = EXIT_FAILED;
@@ -227,6 +250,9 @@ int subcommand_serve(int argc, char **argv) {
         case OPTION_JOIN:
             join = optarg;
             break;
+        case OPTION_DISCOVER:
+            overrides.discover = optarg;
+            break;
         case OPTION_DIRECTORY:
             overrides.directory = optarg;
             break;
@@ -269,5 +295,7 @@ int subcommand_serve(int argc, char **argv) {
                     argv[optind]);
         return EXIT_USAGE;
     }
+    if (overrides.discover != NULL && !discover_check(overrides.discover, join))
+        return EXIT_USAGE;
     return serve(path, join, only_checks, &overrides);
 }
