@@ -6,6 +6,7 @@
  *     library/    the store alone, for other programs
  *     release/    version, commit and format versions
  *     packaging/  what is installed beside the programs: man pages, units, Debian packages
+ *     tls/        certificates, and TLS as a transform of bytes
  *     tools/      the other commands; tools/cluster/ has those that ask all nodes of a cluster,
  *                 tools/store/ those for the files of a stopped node
  *

@@ -12,6 +12,7 @@ enum { EXIT_DONE = 0, EXIT_FAILED = 1, EXIT_USAGE = 2 };
 
 #define SUBCOMMANDS(X)                                                                             \
     X("init", init, "write the configuration files of a new cluster")                              \
+    X("certificate", certificate, "make and renew certificates for TLS")                           \
     X("serve", serve, "run one node")                                                              \
     X("local-cluster", local_cluster, "run a cluster of N nodes on this machine, for trying out")  \
     X("cluster", cluster, "how a running cluster is; add, replace and remove its nodes")           \

@@ -4,13 +4,15 @@
 #include "engine/base/text.h"
 #include "server/daemon/address.h"
 #include "server/text/quoting.h"
+#include "server/tools/client_tls.h"
+#include "server/tools/connect_tls.h"
 
 #include <errno.h>
 #include <getopt.h>
 #include <stdio.h>
 #include <string.h>
 
-enum { CONNECT_SECONDS = 3 };
+enum { CONNECT_SECONDS = 3, HANDSHAKE_SECONDS = 30 };
 
 /* Null when the login is refused. */
 static redisContext *log_in(redisContext *connection, struct client_problem *problem) {
@@ -46,6 +48,22 @@ static redisContext *connect_to_any(const char *host, int port) {
     return connection;
 }
 
+/* True also when this process connects in plain text. */
+static bool begin_tls(redisContext *connection, const char *address, const char *host, int seconds,
+                      struct client_problem *problem) {
+    struct buffer cause = {0};
+    const struct tls_context *context = connect_tls_context(&cause);
+    if (context != NULL && client_tls_begin(connection, context, host,
+                                            seconds > 0 ? seconds : HANDSHAKE_SECONDS, &cause))
+        return true;
+    bool is_plain = cause.size == 0;
+    if (!is_plain)
+        snprintf(problem->sentence, sizeof problem->sentence, "TLS with %s fails: %.*s", address,
+                 (int)cause.size, (const char *)cause.data);
+    buffer_deinit(&cause);
+    return is_plain;
+}
+
 redisContext *client_try_to_open(const struct client_options *options,
                                  struct client_problem *problem) {
     const char *address = options->address != NULL ? options->address : CLIENT_DEFAULT_ADDRESS;
@@ -64,6 +82,10 @@ redisContext *client_try_to_open(const struct client_options *options,
                  connection == NULL ? "out of memory" : connection->errstr);
         if (connection != NULL)
             redisFree(connection);
+        return NULL;
+    }
+    if (!begin_tls(connection, address, host, options->answer_seconds, problem)) {
+        redisFree(connection);
         return NULL;
     }
     if (options->answer_seconds > 0) {

@@ -1,6 +1,7 @@
 #include "server/tools/connect_options.h"
 
 #include "server/text/secret_file.h"
+#include "server/tools/connect_tls.h"
 
 #include <getopt.h>
 #include <stdio.h>
@@ -31,7 +32,7 @@ bool connect_options_take(int option) {
     case OPTION_PASSWORD_FILE:
         return take_password_file(optarg);
     default:
-        return false;
+        return connect_tls_take(option);
     }
 }
 
@@ -39,7 +40,7 @@ void connect_as(struct login login) {
     given = login;
 }
 
-static const char *or_environment(const char *value, const char *variable) {
+const char *connect_or_environment(const char *value, const char *variable) {
     if (value != NULL)
         return value;
     value = getenv(variable);
@@ -47,6 +48,6 @@ static const char *or_environment(const char *value, const char *variable) {
 }
 
 struct login connect_login(void) {
-    return (struct login){.user = or_environment(given.user, "DUNLIN_USER"),
-                          .password = or_environment(given.password, "DUNLIN_PASSWORD")};
+    return (struct login){.user = connect_or_environment(given.user, "DUNLIN_USER"),
+                          .password = connect_or_environment(given.password, "DUNLIN_PASSWORD")};
 }

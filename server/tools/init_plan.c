@@ -17,7 +17,7 @@ static bool refuse(const char *word, const char *why) {
 }
 
 /* A node's name is also that of its file, its directory and its systemd unit. */
-static bool is_name(const char *text) {
+bool init_plan_is_name(const char *text) {
     return text[0] != 0 && text[0] != '.' && text[0] != '-' &&
            text[strspn(text, NAME_CHARACTERS)] == 0;
 }
@@ -28,8 +28,8 @@ static bool is_numeric(const char *host) {
 }
 
 /* Digits and dots alone are a mistyped address, not a name. */
-static bool is_host(const char *host) {
-    return is_numeric(host) || (is_name(host) && host[strspn(host, "0123456789.")] != 0);
+bool init_plan_is_host(const char *host) {
+    return is_numeric(host) || (init_plan_is_name(host) && host[strspn(host, "0123456789.")] != 0);
 }
 
 static bool same_host(const struct init_node *left, const struct init_node *right) {
@@ -53,7 +53,7 @@ static bool parse_host(const char *text, struct init_node *node) {
         (void)snprintf(node->host, sizeof node->host, "%s", text);
     else if (!address_split(text, node->host, &node->port))
         return false;
-    return length < ADDRESS_TEXT_SIZE && is_host(node->host);
+    return length < ADDRESS_TEXT_SIZE && init_plan_is_host(node->host);
 }
 
 static bool port_is_taken(const struct init_plan *plan, const struct init_node *node) {
@@ -88,7 +88,7 @@ bool init_plan_add(struct init_plan *plan, const char *word) {
     int length = equals == NULL
                      ? snprintf(node->name, sizeof node->name, "n%u", plan->count + 1)
                      : snprintf(node->name, sizeof node->name, "%.*s", (int)(equals - word), word);
-    if (length > NODE_NAME_MAX || !is_name(node->name))
+    if (length > NODE_NAME_MAX || !init_plan_is_name(node->name))
         return refuse(word, "a name has 1 to 63 letters, digits, '-', '_' or '.'");
     if (!parse_host(equals == NULL ? word : equals + 1, node))
         return refuse(word, "not a host: write [NAME=]HOST[:PORT], one for each node");

@@ -27,6 +27,9 @@ struct init_plan {
     uint32_t count;
 };
 
+bool init_plan_is_name(const char *text);
+/* A name or a numeric address, without a port. */
+bool init_plan_is_host(const char *host);
 /* `word` is [NAME=]HOST[:PORT]. */
 MUST_USE bool init_plan_add(struct init_plan *plan, const char *word);
 /* The commented configuration of one node. */

@@ -3,6 +3,7 @@
 #include "engine/base/list.h"
 #include "server/daemon/address.h"
 #include "server/tools/backup/import_sources.h"
+#include "server/tools/client_tls.h"
 #include "server/tools/cluster/node_answer.h"
 
 #include <inttypes.h>
@@ -15,6 +16,19 @@ enum { SCAN_COUNT = 500, DETAIL_SIZE = 64, REDIS_CONNECT_SECONDS = 5, REDIS_ANSW
 static bool check_reply(struct member_link *redis, redisReply *reply) {
     freeReplyObject(reply);
     return reply != NULL || member_link_complain(redis);
+}
+
+static bool begin_tls(struct member_link *redis, const char *host, const struct tls_files *files) {
+    struct setting_problem problem = {0};
+    struct tls_context *context = tls_context_open(files, &problem);
+    bool is_open = context != NULL && client_tls_begin(redis->connection, context, host,
+                                                       REDIS_ANSWER_SECONDS, &problem.why);
+    if (!is_open)
+        (void)transfer_say("TLS with Redis at %s fails: %.*s", redis->address,
+                           (int)problem.why.size, (const char *)problem.why.data);
+    buffer_deinit(&problem.why);
+    tls_context_close(context);
+    return is_open;
 }
 
 /* Not client_open(): the cluster's password and its other settings are not for this server. */
@@ -30,6 +44,8 @@ static bool connect_to(struct member_link *redis, const struct redis_source *sou
     if (redis->connection->err != 0)
         return transfer_say("no Redis answers at %s (%s)", redis->address,
                             redis->connection->errstr);
+    if (source->tls.authority != NULL && !begin_tls(redis, host, &source->tls))
+        return false;
     (void)redisSetTimeout(redis->connection, (struct timeval){.tv_sec = REDIS_ANSWER_SECONDS});
     if (source->password != NULL &&
         !check_reply(redis,

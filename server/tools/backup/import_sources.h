@@ -5,6 +5,7 @@
 #ifndef DUNLIN_SERVER_IMPORT_SOURCES_H
 #define DUNLIN_SERVER_IMPORT_SOURCES_H
 
+#include "server/tls/tls_context.h"
 #include "server/tools/backup/key_loader.h"
 
 /* An export begins and ends with ECHO of these, so that one that was cut short is noticed. The
@@ -23,6 +24,7 @@ struct import {
 struct redis_source {
     const char *address;
     const char *user, *password; /* null: none */
+    struct tls_files tls;        /* without an authority: plain text */
 };
 
 MUST_USE bool import_from_redis(struct import *import, const struct redis_source *source);

@@ -22,6 +22,9 @@ static const char USAGE[] =
     "  --from-redis HOST:PORT  the Redis to read; nothing is written to it\n"
     "  --redis-password TEXT   also taken from REDISCLI_AUTH\n"
     "  --redis-user NAME\n"
+    "  --redis-tls-authority FILE   connects to Redis with TLS, and trusts this authority\n"
+    "  --redis-tls-certificate FILE   a client certificate for Redis\n"
+    "  --redis-tls-key FILE    its key\n"
     "  --database NUMBER       the Redis database to import (default 0)\n"
     "  --drop-expiry           import keys with an expiry too; they will never expire\n"
     "\n"
@@ -35,6 +38,9 @@ enum {
     OPTION_FROM_REDIS = CLUSTER_OPTIONS_END,
     OPTION_REDIS_PASSWORD,
     OPTION_REDIS_USER,
+    OPTION_REDIS_AUTHORITY,
+    OPTION_REDIS_CERTIFICATE,
+    OPTION_REDIS_KEY,
     OPTION_DATABASE,
     OPTION_DROP_EXPIRY,
 };
@@ -44,6 +50,9 @@ static const struct option OPTIONS[] = {
     {"from-redis", required_argument, NULL, OPTION_FROM_REDIS},
     {"redis-password", required_argument, NULL, OPTION_REDIS_PASSWORD},
     {"redis-user", required_argument, NULL, OPTION_REDIS_USER},
+    {"redis-tls-authority", required_argument, NULL, OPTION_REDIS_AUTHORITY},
+    {"redis-tls-certificate", required_argument, NULL, OPTION_REDIS_CERTIFICATE},
+    {"redis-tls-key", required_argument, NULL, OPTION_REDIS_KEY},
     {"database", required_argument, NULL, OPTION_DATABASE},
     {"drop-expiry", no_argument, NULL, OPTION_DROP_EXPIRY},
     {NULL, 0, NULL, 0},
@@ -92,6 +101,12 @@ static bool take_option(struct import *import, struct redis_source *redis, int o
         redis->password = optarg;
     else if (option == OPTION_REDIS_USER)
         redis->user = optarg;
+    else if (option == OPTION_REDIS_AUTHORITY)
+        redis->tls.authority = optarg;
+    else if (option == OPTION_REDIS_CERTIFICATE)
+        redis->tls.certificate = optarg;
+    else if (option == OPTION_REDIS_KEY)
+        redis->tls.key = optarg;
     else if (option == OPTION_DROP_EXPIRY)
         import->drops_expiry = true;
     else
@@ -117,6 +132,11 @@ int subcommand_import(int argc, char **argv) {
     if (!is_right || common.json || common.waits || argc - optind != (redis.address == NULL)) {
         (void)transfer_say("import takes one FILE or --from-redis HOST:PORT, and the options of "
                            "`dunlin import --help`");
+        return EXIT_USAGE;
+    }
+    if ((redis.tls.certificate == NULL) != (redis.tls.key == NULL) ||
+        (redis.tls.key != NULL && redis.tls.authority == NULL)) {
+        (void)transfer_say("a certificate for Redis needs all three --redis-tls options");
         return EXIT_USAGE;
     }
     cluster_options_settle(&common);

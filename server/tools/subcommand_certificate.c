@@ -1,0 +1,221 @@
+/* dunlin certificate: an authority for one cluster, and the certificates that it signs. */
+#include "engine/base/text.h"
+#include "server/subcommand.h"
+#include "server/text/quoting.h"
+#include "server/tools/init_plan.h"
+#include "server/tools/new_files.h"
+
+#include <errno.h>
+#include <getopt.h>
+#include <limits.h>
+#include <openssl/x509.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+static const char USAGE[] =
+    "usage: dunlin certificate authority [OPTIONS]\n"
+    "       dunlin certificate node NAME HOST ... [OPTIONS]\n"
+    "       dunlin certificate client NAME [OPTIONS]\n"
+    "       dunlin certificate renew FILE ... [OPTIONS]\n"
+    "\n"
+    "Makes the files for TLS (docs/security.md). `authority` writes ca.pem and ca.key. `node` and\n"
+    "`client` write NAME.pem and NAME.key; each HOST is a name or an address at which clients\n"
+    "reach the node. These replace no file. `renew` replaces each certificate by a new one for "
+    "the\n"
+    "same key and names, which may be signed by another authority.\n"
+    "\n"
+    "  --authority DIRECTORY   has ca.pem and ca.key (default: the current directory)\n"
+    "  --out DIRECTORY  where new files go (default: the authority's directory)\n"
+    "  --days NUMBER    how long it is valid (default 730, for an authority 3650)\n"
+    "\n"
+    "exit code: 0 done, 1 a file exists or cannot be read or written, 2 wrong usage\n"
+    "\n"
+    "examples:\n"
+    "  dunlin certificate node n4 10.0.0.4 db4.example --authority shop\n"
+    "  dunlin certificate renew shop/n1.pem shop/n2.pem --authority shop\n";
+
+static const struct option OPTIONS[] = {
+    {"authority", required_argument, NULL, 'a'},
+    {"out", required_argument, NULL, 'o'},
+    {"days", required_argument, NULL, 'd'},
+    {"help", no_argument, NULL, 'h'},
+    {NULL, 0, NULL, 0},
+};
+
+enum { DAYS_MAX = 36500 };
+
+struct order {
+    const char *authority, *out;
+    int days;
+    char **words; /* after the kind */
+    int count;
+};
+
+static int wrong_usage(const char *why) {
+    (void)fprintf(stderr, "dunlin: %s`dunlin certificate --help` tells the options\n", why);
+    return EXIT_USAGE;
+}
+
+static bool complain(struct buffer *why) {
+    if (why->size > 0)
+        (void)fprintf(stderr, "dunlin: %.*s\n", (int)why->size, (const char *)why->data);
+    bool is_fine = why->size == 0;
+    buffer_deinit(why);
+    return is_fine;
+}
+
+static bool read_authority(const struct order *order, struct tls_identity *authority) {
+    char certificate[PATH_MAX + 8], key[PATH_MAX + 8];
+    (void)snprintf(certificate, sizeof certificate, "%s/ca.pem", order->authority);
+    (void)snprintf(key, sizeof key, "%s/ca.key", order->authority);
+    struct buffer why = {0};
+    return tls_read_authority(authority, certificate, key, &why) || complain(&why);
+}
+
+static void print_end(const char *path, const X509 *certificate) {
+    struct buffer end = {0};
+    tls_append_time(&end, tls_end_of(certificate));
+    printf("%s  valid until %.*s\n", path, (int)end.size, (const char *)end.data);
+    buffer_deinit(&end);
+}
+
+static int write_and_free(const struct order *order, const char *name,
+                          struct tls_identity identity) {
+    struct new_files files = {.directory = order->out != NULL ? order->out : order->authority};
+    bool is_written = new_files_write_identity(&files, name, &identity);
+    if (is_written) {
+        print_end(files.paths.items[0], identity.certificate);
+        printf("%s  its key: keep it secret\n", files.paths.items[1]);
+    }
+    new_files_close(&files, is_written);
+    tls_identity_free(&identity);
+    return is_written ? EXIT_DONE : EXIT_FAILED;
+}
+
+static int issue(const struct order *order, bool is_node) {
+    const char *name = order->words[0];
+    if (!init_plan_is_name(name) || strlen(name) > NODE_NAME_MAX)
+        return wrong_usage("a name has 1 to 63 letters, digits, '-', '_' or '.'; ");
+    for (int i = 1; i < order->count; i++) {
+        if (!init_plan_is_host(order->words[i]))
+            return wrong_usage("a host is a name or an address, without a port; ");
+    }
+    struct tls_identity authority;
+    int code = EXIT_FAILED;
+    if (read_authority(order, &authority))
+        code = write_and_free(order, name,
+                              is_node ? tls_issue_node(&authority, name,
+                                                       (const char *const *)order->words + 1,
+                                                       (size_t)order->count - 1, order->days)
+                                      : tls_issue_client(&authority, name, order->days));
+    tls_identity_free(&authority);
+    return code;
+}
+
+/* A node that reloads meanwhile sees the old file or the new one, with the same access rights. */
+static void replace(const char *path, struct bytes text, struct buffer *why) {
+    char *temporary;
+    struct stat old;
+    CHECK(asprintf(&temporary, "%s.XXXXXX", path) > 0);
+    int descriptor = stat(path, &old) == 0 ? mkstemp(temporary) : -1;
+    if (descriptor >= 0)
+        errno = ENOSPC; /* the cause of a short write */
+    if (descriptor < 0 || write(descriptor, text.data, text.size) != (ssize_t)text.size ||
+        fchown(descriptor, old.st_uid, old.st_gid) != 0 ||
+        fchmod(descriptor, old.st_mode & 0777) != 0 || fsync(descriptor) != 0 ||
+        rename(temporary, path) != 0)
+        append_format(why, "cannot replace %s: %s", path, strerror(errno));
+    if (descriptor >= 0) {
+        close(descriptor);
+        unlink(temporary);
+    }
+    free(temporary);
+}
+
+static bool holds_key(const char *path) {
+    struct buffer unsaid = {0};
+    struct tls_identity found = {.key = tls_read_key(path, &unsaid)};
+    bool holds = found.key != NULL;
+    tls_identity_free(&found);
+    buffer_deinit(&unsaid);
+    return holds;
+}
+
+static bool renew_one(const struct tls_identity *authority, const char *path, int days) {
+    struct buffer why = {0}, text = {0};
+    X509 *old = tls_read_certificate(path, &why);
+    X509 *renewed = old == NULL ? NULL : tls_issue_again(authority, old, days);
+    if (old != NULL && renewed == NULL) {
+        append_format(&why, "%s is not the certificate of a node or a client", path);
+    } else if (renewed != NULL && holds_key(path)) {
+        append_format(&why, "%s also holds a key, which would be lost: move it to another file",
+                      path);
+    } else if (renewed != NULL) {
+        tls_append_certificate(&text, renewed);
+        replace(path, buffer_bytes(&text), &why);
+    }
+    if (why.size == 0)
+        print_end(path, renewed);
+    X509_free(old);
+    X509_free(renewed);
+    buffer_deinit(&text);
+    return complain(&why);
+}
+
+static int renew(const struct order *order) {
+    struct tls_identity authority;
+    bool is_done = read_authority(order, &authority);
+    for (int i = 0; i < order->count && is_done; i++)
+        is_done = renew_one(&authority, order->words[i], order->days);
+    tls_identity_free(&authority);
+    return is_done ? EXIT_DONE : EXIT_FAILED;
+}
+
+static int run(const char *kind, struct order *order) {
+    bool is_authority = strcmp(kind, "authority") == 0;
+    if (order->days == 0)
+        order->days = is_authority ? TLS_AUTHORITY_DAYS : TLS_CERTIFICATE_DAYS;
+    if (order->authority[0] == 0 || (order->out != NULL && order->out[0] == 0))
+        return wrong_usage("the name of a directory is empty; ");
+    if (is_authority && order->count == 0)
+        return write_and_free(order, "ca", tls_issue_authority(order->days));
+    if (strcmp(kind, "node") == 0 && order->count >= 2)
+        return issue(order, true);
+    if (strcmp(kind, "client") == 0 && order->count == 1)
+        return issue(order, false);
+    if (strcmp(kind, "renew") == 0 && order->count >= 1)
+        return order->out == NULL ? renew(order)
+                                  : wrong_usage("`renew` replaces files, and takes no --out; ");
+    return wrong_usage("write `authority`, `node NAME HOST`, `client NAME` or `renew FILE`; ");
+}
+
+int subcommand_certificate(int argc, char **argv) {
+    struct order order = {.authority = "."};
+    uint64_t days;
+    int option;
+    while ((option = getopt_long(argc, argv, "", OPTIONS, NULL)) != -1) {
+        switch (option) {
+        case 'a':
+            order.authority = optarg;
+            break;
+        case 'o':
+            order.out = optarg;
+            break;
+        case 'd':
+            if (!text_parse_u64(bytes_of_text(optarg), &days) || days == 0 || days > DAYS_MAX)
+                return wrong_usage("--days takes a number from 1 to 36500; ");
+            order.days = (int)days;
+            break;
+        case 'h':
+            (void)fputs(USAGE, stdout);
+            return EXIT_DONE;
+        default:
+            return wrong_usage("");
+        }
+    }
+    order.words = argv + optind + 1;
+    order.count = argc - optind - 1;
+    return run(optind < argc ? argv[optind] : "", &order);
+}
