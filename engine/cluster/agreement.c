@@ -1,6 +1,7 @@
 #include "engine/cluster/agreement.h"
 
 #include "engine/base/hash.h"
+#include "engine/base/mark.h"
 #include "engine/base/memory.h"
 #include "engine/cluster/agreement_state.h"
 
@@ -10,6 +11,7 @@ struct agreement *agreement_create(const struct agreement_options *options) {
     CHECK(options->answer_within.nanoseconds > 0);
     struct agreement *agreement = memory_allocate_zeroed(1, sizeof *agreement);
     agreement->options = *options;
+    agreement->marks = options->marks;
     prng_init(&agreement->prng, options->seed, options->self);
     proposal_reset(&agreement->proposal);
     return agreement;
@@ -101,6 +103,7 @@ static void know(struct agreement *agreement, struct cluster_map *map) {
  * map. */
 void agreement_learn(struct agreement *agreement, struct cluster_map *map) {
     CHECK(cluster_map_contents(map)->version > agreement_version(agreement));
+    MARK(agreement, MAP_LEARNT, .number = cluster_map_contents(map)->version);
     know(agreement, map);
     vote_reset(&agreement->vote);
     agreement->changed++;
@@ -177,6 +180,8 @@ bool agreement_restore(struct agreement *agreement, struct bytes saved) {
         return false;
     }
     agreement->life = life;
+    MARK_IF(agreement, vote.map != NULL, PAXOS_VOTE_RECOVERED);
+    MARK_IF(agreement, vote.promised.round > 0, PAXOS_PROMISE_RECOVERED);
     agreement->round = round;
     agreement->vote = vote;
     return true;
@@ -261,6 +266,7 @@ static void ask(struct agreement *agreement, uint64_t from) {
         return;
     bool was_asked = agreement->asked == from;
     agreement->asked = was_asked ? 0 : from;
+    MARK_IF(agreement, was_asked, MAP_SOURCE_PASSED_OVER);
     if (was_asked)
         return;
     agreement->ask_again_at = instant_after(agreement->now, agreement->options.answer_within);
@@ -301,8 +307,10 @@ static bool take_request(struct agreement *agreement, uint64_t from, enum peer_m
                          uint64_t request, const struct agreement_message *message) {
     uint64_t known = agreement_version(agreement);
     if (message->version <= known) {
+        MARK(agreement, PAXOS_PROPOSER_BEHIND);
         tell(agreement, from, request, 0);
     } else if (known == 0 || message->version > known + 1) {
+        MARK(agreement, PAXOS_VOTER_BEHIND);
         ask(agreement, from);
     } else if (kind == PEER_MAP_PREPARE) {
         vote_on_prepare(agreement, from, request, message);

@@ -58,6 +58,7 @@ struct agreement_options {
     struct duration answer_within; /* a proposer asks again after this; greater than 0 */
     struct duration give_up_after; /* a proposal ends after this */
     uint64_t seed;
+    struct mark_log *marks; /* may be null */
 };
 
 enum agreement_outcome {

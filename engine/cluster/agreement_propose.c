@@ -1,3 +1,4 @@
+#include "engine/base/mark.h"
 #include "engine/cluster/agreement_state.h"
 #include "engine/cluster/cluster_map_change.h"
 
@@ -12,6 +13,9 @@ void proposal_reset(struct proposal *proposal) {
 }
 
 static void end(struct agreement *agreement, enum agreement_outcome outcome) {
+    MARK_IF(agreement, outcome == AGREEMENT_LOST, PAXOS_PROPOSAL_LOST);
+    MARK_IF(agreement, outcome == AGREEMENT_IN_DOUBT, PAXOS_PROPOSAL_IN_DOUBT);
+    MARK_IF(agreement, outcome == AGREEMENT_UNAVAILABLE, PAXOS_PROPOSAL_UNAVAILABLE);
     *LIST_ADD(&agreement->outcomes) = outcome;
     proposal_reset(&agreement->proposal);
 }
@@ -76,6 +80,8 @@ static void prepare(struct agreement *agreement) {
     proposal->votes = proposal->answered = proposal->heirs_heard = 0;
     memset(proposal->consents, 0, sizeof proposal->consents);
     proposal->attempts++;
+    MARK(agreement, PAXOS_PREPARE_SENT);
+    MARK_IF(agreement, proposal->attempts > 1, PAXOS_ATTEMPT_REPEATED);
     ask(agreement);
 }
 
@@ -85,6 +91,8 @@ static void ask_to_accept(struct agreement *agreement) {
     proposal->votes = proposal->answered = 0;
     memset(proposal->consents, 0, sizeof proposal->consents);
     proposal->own_was_sent |= proposal->adopted == NULL;
+    MARK(agreement, PAXOS_ACCEPT_SENT);
+    MARK_IF(agreement, force_is_proposed(agreement), PAXOS_FORCED_MAP_SENT);
     ask(agreement);
 }
 
@@ -98,6 +106,7 @@ static bool is_awaited(const struct agreement *agreement, enum proposal_phase ph
 
 static void rest(struct agreement *agreement, uint64_t round_heard) {
     struct proposal *proposal = &agreement->proposal;
+    MARK(agreement, PAXOS_PROPOSER_OUTBID);
     if (round_heard > proposal->round_heard)
         proposal->round_heard = round_heard;
     uint32_t doublings =
@@ -155,6 +164,7 @@ static bool suffices(const struct agreement *agreement, uint32_t agreed) {
  * the proposer's own has to wait. */
 static void adopt_lives(struct agreement *agreement) {
     const struct voters *voters = &agreement->voters;
+    MARK(agreement, PAXOS_NEW_LIVES_FIRST);
     buffer_clear(&agreement->problem);
     agreement->proposal.adopted = cluster_map_renew_all(
         agreement->map, voters->ids, agreement->proposal.lives, voters->count, &agreement->problem);
@@ -179,6 +189,7 @@ bool proposal_on_promise(struct agreement *agreement, uint64_t from,
             return false;
         cluster_map_destroy(proposal->adopted);
         proposal->adopted = map;
+        MARK(agreement, PAXOS_VALUE_ADOPTED);
         proposal->adopted_with = message->accepted;
     }
     if (force_is_proposed(agreement)) {
@@ -223,6 +234,7 @@ void proposal_on_accepted(struct agreement *agreement, uint64_t from,
     if (force_is_proposed(agreement) ? !force_count(agreement, from, message->life)
                                      : !suffices(agreement, accepted))
         return;
+    MARK(agreement, PAXOS_MAP_CHOSEN);
     struct voters before = agreement->voters;
     agreement_learn(agreement, agreement_copy(agreement, value_of(&agreement->proposal)));
     tell_voters(agreement, &before);
@@ -252,6 +264,7 @@ bool agreement_is_proposing(const struct agreement *agreement) {
 }
 
 void agreement_withdraw(struct agreement *agreement) {
+    MARK_IF(agreement, agreement_is_proposing(agreement), PAXOS_PROPOSAL_WITHDRAWN);
     proposal_reset(&agreement->proposal);
 }
 

@@ -68,6 +68,7 @@ enum { WAITING_MESSAGES_MAX = 256 };
 
 struct agreement {
     struct agreement_options options;
+    struct mark_log *marks;
     struct prng prng;
     struct instant now;
 

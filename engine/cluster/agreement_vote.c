@@ -1,5 +1,7 @@
 #include "engine/cluster/agreement_state.h"
 
+#include "engine/base/mark.h"
+
 void vote_reset(struct vote *vote) {
     cluster_map_destroy(vote->map);
     *vote = (struct vote){0};
@@ -9,12 +11,14 @@ void vote_on_prepare(struct agreement *agreement, uint64_t from, uint64_t reques
                      const struct agreement_message *message) {
     struct vote *vote = &agreement->vote;
     if (ballot_compare(message->ballot, vote->promised) > 0) {
+        MARK(agreement, PAXOS_PROMISE_MADE);
         vote->promised = message->ballot;
         agreement->changed++;
     }
     struct agreement_message reply = {
         .version = message->version, .ballot = message->ballot, .promised = vote->promised};
     if (vote->map != NULL) {
+        MARK(agreement, PAXOS_PROMISE_CARRIES_VOTE);
         reply.accepted = vote->accepted;
         reply.map = cluster_map_bytes(vote->map);
     }
@@ -28,10 +32,13 @@ bool vote_on_accept(struct agreement *agreement, uint64_t from, uint64_t request
     if (map == NULL)
         return false;
     if (ballot_compare(message->ballot, vote->promised) >= 0) {
+        MARK_IF(agreement, vote->map != NULL, PAXOS_VOTE_REPLACED);
         vote_reset(vote);
         *vote = (struct vote){.promised = message->ballot, .accepted = message->ballot, .map = map};
+        MARK(agreement, PAXOS_MAP_ACCEPTED);
         agreement->changed++;
     } else {
+        MARK(agreement, PAXOS_ACCEPT_REFUSED);
         cluster_map_destroy(map);
     }
     struct agreement_message reply = {

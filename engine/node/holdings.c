@@ -1,6 +1,7 @@
 #include "engine/node/holdings.h"
 
 #include "engine/base/bits.h"
+#include "engine/base/mark.h"
 #include "engine/base/memory.h"
 #include "engine/node/core/core.h"
 #include "engine/node/repair/repair.h"
@@ -105,6 +106,7 @@ static void owe(struct node *node, const struct map_contents *map, uint16_t part
 static void owe_for_hints(struct node *node) {
     if (node->moving.phase != MOVING_FILLING || !leavers_may_take_hints_along(node))
         return;
+    MARK(node, COMPARISON_OWED_FOR_HINTS);
     for (uint32_t i = 0; i < node->config.partition_count; i++) {
         if (member_owns(node, (uint16_t)i, KEYS_ANY, node->self))
             held_owe_to_former(node, (uint16_t)i);
@@ -121,6 +123,7 @@ bool holdings_follow(struct node *node, const struct holdings *before,
             continue;
         bool owned = was->classes != 0;
         bool stayed = owned && stayed_owner(node, map, &map->partitions[i], former, was->moved);
+        MARK_IF(node, owned && !stayed, OWNERSHIP_INTERRUPTED);
         held_owners_changed(node, partition, owned, stayed);
         uint8_t classes = classes_owned(node, partition);
         bool loses_keys = (was->classes & ~classes) != 0;
@@ -130,6 +133,7 @@ bool holdings_follow(struct node *node, const struct holdings *before,
         owe(node, map, partition);
     }
     owe_for_hints(node);
+    MARK_IF(node, map->filed > former, KEYS_REFILED);
     if (map->filed > former)
         healing_recount_all(node);
     held_count(node);

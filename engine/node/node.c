@@ -1,5 +1,6 @@
 #include "engine/node/node.h"
 
+#include "engine/base/mark.h"
 #include "engine/node/client/clients.h"
 #include "engine/node/coordinator/coordinator.h"
 #include "engine/node/core/core.h"
@@ -15,6 +16,7 @@
 #include "engine/node/reshape.h"
 #include "engine/node/shape/shape.h"
 #include "engine/node/stopping.h"
+#include "engine/store/store_marks.h"
 
 static void serve(struct node *node) {
     node->phase = NODE_SERVING;
@@ -90,6 +92,9 @@ static void note_change(struct node *node, uint32_t member) {
                        : answers                ? "is alive and answers"
                                                 : "is alive but does not answer");
     }
+    MARK_IF(node, status == MEMBER_SUSPECT, MEMBER_SUSPECTED, .member = member);
+    MARK_IF(node, status == MEMBER_DEAD, MEMBER_DECLARED_DEAD, .member = member);
+    MARK_IF(node, status == MEMBER_ALIVE && !answers, MEMBER_ALIVE_BUT_SILENT, .member = member);
     if (status == MEMBER_DEAD)
         peer_drop(node, member);
     else
@@ -216,6 +221,12 @@ static struct instant find_deadline(const struct node *node) {
     if (works(node))
         due = instant_earlier(due, membership_deadline(node->membership));
     return instant_earlier(due, standstill_deadline(node));
+}
+
+void node_lend_marks(struct node *node, struct mark_log *log) {
+    CHECK(node->phase == NODE_NEW);
+    node->marks = log;
+    store_lend_marks(node->store, log);
 }
 
 void node_step(struct node *node, const struct event *event, struct effects *effects) {

@@ -24,11 +24,15 @@
 #include "engine/node/core/node_config.h"
 #include "engine/store/store.h"
 
+struct mark_log;
 struct node;
 
 /* The configuration must be valid. */
 struct node *node_create(const struct node_config *config);
 void node_destroy(struct node *node);
+/* Before the first step: the node adds the marks that it passes to this log (engine/base/mark.h),
+ * which must outlive it. */
+void node_lend_marks(struct node *node, struct mark_log *log);
 void node_step(struct node *node, const struct event *event, struct effects *effects);
 struct instant node_deadline(const struct node *node);
 /* Between two steps: stops at a failed check when a room of the node contradicts itself. For

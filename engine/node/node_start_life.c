@@ -2,6 +2,7 @@
 #include "engine/node/node_start.h"
 
 #include "engine/base/hash.h"
+#include "engine/base/mark.h"
 #include "engine/base/text.h"
 #include "engine/cluster/member_record.h"
 #include "engine/node/core/core.h"
@@ -85,6 +86,10 @@ void node_start_take_life(struct node *node, struct node_record saved, bool is_l
     node->identity.incarnation = next > node->wall.milliseconds ? next : node->wall.milliseconds;
     node->lifecycle->start.first = node->identity.incarnation;
     bool is_rolled_back = store_was_rolled_back(node->store);
+    MARK_IF(node, !is_found, STARTED_EMPTY);
+    MARK_IF(node, is_found, RESTARTED);
+    MARK_IF(node, is_rolled_back, STARTED_FROM_CHECKPOINT);
+    MARK_IF(node, is_found && next > node->wall.milliseconds, STARTED_WITH_CLOCK_BEHIND);
     node->lifecycle->start.found = is_rolled_back ? 0 : life.incarnation;
     node->identity.is_valid = is_found && is_last && !is_rolled_back &&
                               (saved.version > 0 ? life.is_valid : !trees_are_empty(node));
@@ -157,6 +162,7 @@ static void compare_anew(struct node *node) {
 void node_start_anew(struct node *node, uint64_t rival_incarnation) {
     struct node_start *start = &node->lifecycle->start;
     CHECK(start->phase == START_DONE && rival_incarnation >= node->identity.incarnation);
+    MARK(node, RIVAL_INCARNATION_HEARD);
     begin_life(node, rival_incarnation + 1);
     if (start->rivals == 0)
         draw_actor(node);
@@ -179,6 +185,7 @@ void node_start_check(struct node *node, uint64_t remembered, bool has_promised_
     if (found == 0 || node->phase != NODE_SERVING)
         return;
     if (has_promised_more || (remembered > found && remembered < node->lifecycle->start.first)) {
+        MARK(node, OLD_DISK_NOTICED);
         narrate(node, NOTE_WARNING, "hears of a later life of its own: the disk is an old copy");
         compare_anew(node);
     }

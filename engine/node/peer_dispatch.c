@@ -1,3 +1,4 @@
+#include "engine/base/mark.h"
 #include "engine/node/client/clients.h"
 #include "engine/node/coordinator/coordinator.h"
 #include "engine/node/core/core.h"
@@ -17,6 +18,7 @@ static bool is_outdated(struct node *node, const struct node_link *link,
     bool is_outdated =
         node->history != NULL && message->map < node->map &&
         message->map < node->history[placement_of(node, message->key).partition].since;
+    MARK_IF(node, is_outdated, SENDER_HAS_OLDER_MAP);
     if (is_outdated)
         shape_tell(node, link->member);
     return is_outdated;
@@ -27,6 +29,7 @@ static bool knows_other_owners(struct node *node, const struct node_link *link,
                                const struct peer_message *message) {
     if (message->map <= node->map)
         return is_outdated(node, link, message);
+    MARK(node, SENDER_HAS_NEWER_MAP);
     struct placement place = placement_of(node, message->key);
     return message->kind == PEER_READ ? !place.self_is_reader : !place.self_is_owner;
 }

@@ -1,5 +1,6 @@
 #include "engine/node/reshape.h"
 
+#include "engine/base/mark.h"
 #include "engine/base/memory.h"
 #include "engine/base/text.h"
 #include "engine/cluster/agreement_message.h"
@@ -75,6 +76,7 @@ static void remember_removed(struct node *node, const struct cluster_map *map) {
 /* A member that does not know this map yet still needs this node for its requests. So this node
  * tells it the map first, and says farewell on the same link afterwards. */
 static void leave(struct node *node) {
+    MARK(node, SELF_REMOVED);
     node->lifecycle->is_removed = true;
     for (uint32_t member = 0; members_next(node, &member); member++) {
         if (!is_self(node, member))
@@ -91,6 +93,7 @@ static void drop_members(struct node *node, const struct map_contents *map) {
             leave(node);
             return;
         }
+        MARK(node, MEMBER_REMOVED, .member = member);
         shape_tell(node, member);
         node_remove_member(node, member);
     }
@@ -198,6 +201,7 @@ static bool owners_changed(const struct map_contents *map, uint64_t former) {
 
 /* The partitions may come back, and no dot is given twice. */
 static void draw_new_actor(struct node *node) {
+    MARK(node, ACTOR_DRAWN_AFTER_DROP);
     node_start_renew(node, NOTE_INFO,
                      "has given partitions away and draws a new actor for its dots");
     node_start_save(node);
@@ -208,6 +212,10 @@ static void take(struct node *node, const struct cluster_map *next) {
     uint64_t former = node->map;
     struct holdings *holdings = holdings_of(node);
     take_owners(node, map);
+    MARK_IF(node, map->version > former + 1, MAP_SKIPPED);
+    MARK_IF(node, node->moving.phase == MOVING_FILLING, STREAMING_BEGUN);
+    MARK_IF(node, node->moving.phase == MOVING_JOINT, JOINT_PHASE_BEGUN);
+    MARK_IF(node, map->next_keyspace_count > 0, KEYSPACES_CHANGING);
     if (owners_changed(map, former)) {
         if (holdings_follow(node, holdings, map, former))
             draw_new_actor(node);
@@ -224,6 +232,7 @@ static void take(struct node *node, const struct cluster_map *next) {
 void reshape_clean_up(struct node *node) {
     if (!held_drop_left_overs(node))
         return;
+    MARK(node, LEFTOVERS_DROPPED);
     draw_new_actor(node);
     healing_kick(node);
 }
@@ -256,6 +265,8 @@ bool reshape_begin(struct node *node) {
     if (!partitions_fit(node, cluster_map_contents(map)))
         return false;
     take_owners(node, cluster_map_contents(map));
+    MARK_IF(node, node->moving.phase == MOVING_FILLING, STARTED_WHILE_STREAMING);
+    MARK_IF(node, node->moving.phase == MOVING_JOINT, STARTED_IN_JOINT_PHASE);
     held_begin(node);
     holdings_begin(node, cluster_map_contents(map));
     horizon_owners_changed(node);

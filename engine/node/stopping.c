@@ -1,5 +1,6 @@
 #include "engine/node/stopping.h"
 
+#include "engine/base/mark.h"
 #include "engine/node/client/clients.h"
 #include "engine/node/coordinator/coordinator.h"
 #include "engine/node/core/core.h"
@@ -18,6 +19,7 @@ static void halt(struct node *node, struct bytes why) {
 void node_fail(struct node *node, struct bytes why) {
     if (node->phase == NODE_HALTED)
         return;
+    MARK(node, NODE_GIVES_UP);
     struct bytes kept = arena_copy(&node->effects->arena, why);
     narrate_bytes(node, NOTE_ERROR, "cannot go on", kept);
     /* Sessions may answer with new operations: these are refused from now on. */
@@ -31,6 +33,7 @@ void node_fail(struct node *node, struct bytes why) {
 
 static void begin_close(struct node *node) {
     deadlines_cancel(&node->deadlines, &node->lifecycle->stop_timer);
+    MARK_IF(node, node->coordinator->requests.under_way > 0, DRAIN_CUT_SHORT);
     coordinator_end_all(node);
     node->close_began = true;
     for (size_t position = 0; link_at(node, position) != NULL; position++)
@@ -60,6 +63,7 @@ void stopping_begin(struct node *node) {
         halt(node, bytes_of_text("stopped"));
         return;
     }
+    MARK(node, DRAIN_BEGUN);
     narrate(node, NOTE_INFO, "stops");
     node->phase = NODE_STOPPING;
     stop_clients(node);

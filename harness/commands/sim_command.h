@@ -17,6 +17,7 @@
     X(shrink, "make a failing run smaller, and keep it as a case")                                 \
     X(likelihood, "tell when a failure became likely")                                             \
     X(verify, "check that a run is the same twice")                                                \
+    X(marks, "list the named places in the engine, and tell which of them runs reach")             \
     X(schema, "print what a scenario file may hold, for editors")                                  \
     X(freshness, "measure latency, and how soon a write shows, in a scenario as it is")            \
     X(tradeoff, "measure latency, staleness and availability for every N, R and W")

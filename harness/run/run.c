@@ -126,6 +126,7 @@ struct run *run_create_with(const struct scenario *scenario, uint64_t seed,
     run->samples =
         replica_samples_create(scenario->cluster.node_count, run->history->key_count + 1);
     run->history->samples = run->samples;
+    run_begin_marks(run);
     run_add_nodes(run);
     struct prng prng;
     world_stream(run->world, 0, "faults", &prng);
@@ -160,6 +161,7 @@ void run_destroy(struct run *run) {
     replica_samples_destroy(run->samples);
     history_destroy(run->history);
     run_forget_nodes(run);
+    run_forget_marks(run);
     free(run->clients);
     free(run->owners);
     free(run);

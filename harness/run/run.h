@@ -42,6 +42,7 @@ struct run_setup {
     enum sabotage sabotage; /* planted into every node: the test of the tests */
     bool tells_entries;     /* nodes tell what they give to their stores, as a recorder needs it */
     bool keeps_log;         /* the history has every operation */
+    bool tracks_states;     /* run_coverage() has the cluster's states, too */
 };
 struct run *run_create_with(const struct scenario *scenario, uint64_t seed,
                             const struct run_setup *setup);
@@ -71,5 +72,14 @@ struct action;
 void run_watch_actions(struct run *run, void *context,
                        void (*watch)(void *context, struct instant at,
                                      const struct action *action));
+
+/* What the run has reached so far (coverage.h). */
+struct coverage;
+const struct coverage *run_coverage(const struct run *run);
+/* Called for each mark that a node has passed, after its step and before the step's effects. */
+struct mark_hit;
+typedef void run_mark_watch(void *context, struct instant at, uint32_t host,
+                            const struct mark_hit *hit);
+void run_watch_marks(struct run *run, void *context, run_mark_watch *watch);
 
 #endif

@@ -4,6 +4,7 @@
  *     run_nodes.c      nodes, and what settings they are started with
  *     run_progress.c   lets time go on, and notices when it does not
  *     run_census.c     looks at all disks around each fault that destroys data
+ *     run_marks.c      the marks that nodes pass, and the states of the cluster
  *     run_map.c        who owns which key, and whether the map has come to rest
  *     run_converge.c   after healing: do all owners agree?
  *     run_rest.c       what must be true when the cluster rests
@@ -57,6 +58,7 @@ struct run {
     struct schedule schedule;
     uint32_t next_action;
     struct census_state census;
+    struct run_marks *marks;
     struct node_host nodes[SCENARIO_NODES_MAX];
     const struct scenario_cluster *cluster; /* as it was last configured */
     struct layout *layouts;
@@ -93,6 +95,13 @@ uint32_t run_node_of_member(const struct run *run, const struct node *node, uint
 void run_watch_voters(struct run *run);
 /* False, with the reason in why_not, while the map changes. When it rests, it places the keys. */
 bool run_map_rests(struct run *run);
+void run_begin_marks(struct run *run);
+void run_forget_marks(struct run *run);
+/* Before a node's first step; after each of its steps. */
+void run_lend_marks(struct run *run, struct node *node);
+void run_take_marks(struct run *run, uint32_t host);
+/* Notes the cluster's state, which faults change without any mark. */
+void run_look_at_cluster(struct run *run);
 /* Before each action; before time goes on; when the workload is over. */
 void run_census_before(struct run *run, const struct action *action);
 void run_census_after(struct run *run);

@@ -28,6 +28,7 @@ static void *node_host_create(void *context, uint32_t host) {
     struct member_config members[SCENARIO_NODES_MAX];
     injector_prepare_start(node_host->run->injector, host, &config, members);
     node_host->node = node_create(&config);
+    run_lend_marks(node_host->run, node_host->node);
     return node_host;
 }
 
@@ -79,6 +80,7 @@ static void node_host_step(void *instance, const struct event *event, struct eff
     uint32_t host = (uint32_t)(node_host - node_host->run->nodes);
     uint64_t map = node_map_version(node_host->node);
     node_step(node_host->node, event, effects);
+    run_take_marks(node_host->run, host);
     note_departures(node_host->run, host, event, effects);
     if (node_map_version(node_host->node) != map)
         note_map(node_host->run, host);

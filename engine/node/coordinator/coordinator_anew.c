@@ -1,4 +1,5 @@
 /* Requests whose partition has got other owners while they were under way. */
+#include "engine/base/mark.h"
 #include "engine/node/coordinator/coordinator_internal.h"
 #include "engine/node/shape/shape.h"
 
@@ -6,6 +7,7 @@
 enum { REFUSALS_MAX = 8 };
 
 bool coordinator_gives_map(struct node *node, struct request_slot *slot) {
+    MARK_IF(node, slot->refusals == REFUSALS_MAX, MAP_REFUSALS_EXHAUSTED);
     if (slot->refusals == REFUSALS_MAX)
         return false;
     if (slot->refusals++ == 0 && node->map > 1)
@@ -19,6 +21,7 @@ bool coordinator_awaits_map(const struct node *node) {
 
 /* A read begins from the start: its client still waits, and learns nothing of it. */
 static void read_anew(struct node *node, struct request *request) {
+    MARK(node, READ_REPLANNED);
     struct operation operation = request_operation(request);
     struct buffer key = {0};
     buffer_append(&key, operation.key);
@@ -33,6 +36,7 @@ static void replan(struct node *node, struct request *request) {
     struct wished_quorums wished = request->wished;
     if (coordinator_plan(node, &place, &wished, request))
         return;
+    MARK(node, QUORUM_SHRUNK);
     /* The client has asked for more replicas than there are now, and gets all of them. */
     request->w = request->n;
     request->dw = request->dw > 0 ? request->n : 0;

@@ -1,5 +1,7 @@
 #include "engine/node/coordinator/coordinator_internal.h"
 
+#include "engine/base/mark.h"
+
 static bool must_repair_first(const struct request *request) {
     return request->keyspace->config.strict && quorums_meet(request);
 }
@@ -71,6 +73,7 @@ static bool ask_another(struct node *node, struct request *request, uint8_t for_
     uint32_t member = coordinator_next_fallback(node, request, primary);
     if (member == MEMBER_NONE)
         return false;
+    MARK(node, READ_ASKS_FALLBACK);
     request->slots[primary].has_stand_in = true;
     struct request_slot *slot = &request->slots[request->slot_count++];
     *slot = (struct request_slot){.member = (uint16_t)member, .stands_for = primary};
@@ -79,6 +82,10 @@ static bool ask_another(struct node *node, struct request *request, uint8_t for_
 }
 
 static void answer(struct node *node, struct request *request) {
+    MARK_IF(node, request->primary_answers < request->r, READ_ANSWERED_BY_HINT);
+    MARK_IF(node, node->moving.phase != MOVING_NOT, READ_ANSWERED_IN_MOVE);
+    MARK_IF(node, request->keyspace->config.r_place == QUORUM_LOCAL, READ_QUORUM_LOCAL);
+    MARK_IF(node, request->keyspace->config.r_place == QUORUM_EACH, READ_QUORUM_EACH);
     node->figures.reads++;
     request_move(node, request, REQUEST_ANSWERED);
     coordinator_get_complete(node, request->link, request->tag, buffer_bytes(&request->object));
@@ -174,6 +181,7 @@ void coordinator_get_take(struct node *node, struct request *request, uint32_t m
         return;
     }
     if ((status == PEER_OK || status == PEER_UNWRITTEN) && is_no_reader(request, slot)) {
+        MARK(node, READ_FROM_FORMER_REPLICA);
         status = PEER_NOT_HELD;
         payload = (struct bytes){0};
     }
@@ -181,6 +189,7 @@ void coordinator_get_take(struct node *node, struct request *request, uint32_t m
     if (slot->is_unlogged)
         status = PEER_OK;
     if (request->phase == REQUEST_COLLECTING && payload.size > request->room) {
+        MARK(node, READ_NEEDS_MORE_ROOM);
         coordinator_get_postpone(node, request, payload.size);
         return;
     }
@@ -241,6 +250,7 @@ void coordinator_get_lost(struct node *node, struct request *request, uint32_t m
 void coordinator_get_hedge(struct node *node, struct request *request) {
     if (request->phase != REQUEST_COLLECTING)
         return;
+    MARK(node, READ_HEDGED);
     bool self_next = false;
     for (uint8_t i = 0; i < request->n; i++) {
         struct request_slot *slot = &request->slots[i];
@@ -355,6 +365,7 @@ void coordinator_get(struct node *node, const struct operation *operation) {
     }
     struct bytes centre = {0};
     if (!enough_are_usable(node, &plan, &centre)) {
+        MARK(node, READ_UNAVAILABLE);
         node->figures.reads_failed++;
         coordinator_fail_operation(
             node, operation, OPERATION_UNAVAILABLE,

@@ -1,5 +1,7 @@
 #include "engine/node/coordinator/coordinator_internal.h"
 
+#include "engine/base/mark.h"
+
 enum { HAND_TRIES_MAX = 16 };
 
 /* A put is handed to one replica at a time, unless that falls silent (coordinator_hand_hedge.c).
@@ -80,6 +82,7 @@ static bool send_put(struct node *node, struct request *request, uint32_t member
     };
     if (request->is_second)
         message.payload = (struct bytes){0};
+    MARK(node, WRITE_FORWARDED);
     clock_lead_note_forwarded(node);
     return peer_send(node, member, &message);
 }
@@ -138,6 +141,7 @@ bool coordinator_hand_on(struct node *node, struct request *request) {
         if (should_take(node, request, slot->stands_for) &&
             send_put(node, request, slot->member, request->has_context ? &context : NULL)) {
             slot->state = SLOT_ASKED;
+            MARK_IF(node, request_asked_count(request) > 1, FORWARD_HEDGED);
             coordinator_hand_watch(node, request);
             return true;
         }
@@ -229,6 +233,7 @@ static void go_behind(struct node *node, struct request *request, uint32_t membe
         return;
     }
     if (is_minted) {
+        MARK(node, FORWARD_SECOND_ROUND);
         request->is_second = true;
         request->dot = message->dot;
         buffer_clear(&request->context);
@@ -263,6 +268,7 @@ static void take_failure(struct node *node, struct request *request, struct requ
     if (message->status == PEER_OTHER_MAP && request->is_second &&
         repeat_second_round(node, request, member))
         return;
+    MARK_IF(node, message->status == PEER_OTHER_MAP, FORWARD_MEETS_OTHER_MAP);
     slot->state = SLOT_FAILED;
     if (message->status == PEER_OTHER_MAP && !request->is_second &&
         ++request->tries < HAND_TRIES_MAX)
@@ -303,6 +309,7 @@ void coordinator_hand_anew(struct node *node, struct request *request) {
     request->tries = request->tries > 0;
     if (!request->awaits_map)
         return;
+    MARK(node, FORWARD_RESUMED_BY_MAP);
     request->awaits_map = false;
     request->tries = request->slot_count = 0;
     if (!coordinator_hand_on(node, request))
@@ -319,6 +326,7 @@ void coordinator_hand_lost(struct node *node, struct request *request, uint32_t 
     struct request_slot *slot = request_asked_slot(request, member);
     if (slot == NULL)
         return;
+    MARK(node, FORWARD_LINK_LOST);
     slot->state = SLOT_FAILED;
     request->may_be_done = true;
     if (request_asked_count(request) > 0)

@@ -10,6 +10,8 @@
  * replica has said that it wrote nothing. */
 #include "engine/node/coordinator/coordinator_internal.h"
 
+#include "engine/base/mark.h"
+
 /* The slot whose replica has minted the write and met a newer one; null when there is none. */
 static struct request_slot *find_overtaken(struct request *request) {
     for (uint32_t i = 0; i < request->slot_count; i++) {
@@ -62,11 +64,13 @@ bool coordinator_hand_sets_aside(struct node *node, struct request *request,
                                  struct request_slot *slot, const struct peer_message *reply) {
     if (request_asked_count(request) == 1)
         return false;
+    MARK(node, HEDGED_COPY_FAILED);
     slot->state = SLOT_FAILED;
     slot->is_full = reply->status == PEER_NO_SPACE;
     if (wrote_nothing(reply)) {
         coordinator_hand_watch(node, request);
     } else if (reply->status == PEER_OVERTAKEN && find_overtaken(request) == NULL) {
+        MARK(node, HEDGED_COPY_OVERTAKEN);
         slot->holds_newer = true;
         request->dot = reply->dot;
         request->newer = reply->at;

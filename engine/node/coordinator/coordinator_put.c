@@ -1,3 +1,4 @@
+#include "engine/base/mark.h"
 #include "engine/node/coordinator/coordinator_internal.h"
 #include "engine/node/core/narration.h"
 
@@ -29,6 +30,11 @@ static void let_client_go_on(struct node *node, const struct request *request) {
 }
 
 static void answer(struct node *node, struct request *request) {
+    MARK(node, WRITE_ACKNOWLEDGED);
+    MARK_IF(node, request->primary_answers < request->w, WRITE_ACKNOWLEDGED_BY_HINTS);
+    MARK_IF(node, node->moving.phase != MOVING_NOT, WRITE_ACKNOWLEDGED_IN_MOVE);
+    MARK_IF(node, request->keyspace->config.w_place == QUORUM_LOCAL, WRITE_QUORUM_LOCAL);
+    MARK_IF(node, request->keyspace->config.w_place == QUORUM_EACH, WRITE_QUORUM_EACH);
     node->figures.writes++;
     if (!is_overtaken(request))
         let_client_go_on(node, request);
@@ -50,6 +56,7 @@ static void answer(struct node *node, struct request *request) {
 }
 
 static void answer_in_doubt(struct node *node, struct request *request, const char *reason) {
+    MARK(node, WRITE_IN_DOUBT);
     let_client_go_on(node, request);
     request_move(node, request, REQUEST_ANSWERED);
     coordinator_fail(node, request, OPERATION_IN_DOUBT, reason);
@@ -75,6 +82,7 @@ void coordinator_put_finish(struct node *node, struct request *request) {
         struct replica_write hint = {.key = buffer_bytes(&request->key),
                                      .object = buffer_bytes(&request->object),
                                      .target = node->member_ids[member]};
+        MARK(node, COORDINATOR_KEEPS_HINT);
         (void)replica_write(node, &hint);
         if (!instant_before(node->replica->hints.owners_changed_at, request->began))
             hints_add_to_backlog(node, member);
@@ -111,6 +119,7 @@ static void swap(struct buffer *left, struct buffer *right) {
 
 /* The object of the first round is kept: hints are made of it should there be no second one. */
 static void begin_second_round(struct node *node, struct request *request) {
+    MARK(node, SECOND_ROUND_BEGUN);
     request_renumber(request);
     request_move(node, request, REQUEST_MINTING);
     request->is_second = true;
@@ -130,6 +139,7 @@ void coordinator_put_refuse(struct node *node, struct request *request,
                             enum operation_status status, const char *reason) {
     static const char SECOND_TRY[] = "an earlier write was in the way, and the second try failed";
     if (request->is_second && !request->from_peer) {
+        MARK(node, SECOND_ROUND_FAILED);
         swap(&request->value, &request->object);
         answer_in_doubt(node, request, SECOND_TRY);
         coordinator_put_finish(node, request);
@@ -176,6 +186,7 @@ static void judge(struct node *node, struct request *request) {
 /* Nothing was written yet, but for a write that came to its second round here. */
 static void leave_to_owners(struct node *node, struct request *request) {
     static const char MOVED[] = "the key has moved to other nodes meanwhile";
+    MARK(node, WRITE_LEFT_TO_NEW_OWNERS);
     if (!request->is_second && coordinator_hand_over(node, request))
         return;
     coordinator_fail(node, request, request->is_second ? OPERATION_IN_DOUBT : OPERATION_BUSY,
@@ -194,6 +205,7 @@ void coordinator_put_anew(struct node *node, struct request *request) {
     }
     if (request->phase != REQUEST_COLLECTING)
         return;
+    MARK(node, WRITE_REPLANNED);
     request->answers = request->durable_answers = request->primary_answers = 0;
     coordinator_put_ask(node, request);
     for (uint32_t i = 0; i < request->n; i++) {
@@ -289,6 +301,7 @@ void coordinator_put_lost(struct node *node, struct request *request, uint32_t m
 
 void coordinator_put_hedge(struct node *node, struct request *request) {
     if (request->phase == REQUEST_WRITING) {
+        MARK(node, WRITE_OVERTAKES_LOG);
         replica_stop_awaiting_log(node);
         return;
     }
@@ -302,6 +315,7 @@ void coordinator_put_hedge(struct node *node, struct request *request) {
          * already. */
         if (request->phase == REQUEST_ANSWERED && !relay_is_near(node, slot->member))
             continue;
+        MARK(node, WRITE_HEDGED);
         if (slot->relay == i)
             coordinator_put_ask_stand_in(node, request, i);
         coordinator_put_ask_without(node, request, slot->relay);

@@ -1,6 +1,8 @@
 /* How a put is sent to its replicas, and to those that stand in for them. */
 #include "engine/node/coordinator/coordinator_internal.h"
 
+#include "engine/base/mark.h"
+
 /* Before the client has its answer, a replica that holds something newer says so instead of taking
  * the write, which may come again with a later timestamp. Afterwards the write is as it is, and
  * every replica takes it like any repair. */
@@ -40,6 +42,7 @@ void coordinator_put_ask_stand_in(struct node *node, struct request *request, ui
     *slot = (struct request_slot){.member = (uint16_t)member,
                                   .stands_for = primary,
                                   .relay = (uint8_t)(slot - request->slots)};
+    MARK(node, FALLBACK_ASKED);
     ask(node, request, slot);
     request->slots[primary].has_stand_in = slot->state == SLOT_ASKED;
 }
@@ -103,6 +106,7 @@ void coordinator_put_ask_without(struct node *node, struct request *request, uin
         struct request_slot *slot = &request->slots[i];
         if (slot->relay != relay || i == relay || slot->state != SLOT_ASKED)
             continue;
+        MARK(node, RELAY_BYPASSED);
         slot->relay = (uint8_t)i;
         ask(node, request, slot);
         if (slot->state == SLOT_FAILED)
@@ -115,6 +119,7 @@ void coordinator_put_ask_again(struct node *node, struct request *request) {
         struct request_slot *slot = &request->slots[i];
         if (!slot->holds_newer)
             continue;
+        MARK(node, DEFERRED_WRITE_SENT_AGAIN);
         slot->holds_newer = false;
         request_hedge_anew(node, request);
         ask(node, request, slot);

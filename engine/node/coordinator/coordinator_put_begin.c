@@ -1,6 +1,8 @@
 /* How a put begins: asked for by a client of this node, or handed over by another node. */
 #include "engine/node/coordinator/coordinator_internal.h"
 
+#include "engine/base/mark.h"
+
 bool coordinator_put_reaches_enough(struct node *node, const struct request *plan,
                                     struct bytes *centre) {
     uint32_t owners = 0;
@@ -14,6 +16,7 @@ bool coordinator_put_reaches_enough(struct node *node, const struct request *pla
 }
 
 static void refuse(struct node *node, struct request *request, const char *reason) {
+    MARK(node, WRITE_UNAVAILABLE);
     coordinator_fail(node, request, OPERATION_UNAVAILABLE, reason);
     request_release(node, request);
 }
@@ -23,6 +26,7 @@ static void begin(struct node *node, struct request *request, const struct opera
     struct bytes centre = {0};
     request->tombstone = operation->kind == OPERATION_DELETE;
     request->blind = operation->context == NULL;
+    MARK_IF(node, !write_floor_allows(node, request->list, request->n), WRITE_REFUSED_FOR_FLOOR);
     request_start_timer(node, request, timeout);
     if (request->kind == REQUEST_HANDED_PUT)
         coordinator_hand(node, request, operation);
@@ -50,11 +54,13 @@ void coordinator_put(struct node *node, const struct operation *operation) {
         return;
     const char *reason = reason_to_come_back(node, operation);
     if (reason != NULL) {
+        MARK(node, WRITE_TURNED_AWAY);
         coordinator_fail_operation(node, operation, OPERATION_BUSY, reason);
         return;
     }
     bool mints = plan.self_is_reader ||
                  (plan.self_is_owner && !coordinator_hand_finds_reader(node, &plan, 0));
+    MARK_IF(node, mints && !plan.self_is_reader, NEXT_REPLICA_MINTS);
     enum request_kind kind = mints ? REQUEST_PUT : REQUEST_HANDED_PUT;
     struct request *request = coordinator_acquire(node, &plan, kind, operation);
     if (request == NULL)
@@ -109,6 +115,7 @@ void coordinator_put_for_peer(struct node *node, struct link_id link,
     bool valid = operation_of_message(message, &operation, &context) &&
                  coordinator_prepare(node, &operation, &plan) && plan.self_is_owner;
     if (!valid) {
+        MARK(node, FORWARD_MISDIRECTED);
         /* By the map that the other node knows, the quorum may fit, or this node own the key. */
         refuse_peer(node, link, message, message->map > node->map ? PEER_OTHER_MAP : PEER_REFUSED);
         return;
@@ -117,6 +124,7 @@ void coordinator_put_for_peer(struct node *node, struct link_id link,
     struct request *request =
         refuses ? NULL : coordinator_acquire(node, &plan, REQUEST_PUT, &operation);
     if (request == NULL) {
+        MARK(node, FORWARD_REFUSED);
         refuse_peer(node, link, message, PEER_BUSY);
         return;
     }

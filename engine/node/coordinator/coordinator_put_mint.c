@@ -1,6 +1,8 @@
 /* A write gets its dot from this node's replica, or waits for that, or is refused. */
 #include "engine/node/coordinator/coordinator_internal.h"
 
+#include "engine/base/mark.h"
+
 /* Keeps what a waiting put needs: the operation's bytes are borrowed. */
 static void keep(struct request *request, struct bytes value,
                  const struct version_vector *context) {
@@ -29,6 +31,7 @@ static void take_minted(struct node *node, struct request *request,
 
 /* Another owner may have space, and asks a fallback to stand in for this one. */
 static void pass_on_for_space(struct node *node, struct request *request) {
+    MARK(node, WRITE_MEETS_FULL_DISK);
     if (!coordinator_hand_over(node, request))
         coordinator_put_refuse(node, request, OPERATION_FULL, "");
 }
@@ -48,6 +51,7 @@ static void ask_others(struct node *node, struct request *request,
 /* Nothing was written. The node that handed it over asks for a later timestamp if its client still
  * waits. */
 static void refuse_overtaken(struct node *node, struct request *request) {
+    MARK(node, WRITE_OVERTAKEN);
     if (!request->from_peer) {
         coordinator_put_refuse(node, request, OPERATION_BUSY,
                                "this node stood still, and the command may be an old one");
@@ -121,6 +125,7 @@ void coordinator_put_wake(struct node *node, struct request *request) {
     if (request->from_peer && request->blind && !request->is_second &&
         instant_reached(node->now,
                         instant_after(request->began, forward_watch_hedge_delay(node)))) {
+        MARK(node, FORWARD_EXPIRED);
         coordinator_put_expire(node, request);
         return;
     }

@@ -1,5 +1,7 @@
 #include "engine/node/coordinator/coordinator_internal.h"
 
+#include "engine/base/mark.h"
+
 void farewell_say(struct node *node) {
     struct peer_message message = {.kind = PEER_FAREWELL};
     for (uint32_t member = 0; members_next(node, &member); member++) {
@@ -33,6 +35,7 @@ void farewell_heard(struct node *node, uint32_t member) {
 void farewell_settle(struct node *node, uint32_t member) {
     struct farewell *farewell = &node->coordinator->farewells[member];
     struct peer_message message = {.kind = PEER_FAREWELL};
+    MARK_IF(node, farewell->is_owed && coordinator_hand_awaits(node, member), DRAIN_AWAITS_FORWARD);
     if (!farewell->is_owed || coordinator_hand_awaits(node, member))
         return;
     farewell->is_owed = false;

@@ -1,3 +1,4 @@
+#include "engine/base/mark.h"
 #include "engine/node/coordinator/coordinator_internal.h"
 #include "engine/node/core/narration.h"
 
@@ -123,6 +124,8 @@ static void repair_slot(struct node *node, struct request *request, struct reque
         narrate_about_key(node, NOTE_DETAIL, "repairs", slot->member, buffer_bytes(&request->key));
     if (!is_self(node, slot->member) && !send_to_peer(node, request, slot->member, tracked))
         return;
+    MARK(node, READ_REPAIRS);
+    MARK_IF(node, tracked, READ_REPAIRS_FIRST);
     node->figures.read_repairs++;
     slot->repair_revision = request->revision;
     slot->repairs_under_way = (uint8_t)(slot->repairs_under_way + tracked);

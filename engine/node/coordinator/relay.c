@@ -1,5 +1,6 @@
 #include "engine/node/coordinator/relay.h"
 
+#include "engine/base/mark.h"
 #include "engine/node/coordinator/coordinator_internal.h"
 
 static bool are_near(const struct node *node, uint32_t left, uint32_t right) {
@@ -29,6 +30,7 @@ uint32_t relay_place(const struct node *node, const struct request *request, uin
 }
 
 void relay_pass_on(struct node *node, uint32_t from, const struct peer_message *message) {
+    MARK(node, WRITE_RELAYED);
     struct placement place = placement_of(node, message->key);
     struct peer_message passed = *message;
     passed.flags = (message->flags & ~(uint32_t)PEER_FLAG_PASS_ON) | PEER_FLAG_PASSED;

@@ -1,5 +1,6 @@
 #include "engine/node/coordinator/standstill.h"
 
+#include "engine/base/mark.h"
 #include "engine/node/coordinator/coordinator_internal.h"
 #include "engine/node/core/narration.h"
 
@@ -60,6 +61,7 @@ void standstill_look(struct node *node, enum event_kind kind, struct instant due
     standstill->stepped_at = node->now;
     standstill->stepped_at_wall = node->wall;
     if (is_late && node->phase == NODE_SERVING) {
+        MARK(node, PAUSE_NOTICED);
         narrate(node, NOTE_WARNING, "stood still: refuses writes that may have waited for long");
         wake(node);
     } else if (is_waking(standstill) && kind == EVENT_TIMEOUT) {

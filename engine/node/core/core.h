@@ -120,6 +120,7 @@ struct node {
     struct wall_time wall;
     bool memory_is_short;    /* as the last event said: no write is taken in */
     struct effects *effects; /* of the step that is under way */
+    struct mark_log *marks;  /* null: the host wants none */
 
     struct store *store;
     struct membership *membership;

@@ -1,5 +1,6 @@
 #include "engine/node/peers/write_floor.h"
 
+#include "engine/base/mark.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
 #include "engine/node/peers/peers.h"
@@ -31,6 +32,7 @@ static bool has_heard_all(const struct node *node) {
 
 /* The note of this life saves the floor together with the bit. */
 static void become_valid(struct node *node) {
+    MARK(node, WRITE_FLOOR_KNOWN);
     node->identity.is_valid = true;
     node->identity.is_unsaved = true;
     narrate(node, NOTE_INFO, "knows how new its writes must be, and takes them for all keys");

@@ -1,5 +1,6 @@
 #include "engine/node/repair/anti_entropy.h"
 
+#include "engine/base/mark.h"
 #include "engine/base/memory.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
@@ -140,12 +141,14 @@ static void reset(struct exchange *exchange) {
 
 void exchange_stop(struct node *node, uint32_t member) {
     struct exchange *exchange = exchange_at(node, member);
+    MARK_IF(node, exchange->phase != EXCHANGE_IDLE, SESSION_STOPPED);
     reset(exchange);
     exchange->pace = (struct pace){0};
     deadlines_cancel(&node->deadlines, &exchange->timer);
 }
 
 void exchange_fail(struct node *node, uint32_t member) {
+    MARK(node, SESSION_FAILED, .member = member);
     reset(exchange_at(node, member));
     exchange_at(node, member)->has_failed = true;
     schedule_next(node, member, true);
@@ -153,6 +156,7 @@ void exchange_fail(struct node *node, uint32_t member) {
 
 static void complete(struct node *node, uint32_t member) {
     struct exchange *exchange = exchange_at(node, member);
+    MARK_IF(node, exchange->doubts != node->replica->held.doubts, SESSION_VOIDED);
     /* What was lost meanwhile may have been compared before. */
     if (exchange->doubts != node->replica->held.doubts)
         exchange->trees.count = 0;
@@ -168,6 +172,7 @@ static void complete(struct node *node, uint32_t member) {
     exchange->left_to_peer = 0;
     filling_note(node);
     horizon_exchange_ends(node, member);
+    MARK_IF(node, exchange->synced > 0, SESSION_REPAIRED);
     if (exchange->synced > 0)
         narrate_count(node, NOTE_INFO, "compared and synced", exchange->synced, "keys with",
                       member);
@@ -233,6 +238,9 @@ static void begin(struct node *node, uint32_t member) {
     exchange->pushes = false;
     exchange->synced = 0;
     node->figures.tree_exchanges++;
+    MARK(node, SESSION_BEGUN, .member = member);
+    MARK_IF(node, exchange->eager, CATCH_UP_BEGUN, .member = member);
+    MARK_IF(node, !exchange->eager && !exchange->covers_all, SESSION_PARTIAL);
     filling_note(node);
     exchange_next_roots(node, member);
 }
@@ -249,6 +257,7 @@ void exchange_on_timer(struct node *node, uint32_t member) {
     if (node->phase != NODE_SERVING)
         return;
     if (exchange->phase != EXCHANGE_IDLE) {
+        MARK(node, SESSION_TIMED_OUT);
         exchange_fail(node, member);
         return;
     }
@@ -260,12 +269,14 @@ void exchange_on_timer(struct node *node, uint32_t member) {
     if (!exchange->eager && node->config.anti_entropy_interval.nanoseconds == 0)
         return;
     if (exchange->eager && (goes_by_older_map(node, member) || others_come_first(node, member))) {
+        MARK(node, CATCH_UP_WAITS);
         schedule(node, member, duration_of_milliseconds(100));
         return;
     }
     /* An exchange merges both ways. Two at once would move every object that differs twice. */
     if (!exchange->eager && tree_reply_is_busy(node, member) &&
         exchange->postponed++ < EXCHANGE_POSTPONED_MAX) {
+        MARK(node, SESSION_POSTPONED);
         schedule(node, member, node->config.request_timeout);
         return;
     }

@@ -1,4 +1,5 @@
 /* The entries that differ: this node's go to the peer, and what comes from there is merged. */
+#include "engine/base/mark.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
 #include "engine/node/repair/anti_entropy.h"
@@ -22,6 +23,7 @@ void exchange_end_set(struct node *node, uint32_t member) {
     /* The peer lacks something that only a push can give, or could not tell all that it has. */
     bool again = exchange->is_cut || (exchange->is_richer && !exchange->pushes);
     if (!exchange->is_whole && again) {
+        MARK(node, SESSION_PUSHES);
         exchange->pushes = true;
         exchange_next_set(node, member);
         return;

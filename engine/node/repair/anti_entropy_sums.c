@@ -1,4 +1,5 @@
 /* Which leaves differ, and then which entries in them: both by sums over what each side has. */
+#include "engine/base/mark.h"
 #include "engine/node/core/core.h"
 #include "engine/node/repair/anti_entropy.h"
 #include "engine/node/repair/tree_payload.h"
@@ -225,6 +226,7 @@ static void take_trees(struct node *node, uint32_t member, const struct peer_mes
         return;
     }
     if (fetches) {
+        MARK(node, TREE_FETCHED_WHOLE);
         exchange->is_whole = true;
         exchange->leaf_next = 0;
         exchange_next_set(node, member);

@@ -1,6 +1,7 @@
 #include "engine/node/repair/handoff.h"
 
 #include "engine/base/hash.h"
+#include "engine/base/mark.h"
 #include "engine/data/entry_key.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
@@ -73,6 +74,7 @@ void handoff_look(struct node *node) {
 
 void handoff_stop(struct node *node, uint32_t member) {
     struct handoff *handoff = handoff_at(node, member);
+    MARK_IF(node, handoff->phase == HANDOFF_RUNNING, HANDOFF_INTERRUPTED);
     if (handoff->phase == HANDOFF_RUNNING)
         end_pass(node, member);
     handoff->pace = (struct pace){0};
@@ -107,6 +109,8 @@ static bool deliver(struct node *node, uint32_t member, const struct store_entry
     };
     if (!inherited && (!peer_is_usable(node, member) || !peer_send(node, member, &message)))
         return false;
+    MARK_IF(node, !inherited, HINT_SENT, .member = member);
+    MARK_IF(node, node->moving.phase == MOVING_JOINT, HINT_SENT_IN_JOINT_PHASE);
     struct handoff_slot *slot = &handoff->slots[place];
     slot->state = inherited ? HANDOFF_SLOT_REMOVING : HANDOFF_SLOT_SENT;
     struct placement owners = placement_of(node, key->key);
@@ -125,6 +129,7 @@ static bool deliver(struct node *node, uint32_t member, const struct store_entry
 /* The store has none: what is still counted is lost. */
 static void forget_lost_hints(struct node *node, uint32_t member) {
     uint64_t lost = hints_uncount_all(node, member);
+    MARK_IF(node, lost > 0, HINTS_LOST);
     if (lost > 0)
         narrate_count(node, NOTE_WARNING, "has lost", lost, "hints for", member);
 }
@@ -212,6 +217,7 @@ static enum store_status change_hands(struct node *node, uint32_t member, struct
     enum store_status status = STORE_OK;
     uint32_t heirs = heirs_of(node, member, &place);
     bool is_backlog = is_inherited(node, member) || hints_have_backlog(node, member);
+    MARK(node, HINT_PASSED_TO_HEIRS, .member = member);
     while (slot->heirs < place.n && status == STORE_OK) {
         uint32_t heir = place.list[slot->heirs];
         bool inherits = (heirs >> slot->heirs & 1) != 0;
@@ -261,6 +267,7 @@ static void remove_hint(struct node *node, uint32_t member, uint32_t place) {
         return;
     bool unchanged = status == STORE_OK && hash64(value) == slot->hash;
     bool is_delivered = unchanged || (status == STORE_OK && !is_inherited(node, member));
+    MARK_IF(node, status == STORE_OK && !unchanged, HINT_CHANGED_IN_FLIGHT);
     /* Later writes have reached enough heirs by themselves. */
     bool heirs_have_it = is_inherited(node, member) && !hints_are_old(node, member);
     if (is_delivered && slot->changes_hands && !heirs_have_it) {
@@ -277,6 +284,7 @@ static void remove_hint(struct node *node, uint32_t member, uint32_t place) {
         uint64_t sequence;
         status = replica_store_write(node, &batch, &sequence);
         if (status == STORE_OK) {
+            MARK(node, HINT_REMOVED, .member = member);
             hints_uncount(node, member, slot->size);
             node->figures.hints_delivered++;
             handoff->delivered++;
@@ -342,6 +350,7 @@ void handoff_on_reply(struct node *node, uint32_t member, const struct peer_mess
     bool durable = message->status == PEER_OK && (message->flags & PEER_FLAG_DURABLE) != 0;
     bool is_no_owner = (message->status == PEER_REFUSED || message->status == PEER_OTHER_MAP) &&
                        !owns_hint(node, member, slot);
+    MARK_IF(node, is_no_owner, HINT_TARGET_IS_NO_OWNER);
     if (durable || is_no_owner) {
         struct placement owners = placement_of_hint(node, slot);
         slot->changes_hands |= heirs_are_needed(node, member, &owners, handoff->passed_map);
@@ -349,6 +358,7 @@ void handoff_on_reply(struct node *node, uint32_t member, const struct peer_mess
         remove_hint(node, member, place);
         return;
     }
+    MARK(node, HINT_DELIVERY_REFUSED);
     /* It has trouble of its own: the rest can wait for the next pass. */
     handoff->exhausted = handoff->leaves_any = true;
     free_slot(node, member, &handoff->slots[place]);

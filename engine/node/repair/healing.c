@@ -1,6 +1,7 @@
 #include "engine/node/repair/healing.h"
 
 #include "engine/base/hash.h"
+#include "engine/base/mark.h"
 #include "engine/data/entry_key.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
@@ -72,6 +73,7 @@ static void restart_exchanges(struct node *node) {
 
 static void take_damage(struct node *node, const struct store_damage *damage) {
     node->repair->healing.last_taken = damage->id;
+    MARK(node, DAMAGE_NOTICED);
     bool all = meets_all_partitions(damage);
     for (uint32_t partition = 0; partition < node->config.partition_count; partition++) {
         bool meets = meets_partition(damage, partition);
@@ -81,11 +83,13 @@ static void take_damage(struct node *node, const struct store_damage *damage) {
             recount_want(node, partition);
     }
     if (meets_space(damage, ENTRY_META)) {
+        MARK(node, OWN_RECORDS_DAMAGED);
         node->identity.is_unsaved = true;
         replica_save_again(node);
         shape_save_again(node);
     }
     if (meets_space(damage, ENTRY_HINT)) {
+        MARK(node, HINTS_DAMAGED);
         leavers_note_loss(node);
         narrate(node, NOTE_WARNING, "may have lost hints that it kept for others");
     }
@@ -175,6 +179,7 @@ static bool is_complete(struct node *node, const struct store_damage *damage) {
 }
 
 static void note_beyond_healing(struct node *node, const struct store_damage *damage) {
+    MARK(node, DAMAGE_BEYOND_REPAIR);
     narrate(node, NOTE_ERROR,
             "cannot heal what the disk has lost of keys with one replica: those that may be lost "
             "answer with an error until they are written anew, or given up");
@@ -212,6 +217,7 @@ static bool look_for_healed(struct node *node) {
         waits |= !ready;
         beyond_waits |= !heals && !ready;
         if (ready && heals) {
+            MARK(node, DAMAGE_REPAIRED);
             narrate(node, NOTE_INFO, "has healed what the disk had lost");
             store_heal(node->store, damage.id);
         } else if (ready) {

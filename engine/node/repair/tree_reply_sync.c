@@ -1,4 +1,5 @@
 /* Entries that a peer's exchange sends: merged, and answered together. */
+#include "engine/base/mark.h"
 #include "engine/node/core/core.h"
 #include "engine/node/peers/peers.h"
 #include "engine/node/repair/tree_reply.h"
@@ -38,6 +39,7 @@ static void note(struct node *node, uint32_t member, struct tree_merge *merge, u
         buffer_put_varint(&merge->returned, index);
         buffer_put_bytes(&merge->returned, merged->object);
     }
+    MARK_IF(node, !fits, SESSION_REPLY_CUT);
     merge->is_cut |= !fits;
     merge->left--;
     if (merge->left == 0)
@@ -79,6 +81,7 @@ void tree_reply_sync(struct node *node, uint32_t member, struct link_id link,
     while (place < MERGES && reply->merges[place].in_use)
         place++;
     if (count == 0 || place == MERGES) {
+        MARK(node, SESSION_BATCH_REFUSED);
         tree_reply_refuse(node, link, PEER_TREE_SYNC_REPLY, message->request);
         return;
     }

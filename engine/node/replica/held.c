@@ -1,6 +1,7 @@
 #include "engine/node/replica/held.h"
 
 #include "engine/base/hash.h"
+#include "engine/base/mark.h"
 #include "engine/base/memory.h"
 #include "engine/data/entry_key.h"
 #include "engine/data/merkle.h"
@@ -137,13 +138,16 @@ static void hold_if_compared(struct node *node, uint16_t partition) {
     uint32_t wanted = leavers_to_compare_with(node, partition);
     if (!held_must_compare(node, partition) || (places_done(node, partition) & wanted) != wanted)
         return;
+    MARK(node, PARTITION_COMPARED, .partition = partition);
     pay(held, partition);
     if (node->moving.phase == MOVING_FILLING) {
+        MARK(node, STREAMED_NOT_SYNCED);
         held->compared_sequence = node->replica->last_sequence;
         store_want_durable(node->store, held->compared_sequence);
     }
     if (!held_misses(node, partition))
         return;
+    MARK(node, PARTITION_IN_SYNC, .partition = partition);
     set_bit(held, partition);
     held->missing--;
     held->unsaved = true;
@@ -178,6 +182,7 @@ void held_owe(struct node *node, uint16_t partition) {
         return;
     if (!held_misses(node, partition))
         held->compared[partition] = 0; /* what is noted there is from an earlier debt */
+    MARK(node, COMPARISON_OWED, .partition = partition);
     put_in(held->owed, partition);
     held->owed_count++;
 }
@@ -227,6 +232,7 @@ static void give_up_holding(struct node *node, uint16_t partition) {
     held->compared[partition] = 0;
     if (!get_bit(held, partition))
         return;
+    MARK(node, PARTITION_OUT_OF_SYNC, .partition = partition);
     take_out(held->bits, partition);
     held->missing += member_owns(node, partition, KEYS_ANY, node->self);
     held->unsaved = true;
@@ -243,6 +249,7 @@ static void drop(struct node *node, uint16_t partition) {
     struct buffer prefix = {0};
     uint64_t sequence;
     enum store_status status = STORE_OK;
+    MARK(node, PARTITION_DROPPED, .partition = partition);
     entry_key_partition_prefix(partition, &prefix);
     for (uint32_t i = 0; i < KEY_CLASSES && status == STORE_OK; i++) {
         uint32_t page = i * node->config.partition_count + partition;
@@ -250,6 +257,7 @@ static void drop(struct node *node, uint16_t partition) {
             status =
                 store_remove_prefix(node->store, buffer_bytes(&prefix), page, node->now, &sequence);
     }
+    MARK_IF(node, status != STORE_OK, PARTITION_DROP_FAILED);
     if (status == STORE_OK)
         narrate_removed(node, buffer_bytes(&prefix));
     else
@@ -299,6 +307,7 @@ void held_count(struct node *node) {
 }
 
 void held_forget(struct node *node) {
+    MARK(node, ALL_PARTITIONS_DOUBTED);
     for (uint32_t partition = 0; partition < node->config.partition_count; partition++) {
         if (!is_alone(node, partition))
             give_up_holding(node, (uint16_t)partition);

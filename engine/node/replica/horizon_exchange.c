@@ -1,3 +1,4 @@
+#include "engine/base/mark.h"
 #include "engine/node/core/core.h"
 #include "engine/node/replica/replica.h"
 
@@ -21,6 +22,7 @@ void horizon_exchange_answered(struct node *node, uint32_t member, uint64_t inca
     partner->was_seen = true;
     if (partner->incarnation == incarnation)
         return;
+    MARK_IF(node, partner->incarnation != 0, PEER_RESTART_VOIDS_SESSIONS);
     partner->incarnation = incarnation;
     horizon_forget_exchanges(node, member);
 }
@@ -29,6 +31,8 @@ void horizon_exchange_ends(struct node *node, uint32_t member) {
     struct horizon_partner *partner = &node->replica->horizon.partners[member];
     if (partner->base.value == 0)
         return;
+    MARK_IF(node, timestamp_is_later(horizon_least_promise(node), partner->base),
+            SESSION_OUTLASTED_PROMISE);
     partner->met = partner->base;
     horizon_learn(node);
 }

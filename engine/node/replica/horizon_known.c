@@ -2,6 +2,7 @@
  *
  * It describes the stored data, and stays true of that data whatever becomes of the cluster. So it
  * is erased only where data was lost or dropped. */
+#include "engine/base/mark.h"
 #include "engine/base/memory.h"
 #include "engine/node/core/core.h"
 #include "engine/node/replica/replica.h"
@@ -67,6 +68,7 @@ void horizon_adopt(struct node *node, uint32_t tree, struct timestamp known) {
     for (uint32_t i = 0; i < node->keyspace_count; i++) {
         if (!is_in_tree(node, i, tree) || !raise_cell(node, i, partition_of_tree(tree), known))
             continue;
+        MARK(node, GC_KNOWLEDGE_ADOPTED, .number = known.value);
         horizon->unsaved = true;                  /* no tombstone here would tell the next life */
         horizon->learned = (struct timestamp){0}; /* this is to be durable, too */
     }
@@ -78,6 +80,7 @@ void horizon_adopt(struct node *node, uint32_t tree, struct timestamp known) {
  * horizon_progress.c): by then every other owner has given back what it has. */
 void horizon_doubt(struct node *node, uint16_t partition) {
     struct horizon *horizon = &node->replica->horizon;
+    MARK_IF(node, horizon->known_least.value != 0, GC_KNOWLEDGE_LOST);
     for (uint32_t i = 0; i < node->keyspace_count; i++) {
         horizon->unsaved |= cell(node, i, partition)->value != 0;
         *cell(node, i, partition) = (struct timestamp){0};

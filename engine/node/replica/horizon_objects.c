@@ -1,3 +1,4 @@
+#include "engine/base/mark.h"
 #include "engine/node/core/core.h"
 #include "engine/node/peers/peers.h"
 #include "engine/node/replica/replica.h"
@@ -43,6 +44,7 @@ void horizon_fold(const struct node *node, struct object *object) {
     const struct horizon *horizon = &node->replica->horizon;
     if (object->vector.count <= ACTORS_FEW)
         return;
+    MARK(node, VECTOR_PRUNED);
     /* What is left out is remembered by what is known here, so the store must say so already. */
     object_fold(object, node->identity.actor, timestamp_earlier(horizon->reached, horizon->saved));
 }
@@ -75,6 +77,7 @@ void horizon_make_room(const struct node *node, struct object *object,
                        const struct object *beside) {
     if (object->vector.count <= ACTORS_MANY)
         return;
+    MARK(node, VECTOR_TRUNCATED);
     struct version_vector lasting;
     find_lasting(node, object, &lasting);
     /* Half of them at once, so that replicas seldom differ in what they have left out. */

@@ -1,5 +1,6 @@
 #include "engine/node/replica/horizon_progress.h"
 
+#include "engine/base/mark.h"
 #include "engine/node/core/core.h"
 #include "engine/node/peers/peers.h"
 #include "engine/node/replica/readiness.h"
@@ -20,6 +21,8 @@ void horizon_tell(struct node *node, uint64_t map) {
                                   .missing = readiness_count_left(node)};
     for (uint32_t member = 0; members_next(node, &member); member++) {
         struct timestamp oldest = horizon->partners[member].hint_oldest;
+        MARK_IF(node, hints_are_kept(node, member) && oldest.value <= told.promised.value,
+                GC_HELD_BY_HINT);
         if (hints_are_kept(node, member) && oldest.value <= told.promised.value)
             told.promised.value = oldest.value == 0 ? 0 : oldest.value - 1;
     }
@@ -68,6 +71,7 @@ static struct duration pause_between_promises(const struct node *node) {
 static void promise(struct node *node, struct timestamp promised) {
     struct horizon *horizon = &node->replica->horizon;
     horizon->promising = promised;
+    MARK(node, GC_PROMISE_MADE, .number = promised.value);
     logical_clock_raise_floor(&node->clock, promised);
     if (horizon_save(node, &horizon->promising_sequence) == STORE_OK)
         store_want_durable(node->store, horizon->promising_sequence);
@@ -81,6 +85,7 @@ bool horizon_recall(struct node *node, struct timestamp promised) {
     if (!timestamp_is_later(promised, horizon->promising) ||
         timestamp_is_later(promised, node->clock.last))
         return false;
+    MARK(node, GC_PROMISE_RECALLED);
     horizon->promised = horizon->promising = promised;
     horizon->unsaved = true;
     return true;
@@ -117,6 +122,7 @@ void horizon_learn(struct node *node) {
         learned = horizon_least_promise(node);
     if (horizon->learned.value != 0 || !timestamp_is_later(learned, horizon->known_least))
         return;
+    MARK(node, GC_KNOWLEDGE_UNSYNCED);
     horizon->learned = learned;
     horizon->learned_sequence = node->replica->last_sequence;
     store_want_durable(node->store, horizon->learned_sequence);
@@ -133,6 +139,7 @@ static void know(struct node *node) {
             horizon_know_partition(node, (uint16_t)partition, learned);
     }
     horizon->known_least = horizon_least_known(node, learned);
+    MARK(node, GC_KNOWLEDGE_RAISED, .number = learned.value);
     /* The horizon may have passed graves while this node knew less. It need not move again. */
     reaper_kick(node);
 }
@@ -153,6 +160,7 @@ void horizon_on_timer(struct node *node) {
         horizon->wants_to_fold && timestamp_is_later(horizon->known_least, horizon->saved);
     struct timestamp reached = horizon_of(node);
     if (timestamp_is_later(reached, horizon->reached)) {
+        MARK(node, WATERMARK_ADVANCED, .number = reached.value);
         horizon->reached = reached;
         reaper_kick(node);
     }
@@ -168,6 +176,7 @@ void horizon_settle(struct node *node) {
         (void)horizon_save(node, &sequence);
     if (horizon->promising.value != horizon->promised.value &&
         durable >= horizon->promising_sequence) {
+        MARK(node, GC_PROMISE_SYNCED);
         horizon->promised = horizon->promising;
     }
     if (horizon->learned.value != 0 && durable >= horizon->learned_sequence)

@@ -1,5 +1,6 @@
 #include "engine/node/replica/leavers.h"
 
+#include "engine/base/mark.h"
 #include "engine/node/core/core.h"
 #include "engine/node/replica/replica.h"
 
@@ -104,6 +105,8 @@ uint32_t leavers_to_compare_with(const struct node *node, uint16_t partition) {
         spared |= is_dead && vouches_for(node, partition, member) ? 1u << i : 0;
         gone += is_dead;
     }
+    MARK_IF(node, spared != 0 && gone <= copies_to_spare(node, partition), LEAVER_PASSED_OVER);
+    MARK_IF(node, spared != 0 && gone > copies_to_spare(node, partition), LEAVER_NOT_SPARED);
     return gone > copies_to_spare(node, partition) ? all : all & ~spared;
 }
 

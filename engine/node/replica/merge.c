@@ -1,5 +1,6 @@
 #include "engine/node/replica/merge.h"
 
+#include "engine/base/mark.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
 
@@ -72,15 +73,21 @@ static enum peer_status merge_objects(struct node *node, struct merge *merge) {
     uint64_t old_digest = merge->old_digest = object_digest(local, merge->write->key);
     int64_t old_live = object_live_count(local) > 0;
     merge->existed = old_live && meets_unknown_value(received, local);
+    MARK_IF(node, merge->existed, DELETE_MEETS_UNKNOWN_VALUE);
     uint64_t received_digest = object_digest(received, merge->write->key);
     merge->newer = find_newer(received, local, merge->write->dot);
+    MARK_IF(node, is_too_late(node, received, merge->write->dot), WRITE_BELOW_PROMISE);
     if (is_too_late(node, received, merge->write->dot))
         return PEER_BUSY;
+    MARK_IF(node, merge->newer.value != 0 && merge->write->comes_again, WRITE_DEFERRED);
     if (merge->newer.value != 0 && merge->write->comes_again)
         return PEER_OK;
     merge->old_tombstone = reaper_newest_tombstone(local);
     if (merge->write->target == 0) {
+        uint32_t came = received->sibling_count;
         object_drop_superseded(received, local, horizon_known(node, &merge->place));
+        MARK_IF(node, received->sibling_count < came,
+                VALUE_DISCARDED_AS_DELETED, .key = merge->write->key);
         horizon_fold(node, local);
     }
     if (merge->found && old_digest != received_digest) {
@@ -95,6 +102,7 @@ static enum peer_status merge_objects(struct node *node, struct merge *merge) {
     uint64_t digest = object_digest(received, merge->write->key);
     merge->changed = digest != old_digest;
     merge->is_gone = received->sibling_count == 0;
+    MARK_IF(node, merge->changed && received->sibling_count > 1, SIBLINGS_MERGED);
     merge->value = merge->old;
     if (!merge->changed && !merge->is_gone)
         return PEER_OK;
@@ -130,6 +138,12 @@ static void count_hint(struct node *node, const struct merge *merge, uint64_t ol
     horizon_note_hint(node, member, merge->received);
     hints_count(node, member, old_size, hint_size(merge->entry, merge->value));
     hints_came(node, member);
+    MARK(node, HINT_STORED, .key = merge->write->key, .member = member);
+    MARK_IF(node, node->moving.phase == MOVING_FILLING, HINT_STORED_WHILE_STREAMING);
+    MARK_IF(node, node->moving.phase == MOVING_JOINT, HINT_STORED_IN_JOINT_PHASE);
+    MARK_IF(node, member_parting(node, node->self) != MEMBER_STAYS, HINT_STORED_ON_LEAVER);
+    MARK_IF(node, member_parting(node, member) != MEMBER_STAYS, HINT_STORED_FOR_LEAVER);
+    MARK_IF(node, old_size > 0, HINT_MERGED);
     node->figures.hints_stored++;
     if (narrates(node, NOTE_DETAIL))
         narrate_about_key(node, NOTE_DETAIL, "takes a hint for", member, merge->write->key);
@@ -144,6 +158,7 @@ static bool forgets_delete(const struct merge *merge) {
 static enum store_status store_merged(struct node *node, struct merge *merge, uint64_t *sequence) {
     bool is_hint = merge->write->target != 0;
     if (forgets_delete(merge)) {
+        MARK(node, DELETE_FORGOTTEN_BY_MERGE, .key = merge->write->key);
         enum store_status noted = horizon_note_removal(node, merge->old_tombstone);
         if (noted != STORE_OK)
             return noted;
@@ -229,6 +244,7 @@ static enum attempt attempt(struct node *node, struct merge *merge, uint64_t wai
         merged = merge_objects(node, merge);
     if (merged == PEER_OK && merge->changed && write->target != 0 && !hint_has_room(node, merge))
         merged = PEER_BUSY;
+    MARK_IF(node, merged == PEER_BUSY && merge->write->target != 0, HINT_REFUSED);
     return store_and_answer(node, merge, merged, answer);
 }
 
@@ -240,6 +256,7 @@ static bool is_for_nobody(const struct node *node, const struct replica_write *w
 enum attempt merge_write(struct node *node, const struct replica_write *write, uint64_t waiter,
                          struct replica_answer *answer) {
     if (is_for_nobody(node, write)) {
+        MARK(node, HINT_FOR_REMOVED_MEMBER);
         replica_refuse_write(node, &write->origin, PEER_REFUSED, answer);
         return ATTEMPT_ANSWERED;
     }

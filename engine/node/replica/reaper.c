@@ -1,5 +1,6 @@
 #include "engine/node/replica/reaper.h"
 
+#include "engine/base/mark.h"
 #include "engine/data/entry_key.h"
 #include "engine/node/core/core.h"
 #include "engine/node/peers/peers.h"
@@ -90,6 +91,7 @@ void reaper_note_write(struct node *node, const struct store_batch *batch) {
         return;
     bool is_left_out = is_passed(node, grave->key);
     reaper->graves += reaper->is_counted || is_left_out;
+    MARK_IF(node, reaper->is_counted && is_left_out, TOMBSTONE_BEHIND_CURSOR);
     if (reaper->is_counted && is_left_out)
         begin_anew(reaper);
 }
@@ -187,6 +189,8 @@ static enum store_status add_rest(struct node *node, const struct entry_key *gra
     batch->has_tally = true;
     batch->tally.tally = tally_of(node, &place);
     batch->tally.digest = digest ^ rest_digest;
+    MARK(node, TOMBSTONE_COLLECTED, .key = grave->key, .number = horizon.value);
+    MARK_IF(node, !is_gone, TOMBSTONE_COLLECTED_BESIDE_VALUE);
     node->replica->reaper.removed += dropped;
     return STORE_OK;
 }
@@ -249,6 +253,8 @@ static enum store_status reap_next(struct node *node, struct timestamp horizon) 
 /* Not beyond what this node knows itself: while a part of its disk is lost that is nothing. */
 static enum store_status reap(struct node *node) {
     struct timestamp horizon = node->replica->horizon.reached;
+    MARK_IF(node, horizon.value > node->replica->horizon.known_least.value,
+            GC_LIMITED_BY_KNOWLEDGE);
     if (horizon.value > node->replica->horizon.known_least.value)
         horizon = node->replica->horizon.known_least;
     enum store_status status = STORE_OK;

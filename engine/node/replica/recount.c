@@ -1,6 +1,7 @@
 #include "engine/node/replica/recount.h"
 
 #include "engine/base/bits.h"
+#include "engine/base/mark.h"
 #include "engine/base/memory.h"
 #include "engine/data/entry_key.h"
 #include "engine/data/merkle.h"
@@ -36,6 +37,8 @@ static void stop_recount(struct node *node) {
 
 void recount_want(struct node *node, uint32_t partition) {
     struct recount *recount = &node->replica->recount;
+    MARK_IF(node, recount->phase != RECOUNT_IDLE && recount->partition == partition,
+            RECOUNT_RESTARTED);
     if (recount->phase != RECOUNT_IDLE && recount->partition == partition)
         stop_recount(node);
     if (get_bit(recount->wanted, partition))
@@ -57,6 +60,7 @@ static void begin_recount(struct node *node) {
     if (recount->sums == NULL)
         recount->sums = memory_allocate_zeroed(SUMS, sizeof *recount->sums);
     memset(recount->sums, 0, SUMS * sizeof *recount->sums);
+    MARK(node, RECOUNT_BEGUN, .partition = partition);
     recount->partition = (uint16_t)partition;
     recount->phase = RECOUNT_COUNTING;
     recount->begun++;
@@ -197,6 +201,7 @@ static enum store_status correct(struct node *node, uint32_t at) {
     bool page_exists = digests != NULL && leaf == 0;
     if (change.digest == 0 && change.count == 0 && !page_exists)
         return STORE_OK;
+    MARK_IF(node, change.digest != 0, RECOUNT_CORRECTS);
     struct store_batch batch = {.has_tally = true, .tally = change};
     uint64_t sequence;
     return replica_store_write(node, &batch, &sequence);
@@ -211,6 +216,7 @@ static void end_recount(struct node *node) {
     stop_recount(node);
     if (recount->left > 0)
         return;
+    MARK(node, RECOUNT_ENDED);
     former_layout_counted(node);
     reaper_count_again(node);
     narrate(node, NOTE_INFO, "has counted anew what it holds of damaged or changed partitions");

@@ -1,5 +1,6 @@
 #include "engine/node/replica/replica.h"
 
+#include "engine/base/mark.h"
 #include "engine/base/text.h"
 #include "engine/data/entry_key.h"
 #include "engine/node/core/core.h"
@@ -238,6 +239,7 @@ static enum attempt attempt_read(struct node *node, const struct replica_read *r
         known = horizon_known(node, &place);
     if (read->target == 0 &&
         !(place.self_is_reader && held_answers(node, place.partition, place.keyspace->key_class))) {
+        MARK(node, READ_OUT_OF_SYNC);
         refuse_read(node, read, PEER_NOT_HELD, answer);
         return ATTEMPT_ANSWERED;
     }
@@ -245,6 +247,7 @@ static enum attempt attempt_read(struct node *node, const struct replica_read *r
         return ATTEMPT_NEEDS_BLOCK;
     struct bytes value = {0};
     enum peer_status done = replica_may_lose(node, &place) ? PEER_UNWRITTEN : PEER_OK;
+    MARK_IF(node, done == PEER_UNWRITTEN, READ_OF_UNLOGGED);
     switch (replica_find(node, &place, read->target, read->key, waiter, &value)) {
     case STORE_NEED_BLOCK:
         return ATTEMPT_NEEDS_BLOCK;
@@ -257,6 +260,7 @@ static enum attempt attempt_read(struct node *node, const struct replica_read *r
         answer_read(node, read, done, (struct bytes){0}, known, answer);
         break;
     case STORE_CORRUPT:
+        MARK(node, READ_MEETS_DAMAGE);
         if (read->target == 0 && replica_has_all(node, &place))
             answer_read(node, read, done, value, known, answer);
         else
@@ -301,9 +305,11 @@ struct replica_answer replica_write(struct node *node, const struct replica_writ
     if (attempt == ATTEMPT_ANSWERED)
         return answer;
     if (is_full(node)) {
+        MARK(node, REPLICA_OVERLOADED);
         replica_refuse_write(node, &write->origin, PEER_BUSY, &answer);
         return answer;
     }
+    MARK(node, WRITE_WAITS_FOR_STORE);
     struct replica_job *job = acquire_job(node->replica, write->key, write->object);
     job->is_write = true;
     job->target = write->target;
@@ -367,6 +373,7 @@ struct replica_answer replica_wake(struct node *node, uint64_t number) {
                                       .comes_again = job->comes_again,
                                       .changes_hands = job->changes_hands,
                                       .origin = job->origin};
+        MARK_IF(node, has_moved_away(node, &write), WRITE_OUTLASTED_OWNERSHIP);
         if (has_moved_away(node, &write))
             replica_refuse_write(node, &write.origin, PEER_OTHER_MAP, &answer);
         else

@@ -1,3 +1,4 @@
+#include "engine/base/mark.h"
 #include "engine/node/core/core.h"
 #include "engine/node/replica/replica.h"
 
@@ -46,12 +47,14 @@ static bool settle_timestamp(struct node *node, struct replica_mint *mint,
     mint->newer = object_newer_than(object, write);
     /* What was promised to be the last may have been deleted and forgotten. */
     bool is_closed = !timestamp_is_later(mint->at, node->clock.floor);
+    MARK_IF(node, is_closed, WRITE_BELOW_FLOOR);
     if (is_closed && timestamp_is_later(node->clock.floor, mint->newer))
         mint->newer = node->clock.floor;
     if (mint->newer.value == 0)
         return true;
     if (!mint->client_waits)
         return mint->comes_again && !is_closed;
+    MARK(node, WRITE_RESTAMPED);
     write->at = mint->at = logical_clock_tick_behind(&node->clock, mint->newer, node->wall);
     mint->newer = (struct timestamp){0};
     return true;
@@ -72,6 +75,7 @@ static void raise_successor(const struct node *node, struct object *object,
         if (is_later && (successor == NULL || !timestamp_is_later(successor->at, sibling->at)))
             successor = sibling;
     }
+    MARK_IF(node, successor != NULL, SUCCESSOR_RAISED);
     if (successor != NULL &&
         !answered_writes_have(&node->replica->answered, successor->dot.counter))
         (void)object_raise(object, successor->dot, mint->at);
@@ -154,6 +158,7 @@ static enum mint_outcome write_and_store(struct node *node, struct replica_mint 
         return MINT_FULL;
     }
     enum store_status status = store_minted(node, mint, place, object, tally, old_tombstone);
+    MARK_IF(node, status == STORE_FULL && mint->is_second, SECOND_ROUND_ON_FULL_DISK);
     if (status == STORE_FULL && mint->is_second)
         return for_others(node, mint, place);
     if (status != STORE_OK) {
@@ -161,6 +166,8 @@ static enum mint_outcome write_and_store(struct node *node, struct replica_mint 
         return outcome_of(status);
     }
     node->replica->minted[place->leaf] = mint->sequence;
+    MARK(node, WRITE_MINTED);
+    MARK_IF(node, mint->tombstone, DELETE_MINTED);
     replica_note_change(node, place, mint->sequence);
     if (!mint->is_second)
         claim_context(mint, object, last);

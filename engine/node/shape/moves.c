@@ -1,5 +1,6 @@
 #include "engine/node/shape/moves.h"
 
+#include "engine/base/mark.h"
 #include "engine/base/memory.h"
 #include "engine/cluster/cluster_map_change.h"
 #include "engine/node/core/core.h"
@@ -105,6 +106,7 @@ static bool phase_is_over(const struct node *node, const struct map_contents *ma
         is_over = !is_awaited(node, map, i, &is_deaf[i]);
     is_over = is_over && all_refuse_old_requests(map, is_deaf) &&
               !dead_leavers_may_keep_a_write(node, map);
+    MARK_IF(node, is_over, PHASE_OVER);
     memory_release(is_deaf);
     return is_over;
 }
@@ -149,6 +151,7 @@ static bool begins_another_life(const struct node *node, const struct cluster_ma
 struct cluster_map *moves_next_map(const struct node *node, const struct cluster_map *map) {
     struct buffer problem = {0};
     struct cluster_map *next = NULL;
+    MARK_IF(node, map != NULL && begins_another_life(node, map), VOTER_OUTLIVED);
     if (map != NULL && begins_another_life(node, map))
         next = cluster_map_renew(map, node->member_ids[node->self],
                                  agreement_life(node->shape->agreement), &problem);

@@ -1,6 +1,7 @@
 #include "engine/node/shape/shape.h"
 
 #include "engine/base/hash.h"
+#include "engine/base/mark.h"
 #include "engine/base/text.h"
 #include "engine/cluster/cluster_map_change.h"
 #include "engine/node/core/core.h"
@@ -39,6 +40,7 @@ static void create(struct node *node) {
         .answer_within = duration_of_milliseconds(ANSWER_WITHIN_MILLISECONDS),
         .give_up_after = duration_of_seconds(GIVE_UP_AFTER_SECONDS),
         .seed = hash_mix(node->entropy, node->member_ids[node->self]),
+        .marks = node->marks,
     };
     node->shape->agreement = agreement_create(&options);
     deadlines_set(&node->deadlines, &node->shape->timer, node->now);
@@ -51,6 +53,7 @@ void shape_load(struct node *node, struct bytes saved) {
         node->map_durable = map == NULL ? 0 : cluster_map_contents(map)->version;
         return;
     }
+    MARK(node, MAP_UNREADABLE);
     narrate(node, NOTE_WARNING, "cannot read the cluster's map in its store, and asks for it anew");
     agreement_begin(node->shape->agreement, node->identity.actor, NULL);
 }
@@ -61,6 +64,7 @@ void shape_join(struct node *node) {
     if (node->config.map.size > 0)
         map = cluster_map_decode(node->config.map, &problem);
     if (map != NULL) {
+        MARK(node, JOIN_BEGUN);
         create(node);
         agreement_begin(node->shape->agreement, node->identity.actor, map);
     }
@@ -214,6 +218,8 @@ static void save(struct node *node) {
         return;
     agreement_saved(shape->agreement, shape->save_number, node->now);
     shape->save_number = 0;
+    MARK_IF(node, shape->save_version > node->map_durable,
+            MAP_SYNCED, .number = shape->save_version);
     node->map_durable = shape->save_version;
 }
 
@@ -246,6 +252,7 @@ bool shape_propose(struct node *node, struct bytes bytes, struct buffer *problem
     bool is_proposed = agreement_is_proposing(agreement);
     node->shape->yields = is_proposed || (!is_forced && agreement_is_outlived(agreement));
     if (node->shape->yields) {
+        MARK(node, CHANGE_YIELDS);
         cluster_map_destroy(next);
         next = is_proposed ? NULL : renewed(node, problem);
     }
@@ -294,6 +301,7 @@ void shape_on_timer(struct node *node) {
     /* One that is under way goes first: this is tried again. */
     bool is_proposed =
         next != NULL && !shape->is_awaited && agreement_propose(shape->agreement, next, node->now);
+    MARK_IF(node, is_proposed, NEXT_PHASE_PROPOSED);
     if (is_proposed)
         narrate(node, NOTE_INFO, "proposes the next version of the cluster's map");
     cluster_map_destroy(next);
@@ -305,6 +313,7 @@ static void found_again(struct node *node) {
     struct buffer problem = {0};
     if (shape->agreement == NULL)
         return;
+    MARK(node, FIRST_MAP_REMADE);
     agreement_destroy(shape->agreement);
     shape->agreement = NULL;
     shape->has_lived_before = true;

@@ -1,6 +1,7 @@
 #include "engine/store/live/live.h"
 
 #include "engine/base/list.h"
+#include "engine/base/mark.h"
 #include "engine/store/cache/cache.h"
 #include "engine/store/memtable/memtables.h"
 
@@ -27,6 +28,7 @@ static void on_manifest(struct store *store, struct disk_wait *wait, const struc
             purpose->noted(store, effects);
         return;
     case MANIFEST_FAILED:
+        MARK(store, MANIFEST_WRITE_FAILED);
         if (manifest->creating)
             live_remove_file(store, manifest->file);
         if (purpose->failed != NULL && store->live->phase != STORE_PHASE_FAILED)
@@ -261,6 +263,7 @@ void live_put_snapshot(const struct store *store, struct buffer *to,
 void live_begin_manifest(struct store *store, const struct manifest_purpose *purpose,
                          struct effects *effects) {
     struct live *live = store->live;
+    MARK(store, MANIFEST_BEGUN);
     uint64_t number = live_draw_number(store);
     struct buffer *payload = manifest_writer_begin(&live->manifest, purpose, number);
     live_put_snapshot(store, payload, &live->facts, live->version);

@@ -1,8 +1,10 @@
 /* The log as the store sees it: when it is pumped, and what follows when the disk refuses. */
+#include "engine/base/mark.h"
 #include "engine/store/live/live.h"
 #include "engine/store/memtable/memtables.h"
 
 static void go_on(struct store *store, struct effects *effects) {
+    MARK(store, LOG_RESTARTED);
     log_writer_restart(store->log, store->log->next_sequence - 1);
     store->figures.log_restarts++;
     trouble_over(store, TROUBLE_LOG, effects);
@@ -56,6 +58,7 @@ void live_on_log(struct store *store, struct disk_wait *wait, const struct disk_
         return;
     case LOG_HAS_NO_SPACE:
     case LOG_ABANDONED:
+        MARK(store, LOG_WRITE_FAILED);
         trouble_note(store, TROUBLE_LOG, verb_of(log, wait), log->file, done->status, effects);
         return;
     }
@@ -90,6 +93,7 @@ void live_retire_log(struct store *store) {
     manifest_facts_unseal(facts, facts->flushed_sequence);
     struct log_segment retired;
     while (log_writer_retire(store->log, facts->flushed_sequence, &retired)) {
+        MARK(store, LOG_SEGMENT_RETIRED);
         if (!log_supply_keep(&store->log->supply, retired.number, retired.size))
             remove_segment(store, retired.number);
     }

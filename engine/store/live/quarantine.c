@@ -2,6 +2,7 @@
 
 #include "engine/base/hash.h"
 #include "engine/base/list.h"
+#include "engine/base/mark.h"
 #include "engine/base/text.h"
 #include "engine/store/cache/cache.h"
 #include "engine/store/live/live.h"
@@ -147,6 +148,7 @@ void quarantine_block(struct store *store, struct table_file *file,
                       const struct block_handle *handle, struct effects *effects) {
     if (table_file_lacks(file, handle->offset))
         return;
+    MARK(store, BLOCK_QUARANTINED);
     struct file_id id = table_file_id(file);
     table_file_lose_block(file, handle->offset);
     damage_put_lost_block(file->number, handle->offset, &store->live->quarantine.pending);
@@ -163,6 +165,7 @@ void quarantine_block(struct store *store, struct table_file *file,
 }
 
 void quarantine_table(struct store *store, const struct table_file *file, struct effects *effects) {
+    MARK(store, TABLE_QUARANTINED);
     struct file_id id = table_file_id(file);
     uint64_t offset = file->size - file->tail_size;
     quarantine_set_aside(store, id);

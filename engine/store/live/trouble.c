@@ -1,6 +1,7 @@
 #include "engine/store/live/trouble.h"
 
 #include "engine/base/disk_status.h"
+#include "engine/base/mark.h"
 #include "engine/base/text.h"
 #include "engine/store/live/live.h"
 
@@ -82,6 +83,7 @@ void trouble_note(struct store *store, enum trouble_kind kind, const char *verb,
     if (trouble->full != (status == DISK_FULL))
         trouble->failures = 0;
     trouble->full = status == DISK_FULL;
+    MARK_IF(store, trouble->full, DISK_FOUND_FULL);
     if (trouble->full)
         live_give_spares_back(store);
     /* Several reads of a recovery fail at once. */

@@ -1,5 +1,6 @@
 /* Replay: every batch after the flushed sequence, once, in order, up to the first bad record. */
 #include "engine/base/list.h"
+#include "engine/base/mark.h"
 #include "engine/store/log/log.h"
 #include "engine/store/recovery/recovery_state.h"
 
@@ -191,6 +192,7 @@ void recovery_continue_log(struct store *store, struct effects *effects) {
         uint64_t at = recovery->reader.at;
         switch (log_reader_next(&recovery->reader, &record)) {
         case LOG_READER_RECORD:
+            MARK_IF(store, recovery->cut, LOG_RECORD_IN_LATER_SEGMENT);
             if (!bridges_cut(recovery, sequence_follows(store, record.sequence))) {
                 begin_proof(store, effects);
                 return;
@@ -241,6 +243,7 @@ void recovery_continue_proof(struct store *store, struct effects *effects) {
             recovery_read_more(store, effects);
             return;
         case LOG_READER_RECORD:
+            MARK(store, LOG_RECORD_BEHIND_END);
             if (record.synced < first_missing(store))
                 break;
             if (recovery_lose_log(store, recovery->files[recovery->bad_file].file, recovery->bad_at,

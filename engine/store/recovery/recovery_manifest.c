@@ -1,6 +1,8 @@
 /* Which manifest holds, and what it says: the files that it names become the version. */
 #include "engine/store/recovery/recovery_state.h"
 
+#include "engine/base/mark.h"
+
 static bool tables_are_there(struct store *store, struct effects *effects) {
     const struct recovery *recovery = store->recovery;
     for (uint32_t i = 0; i < recovery->state.table_count; i++) {
@@ -79,6 +81,7 @@ static void accept_manifest(struct store *store, struct effects *effects) {
 /* It was never completed: an older one, or none at all, tells what holds. */
 static void reject_manifest(struct store *store, struct effects *effects) {
     struct recovery *recovery = store->recovery;
+    MARK(store, MANIFEST_INCOMPLETE);
     manifest_state_deinit(&recovery->state);
     if (recovery->current > 0 &&
         recovery->files[recovery->current - 1].file.kind == FILE_MANIFEST) {
@@ -150,6 +153,7 @@ void recovery_continue_manifest(struct store *store, struct effects *effects) {
             finish_manifest(store, effects);
             return;
         case LOG_READER_BAD:
+            MARK(store, MANIFEST_TORN);
             recovery->searching = true;
             recovery->bad_at = at;
             search_manifest(store, effects);

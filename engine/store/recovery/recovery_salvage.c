@@ -1,6 +1,8 @@
 /* What recovery does about damage: it stops, or sets aside what cannot be trusted and goes on. */
 #include "engine/store/recovery/recovery_state.h"
 
+#include "engine/base/mark.h"
+
 bool recovery_lose_table(struct store *store, struct table_file *file, uint64_t offset,
                          const char *what, struct effects *effects) {
     if (!store->config.salvages) {
@@ -40,6 +42,7 @@ bool recovery_lose_log(struct store *store, struct file_id file, uint64_t offset
         recovery_fail(store, file, offset, what);
         return false;
     }
+    MARK(store, LOG_DAMAGED);
     if (!recovery->log_is_lost)
         quarantine_all(store, STORE_DAMAGE_LOG, file, offset, effects);
     recovery->log_is_lost = true;
@@ -54,6 +57,7 @@ void recovery_lose_all(struct store *store, struct file_id file, uint64_t offset
         recovery_fail(store, file, offset, what);
         return;
     }
+    MARK(store, STORE_LOST);
     manifest_state_deinit(&recovery->state);
     for (size_t i = 0; i < recovery->file_count; i++)
         quarantine_set_aside(store, recovery->files[i].file);

@@ -7,6 +7,8 @@
  * must be durable before the manifest says that the segment is there. */
 #include "engine/store/recovery/recovery_state.h"
 
+#include "engine/base/mark.h"
+
 void recovery_note_proof(struct recovery *recovery, uint64_t at, uint64_t sequence,
                          uint64_t synced) {
     if (synced < recovery->mark_sequence)
@@ -61,6 +63,7 @@ void recovery_save(struct store *store, struct effects *effects) {
     struct recovery *recovery = store->recovery;
     recovery->phase = RECOVERY_SYNCING;
     buffer_clear(&recovery->rewriting);
+    MARK_IF(store, unproven(store) != NULL, LOG_TAIL_REWRITTEN);
     if (unproven(store) == NULL)
         recovery_start_anew(store, effects);
     else

@@ -1,6 +1,7 @@
 #include "engine/store/work/compaction.h"
 
 #include "engine/base/disk_status.h"
+#include "engine/base/mark.h"
 #include "engine/base/memory.h"
 #include "engine/base/text.h"
 #include "engine/store/work/compaction_expiry.h"
@@ -279,6 +280,7 @@ static void end_job(struct store *store) {
 }
 
 static void drop_outputs(struct store *store) {
+    MARK(store, COMPACTION_DROPPED);
     compaction_reconsider(&store->work->compaction);
     table_output_drop(&store->work->compaction.output);
     end_job(store);
@@ -311,6 +313,7 @@ static void installed(struct store *store, struct effects *effects) {
     live_install(store, &edit);
     table_list_deinit(&edit.added);
     table_list_deinit(&edit.removed);
+    MARK(store, COMPACTION_INSTALLED);
     store->figures.compactions++;
     store->figures.table_bytes_written += compaction->output.bytes_written;
     end_job(store);
@@ -338,6 +341,7 @@ static void begin_install(struct store *store, struct effects *effects) {
         manifest_put_added(payload, compaction->to,
                            upper_level(compaction)->tables[compaction->upper_at + i]);
     manifest_writer_send(&store->live->manifest, effects);
+    MARK(store, COMPACTION_INSTALLING);
     compaction->phase = COMPACTION_INSTALLING;
 }
 

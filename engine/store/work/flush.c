@@ -1,5 +1,6 @@
 #include "engine/store/work/flush.h"
 
+#include "engine/base/mark.h"
 #include "engine/store/memtable/memtables.h"
 #include "engine/store/work/work.h"
 
@@ -34,6 +35,7 @@ static bool nothing_is_older(const struct store *store) {
  * turn. */
 static void give_up(struct store *store) {
     struct flush *flush = &store->work->flush;
+    MARK(store, FLUSH_FAILED);
     table_output_drop(&flush->output);
     merge_clear(&flush->merge);
     flush->phase = FLUSH_IDLE;
@@ -47,6 +49,7 @@ static void on_output(struct store *store, struct disk_wait *wait, const struct 
 
 static void begin(struct store *store) {
     struct flush *flush = &store->work->flush;
+    MARK(store, FLUSH_BEGUN);
     table_output_init(&flush->output, store, 0, TROUBLE_FLUSH, on_output);
     flush->count = store->memtables->frozen_count;
     flush->hides_nothing = nothing_is_older(store);
@@ -97,6 +100,7 @@ static void installed(struct store *store, struct effects *effects) {
     live_install(store, &edit);
     merge_clear(&flush->merge);
     memtables_drop(store->memtables, flush->count);
+    MARK(store, FLUSH_INSTALLED);
     live_retire_log(store);
     store->figures.flushes++;
     store->figures.table_bytes_written += flush->output.bytes_written;
@@ -120,6 +124,7 @@ static void begin_install(struct store *store, struct effects *effects) {
     for (uint32_t i = 0; i < made->count; i++)
         manifest_put_added(payload, 0, made->items[i]);
     manifest_writer_send(&store->live->manifest, effects);
+    MARK(store, FLUSH_INSTALLING);
     store->work->flush.phase = FLUSH_INSTALLING;
 }
 

@@ -1,0 +1,238 @@
+/* marks: the engine's rare branches, and the moments at which a fault hurts, a row each (mark.h).
+ *
+ * X(name, what has happened). Scenarios and reports write the name in lower case. A name that a
+ * release has offered stays, because scenario files wait for it.
+ */
+#ifndef DUNLIN_BASE_MARKS_H
+#define DUNLIN_BASE_MARKS_H
+
+#define MARKS(X)                                                                                   \
+    /* Paxos on the cluster map */                                                                 \
+    X(PAXOS_PREPARE_SENT, "a proposer begins an attempt; its round is not synced yet")             \
+    X(PAXOS_ATTEMPT_REPEATED, "a proposer begins a second or later attempt")                       \
+    X(PAXOS_ACCEPT_SENT, "a proposer has enough promises, and asks the voters to accept")          \
+    X(PAXOS_FORCED_MAP_SENT, "a proposer asks all members to accept a forced map")                 \
+    X(PAXOS_PROPOSER_OUTBID, "a proposer hears of a greater ballot: two propose at once")          \
+    X(PAXOS_NEW_LIVES_FIRST, "most founders have lost their disks, so their new lives come first") \
+    X(PAXOS_VALUE_ADOPTED, "a proposer must first propose what a voter has accepted")              \
+    X(PAXOS_MAP_CHOSEN, "a majority has accepted a map, and only the proposer knows it")           \
+    X(PAXOS_PROPOSAL_LOST, "another change of the map came first")                                 \
+    X(PAXOS_PROPOSAL_IN_DOUBT, "a proposer gives up, and some voter may have accepted")            \
+    X(PAXOS_PROPOSAL_UNAVAILABLE, "a proposer gives up without a majority")                        \
+    X(PAXOS_PROPOSAL_WITHDRAWN, "a proposal gives way to a forced map")                            \
+    X(PAXOS_PROMISE_MADE, "a voter promises a ballot; the promise is not synced yet")              \
+    X(PAXOS_PROMISE_CARRIES_VOTE, "a voter tells a proposer of a map that it has accepted")        \
+    X(PAXOS_VOTE_REPLACED, "a voter accepts a map for the second time in one version")             \
+    X(PAXOS_MAP_ACCEPTED, "a voter accepts a map; the vote is not synced yet")                     \
+    X(PAXOS_ACCEPT_REFUSED, "a voter refuses a map, because it has promised a greater ballot")     \
+    X(MAP_LEARNT, "a node learns a newer map, and has not synced it yet")                          \
+    X(PAXOS_VOTE_RECOVERED, "a node starts with an accepted map that is not known to be chosen")   \
+    X(PAXOS_PROMISE_RECOVERED, "a node starts with an open promise")                               \
+    X(MAP_SOURCE_PASSED_OVER, "the member that was asked for a newer map has not answered")        \
+    X(PAXOS_PROPOSER_BEHIND, "a voter is asked about a version that is decided already")           \
+    X(PAXOS_VOTER_BEHIND, "a voter is asked about a version after one that it lacks")              \
+    /* Topology changes */                                                                         \
+    X(MAP_UNREADABLE, "a node cannot read the map in its store")                                   \
+    X(JOIN_BEGUN, "a joining node starts with the map that it was given")                          \
+    X(MAP_SYNCED, "a newer map has become durable on a node")                                      \
+    X(CHANGE_YIELDS, "an operator's change waits for a proposal of the node itself")               \
+    X(NEXT_PHASE_PROPOSED, "a node proposes the next map by itself")                               \
+    X(FIRST_MAP_REMADE, "the first map came from a wrong guess of the placement")                  \
+    X(PHASE_OVER, "the first member finds that a phase of a move is complete")                     \
+    X(VOTER_OUTLIVED, "a node has another disk than the map names")                                \
+    X(SELF_REMOVED, "a node learns that it is no member any more")                                 \
+    X(MEMBER_REMOVED, "a node drops another member")                                               \
+    X(ACTOR_DRAWN_AFTER_DROP, "a node has dropped partitions and takes a new actor")               \
+    X(MAP_SKIPPED, "a node takes a map without having seen the one before it")                     \
+    X(STREAMING_BEGUN, "a node takes a map by which next replicas are being filled")               \
+    X(JOINT_PHASE_BEGUN, "a node takes a map of the joint phase")                                  \
+    X(KEYSPACES_CHANGING, "a node takes a map by which keyspaces change")                          \
+    X(LEFTOVERS_DROPPED, "a node starts with keys of partitions that it owns no more")             \
+    X(STARTED_WHILE_STREAMING, "a node starts while next replicas are being filled")               \
+    X(STARTED_IN_JOINT_PHASE, "a node starts in the joint phase")                                  \
+    X(OWNERSHIP_INTERRUPTED, "a replica may not have owned a partition all the time")              \
+    X(KEYS_REFILED, "keys have changed their class, so all trees are counted again")               \
+    X(COMPARISON_OWED_FOR_HINTS, "a leaving node may take hints along, so all replicas compare")   \
+    X(SENDER_HAS_OLDER_MAP, "a request comes by a map with former replicas")                       \
+    X(SENDER_HAS_NEWER_MAP, "a request comes by a map that this node lacks")                       \
+    /* Which partitions are in sync */                                                             \
+    X(PARTITION_IN_SYNC, "a replica declares a partition in sync: its reads count")                \
+    X(PARTITION_COMPARED, "a replica has compared a partition with all that it had to")            \
+    X(STREAMED_NOT_SYNCED, "a partition has been streamed, and is not synced yet")                 \
+    X(COMPARISON_OWED, "a move makes a replica compare a partition again")                         \
+    X(PARTITION_OUT_OF_SYNC, "a replica doubts a partition that was in sync")                      \
+    X(PARTITION_DROPPED, "a node removes a partition that has moved away")                         \
+    X(PARTITION_DROP_FAILED, "the store refuses to remove a partition")                            \
+    X(ALL_PARTITIONS_DOUBTED, "a node finds that its disk is an old copy")                         \
+    X(LEAVER_PASSED_OVER, "a comparison leaves out a dead leaving replica")                        \
+    X(LEAVER_NOT_SPARED, "too many replicas are gone to leave out a dead leaving one")             \
+    X(RECOUNT_RESTARTED, "a partition changes while its Merkle tree is rebuilt")                   \
+    X(RECOUNT_BEGUN, "a node begins to rebuild a partition's Merkle tree")                         \
+    X(RECOUNT_CORRECTS, "a rebuilt Merkle leaf differs from the stored one")                       \
+    X(RECOUNT_ENDED, "a node has rebuilt all Merkle trees that needed it")                         \
+    /* Anti-entropy */                                                                             \
+    X(SESSION_BEGUN, "an anti-entropy session begins")                                             \
+    X(CATCH_UP_BEGUN, "a session begins for partitions that are not in sync")                      \
+    X(SESSION_PARTIAL, "a periodic session leaves out partitions")                                 \
+    X(SESSION_STOPPED, "a session is dropped before its end")                                      \
+    X(SESSION_FAILED, "a session fails")                                                           \
+    X(SESSION_VOIDED, "a session ends, but the node has lost something meanwhile")                 \
+    X(SESSION_REPAIRED, "a session ends that has moved keys")                                      \
+    X(SESSION_TIMED_OUT, "the peer of a session has fallen silent")                                \
+    X(CATCH_UP_WAITS, "a catch-up waits for the peer's map, or for a first copy")                  \
+    X(SESSION_POSTPONED, "a session waits for the peer's session with this node")                  \
+    X(TREE_FETCHED_WHOLE, "a node lacks so much of a tree that it fetches all of it")              \
+    X(SESSION_PUSHES, "a session sends its own versions of keys that differ")                      \
+    X(SESSION_BATCH_REFUSED, "a node refuses a batch of keys from a session")                      \
+    X(SESSION_REPLY_CUT, "the objects that a session gets back do not fit one reply")              \
+    /* Tombstone GC */                                                                             \
+    X(PEER_RESTART_VOIDS_SESSIONS, "a peer has restarted, so earlier sessions prove nothing")      \
+    X(SESSION_OUTLASTED_PROMISE, "all members promised more while a session ran")                  \
+    X(GC_PROMISE_MADE, "a node promises to take no older writes; not synced yet")                  \
+    X(GC_PROMISE_SYNCED, "a node's promise is durable, and gossip may tell it")                    \
+    X(GC_HELD_BY_HINT, "an old hint holds a node's promise back")                                  \
+    X(GC_PROMISE_RECALLED, "a peer remembers a promise that the node's disk lacks")                \
+    X(GC_KNOWLEDGE_UNSYNCED, "a node has all writes up to a time, and waits for its disk")         \
+    X(GC_KNOWLEDGE_RAISED, "a node claims to know all writes up to a time")                        \
+    X(WATERMARK_ADVANCED, "all members know all writes up to a later time")                        \
+    X(GC_KNOWLEDGE_ADOPTED, "a replica takes over from a session what its peer knows")             \
+    X(GC_KNOWLEDGE_LOST, "damage erases what a node knew")                                         \
+    X(TOMBSTONE_COLLECTED, "a tombstone is removed; the removal is not synced yet")                \
+    X(TOMBSTONE_COLLECTED_BESIDE_VALUE, "a tombstone is removed from a key that keeps siblings")   \
+    X(TOMBSTONE_BEHIND_CURSOR, "a tombstone arrives that is older than collected ones")            \
+    X(GC_LIMITED_BY_KNOWLEDGE, "the watermark is beyond what the node itself knows")               \
+    X(VECTOR_PRUNED, "a version vector is so long that old actors may be left out")                \
+    X(VECTOR_TRUNCATED, "a version vector is so long that its oldest actors must go")              \
+    /* Replicas */                                                                                 \
+    X(VALUE_DISCARDED_AS_DELETED, "a replica discards a version as already deleted")               \
+    X(WRITE_BELOW_PROMISE, "a replica refuses a write that is older than its promise")             \
+    X(WRITE_DEFERRED, "a replica holds something newer, and asks for a second round")              \
+    X(DELETE_MEETS_UNKNOWN_VALUE, "a delete meets a value that its sender did not know")           \
+    X(SIBLINGS_MERGED, "a merge leaves a key with siblings")                                       \
+    X(DELETE_FORGOTTEN_BY_MERGE, "a replica drops a tombstone that another has collected")         \
+    X(HINT_FOR_REMOVED_MEMBER, "a hint comes for a member that is gone")                           \
+    X(WRITE_BELOW_FLOOR, "a write's timestamp is not above the write floor")                       \
+    X(WRITE_RESTAMPED, "a write gets a later timestamp, because something newer is stored")        \
+    X(SUCCESSOR_RAISED, "a second round finds that a later write took its place")                  \
+    X(SECOND_ROUND_ON_FULL_DISK, "a second round finds no space on the replica that minted")       \
+    X(WRITE_MINTED, "a write has its dot, and is in no log yet")                                   \
+    X(DELETE_MINTED, "a delete has its dot, and is in no log yet")                                 \
+    X(READ_OUT_OF_SYNC, "a replica refuses a read of a partition that is not in sync")             \
+    X(READ_OF_UNLOGGED, "a replica answers a read with what its log may lack")                     \
+    X(READ_MEETS_DAMAGE, "a read meets a key that the disk may have lost")                         \
+    X(REPLICA_OVERLOADED, "a replica refuses a write, because too many wait")                      \
+    X(WRITE_WAITS_FOR_STORE, "a replica's write waits for a block, or for room")                   \
+    X(WRITE_OUTLASTED_OWNERSHIP, "a partition has moved away while a write waited")                \
+    /* Hinted handoff */                                                                           \
+    X(HINT_STORED, "a node stores a hint; it is not synced yet")                                   \
+    X(HINT_STORED_WHILE_STREAMING, "a hint is stored while next replicas are being filled")        \
+    X(HINT_STORED_IN_JOINT_PHASE, "a hint is stored in the joint phase")                           \
+    X(HINT_STORED_ON_LEAVER, "a leaving node stores a hint")                                       \
+    X(HINT_STORED_FOR_LEAVER, "a hint is stored for a leaving or lost member")                     \
+    X(HINT_MERGED, "a write is merged into a stored hint")                                         \
+    X(HINT_REFUSED, "a fallback has no room for a hint, or is about to leave")                     \
+    X(HINT_SENT, "a hint is sent to its replica")                                                  \
+    X(HINT_SENT_IN_JOINT_PHASE, "a hint is sent or passed on in the joint phase")                  \
+    X(HANDOFF_INTERRUPTED, "a delivery of hints is dropped before its end")                        \
+    X(HINTS_LOST, "hints that were counted are not in the store")                                  \
+    X(HINT_PASSED_TO_HEIRS, "a hint goes to the replicas that take its member's place")            \
+    X(HINT_CHANGED_IN_FLIGHT, "a newer write was merged into a hint that was under way")           \
+    X(HINT_REMOVED, "a delivered hint is removed; the removal is not synced yet")                  \
+    X(HINT_TARGET_IS_NO_OWNER, "a hint's member owns the key no more")                             \
+    X(HINT_DELIVERY_REFUSED, "a replica does not take a hint durably")                             \
+    /* Coordinators */                                                                             \
+    X(WRITE_REFUSED_FOR_FLOOR, "a write comes before the node knows its write floor")              \
+    X(WRITE_UNAVAILABLE, "a write is refused before anything is written")                          \
+    X(WRITE_TURNED_AWAY, "a write is refused after a pause, or for want of memory")                \
+    X(NEXT_REPLICA_MINTS, "a replica that is still being filled coordinates a write")              \
+    X(FORWARD_MISDIRECTED, "a forwarded write reaches a node that cannot coordinate it")           \
+    X(FORWARD_REFUSED, "a node refuses a forwarded write as busy")                                 \
+    X(WRITE_ACKNOWLEDGED, "a write has its quorum, and the client is answered")                    \
+    X(WRITE_ACKNOWLEDGED_BY_HINTS, "a write's quorum needs a fallback")                            \
+    X(WRITE_ACKNOWLEDGED_IN_MOVE, "a write is answered while partitions move")                     \
+    X(WRITE_QUORUM_LOCAL, "a write is answered in a keyspace with w: local")                       \
+    X(WRITE_QUORUM_EACH, "a write is answered in a keyspace with w: each")                         \
+    X(WRITE_IN_DOUBT, "a write was minted, and has not got its quorum")                            \
+    X(COORDINATOR_KEEPS_HINT, "no fallback took a replica's write, so the coordinator keeps it")   \
+    X(SECOND_ROUND_BEGUN, "a write goes round again with a later timestamp")                       \
+    X(SECOND_ROUND_FAILED, "a second round cannot be minted")                                      \
+    X(WRITE_LEFT_TO_NEW_OWNERS, "a key has moved away before its write was minted")                \
+    X(WRITE_REPLANNED, "a write gets other replicas while it waits for its quorum")                \
+    X(WRITE_OVERTAKES_LOG, "a slow log no longer holds a write back from other replicas")          \
+    X(WRITE_HEDGED, "a replica has not answered a write within hedge_after")                       \
+    X(FALLBACK_ASKED, "a write goes to a fallback as a hint")                                      \
+    X(RELAY_BYPASSED, "a write goes straight to a replica whose relay is silent")                  \
+    X(DEFERRED_WRITE_SENT_AGAIN, "a replica that deferred a write gets it unchanged")              \
+    X(WRITE_MEETS_FULL_DISK, "a replica has no space to mint a write")                             \
+    X(WRITE_OVERTAKEN, "a write is not minted, because something newer is stored")                 \
+    X(FORWARD_EXPIRED, "a forwarded write has waited so long that it may be hedged")               \
+    X(WRITE_RELAYED, "a replica passes a write on in its data centre")                             \
+    X(WRITE_FORWARDED, "a node forwards a write to a replica")                                     \
+    X(FORWARD_SECOND_ROUND, "a forwarded write needs a second round")                              \
+    X(FORWARD_MEETS_OTHER_MAP, "a forwarded write is refused for its map")                         \
+    X(FORWARD_RESUMED_BY_MAP, "a forwarded write that waited for a map goes on")                   \
+    X(FORWARD_LINK_LOST, "the link closes while a forwarded write is unanswered")                  \
+    X(FORWARD_HEDGED, "a forwarded write goes to a second replica")                                \
+    X(HEDGED_COPY_FAILED, "one of two replicas refuses a hedged write")                            \
+    X(HEDGED_COPY_OVERTAKEN, "one copy of a hedged write has met a newer write")                   \
+    X(READ_REPLANNED, "a read starts again, because its key has other replicas")                   \
+    X(MAP_REFUSALS_EXHAUSTED, "a replica keeps refusing a request for its map")                    \
+    X(QUORUM_SHRUNK, "a write asked for more replicas than its key has now")                       \
+    X(READ_ASKS_FALLBACK, "a read asks a fallback for its hint")                                   \
+    X(READ_ANSWERED_BY_HINT, "a read's quorum needs a fallback")                                   \
+    X(READ_ANSWERED_IN_MOVE, "a read is answered while partitions move")                           \
+    X(READ_QUORUM_LOCAL, "a read is answered in a keyspace with r: local")                         \
+    X(READ_QUORUM_EACH, "a read is answered in a keyspace with r: each")                           \
+    X(READ_FROM_FORMER_REPLICA, "a former replica answers a read, and does not count")             \
+    X(READ_NEEDS_MORE_ROOM, "an object is larger than its read has reserved")                      \
+    X(READ_HEDGED, "a read has no quorum within hedge_after")                                      \
+    X(READ_UNAVAILABLE, "a read is refused, because too few replicas are reachable")               \
+    X(READ_REPAIRS, "a read sends the newest object to a stale replica")                           \
+    X(READ_REPAIRS_FIRST, "a strict read repairs a replica before it answers")                     \
+    /* Starts, stops and failure detection */                                                      \
+    X(STARTED_EMPTY, "a node starts without the record of an earlier life")                        \
+    X(RESTARTED, "a node starts again; its new incarnation is not synced yet")                     \
+    X(STARTED_FROM_CHECKPOINT, "a node starts on a restored checkpoint")                           \
+    X(STARTED_WITH_CLOCK_BEHIND, "a node's clock is behind its last incarnation")                  \
+    X(RIVAL_INCARNATION_HEARD, "gossip tells of a later incarnation of the node itself")           \
+    X(OLD_DISK_NOTICED, "a peer remembers more of a node than its disk does")                      \
+    X(WRITE_FLOOR_KNOWN, "a node learns how new its writes must be; not synced yet")               \
+    X(PAUSE_NOTICED, "a node notices that it stood still")                                         \
+    X(NODE_GIVES_UP, "a node halts, because it cannot go on")                                      \
+    X(DRAIN_BEGUN, "a node begins to stop gracefully")                                             \
+    X(DRAIN_CUT_SHORT, "a stopping node ends requests that are still under way")                   \
+    X(DRAIN_AWAITS_FORWARD, "a stopping peer still has a forwarded write")                         \
+    X(MEMBER_SUSPECTED, "a node suspects another member")                                          \
+    X(MEMBER_DECLARED_DEAD, "a node takes another member for dead")                                \
+    X(MEMBER_ALIVE_BUT_SILENT, "a member is alive by gossip, and does not answer this node")       \
+    /* Repair after disk damage */                                                                 \
+    X(DAMAGE_NOTICED, "a node takes note of a damaged range")                                      \
+    X(OWN_RECORDS_DAMAGED, "damage may have taken a node's own records")                           \
+    X(HINTS_DAMAGED, "damage may have taken hints")                                                \
+    X(DAMAGE_BEYOND_REPAIR, "damage has taken keys that have one replica")                         \
+    X(DAMAGE_REPAIRED, "a damaged range is complete again, and not yet flushed")                   \
+    /* The store */                                                                                \
+    X(FLUSH_BEGUN, "a flush begins to write tables")                                               \
+    X(FLUSH_FAILED, "a flush drops its tables after a disk error")                                 \
+    X(FLUSH_INSTALLING, "a flush has sent its manifest record, which is not synced yet")           \
+    X(FLUSH_INSTALLED, "a flush is durable, and its log segments may go")                          \
+    X(COMPACTION_DROPPED, "a compaction drops its output")                                         \
+    X(COMPACTION_INSTALLING, "a compaction has sent its manifest record; not synced yet")          \
+    X(COMPACTION_INSTALLED, "a compaction is durable, and its inputs may go")                      \
+    X(MANIFEST_BEGUN, "the store begins a new manifest file")                                      \
+    X(MANIFEST_WRITE_FAILED, "a write or sync of the manifest has failed")                         \
+    X(LOG_RESTARTED, "the log goes on in a new segment after a failure")                           \
+    X(LOG_WRITE_FAILED, "a write or sync of the log has failed")                                   \
+    X(LOG_SEGMENT_RETIRED, "a flushed log segment is removed, or kept for reuse")                  \
+    X(DISK_FOUND_FULL, "the disk has refused an operation for want of space")                      \
+    X(BLOCK_QUARANTINED, "a block cannot be read; the manifest does not say so yet")               \
+    X(TABLE_QUARANTINED, "a whole table cannot be read")                                           \
+    X(LOG_RECORD_IN_LATER_SEGMENT, "recovery finds records in a segment after the open one")       \
+    X(LOG_RECORD_BEHIND_END, "recovery finds a whole record behind the end of the log")            \
+    X(MANIFEST_INCOMPLETE, "recovery passes over a manifest that was never completed")             \
+    X(MANIFEST_TORN, "recovery finds a bad record in the manifest")                                \
+    X(LOG_TAIL_REWRITTEN, "recovery writes the end of the log again, to be sure of it")            \
+    X(LOG_DAMAGED, "recovery finds that synced log records are lost")                              \
+    X(STORE_LOST, "recovery sets all files aside")
+
+#endif
