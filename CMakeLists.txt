@@ -85,6 +85,7 @@ pkg_check_modules(CYAML REQUIRED IMPORTED_TARGET libcyaml)
 pkg_check_modules(YAML REQUIRED IMPORTED_TARGET yaml-0.1)
 pkg_check_modules(UV REQUIRED IMPORTED_TARGET libuv)
 pkg_check_modules(HIREDIS REQUIRED IMPORTED_TARGET hiredis)
+pkg_check_modules(NETTLE REQUIRED IMPORTED_TARGET nettle)
 
 file(GLOB CLUSTER_SOURCES CONFIGURE_DEPENDS engine/cluster/*.c)
 add_library(dunlin_cluster STATIC ${CLUSTER_SOURCES})
@@ -92,7 +93,7 @@ target_link_libraries(dunlin_cluster PUBLIC dunlin_data)
 
 file(GLOB_RECURSE NODE_SOURCES CONFIGURE_DEPENDS engine/node/*.c)
 add_library(dunlin_node STATIC ${NODE_SOURCES})
-target_link_libraries(dunlin_node PUBLIC dunlin_cluster dunlin_store)
+target_link_libraries(dunlin_node PUBLIC dunlin_cluster dunlin_store PkgConfig::NETTLE)
 
 file(GLOB SIM_SOURCES CONFIGURE_DEPENDS sim/*.c)
 add_library(dunlin_world STATIC ${SIM_SOURCES})

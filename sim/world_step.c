@@ -103,6 +103,7 @@ static bool take(struct world *world, struct simulated_host *host, const struct 
     case EVENT_START:
     case EVENT_DISK_DONE:
     case EVENT_STOP:
+    case EVENT_RELOAD:
         return true;
     }
     CHECK_UNREACHABLE("an event of unknown kind");

@@ -29,7 +29,8 @@ enum event_kind {
     EVENT_TIMEOUT,
     /* link, role, remote */
     EVENT_LINK_ACCEPTED,
-    /* link: an EFFECT_CONNECT succeeded */
+    /* link, bytes: an EFFECT_CONNECT succeeded, or TLS is set up on an accepted peer link. `bytes`
+     * has the names in the certificate of the other side. */
     EVENT_LINK_OPENED,
     /* link, bytes. Or link, ends_input, silence, and no bytes: a client has closed its sending
      * side or its whole connection, and the link stays open for replies. */
@@ -44,6 +45,8 @@ enum event_kind {
     /* The node is to finish gracefully: it answers with EFFECT_HALT once all is durable. The host
      * accepts no more links. */
     EVENT_STOP,
+    /* config: a valid configuration. The node takes its users, secrets and log level. */
+    EVENT_RELOAD,
 };
 
 enum disk_status {
@@ -81,6 +84,7 @@ struct disk_done {
 static const struct duration CLIENTS_WAITED = {20 * 1000 * 1000};
 
 struct host_report; /* host_report.h */
+struct node_config;
 
 struct event {
     enum event_kind kind;
@@ -96,6 +100,7 @@ struct event {
     struct duration silence; /* before the input ended: no bytes passed in either direction */
     uint64_t left;           /* of a drained link; 0: everything has left */
     struct disk_done disk;
+    const struct node_config *config; /* of a reload */
     uint8_t entropy[32]; /* of a start: fresh random bytes */
     /* of a start: simulated hosts count their losses of power and of disks here. The engine does
      * not read it */

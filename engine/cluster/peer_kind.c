@@ -56,7 +56,8 @@ enum speaker { ASKS = 1, ANSWERS = 2, EITHER = ASKS | ANSWERS };
     X(MAP_ACCEPT, ASKS, "map accept", PAYLOAD)                                                     \
     X(MAP_ACCEPTED, ANSWERS, "map accepted", PAYLOAD)                                              \
     X(INTRODUCTION, EITHER, "introduction", MEMBER | PAYLOAD)                                      \
-    X(FLOOR, EITHER, "floor", STATUS | AT | PAYLOAD)
+    X(FLOOR, EITHER, "floor", STATUS | AT | PAYLOAD)                                               \
+    X(PROOF, EITHER, "proof", MEMBER | PAYLOAD)
 
 struct peer_kind {
     enum speaker speaker;
@@ -94,7 +95,7 @@ uint64_t peer_kind_frame_max(uint32_t kind) {
     uint32_t fields = peer_kind_fields(kind);
     if (kind == PEER_WELCOME)
         return PEER_WELCOME_FRAME_MAX;
-    bool is_greeting = kind == PEER_HELLO || kind == PEER_INTRODUCTION;
+    bool is_greeting = kind == PEER_HELLO || kind == PEER_INTRODUCTION || kind == PEER_PROOF;
     if (!is_greeting && (fields & (KEY | CONTEXT | ITEMS | PAYLOAD)) != 0)
         return PEER_FRAME_MAX;
     return PEER_SMALL_FRAME_MAX;

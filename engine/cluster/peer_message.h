@@ -8,9 +8,9 @@
  *      clock      the sender's hybrid logical timestamp: a receiver's clock follows it
  *
  * A link between peers begins with PEER_HELLO from the side that dialled and PEER_WELCOME in
- * answer; only PEER_INTRODUCTION may come between. Requests go out on the link that their sender
- * dialled, replies come back on it, matched by the request number that the sender chose. Decoded
- * bytes are borrowed from the frame.
+ * answer; only the proof of the secret and PEER_INTRODUCTION may come between. Requests go out on
+ * the link that their sender dialled, replies come back on it, matched by the request number that
+ * the sender chose. Decoded bytes are borrowed from the frame.
  *
  * A frame carries only the fields of its kind (peer_kind.h has the table). Decoding leaves all
  * others zero. docs/formats/peer_protocol.md describes the bytes.
@@ -51,7 +51,8 @@ enum {
 enum peer_message_kind {
     /* "Let me in." dot = the sender's actor; digest = of its layout, which decides where keys
      * live. The fields of HELLO and WELCOME are the same in every version, so that a refusal can
-     * name the version. What a version adds goes into the payload. */
+     * name the version. What a version adds goes into the payload. secret = a nonce that begins
+     * the proof of the peers' secret, or nothing. */
     PEER_HELLO = 1,
     /* "You are in", or with another status than PEER_OK a refusal, after which the link is closed.
      * digest = the last incarnation of the dialling member that was known here, 0: none;
@@ -108,6 +109,8 @@ enum peer_message_kind {
     /* Not answered. at = the sender's floor (write_floor.h); status = OK when it is valid, else
      * NOT_HELD; payload = the secrets that it knows for sealing contexts */
     PEER_FLOOR,
+    /* member = the sender; payload = a nonce, or HMACs (engine/node/peers/peer_proof.h) */
+    PEER_PROOF,
     PEER_KIND_COUNT,
 };
 

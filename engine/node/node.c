@@ -45,8 +45,15 @@ static void start(struct node *node, const struct event *event) {
     struct wall_time born =
         node->config.map.size > 0 ? (struct wall_time){UINT32_MAX * 1000ull} : node->wall;
     seals_draw(&node->seals, born, event->entropy + sizeof node->entropy);
+    peer_proof_seed(node, bytes_of(event->entropy, sizeof event->entropy));
     prng_init(&node->prng, node->entropy, node->member_ids[node->self]);
     store_start(node->store, node->now, node->effects);
+}
+
+static void reload(struct node *node, const struct node_config *config) {
+    node->config.note_level = config->note_level;
+    logins_reload(node, config);
+    peer_proof_configure(node, config);
 }
 
 static void take_event(struct node *node, const struct event *event) {
@@ -73,6 +80,9 @@ static void take_event(struct node *node, const struct event *event) {
         break;
     case EVENT_STOP:
         stopping_begin(node);
+        break;
+    case EVENT_RELOAD:
+        reload(node, event->config);
         break;
     }
 }

@@ -48,13 +48,20 @@ static void release_rooms(struct node *node) {
     memory_release(node->lifecycle);
 }
 
+static struct node_config without_secrets(struct node_config config) {
+    config.password = config.second_password = (struct bytes){0};
+    config.peer_secret = config.second_peer_secret = (struct bytes){0};
+    config.users = NULL;
+    config.user_count = 0;
+    return config;
+}
+
 struct node *node_create(const struct node_config *config) {
     struct node *node = memory_allocate_zeroed(1, sizeof *node);
     allocate_rooms(node);
-    node->config = *config;
+    node->config = without_secrets(*config);
     node->config.cluster = copy(node, config->cluster);
     node->config.name = copy(node, config->name);
-    node->config.password = copy(node, config->password);
     node->config.release = copy(node, config->release);
     members_init(node, config);
     layout_of_config(&node->config, &node->layout);
@@ -80,6 +87,8 @@ struct node *node_create(const struct node_config *config) {
     coordinator_init(node);
     shape_init(node);
     clients_init(node);
+    peer_proof_configure(node, config);
+    logins_reload(node, config);
     return node;
 }
 

@@ -145,6 +145,9 @@ static void fire(struct node *node, const struct deadline *deadline) {
     case TIMER_STRANGERS:
         strangers_on_timer(node);
         break;
+    case TIMER_LOGIN:
+        logins_on_timer(node, deadline->owner);
+        break;
     case TIMER_UNKNOWN_PEERS:
         unknown_peers_on_timer(node);
         break;

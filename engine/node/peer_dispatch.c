@@ -140,6 +140,7 @@ static bool take(struct node *node, struct node_link *link, const struct peer_me
         take_welcome(node, member, message);
         return true;
     case PEER_INTRODUCTION:
+    case PEER_PROOF:
         return true; /* the peers have taken it */
     case PEER_FLOOR:
         return write_floor_hear(node, member, message);

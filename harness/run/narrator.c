@@ -26,6 +26,8 @@ const char *event_kind_name(enum event_kind kind) {
         return "hears from its disk about ticket";
     case EVENT_STOP:
         return "is asked to stop";
+    case EVENT_RELOAD:
+        return "reloads its configuration";
     }
     return "meets an unknown event";
 }

@@ -36,9 +36,10 @@ static void with_password(struct node_config *config) {
 }
 
 /* n0 is a node, n1 is played. */
-static struct small_cluster *create(struct puppet *puppet) {
+static struct small_cluster *create(struct puppet *puppet,
+                                    void (*configure)(struct node_config *)) {
     struct small_cluster_options options = {
-        .nodes = 2, .n = 2, .r = 1, .w = 1, .configure = with_password};
+        .nodes = 2, .n = 2, .r = 1, .w = 1, .configure = configure};
     struct small_cluster *cluster = small_cluster_create(&options);
     puppet_play(puppet, cluster, 1);
     small_cluster_start(cluster, 0);
@@ -54,7 +55,7 @@ static void destroy(struct small_cluster *cluster, struct puppet *puppet) {
 static void a_client_needs_the_whole_password_and_no_more(void **state) {
     (void)state;
     struct puppet puppet = {0};
-    struct small_cluster *cluster = create(&puppet);
+    struct small_cluster *cluster = create(&puppet, with_password);
     static const char *const WAYS[][5] = {
         {"AUTH"}, {"AUTH", "default"}, {"HELLO", "2", "AUTH", "default"}};
     for (uint32_t i = 0; i < 3 * guess_count(PASSWORD); i++) {
@@ -109,20 +110,14 @@ static bool is_let_in(struct puppet *puppet, const struct peer_message *hello) {
 static void a_peer_is_let_in_only_when_all_of_its_greeting_is_right(void **state) {
     (void)state;
     struct puppet puppet = {.twist = tell_young_seal};
-    struct small_cluster *cluster = create(&puppet);
+    struct small_cluster *cluster = create(&puppet, NULL);
     const struct peer_message right = {.kind = PEER_HELLO,
                                        .version = PEER_PROTOCOL_VERSION,
                                        .cluster = bytes_of_text(CLUSTER),
-                                       .secret = bytes_of_text(PASSWORD),
                                        .member = hash64(bytes_of_text("n1")),
                                        .incarnation = 1,
                                        .seal = YOUNG_SEAL,
                                        .digest = puppet.layout};
-    for (uint32_t i = 0; i < guess_count(PASSWORD); i++) {
-        struct peer_message hello = right;
-        hello.secret = guess(PASSWORD, i);
-        assert_int_equal(is_let_in(&puppet, &hello), i + 1 == guess_count(PASSWORD));
-    }
     for (uint32_t i = 0; i < guess_count(CLUSTER); i++) {
         struct peer_message hello = right;
         hello.cluster = guess(CLUSTER, i);
@@ -158,7 +153,7 @@ static void a_node_speaks_only_to_the_member_that_it_meant_to_dial(void **state)
     (void)state;
     for (enum mistake mistake = NO_MISTAKE; mistake < MISTAKES; mistake++) {
         struct puppet puppet = {.twist = welcome_wrongly, .context = &mistake};
-        struct small_cluster *cluster = create(&puppet);
+        struct small_cluster *cluster = create(&puppet, NULL);
         assert_true(puppet.heard[PEER_HELLO] > 0);
         assert_int_equal(puppet.heard[PEER_GOSSIP] > 0, mistake == NO_MISTAKE);
         destroy(cluster, &puppet);

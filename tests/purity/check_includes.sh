@@ -5,7 +5,7 @@
 #   - of a room, the engine includes only the door, and what the room keeps no other file changes;
 #   - simulator and server never meet, and headers form no cycle;
 #   - the engine includes few system headers and imports what its host lends it, string functions,
-#     xxhash, lz4 and zstd alone;
+#     xxhash, lz4, zstd and nettle's SHA-256 alone;
 #   - it has no writable globals and no floating point.
 #
 # Usage: check_includes.sh ROOT BUILD     exits 0 when all hold, 1 after naming what does not
@@ -37,11 +37,11 @@ recovery/recovery"
 # ground that all stand on.
 NODE_DOORS="peers/peers replica/replica shape/shape repair/repair coordinator/coordinator
 coordinator/operation client/clients"
-SYSTEM_HEADERS='^(stdbool|stddef|stdint|string|limits|xxhash|lz4|zstd)\.h$'
+SYSTEM_HEADERS='^(stdbool|stddef|stdint|string|limits|xxhash|lz4|zstd|nettle/(hmac|memops|sha2))\.h$'
 # The host lends memory (engine/base/memory.h) and stops at a failed check; nothing else comes from
 # outside.
 IMPORTS='^(host_memory_(allocate|allocate_zeroed|resize|release)|mem(cpy|move|cmp|set|chr)|strlen|'
-IMPORTS+='XXH.*|LZ4.*|ZSTD.*)$'
+IMPORTS+='XXH.*|LZ4.*|ZSTD.*|nettle_((hmac_)?sha256_.*|memeql_sec))$'
 # clang turns a memcmp() that is only compared with zero into bcmp().
 IMPORTS_OF_COMPILERS='^(host_check_failed|__stack_chk_fail|_GLOBAL_OFFSET_TABLE_|bcmp)$'
 

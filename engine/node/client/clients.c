@@ -53,7 +53,7 @@ void clients_accept(struct node *node, struct node_link *link) {
         return;
     }
     node->figures.clients_accepted++;
-    if (node->config.password.size > 0)
+    if (users_anonymous(&node->clients->users) == NULL)
         strangers_add(node, link);
     if (node->takes_clients)
         clients_take(node, link);
@@ -124,6 +124,7 @@ void clients_init(struct node *node) {
 
 void clients_forget(struct node *node, struct node_link *link) {
     strangers_remove(node, link);
+    deadlines_cancel(&node->deadlines, &link->login_timer);
     if (link->session != NULL && session_is_writing(link->session))
         coordinator_client_left(node, link->id);
     if (link->session != NULL)
@@ -138,6 +139,8 @@ void clients_deinit(struct node *node) {
             session_destroy(link->session);
         link->session = NULL;
     }
+    users_deinit(&node->clients->users);
+    logins_deinit(&node->clients->logins);
 }
 
 void clients_serve_soon(struct node *node) {

@@ -18,11 +18,15 @@
 #ifndef DUNLIN_NODE_CLIENTS_H
 #define DUNLIN_NODE_CLIENTS_H
 
+#include "engine/node/client/logins.h"
 #include "engine/node/client/session.h"
 #include "engine/node/client/session_node.h"
 #include "engine/node/client/strangers.h"
+#include "engine/node/client/users.h"
 
 struct clients {
+    struct users users;
+    struct logins logins;
     struct strangers strangers;
     struct deadline timer;               /* when to look for those who stand still */
     struct instant web_page_quiet_until; /* that one speaks HTTP was told a moment ago */

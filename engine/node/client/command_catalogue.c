@@ -26,10 +26,13 @@ static void put_flags(struct session *session, struct buffer *out, const struct 
 
 static void put_categories(struct session *session, struct buffer *out,
                            const struct command *command) {
+    const struct command_class *class = &command->class;
     resp_put_set(out, session->protocol, 1);
-    if ((command->flags & COMMAND_WRITES) != 0)
+    if ((class->rights & RIGHT_ADMIN) != 0 && class->for_all == NULL)
+        resp_put_status(out, "@admin");
+    else if ((class->rights & RIGHT_WRITE) != 0)
         resp_put_status(out, "@write");
-    else if ((command->flags & COMMAND_READS) != 0)
+    else if ((class->rights & RIGHT_READ) != 0)
         resp_put_status(out, "@read");
     else
         resp_put_status(out, "@connection");

@@ -6,7 +6,7 @@ enum { SECOND_NANOSECONDS = 1000000000 };
 /* A connection is selected when it fits all that is given. */
 struct client_filter {
     uint64_t id, age_min_seconds; /* 0: any */
-    const struct bytes *remote, *local;
+    const struct bytes *remote, *local, *user;
     bool wants_other_type; /* replicas or subscribers: there are none */
     bool skips_caller;
 };
@@ -17,6 +17,11 @@ static uint64_t seconds_since(const struct session *session, struct instant from
 
 static struct bytes local_address(const struct session *session) {
     return member_client_address(node_member(session->node, node_self(session->node)));
+}
+
+/* Redis counts a client that has not logged in as the default user's. */
+static struct bytes user_name(const struct session *session) {
+    return session->user == NULL ? bytes_of_text(USER_DEFAULT) : session->user->name;
 }
 
 /* --- showing ---------------------------------------------------------------------------------- */
@@ -58,7 +63,8 @@ static void append_client(struct buffer *line, const struct session *session) {
     append_number(line, " tot-mem=", sizeof *session + session->input.capacity + owed);
     text_append(line, " events=r cmd=");
     append_lower_name(line, session->last_command);
-    text_append(line, " user=default redir=-1");
+    append_field(line, " user=", user_name(session));
+    text_append(line, " redir=-1");
     append_number(line, " resp=", session->protocol);
     append_field(line, " lib-name=", buffer_bytes(&session->library_name));
     append_field(line, " lib-ver=", buffer_bytes(&session->library_version));
@@ -105,9 +111,6 @@ static bool read_filter(struct client_filter *filter, const struct bytes *pair,
                refuse(out, "ERR maxage should be greater than 0");
     if (command_word_is(name, "TYPE"))
         return read_type(filter, value, out);
-    if (command_word_is(name, "USER"))
-        return bytes_equal(value, bytes_of_text("default")) ||
-               refuse_word(out, "ERR No such user ", value);
     if (command_word_is(name, "SKIPME")) {
         filter->skips_caller = command_word_is(value, "yes");
         return filter->skips_caller || command_word_is(value, "no") ||
@@ -115,6 +118,8 @@ static bool read_filter(struct client_filter *filter, const struct bytes *pair,
     }
     if (command_word_is(name, "ADDR"))
         filter->remote = &pair[1];
+    else if (command_word_is(name, "USER"))
+        filter->user = &pair[1];
     else if (command_word_is(name, "LADDR"))
         filter->local = &pair[1];
     else
@@ -126,6 +131,7 @@ static bool fits(const struct client_filter *filter, const struct session *sessi
     return session->phase != SESSION_CLOSED && !filter->wants_other_type &&
            (filter->id == 0 || filter->id == session->link.value) &&
            seconds_since(session, session->connected_at) >= filter->age_min_seconds &&
+           (filter->user == NULL || bytes_equal(*filter->user, user_name(session))) &&
            (filter->remote == NULL ||
             bytes_equal(*filter->remote, buffer_bytes(&session->remote))) &&
            (filter->local == NULL || bytes_equal(*filter->local, local_address(session)));
@@ -220,5 +226,8 @@ void command_client_kill(struct session *session, const struct call *call, struc
         if (!read_filter(&filter, &call->words[i], out))
             return;
     }
-    resp_put_integer(out, kill_selected(session, &filter));
+    if (filter.user != NULL && users_find(node_users(session->node), *filter.user) == NULL)
+        (void)refuse_word(out, "ERR No such user ", *filter.user);
+    else
+        resp_put_integer(out, kill_selected(session, &filter));
 }

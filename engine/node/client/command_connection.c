@@ -40,22 +40,24 @@ void command_quit(struct session *session, const struct call *call, struct buffe
     resp_put_status(out, "OK");
 }
 
-/* Looks at every byte whatever the first ones are: the time taken tells nothing about the
- * password. */
-static bool passwords_equal(struct bytes given, struct bytes wanted) {
-    uint8_t difference = given.size == wanted.size ? 0 : 1;
-    for (size_t i = 0; i < given.size; i++)
-        difference |= (uint8_t)(given.data[i] ^ (i < wanted.size ? wanted.data[i] : 0));
-    return difference == 0;
+bool command_logs_in(const struct call *call) {
+    if (call->command->answer != command_hello)
+        return call->command->answer == command_auth;
+    for (uint32_t i = 2; i < call->count; i++) {
+        if (command_word_is(call->words[i], "AUTH"))
+            return true;
+    }
+    return false;
 }
 
-/* Null, or the error. There is one user, as with a Redis that has a password only. */
-static const char *authenticate(struct session *session, struct bytes user, struct bytes password) {
-    struct bytes wanted = session->config->password;
-    bool user_is_known = bytes_equal(user, bytes_of_text("default"));
-    if (!user_is_known || (wanted.size > 0 && !passwords_equal(password, wanted)))
+/* Null, or the error. After a failure the connection keeps the user that it had, as in Redis. */
+static const char *authenticate(struct session *session, struct bytes name, struct bytes password) {
+    const struct user_config *user = users_log_in(node_users(session->node), name, password);
+    if (user == NULL) {
+        node_login_failed(session->node, buffer_bytes(&session->remote), name);
         return "WRONGPASS invalid username-password pair or user is disabled.";
-    session->is_authenticated = true;
+    }
+    session->user = user;
     node_client_is_known(session->node, session->link, true);
     return NULL;
 }
@@ -65,12 +67,12 @@ void command_auth(struct session *session, const struct call *call, struct buffe
         resp_put_error(out, "ERR syntax error");
         return;
     }
-    if (call->count == 2 && session->config->password.size == 0) {
+    if (call->count == 2 && users_anonymous(node_users(session->node)) != NULL) {
         resp_put_error(out, "ERR AUTH <password> called without any password configured for the "
                             "default user. Are you sure your configuration is correct?");
         return;
     }
-    struct bytes user = call->count == 3 ? call->words[1] : bytes_of_text("default");
+    struct bytes user = call->count == 3 ? call->words[1] : bytes_of_text(USER_DEFAULT);
     const char *error = authenticate(session, user, call->words[call->count - 1]);
     if (error != NULL)
         resp_put_error(out, error);
@@ -141,7 +143,7 @@ void command_hello(struct session *session, const struct call *call, struct buff
     const char *error = read_hello(session, call, &hello);
     if (error == NULL && hello.has_password)
         error = authenticate(session, hello.user, hello.password);
-    if (error == NULL && !session->is_authenticated)
+    if (error == NULL && session->user == NULL)
         error = "NOAUTH HELLO must be called with the client already authenticated, otherwise the "
                 "HELLO <proto> AUTH <user> <pass> option can be used to authenticate the client "
                 "and select the RESP protocol version at the same time";
@@ -170,8 +172,8 @@ void command_select(struct session *session, const struct call *call, struct buf
 
 void command_reset(struct session *session, const struct call *call, struct buffer *out) {
     session->protocol = RESP_2;
-    session->is_authenticated = session->config->password.size == 0;
-    node_client_is_known(session->node, session->link, session->is_authenticated);
+    session->user = users_anonymous(node_users(session->node));
+    node_client_is_known(session->node, session->link, session->user != NULL);
     /* Replies come again, this one included. */
     if (session->replies_off)
         call->slot->is_silent = false;

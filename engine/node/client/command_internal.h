@@ -35,6 +35,19 @@ void command_complete(struct session *session, uint64_t sequence, uint32_t index
 void command_put_refusal(struct buffer *out, const struct session *session,
                          enum resp_refusal refusal);
 
+/* command_connection.c: whether the call has a password to check. */
+bool command_logs_in(const struct call *call);
+
+/* --- command_access.c: rights, and the log of administration ---------------------------------- */
+
+/* False, with the whole reply in `problem`, when the session's user may not run the call. */
+bool command_is_permitted(const struct session *session, const struct call *call,
+                          struct buffer *problem);
+/* How many of the call's first words may be shown to others. The rest may hold a password. */
+uint32_t command_public_words(const struct call *call);
+/* Does nothing unless the call needs the right `admin`. */
+void command_log_administration(struct session *session, const struct call *call);
+
 /* --- command_reply.c: replies that several commands share ------------------------------------- */
 
 /* The error for a status that is not OPERATION_OK. */

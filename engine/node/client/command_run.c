@@ -94,8 +94,7 @@ static bool has_large_value(const struct session *session, const struct call *ca
 bool command_may_run(const struct session *session, const struct call *call,
                      struct buffer *problem) {
     const struct command *command = call->command;
-    if (!session->is_authenticated &&
-        (command == NULL || (command->flags & COMMAND_BEFORE_AUTH) == 0))
+    if (session->user == NULL && (command == NULL || (command->flags & COMMAND_BEFORE_AUTH) == 0))
         command_put_refusal(problem, session, RESP_NOT_ALLOWED_YET);
     else if (command == NULL)
         put_unknown_command(problem, call);
@@ -108,7 +107,7 @@ bool command_may_run(const struct session *session, const struct call *call,
     else if (has_large_value(session, call))
         command_put_refusal(problem, session, RESP_VALUE_TOO_LARGE);
     else
-        return true;
+        return command_is_permitted(session, call, problem);
     return false;
 }
 
@@ -133,6 +132,7 @@ void command_footprint(const struct call *call, struct footprint *footprint) {
 /* --- running ---------------------------------------------------------------------------------- */
 
 void command_run(struct session *session, const struct call *call) {
+    command_log_administration(session, call);
     if (call->command->answer == NULL) {
         call->command->ask(session, call);
         return;

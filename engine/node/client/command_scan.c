@@ -1,9 +1,18 @@
 /* SCAN cursor [MATCH pattern] [COUNT n] [TYPE type] [HELD]: keys that this node lists, or all that
- * it holds. */
+ * it holds.
+ *
+ * A cursor is a part of the next key's hash. With it, a user could test whether a key of others
+ * exists. So a user who does not have every key gets sealed cursors, which it can neither read nor
+ * make up, and pages whose length it can neither choose nor foresee. */
 #include "engine/node/client/command_internal.h"
 #include "engine/node/client/glob.h"
 
 enum { SCAN_COUNT_DEFAULT = 10, SCAN_COUNT_MAX = 1000 };
+
+/* A sealed cursor: 1 | tag | position ^ pad(tag). It has 53 bits, which JavaScript can count. */
+enum { POSITION_BITS = 23, TAG_BITS = 29 };
+#define SEALED ((uint64_t)1 << (POSITION_BITS + TAG_BITS))
+enum seal_use { USE_TAG, USE_PAD, USE_LENGTH };
 
 enum scan_detail { SCAN_HAS_PATTERN = 1, SCAN_OTHER_TYPE = 2 };
 
@@ -15,6 +24,35 @@ struct scan_options {
 };
 
 static const char SYNTAX_ERROR[] = "ERR syntax error";
+
+/* The key is derived from the node's own seal, which outlives a restart. */
+static uint64_t keyed_bits(const struct session *session, enum seal_use use, uint64_t value,
+                           uint32_t bits) {
+    struct siphash_key key = node_seals(session->node)->own;
+    key.words[1] = ~key.words[1];
+    const uint64_t message[] = {use, value};
+    return siphash(bytes_of(message, sizeof message), key) >> (64 - bits);
+}
+
+static uint64_t seal(const struct session *session, uint64_t position) {
+    CHECK(position >> POSITION_BITS == 0);
+    uint64_t tag = keyed_bits(session, USE_TAG, position, TAG_BITS);
+    return SEALED | tag << POSITION_BITS |
+           (position ^ keyed_bits(session, USE_PAD, tag, POSITION_BITS));
+}
+
+static bool read_cursor(const struct session *session, struct bytes word, uint64_t *position) {
+    uint64_t cursor;
+    if (!text_parse_u64(word, &cursor))
+        return false;
+    *position = cursor;
+    if (cursor >> (POSITION_BITS + TAG_BITS) != 1)
+        return cursor == 0 || user_has_every_key(session->user);
+    uint64_t tag = (cursor - SEALED) >> POSITION_BITS;
+    *position =
+        (cursor & ((1u << POSITION_BITS) - 1)) ^ keyed_bits(session, USE_PAD, tag, POSITION_BITS);
+    return seal(session, *position) == cursor;
+}
 
 /* Null, or the error. */
 static const char *take_option(struct bytes name, struct bytes value,
@@ -60,8 +98,8 @@ static const char *take_options(const struct call *call, struct scan_options *op
 void command_scan(struct session *session, const struct call *call) {
     struct scan_options options = {.count = SCAN_COUNT_DEFAULT};
     uint64_t cursor = 0;
-    const char *error = text_parse_u64(call->words[1], &cursor) ? take_options(call, &options)
-                                                                : "ERR invalid cursor";
+    const char *error = read_cursor(session, call->words[1], &cursor) ? take_options(call, &options)
+                                                                      : "ERR invalid cursor";
     if (error != NULL) {
         session_reply_error(session, call->slot, error);
         return;
@@ -71,6 +109,9 @@ void command_scan(struct session *session, const struct call *call) {
     struct operation scan = session_operation(OPERATION_SCAN, (struct bytes){0});
     scan.cursor = cursor;
     scan.count = (uint32_t)options.count;
+    if (!user_has_every_key(session->user))
+        scan.count = SCAN_COUNT_MAX - (uint32_t)keyed_bits(session, USE_LENGTH,
+                                                           node_now(session->node).nanoseconds, 9);
     scan.held = options.held;
     session_submit(session, call->sequence, 0, &scan);
 }
@@ -88,13 +129,15 @@ void command_put_keys(struct session *session, const struct call *call,
     struct buffer *keys = &session->scratch;
     buffer_clear(keys);
     for (uint32_t i = 0; i < result->key_count; i++) {
-        if (!is_wanted(call->slot, result->keys[i]))
+        if (!is_wanted(call->slot, result->keys[i]) ||
+            !user_has_key(session->user, result->keys[i]))
             continue;
         resp_put_bulk(keys, result->keys[i]);
         wanted += 1;
     }
     resp_put_array(out, 2);
-    resp_put_number_text(out, result->cursor);
+    bool is_plain = result->cursor == 0 || user_has_every_key(session->user);
+    resp_put_number_text(out, is_plain ? result->cursor : seal(session, result->cursor));
     resp_put_array(out, wanted);
     buffer_append(out, buffer_bytes(keys));
 }

@@ -8,7 +8,20 @@ enum {
     WRITES = COMMAND_WRITES,
     WAITS = COMMAND_WAITS,
     OPEN = COMMAND_BEFORE_AUTH,
+    SECRET = COMMAND_SECRET,
 };
+
+/* clang-format off */
+#define ANY {.rights = 0}
+#define READ {.rights = RIGHT_READ}
+#define WRITE {.rights = RIGHT_WRITE}
+#define ADMIN {.rights = RIGHT_ADMIN}
+#define ADMIN_BUT(open) {.rights = RIGHT_ADMIN, .for_all = (open)}
+#define ADMIN_POLLED(which) {.rights = RIGHT_ADMIN, .polled = (which)}
+#define ADMIN_POLLED_BUT(which, open) {.rights = RIGHT_ADMIN, .for_all = (open), .polled = (which)}
+#define ADMIN_OF_ALL_KEYS(which) \
+    {.rights = RIGHT_ADMIN | RIGHT_READ, .needs_every_key = true, .polled = (which)}
+/* clang-format on */
 
 /* The first key, the last one (-1: the last word), how far it is from one to the next, the first
  * value. */
@@ -30,7 +43,7 @@ static const struct command TABLE[] = {COMMANDS(ANSWERS, ASKS, GATHERS)};
 enum { COMMANDS(PLACE, PLACE, PLACE) COMMAND_COUNT };
 
 #define REFUSED(name, why)                                                                         \
-    { name, NULL, NULL, NULL, 0, -1, NO_KEYS, "", "", why }
+    { name, NULL, NULL, NULL, 0, ANY, -1, NO_KEYS, "", "", why }
 #define NO_TRANSACTIONS                                                                            \
     "Dunlin has no transactions: each key is written by itself, and DSET with a context tells "    \
     "concurrent writers apart"
@@ -44,11 +57,9 @@ enum { COMMANDS(PLACE, PLACE, PLACE) COMMAND_COUNT };
 #define NO_WALK "no node knows every key: use SCAN on each node, which walks in steps"
 #define NO_FLUSH "Dunlin deletes keys one by one: use DEL"
 #define BY_ITSELF "Dunlin does this by itself"
-#define BY_CONFIGURATION "this is set in the configuration file of the node"
 
 /* Sorted by name. */
 static const struct command REFUSALS[] = {
-    REFUSED("ACL", BY_CONFIGURATION),
     REFUSED("APPEND", NO_CONDITIONS),
     REFUSED("BGREWRITEAOF", BY_ITSELF),
     REFUSED("BITCOUNT", STRINGS_ONLY),

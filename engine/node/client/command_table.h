@@ -24,6 +24,15 @@ enum {
     COMMAND_WRITES = 2,      /* may change its keys */
     COMMAND_WAITS = 4,       /* runs only when every earlier command of its session is done */
     COMMAND_BEFORE_AUTH = 8, /* needs no password */
+    COMMAND_SECRET = 16,     /* its arguments may hold a password */
+};
+
+/* Who may run a command. The lists have names of subcommands with spaces between them. */
+struct command_class {
+    uint8_t rights;       /* enum user_right: the user needs all of these */
+    bool needs_every_key; /* it gives away keys that it does not name */
+    const char *for_all;  /* subcommands that need no right */
+    const char *polled;   /* those that tools repeat; "": the command without a subcommand */
 };
 
 struct command {
@@ -38,6 +47,7 @@ struct command {
                 const struct operation_result *result, struct buffer *out);
 
     uint8_t flags;
+    struct command_class class;
     int8_t arity;        /* words, the name included; -n: at least n */
     uint8_t first_key;   /* word; 0: no keys */
     int8_t last_key;     /* -1: the last word */

@@ -33,7 +33,7 @@ bool command_transaction_refuses(struct session *session, const struct call *cal
                                  struct buffer *reply) {
     struct bytes name = call->words[0];
     bool could_be_one = call->command != NULL && !command_is_offered(call->command);
-    if (!session->is_authenticated || (!could_be_one && !session->refuses_until_exec))
+    if (session->user == NULL || (!could_be_one && !session->refuses_until_exec))
         return false;
     if (is_one_of(name, "EXEC", "DISCARD")) {
         end(session, call, reply);

@@ -14,7 +14,7 @@ struct session *session_create(struct node *node, struct link_id link, struct by
     session->link = link;
     session->config = config;
     session->protocol = RESP_2;
-    session->is_authenticated = config->password.size == 0;
+    session->user = users_anonymous(node_users(node));
     session->limits = (struct resp_limits){
         .arguments_max = SESSION_ARGUMENTS_MAX,
         .ask_bytes = config->key_bytes_max < config->value_bytes_max ? config->key_bytes_max
@@ -117,7 +117,7 @@ static void give_up(struct session *session) {
 /* A stranger has nothing to say that is long, and gets no long answers: one that does not read them
  * is not waited for. */
 static bool is_greedy_stranger(const struct session *session) {
-    return session->phase == SESSION_OPEN && !session->is_authenticated &&
+    return session->phase == SESSION_OPEN && session->user == NULL &&
            (session->output_unsent > SESSION_STRANGER_BYTES_MAX ||
             input_left(session) > 2 * SESSION_STRANGER_BYTES_MAX);
 }
@@ -182,11 +182,12 @@ void session_stop(struct session *session) {
 uint64_t session_wants_bytes(const struct session *session) {
     size_t left = input_left(session);
     if (session->phase != SESSION_OPEN || session->waits_for_input ||
+        session->wait == SESSION_WAITS_FOR_LOGIN ||
         (!session_may_go_on(session) && left >= SESSION_INPUT_KEPT))
         return 0;
     if (session->input_room > left)
         return session->input_room - left;
-    if (!session->is_authenticated)
+    if (session->user == NULL)
         return SESSION_STRANGER_BYTES_MAX;
     /* Every client may go on with small requests, however many clients there are. */
     return budget_is_crowded(node_budget(session->node)) ? BUDGET_CLIENT_BYTES : SESSION_READ_BYTES;
@@ -237,6 +238,14 @@ void session_serve(struct session *session, enum budget_room_kind kind) {
     }
     go_on(session);
     session->input_is_served = session->larges.is_served = false;
+}
+
+void session_resume_login(struct session *session) {
+    CHECK(session->wait == SESSION_WAITS_FOR_LOGIN);
+    session->wait = SESSION_WAITS_FOR_NOTHING;
+    session->login_has_waited = true;
+    run_buffered(session);
+    go_on(session);
 }
 
 void session_rest(struct session *session) {

@@ -40,6 +40,8 @@ void session_stop(struct session *session);
 uint64_t session_wants_bytes(const struct session *session);
 /* There is room of this kind, for which the session stood in line. */
 void session_serve(struct session *session, enum budget_room_kind kind);
+/* The login that node_delays_login() held back may be checked now. */
+void session_resume_login(struct session *session);
 /* A client that has asked for nothing for a while keeps little. */
 void session_rest(struct session *session);
 /* Whether the client has sent nothing, and has waited for nothing, for so long. */

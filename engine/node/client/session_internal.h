@@ -70,6 +70,7 @@ enum session_wait {
     SESSION_WAITS_FOR_ONE,
     SESSION_WAITS_FOR_ALL,
     SESSION_WAITS_FOR_ROOM,
+    SESSION_WAITS_FOR_LOGIN,
 };
 
 struct session {
@@ -78,7 +79,8 @@ struct session {
     const struct node_config *config;
     enum session_phase phase;
     enum resp_version protocol;
-    bool is_authenticated;
+    const struct user_config *user; /* null: not logged in */
+    bool login_has_waited;
     bool is_running;         /* commands are being read or completed: do not begin again */
     bool replies_off;        /* CLIENT REPLY OFF */
     bool skips_next;         /* CLIENT REPLY SKIP */

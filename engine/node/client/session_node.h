@@ -4,6 +4,7 @@
 #ifndef DUNLIN_NODE_SESSION_NODE_H
 #define DUNLIN_NODE_SESSION_NODE_H
 
+#include "engine/node/client/users.h"
 #include "engine/node/coordinator/operation.h"
 
 /* Bytes appended here go out on the link at the end of this step. Null when the link is gone. */
@@ -17,6 +18,16 @@ void node_drop_link(struct node *node, struct link_id link);
 struct budget *node_budget(struct node *node);
 /* The client has given the password, or has taken it back by RESET. */
 void node_client_is_known(struct node *node, struct link_id link, bool is_known);
+const struct users *node_users(const struct node *node);
+/* True when a login on this link has to wait: session_resume_login() follows (logins.h). */
+bool node_delays_login(struct node *node, struct link_id link);
+void node_login_failed(struct node *node, struct bytes remote, struct bytes name);
+struct administration {
+    struct bytes user, remote;
+    struct bytes text; /* the command, fit for a log */
+    struct bytes poll; /* its name if tools repeat it to watch the node; else empty */
+};
+void node_log_administration(struct node *node, const struct administration *command);
 /* A client at this address speaks HTTP: says so in the log, once a minute however many do. */
 void node_tell_of_web_page(struct node *node, struct bytes remote);
 /* Sessions in order of their links: start with link.value = 0; null at the end. */

@@ -27,7 +27,7 @@ static void reply_to_refused(struct session *session) {
     struct reply_slot *slot = open_plain_slot(session);
     struct buffer *out = session_open_reply(session, slot);
     command_put_refusal(out, session,
-                        session->is_authenticated ? session->parser.refusal : RESP_NOT_ALLOWED_YET);
+                        session->user != NULL ? session->parser.refusal : RESP_NOT_ALLOWED_YET);
     session_close_reply(session, slot);
 }
 
@@ -50,12 +50,20 @@ static void judge_large_argument(struct session *session) {
         command != NULL && command_word_is_key(command, parser->argument_count, parser->expected);
     uint64_t value_max = session->config->value_bytes_max;
     uint64_t word_max = value_max > CONTEXT_TEXT_MAX ? value_max : CONTEXT_TEXT_MAX;
-    if (!session->is_authenticated)
+    if (session->user == NULL)
         resp_refuse(parser, RESP_NOT_ALLOWED_YET);
     else if (is_key && parser->bulk_size > session->config->key_bytes_max)
         resp_refuse(parser, RESP_KEY_TOO_LARGE);
     else if (!is_key && parser->bulk_size > word_max)
         resp_refuse(parser, RESP_VALUE_TOO_LARGE);
+}
+
+static bool login_has_to_wait(struct session *session, const struct call *call) {
+    if (!command_logs_in(call))
+        return false;
+    bool has_waited = session->login_has_waited;
+    session->login_has_waited = false;
+    return !has_waited && node_delays_login(session->node, session->link);
 }
 
 /* Begins a command unless it has to wait for an earlier one. */
@@ -69,6 +77,10 @@ static bool begin_command(struct session *session, struct call *call) {
     }
     if (reply_queue_find_conflict(queue, &footprint, &session->wait_sequence)) {
         session->wait = SESSION_WAITS_FOR_ONE;
+        return false;
+    }
+    if (login_has_to_wait(session, call)) {
+        session->wait = SESSION_WAITS_FOR_LOGIN;
         return false;
     }
     struct reply_claim claim;
@@ -117,6 +129,8 @@ static bool has_to_wait(const struct session *session) {
         return reply_queue_count(&session->queue) > 0;
     case SESSION_WAITS_FOR_ROOM:
         return true; /* until session_serve() */
+    case SESSION_WAITS_FOR_LOGIN:
+        return true; /* until session_resume_login() */
     }
     CHECK_UNREACHABLE("every reason to wait has its case");
 }
@@ -131,7 +145,7 @@ static const struct resp_limits *limits_of(const struct session *session) {
     static const struct resp_limits STRANGER = {.arguments_max = SESSION_STRANGER_ARGUMENTS_MAX,
                                                 .ask_bytes = SESSION_STRANGER_BYTES_MAX,
                                                 .request_bytes_max = SESSION_STRANGER_BYTES_MAX};
-    return session->is_authenticated ? &session->limits : &STRANGER;
+    return session->user != NULL ? &session->limits : &STRANGER;
 }
 
 size_t session_run(struct session *session, struct bytes input) {

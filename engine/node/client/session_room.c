@@ -274,7 +274,7 @@ void session_ask_for_input(struct session *session, size_t left, bool is_partial
 
 bool session_owes_too_much(const struct session *session) {
     uint64_t most = SESSION_STRANGER_BYTES_MAX;
-    if (session->is_authenticated) {
+    if (session->user != NULL) {
         uint64_t share = budget_replies_share(budget_of(session));
         most = session->config->client_output_bytes_max;
         most = share < most ? share : most;

@@ -250,10 +250,8 @@ static bool memory_is_enough(const struct node_config *config, struct buffer *pr
 bool node_config_is_valid(const struct node_config *config, struct buffer *problem) {
     if (config->cluster.size == 0 || config->cluster.size > 255)
         return complain(problem, "cluster: a name has from 1 to 255 characters");
-    if (config->password.size > 1024)
-        return complain(problem, "password: must not be longer than 1024 characters");
-    return members_are_valid(config, problem) && keyspaces_are_valid(config, problem) &&
-           keeps_bounds(&GENERAL_TABLE, config, problem) &&
+    return user_configs_are_valid(config, problem) && members_are_valid(config, problem) &&
+           keyspaces_are_valid(config, problem) && keeps_bounds(&GENERAL_TABLE, config, problem) &&
            keeps_bounds(&TIMING_TABLE, config, problem) &&
            keeps_bounds(&LIMITS_TABLE, config, problem) && memory_is_enough(config, problem);
 }

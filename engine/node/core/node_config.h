@@ -14,6 +14,7 @@
 
 #include "engine/base/effect.h"
 #include "engine/data/centres.h"
+#include "engine/node/core/user_config.h"
 #include "engine/store/store_config.h"
 
 enum { NODE_NAME_MAX = 63, NODE_KEYSPACES_MAX = 32, NODE_REPLICAS_MAX = 8 };
@@ -163,9 +164,15 @@ struct member_config {
 struct node_config {
     struct bytes cluster;  /* peers of another cluster are refused */
     struct bytes name;     /* which of the members this node is */
-    struct bytes password; /* of clients (AUTH) and peers (HELLO); empty: none asked for */
     struct bytes map;      /* of a node that joins a cluster: what a member gave; else empty */
     struct bytes release;  /* the lines of INFO about the program; empty in the simulator */
+    /* An empty secret is not set. The node's own copy of the configuration has none of these:
+     * client/users.h and peers/peer_proof.h keep their digests. */
+    struct bytes password, second_password; /* of the user default; of peers without their own */
+    struct bytes peer_secret, second_peer_secret;
+    const struct user_config *users;
+    uint32_t user_count;
+
     const struct member_config *members;
     uint32_t member_count;
     const struct keyspace_config *keyspaces; /* the default (empty prefix) is among them */

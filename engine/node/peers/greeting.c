@@ -15,7 +15,6 @@ void greeting_say(struct node *node, struct node_link *link) {
         .clock = node->clock.last,
         .version = PEER_PROTOCOL_VERSION,
         .cluster = node->config.cluster,
-        .secret = node->config.password,
         .member = node->member_ids[node->self],
         .incarnation = node->identity.incarnation,
         .digest = node->layout_digest,
@@ -25,14 +24,6 @@ void greeting_say(struct node *node, struct node_link *link) {
     };
     peer_message_encode(&hello, link_output(node, link));
     buffer_deinit(&payload);
-}
-
-/* Takes the same time wherever the two differ. */
-static bool secrets_are_equal(struct bytes left, struct bytes right) {
-    uint32_t difference = left.size != right.size;
-    for (size_t i = 0; i < left.size; i++)
-        difference |= (uint32_t)left.data[i] ^ (right.size == 0 ? 1 : right.data[i % right.size]);
-    return difference == 0;
 }
 
 /* Also tells the dialling member what is remembered of it here: its own disk may be an old copy. */
@@ -64,6 +55,10 @@ static void welcome(struct node *node, struct node_link *link, enum peer_status 
         message.payload = buffer_bytes(&payload);
     peer_message_encode(&message, link_output(node, link));
     buffer_deinit(&payload);
+}
+
+void greeting_refuse(struct node *node, struct node_link *link) {
+    welcome(node, link, PEER_REFUSED);
 }
 
 struct timestamp greeting_promise(const struct peer_message *welcome) {
@@ -125,14 +120,13 @@ static bool take_hello(struct node *node, struct node_link *link,
     if (message->kind != PEER_HELLO)
         return false;
     uint32_t member = member_of_id(node, message->member);
-    bool trusted = secrets_are_equal(message->secret, node->config.password);
     bool ours = message->version == PEER_PROTOCOL_VERSION &&
                 bytes_equal(message->cluster, node->config.cluster);
-    if (!trusted || !ours || is_self(node, member)) {
-        welcome(node, link, PEER_REFUSED);
+    if (!ours || is_self(node, member)) {
+        greeting_refuse(node, link);
         if (unknown_peers_may_be_told(node))
             narrate(node, NOTE_WARNING,
-                    "refuses a peer: another cluster, password or version, or its own name");
+                    "refuses a peer: another cluster or version, or its own name");
         return false;
     }
     struct reader payload = reader_of(message->payload);

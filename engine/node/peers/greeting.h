@@ -1,7 +1,7 @@
-/* greeting: the first frame each way on a peer's link, and the only one that a stranger may say.
+/* greeting: the first frame each way on a peer's link, after the proof of peer_proof.h.
  *
  *     the member that dialled                              the one that accepted
- *     HELLO    cluster, secret, layout, own life  -->      lets it in, or says why not
+ *     HELLO    cluster, layout, own life          -->      lets it in, or says why not
  *                  <--  WELCOME   what it remembers of the other: life, promise
  *
  * Both are of one cluster (introduction.h), find each other at the addresses on record
@@ -18,6 +18,8 @@ struct node_link;
 
 /* On a link that this node dialled. */
 void greeting_say(struct node *node, struct node_link *link);
+/* On a link that this node accepted: tells the dialler no more than that, and this version. */
+void greeting_refuse(struct node *node, struct node_link *link);
 /* The first message of a link. False when its sender is not let in, or does not let this node
  * in. True also when a HELLO must wait for the dial back: then it is to be taken again. */
 MUST_USE bool greeting_take(struct node *node, struct node_link *link,

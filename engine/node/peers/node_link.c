@@ -108,6 +108,7 @@ static void link_free(struct node_link *link) {
     buffer_deinit(&link->input);
     buffer_deinit(&link->output);
     buffer_deinit(&link->remote);
+    buffer_deinit(&link->certified);
     memory_release(link);
 }
 

@@ -9,9 +9,11 @@
 #ifndef DUNLIN_NODE_NODE_LINK_H
 #define DUNLIN_NODE_NODE_LINK_H
 
+#include "engine/base/deadlines.h"
 #include "engine/base/event.h"
 #include "engine/base/id_map.h"
 #include "engine/node/peers/dial_back.h"
+#include "engine/node/peers/peer_proof.h"
 
 struct node;
 struct session;
@@ -47,6 +49,9 @@ struct node_link {
     uint64_t queued;  /* bytes given to the host since it last said that all had left */
     uint64_t counted; /* of a peer link: what the budget has for it */
     struct dial_back dial_back;
+    struct peer_proof proof;
+    struct buffer certified;     /* the names in the TLS certificate of a peer */
+    struct deadline login_timer; /* of a client whose login waits: client/logins.h */
 
     /* strangers.c: a client without the password, and its neighbours in the list */
     bool is_stranger;

@@ -140,7 +140,7 @@ void peer_on_opened(struct node *node, struct node_link *link) {
     struct peer *peer = node->peers->members[link->member];
     CHECK(peer->dialled == link && peer->phase == PEER_DIALLING);
     peer->phase = PEER_GREETING;
-    greeting_say(node, link);
+    peer_proof_begin(node, link);
 }
 
 void peer_on_closed(struct node *node, struct node_link *link) {

@@ -8,7 +8,7 @@
 /* A peer may send nothing but a greeting until it has been let in. A greeting is small, so this
  * node never keeps much for a stranger. */
 static bool may_go_on(const struct node_link *link, struct bytes frame) {
-    if (link->greeted)
+    if (link->greeted || peer_message_may_be(frame, PEER_PROOF))
         return true;
     if (link->dialled)
         return peer_message_may_be(frame, PEER_INTRODUCTION) ||
@@ -110,16 +110,32 @@ static bool take(struct node *node, struct node_link *link, const struct peer_me
     return message->kind != PEER_HELLO && message->kind != PEER_WELCOME;
 }
 
+/* The next frame that is no step of the proof. */
+static enum peer_frame_status decode_next(struct node *node, struct peer_input *input, size_t *used,
+                                          struct peer_message *message) {
+    struct node_link *link = input->link;
+    /* Ends: each round takes a frame out of the input. */
+    for (;; input->taken += *used) {
+        struct bytes rest =
+            bytes_slice(input->bytes, input->taken, input->bytes.size - input->taken);
+        if (!link->greeted)
+            other_version_log(node, link, rest);
+        enum peer_frame_status status =
+            may_go_on(link, rest) ? peer_message_decode(rest, used, message) : PEER_FRAME_CORRUPT;
+        if (status != PEER_FRAME_OK)
+            return status;
+        enum proof_verdict verdict = peer_proof_take(node, link, message);
+        if (verdict != PROOF_TAKEN)
+            return verdict == PROOF_PASSES ? PEER_FRAME_OK : PEER_FRAME_CORRUPT;
+    }
+}
+
 bool peer_next_message(struct node *node, struct peer_input *input, struct peer_message *message) {
     struct node_link *link = input->link;
     if (link->closing)
         return false;
     size_t used = 0;
-    struct bytes rest = bytes_slice(input->bytes, input->taken, input->bytes.size - input->taken);
-    if (!link->greeted)
-        other_version_log(node, link, rest);
-    enum peer_frame_status status =
-        may_go_on(link, rest) ? peer_message_decode(rest, &used, message) : PEER_FRAME_CORRUPT;
+    enum peer_frame_status status = decode_next(node, input, &used, message);
     if (status == PEER_FRAME_PARTIAL) {
         end(node, input);
         return false;

@@ -4,6 +4,7 @@
  *     unknown_peers.h   links on which there was no greeting yet
  *     settings_match.h       whether all mean the same cluster
  *     peer.h            one other member: dialling, sending
+ *     peer_proof.h      whether the other end knows the peers' secret
  *     greeting.h        the first words on a link
  *     introduction.h    which process of which cluster is at the other end
  *     dial_back.h       whether it is the one at the member's address
@@ -27,6 +28,7 @@
 struct peers {
     struct link_table links;
     struct unknown_peers unknown;
+    struct peer_secrets secrets;
     struct settings_match settings_match;
     struct peer **members; /* by index; the one at self is unused */
     LIST_OF(struct peer_change) changes;

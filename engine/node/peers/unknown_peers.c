@@ -64,6 +64,17 @@ void unknown_peers_admit(struct node *node, const struct node_link *link) {
     schedule(node);
 }
 
+void unknown_peers_renew(struct node *node, const struct node_link *link) {
+    struct unknown_peers *unknown = &node->peers->unknown;
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < unknown->count; i++) {
+        if (unknown->waiting[i].link != link->id.value)
+            unknown->waiting[kept++] = unknown->waiting[i];
+    }
+    unknown->count = kept;
+    unknown_peers_admit(node, link);
+}
+
 void unknown_peers_on_timer(struct node *node) {
     struct unknown_peers *unknown = &node->peers->unknown;
     forget_the_known(node);

@@ -1,6 +1,6 @@
 /* unknown_peers: peer links whose other end has not said yet which member it is.
  *
- *     accepted --> stranger --HELLO with the password--> member's link
+ *     accepted --> stranger --the proof, and its HELLO-> member's link
  *                     |
  *                     +-- says anything else, is silent for peer_greeting_time(), or is the oldest
  *                         of too many --> closed
@@ -45,6 +45,8 @@ void unknown_peers_deinit(struct unknown_peers *unknown);
 /* For one more member. */
 void unknown_peers_make_room(struct node *node);
 void unknown_peers_admit(struct node *node, const struct node_link *link);
+/* It has proven the secret: its time begins again. */
+void unknown_peers_renew(struct node *node, const struct node_link *link);
 void unknown_peers_on_timer(struct node *node);
 /* True now and then: for notes about links whose other end has not shown that it is a member. */
 bool unknown_peers_may_be_told(struct node *node);

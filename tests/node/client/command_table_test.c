@@ -1,4 +1,5 @@
 #include "engine/node/client/command_table.h"
+#include "engine/node/core/user_config.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -54,12 +55,30 @@ static void keys_stand_where_the_table_says(void **state) {
     assert_int_equal(command_key_count(command_find(bytes_of_text("ping")), 2), 0);
 }
 
+/* SCAN names no key, and leaves out those of others by itself. */
+static void what_reads_or_writes_needs_the_right_and_names_its_keys(void **state) {
+    (void)state;
+    for (uint32_t i = 0; i < command_count(); i++) {
+        const struct command *command = command_at(i);
+        uint32_t rights = ((command->flags & COMMAND_READS) != 0 ? RIGHT_READ : 0) |
+                          ((command->flags & COMMAND_WRITES) != 0 ? RIGHT_WRITE : 0);
+        assert_int_equal(command->class.rights & rights, rights);
+        assert_true(rights == 0 || command->class.for_all == NULL);
+        assert_int_equal(command->first_key != 0,
+                         rights != 0 && strcmp(command->name, "SCAN") != 0);
+        /* Every other operation is about the node as a whole. */
+        if (command->ask != NULL && rights == 0)
+            assert_true((command->class.rights & RIGHT_ADMIN) != 0);
+    }
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(every_command_is_found_by_its_name_in_any_case),
         cmocka_unit_test(what_is_not_offered_says_why),
         cmocka_unit_test(what_is_no_name_is_not_found),
         cmocka_unit_test(keys_stand_where_the_table_says),
+        cmocka_unit_test(what_reads_or_writes_needs_the_right_and_names_its_keys),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -21,6 +21,7 @@ enum { SEQUENCES = 20000, SEQUENCE_MAX = 6 };
 /* Keys a and b meet often. DLOCAL shows times, which do depend on the order: so it asks for another
  * key. */
 static const char *const WORDS[] = {
+    "ACL WHOAMI",
     "AUTH x",
     "BGSAVE",
     "CLIENT ID",

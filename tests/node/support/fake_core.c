@@ -79,6 +79,7 @@ struct node *fake_core_create(const struct fake_options *options) {
         .client_patience = duration_of_seconds(30),
         .store = store_config_default(),
     };
+    users_init(&node->users, &node->config);
     node->config.store.tally_count = STORE_TALLIES_PER_PAGE;
     node->store = store_create(&node->config.store);
     make_members(node, members);
@@ -99,6 +100,7 @@ void fake_core_destroy(struct node *node) {
     }
     free(node->entries);
     free(node->waiting);
+    users_deinit(&node->users);
     ring_deinit(&node->ring);
     membership_destroy(node->membership);
     store_destroy(node->store);
@@ -169,6 +171,23 @@ void node_drop_link(struct node *node, struct link_id link) {
 
 void node_client_is_known(struct node *node, struct link_id link, bool is_known) {
     node->links[link.value].is_known = is_known;
+}
+
+const struct users *node_users(const struct node *node) {
+    return &node->users;
+}
+
+bool node_delays_login(struct node *node, struct link_id link) {
+    (void)node, (void)link;
+    return false;
+}
+
+void node_login_failed(struct node *node, struct bytes remote, struct bytes name) {
+    (void)node, (void)remote, (void)name;
+}
+
+void node_log_administration(struct node *node, const struct administration *command) {
+    (void)node, (void)command;
 }
 
 void node_tell_of_web_page(struct node *node, struct bytes remote) {

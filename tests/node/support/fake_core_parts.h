@@ -6,6 +6,7 @@
 #ifndef DUNLIN_TESTS_FAKE_CORE_PARTS_H
 #define DUNLIN_TESTS_FAKE_CORE_PARTS_H
 
+#include "engine/node/client/users.h"
 #include "tests/node/support/fake_core.h"
 
 enum { FAKE_MEMBERS_MAX = 9, FAKE_SCAN_KEYS_MAX = 1024, FAKE_ACTOR = 0xac7 };
@@ -32,6 +33,7 @@ struct fake_link {
 
 struct node {
     struct node_config config;
+    struct users users;
     struct keyspace_config keyspace, lone;
     struct member_config members[FAKE_MEMBERS_MAX];
     char names[FAKE_MEMBERS_MAX][32];

@@ -100,6 +100,10 @@ static void perform(struct small_cluster *cluster, uint32_t index, const struct 
         small_disk_perform(cluster, index, effect);
         break;
     case EFFECT_NOTE:
+        if (cluster->log != NULL && effect->level <= NOTE_INFO) {
+            buffer_append(cluster->log, effect->bytes);
+            buffer_put_u8(cluster->log, '\n');
+        }
         if (cluster->narrates)
             printf("[%8llu us] n%u > %.*s\n", (unsigned long long)(cluster->now.nanoseconds / 1000),
                    index, (int)effect->bytes.size, (const char *)effect->bytes.data);
@@ -219,6 +223,21 @@ void small_cluster_start_all(struct small_cluster *cluster) {
     for (uint32_t i = 0; i < 1000 && !small_cluster_is_ready(cluster); i++)
         small_cluster_run(cluster, duration_of_milliseconds(10));
     assert_true(small_cluster_is_ready(cluster));
+}
+
+void small_cluster_reload(struct small_cluster *cluster, uint32_t index,
+                          void (*change)(struct node_config *config)) {
+    small_cluster_configure(cluster, index, change);
+    struct event reload = {.kind = EVENT_RELOAD, .config = &cluster->nodes[index].config};
+    step(cluster, index, &reload);
+}
+
+void small_cluster_log_to(struct small_cluster *cluster, struct buffer *log) {
+    cluster->log = log;
+}
+
+void small_cluster_come_from(struct small_cluster *cluster, const char *remote) {
+    cluster->remote = remote;
 }
 
 void small_cluster_begin_stop(struct small_cluster *cluster, uint32_t index) {

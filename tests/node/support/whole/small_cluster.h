@@ -143,6 +143,14 @@ void small_cluster_play(struct small_cluster *cluster, uint32_t member,
 void small_cluster_configure(struct small_cluster *cluster, uint32_t node,
                              void (*configure)(struct node_config *config));
 
+/* The same, and the running node gets EVENT_RELOAD. */
+void small_cluster_reload(struct small_cluster *cluster, uint32_t node,
+                          void (*configure)(struct node_config *config));
+/* From now on the notes of all nodes, but for details, are appended to `log`, a line each. */
+void small_cluster_log_to(struct small_cluster *cluster, struct buffer *log);
+/* The address that links come from, from now on. */
+void small_cluster_come_from(struct small_cluster *cluster, const char *remote);
+
 /* True when `node` believes that `other` is worth a request. */
 bool small_cluster_believes_in(struct small_cluster *cluster, uint32_t node, uint32_t other);
 

@@ -76,6 +76,8 @@ struct small_cluster {
     bool cuts_bytes, narrates;
     struct prng prng;
     uint64_t entropy;
+    struct buffer *log; /* null: notes are not kept */
+    const char *remote; /* null: the usual */
     char replies[REPLIES_KEPT][65536];
     uint32_t reply_count;
     small_cluster_hear hear;

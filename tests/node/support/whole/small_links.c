@@ -70,7 +70,8 @@ static struct link_id accept_on(struct small_cluster *cluster, uint32_t index,
     struct queued_event *queued = small_queue_add(cluster, index, EVENT_LINK_ACCEPTED);
     queued->event.link = id;
     queued->event.role = role;
-    buffer_append(&queued->remote, bytes_of_text("driver:1"));
+    buffer_append(&queued->remote,
+                  bytes_of_text(cluster->remote != NULL ? cluster->remote : "driver:1"));
     return id;
 }
 
