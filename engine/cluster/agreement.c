@@ -38,6 +38,10 @@ const struct cluster_map *agreement_map(const struct agreement *agreement) {
     return agreement->map;
 }
 
+uint64_t agreement_proposer(const struct agreement *agreement) {
+    return agreement->proposer;
+}
+
 uint64_t agreement_life(const struct agreement *agreement) {
     return agreement->life;
 }
@@ -104,6 +108,9 @@ static void know(struct agreement *agreement, struct cluster_map *map) {
 void agreement_learn(struct agreement *agreement, struct cluster_map *map) {
     CHECK(cluster_map_contents(map)->version > agreement_version(agreement));
     MARK(agreement, MAP_LEARNT, .number = cluster_map_contents(map)->version);
+    const struct vote *vote = &agreement->vote;
+    bool has_voted = vote->map != NULL && cluster_map_digest(vote->map) == cluster_map_digest(map);
+    agreement->proposer = has_voted ? vote->accepted.member : 0;
     know(agreement, map);
     vote_reset(&agreement->vote);
     agreement->changed++;

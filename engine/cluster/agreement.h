@@ -93,6 +93,8 @@ void agreement_replace_first(struct agreement *agreement, const struct cluster_m
 /* The newest map that is known to be chosen; null: none yet. Valid until the next call that takes
  * `now`. */
 const struct cluster_map *agreement_map(const struct agreement *agreement);
+/* The id of the member that proposed this map; 0: this node has not voted for it. */
+uint64_t agreement_proposer(const struct agreement *agreement);
 uint64_t agreement_life(const struct agreement *agreement);
 /* Whether the map names this member with another life. Then the node should propose a map with its
  * present one: cluster_map_renew(). */

@@ -75,6 +75,7 @@ struct agreement {
     uint64_t life;
     uint64_t round; /* the greatest one that this node has proposed with; durable */
     struct cluster_map *map;
+    uint64_t proposer; /* of that map; 0: not known. Only for the log, and not saved */
     struct voters voters;
     struct vote vote;
     struct proposal proposal;

@@ -9,7 +9,6 @@
 #include "engine/node/core/core.h"
 #include "engine/node/core/keyspaces.h"
 #include "engine/node/core/map_promises.h"
-#include "engine/node/core/narration.h"
 #include "engine/node/holdings.h"
 #include "engine/node/lifecycle.h"
 #include "engine/node/node_members.h"
@@ -210,6 +209,7 @@ static void draw_new_actor(struct node *node) {
 static void take(struct node *node, const struct cluster_map *next) {
     const struct map_contents *map = cluster_map_contents(next);
     uint64_t former = node->map;
+    map_log_change(node);
     struct holdings *holdings = holdings_of(node);
     take_owners(node, map);
     MARK_IF(node, map->version > former + 1, MAP_SKIPPED);
@@ -226,7 +226,6 @@ static void take(struct node *node, const struct cluster_map *next) {
     holdings_release(holdings);
     remember_removed(node, next);
     drop_members(node, map);
-    narrate(node, NOTE_INFO, "goes by a newer map of the cluster");
 }
 
 void reshape_clean_up(struct node *node) {

@@ -27,6 +27,9 @@ void node_map_submit(struct node *node, const struct operation *operation) {
     } else if (!shape_propose(node, operation->value, &problem)) {
         refuse(node, operation, &problem);
     } else {
+        if (operation->asker != NULL)
+            map_log_asked(&node->shape->log, operation->value, operation->asker->user,
+                          operation->asker->client);
         node->coordinator->map =
             (struct node_map){.is_awaited = true, .link = operation->link, .tag = operation->tag};
     }

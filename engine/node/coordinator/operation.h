@@ -42,6 +42,11 @@ enum {
     OPERATION_ROOM_SMALL = 16 << 10,
 };
 
+/* Who asks for a change of the cluster map, for the log. */
+struct operation_asker {
+    struct bytes user, client;
+};
+
 struct operation {
     enum operation_kind kind;
     struct link_id link; /* whose session */
@@ -49,6 +54,7 @@ struct operation {
     struct bytes key;
     struct bytes value;
     const struct version_vector *context; /* of a causal put or delete; null: blind */
+    const struct operation_asker *asker;  /* of a proposed map; may be null */
     struct instant heard;                 /* when the bytes that ask for it were read */
     uint8_t r, w, dw, pr, pw;             /* or QUORUM_DEFAULT */
     uint64_t room;                        /* of a read: bytes that the answer may have */

@@ -26,6 +26,7 @@ void shape_deinit(struct node *node) {
     agreement_destroy(node->shape->agreement);
     buffer_deinit(&node->shape->unsaved);
     LIST_DEINIT(&node->shape->addresses.entries);
+    map_log_deinit(&node->shape->log);
 }
 
 const struct agreement *node_agreement(const struct node *node) {
@@ -51,6 +52,7 @@ void shape_load(struct node *node, struct bytes saved) {
     if (agreement_restore(node->shape->agreement, saved)) {
         const struct cluster_map *map = agreement_map(node->shape->agreement);
         node->map_durable = map == NULL ? 0 : cluster_map_contents(map)->version;
+        map_log_begin(node);
         return;
     }
     MARK(node, MAP_UNREADABLE);
@@ -67,6 +69,7 @@ void shape_join(struct node *node) {
         MARK(node, JOIN_BEGUN);
         create(node);
         agreement_begin(node->shape->agreement, node->identity.actor, map);
+        map_log_begin(node);
     }
     cluster_map_destroy(map);
     buffer_deinit(&problem);
@@ -89,6 +92,7 @@ static bool open(struct node *node, struct buffer *problem) {
     uint64_t life = shape_life(node);
     create(node);
     agreement_begin(node->shape->agreement, life, founding);
+    map_log_begin(node);
     cluster_map_destroy(founding);
     return true;
 }
@@ -113,8 +117,10 @@ static uint64_t version_of(const struct node *node) {
 void shape_refresh_first_map(struct node *node) {
     struct buffer problem = {0};
     struct cluster_map *founding = version_of(node) == 1 ? founding_map(node, &problem) : NULL;
-    if (founding != NULL)
+    if (founding != NULL) {
         agreement_replace_first(node->shape->agreement, founding);
+        map_log_begin(node);
+    }
     cluster_map_destroy(founding);
     buffer_deinit(&problem);
 }
@@ -232,6 +238,13 @@ static struct cluster_map *renewed(const struct node *node, struct buffer *probl
                              agreement_life(agreement), problem);
 }
 
+static bool propose(struct node *node, const struct cluster_map *next) {
+    if (next == NULL || !agreement_propose(node->shape->agreement, next, node->now))
+        return false;
+    map_log_proposed(&node->shape->log, next);
+    return true;
+}
+
 bool shape_propose(struct node *node, struct bytes bytes, struct buffer *problem) {
     if (node->shape->is_awaited) {
         text_append(problem, "another change is being proposed on this node");
@@ -256,7 +269,7 @@ bool shape_propose(struct node *node, struct bytes bytes, struct buffer *problem
         cluster_map_destroy(next);
         next = is_proposed ? NULL : renewed(node, problem);
     }
-    is_proposed |= next != NULL && agreement_propose(agreement, next, node->now);
+    is_proposed |= propose(node, next);
     if (!is_proposed && problem->size == 0)
         text_append(problem, "another change came first: begin anew from the new map");
     cluster_map_destroy(next);
@@ -299,8 +312,7 @@ void shape_on_timer(struct node *node) {
     agreement_tick(shape->agreement, node->now);
     struct cluster_map *next = moves_next_map(node, agreement_map(shape->agreement));
     /* One that is under way goes first: this is tried again. */
-    bool is_proposed =
-        next != NULL && !shape->is_awaited && agreement_propose(shape->agreement, next, node->now);
+    bool is_proposed = !shape->is_awaited && propose(node, next);
     MARK_IF(node, is_proposed, NEXT_PHASE_PROPOSED);
     if (is_proposed)
         narrate(node, NOTE_INFO, "proposes the next version of the cluster's map");

@@ -25,6 +25,7 @@
 #include "engine/cluster/agreement.h"
 #include "engine/node/shape/address_book.h"
 #include "engine/node/shape/cluster_id_protocol.h"
+#include "engine/node/shape/map_log.h"
 
 struct node;
 
@@ -44,6 +45,7 @@ struct shape {
 
     struct cluster_id_protocol cluster_id;
     struct address_book addresses;
+    struct map_log log;
 };
 
 void shape_init(struct node *node);

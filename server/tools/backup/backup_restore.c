@@ -5,11 +5,11 @@
  */
 #include "engine/cluster/cluster_map_change.h"
 #include "engine/cluster/cluster_map_keyspaces.h"
+#include "engine/cluster/cluster_map_text.h"
 #include "server/subcommand.h"
 #include "server/tools/backup/backup_commands.h"
 #include "server/tools/backup/backup_reader.h"
 #include "server/tools/backup/key_loader.h"
-#include "server/tools/cluster/change_keyspace.h"
 #include "server/tools/cluster/change_stage.h"
 #include "server/tools/cluster/change_wait.h"
 #include "server/tools/store/subcommand_store.h"
@@ -47,7 +47,7 @@ static bool stage_keyspaces(struct change_client *client, const struct map_conte
         if (has_keyspace(cluster_map_contents(client->map), &saved->keyspaces[i]))
             continue;
         struct buffer text = {0};
-        change_keyspace_describe(&saved->keyspaces[i], &text);
+        map_describe_keyspace(&saved->keyspaces[i], &text);
         (void)transfer_say("restoring keyspace %.*s", (int)text.size, (const char *)text.data);
         buffer_deinit(&text);
         if (!change_client_edit(client, stage_keyspace, &saved->keyspaces[i]))

@@ -1,6 +1,7 @@
 #include "server/tools/cluster/change_keyspace.h"
 
 #include "engine/base/text.h"
+#include "engine/cluster/cluster_map_text.h"
 #include "engine/node/core/map_promises.h"
 
 #include <string.h>
@@ -90,47 +91,13 @@ bool change_keyspace_read(const struct map_contents *map, const char *name, char
 
 /* --- for people ------------------------------------------------------------------------------- */
 
-static void append_figure(struct buffer *to, const char *what, uint32_t figure) {
-    text_append(to, what);
-    text_append_u64(to, figure);
-}
-
-static void append_quorum(struct buffer *to, const char *what, uint32_t figure,
-                          enum quorum_place place) {
-    text_append(to, what);
-    if (place == QUORUM_ANYWHERE)
-        text_append_u64(to, figure);
-    else
-        text_append(to, place == QUORUM_LOCAL ? "local" : "each");
-}
-
-void change_keyspace_describe(const struct map_keyspace *keyspace, struct buffer *to) {
-    text_append_quoted(to, keyspace->name, MAP_TEXT_MAX);
-    text_append(to, ": n ");
-    if (keyspace->centres.count > 0)
-        centres_append(to, &keyspace->centres);
-    else
-        text_append_u64(to, keyspace->n);
-    append_quorum(to, ", r ", keyspace->r, keyspace->r_place);
-    append_quorum(to, ", w ", keyspace->w, keyspace->w_place);
-    if (keyspace->dw > 0)
-        append_figure(to, ", dw ", keyspace->dw);
-    if (keyspace->pr > 0)
-        append_figure(to, ", pr ", keyspace->pr);
-    if (keyspace->pw > 0)
-        append_figure(to, ", pw ", keyspace->pw);
-    text_append(to, keyspace->sloppy ? "" : ", not sloppy");
-    text_append(to, keyspace->strict ? ", strict" : "");
-    text_append(to, keyspace->siblings_are_errors ? ", siblings are errors" : "");
-}
-
 void change_keyspace_describe_changes(const struct map_contents *map, struct buffer *to) {
     for (uint32_t i = 0; i < map->next_keyspace_count; i++) {
         struct buffer now = {0}, next = {0};
         const struct map_keyspace *keyspace = &map->next_keyspaces[i];
-        change_keyspace_describe(
+        map_describe_keyspace(
             map_keyspace_of(map->keyspaces, map->keyspace_count, keyspace->prefix), &now);
-        change_keyspace_describe(keyspace, &next);
+        map_describe_keyspace(keyspace, &next);
         if (!bytes_equal(buffer_bytes(&now), buffer_bytes(&next))) {
             text_append(to, "keyspace ");
             buffer_append(to, buffer_bytes(&next));

@@ -21,9 +21,7 @@ MUST_USE bool change_keyspace_read(const struct map_contents *map, const char *n
                                    struct buffer *problem);
 /* Whether the planned change is about the keyspace of this name; null as above. */
 bool change_keyspace_concerns(const struct map_change *change, const char *name);
-/* "default: n 5, r 3, w 3" */
-void change_keyspace_describe(const struct map_keyspace *keyspace, struct buffer *to);
-/* The same, a line each, for keyspaces that change now. */
+/* "keyspace default: n 5, r 3, w 3", a line each, for keyspaces that change now. */
 void change_keyspace_describe_changes(const struct map_contents *map, struct buffer *to);
 /* What an operator should know before the change begins; a sentence a line. */
 void change_keyspace_warn(const struct map_contents *now, const struct map_contents *then,

@@ -4,6 +4,7 @@
 #include "engine/base/memory.h"
 #include "engine/base/text.h"
 #include "engine/cluster/cluster_map_change.h"
+#include "engine/cluster/cluster_map_text.h"
 #include "server/tools/cluster/change_keyspace.h"
 
 #include <stdlib.h>
@@ -11,55 +12,11 @@
 
 /* --- what is staged, in words ----------------------------------------------------------------- */
 
-static void append_part(struct buffer *to, const char *what, struct bytes value) {
-    if (value.size == 0)
-        return;
-    text_append(to, what);
-    text_append_quoted(to, value, MAP_TEXT_MAX);
-}
-
-static void append_place(struct buffer *to, const struct map_member *member) {
-    append_part(to, ", host ", member->host);
-    append_part(to, ", rack ", member->rack);
-    append_part(to, ", data centre ", member->datacentre);
-}
-
-static void append_newcomer(struct buffer *to, const struct map_member *member) {
-    append_part(to, "", member->name);
-    append_part(to, ": peers at ", member->address);
-    append_part(to, ", clients at ", member->client_address);
-    text_append(to, ", weight ");
-    text_append_u64(to, member->weight);
-    append_place(to, member);
-}
-
-static void describe(const struct map_change *change, struct buffer *to) {
-    static const char *const VERBS[] = {
-        [MAP_ADD] = "add ",          [MAP_REMOVE] = "remove ",  [MAP_REPLACE] = "replace ",
-        [MAP_WEIGHT] = "weight of ", [MAP_PLACE] = "place of ", [MAP_KEYSPACE] = "keyspace ",
-        [MAP_GIVE_UP] = "give up "};
-    text_append(to, VERBS[change->kind]);
-    if (change->kind == MAP_KEYSPACE) {
-        change_keyspace_describe(&change->keyspace, to);
-    } else if (change->kind != MAP_ADD) {
-        append_part(to, "", change->name);
-    }
-    if (change->kind == MAP_REPLACE)
-        text_append(to, " by ");
-    if (change->kind == MAP_ADD || change->kind == MAP_REPLACE)
-        append_newcomer(to, &change->member);
-    if (change->kind == MAP_PLACE)
-        append_place(to, &change->member);
-    if (change->kind == MAP_WEIGHT) {
-        text_append(to, ": ");
-        text_append_u64(to, change->member.weight);
-    }
-    text_append(to, "\n");
-}
-
 void change_plan_describe(const struct map_contents *map, struct buffer *to) {
-    for (uint32_t i = 0; i < map->staged_count; i++)
-        describe(&map->staged[i], to);
+    for (uint32_t i = 0; i < map->staged_count; i++) {
+        map_describe_change(&map->staged[i], to);
+        text_append(to, "\n");
+    }
 }
 
 uint32_t change_partitions_moving(const struct map_contents *map) {

@@ -3,6 +3,7 @@
 #include "engine/base/hash.h"
 #include "engine/base/text.h"
 #include "engine/cluster/cluster_map_change.h"
+#include "engine/cluster/cluster_map_text.h"
 #include "server/tools/cluster/change_keyspace.h"
 #include "server/tools/cluster/change_plan.h"
 
@@ -204,8 +205,8 @@ static struct cluster_map *change_member(const struct cluster_map *map,
 
 static bool keyspaces_are_equal(const struct map_keyspace *left, const struct map_keyspace *right) {
     struct buffer first = {0}, second = {0};
-    change_keyspace_describe(left, &first);
-    change_keyspace_describe(right, &second);
+    map_describe_keyspace(left, &first);
+    map_describe_keyspace(right, &second);
     bool are_equal = bytes_equal(left->prefix, right->prefix) &&
                      bytes_equal(buffer_bytes(&first), buffer_bytes(&second));
     buffer_deinit(&first);

@@ -12,6 +12,10 @@
  * While there is a file "full" in that directory, the system has no descriptor for a connection.
  * Each attempt makes the file a byte longer. A file "suspended" has the milliseconds for which all
  * clocks but CLOCK_BOOTTIME have stood still.
+ *
+ * With an IPv4 address in DUNLIN_POD, the program has a network of its own, as in a container: what
+ * it binds to 0.0.0.0 is bound to that address. It may then be a command, or a node that joins, so
+ * its main thread may look names up.
  */
 #include "tests/server/support/name_answer.h"
 
@@ -52,15 +56,17 @@ int getaddrinfo(const char *host, const char *service, const struct addrinfo *hi
                 struct addrinfo **result) {
     char text[LINE_SIZE];
     bool found;
-    if (gettid() == getpid()) {
+    if (gettid() == getpid() && getenv("DUNLIN_POD") == NULL) {
         fprintf(stderr, "The main thread looks up '%s'.\n", host);
         abort();
     }
     while ((found = find_line(host, text)) && strcmp(text, "never") == 0)
         poll(NULL, 0, POLL_MILLISECONDS);
+    struct in_addr address;
+    if (!found && inet_pton(AF_INET, host, &address) == 1)
+        found = snprintf(text, sizeof text, "%s", host) > 0;
     /* A name may have several addresses, with commas between them. */
     struct addrinfo **last = result;
-    struct in_addr address;
     char *rest;
     for (char *one = found ? strtok_r(text, ",", &rest) : NULL;
          one != NULL && inet_pton(AF_INET, one, &address) == 1; one = strtok_r(NULL, ",", &rest)) {
@@ -79,6 +85,16 @@ void freeaddrinfo(struct addrinfo *answer) {
         free(answer);
         answer = next;
     }
+}
+
+int bind(int descriptor, __CONST_SOCKADDR_ARG address, socklen_t size) {
+    const char *pod = getenv("DUNLIN_POD");
+    if (pod == NULL || address.__sockaddr__->sa_family != AF_INET)
+        return (int)syscall(SYS_bind, descriptor, address.__sockaddr__, size);
+    struct sockaddr_in own = *address.__sockaddr_in__;
+    if (own.sin_addr.s_addr == htonl(INADDR_ANY) && inet_pton(AF_INET, pod, &own.sin_addr) != 1)
+        abort();
+    return (int)syscall(SYS_bind, descriptor, &own, sizeof own);
 }
 
 int accept4(int listener, __SOCKADDR_ARG address, socklen_t *size, int flags) {

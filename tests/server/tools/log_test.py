@@ -1,4 +1,4 @@
-"""The log of real nodes: JSON whatever happens."""
+"""The log of real nodes: JSON whatever happens, and the changes of the cluster map."""
 import json
 import os
 import subprocess
@@ -77,6 +77,33 @@ class Json(ClusterTest):
             record = self.only_error("--log-format=json", long)
             self.assertTrue(record["message"].endswith("..."))
         self.assertEqual(set(record["message"]), set("'\u20ac."))
+
+
+class MapChanges(ClusterTest):
+    def changes(self, cluster, name):
+        lines = records(self, cluster.log(name).encode())
+        return {line["map_version"]: line for line in lines if "map_version" in line}
+
+    def test_each_node_says_what_changed_and_the_asked_one_says_who_asked(self):
+        cluster = self.cluster(2, "log_format: json\nkeyspaces: [{name: default, n: 1}]\n")
+        self.dunlin("cluster", "keyspace", "n=2", "--now", "--wait", "--address", cluster.address)
+        for name in cluster.founders:
+            wait_until(lambda: "move finished" in cluster.log(name), f"{name} logs the end")
+        asked, other = self.changes(cluster, "n1"), self.changes(cluster, "n2")
+        first, last = asked[min(asked)], asked[max(asked)]
+        self.assertRegex(first["message"], r"^cluster map 2: .*keyspace default: n 2, r 2, w 2.* "
+                         r"\(proposed by n1 for user default at 127.0.0.1:\d+\)$")
+        self.assertEqual((first["proposer"], first["user"]), ("n1", "default"))
+        self.assertIn(first["client"], first["message"])
+        self.assertIn("in force: keyspace default: n 2", last["change"])
+        self.assertNotIn("user", last)
+        self.assertEqual(list(asked), list(other))
+        for version, line in other.items():
+            self.assertEqual((line["change"], line["proposer"]),
+                             (asked[version]["change"], asked[version]["proposer"]))
+            self.assertNotIn("user", line)
+        proposer = self.changes(cluster, last["proposer"])
+        self.assertTrue(proposer[max(asked)]["message"].endswith(" on its own)"))
 
 
 if __name__ == "__main__":

@@ -43,7 +43,7 @@ def wait_until(condition: Callable[[], object], what: str) -> None:
         time.sleep(0.05)
 
 
-def ask_all(port: int, commands: Iterable[Iterable[Word]]) -> list[Any]:
+def ask_all(port: int, commands: Iterable[Iterable[Word]], host: str = "127.0.0.1") -> list[Any]:
     """Sends the commands on one connection, a hundred at a time. An error reply is raised."""
     def receive() -> Any:
         line = replies.readline()
@@ -58,7 +58,7 @@ def ask_all(port: int, commands: Iterable[Iterable[Word]]) -> list[Any]:
 
     encoded = [encode(*command) for command in commands]
     answers = []
-    with socket.create_connection(("127.0.0.1", port), PATIENCE_SECONDS) as connection:
+    with socket.create_connection((host, port), PATIENCE_SECONDS) as connection:
         with connection.makefile("rb") as replies:
             for first in range(0, len(encoded), 100):
                 connection.sendall(b"".join(encoded[first:first + 100]))
