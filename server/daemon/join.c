@@ -173,7 +173,7 @@ static void keep(const struct server_config *config, const struct cluster_map *m
 /* --- the whole -------------------------------------------------------------------------------- */
 
 void join_log_in(const struct server_config *config) {
-    connect_as((struct login){.password = (const char *)config->node.password.data});
+    connect_as(config->secrets.login);
 }
 
 /* Null when the node cannot join; the map else. */
@@ -202,6 +202,10 @@ static struct cluster_map *ask_to_join(const struct server_config *config, const
 }
 
 bool join_cluster(struct server_config *config, const char *address, struct buffer *problem) {
+    if (config->secrets.admits_no_peers) {
+        text_append(problem, "cannot join: a node with `users` needs the cluster's `peer_secret`");
+        return false;
+    }
     struct cluster_map *map = join_read_kept(config);
     if (map == NULL)
         map = ask_to_join(config, address, problem);

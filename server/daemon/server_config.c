@@ -3,7 +3,6 @@
 #include "engine/base/text.h"
 #include "engine/node/core/budget.h"
 #include "engine/node/core/limits_fit.h"
-#include "server/daemon/address.h"
 #include "server/daemon/advertise.h"
 #include "server/memory/machine_memory.h"
 #include "server/yaml/config_file.h"
@@ -113,34 +112,6 @@ static const char *first_of(const char *first, const char *second, const char *t
     return first != NULL ? first : second != NULL ? second : third;
 }
 
-/* Without a password anybody who reaches the port owns the data: then nobody may reach it from
- * outside. */
-static void check_password(struct settings *settings, const struct server_config *config) {
-    if (config->node.password.size > 0)
-        return;
-    const char *const addresses[][2] = {{"listen", config->listen},
-                                        {"listen_peers", config->listen_peers}};
-    for (int i = 0; i < 2; i++) {
-        if (!address_is_loopback(addresses[i][1]))
-            config_refuse(&settings->problem, settings->text, addresses[i][0],
-                          "'%s' reaches beyond loopback, and no password is set: set `password` "
-                          "(or --password), or listen on 127.0.0.1",
-                          addresses[i][1]);
-    }
-}
-
-/* An empty one is more often an accident than a wish to serve everybody: "password: #Xy7pQ" is a
- * comment, and --password "$UNSET" must not take the file's password away. */
-static void apply_password(struct settings *settings, struct server_config *config,
-                           const char *flag) {
-    const char *password = flag != NULL && flag[0] != 0 ? flag : config->file->password;
-    if (password != NULL && password[0] == 0)
-        config_refuse(&settings->problem, settings->text, "password",
-                      "the password is empty: quote it if it begins with a symbol such as #, or "
-                      "leave the key out to have none");
-    set_text(password, &config->node.password);
-}
-
 static void apply_log_style(struct settings *settings, struct server_config *config,
                             const struct server_overrides *overrides) {
     const char *from_file = config->file != NULL ? config->file->log_format : NULL;
@@ -169,7 +140,6 @@ static void apply_all(struct settings *settings, struct server_config *config,
     config->advertise_peers = first_of(overrides->advertise_peers, file->advertise_peers, NULL);
     node->cluster = bytes_of_text(first_of(file->cluster, "dunlin", NULL));
     node->name = bytes_of_text(first_of(overrides->node, file->node, DEFAULT_NODE));
-    apply_password(settings, config, overrides->password);
     apply(settings, "", &GENERAL_TABLE, &file->general, node);
     apply(settings, "--", &GENERAL_TABLE, &overrides->general, node);
     apply(settings, "store.", &STORE_TABLE, &file->store, &node->store);
@@ -181,7 +151,6 @@ static void apply_all(struct settings *settings, struct server_config *config,
     apply_members(config, overrides->discover != NULL);
     advertise_apply(config);
     apply_keyspaces(settings, config);
-    check_password(settings, config);
 }
 
 /* What is only wrong together: "limits.memory: must be at least ...". */
@@ -222,6 +191,7 @@ bool server_config_load(struct server_config *config, const char *path,
     apply_log_style(&settings, config, overrides);
     if (config->file != NULL) {
         apply_all(&settings, config, overrides);
+        config_secrets_apply(config, overrides, path, settings.text, &settings.problem);
         check_whole(&settings, &config->node);
     }
     buffer_deinit(&text);
@@ -237,6 +207,7 @@ bool server_config_load(struct server_config *config, const char *path,
 void server_config_deinit(struct server_config *config) {
     if (config->file != NULL)
         config_file_free(config->file);
+    arena_deinit(&config->secrets.memory);
     free(config->members);
     free(config->keyspaces);
     buffer_deinit(&config->warnings);

@@ -12,6 +12,7 @@
 #define DUNLIN_SERVER_SERVER_CONFIG_H
 
 #include "engine/node/node.h"
+#include "server/daemon/config_secrets.h"
 #include "server/daemon/notes.h"
 
 /* Flags of the command line; null or empty means "as the file says". */
@@ -20,7 +21,7 @@ struct server_overrides {
     const char *directory;
     const char *listen, *listen_peers;
     const char *advertise, *advertise_peers;
-    const char *password;
+    const char *password, *password_file;
     const char *log_format;
     const char *discover; /* with it, the node need not be among the file's members: discover.h */
     struct general_texts general;
@@ -35,6 +36,7 @@ struct server_config {
     const char *listen, *listen_peers;
     const char *advertise, *advertise_peers; /* null: not set. See advertise.h */
     struct buffer announced;
+    struct config_secrets secrets;
     struct log_style log;     /* also after a failure to load, as far as it was known by then */
     struct config_file *file; /* owns the texts */
     struct buffer warnings;   /* one line for each value that was adapted */

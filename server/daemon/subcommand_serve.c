@@ -35,7 +35,8 @@ static const char USAGE[] =
     "  --listen-peers HOST:PORT   for the other nodes (default 127.0.0.1:8000)\n"
     "  --advertise HOST:PORT, --advertise-peers HOST:PORT   where clients and the other nodes\n"
     "                       reach it, when it listens on a wildcard or behind address translation\n"
-    "  --password TEXT      clients and peers must know it; needed to listen beyond loopback\n"
+    "  --password-file FILE   holds the password of clients and peers (docs/security.md)\n"
+    "  --password TEXT      the password itself, which then shows in `ps`\n"
     "  --sync POLICY        when the log is synced: always, interval or never\n"
     "  --sync-interval TIME for --sync interval (default 1s)\n"
     "  --log-level LEVEL    none, error, warning, info or detail\n"
@@ -57,7 +58,6 @@ enum option_name {
     OPTION_LISTEN_PEERS,
     OPTION_ADVERTISE,
     OPTION_ADVERTISE_PEERS,
-    OPTION_PASSWORD,
     OPTION_SYNC,
     OPTION_SYNC_INTERVAL,
     OPTION_LOG_LEVEL,
@@ -77,6 +77,7 @@ static const struct option OPTIONS[] = {
     {"advertise", required_argument, NULL, OPTION_ADVERTISE},
     {"advertise-peers", required_argument, NULL, OPTION_ADVERTISE_PEERS},
     {"password", required_argument, NULL, OPTION_PASSWORD},
+    {"password-file", required_argument, NULL, OPTION_PASSWORD_FILE},
     {"sync", required_argument, NULL, OPTION_SYNC},
     {"sync-interval", required_argument, NULL, OPTION_SYNC_INTERVAL},
     {"log-level", required_argument, NULL, OPTION_LOG_LEVEL},
@@ -270,6 +271,9 @@ int subcommand_serve(int argc, char **argv) {
             break;
         case OPTION_PASSWORD:
             overrides.password = optarg;
+            break;
+        case OPTION_PASSWORD_FILE:
+            overrides.password_file = optarg;
             break;
         case OPTION_SYNC:
             overrides.store.sync = optarg;

@@ -15,6 +15,7 @@ struct cleaner {
     struct config_events *events;
     struct config_problem *problem;
     enum config_mappings mappings;
+    uint64_t secret_line; /* of the last key whose value is a secret */
     char path[sizeof(((struct config_problem *)0)->key)];
 };
 
@@ -149,6 +150,33 @@ static bool is_left_out(const cyaml_schema_value_t *schema, struct config_event 
            (schema->type == CYAML_MAPPING || schema->type == CYAML_SEQUENCE);
 }
 
+/* Behind "password" or "secret" in a key; null when it has neither. */
+static const char *behind_secret_word(const char *key) {
+    const char *password = strcasestr(key, "password"), *secret = strcasestr(key, "secret");
+    if (password != NULL && (secret == NULL || password < secret))
+        return password + strlen("password");
+    return secret == NULL ? NULL : secret + strlen("secret");
+}
+
+/* What YAML takes for a key may be a secret: in `password:abc`, or the end of `password: a,bc`. */
+static void refuse_unknown_key(struct cleaner *cleaner, const cyaml_schema_field_t *fields,
+                               struct config_event key) {
+    struct buffer hint = {0};
+    config_hint_at_keys(fields, key.text, &hint);
+    if (key.line == cleaner->secret_line) {
+        text_append(&hint, "; quote a secret that has a comma");
+    } else {
+        size_t outer = enter(cleaner, key.text);
+        const char *behind = behind_secret_word(cleaner->path + outer);
+        if (behind != NULL)
+            cleaner
+                ->path[behind + strspn(behind, "_abcdefghijklmnopqrstuvwxyz256") - cleaner->path] =
+                0;
+    }
+    REFUSE(cleaner, key.line, "unknown key: %.*s", (int)hint.size, (const char *)hint.data);
+    buffer_deinit(&hint);
+}
+
 static void clean_field(struct cleaner *cleaner, const cyaml_schema_field_t *fields,
                         struct config_event key, struct written_fields *written) {
     size_t index = 0;
@@ -156,14 +184,13 @@ static void clean_field(struct cleaner *cleaner, const cyaml_schema_field_t *fie
         index++;
     CHECK(index < FIELDS_MAX);
     const cyaml_schema_field_t *field = &fields[index];
-    size_t outer = enter(cleaner, key.text);
     if (field->key == NULL) {
-        struct buffer hint = {0};
-        config_hint_at_keys(fields, key.text, &hint);
-        REFUSE(cleaner, key.line, "unknown key: %.*s", (int)hint.size, (const char *)hint.data);
-        buffer_deinit(&hint);
+        refuse_unknown_key(cleaner, fields, key);
         return;
     }
+    size_t outer = enter(cleaner, key.text);
+    if (behind_secret_word(key.text) != NULL)
+        cleaner->secret_line = key.line;
     if (written->fields[index].line != 0)
         REFUSE(cleaner, key.line, CONFIG_KEY_IS_TWICE,
                (unsigned long long)written->fields[index].line);
@@ -259,7 +286,7 @@ static void clean_value(struct cleaner *cleaner, const char *key,
 bool config_clean(struct bytes text, const cyaml_schema_value_t *schema,
                   enum config_mappings mappings, struct buffer *clean,
                   struct config_problem *problem) {
-    struct cleaner cleaner = {config_events_open(text, problem), problem, mappings, ""};
+    struct cleaner cleaner = {config_events_open(text, problem), problem, mappings, 0, ""};
     clean_value(&cleaner, "", schema, config_events_next(cleaner.events), clean);
     config_events_close(cleaner.events);
     return !problem->found;

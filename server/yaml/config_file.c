@@ -18,6 +18,28 @@ static const cyaml_schema_field_t MEMBER_FIELDS[] = {
     CYAML_FIELD_END,
 };
 
+#define SECRET(structure, key)                                                                     \
+    CONFIG_TEXT_AT(structure, #key, key.text), CONFIG_TEXT_AT(structure, #key "_file", key.file),  \
+        CONFIG_TEXT_AT(structure, #key "_env", key.env)
+#define USER_SECRET(key)                                                                           \
+    SECRET(user_file, key), CONFIG_TEXT_AT(user_file, #key "_sha256", key.sha256)
+
+static const cyaml_schema_value_t WORD = {
+    CYAML_VALUE_STRING(CYAML_FLAG_POINTER, char, 1, USER_PATTERN_BYTES_MAX)};
+
+static const cyaml_schema_field_t USER_FIELDS[] = {
+    CYAML_FIELD_STRING_PTR("name", CYAML_FLAG_POINTER, struct user_file, name, 1, USER_NAME_MAX),
+    USER_SECRET(password),
+    USER_SECRET(second_password),
+    CYAML_FIELD_SEQUENCE("keys", CYAML_FLAG_POINTER | CYAML_FLAG_OPTIONAL, struct user_file, keys,
+                         &WORD, 0, USER_PATTERNS_MAX),
+    CYAML_FIELD_SEQUENCE("allow", CYAML_FLAG_POINTER, struct user_file, allow, &WORD, 0,
+                         USER_PATTERNS_MAX),
+    CYAML_FIELD_END,
+};
+static const cyaml_schema_value_t USER_ENTRY = {
+    CYAML_VALUE_MAPPING(CYAML_FLAG_DEFAULT, struct user_file, USER_FIELDS)};
+
 static const cyaml_schema_field_t KEYSPACE[] = {KEYSPACE_SETTINGS(CONFIG_SETTING) CYAML_FIELD_END};
 static const cyaml_schema_field_t STORE[] = {STORE_SETTINGS(CONFIG_SETTING) CYAML_FIELD_END};
 static const cyaml_schema_field_t TIMING[] = {TIMING_SETTINGS(CONFIG_SETTING) CYAML_FIELD_END};
@@ -36,7 +58,12 @@ static const cyaml_schema_field_t FILE_FIELDS[] = {
     CONFIG_TEXT(config_file, listen_peers),
     CONFIG_TEXT(config_file, advertise),
     CONFIG_TEXT(config_file, advertise_peers),
-    CONFIG_TEXT(config_file, password),
+    SECRET(config_file, password),
+    SECRET(config_file, second_password),
+    SECRET(config_file, peer_secret),
+    SECRET(config_file, second_peer_secret),
+    CYAML_FIELD_SEQUENCE("users", CYAML_FLAG_POINTER | CYAML_FLAG_OPTIONAL, struct config_file,
+                         users, &USER_ENTRY, 1, USERS_MAX),
     CONFIG_TEXT(config_file, log_format),
     CYAML_FIELD_SEQUENCE("members", CYAML_FLAG_POINTER | CYAML_FLAG_OPTIONAL, struct config_file,
                          members, &MEMBER_ENTRY, 1, MEMBERS_MAX),

@@ -13,8 +13,23 @@ struct member_file {
     uint32_t weight;
 };
 
+/* The keys NAME, NAME_file, NAME_env and NAME_sha256. */
+struct secret_source {
+    char *text, *file, *env, *sha256;
+};
+
+struct user_file {
+    char *name;
+    struct secret_source password, second_password;
+    char **keys, **allow;
+    uint32_t keys_count, allow_count;
+};
+
 struct config_file {
-    char *cluster, *node, *directory, *listen, *listen_peers, *password;
+    char *cluster, *node, *directory, *listen, *listen_peers;
+    struct secret_source password, second_password, peer_secret, second_peer_secret;
+    struct user_file *users;
+    uint32_t users_count;
     char *advertise, *advertise_peers;
     char *log_format;
     struct member_file *members;
