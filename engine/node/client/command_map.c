@@ -7,8 +7,7 @@ void command_map(struct session *session, const struct call *call) {
         struct operation operation =
             session_operation(reads ? OPERATION_MAP : OPERATION_MAP_PROPOSE, (struct bytes){0});
         operation.value = reads ? (struct bytes){0} : call->words[2];
-        const struct operation_asker asker = {bytes_of_text("default"),
-                                              buffer_bytes(&session->remote)};
+        const struct operation_asker asker = {session->user->name, buffer_bytes(&session->remote)};
         operation.asker = &asker;
         session_submit(session, call->sequence, 0, &operation);
         return;
