@@ -4,6 +4,7 @@
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
 #include "engine/node/node_switch.h"
+#include "engine/node/peers/certified.h"
 #include "engine/node/peers/peers.h"
 
 /* Links that came early have waited with what they sent. */
@@ -102,7 +103,7 @@ void link_events_take(struct node *node, const struct event *event) {
     case EVENT_LINK_OPENED: {
         struct node_link *link = link_find(node, event->link);
         if (link != NULL)
-            peer_on_opened(node, link);
+            certified_open(node, link, event->bytes);
         break;
     }
     case EVENT_LINK_BYTES:

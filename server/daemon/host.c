@@ -79,6 +79,7 @@ static void on_check(uv_check_t *check) {
 
 static void on_prepare(uv_prepare_t *prepare) {
     struct host *host = prepare->data;
+    host_read_resumed_links(host);
     host_end_lost_links(host);
     settle(host);
     service_manager_report(&host->reported, node_phase(host->node));
@@ -122,6 +123,8 @@ struct host *host_create(const struct host_options *options, struct buffer *prob
     notes_set_level(options->node->note_level);
     host->patience_milliseconds = options->node->request_timeout.nanoseconds / 1000000 + 1;
     host->keepalive = options->node->tcp_keepalive;
+    host->source = options->source;
+    host_tls_open(host, options);
     host->node = create_node(*options->node);
     if (!store_directory_open(&host->directory, options->directory, problem) ||
         !host_listen(host, LINK_CLIENT, options->client_address, problem) ||
@@ -156,11 +159,13 @@ void host_destroy(struct host *host) {
     uv_loop_close(&host->loop);
     close(host->alarm_descriptor);
     host_close_files(host);
+    host_tls_close(host);
     node_destroy(host->node);
     effects_deinit(&host->effects);
     id_map_deinit(&host->links);
     LIST_DEINIT(&host->dirty);
     LIST_DEINIT(&host->paused);
+    LIST_DEINIT(&host->resumed);
     LIST_DEINIT(&host->lost);
     LIST_DEINIT(&host->writes);
     free(host->read_buffer);

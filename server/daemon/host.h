@@ -20,7 +20,18 @@
 
 #include "engine/node/node.h"
 
+struct server_config;
+struct server_overrides;
+
+/* What a reload reads again, and compares with. All of it must outlive the host. */
+struct host_source {
+    const char *path; /* null: there is no file */
+    const struct server_overrides *overrides;
+    const struct server_config *started;
+};
+
 struct host_options {
+    struct host_source source;
     const struct node_config *node;
     const char *directory;      /* created when it does not exist */
     const char *client_address; /* "host:port" to listen on for clients */
@@ -30,6 +41,8 @@ struct host_options {
 
 struct host;
 
+/* A SIGHUP that comes while reloads are held waits. The host ends that when it is created. */
+void host_hold_reloads(bool holds);
 struct host *host_create(const struct host_options *options, struct buffer *problem);
 /* 0 after a graceful stop, 1 when the node halted for another reason. */
 int host_run(struct host *host);

@@ -45,6 +45,8 @@ static void on_connected(uv_connect_t *connect, int status) {
         resolver_prefer(link->host->resolver, link->attempts->host,
                         link->attempts->first + link->attempts->tried - 1);
     host_begin_link(link);
+    if (host_tls_dial(link))
+        return;
     struct event event = {.kind = EVENT_LINK_OPENED, .link = link->id};
     host_step(link->host, &event);
 }

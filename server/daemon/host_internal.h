@@ -5,6 +5,7 @@
 #include "engine/base/id_map.h"
 #include "engine/base/list.h"
 #include "server/daemon/host.h"
+#include "server/daemon/host_tls.h"
 #include "server/daemon/resolver.h"
 #include "server/files/store_directory.h"
 
@@ -58,7 +59,13 @@ struct host_link {
     uv_write_t write;
     uv_connect_t connect;
     struct host_attempts *attempts; /* null unless it was dialled by name */
-    bool is_client;
+    struct link_tls *tls;           /* null: plain text, so far */
+    bool is_secured;                /* its TLS handshake has succeeded */
+    bool is_sniffed;                /* its first bytes have shown whether it has TLS */
+    uint8_t sniffed;                /* until then: bytes that were held back */
+    bool has_heard;                 /* the node has got bytes from it */
+    bool input_has_ended;
+    bool is_client, is_dialled;
     bool connected;
     bool is_dirty; /* in the host's list of links to flush */
     bool is_writing;
@@ -98,12 +105,16 @@ struct host {
     uv_check_t check;
     uv_signal_t signals[HOST_SIGNALS];
     struct resolver *resolver;
+    struct host_source source;
+    bool reload_has_failed; /* the last one */
+    struct host_tls tls;
 
     struct id_map links;
     uint64_t links_accepted;
     uint64_t polls, poll_began_milliseconds; /* of the loop so far; when the last one began */
     LIST_OF(struct host_link *) dirty;
     LIST_OF(struct link_id) paused, lost;
+    LIST_OF(struct link_id) resumed; /* no longer paused, with input left in their TLS sessions */
     uint8_t *read_buffer;
 
     LIST_OF(struct pool_operation *) writes; /* in the thread pool, or waiting for it; in order */
@@ -128,6 +139,9 @@ void host_step(struct host *host, struct event *event);
 /* --- host_signals.c */
 void host_take_signals(struct host *host);
 
+/* --- host_reload.c */
+void host_reload(struct host *host);
+
 /* --- host_accept.c */
 MUST_USE bool host_listen(struct host *host, enum link_role role, const char *address,
                           struct buffer *problem);
@@ -138,20 +152,34 @@ void host_stop_listening(struct host *host);
 void host_socket_keep_alive(int descriptor, struct duration interval);
 /* The other side has closed its sending side: for how long no data had passed before that. */
 struct duration host_socket_silence_before_end(int descriptor);
+/* Since the last data has arrived. */
+uint32_t host_socket_milliseconds_since_data(int descriptor);
 
 /* --- host_dial.c */
 void host_connect(struct host *host, struct link_id id, struct bytes address);
 void host_on_resolved(void *context, const struct resolver_answer *answer);
 
-/* --- host_links.c */
-struct host_link *host_create_link(struct host *host, struct link_id id);
+/* --- host_read.c */
 /* Its socket is connected: reads from now on. */
 void host_begin_link(struct host_link *link);
+size_t host_wanted_bytes(const struct host_link *link);
+void host_give_bytes(struct host_link *link, struct bytes bytes);
+void host_end_input(struct host_link *link, struct duration silence);
+void host_pause_link(struct host_link *link);
+/* Reads on from links of which the node wants bytes again. */
+void host_resume_links(struct host *host);
+/* No socket announces the input that waits in a TLS session. */
+void host_read_resumed_links(struct host *host);
+
+/* --- host_links.c */
+struct host_link *host_create_link(struct host *host, struct link_id id);
 /* The other side is gone. The node hears of it in one of the next turns, never within this call. */
 void host_lose_link(struct host_link *link);
 /* Closes some of the links that were lost, and tells the node, unless it closed them itself. */
 void host_end_lost_links(struct host *host);
 void host_forget_link(struct host_link *link);
+/* It is to be flushed at the end of the turn. */
+void host_mark_dirty(struct host_link *link);
 void host_send(struct host *host, struct link_id id, struct bytes bytes);
 /* After what was sent has left; with `drops` at once. */
 void host_close_link(struct host *host, struct link_id id, bool drops);

@@ -1,4 +1,4 @@
-/* Links that are open: reading, and one gathered write per link and turn.
+/* Links that are open: one gathered write per link and turn, and their end.
  *
  * A thousand clients may leave in the same instant, and the kernel takes some twenty microseconds
  * to close each socket. So a turn ends a few of the links that were lost, and the other clients are
@@ -12,6 +12,9 @@ static void on_link_closed(uv_handle_t *handle) {
     struct host_link *link = (struct host_link *)handle;
     buffer_deinit(&link->output);
     buffer_deinit(&link->writing);
+    if (link->tls != NULL)
+        tls_session_close(link->tls->session);
+    free(link->tls);
     free(link->attempts);
     free(link);
 }
@@ -63,82 +66,14 @@ struct host_link *host_create_link(struct host *host, struct link_id id) {
     CHECK(link != NULL);
     link->host = host;
     link->id = id;
+    link->is_dialled = id.value % 2 == 1;
     link->kept = HOST_KEPT_BYTES;
     uv_tcp_init(&host->loop, &link->socket);
     id_map_put(&host->links, id.value, link);
     return link;
 }
 
-static void on_allocate(uv_handle_t *handle, size_t suggested, uv_buf_t *into) {
-    (void)suggested;
-    const struct host_link *link = (const struct host_link *)handle;
-    uint64_t wanted = node_wants_bytes(link->host->node, link->id);
-    /* When none are wanted, on_read() hears of it at once. */
-    *into = uv_buf_init((char *)link->host->read_buffer,
-                        wanted < HOST_READ_BYTES ? (unsigned)wanted : HOST_READ_BYTES);
-}
-
-/* A client that sends faster than the node works waits in its own socket's buffers. */
-static void pause_link(struct host_link *link) {
-    uv_read_stop((uv_stream_t *)&link->socket);
-    link->is_paused = true;
-    *LIST_ADD(&link->host->paused) = link->id;
-}
-
-/* The kernel's figure is too large when replies went out after the end had come. That cannot be if
- * a poll since the last reply has found no end. Otherwise only the wait in this poll is certain. */
-static struct duration silence_before_end(const struct host_link *link, int descriptor) {
-    const struct host *host = link->host;
-    struct duration silence = host_socket_silence_before_end(descriptor);
-    if (link->unwatched_at_poll + 1 < host->polls)
-        return silence;
-    uint64_t now = uv_now(&host->loop), began = host->poll_began_milliseconds;
-    struct duration waited = duration_of_milliseconds(now > began ? now - began : 0);
-    return waited.nanoseconds < silence.nanoseconds ? waited : silence;
-}
-
-/* A client that sends no more may still want its replies. If it has gone, a write will fail. */
-static void end_input(struct host_link *link) {
-    uv_os_fd_t descriptor = -1;
-    uv_read_stop((uv_stream_t *)&link->socket);
-    if (link->close_after_output || uv_fileno((uv_handle_t *)&link->socket, &descriptor) != 0)
-        return;
-    struct event event = {.kind = EVENT_LINK_BYTES,
-                          .link = link->id,
-                          .ends_input = true,
-                          .silence = silence_before_end(link, descriptor)};
-    host_step(link->host, &event);
-}
-
-static void on_read(uv_stream_t *stream, ssize_t size, const uv_buf_t *from) {
-    struct host_link *link = (struct host_link *)stream;
-    if (size == UV_ENOBUFS) {
-        if (!link->is_closed && !link->is_paused)
-            pause_link(link);
-    } else if (size == UV_EOF && link->is_client) {
-        end_input(link);
-    } else if (size < 0) {
-        host_lose_link(link);
-    } else if (size > 0 && !link->close_after_output) {
-        struct event event = {.kind = EVENT_LINK_BYTES,
-                              .link = link->id,
-                              .bytes = bytes_of(from->base, (size_t)size)};
-        host_step(link->host, &event);
-        /* A link that brings much takes turns with the others. One that is being closed is read to
-         * its end: with bytes unread, the kernel would drop its last answer. */
-        bool is_ending = link->close_after_output || link->is_closed || link->is_lost;
-        if (size == HOST_READ_BYTES && !is_ending && !link->is_paused)
-            pause_link(link);
-    }
-}
-
-void host_begin_link(struct host_link *link) {
-    link->connected = true;
-    uv_tcp_nodelay(&link->socket, 1);
-    uv_read_start((uv_stream_t *)&link->socket, on_allocate, on_read);
-}
-
-static void mark_dirty(struct host_link *link) {
+void host_mark_dirty(struct host_link *link) {
     if (link->is_dirty)
         return;
     link->is_dirty = true;
@@ -149,9 +84,14 @@ void host_send(struct host *host, struct link_id id, struct bytes bytes) {
     struct host_link *link = id_map_get(&host->links, id.value);
     if (link == NULL || link->is_lost)
         return; /* the node will be told */
-    buffer_append(&link->output, bytes);
+    if (link->tls != NULL) {
+        tls_session_send(link->tls->session, bytes);
+        link->tls->active_at = uv_now(&host->loop);
+    } else {
+        buffer_append(&link->output, bytes);
+    }
     link->undrained += bytes.size;
-    mark_dirty(link);
+    host_mark_dirty(link);
 }
 
 /* A link whose other side does not take its last output is closed after a while, because others
@@ -188,7 +128,7 @@ void host_close_link(struct host *host, struct link_id id, bool drops) {
         return;
     }
     link->close_after_output = true;
-    mark_dirty(link);
+    host_mark_dirty(link);
     if (!uv_is_active((uv_handle_t *)&host->sweep))
         uv_timer_start(&host->sweep, on_sweep, host->patience_milliseconds, 0);
 }
@@ -200,6 +140,8 @@ static void tell_drained(struct host_link *link) {
     if (link->is_closed || link->is_lost)
         return;
     uint64_t left = link->output.size + (link->writing.size - link->written);
+    if (link->tls != NULL)
+        left += tls_session_unsent(link->tls->session);
     if (link->close_after_output) {
         if (left == 0)
             host_forget_link(link);
@@ -249,7 +191,7 @@ static void flush_link(struct host_link *link) {
             host_forget_link(link);
         return;
     }
-    if (link->is_writing)
+    if (link->is_writing || !host_tls_flush(link))
         return;
     if (link->output.size > 0) {
         uv_buf_t part = uv_buf_init((char *)link->output.data, (unsigned)link->output.size);
@@ -285,27 +227,9 @@ static void on_written(uv_write_t *write, int status) {
         link->written = 0;
         buffer_clear(&link->writing);
         give_back(link, &link->writing);
-        mark_dirty(link);
+        host_mark_dirty(link);
     }
     tell_drained(link);
-}
-
-/* Reads on from links of which the node wants bytes again. */
-static void resume_links(struct host *host) {
-    uint32_t kept = 0;
-    for (uint32_t i = 0; i < host->paused.count; i++) {
-        struct host_link *link = id_map_get(&host->links, host->paused.items[i].value);
-        if (link == NULL || link->is_lost || link->close_after_output)
-            continue;
-        if (node_wants_bytes(host->node, link->id) == 0) {
-            host->paused.items[kept++] = link->id;
-            continue;
-        }
-        link->is_paused = false;
-        link->unwatched_at_poll = host->polls;
-        uv_read_start((uv_stream_t *)&link->socket, on_allocate, on_read);
-    }
-    host->paused.count = kept;
 }
 
 static void flush_dirty(struct host *host, uint32_t place) {
@@ -330,7 +254,7 @@ void host_flush_links(struct host *host) {
             flush_dirty(host, i);
     }
     host->dirty.count = 0;
-    resume_links(host);
+    host_resume_links(host);
 }
 
 void host_close_all_links(struct host *host) {

@@ -1,7 +1,8 @@
 /* What the process does at each signal.
  *
  *     SIGTERM SIGINT SIGQUIT    stops gracefully, in bounded time; a second one changes nothing
- *     SIGHUP SIGUSR1 SIGUSR2    says that there is nothing to do, and goes on
+ *     SIGHUP                    reloads (host_reload.c)
+ *     SIGUSR1 SIGUSR2           says that there is nothing to do, and goes on
  *     SIGPIPE SIGXFSZ           ignored (main.c): the call that failed says so
  */
 #include "server/daemon/host_internal.h"
@@ -25,16 +26,22 @@ static void on_stop(uv_signal_t *signal, int number) {
 }
 
 static void on_other(uv_signal_t *signal, int number) {
-    (void)signal;
+    if (number == SIGHUP) {
+        host_reload(signal->data);
+        return;
+    }
     struct buffer sentence = {0};
-    text_append(&sentence, "signal ");
-    text_append(&sentence, number == SIGHUP ? "HUP" : number == SIGUSR1 ? "USR1" : "USR2");
-    text_append(
-        &sentence,
-        " changes nothing: the configuration is read at the start, and there is no log file "
-        "to open again");
+    text_append(&sentence, number == SIGUSR1 ? "signal USR1" : "signal USR2");
+    text_append(&sentence, " changes nothing: HUP reloads, and there is no log file to open again");
     note_print(NOTE_WARNING, buffer_bytes(&sentence));
     buffer_deinit(&sentence);
+}
+
+void host_hold_reloads(bool holds) {
+    sigset_t hang_up;
+    sigemptyset(&hang_up);
+    sigaddset(&hang_up, SIGHUP);
+    pthread_sigmask(holds ? SIG_BLOCK : SIG_UNBLOCK, &hang_up, NULL);
 }
 
 void host_take_signals(struct host *host) {
@@ -45,4 +52,5 @@ void host_take_signals(struct host *host) {
         uv_signal_start(&host->signals[i], stops ? on_stop : on_other,
                         stops ? STOPPING[i] : OTHERS[i - STOPPING_COUNT]);
     }
+    host_hold_reloads(false);
 }

@@ -34,3 +34,10 @@ struct duration host_socket_silence_before_end(int descriptor) {
     uint32_t since_end = info.tcpi_last_ack_recv;
     return duration_of_milliseconds(since_data > since_end ? since_data - since_end : 0);
 }
+
+uint32_t host_socket_milliseconds_since_data(int descriptor) {
+    struct tcp_info info = {0};
+    socklen_t size = sizeof info;
+    (void)getsockopt(descriptor, IPPROTO_TCP, TCP_INFO, &info, &size);
+    return info.tcpi_last_data_recv;
+}

@@ -9,6 +9,7 @@
 #include "server/files/store_directory.h"
 #include "server/tools/cluster/change_client.h"
 #include "server/tools/cluster/change_sizes.h"
+#include "server/tools/connect_tls.h"
 
 #include <fcntl.h>
 #include <limits.h>
@@ -173,6 +174,7 @@ static void keep(const struct server_config *config, const struct cluster_map *m
 /* --- the whole -------------------------------------------------------------------------------- */
 
 void join_log_in(const struct server_config *config) {
+    connect_tls_use(config->tls.peers == TLS_PEERS_ACCEPT ? NULL : config->tls.context);
     connect_as(config->secrets.login);
 }
 

@@ -193,6 +193,9 @@ bool server_config_load(struct server_config *config, const char *path,
         apply_all(&settings, config, overrides);
         config_secrets_apply(config, overrides, path, settings.text, &settings.problem);
         check_whole(&settings, &config->node);
+        const struct tls_config_source tls = {path, settings.text, &config->file->tls,
+                                              &overrides->tls, config->node.name};
+        tls_config_load(&config->tls, &tls, &settings.problem);
     }
     buffer_deinit(&text);
     if (!settings.problem.found)
@@ -208,6 +211,7 @@ void server_config_deinit(struct server_config *config) {
     if (config->file != NULL)
         config_file_free(config->file);
     arena_deinit(&config->secrets.memory);
+    tls_context_close(config->tls.context);
     free(config->members);
     free(config->keyspaces);
     buffer_deinit(&config->warnings);

@@ -14,6 +14,7 @@
 #include "engine/node/node.h"
 #include "server/daemon/config_secrets.h"
 #include "server/daemon/notes.h"
+#include "server/daemon/tls_config.h"
 
 /* Flags of the command line; null or empty means "as the file says". */
 struct server_overrides {
@@ -26,6 +27,7 @@ struct server_overrides {
     const char *discover; /* with it, the node need not be among the file's members: discover.h */
     struct general_texts general;
     struct store_texts store;
+    struct tls_texts tls;
 };
 
 struct config_file; /* as libcyaml loads it */
@@ -36,6 +38,7 @@ struct server_config {
     const char *listen, *listen_peers;
     const char *advertise, *advertise_peers; /* null: not set. See advertise.h */
     struct buffer announced;
+    struct tls_config tls;
     struct config_secrets secrets;
     struct log_style log;     /* also after a failure to load, as far as it was known by then */
     struct config_file *file; /* owns the texts */

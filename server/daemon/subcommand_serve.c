@@ -22,7 +22,8 @@ enum { MEMORY_RESERVE_BYTES = 4 << 20 };
 static const char USAGE[] =
     "usage: dunlin serve [--config FILE] [OPTIONS]\n"
     "\n"
-    "Runs one node in the foreground; SIGTERM and SIGINT stop it gracefully.\n"
+    "Runs one node in the foreground; SIGTERM and SIGINT stop it gracefully. SIGHUP reloads\n"
+    "certificates, users, secrets and the log level.\n"
     "\n"
     "  --config FILE        settings in YAML (docs/deploy.md); without it, a cluster of one\n"
     "  --check              only checks the file and the options: exit code 0 or 2\n"
@@ -37,6 +38,9 @@ static const char USAGE[] =
     "                       reach it, when it listens on a wildcard or behind address translation\n"
     "  --password-file FILE   holds the password of clients and peers (docs/security.md)\n"
     "  --password TEXT      the password itself, which then shows in `ps`\n"
+    "  --tls-certificate FILE, --tls-key FILE, --tls-authority FILE   TLS on both ports\n"
+    "  --tls-peers MODE     accept, dial or require (default): see docs/security.md\n"
+    "  --tls-clients MODE   accept, require (default) or certificate\n"
     "  --sync POLICY        when the log is synced: always, interval or never\n"
     "  --sync-interval TIME for --sync interval (default 1s)\n"
     "  --log-level LEVEL    none, error, warning, info or detail\n"
@@ -58,6 +62,11 @@ enum option_name {
     OPTION_LISTEN_PEERS,
     OPTION_ADVERTISE,
     OPTION_ADVERTISE_PEERS,
+    OPTION_OWN_TLS_CERTIFICATE,
+    OPTION_OWN_TLS_KEY,
+    OPTION_OWN_TLS_AUTHORITY,
+    OPTION_OWN_TLS_PEERS,
+    OPTION_OWN_TLS_CLIENTS,
     OPTION_SYNC,
     OPTION_SYNC_INTERVAL,
     OPTION_LOG_LEVEL,
@@ -78,6 +87,11 @@ static const struct option OPTIONS[] = {
     {"advertise-peers", required_argument, NULL, OPTION_ADVERTISE_PEERS},
     {"password", required_argument, NULL, OPTION_PASSWORD},
     {"password-file", required_argument, NULL, OPTION_PASSWORD_FILE},
+    {"tls-certificate", required_argument, NULL, OPTION_OWN_TLS_CERTIFICATE},
+    {"tls-key", required_argument, NULL, OPTION_OWN_TLS_KEY},
+    {"tls-authority", required_argument, NULL, OPTION_OWN_TLS_AUTHORITY},
+    {"tls-peers", required_argument, NULL, OPTION_OWN_TLS_PEERS},
+    {"tls-clients", required_argument, NULL, OPTION_OWN_TLS_CLIENTS},
     {"sync", required_argument, NULL, OPTION_SYNC},
     {"sync-interval", required_argument, NULL, OPTION_SYNC_INTERVAL},
     {"log-level", required_argument, NULL, OPTION_LOG_LEVEL},
@@ -134,12 +148,15 @@ static void print_start(const struct server_config *config) {
                        config->listen, config->listen_peers, config->directory);
 }
 
-static int run(struct server_config *config, struct buffer *problem) {
-    struct host_options options = {.node = &config->node,
+static int run(const struct host_source *source, struct buffer *problem) {
+    const struct server_config *config = source->started;
+    struct node_config node = config->node;
+    struct host_options options = {.node = &node,
+                                   .source = *source,
                                    .directory = config->directory,
                                    .client_address = config->listen,
                                    .peer_address = config->listen_peers};
-    if (!share_descriptors(&config->node, &options.files_max, problem))
+    if (!share_descriptors(&node, &options.files_max, problem))
         return EXIT_FAILED;
     host_memory_reserve(MEMORY_RESERVE_BYTES);
     struct host *host = host_create(&options, problem);
@@ -188,6 +205,7 @@ static int serve(const char *path, const char *join, bool only_checks,
     struct buffer problem = {0};
     struct server_config config;
     int code = EXIT_USAGE;
+    host_hold_reloads(true);
     bool is_loaded = server_config_load(&config, path, overrides, &problem);
     notes_set_style(&config.log);
     if (is_loaded) {
@@ -195,7 +213,7 @@ static int serve(const char *path, const char *join, bool only_checks,
         if (only_checks)
             code = check(&config, path, join, &problem);
         else if (find_cluster(&config, path, join, overrides, &problem))
-            code = run(&config, &problem);
+            code = run(&(struct host_source){path, overrides, &config}, &problem);
         else
             code = EXIT_FAILED;
         server_config_deinit(&config);
@@ -274,6 +292,21 @@ int subcommand_serve(int argc, char **argv) {
             break;
         case OPTION_PASSWORD_FILE:
             overrides.password_file = optarg;
+            break;
+        case OPTION_OWN_TLS_CERTIFICATE:
+            overrides.tls.certificate = optarg;
+            break;
+        case OPTION_OWN_TLS_KEY:
+            overrides.tls.key = optarg;
+            break;
+        case OPTION_OWN_TLS_AUTHORITY:
+            overrides.tls.authority = optarg;
+            break;
+        case OPTION_OWN_TLS_PEERS:
+            overrides.tls.peers = optarg;
+            break;
+        case OPTION_OWN_TLS_CLIENTS:
+            overrides.tls.clients = optarg;
             break;
         case OPTION_SYNC:
             overrides.store.sync = optarg;

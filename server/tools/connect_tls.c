@@ -28,7 +28,8 @@ bool connect_tls_take(int option) {
 }
 
 void connect_tls_use(const struct tls_context *context) {
-    tls.context = context;
+    if (!tls.is_settled && context != NULL)
+        tls.context = tls_context_share(context);
     tls.is_settled = true;
 }
 

@@ -8,7 +8,8 @@
 
 /* False when the option is not about TLS. */
 bool connect_tls_take(int option);
-/* For a node that joins: its own settings hold, whatever the environment says. Null: plain text. */
+/* For a node that joins: its own settings hold, whatever the environment says. Null: plain text.
+ * The first call decides. */
 void connect_tls_use(const struct tls_context *context);
 /* Null for plain text. Also null when the files cannot be used: then `problem` is not empty. */
 const struct tls_context *connect_tls_context(struct buffer *problem);

@@ -103,6 +103,20 @@ bool init_plan_add(struct init_plan *plan, const char *word) {
     return true;
 }
 
+bool init_plan_check_tls(const struct init_plan *plan) {
+    for (uint32_t i = 0; i < plan->count; i++) {
+        const char *name = plan->nodes[i].name;
+        if (strcmp(name, "ca") == 0)
+            return refuse(name, "that is the name of the authority's files");
+        for (uint32_t j = 0; j < plan->count; j++) {
+            if (j != i && strcmp(plan->nodes[j].host, name) == 0)
+                return refuse(name, "that is also the host of another node, whose certificate "
+                                    "would pass as this one's: choose another name");
+        }
+    }
+    return true;
+}
+
 /* --- the file --------------------------------------------------------------------------------- */
 
 static void append_text(struct buffer *to, const char *before, const char *text) {
@@ -135,6 +149,11 @@ static void append_own_part(const struct init_plan *plan, const struct init_node
     const char *host = is_exact ? node->host : "0.0.0.0";
     append_address(to, "listen: ", host, node->port);
     append_address(to, "listen_peers: ", host, node->port + INIT_PEER_PORT_DISTANCE);
+    if (plan->has_tls)
+        append_format(to,
+                      "# TLS on both ports. These files lie beside this one.\n"
+                      "tls:\n  certificate: %s.pem\n  key: %s.key\n  authority: ca.pem\n",
+                      node->name, node->name);
 }
 
 static uint32_t count_hosts(const struct init_plan *plan) {

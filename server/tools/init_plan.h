@@ -22,6 +22,7 @@ struct init_plan {
     const char *cluster;
     const char *data; /* each node has a directory of its name in here */
     int port;         /* of a host's first node, unless it is given */
+    bool has_tls;
     char password[2 * INIT_PASSWORD_BYTES + 1];
     struct init_node *nodes; /* the caller's, with room for all */
     uint32_t count;
@@ -32,6 +33,8 @@ bool init_plan_is_name(const char *text);
 bool init_plan_is_host(const char *host);
 /* `word` is [NAME=]HOST[:PORT]. */
 MUST_USE bool init_plan_add(struct init_plan *plan, const char *word);
+/* Whether each node can have a certificate of its own. Says why not on standard error. */
+MUST_USE bool init_plan_check_tls(const struct init_plan *plan);
 /* The commented configuration of one node. */
 void init_plan_append_file(const struct init_plan *plan, uint32_t index, struct buffer *to);
 

@@ -5,16 +5,12 @@
 #include "server/subcommand.h"
 #include "server/text/quoting.h"
 #include "server/tools/init_plan.h"
+#include "server/tools/new_files.h"
 
-#include <errno.h>
-#include <fcntl.h>
 #include <getopt.h>
-#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/random.h>
-#include <sys/stat.h>
-#include <unistd.h>
 
 static const char USAGE[] =
     "usage: dunlin init [NAME=]HOST[:PORT] ... [OPTIONS]\n"
@@ -27,6 +23,7 @@ static const char USAGE[] =
     "  --cluster NAME   the cluster's name (default dunlin)\n"
     "  --dir DIRECTORY  on the hosts: nodes keep their data below it (default /var/lib/dunlin)\n"
     "  --port PORT      for clients (default 7000). Peers listen 1000 ports higher\n"
+    "  --tls            also makes an authority and the nodes' certificates, and requires TLS\n"
     "\n"
     "exit code: 0 done, 1 a file exists or cannot be written, 2 wrong usage\n"
     "\n"
@@ -38,7 +35,8 @@ static const char USAGE[] =
 static const struct option OPTIONS[] = {
     {"out", required_argument, NULL, 'o'}, {"cluster", required_argument, NULL, 'c'},
     {"dir", required_argument, NULL, 'd'}, {"port", required_argument, NULL, 'p'},
-    {"help", no_argument, NULL, 'h'},      {NULL, 0, NULL, 0},
+    {"tls", no_argument, NULL, 't'},       {"help", no_argument, NULL, 'h'},
+    {NULL, 0, NULL, 0},
 };
 
 static int wrong_usage(const char *why) {
@@ -46,34 +44,11 @@ static int wrong_usage(const char *why) {
     return EXIT_USAGE;
 }
 
-static int cannot_write(const char *path) {
-    (void)fprintf(stderr, "dunlin: %s: %s; nothing was written\n", path, strerror(errno));
-    return EXIT_FAILED;
-}
-
 static void draw_password(struct init_plan *plan) {
     uint8_t random[INIT_PASSWORD_BYTES];
     CHECK(getrandom(random, sizeof random, 0) == (ssize_t)sizeof random);
     for (size_t i = 0; i < sizeof random; i++)
         (void)snprintf(plan->password + 2 * i, 3, "%02x", random[i]);
-}
-
-static void path_of(const char *out, const struct init_node *node, char path[2 * PATH_MAX]) {
-    (void)snprintf(path, (size_t)2 * PATH_MAX, "%s/%s.yaml", out, node->name);
-}
-
-/* Leaves no file behind when it fails. */
-static int write_file(const char *path, struct bytes text) {
-    int descriptor = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
-    if (descriptor < 0)
-        return cannot_write(path);
-    errno = ENOSPC; /* the cause of a short write */
-    bool written = write(descriptor, text.data, text.size) == (ssize_t)text.size;
-    if (close(descriptor) == 0 && written)
-        return EXIT_DONE;
-    int code = cannot_write(path);
-    unlink(path);
-    return code;
 }
 
 /* The daemon's own reader has the last word on what is valid. */
@@ -86,33 +61,38 @@ static int check_file(const char *path) {
     } else {
         (void)fprintf(stderr, "dunlin: %.*s; nothing was written\n", (int)problem.size,
                       (const char *)problem.data);
-        unlink(path);
     }
     buffer_deinit(&problem);
     return is_valid ? EXIT_DONE : EXIT_USAGE;
 }
 
+static bool write_certificates(const struct init_plan *plan, struct new_files *files) {
+    struct tls_identity authority = tls_issue_authority(TLS_AUTHORITY_DAYS);
+    bool is_written = new_files_write_identity(files, "ca", &authority);
+    for (uint32_t i = 0; i < plan->count && is_written; i++) {
+        const char *name = plan->nodes[i].name, *host = plan->nodes[i].host;
+        struct tls_identity node = tls_issue_node(&authority, name, &host, 1, TLS_CERTIFICATE_DAYS);
+        is_written = new_files_write_identity(files, name, &node);
+        tls_identity_free(&node);
+    }
+    tls_identity_free(&authority);
+    return is_written;
+}
+
 static int write_files(const struct init_plan *plan, const char *out) {
-    if (mkdir(out, 0700) != 0 && errno != EEXIST)
-        return cannot_write(out);
-    char path[2 * PATH_MAX];
-    for (uint32_t i = 0; i < plan->count; i++) {
+    struct new_files files = {.directory = out};
+    int code = !plan->has_tls || write_certificates(plan, &files) ? EXIT_DONE : EXIT_FAILED;
+    for (uint32_t i = 0; i < plan->count && code == EXIT_DONE; i++) {
         struct buffer text = {0};
         init_plan_append_file(plan, i, &text);
-        path_of(out, &plan->nodes[i], path);
-        int code = write_file(path, buffer_bytes(&text));
+        if (!new_files_write(&files, plan->nodes[i].name, ".yaml", buffer_bytes(&text), 0600))
+            code = EXIT_FAILED;
+        else if (i == 0)
+            code = check_file(files.paths.items[files.paths.count - 1]);
         buffer_deinit(&text);
-        if (code == EXIT_DONE && i == 0)
-            code = check_file(path);
-        if (code == EXIT_DONE)
-            continue;
-        for (uint32_t written = 0; written < i; written++) {
-            path_of(out, &plan->nodes[written], path);
-            unlink(path);
-        }
-        return code;
     }
-    return EXIT_DONE;
+    new_files_close(&files, code == EXIT_DONE);
+    return code;
 }
 
 static void print_next_steps(const struct init_plan *plan, const char *out) {
@@ -125,6 +105,12 @@ static void print_next_steps(const struct init_plan *plan, const char *out) {
            "or, with the Debian package:\n"
            "  install -m 640 -g dunlin %s.yaml /etc/dunlin/ && systemctl enable --now dunlin@%s\n",
            name, name, name);
+    if (plan->has_tls)
+        printf("\nEach node needs ca.pem, its certificate and its key beside its file:\n"
+               "  install -m 640 -g dunlin ca.pem %s.pem %s.key /etc/dunlin/\n"
+               "Clients need ca.pem. Keep ca.key off the nodes: `dunlin certificate` signs with "
+               "it.\n",
+               name, name);
 }
 
 static int init(struct init_plan *plan, const char *out, int count, char **hosts) {
@@ -139,6 +125,8 @@ static int init(struct init_plan *plan, const char *out, int count, char **hosts
     int code = EXIT_DONE;
     for (int i = 0; i < count && code == EXIT_DONE; i++)
         code = init_plan_add(plan, hosts[i]) ? EXIT_DONE : EXIT_USAGE;
+    if (code == EXIT_DONE && plan->has_tls && !init_plan_check_tls(plan))
+        code = EXIT_USAGE;
     draw_password(plan);
     if (code == EXIT_DONE)
         code = write_files(plan, out);
@@ -168,6 +156,9 @@ int subcommand_init(int argc, char **argv) {
             if (!text_parse_u64(bytes_of_text(optarg), &port) || port == 0 || port > UINT16_MAX)
                 return wrong_usage("--port takes the number of a port; ");
             plan.port = (int)port;
+            break;
+        case 't':
+            plan.has_tls = true;
             break;
         case 'h':
             (void)fputs(USAGE, stdout);

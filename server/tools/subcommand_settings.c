@@ -2,6 +2,7 @@
 #include "engine/base/text.h"
 #include "engine/node/node.h"
 #include "server/subcommand.h"
+#include "server/tls/tls_settings.h"
 
 #include <stdio.h>
 
@@ -15,7 +16,8 @@ static const char INTRODUCTION[] =
     "`1MiB` or `1GiB`.\n"
     "\n"
     "`dunlin settings >docs/settings.md` writes this page, from the rows in\n"
-    "`engine/node/core/node_config.h` and `engine/store/store_config.h`.\n";
+    "`engine/node/core/node_config.h`, `engine/store/store_config.h` and\n"
+    "`server/tls/tls_settings.h`.\n";
 
 static const struct {
     const char *title, *note;
@@ -28,6 +30,9 @@ static const struct {
      "Beyond a limit a client gets an error, and a peer gets back-pressure.\n\n", &LIMITS_TABLE},
     {"Each of `keyspaces`; `cluster.keyspace` and `cluster.keyspaces` in a scenario", "",
      &KEYSPACE_TABLE},
+    {"`tls` in a node's file",
+     "See [security.md](security.md#tls). A relative path starts at the node's file.\n\n",
+     &TLS_TABLE},
 };
 
 static void print_row(const struct setting_row *row) {

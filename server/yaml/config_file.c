@@ -44,6 +44,7 @@ static const cyaml_schema_field_t KEYSPACE[] = {KEYSPACE_SETTINGS(CONFIG_SETTING
 static const cyaml_schema_field_t STORE[] = {STORE_SETTINGS(CONFIG_SETTING) CYAML_FIELD_END};
 static const cyaml_schema_field_t TIMING[] = {TIMING_SETTINGS(CONFIG_SETTING) CYAML_FIELD_END};
 static const cyaml_schema_field_t LIMITS[] = {LIMITS_SETTINGS(CONFIG_SETTING) CYAML_FIELD_END};
+static const cyaml_schema_field_t TLS[] = {TLS_SETTINGS(CONFIG_SETTING) CYAML_FIELD_END};
 
 static const cyaml_schema_value_t MEMBER_ENTRY = {
     CYAML_VALUE_MAPPING(CYAML_FLAG_DEFAULT, struct member_file, MEMBER_FIELDS)};
@@ -72,6 +73,7 @@ static const cyaml_schema_field_t FILE_FIELDS[] = {
     CYAML_FIELD_MAPPING("store", CYAML_FLAG_OPTIONAL, struct config_file, store, STORE),
     CYAML_FIELD_MAPPING("timing", CYAML_FLAG_OPTIONAL, struct config_file, timing, TIMING),
     CYAML_FIELD_MAPPING("limits", CYAML_FLAG_OPTIONAL, struct config_file, limits, LIMITS),
+    CYAML_FIELD_MAPPING("tls", CYAML_FLAG_OPTIONAL, struct config_file, tls, TLS),
     GENERAL_SETTINGS(GENERAL_SETTING) CYAML_FIELD_END,
 };
 

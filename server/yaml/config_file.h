@@ -4,6 +4,7 @@
 #define DUNLIN_SERVER_CONFIG_FILE_H
 
 #include "engine/node/node.h"
+#include "server/tls/tls_settings.h"
 #include "server/yaml/config_problem.h"
 
 enum { CONFIG_FILE_MEBIBYTES_MAX = 1 };
@@ -40,6 +41,7 @@ struct config_file {
     struct store_texts store;
     struct timing_texts timing;
     struct limits_texts limits;
+    struct tls_texts tls;
 };
 
 /* Null on failure: the problem says why. */

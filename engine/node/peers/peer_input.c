@@ -2,6 +2,7 @@
 
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
+#include "engine/node/peers/certified.h"
 #include "engine/node/peers/other_version.h"
 #include "engine/node/peers/peers.h"
 
@@ -124,6 +125,8 @@ static enum peer_frame_status decode_next(struct node *node, struct peer_input *
             may_go_on(link, rest) ? peer_message_decode(rest, used, message) : PEER_FRAME_CORRUPT;
         if (status != PEER_FRAME_OK)
             return status;
+        if (!certified_allows(node, link, message))
+            return PEER_FRAME_CORRUPT;
         enum proof_verdict verdict = peer_proof_take(node, link, message);
         if (verdict != PROOF_TAKEN)
             return verdict == PROOF_PASSES ? PEER_FRAME_OK : PEER_FRAME_CORRUPT;

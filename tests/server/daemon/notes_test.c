@@ -24,7 +24,7 @@ static void a_node_says_what_its_log_level_lets_it(void **state) {
         struct test_cluster cluster;
         cluster_start(&cluster, 1, settings);
         redisContext *client = cluster_connect(&cluster, 0);
-        assert_int_equal(kill(cluster.processes[0], SIGHUP), 0);
+        assert_int_equal(kill(cluster.processes[0], SIGUSR1), 0);
         expect(client, "PONG", "PING");
         redisFree(client);
         int status = cluster_end_node(&cluster, 0, SIGTERM);

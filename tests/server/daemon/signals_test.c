@@ -27,7 +27,8 @@ static void signals_that_mean_no_stop_change_nothing(void **state) {
         assert_int_equal(kill(cluster.processes[0], SIGNALS[i]), 0);
         expect(client, "OK", "SET signal %d", SIGNALS[i]);
     }
-    cluster_await_note(&cluster, 0, "signal HUP changes nothing");
+    cluster_await_note(&cluster, 0, "has reloaded its configuration");
+    cluster_await_note(&cluster, 0, "signal USR1 changes nothing");
     expect(client, "PONG", "PING");
     redisFree(client);
     cluster_stop(&cluster);

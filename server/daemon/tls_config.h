@@ -1,0 +1,26 @@
+/* tls_config: from the `tls` mapping and the --tls flags to certificates that are ready for use. */
+#ifndef DUNLIN_SERVER_TLS_CONFIG_H
+#define DUNLIN_SERVER_TLS_CONFIG_H
+
+#include "server/tls/tls_context.h"
+#include "server/tls/tls_settings.h"
+#include "server/yaml/config_problem.h"
+
+/* The zero value is a node without TLS. */
+struct tls_config {
+    struct tls_context *context;
+    enum tls_peers peers;
+    enum tls_clients clients;
+};
+
+struct tls_config_source {
+    const char *path;  /* of the node's file, beside which relative names lie; may be null */
+    struct bytes text; /* of that file */
+    const struct tls_texts *file, *flags;
+    struct bytes node; /* its name */
+};
+
+void tls_config_load(struct tls_config *config, const struct tls_config_source *source,
+                     struct config_problem *problem);
+
+#endif

@@ -1,0 +1,123 @@
+"""The procedures of docs/security.md, on three nodes under load: no request may fail."""
+import ssl
+import threading
+import time
+import unittest
+
+from real_cluster import ReplyError, wait_until
+from tls_cluster import Client, TlsTest
+
+REDIALLED = "has closed its last link with the old TLS settings"
+
+
+class Load(threading.Thread):
+    """Writes and reads back on one connection, which must stay open."""
+
+    def __init__(self, client: Client, key: str) -> None:
+        super().__init__(daemon=True)
+        self.client, self.key, self.rounds, self.ends = client, key, 0, False
+        self.failure: Exception | None = None
+        self.start()
+
+    def run(self) -> None:
+        try:
+            while not self.ends:
+                key = f"{self.key}:{self.rounds}"
+                self.client.ask("SET", key, self.rounds)
+                assert self.client.ask("GET", key) == b"%d" % self.rounds, key
+                self.rounds += 1
+                time.sleep(0.01)
+        except (OSError, ReplyError, AssertionError) as failure:
+            self.failure = failure
+
+
+class Rotation(TlsTest):
+    def setUp(self) -> None:
+        super().setUp()
+        self.found(3, "timing: {request_timeout: 30s, suspect_after: 30s, reconnect_after: 50ms}\n"
+                      "keyspaces: [{name: default, sloppy: false}]\n")
+        self.loads: list[Load] = []
+        self.generation = 0
+
+    def progress(self) -> None:
+        for load in self.loads:
+            goal = load.rounds + 3
+            wait_until(lambda: load.rounds >= goal or load.failure, "the load goes on")
+            self.assertIsNone(load.failure)
+
+    def move_load(self, context: ssl.SSLContext | None, names: list[str]) -> None:
+        self.progress()
+        self.generation += 1
+        old, self.loads = self.loads, [
+            Load(self.client(name, context), f"{name}:{self.generation}") for name in names]
+        for load in old:
+            load.ends = True
+            load.join()
+            self.assertIsNone(load.failure)
+            load.client.close()
+
+    def step(self, until: str = "has reloaded") -> None:
+        """All nodes at once, which is harder than one after the other."""
+        self.reload(*self.names, until=until)
+        self.progress()
+
+    def set_tls(self, tls: dict[str, str] | None, until: str = "has reloaded") -> None:
+        for name in self.names:
+            self.configure(name, tls)
+        self.step(until)
+
+    def finish(self) -> None:
+        self.move_load(None, [])
+        for name in self.names:
+            self.assertEqual(self.logged(name, "warning: TLS with"), 0, self.read(f"{name}.log"))
+            self.assertEqual(self.logged(name, "closes connections"), 0, self.read(f"{name}.log"))
+
+    def shown(self, name: str) -> dict[str, object]:
+        with Client(self.ports[name][0], self.context()) as client:
+            assert isinstance(client.socket, ssl.SSLSocket)
+            return dict(client.socket.getpeercert() or {})
+
+    def test_tls_is_turned_on_and_off_again(self) -> None:
+        self.start(None)
+        self.await_sync(None)
+        self.move_load(None, self.names)
+        self.set_tls({"peers": "accept", "clients": "accept"})
+        self.move_load(self.context(), self.names)
+        self.set_tls({"peers": "dial", "clients": "accept"}, REDIALLED)
+        self.set_tls({})
+        with self.assertRaisesRegex(ReplyError, "requires TLS"):
+            self.client("n1", None)
+        self.write("n1.log", self.read("n1.log").replace("warning: TLS with a client", "expected"))
+
+        self.set_tls({"peers": "dial", "clients": "accept"})
+        self.move_load(None, self.names)
+        self.set_tls({"peers": "accept", "clients": "accept"}, REDIALLED)
+        self.set_tls(None, "no longer uses TLS")
+        self.finish()
+
+    def test_certificates_are_renewed_and_the_authority_is_replaced(self) -> None:
+        self.start({})
+        self.await_sync(self.context())
+        self.move_load(self.context(), self.names)
+        files = [self.path(f"{name}.pem") for name in self.names]
+        first = self.shown("n2")
+        self.certificate("renew", *files, "--days", "900")
+        self.step(REDIALLED)
+        self.assertNotEqual(self.shown("n2")["notAfter"], first["notAfter"])
+        self.assertEqual(self.shown("n2")["subjectAltName"], first["subjectAltName"])
+
+        self.certificate("authority", authority="next")
+        self.trust("ca.pem", "next/ca.pem")
+        self.step()
+        self.certificate("renew", *files, authority="next")
+        for name in self.names:
+            self.reload(name, until=REDIALLED)
+        self.trust("next/ca.pem")
+        self.step()
+        self.await_log("n1", REDIALLED, 3)  # it had last seen the others' old certificates
+        self.assertNotEqual(self.shown("n2")["issuer"], first["issuer"])
+        self.finish()
+
+
+if __name__ == "__main__":
+    unittest.main()
