@@ -1,5 +1,5 @@
 # The harness library (everything but main) and the command dunlin-sim.
-foreach(room scenario faults judge clients run explain export shrink sweep commands)
+foreach(room scenario faults judge clients run explain export shrink sweep explore commands)
     file(GLOB sources CONFIGURE_DEPENDS ${room}/*.c)
     list(APPEND HARNESS_SOURCES ${sources})
 endforeach()
@@ -10,7 +10,7 @@ set(TEXTS explain/page.html=PAGE_TEMPLATE ../reports/tradeoff.html=TRADEOFF_PAGE
     ../reports/choice.gnuplot=PLOT_CHOICE ../reports/freshness.gnuplot=PLOT_FRESHNESS
     ../reports/availability.gnuplot=PLOT_AVAILABILITY ../reports/staleness.gnuplot=PLOT_STALENESS
     ../reports/partition.gnuplot=PLOT_PARTITION ../reports/likelihood.gnuplot=PLOT_LIKELIHOOD
-    ../scenarios/tradeoff.yaml=TRADEOFF_SCENARIO)
+    ../reports/coverage.gnuplot=PLOT_COVERAGE ../scenarios/tradeoff.yaml=TRADEOFF_SCENARIO)
 foreach(text ${TEXTS})
     string(REGEX MATCH "^(.*)=(.*)$" text ${text})
     set(file ${CMAKE_CURRENT_SOURCE_DIR}/${CMAKE_MATCH_1})

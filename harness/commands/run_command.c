@@ -6,13 +6,10 @@
 
 #include <errno.h>
 #include <getopt.h>
-#include <inttypes.h>
-#include <sched.h>
-#include <signal.h>
 #include <stdlib.h>
 #include <unistd.h>
 
-enum { JOBS_MAX = 256, SEEDS_MAX = 10000000, SHARDS_MAX = 100000, PATH_SIZE = 4096 };
+enum { SEEDS_MAX = 10000000, PATH_SIZE = 4096 };
 
 static const char HELP[] =
     "Usage: dunlin-sim run FILE... [OPTIONS]\n\n"
@@ -59,18 +56,6 @@ static int usage(const char *why) {
     return EXIT_USAGE;
 }
 
-/* "3/8" */
-static bool parse_shard(const char *text, struct sweep *sweep) {
-    const char *slash = strchr(text, '/');
-    char number[32];
-    if (slash == NULL)
-        return false;
-    snprintf(number, sizeof number, "%.*s", (int)(slash - text), text);
-    return command_parse_number(number, &sweep->shard) &&
-           command_parse_number(slash + 1, &sweep->shards) && sweep->shard >= 1 &&
-           sweep->shard <= sweep->shards && sweep->shards <= SHARDS_MAX;
-}
-
 static const struct option OPTIONS[] = {{"seed", required_argument, NULL, 's'},
                                         {"seeds", required_argument, NULL, 's'},
                                         {"jobs", required_argument, NULL, 'j'},
@@ -92,19 +77,14 @@ static const char *take_option(struct run_options *options, int option) {
     case 's':
         return command_parse_seeds(optarg, &options->sweep.first_seed, &options->sweep.last_seed);
     case 'j':
-        if (!command_parse_number(optarg, &options->pool.jobs) || options->pool.jobs == 0 ||
-            options->pool.jobs > JOBS_MAX)
-            return "--jobs takes a number from 1 to 256";
-        return NULL;
+        return command_parse_jobs(optarg, &options->pool.jobs);
     case 't':
         if (!command_parse_number(optarg, &number) || number > 1000000)
             return "--timeout takes seconds, or 0 for never";
         options->pool.common.seconds_max = (unsigned)number;
         return NULL;
     case 'S':
-        return parse_shard(optarg, &options->sweep)
-                   ? NULL
-                   : "--shard takes a shard and their number, for instance 1/8 to 8/8";
+        return command_parse_shard(optarg, &options->sweep.shard, &options->sweep.shards);
     case 'J':
         options->results.settings.jsonl = true;
         return NULL;
@@ -146,12 +126,13 @@ static int take_options(struct run_options *options, int count, char **arguments
 
 /* The directory that takes what the runs leave; shards that share --out do not share it. */
 static bool make_out(const struct run_options *options, char *directory, size_t size) {
-    if (options->sweep.shards == 1)
-        snprintf(directory, size, "%s", options->out);
-    else
-        snprintf(directory, size, "%s/shard-%" PRIu64 "-of-%" PRIu64, options->out,
-                 options->sweep.shard, options->sweep.shards);
-    return output_directory_make(directory) && shard_write_head(&options->sweep, directory);
+    const struct sweep *sweep = &options->sweep;
+    shard_name_directory(options->out, sweep->shard, sweep->shards, directory, size);
+    struct shard head = {.directory = directory,
+                         .number = sweep->shard,
+                         .of = sweep->shards,
+                         .runs = sweep_size(sweep)};
+    return output_directory_make(directory) && shard_write_head(&head, sweep_digest(sweep));
 }
 
 static void run_pool(struct run_options *options, int *signal) {
@@ -195,27 +176,13 @@ static int run_all(struct run_options *options) {
     if (options->out != NULL)
         link_former_name(directory, lines);
     run_pool(options, &ended_by);
-    int code = results_end(&options->results);
-    if (ended_by == 0)
-        return code;
-    /* The caller sees how it ended: a shell stops its loop, too. The first process of a container
-     * survives its own signal. */
-    signal(ended_by, SIG_DFL);
-    raise(ended_by);
-    return 128 + ended_by;
-}
-
-/* That this process may use: a container or a job has fewer than the machine. */
-static uint64_t count_processors(void) {
-    cpu_set_t set;
-    int count = sched_getaffinity(0, sizeof set, &set) == 0 ? CPU_COUNT(&set) : 1;
-    return count < JOBS_MAX ? (uint64_t)count : JOBS_MAX;
+    return command_end(results_end(&options->results), ended_by);
 }
 
 int sim_command_run(int count, char **arguments) {
     struct run_options options = {
         .sweep = {.first_seed = 1, .last_seed = 1, .shard = 1, .shards = 1},
-        .pool = {.jobs = count_processors()}};
+        .pool = {.jobs = command_count_processors()}};
     int code = take_options(&options, count, arguments);
     if (code == -1)
         code = sweep_open(&options.sweep, arguments + optind, count - optind) ? run_all(&options)

@@ -1,9 +1,8 @@
-#include "engine/base/text.h"
 #include "harness/commands/output.h"
 #include "harness/commands/sim_command.h"
 #include "harness/run/run_report.h"
 #include "harness/scenario/scenario.h"
-#include "harness/shrink/shrink.h"
+#include "harness/shrink/case_file.h"
 
 #include <getopt.h>
 #include <inttypes.h>
@@ -43,55 +42,6 @@ static int usage(const char *why) {
     return EXIT_USAGE;
 }
 
-/* Cases are run with seed 1, so one that needs another seed has the difference in its file. */
-static void keep_seed(struct shrinking *shrinking) {
-    const char *before = tree_text(shrinking->tree, "seed_offset");
-    uint64_t offset = (before == NULL ? 0 : strtoull(before, NULL, 10)) + shrinking->seed - 1;
-    char number[24];
-    snprintf(number, sizeof number, "%" PRIu64, offset);
-    tree_set(shrinking->tree, "seed_offset", offset == 0 ? NULL : number);
-    shrinking->seed = 1;
-}
-
-/* Reports call a case by its file. */
-static void name_case(struct tree *tree, const char *path) {
-    static const char ALLOWED[] = "abcdefghijklmnopqrstuvwxyz0123456789_-";
-    char name[SCENARIO_NAME_MAX + 1];
-    const char *begin = strrchr(path, '/') == NULL ? path : strrchr(path, '/') + 1;
-    size_t size = strspn(begin, ALLOWED);
-    if (size == 0 || size > SCENARIO_NAME_MAX || (begin[size] != 0 && begin[size] != '.'))
-        return;
-    snprintf(name, sizeof name, "%.*s", (int)size, begin);
-    tree_set(tree, "name", name);
-}
-
-/* Word by word, on lines that are not too long. */
-static void append_comment(const char *words, struct buffer *to) {
-    enum { WIDTH = 98 };
-    size_t column = 1;
-    text_append(to, "#");
-    while (*words != 0) {
-        size_t size = strcspn(words, " ");
-        bool fits = column + 1 + size <= WIDTH;
-        text_append(to, fits ? " " : "\n# ");
-        append_one_line(to, bytes_of(words, size));
-        column = (fits ? column : 1) + 1 + size;
-        words += size + strspn(words + size, " ");
-    }
-    text_append(to, "\n");
-}
-
-static void append_case(const struct shrinking *shrinking, const struct scenario *scenario,
-                        const struct shrink_options *options, struct buffer *text) {
-    char comment[2 * sizeof shrinking->outcome.sentence];
-    snprintf(comment, sizeof comment,
-             "Made by dunlin-sim shrink from %.200s, seed %" PRIu64 ". It failed by %s: %s",
-             scenario->path, options->seed, reason_name(&shrinking->outcome.reason),
-             shrinking->outcome.sentence);
-    append_comment(comment, text);
-    tree_write(shrinking->tree, text);
-}
-
 static void tell_result(const struct shrinking *shrinking, const struct shrink_options *options) {
     struct run_size now = shrink_size(shrinking);
     const struct run_size *before = &shrinking->before;
@@ -129,9 +79,10 @@ static int shrink_scenario(const struct scenario *scenario, const struct shrink_
     if (fails) {
         trial_obey_interrupts();
         shrink(&shrinking);
-        keep_seed(&shrinking);
-        name_case(shrinking.tree, options->out);
-        append_case(&shrinking, scenario, options, &text);
+        char origin[256];
+        snprintf(origin, sizeof origin, "shrink from %.200s, seed %" PRIu64, scenario->path,
+                 options->seed);
+        case_file_append(&shrinking, options->out, origin, &text);
         tell_result(&shrinking, options);
     } else {
         printf("%s passes with seed %" PRIu64 ": there is no failure to make smaller\n",

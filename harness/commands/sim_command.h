@@ -12,6 +12,7 @@
 
 #define SIM_COMMANDS(X)                                                                            \
     X(run, "run scenarios on seeds and judge them")                                                \
+    X(explore, "search for failures, steered by what the runs reach") \
     X(merge, "put the results of a sweep's shards together")                                       \
     X(replay, "tell the story of one run")                                                         \
     X(shrink, "make a failing run smaller, and keep it as a case")                                 \
@@ -39,6 +40,17 @@ enum {
 bool command_parse_number(const char *text, uint64_t *number);
 /* "7" or "1..200". Null, or why it is no such thing. */
 const char *command_parse_seeds(const char *text, uint64_t *first, uint64_t *last);
+enum { COMMAND_JOBS_MAX = 256 };
+/* "4" and "3/8". Null, or why it is no such thing. */
+const char *command_parse_jobs(const char *text, uint64_t *jobs);
+const char *command_parse_shard(const char *text, uint64_t *shard, uint64_t *shards);
+/* That this process may use: a container or a job has fewer than the machine. */
+uint64_t command_count_processors(void);
+
+/* Of two exit codes, the one that stands for both. */
+int command_worse_exit(int left, int right);
+/* Returns the code, or ends the process by the signal that asked for it; 0: none did. */
+int command_end(int code, int ended_by);
 
 struct scenario;
 /* Null when the file is no scenario; stderr then says why. */

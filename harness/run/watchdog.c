@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <sys/time.h>
 
-enum { LOOK_EVERY_SECONDS = 30 };
+static int look_every_seconds = 30;
 
 /* There is one run at a time in a process, and one signal. */
 static const struct run *watched;
@@ -28,7 +28,7 @@ static void look(int number) {
         "a step does not end: event %llu, at %.6f s of virtual time, has used %d s of processor "
         "time\n",
         (unsigned long long)events, (double)world_now(run_world(watched)).nanoseconds / 1e9,
-        LOOK_EVERY_SECONDS);
+        look_every_seconds);
     fflush(stderr);
     breakdown_tell(true);
     _Exit(EXIT_PROPERTY_FAILED);
@@ -39,11 +39,15 @@ static void set_timer(int seconds) {
     setitimer(ITIMER_VIRTUAL, &timer, NULL);
 }
 
+void watchdog_set_patience(int seconds) {
+    look_every_seconds = seconds;
+}
+
 void watchdog_begin(const struct run *run) {
     watched = run;
     events_seen = UINT64_MAX;
     signal(SIGVTALRM, look);
-    set_timer(LOOK_EVERY_SECONDS);
+    set_timer(look_every_seconds);
 }
 
 void watchdog_end(void) {

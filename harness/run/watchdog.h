@@ -15,6 +15,8 @@
 
 #include "harness/run/run.h"
 
+/* For this process and its children: a command whose runs are tiny need not wait so long. */
+void watchdog_set_patience(int seconds);
 void watchdog_begin(const struct run *run);
 void watchdog_end(void);
 

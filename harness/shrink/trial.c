@@ -45,8 +45,7 @@ struct laboratory {
 static volatile sig_atomic_t interrupted, child_at_work;
 
 static void on_interrupt(int number) {
-    (void)number;
-    interrupted = 1;
+    interrupted = number;
     if (child_at_work != 0)
         kill(child_at_work, SIGKILL);
 }
@@ -58,6 +57,10 @@ void trial_obey_interrupts(void) {
 
 bool trial_is_interrupted(void) {
     return interrupted != 0;
+}
+
+int trial_interrupt(void) {
+    return interrupted;
 }
 
 /* --- the child -------------------------------------------------------------------------------- */
@@ -113,6 +116,7 @@ static void run_here(struct desk *desk) {
         snprintf(outcome->sentence, sizeof outcome->sentence, "%.*s", (int)problem.size,
                  (const char *)problem.data);
         buffer_deinit(&problem);
+        outcome->cpu_nanoseconds = cpu_nanoseconds() - cpu;
         return;
     }
     outcome->is_scenario = true;
@@ -120,7 +124,12 @@ static void run_here(struct desk *desk) {
     uint64_t patience = desk->trial.patience.nanoseconds;
     if (patience > 0 && patience < scenario->converge_within.nanoseconds)
         scenario->converge_within = desk->trial.patience;
-    struct run *run = run_create(scenario, desk->trial.seed);
+    const struct trial_observer *observer = desk->trial.observer;
+    struct run *run = observer == NULL
+                          ? run_create(scenario, desk->trial.seed)
+                          : run_create_with(scenario, desk->trial.seed, &observer->setup);
+    if (observer != NULL)
+        observer->begin(observer->context, run);
     run_log_operations(run, &desk->log);
     watchdog_begin(run);
     if (desk->trial.anew_seed != 0 && run_go_to(run, desk->trial.anew_from))
@@ -128,6 +137,8 @@ static void run_here(struct desk *desk) {
     run_execute(run, INSTANT_NEVER, &outcome->result);
     watchdog_end();
     note_reason(outcome);
+    if (observer != NULL)
+        observer->end(observer->context, run, &outcome->result);
     run_destroy(run);
     scenario_destroy(scenario);
     outcome->cpu_nanoseconds = cpu_nanoseconds() - cpu;
@@ -169,6 +180,8 @@ static int end_child(struct laboratory *laboratory, uint64_t *cpu) {
     struct rusage usage = {0};
     int status = 0;
     child_at_work = 0;
+    /* Children of other laboratories have inherited this end, so closing it would tell nothing. */
+    shutdown(laboratory->channel, SHUT_RDWR);
     close(laboratory->channel);
     CHECK(wait4(laboratory->child, &status, 0, &usage) == laboratory->child);
     laboratory->child = 0;
@@ -231,8 +244,7 @@ static bool is_in_time(const struct laboratory *laboratory, uint64_t until) {
     return true;
 }
 
-void trial_run(struct laboratory *laboratory, const struct trial *trial, struct bytes text,
-               struct outcome *outcome) {
+int trial_start(struct laboratory *laboratory, const struct trial *trial, struct bytes text) {
     struct desk *desk = laboratory->desk;
     char word = 0;
     CHECK(text.size <= sizeof desk->text);
@@ -244,13 +256,19 @@ void trial_run(struct laboratory *laboratory, const struct trial *trial, struct 
                                             .capacity = OPERATIONS_LOGGED_MAX};
     if (laboratory->child == 0)
         begin_child(laboratory);
-    uint64_t most = trial->cpu_nanoseconds_max;
-    bool asked = write(laboratory->channel, &word, 1) == 1;
-    bool given_up = asked && most > 0 && !is_in_time(laboratory, laboratory->cpu_of_child + most);
+    (void)send(laboratory->channel, &word, 1, MSG_NOSIGNAL); /* it fails if the child has ended */
+    return laboratory->channel;
+}
+
+void trial_finish(struct laboratory *laboratory, struct outcome *outcome) {
+    const struct desk *desk = laboratory->desk;
+    char word;
+    uint64_t most = desk->trial.cpu_nanoseconds_max;
+    bool given_up = most > 0 && !is_in_time(laboratory, laboratory->cpu_of_child + most);
     if (given_up)
         kill(laboratory->child, SIGKILL);
     /* A child that ended answers nothing. */
-    bool answered = asked && !given_up && read(laboratory->channel, &word, 1) == 1;
+    bool answered = !given_up && read(laboratory->channel, &word, 1) == 1;
     if (answered) {
         *outcome = desk->outcome;
         laboratory->cpu_of_child = cpu_of_process(laboratory->child);
@@ -264,8 +282,15 @@ void trial_run(struct laboratory *laboratory, const struct trial *trial, struct 
     outcome->cpu_nanoseconds =
         cpu - (cpu < laboratory->cpu_of_child ? cpu : laboratory->cpu_of_child);
     laboratory->cpu_of_child = 0;
+    outcome->engine_checked = WIFEXITED(status) && WEXITSTATUS(status) == EXIT_PROPERTY_FAILED;
     CHECK(!WIFEXITED(status) || WEXITSTATUS(status) != EXIT_PASSED);
     CHECK(ftruncate(laboratory->errors, 0) == 0 && lseek(laboratory->errors, 0, SEEK_SET) == 0);
+}
+
+void trial_run(struct laboratory *laboratory, const struct trial *trial, struct bytes text,
+               struct outcome *outcome) {
+    (void)trial_start(laboratory, trial, text);
+    trial_finish(laboratory, outcome);
 }
 
 bool reason_equals(const struct reason *left, const struct reason *right) {

@@ -22,6 +22,15 @@
 #include "harness/clients/simulated_client.h"
 #include "harness/run/run.h"
 
+/* Looks at each run, in the child. It must be there before the laboratory's first trial, and can
+ * tell the parent what it saw only through shared memory. */
+struct trial_observer {
+    void *context;
+    struct run_setup setup;
+    void (*begin)(void *context, struct run *run);
+    void (*end)(void *context, const struct run *run, const struct run_result *result);
+};
+
 struct trial {
     uint64_t seed;
     /* Each step of a node takes so much longer: what a small change of the engine might do. */
@@ -33,6 +42,7 @@ struct trial {
     /* What happens from here on is drawn from this other seed; 0: from the same. */
     struct instant anew_from;
     uint64_t anew_seed;
+    const struct trial_observer *observer; /* or null */
 };
 
 enum { REASON_MAX = 200 };
@@ -51,6 +61,7 @@ struct excess {
 struct outcome {
     bool is_scenario; /* false: the text is none, `sentence` says why */
     bool fails;
+    bool engine_checked; /* the child ended at a check of the engine, and did not crash */
     struct reason reason;
     struct excess excess;     /* of a figure that is too high; else zero */
     struct run_result result; /* of a run that broke no check */
@@ -65,10 +76,16 @@ void laboratory_close(struct laboratory *laboratory);
 
 void trial_run(struct laboratory *laboratory, const struct trial *trial, struct bytes text,
                struct outcome *outcome);
+/* The same in two halves, so that several laboratories can work at once. The descriptor becomes
+ * readable when trial_finish() need not wait. */
+int trial_start(struct laboratory *laboratory, const struct trial *trial, struct bytes text);
+void trial_finish(struct laboratory *laboratory, struct outcome *outcome);
 /* From now on SIGINT and SIGTERM end the trial under way, whose outcome says nothing then, and not
  * the program. */
 void trial_obey_interrupts(void);
 bool trial_is_interrupted(void);
+/* The signal that came; 0: none. */
+int trial_interrupt(void);
 /* What the clients of the last trial did, also when the engine broke a check. */
 const struct written_operations *trial_operations(const struct laboratory *laboratory);
 

@@ -17,16 +17,6 @@ bool results_begin(struct results *results, uint64_t total) {
     return settings->lines == NULL || results->lines != NULL;
 }
 
-static int worse(int left, int right) {
-    /* A program that fails says nothing about the rest; a violated property weighs more than
-     * slowness. */
-    static const int WEIGHTS[] = {
-        [EXIT_PASSED] = 0,        [EXIT_CUT_SHORT] = 1,       [EXIT_OUT_OF_DATE] = 2,
-        [EXIT_NOT_CONVERGED] = 3, [EXIT_PROPERTY_FAILED] = 4, [EXIT_PROGRAM_FAILED] = 5,
-        [EXIT_USAGE] = 6};
-    return WEIGHTS[left] >= WEIGHTS[right] ? left : right;
-}
-
 static void print_run(struct results *results, const struct run_report *report,
                       const struct buffer *json, bool is_news) {
     struct buffer line = {0};
@@ -52,7 +42,7 @@ void results_add(struct results *results, const struct run_report *report) {
     results->cut_short += code == EXIT_CUT_SHORT;
     results->out_of_date += code == EXIT_OUT_OF_DATE;
     results->failed += code != EXIT_PASSED && code != EXIT_CUT_SHORT && code != EXIT_OUT_OF_DATE;
-    results->worst = worse(results->worst, code);
+    results->worst = command_worse_exit(results->worst, code);
     for (uint32_t i = 0; i < FIGURE_COUNT; i++)
         results->figures[i] += report->result.figures[i];
     bool is_new = causes_add(&results->causes, report);

@@ -75,17 +75,24 @@ static const cyaml_schema_value_t LINE = {
 
 static const cyaml_config_t READING = {.mem_fn = cyaml_mem, .flags = CYAML_CFG_IGNORE_UNKNOWN_KEYS};
 
-bool shard_write_head(const struct sweep *sweep, const char *directory) {
+void shard_name_directory(const char *out, uint64_t number, uint64_t of, char *to, size_t size) {
+    if (of == 1)
+        snprintf(to, size, "%s", out);
+    else
+        snprintf(to, size, "%s/shard-%" PRIu64 "-of-%" PRIu64, out, number, of);
+}
+
+bool shard_write_head(const struct shard *shard, uint64_t digest) {
     char path[PATH_SIZE];
     struct buffer text = {0};
-    snprintf(path, sizeof path, "%s/sweep.json", directory);
+    snprintf(path, sizeof path, "%s/sweep.json", shard->directory);
     FILE *file = output_file_open(path);
     if (file == NULL)
         return false;
     append_format(&text,
                   "{\"sweep\": \"%016" PRIx64 "\", \"shard\": %" PRIu64 ", \"shards\": %" PRIu64
                   ", \"runs\": %" PRIu64 "}\n",
-                  sweep_digest(sweep), sweep->shard, sweep->shards, sweep_size(sweep));
+                  digest, shard->number, shard->of, shard->runs);
     bool is_written = output_file_close(file, path, &text);
     buffer_deinit(&text);
     return is_written;

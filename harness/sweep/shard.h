@@ -29,8 +29,11 @@ struct shard {
     struct run_line *parsed;
 };
 
-/* Before the work begins. False when it cannot be written; says so. */
-bool shard_write_head(const struct sweep *sweep, const char *directory);
+/* "out/shard-2-of-8", or "out" when there is only one. */
+void shard_name_directory(const char *out, uint64_t number, uint64_t of, char *to, size_t size);
+/* Its directory, number, `of` and runs, before the work begins. The digest is the same for all
+ * shards. False when it cannot be written; says so. */
+bool shard_write_head(const struct shard *shard, uint64_t digest);
 
 /* False when the directory has no results; says so. Must be closed either way. */
 bool shard_open(struct shard *shard, const char *directory);

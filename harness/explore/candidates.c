@@ -1,0 +1,218 @@
+#include "harness/explore/candidates.h"
+
+#include "harness/explore/corpus_files.h"
+#include "harness/explore/draft.h"
+#include "server/yaml/config_reader.h"
+
+#include <stdlib.h>
+#include <unistd.h>
+
+enum {
+    MUTANTS_PER_TURN = 8,
+    GIVEN_OPERATIONS_MAX = 2000, /* a scenario with more is only run cut down */
+    GIVEN_NODE_SECONDS_MAX = 2000,
+    REFUSAL_COST = 200, /* of a turn that made no candidate */
+};
+
+struct candidates {
+    struct inputs *inputs;
+    struct corpus *corpus;
+    struct prng prng;
+    uint64_t spent[STREAMS]; /* work, divided by the share */
+    uint64_t taken[STREAMS];
+    uint32_t damaged;
+    /* The parent whose turn it is. Its entry may leave the corpus meanwhile. */
+    struct tree *parent, *donor;
+    uint32_t mutants_left, sighting_count;
+    struct sighting sightings[FEATURE_SIGHTINGS_MAX];
+};
+
+#define SHUFFLE(prng, list)                                                                        \
+    for (uint32_t left = (list)->count; left > 1; left--) {                                        \
+        uint32_t drawn = prng_below(prng, left);                                                   \
+        void *last = (list)->items[left - 1];                                                      \
+        (list)->items[left - 1] = (list)->items[drawn];                                            \
+        (list)->items[drawn] = last;                                                               \
+    }
+
+struct candidates *candidates_create(struct inputs *inputs, struct corpus *corpus, uint64_t seed,
+                                     uint64_t shard) {
+    struct candidates *candidates = calloc(1, sizeof *candidates);
+    CHECK(candidates != NULL);
+    candidates->inputs = inputs;
+    candidates->corpus = corpus;
+    prng_init(&candidates->prng, seed, shard);
+    SHUFFLE(&candidates->prng, &inputs->scenarios)
+    SHUFFLE(&candidates->prng, &inputs->entries)
+    return candidates;
+}
+
+void candidates_destroy(struct candidates *candidates) {
+    tree_free(candidates->parent);
+    tree_free(candidates->donor);
+    free(candidates);
+}
+
+uint32_t candidates_damaged(const struct candidates *candidates) {
+    return candidates->damaged;
+}
+
+/* --- the streams ------------------------------------------------------------------------------ */
+
+static bool finish(struct draft *draft, struct candidate *candidate) {
+    bool is_made = draft_finish(draft, &candidate->text);
+    tree_free(draft->tree);
+    return is_made;
+}
+
+/* It gets the expectations of this program. Another shard may have removed the file by now. */
+static bool next_kept(struct candidates *candidates, uint64_t turn, struct candidate *candidate) {
+    struct config_problem problem = {0};
+    struct buffer text = {0};
+    candidate->path = candidates->inputs->entries.items[turn];
+    bool is_whole = config_read_text(candidate->path, 1, &text, &problem) &&
+                    corpus_text_is_whole(buffer_bytes(&text));
+    struct tree *tree = is_whole ? tree_read(buffer_bytes(&text)) : NULL;
+    buffer_deinit(&text);
+    if (tree == NULL) {
+        candidates->damaged += access(candidate->path, F_OK) == 0;
+        return false;
+    }
+    struct draft draft = draft_begin(&candidates->prng, tree);
+    return finish(&draft, candidate);
+}
+
+/* In the first round with seed 1, for which a case is made. Null when the draw fails. */
+static struct scenario *draw_given(struct candidates *candidates, uint64_t turn,
+                                   struct candidate *candidate, uint64_t *seed) {
+    uint32_t count = candidates->inputs->scenarios.count;
+    const struct scenario_source *source = candidates->inputs->scenarios.items[turn % count];
+    struct buffer problem = {0};
+    *seed = turn < count ? 1 : 1 + prng_below(&candidates->prng, 1000000);
+    candidate->path = scenario_source_path(source);
+    struct scenario *scenario = scenario_source_draw(source, *seed, &problem);
+    buffer_deinit(&problem);
+    return scenario;
+}
+
+static bool is_cheap(const struct scenario *scenario) {
+    uint64_t milliseconds = scenario->duration.nanoseconds / MILLISECOND;
+    uint64_t operations = scenario->operation_count, bytes = 0;
+    for (uint32_t i = 0; scenario->operation_count == 0 && i < scenario->group_count; i++) {
+        const struct client_group *group = &scenario->groups[i];
+        uint64_t pause = distribution_least(&group->think_time) + MILLISECOND;
+        uint64_t rate = group->rate_millis > 0 ? group->rate_millis : 1000 * SECOND / pause;
+        uint64_t own = group->count * rate * milliseconds / 1000000;
+        operations += own;
+        bytes += own * group->value_size.high;
+    }
+    return operations + bytes / 4096 <= GIVEN_OPERATIONS_MAX &&
+           scenario->cluster.node_count * milliseconds / 1000 <= GIVEN_NODE_SECONDS_MAX;
+}
+
+/* The limits of a case with written operations may hold for its own seed alone. */
+static bool next_given(struct candidates *candidates, uint64_t turn, struct candidate *candidate) {
+    uint64_t seed;
+    struct scenario *scenario = draw_given(candidates, turn, candidate, &seed);
+    bool is_run =
+        scenario != NULL && is_cheap(scenario) && (seed == 1 || scenario->operation_count == 0);
+    if (is_run) {
+        struct tree *tree = tree_read_scenario(buffer_bytes(&scenario->text));
+        tree_set_number(tree, "seed_offset", scenario->seed_offset + seed - 1);
+        tree_write(tree, &candidate->text);
+        tree_free(tree);
+    }
+    scenario_destroy(scenario);
+    return is_run;
+}
+
+static bool next_cut_down(struct candidates *candidates, uint64_t turn,
+                          struct candidate *candidate) {
+    uint64_t seed;
+    struct scenario *scenario = draw_given(candidates, turn, candidate, &seed);
+    if (scenario == NULL)
+        return false;
+    struct draft draft = draft_of_scenario(&candidates->prng, scenario, seed);
+    scenario_destroy(scenario);
+    return finish(&draft, candidate);
+}
+
+static bool next_dense(struct candidates *candidates, uint64_t turn, struct candidate *candidate) {
+    struct draft draft = draft_begin(&candidates->prng, NULL);
+    (void)turn;
+    draft_dense(&draft);
+    return finish(&draft, candidate);
+}
+
+static void begin_turn(struct candidates *candidates) {
+    const struct corpus_entry *entry = corpus_choose(candidates->corpus, &candidates->prng);
+    tree_free(candidates->donor);
+    candidates->donor = candidates->parent;
+    candidates->parent = tree_read(buffer_bytes(&entry->text));
+    candidates->sighting_count = entry->sighting_count;
+    memcpy(candidates->sightings, entry->sightings,
+           entry->sighting_count * sizeof *entry->sightings);
+    candidates->mutants_left = MUTANTS_PER_TURN;
+}
+
+static bool next_mutant(struct candidates *candidates, uint64_t turn, struct candidate *candidate) {
+    (void)turn;
+    while (candidates->mutants_left == 0 || candidates->donor == NULL)
+        begin_turn(candidates);
+    candidates->mutants_left--;
+    struct draft draft = draft_begin(&candidates->prng, tree_copy(candidates->parent));
+    draft.sightings = candidates->sightings;
+    draft.sighting_count = candidates->sighting_count;
+    draft_mutate(&draft, candidates->donor);
+    return finish(&draft, candidate);
+}
+
+/* --- shares ----------------------------------------------------------------------------------- */
+
+/* The files get more until each has had its first turn. 0: the stream has nothing. */
+static uint64_t share_of(const struct candidates *candidates, enum stream stream) {
+    uint64_t taken = candidates->taken[stream], files = candidates->inputs->scenarios.count;
+    switch (stream) {
+    case STREAM_KEPT:
+        return taken < candidates->inputs->entries.count ? 32 : 0;
+    case STREAM_GIVEN:
+        return files == 0 ? 0 : taken < files ? 4 : 1;
+    case STREAM_CUT_DOWN:
+        return files == 0 ? 0 : taken < files ? 6 : 1;
+    case STREAM_DENSE:
+        return 6;
+    case STREAM_MUTANTS:
+    case STREAMS:
+        break;
+    }
+    return corpus_size(candidates->corpus) > 0 ? 10 : 0;
+}
+
+void candidates_charge(struct candidates *candidates, const struct candidate *candidate,
+                       uint64_t cost) {
+    uint64_t share = share_of(candidates, candidate->stream);
+    candidates->spent[candidate->stream] += share == 0 ? 0 : 32 * cost / share;
+}
+
+void candidates_next(struct candidates *candidates, struct candidate *candidate) {
+    static bool (*const NEXT[STREAMS])(struct candidates *, uint64_t,
+                                       struct candidate *) = {[STREAM_KEPT] = next_kept,
+                                                              [STREAM_GIVEN] = next_given,
+                                                              [STREAM_CUT_DOWN] = next_cut_down,
+                                                              [STREAM_DENSE] = next_dense,
+                                                              [STREAM_MUTANTS] = next_mutant};
+    for (;;) {
+        enum stream behind = STREAM_DENSE;
+        for (enum stream stream = STREAMS; stream-- > 0;) {
+            if (share_of(candidates, stream) > 0 &&
+                candidates->spent[stream] <= candidates->spent[behind])
+                behind = stream;
+        }
+        buffer_clear(&candidate->text);
+        candidate->stream = behind;
+        candidate->path = NULL;
+        if (NEXT[behind](candidates, candidates->taken[behind]++, candidate))
+            return;
+        candidates_charge(candidates, candidate, REFUSAL_COST);
+    }
+}

@@ -1,0 +1,42 @@
+/* candidates: what the search runs next. There are five streams, and each has a share of the work:
+ *
+ *     kept       entries of earlier searches, each once
+ *     given      the given scenarios as they are, with their own expectations, if they are cheap
+ *     cut down   the given scenarios as drafts
+ *     dense      tiny scenarios that are drawn anew
+ *     mutants    of the corpus
+ *
+ * The next candidate is from the stream that is furthest behind its share. Work is counted in
+ * events, so an expensive scenario waits long for its next turn, on every machine alike.
+ *
+ *     candidates_next(candidates, &candidate);
+ *     ... run candidate.text with seed 1 ...
+ *     candidates_charge(candidates, &candidate, cost);
+ */
+#ifndef DUNLIN_HARNESS_CANDIDATES_H
+#define DUNLIN_HARNESS_CANDIDATES_H
+
+#include "harness/explore/corpus.h"
+#include "harness/explore/inputs.h"
+
+enum stream { STREAM_KEPT, STREAM_GIVEN, STREAM_CUT_DOWN, STREAM_DENSE, STREAM_MUTANTS, STREAMS };
+
+struct candidate {
+    struct buffer text;
+    enum stream stream;
+    const char *path; /* of the file that it is from; null: none */
+};
+
+struct candidates;
+
+/* Borrows both, and shuffles the inputs. */
+struct candidates *candidates_create(struct inputs *inputs, struct corpus *corpus, uint64_t seed,
+                                     uint64_t shard);
+void candidates_destroy(struct candidates *candidates);
+void candidates_next(struct candidates *candidates, struct candidate *candidate);
+void candidates_charge(struct candidates *candidates, const struct candidate *candidate,
+                       uint64_t cost);
+/* Kept entries that were damaged. */
+uint32_t candidates_damaged(const struct candidates *candidates);
+
+#endif

@@ -1,0 +1,112 @@
+/* draft: a scenario that the search is writing, with every operation and fault spelled out.
+ *
+ *     nothing --draft_dense()--> tree --draft_mutate()--> tree --draft_finish()--> text to run
+ *
+ * Drawing and mutating use the same steps: set a setting, add an operation, add a fault, add a
+ * history. A step may make something that is no scenario; the loader then refuses it, which costs
+ * much less than a run. A step must not ask for the impossible: draft_finish() sets what is
+ * expected from what the draft contains.
+ *
+ *     struct draft draft = draft_begin(&prng, NULL);
+ *     draft_dense(&draft);
+ *     if (draft_finish(&draft, &text)) ... run it with seed 1 ...
+ *     tree_free(draft.tree);
+ */
+#ifndef DUNLIN_HARNESS_DRAFT_H
+#define DUNLIN_HARNESS_DRAFT_H
+
+#include "engine/base/prng.h"
+#include "harness/explore/features.h"
+#include "harness/shrink/shrink.h"
+#include "harness/shrink/timeline.h"
+#include "harness/shrink/written_run.h"
+
+enum { DRAFT_OPERATIONS_MAX = 200, DRAFT_FAULTS_MAX = 24, DRAFT_NODES_MAX = 7 };
+
+struct draft {
+    struct prng *prng;
+    struct tree *tree;
+    uint32_t focus;                     /* the node that most new faults hit */
+    uint32_t kind_weights[FAULT_KINDS]; /* swarm testing: each draft leaves many kinds out */
+    const struct sighting *sightings;   /* marks that the run of the parent reached */
+    uint32_t sighting_count;
+};
+
+/* Takes the tree; null: an empty one. */
+struct draft draft_begin(struct prng *prng, struct tree *tree);
+/* Puts the entries in order, sets the expectations, and writes the scenario. Its name is a hash of
+ * the rest. False when it has grown too large. */
+bool draft_finish(struct draft *draft, struct buffer *text);
+
+/* --- draws ------------------------------------------------------------------------------------ */
+
+uint32_t draft_below(const struct draft *draft, uint32_t bound);
+bool draft_one_in(const struct draft *draft, uint32_t count);
+/* Each order of magnitude is as likely as the others. */
+uint64_t draft_span(const struct draft *draft, uint64_t least, uint64_t most);
+/* One of "a|b|c". */
+struct bytes draft_alternative(const struct draft *draft, struct bytes alternatives);
+/* Sets a key to one of "~|true|10ms..2s|{low: 1ms..5ms}". `~` removes the key, and each range of
+ * durations is drawn. */
+void draft_set(const struct draft *draft, struct tree *tree, const char *path,
+               const char *alternatives);
+/* Takes the value, and puts it in the place of what is there. */
+void draft_put(struct tree *tree, const char *path, struct tree *value);
+/* The list under this key, which is made if it is missing. */
+struct tree *draft_list(struct tree *tree, const char *path);
+/* A child of the list under this key; null when there is none. */
+struct tree *draft_pick(const struct draft *draft, const struct tree *tree, const char *path);
+uint32_t draft_node(const struct draft *draft);
+
+/* A duration among the cluster's settings, or its default. */
+uint64_t draft_timing(const struct draft *draft, const char *key);
+/* Time between two steps: none, a round trip, a timeout, or enough for the cluster to settle. */
+uint64_t draft_gap(const struct draft *draft);
+/* Enough for a tombstone to be collected, or for a move to end. */
+uint64_t draft_long_gap(const struct draft *draft);
+/* A time at which something happens already, or the cluster's birth, or after all else. */
+uint64_t draft_moment(const struct draft *draft);
+uint64_t draft_last_moment(const struct draft *draft);
+
+/* --- settings (draft_settings.c) -------------------------------------------------------------- */
+
+/* Nodes, keyspaces, timing, network, disks and clients of a new scenario. */
+void draft_cluster(struct draft *draft);
+void draft_change_setting(struct draft *draft);
+void draft_change_keyspace(struct draft *draft);
+/* The `cluster` of a fault of kind `keyspaces` or `settings`. */
+void draft_fault_cluster(const struct draft *draft, struct tree *fault, enum fault_kind kind);
+bool draft_has_datacentres(const struct draft *draft);
+
+/* --- operations and faults (draft_entries.c) -------------------------------------------------- */
+
+/* What is left out is drawn. */
+struct operation_wish {
+    const char *action;
+    const struct tree *key_of; /* another operation */
+    const char *node;
+};
+struct tree *draft_add_operation(struct draft *draft, uint64_t at, struct operation_wish wish);
+/* Writes to many keys, so that stores flush and compact, and trees grow. Returns when they end. */
+uint64_t draft_add_load(struct draft *draft, uint64_t at);
+
+void draft_choose_kinds(struct draft *draft);
+enum fault_kind draft_kind(const struct draft *draft);
+/* With what it needs before it, such as a snapshot for a rollback. */
+struct tree *draft_add_fault(struct draft *draft, uint64_t at, enum fault_kind kind, uint32_t node);
+/* A node that is no founder, which is added if there is none. */
+uint32_t draft_spare_node(struct draft *draft);
+
+/* --- whole scenarios -------------------------------------------------------------------------- */
+
+/* Several steps that belong together (draft_histories.c). Returns the time of the last one. */
+uint64_t draft_add_history(struct draft *draft, uint64_t at);
+/* A tiny scenario in which much happens at once. */
+void draft_dense(struct draft *draft);
+/* A few random changes (mutation.c). Some take a part of `donor`, another scenario. */
+void draft_mutate(struct draft *draft, const struct tree *donor);
+/* The scenario, cut down to a size that is cheap to run, and without what held only for its own
+ * workload (cut_down.c). */
+struct draft draft_of_scenario(struct prng *prng, const struct scenario *scenario, uint64_t seed);
+
+#endif

@@ -1,0 +1,252 @@
+/* Single operations and faults of a draft. A fault is made from its row in FAULTS and a value for
+ * each key that the row names, so a new kind with known keys is searched without new code. */
+#include "engine/base/text.h"
+#include "harness/explore/draft.h"
+#include "harness/scenario/scenario_words.h"
+
+#include <stdio.h>
+
+enum { TEXT_SIZE = 512, KEYS_USUAL = 100 };
+
+/* --- operations ------------------------------------------------------------------------------- */
+
+static const char *prefix_of(const struct tree *group) {
+    const char *prefix = tree_text(group, "key_prefix");
+    return prefix == NULL ? "k" : prefix;
+}
+
+/* The key's number; false when the group does not have this key. */
+static bool number_in(const struct tree *group, const char *key, uint64_t *number) {
+    size_t size = strlen(prefix_of(group));
+    return strncmp(key, prefix_of(group), size) == 0 &&
+           text_parse_u64(bytes_of_text(key + size), number) &&
+           *number < tree_number(group, "keys", KEYS_USUAL);
+}
+
+/* Mostly one that goes with an earlier operation: some oracles judge only keys that are written in
+ * one way. */
+static const char *draw_action(const struct draft *draft, const struct tree *model) {
+    static const char *const PLAIN[] = {"set", "set", "set", "get", "get", "remove"};
+    static const char *const CAUSAL[] = {"put", "put", "put", "read", "read", "delete"};
+    if (model == NULL || draft_one_in(draft, 12))
+        return ACTION_WORDS[draft_below(draft, ACTION_COUNT)];
+    bool is_plain = shrink_says("set get remove", shrink_key_of(model)->key);
+    return (is_plain ? PLAIN : CAUSAL)[draft_below(draft, sizeof PLAIN / sizeof PLAIN[0])];
+}
+
+struct tree *draft_add_operation(struct draft *draft, uint64_t at, struct operation_wish wish) {
+    const struct tree *group = draft_pick(draft, draft->tree, "clients");
+    const struct tree *model =
+        wish.key_of != NULL ? wish.key_of : draft_pick(draft, draft->tree, "operations");
+    struct tree *operation = tree_new(TREE_MAPPING, NULL, NULL);
+    char text[TEXT_SIZE];
+    uint64_t key;
+    if (model == NULL || (wish.key_of == NULL && draft_one_in(draft, 5)) ||
+        !number_in(group, shrink_key_of(model)->text, &key))
+        key = prng_below_u64(draft->prng, tree_number(group, "keys", KEYS_USUAL));
+    tree_set_nanoseconds(operation, "at", at);
+    snprintf(text, sizeof text, "%s%u", tree_text(group, "name"),
+             1 + draft_below(draft, (uint32_t)tree_number(group, "count", 1)));
+    tree_set(operation, "client", text);
+    struct node_name node = shrink_node_name(draft->tree, draft_node(draft));
+    tree_set(operation, "node", wish.node != NULL ? wish.node : node.text);
+    snprintf(text, sizeof text, "%s%llu", prefix_of(group), (unsigned long long)key);
+    tree_set(operation, wish.action != NULL ? wish.action : draw_action(draft, model), text);
+    if (shrink_has_value(operation) && draft_one_in(draft, 16))
+        draft_set(draft, operation, "size", "16|1KiB|4KiB|9KiB");
+    tree_append(draft_list(draft->tree, "operations"), operation);
+    return operation;
+}
+
+uint64_t draft_add_load(struct draft *draft, uint64_t at) {
+    uint64_t step = draft_span(draft, MILLISECOND / 4, 64 * MILLISECOND);
+    bool is_large = draft_one_in(draft, 2), has_reads = draft_one_in(draft, 2);
+    const char *action = draft_one_in(draft, 2) ? "set" : "put";
+    for (uint64_t left = draft_span(draft, 6, 48); left > 0; left--, at += step) {
+        struct tree *operation =
+            draft_add_operation(draft, at, (struct operation_wish){.action = action});
+        char key[TEXT_SIZE];
+        const struct tree *group = tree_find(draft->tree, "clients")->children[0];
+        uint64_t number;
+        if (number_in(group, tree_text(operation, action), &number)) {
+            snprintf(key, sizeof key, "%s%u", prefix_of(group),
+                     draft_below(draft, (uint32_t)tree_number(group, "keys", KEYS_USUAL)));
+            tree_set(operation, action, key);
+        }
+        if (is_large)
+            draft_set(draft, operation, "size", "1KiB|2KiB|4KiB");
+        if (has_reads)
+            draft_add_operation(draft, at + step / 2, (struct operation_wish){0});
+    }
+    return at;
+}
+
+/* --- kinds of faults -------------------------------------------------------------------------- */
+
+void draft_choose_kinds(struct draft *draft) {
+    /* Beyond the weight of 1 that every kind has. */
+    static const uint32_t MORE[FAULT_KINDS] = {
+        [FAULT_CRASH] = 11,       [FAULT_PARTITION] = 9, [FAULT_PAUSE] = 4,
+        [FAULT_DISK_WIPE] = 5,    [FAULT_STOP] = 2,      [FAULT_JOIN] = 3,
+        [FAULT_LEAVE] = 4,        [FAULT_LOSE] = 2,      [FAULT_KEYSPACES] = 3,
+        [FAULT_CLOCK_STEP] = 3,   [FAULT_LINK] = 3,      [FAULT_DISK] = 3,
+        [FAULT_CUT] = 1,          [FAULT_REWEIGH] = 1,   [FAULT_BIT_ROT] = 1,
+        [FAULT_DISK_ROLLBACK] = 1};
+    for (uint32_t kind = 0; kind < FAULT_KINDS; kind++)
+        draft->kind_weights[kind] = draft_one_in(draft, 2) ? 1 + MORE[kind] : 0;
+    draft->kind_weights[FAULT_CRASH]++;    /* some kind is always left */
+    draft->kind_weights[FAULT_LIE] = 0;    /* no promise covers what a liar writes */
+    draft->kind_weights[FAULT_RANDOM] = 0; /* drafts spell their faults out */
+}
+
+enum fault_kind draft_kind(const struct draft *draft) {
+    uint32_t sum = 0, kind = 0;
+    for (uint32_t i = 0; i < FAULT_KINDS; i++)
+        sum += draft->kind_weights[i];
+    for (uint32_t lot = draft_below(draft, sum); lot >= draft->kind_weights[kind]; kind++)
+        lot -= draft->kind_weights[kind];
+    return (enum fault_kind)kind;
+}
+
+/* --- whom a fault hits ------------------------------------------------------------------------ */
+
+static struct node_name other_than(const struct draft *draft, uint32_t node) {
+    uint32_t count = shrink_node_count(draft->tree);
+    return shrink_node_name(draft->tree,
+                            count < 2 ? node : (node + 1 + draft_below(draft, count - 1)) % count);
+}
+
+/* The node, now and then with another one, or with all. */
+static void name_victims(const struct draft *draft, enum fault_kind kind, uint32_t node,
+                         char text[TEXT_SIZE]) {
+    bool may_hit_all = kind == FAULT_CRASH || kind == FAULT_STOP || kind == FAULT_CHECKPOINT ||
+                       kind == FAULT_RESTORE || kind == FAULT_CLOCK_STEP || kind == FAULT_DISK ||
+                       kind == FAULT_PAUSE || kind == FAULT_SETTINGS;
+    bool is_single = kind == FAULT_JOIN || kind == FAULT_COPY || kind == FAULT_OTHER_CLUSTER ||
+                     kind == FAULT_BACKUP;
+    if (kind == FAULT_DISK_SWAP || (!is_single && draft_one_in(draft, 6)))
+        snprintf(text, TEXT_SIZE, "%s %s", shrink_node_name(draft->tree, node).text,
+                 other_than(draft, node).text);
+    else if (may_hit_all && draft_one_in(draft, 6))
+        snprintf(text, TEXT_SIZE, "all");
+    else
+        snprintf(text, TEXT_SIZE, "%s", shrink_node_name(draft->tree, node).text);
+}
+
+static void set_groups(const struct draft *draft, struct tree *fault, uint32_t node) {
+    char victims[TEXT_SIZE];
+    struct node_name other = other_than(draft, node);
+    name_victims(draft, FAULT_PARTITION, node, victims);
+    const char *sides[] = {
+        victims, strchr(victims, ' ') == NULL && draft_one_in(draft, 3) ? other.text : "rest"};
+    uint32_t first = draft_below(draft, 2);
+    tree_append(draft_list(fault, "groups"), tree_new(TREE_TEXT, NULL, sides[first]));
+    tree_append(draft_list(fault, "groups"), tree_new(TREE_TEXT, NULL, sides[1 - first]));
+}
+
+uint32_t draft_spare_node(struct draft *draft) {
+    uint32_t count = shrink_node_count(draft->tree);
+    uint32_t founders = (uint32_t)tree_number(draft->tree, "cluster.founders", count);
+    for (uint32_t node = founders; node < count; node++) {
+        if (!tree_has_entry(draft->tree, "faults", "nodes",
+                            shrink_node_name(draft->tree, node).text))
+            return node;
+    }
+    if (count >= DRAFT_NODES_MAX || tree_count(draft->tree, "cluster.names") > 0)
+        return count - 1;
+    tree_set_number(draft->tree, "cluster.founders", founders);
+    tree_set_number(draft->tree, "cluster.nodes", count + 1);
+    return count;
+}
+
+/* --- faults ----------------------------------------------------------------------------------- */
+
+static const struct {
+    const char *key, *alternatives;
+} VALUES[] = {
+    {"one_way", "~|~|true"},
+    {"how", "kill|power|power"},
+    {"drift_per_million", "-200000|-2000|2000|200000"},
+    {"step_cost", "{low: 100us..6400us}|{low: 1ms, high: 2ms..50ms}"},
+    {"disk", "{sync_latency: {low: 20ms..2560ms}}|{sync_latency: {low: 20ms..2560ms}}|"
+             "{write_latency: {low: 10ms..1280ms}}|{read_latency: {low: 10ms..1280ms}}|"
+             "{capacity: 4KiB}|{capacity: 4KiB, reports_free_space: true}|{capacity: 64KiB}|"
+             "{read_error: 1/4}|{write_error: 1/4}|{sync_error: 1/2}|{refusal: 1/4}|{refusal: 1/1}|"
+             "{bit_rot: 1/20}|{lost_write: 1/20}|{misdirected_write: 1/20}"},
+    {"link", "{latency: {low: 10ms..2560ms}}|{latency: {low: 1ms, high: 10ms..1280ms}}|"
+             "{latency: {low: 2ms..128ms}}|{loss: 1/10}|{flip: 1/10}|{bandwidth: 16KiB}"},
+    {"datacentre", "east|west"},
+    {"period", "50ms..800ms"},
+    {"files", "~|log|table|manifest"},
+    {"bits", "1|4|20"},
+};
+
+/* From a millisecond to some years, forwards or back. */
+static void set_clock_step(const struct draft *draft, struct tree *fault) {
+    char by[32];
+    snprintf(by, sizeof by, "%s%llums", draft_one_in(draft, 2) ? "-" : "",
+             (unsigned long long)draft_span(draft, 8, (uint64_t)1 << 37));
+    tree_set(fault, "by", by);
+}
+
+static void set_lasting(const struct draft *draft, struct tree *fault, enum fault_kind kind) {
+    uint64_t lasting = draft_one_in(draft, 8) ? draft_long_gap(draft) : draft_gap(draft);
+    lasting += draft_one_in(draft, 2) ? draft_gap(draft) : 0;
+    /* Disks are swapped back no sooner than their nodes have started. */
+    lasting += kind == FAULT_DISK_SWAP ? 1500 * MILLISECOND : 0;
+    tree_set_nanoseconds(fault, "for", lasting);
+}
+
+static void set_hosts(const struct draft *draft, struct tree *fault, enum fault_kind kind,
+                      uint32_t node) {
+    char victims[TEXT_SIZE];
+    name_victims(draft, kind, node, victims);
+    if (fault_kind_need(kind, "nodes") != FAULT_HAS_NO)
+        tree_set(fault, "nodes", victims);
+    if (fault_kind_need(kind, "groups") != FAULT_HAS_NO)
+        set_groups(draft, fault, node);
+    if (fault_kind_need(kind, "from") != FAULT_HAS_NO) {
+        struct node_name other = other_than(draft, node);
+        bool is_outward = draft_one_in(draft, 2);
+        tree_set(fault, is_outward ? "from" : "to", victims);
+        tree_set(fault, is_outward ? "to" : "from", draft_one_in(draft, 2) ? "all" : other.text);
+    }
+}
+
+/* What is put back must have been copied before. */
+static void add_copy_before(struct draft *draft, const struct tree *fault, enum fault_kind copy,
+                            uint32_t node) {
+    uint64_t at = tree_nanoseconds(fault, "at");
+    if (tree_has_entry(draft->tree, "faults", "kind", fault_kind_name(copy)))
+        return;
+    struct tree *before = draft_add_fault(
+        draft, prng_below_u64(draft->prng, at / MILLISECOND + 1) * MILLISECOND, copy, node);
+    tree_set(before, "nodes", tree_text(fault, "nodes"));
+}
+
+struct tree *draft_add_fault(struct draft *draft, uint64_t at, enum fault_kind kind,
+                             uint32_t node) {
+    struct tree *fault = tree_new(TREE_MAPPING, NULL, NULL);
+    if (kind == FAULT_DATACENTRE_OUTAGE && !draft_has_datacentres(draft))
+        kind = FAULT_PARTITION;
+    if (kind == FAULT_JOIN && node < tree_number(draft->tree, "cluster.founders", UINT32_MAX))
+        node = draft->focus = draft_spare_node(draft);
+    tree_set_nanoseconds(fault, "at", at);
+    tree_set(fault, "kind", fault_kind_name(kind));
+    set_hosts(draft, fault, kind, node);
+    if (fault_kind_need(kind, "for") != FAULT_HAS_NO)
+        set_lasting(draft, fault, kind);
+    for (size_t i = 0; i < sizeof VALUES / sizeof VALUES[0]; i++) {
+        if (fault_kind_need(kind, VALUES[i].key) != FAULT_HAS_NO)
+            draft_set(draft, fault, VALUES[i].key, VALUES[i].alternatives);
+    }
+    if (fault_kind_need(kind, "by") != FAULT_HAS_NO)
+        set_clock_step(draft, fault);
+    if (fault_kind_need(kind, "cluster") != FAULT_HAS_NO)
+        draft_fault_cluster(draft, fault, kind);
+    if (kind == FAULT_DISK_ROLLBACK || kind == FAULT_RESTORE)
+        add_copy_before(draft, fault,
+                        kind == FAULT_RESTORE ? FAULT_CHECKPOINT : FAULT_DISK_SNAPSHOT, node);
+    tree_append(draft_list(draft->tree, "faults"), fault);
+    return fault;
+}

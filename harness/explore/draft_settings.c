@@ -1,0 +1,284 @@
+/* The cluster of a draft: its nodes, keyspaces and settings. A setting of the node that has no row
+ * here is drawn around its default, so a new one is searched without new code. */
+#include "engine/base/quantity.h"
+#include "harness/explore/draft.h"
+
+#include <stdio.h>
+
+struct knob {
+    const char *path;
+    uint32_t rarity; /* a new scenario sets it once in so many times */
+    const char *alternatives;
+};
+
+/* Short intervals are the rule, because they make short runs. Each has rare values that invert the
+ * usual order of time scales, or that slow a repair down so that it hides no other error. */
+static const struct knob KNOBS[] = {
+    {"cluster.partitions", 1, "1|1|2|4|4|8|8|16"},
+    {"cluster.vnodes", 1, "1|4|4|16"},
+    {"cluster.placement", 3, "ring|balanced"},
+    {"cluster.request_timeout", 1, "200ms..400ms|200ms..400ms|200ms..400ms|50ms..3s"},
+    {"cluster.gossip_interval", 1, "50ms..200ms|100ms..200ms|100ms..200ms|100ms..500ms"},
+    {"cluster.suspect_after", 1, "200ms..400ms|200ms..400ms|200ms..800ms|200ms..3s"},
+    {"cluster.dead_after", 1, "200ms..800ms|200ms..3s"},
+    {"cluster.reconnect_after", 2, "20ms..640ms"},
+    {"cluster.hedge_after", 3, "0|1ms..128ms"},
+    {"cluster.handoff_interval", 1, "100ms..400ms|100ms..800ms|100ms..800ms|1s..8s"},
+    {"cluster.anti_entropy_interval", 1,
+     "200ms..400ms|200ms..400ms|200ms..800ms|200ms..800ms|100ms..200ms|1s..4s|2s..16s"},
+    {"cluster.anti_entropy_interval", 16, "0"},
+    {"cluster.handoff_interval", 32, "0"},
+    {"cluster.read_repair", 1, "true|false"},
+    {"cluster.ask_all", 4, "true|~"},
+    {"cluster.restart_after_halt", 1, "100ms..1600ms"},
+    {"cluster.store.sync", 1, "always|always|interval|interval|never"},
+    {"cluster.store.sync_interval", 1, "20ms..1280ms"},
+    {"cluster.store.log_segment", 1, "16KiB|16KiB|64KiB"},
+    {"cluster.store.memtable", 3, "8KiB|8KiB|16KiB|~"},
+    {"cluster.store.table", 3, "8KiB|32KiB"},
+    {"cluster.store.block", 6, "512|1KiB"},
+    {"cluster.store.cache", 6, "16KiB|128KiB"},
+    {"cluster.store.compaction_rate", 24, "64KiB|1MiB|~"},
+    {"cluster.limits.hints", 16, "256|4KiB|~"},
+    {"cluster.limits.requests", 32, "8|16|~"},
+    {"cluster.limits.repair_rate", 16, "64KiB|1MiB|~"},
+    {"cluster.clock", 12, "{offset: 1s, drift_per_million: 500}|{offset: -5s}|~"},
+    {"network.connection_timeout", 1, "300ms..5s"},
+    {"network.link.latency", 2,
+     "{low: 100us..1600us}|{low: 10us, high: 1ms..16ms}|{low: 1ms..16ms}|{low: 10ms..40ms}|"
+     "{kind: pareto, low: 100us..2ms, high: 500ms}"},
+    {"network.link.segment", 32, "256|4KiB|~"},
+    {"disk.sync_latency", 3, "{low: 1ms..4ms}|{low: 5ms..40ms}|{low: 500us, high: 2ms..64ms}"},
+    {"disk.write_latency", 6, "{low: 1ms..4ms}|{low: 10us, high: 1ms..16ms}"},
+    {"disk.read_latency", 8, "{low: 1ms..4ms}|{low: 50us, high: 1ms..64ms}"},
+    {"disk.unsynced", 2, "lost|lost|drawn"},
+    {"disk.sector", 8, "64|4KiB"},
+    {"disk.after_sync_error", 4, "forgets|shows"},
+    {"expect.sample_every", 2, "20ms..160ms"},
+};
+enum { KNOB_COUNT = sizeof KNOBS / sizeof KNOBS[0] };
+
+/* --- settings without a knob ------------------------------------------------------------------ */
+
+static bool has_knob(const char *path) {
+    for (uint32_t i = 0; i < KNOB_COUNT; i++) {
+        if (strcmp(KNOBS[i].path, path) == 0)
+            return true;
+    }
+    return false;
+}
+
+/* One of "none, lz4" or "false=no, true=yes". */
+static void set_word(const struct draft *draft, const char *path, const char *words) {
+    char alternatives[256];
+    size_t size = 0;
+    for (; *words != 0 && size < sizeof alternatives / 2; words += strspn(words, ", ")) {
+        size += (size_t)snprintf(alternatives + size, sizeof alternatives - size, "%s%.*s",
+                                 size == 0 ? "" : "|", (int)strcspn(words, "=,"), words);
+        words += strcspn(words, ",");
+    }
+    draft_set(draft, draft->tree, path, alternatives);
+}
+
+/* From an eighth of the default to eight times as much. */
+static uint64_t near_default(const struct draft *draft, const struct setting_row *row,
+                             uint64_t usual) {
+    uint64_t value = usual << draft_below(draft, 4) >> draft_below(draft, 4);
+    return value < row->least ? row->least : value > row->most ? row->most : value;
+}
+
+static void change_unlisted_setting(const struct draft *draft) {
+    static const struct {
+        const char *prefix;
+        const struct setting_table *table;
+    } TABLES[] = {{"cluster", &GENERAL_TABLE},
+                  {"cluster", &TIMING_TABLE},
+                  {"cluster.store", &STORE_TABLE},
+                  {"cluster.limits", &LIMITS_TABLE}};
+    uint32_t table = draft_below(draft, sizeof TABLES / sizeof TABLES[0]);
+    const struct setting_row *row =
+        &TABLES[table].table->rows[draft_below(draft, TABLES[table].table->count)];
+    char path[128];
+    struct duration time;
+    uint64_t size;
+    snprintf(path, sizeof path, "%s.%s", TABLES[table].prefix, row->key);
+    if (has_knob(path) || row->kind == SETTING_IS_TEXT)
+        return;
+    if (row->kind == SETTING_IS_CHOICE || row->kind == SETTING_IS_LIST)
+        set_word(draft, path, row->words);
+    else if (row->kind == SETTING_IS_DURATION &&
+             quantity_parse_duration(bytes_of_text(row->value), &time))
+        tree_set_nanoseconds(draft->tree, path, near_default(draft, row, time.nanoseconds));
+    else if (quantity_parse_size(bytes_of_text(row->value), &size))
+        tree_set_number(draft->tree, path, near_default(draft, row, size));
+}
+
+/* --- keyspaces -------------------------------------------------------------------------------- */
+
+bool draft_has_datacentres(const struct draft *draft) {
+    return tree_has_entry(draft->tree, "cluster.node_settings", "datacentre", "east") &&
+           tree_has_entry(draft->tree, "cluster.node_settings", "datacentre", "west");
+}
+
+/* Oracles demand most of quorums that overlap, so most do. A change of the keyspace mostly keeps
+ * that, because the weakest promise of a run holds for all of it. */
+static bool wants_overlap(const struct draft *draft) {
+    const char *sloppy = tree_text(draft->tree, "cluster.keyspace.sloppy");
+    if (sloppy == NULL || draft_one_in(draft, 4))
+        return draft_one_in(draft, 2);
+    return strcmp(sloppy, "false") == 0;
+}
+
+static void draw_keyspace(const struct draft *draft, struct tree *keyspace) {
+    uint32_t nodes = shrink_node_count(draft->tree);
+    uint32_t n = draft_one_in(draft, 2) ? 3 : 1 + draft_below(draft, 4);
+    n = n < nodes ? n : nodes;
+    bool overlaps = wants_overlap(draft);
+    uint32_t w = draft_one_in(draft, 2) ? n / 2 + 1 : 1 + draft_below(draft, n);
+    uint32_t r = overlaps ? n - w + 1 : 1 + draft_below(draft, n);
+    tree_set_number(keyspace, "n", n);
+    tree_set_number(keyspace, "r", r);
+    tree_set_number(keyspace, "w", w);
+    tree_set_number(keyspace, "dw", draft_one_in(draft, 4) ? 1 + draft_below(draft, w) : 0);
+    tree_set_number(keyspace, "pr", draft_one_in(draft, 8) ? 1 + draft_below(draft, r) : 0);
+    tree_set_number(keyspace, "pw", draft_one_in(draft, 8) ? 1 + draft_below(draft, w) : 0);
+    draft_set(draft, keyspace, "sloppy", overlaps ? "false" : "true|true|true|false");
+    draft_set(draft, keyspace, "strict", overlaps ? "true|false" : "false|false|false|true");
+    if (!draft_has_datacentres(draft) || draft_one_in(draft, 4))
+        return;
+    draft_set(draft, keyspace, "n",
+              nodes < 5 ? "{east: 1, west: 1}|{east: 2, west: 1}|{east: 2, west: 2}"
+                        : "{east: 2, west: 2}|{east: 1, west: 3}|{east: 2, west: 3}");
+    draft_set(draft, keyspace, "r", "local|local|each|all|2");
+    draft_set(draft, keyspace, "w", "local|each|each|all|2");
+    tree_set(keyspace, "pr", "0");
+    tree_set(keyspace, "pw", "0");
+    draft_set(draft, keyspace, "dw", "0|0|1");
+}
+
+/* The default keyspace, or a second one. A new second one takes about half of the clients' keys. */
+static void draw_keyspace_in(const struct draft *draft, struct tree *parent, bool is_second) {
+    struct tree *keyspace = tree_new(TREE_MAPPING, NULL, NULL);
+    const struct tree *known = draft_pick(draft, draft->tree, "cluster.keyspaces");
+    if (is_second) {
+        tree_set(keyspace, "name", known == NULL ? "second" : tree_text(known, "name"));
+        tree_set(keyspace, "prefix", known == NULL ? "k1" : tree_text(known, "prefix"));
+    }
+    draw_keyspace(draft, keyspace);
+    if (!is_second) {
+        draft_put(parent, "cluster.keyspace", keyspace);
+        return;
+    }
+    tree_set(parent, "cluster.keyspaces", NULL);
+    tree_append(draft_list(parent, "cluster.keyspaces"), keyspace);
+}
+
+void draft_change_keyspace(struct draft *draft) {
+    draw_keyspace_in(draft, draft->tree, draft_one_in(draft, 4));
+}
+
+void draft_fault_cluster(const struct draft *draft, struct tree *fault, enum fault_kind kind) {
+    bool has_second = tree_count(draft->tree, "cluster.keyspaces") > 0;
+    if (kind == FAULT_KEYSPACES)
+        draw_keyspace_in(draft, fault, draft_one_in(draft, has_second ? 2 : 5));
+    else
+        draft_set(draft, fault, "cluster",
+                  "{store: {sync: always, memtable: 8KiB, compression: none}}|"
+                  "{anti_entropy_interval: 200ms..800ms, read_repair: false}|"
+                  "{request_timeout: 200ms..1600ms}");
+}
+
+/* --- single nodes, links and clients ---------------------------------------------------------- */
+
+static struct tree *add_node_settings(const struct draft *draft, const char *nodes) {
+    struct tree *settings = tree_new(TREE_MAPPING, NULL, NULL);
+    tree_set(settings, "nodes", nodes);
+    tree_append(draft_list(draft->tree, "cluster.node_settings"), settings);
+    return settings;
+}
+
+static void single_out_node(const struct draft *draft) {
+    static const struct knob ODDITIES[] = {
+        {"clock.offset", 1, "-2s|2s|-2m|2m|-25h|25h|-400 days|400 days"},
+        {"clock.offset", 1, "-20ms|20ms|-300ms|300ms"},
+        {"disk.sync_latency", 1, "{low: 5ms..80ms}"},
+        {"step_cost", 1, "{low: 5us, high: 100us..2ms}"},
+        {"weight", 1, "2|4|8"},
+        {"rack", 1, "r1|r2"},
+    };
+    enum { SETTINGS_MAX = 6 };
+    const struct knob *oddity = &ODDITIES[draft_below(draft, sizeof ODDITIES / sizeof *ODDITIES)];
+    struct node_name node = shrink_node_name(draft->tree, draft_node(draft));
+    if (tree_count(draft->tree, "cluster.node_settings") < SETTINGS_MAX)
+        draft_set(draft, add_node_settings(draft, node.text), oddity->path, oddity->alternatives);
+}
+
+/* Messages of some kinds overtake others. */
+static void delay_messages(const struct draft *draft) {
+    struct tree *delay = tree_new(TREE_MAPPING, NULL, NULL);
+    draft_set(draft, delay, "kinds",
+              "write|read|put|put_reply|write_reply|write read_reply|"
+              "put put_reply write write_reply read read_reply");
+    draft_set(draft, delay, "latency",
+              "{low: 10us, high: 2ms..16ms}|{kind: exponential, mean: 1ms..64ms}|"
+              "{kind: pareto, low: 1ms, high: 5s, shape_hundredths: 100}");
+    tree_set(draft->tree, "network.link.messages", NULL);
+    tree_append(draft_list(draft->tree, "network.link.messages"), delay);
+}
+
+static void draw_client_habits(const struct draft *draft, struct tree *group) {
+    draft_set(draft, group, "context", "fresh|fresh|last|last|none");
+    draft_set(draft, group, "timeout", "~|~|~|~|5ms..320ms|1s..8s");
+    draft_set(draft, group, "half_close", "~|~|~|~|~|~|~|~|~|true");
+}
+
+void draft_change_setting(struct draft *draft) {
+    const struct knob *knob = &KNOBS[draft_below(draft, KNOB_COUNT)];
+    struct tree *group = draft_pick(draft, draft->tree, "clients");
+    uint32_t lot = draft_below(draft, 16);
+    if (lot < 2)
+        single_out_node(draft);
+    else if (lot == 2)
+        delay_messages(draft);
+    else if (lot == 3)
+        change_unlisted_setting(draft);
+    else if (lot == 4 && group != NULL)
+        draw_client_habits(draft, group);
+    else
+        draft_set(draft, draft->tree, knob->path, knob->alternatives);
+}
+
+static void add_clients(const struct draft *draft, const char *name) {
+    struct tree *group = tree_new(TREE_MAPPING, NULL, NULL);
+    tree_set(group, "name", name);
+    tree_set(group, "count", "3");
+    tree_set(group, "keys", "20");
+    draw_client_habits(draft, group);
+    tree_append(draft_list(draft->tree, "clients"), group);
+}
+
+void draft_cluster(struct draft *draft) {
+    bool has_datacentres = draft_one_in(draft, 6);
+    draft_set(draft, draft->tree, "cluster.nodes",
+              has_datacentres ? "4|4|5|6" : "2|3|3|3|3|3|4|4|4|5");
+    if (has_datacentres) {
+        tree_set(add_node_settings(draft, "all"), "datacentre", "west");
+        tree_set(add_node_settings(draft, "n1 n3"), "datacentre", "east");
+    }
+    draw_keyspace_in(draft, draft->tree, false);
+    if (draft_one_in(draft, 5))
+        draw_keyspace_in(draft, draft->tree, true);
+    for (uint32_t i = 0; i < KNOB_COUNT; i++) {
+        if (draft_one_in(draft, KNOBS[i].rarity))
+            draft_set(draft, draft->tree, KNOBS[i].path, KNOBS[i].alternatives);
+    }
+    if (draft_one_in(draft, 4))
+        single_out_node(draft);
+    if (draft_one_in(draft, 6))
+        delay_messages(draft);
+    if (draft_one_in(draft, 3))
+        change_unlisted_setting(draft);
+    add_clients(draft, "a");
+    add_clients(draft, "b");
+    draft->focus = draft_node(draft);
+}

@@ -1,0 +1,47 @@
+/* findings: the failures of a search. The first of each kind (causes.h) is shrunk, and run once
+ * more as `run --out` would, which tells its story.
+ *
+ *     out/lost_writes_3f0c9a41.yaml        the case
+ *     out/lost_writes_3f0c9a41-seed1/      its story, page, history and trace
+ *     out/findings.jsonl                   when each kind was first seen
+ *     out/results.jsonl                    the runs of the cases, for `merge`
+ *
+ *     struct findings findings = {.directory = "out", .shrink_seconds = 5};
+ *     if (findings_begin(&findings) && findings_add(&findings, &failure)) ... a new kind ...
+ *     int code = findings_end(&findings);
+ */
+#ifndef DUNLIN_HARNESS_FINDINGS_H
+#define DUNLIN_HARNESS_FINDINGS_H
+
+#include "harness/shrink/trial.h"
+#include "harness/sweep/causes.h"
+
+#include <stdio.h>
+
+struct failure {
+    struct bytes text;
+    const struct outcome *outcome;
+    const char *path; /* of the file that it was made from; null: none */
+    uint64_t run, cpu_nanoseconds;
+};
+
+struct findings {
+    const char *directory;
+    uint64_t shrink_seconds; /* of processor time for each; 0: cases are not shrunk */
+    struct causes kinds;     /* as the search met them */
+    struct causes cases;     /* as they are after shrinking */
+    uint64_t failures, told;
+    uint64_t cpu_nanoseconds; /* that child processes have used for this */
+    int worst;                /* exit code */
+    FILE *seen, *results;
+};
+
+/* False when a file cannot be written; says so. Must be ended either way. */
+bool findings_begin(struct findings *findings);
+/* Counts the failure. True when it is of a new kind: then findings_keep() should follow. */
+bool findings_add(struct findings *findings, const struct failure *failure);
+void findings_keep(struct findings *findings, const struct failure *failure);
+/* Prints each case with its story, and returns the exit code. */
+int findings_end(struct findings *findings);
+
+#endif

@@ -1,0 +1,196 @@
+#include "harness/explore/search.h"
+
+#include "engine/base/hash.h"
+#include "harness/commands/output.h"
+#include "harness/commands/sim_command.h"
+#include "harness/explore/candidates.h"
+#include "harness/explore/findings.h"
+#include "harness/explore/search_log.h"
+#include "harness/run/watchdog.h"
+#include "harness/shrink/timeline.h"
+#include "harness/sweep/shard.h"
+#include "harness/sweep/worker.h"
+
+#include <limits.h>
+#include <poll.h>
+#include <stdlib.h>
+
+enum {
+    STEP_SECONDS_MAX = 3, /* of processor time: a step that takes longer hangs */
+    /* What a run costs beside its events, in events: to set it up, and to read its text. */
+    RUN_COST = 300,
+    BYTES_PER_EVENT = 16,
+    LOOK_EVERY_MILLISECONDS = 200,
+};
+
+struct job {
+    struct laboratory *laboratory;
+    struct features *features;
+    struct candidate candidate;
+};
+
+struct search {
+    const struct search_settings *settings;
+    struct corpus *corpus;
+    struct candidates *candidates;
+    struct findings findings;
+    struct search_log log;
+    char corpus_directory[PATH_MAX];
+    uint64_t begun, cpu_of_runs;
+    uint32_t busy;
+    struct job jobs[COMMAND_JOBS_MAX];
+    struct pollfd channels[COMMAND_JOBS_MAX]; /* -1: the job is idle */
+};
+
+static uint64_t cpu_used(const struct search *search) {
+    return cpu_nanoseconds() + search->cpu_of_runs + search->findings.cpu_nanoseconds;
+}
+
+static bool may_start(const struct search *search) {
+    const struct search_settings *settings = search->settings;
+    return !trial_is_interrupted() && !corpus_is_broken(search->corpus) &&
+           !(settings->fails_fast && search->findings.failures > 0) &&
+           (settings->runs == 0 || search->log.runs + search->busy < settings->runs) &&
+           (settings->cpu_seconds == 0 || cpu_used(search) / SECOND < settings->cpu_seconds) &&
+           (settings->seconds == 0 ||
+            (wall_nanoseconds() - search->begun) / SECOND < settings->seconds);
+}
+
+/* --- what came of a run ----------------------------------------------------------------------- */
+
+static void take_failure(struct search *search, const struct candidate *candidate,
+                         const struct outcome *outcome) {
+    struct failure failure = {.text = buffer_bytes(&candidate->text),
+                              .outcome = outcome,
+                              .path = candidate->path,
+                              .run = search->log.runs,
+                              .cpu_nanoseconds = cpu_used(search)};
+    if (search->settings->fails_fast && search->findings.failures > 0)
+        return; /* of another job that was under way */
+    if (!findings_add(&search->findings, &failure))
+        return;
+    progress_hide(&search->log.progress);
+    findings_keep(&search->findings, &failure);
+}
+
+/* A file of our own corpus goes when others have all its features. */
+static void take_pass(struct search *search, const struct job *job, uint64_t cost) {
+    const struct candidate *candidate = &job->candidate;
+    size_t size = strlen(search->corpus_directory);
+    if (candidate->stream == STREAM_GIVEN)
+        return;
+    bool stays = corpus_offer(search->corpus, buffer_bytes(&candidate->text), job->features, cost);
+    if (!stays && candidate->stream == STREAM_KEPT && search->settings->keeps_corpus &&
+        strncmp(candidate->path, search->corpus_directory, size) == 0 &&
+        candidate->path[size] == '/')
+        (void)remove(candidate->path);
+}
+
+static void finish_job(struct search *search, struct job *job) {
+    struct outcome outcome;
+    trial_finish(job->laboratory, &outcome);
+    uint64_t cost = outcome.result.events + RUN_COST + job->candidate.text.size / BYTES_PER_EVENT;
+    search->cpu_of_runs += outcome.cpu_nanoseconds;
+    candidates_charge(search->candidates, &job->candidate, cost);
+    if (trial_is_interrupted())
+        return;
+    if (!outcome.is_scenario) {
+        search->log.unreadable += job->candidate.stream == STREAM_KEPT;
+        return;
+    }
+    search->log.runs++;
+    search->log.digest = hash_mix(search->log.digest, outcome.result.hash);
+    if (!outcome.reason.is_check)
+        corpus_count_marks(search->corpus, job->features);
+    if (outcome.fails)
+        take_failure(search, &job->candidate, &outcome);
+    else
+        take_pass(search, job, cost);
+}
+
+/* --- the loop --------------------------------------------------------------------------------- */
+
+static void start_jobs(struct search *search) {
+    for (uint32_t i = 0; i < search->settings->jobs; i++) {
+        struct job *job = &search->jobs[i];
+        if (search->channels[i].fd >= 0 || !may_start(search))
+            continue;
+        struct trial trial = {.seed = 1, .observer = &job->features->observer};
+        candidates_next(search->candidates, &job->candidate);
+        search->channels[i].fd =
+            trial_start(job->laboratory, &trial, buffer_bytes(&job->candidate.text));
+        search->busy++;
+    }
+}
+
+static void finish_jobs(struct search *search) {
+    if (poll(search->channels, search->settings->jobs, LOOK_EVERY_MILLISECONDS) <= 0)
+        return;
+    for (uint32_t i = 0; i < search->settings->jobs; i++) {
+        if (search->channels[i].revents == 0)
+            continue;
+        search->channels[i].fd = -1;
+        search->busy--;
+        finish_job(search, &search->jobs[i]);
+    }
+}
+
+static void work(struct search *search) {
+    for (uint32_t i = 0; i < search->settings->jobs; i++) {
+        search->jobs[i].laboratory = laboratory_open();
+        search->jobs[i].features = features_create();
+        search->channels[i] = (struct pollfd){.fd = -1, .events = POLLIN};
+    }
+    for (start_jobs(search); search->busy > 0; start_jobs(search)) {
+        finish_jobs(search);
+        search_log_note(&search->log, cpu_used(search));
+    }
+    for (uint32_t i = 0; i < search->settings->jobs; i++) {
+        laboratory_close(search->jobs[i].laboratory);
+        features_destroy(search->jobs[i].features);
+        buffer_deinit(&search->jobs[i].candidate.text);
+    }
+}
+
+/* For `merge`, the runs of a shard are its cases. One more is missing until the search has ended. */
+static bool write_head(const struct search *search, bool has_ended) {
+    const struct search_settings *settings = search->settings;
+    struct shard head = {.directory = settings->directory,
+                         .number = settings->shard,
+                         .of = settings->shards,
+                         .runs = search->findings.told + !has_ended};
+    return shard_write_head(&head, hash_mix(settings->seed, settings->shards));
+}
+
+int search_run(const struct search_settings *settings, struct inputs *inputs) {
+    struct search *search = calloc(1, sizeof *search);
+    CHECK(search != NULL);
+    search->settings = settings;
+    search->begun = wall_nanoseconds();
+    (void)snprintf(search->corpus_directory, PATH_MAX, "%s/corpus", settings->directory);
+    search->corpus = corpus_create(settings->keeps_corpus ? search->corpus_directory : NULL);
+    search->candidates = candidates_create(inputs, search->corpus, settings->seed, settings->shard);
+    search->findings = (struct findings){.directory = settings->directory,
+                                         .shrink_seconds = settings->shrink_seconds};
+    bool is_ready = (!settings->keeps_corpus || output_directory_make(search->corpus_directory)) &&
+                    write_head(search, false) && findings_begin(&search->findings) &&
+                    search_log_begin(&search->log, settings, search->corpus, &search->findings);
+    int code = is_ready ? EXIT_PASSED : EXIT_USAGE;
+    if (is_ready) {
+        watchdog_set_patience(STEP_SECONDS_MAX);
+        trial_obey_interrupts();
+        work(search);
+        progress_hide(&search->log.progress);
+    }
+    uint32_t kinds = search->findings.kinds.count;
+    code = command_worse_exit(code, findings_end(&search->findings));
+    search->log.unreadable += candidates_damaged(search->candidates);
+    if (is_ready &&
+        (!search_log_end(&search->log, cpu_used(search), kinds) ||
+         !write_head(search, !trial_is_interrupted()) || corpus_is_broken(search->corpus)))
+        code = EXIT_PROGRAM_FAILED;
+    candidates_destroy(search->candidates);
+    corpus_destroy(search->corpus);
+    free(search);
+    return code;
+}

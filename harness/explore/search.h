@@ -1,0 +1,30 @@
+/* search: looks for failures by running scenarios, and steers by what they reach.
+ *
+ *     candidates --text--> laboratories (a child process each) --fails--> findings
+ *         ^                      |
+ *         +------ corpus <--features
+ *
+ * Only the end of a budget in seconds depends on a clock. So with one job, the same seed, inputs and
+ * number of runs give the same search.
+ *
+ *     struct search_settings settings = {.seed = 1, .jobs = 1, .runs = 1000, .directory = "out"};
+ *     int code = search_run(&settings, &inputs);
+ */
+#ifndef DUNLIN_HARNESS_SEARCH_H
+#define DUNLIN_HARNESS_SEARCH_H
+
+#include "harness/explore/inputs.h"
+
+struct search_settings {
+    uint64_t seed, jobs, shard, shards;
+    uint64_t seconds, cpu_seconds, runs; /* it ends with the first of these; 0: no limit */
+    uint64_t shrink_seconds;
+    bool fails_fast;
+    char *directory; /* which exists */
+    bool keeps_corpus;
+};
+
+/* Returns the exit code. SIGINT and SIGTERM end it early (trial_interrupt()). */
+int search_run(const struct search_settings *settings, struct inputs *inputs);
+
+#endif

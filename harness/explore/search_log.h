@@ -1,0 +1,33 @@
+/* search_log: how a search is getting on, for people.
+ *
+ *     meanwhile    [######......] 12/60  4120 runs, corpus 610, marks 71/80, 0 failed
+ *     at the end   the marks that no run reached, the counts, and out/coverage.csv, .svg and .png
+ */
+#ifndef DUNLIN_HARNESS_SEARCH_LOG_H
+#define DUNLIN_HARNESS_SEARCH_LOG_H
+
+#include "harness/explore/corpus.h"
+#include "harness/explore/findings.h"
+#include "harness/explore/search.h"
+#include "harness/sweep/progress.h"
+
+struct search_log {
+    const struct search_settings *settings;
+    const struct corpus *corpus;
+    const struct findings *findings;
+    uint64_t runs, digest; /* of the hashes of all runs */
+    uint32_t unreadable;   /* kept entries */
+    struct progress progress;
+    uint64_t next_row_at; /* in processor time */
+    FILE *rows;
+};
+
+/* False when its file cannot be written; says so. */
+bool search_log_begin(struct search_log *log, const struct search_settings *settings,
+                      const struct corpus *corpus, const struct findings *findings);
+/* After each run. `cpu` is what the search has used so far, in nanoseconds. */
+void search_log_note(struct search_log *log, uint64_t cpu);
+/* False when its file could not be written; says so. */
+bool search_log_end(struct search_log *log, uint64_t cpu, uint32_t kinds_of_failure);
+
+#endif
