@@ -5,6 +5,7 @@ add_library(dunlin_config STATIC ${CONFIG_SOURCES})
 target_compile_definitions(dunlin_config PRIVATE _GNU_SOURCE)
 target_link_libraries(dunlin_config PUBLIC dunlin_base PkgConfig::CYAML PkgConfig::YAML)
 
+pkg_check_modules(HTTP REQUIRED IMPORTED_TARGET libmicrohttpd)
 pkg_check_modules(TLS REQUIRED IMPORTED_TARGET libssl>=3 libcrypto>=3)
 
 # The server library (everything but main) and the command dunlin.
@@ -13,7 +14,7 @@ file(GLOB SERVER_SOURCES CONFIGURE_DEPENDS daemon/*.c tools/*.c tools/cluster/*.
 add_library(dunlin_server STATIC ${SERVER_SOURCES})
 target_compile_definitions(dunlin_server PUBLIC _GNU_SOURCE)
 target_link_libraries(dunlin_server PUBLIC dunlin_config dunlin_node dunlin_blocking_store
-                      PkgConfig::UV PkgConfig::HIREDIS PkgConfig::TLS m)
+                      PkgConfig::UV PkgConfig::HIREDIS PkgConfig::HTTP PkgConfig::TLS m)
 
 add_executable(dunlin main.c)
 target_link_libraries(dunlin PRIVATE dunlin_server)

@@ -243,6 +243,7 @@ void node_step(struct node *node, const struct event *event, struct effects *eff
     CHECK(node->phase != NODE_HALTED);
     effects_clear(effects);
     node->effects = effects;
+    clients_begin_step(node, event->report);
     node->now = event->now;
     node->wall = event->wall;
     store_set_wall(node->store, event->wall);

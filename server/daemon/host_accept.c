@@ -5,6 +5,7 @@
  */
 #include "server/daemon/address.h"
 #include "server/daemon/host_internal.h"
+#include "server/daemon/listeners.h"
 #include "server/daemon/notes.h"
 
 #include "engine/base/text.h"
@@ -14,7 +15,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-enum { LISTEN_BACKLOG = 512, ACCEPTS_PER_TURN_MAX = 64, PAUSE_MILLISECONDS = 100 };
+enum { ACCEPTS_PER_TURN_MAX = 64, PAUSE_MILLISECONDS = 100 };
 
 static void tell_node(struct host_link *link, enum link_role role) {
     char remote[ADDRESS_TEXT_SIZE];
@@ -73,28 +74,11 @@ static void on_knock(uv_poll_t *poll, int status, int events) {
             take(listener, descriptor);
         } else if (errno == EAGAIN) {
             return;
-        } else if (errno == EMFILE || errno == ENFILE || errno == ENOBUFS || errno == ENOMEM) {
+        } else if (listeners_must_pause(errno)) {
             pause_listener(listener, errno);
             return;
         } /* else this one has gone away again */
     }
-}
-
-/* A descriptor, or -1 with errno. */
-static int open_listener(const struct sockaddr_storage *address) {
-    int descriptor = socket(address->ss_family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
-    if (descriptor < 0)
-        return -1;
-    socklen_t size =
-        address->ss_family == AF_INET6 ? sizeof(struct sockaddr_in6) : sizeof(struct sockaddr_in);
-    if (setsockopt(descriptor, SOL_SOCKET, SO_REUSEADDR, &(int){1}, sizeof(int)) == 0 &&
-        bind(descriptor, (const struct sockaddr *)address, size) == 0 &&
-        listen(descriptor, LISTEN_BACKLOG) == 0)
-        return descriptor;
-    int number = errno;
-    close(descriptor);
-    errno = number;
-    return -1;
 }
 
 static void add_listener(struct host *host, enum link_role role, int descriptor) {
@@ -106,28 +90,14 @@ static void add_listener(struct host *host, enum link_role role, int descriptor)
     uv_poll_start(&listener->poll, UV_READABLE, on_knock);
 }
 
-/* On every result of a name that is an address of this machine: others may try any of them. */
 bool host_listen(struct host *host, enum link_role role, const char *address,
                  struct buffer *problem) {
-    struct address_list list;
-    if (!address_resolve(address, &list, problem))
+    struct listeners listeners;
+    if (!listeners_open(&listeners, address, problem))
         return false;
-    uint32_t before = host->listener_count;
-    int error = EADDRNOTAVAIL;
-    for (uint32_t i = 0; i < list.count && error == EADDRNOTAVAIL; i++) {
-        int descriptor = open_listener(&list.items[i]);
-        if (descriptor >= 0)
-            add_listener(host, role, descriptor);
-        else if (errno != EAFNOSUPPORT || list.count == 1)
-            error = errno;
-    }
-    if (error == EADDRNOTAVAIL && host->listener_count > before)
-        return true;
-    text_append(problem, "cannot listen on ");
-    text_append(problem, address);
-    text_append(problem, ": ");
-    text_append(problem, strerror(error));
-    return false;
+    for (uint32_t i = 0; i < listeners.count; i++)
+        add_listener(host, role, listeners.descriptors[i]);
+    return true;
 }
 
 void host_stop_listening(struct host *host) {

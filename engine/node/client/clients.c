@@ -1,5 +1,6 @@
 #include "engine/node/client/clients.h"
 
+#include "engine/base/host_report.h"
 #include "engine/node/coordinator/coordinator.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
@@ -88,6 +89,13 @@ static void let_one_finish(struct node *node) {
     }
 }
 
+void clients_begin_step(struct node *node, const struct host_report *report) {
+    struct clients *clients = node->clients;
+    clients->report = report;
+    if (clients->stats.answered_count > 0)
+        command_stats_settle(&clients->stats, report != NULL ? report->step_ended : node->now);
+}
+
 void clients_serve(struct node *node) {
     struct budget *budget = &node->budget;
     for (uint32_t kind = 0; kind < BUDGET_ROOMS; kind++) {
@@ -139,6 +147,7 @@ void clients_deinit(struct node *node) {
             session_destroy(link->session);
         link->session = NULL;
     }
+    command_stats_deinit(&node->clients->stats);
     users_deinit(&node->clients->users);
     logins_deinit(&node->clients->logins);
 }

@@ -18,6 +18,7 @@
 #ifndef DUNLIN_NODE_CLIENTS_H
 #define DUNLIN_NODE_CLIENTS_H
 
+#include "engine/node/client/command_stats.h"
 #include "engine/node/client/logins.h"
 #include "engine/node/client/session.h"
 #include "engine/node/client/session_node.h"
@@ -27,6 +28,8 @@
 struct clients {
     struct users users;
     struct logins logins;
+    struct command_stats stats;
+    const struct host_report *report;    /* of the step that is under way */
     struct strangers strangers;
     struct deadline timer;               /* when to look for those who stand still */
     struct instant web_page_quiet_until; /* that one speaks HTTP was told a moment ago */
@@ -44,6 +47,8 @@ void clients_take(struct node *node, struct node_link *link);
 /* No more bytes will come. For `silence` before that, none had passed in either direction. */
 void clients_end_input(struct node *node, struct node_link *link, struct duration silence);
 void clients_refuse(struct node *node, struct node_link *link, const char *reply);
+/* At the beginning of every step, before the node's time moves on. */
+void clients_begin_step(struct node *node, const struct host_report *report);
 /* At the end of every step. */
 void clients_serve(struct node *node);
 /* At the end of a step in which a link was closed, instead: clients often leave together, and work

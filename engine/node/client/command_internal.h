@@ -5,7 +5,7 @@
  * Each file has one kind of command: command_string.c single keys, command_multi.c many keys,
  * command_causal.c contexts, command_scan.c, command_checkpoint.c, command_transaction.c what is
  * refused as a whole, and for those that answer at once command_connection.c, command_client.c,
- * command_cluster.c, command_info.c, command_server.c, command_catalogue.c.
+ * command_cluster.c, metrics.c, slowlog.c, command_server.c, command_catalogue.c.
  */
 #ifndef DUNLIN_NODE_COMMAND_INTERNAL_H
 #define DUNLIN_NODE_COMMAND_INTERNAL_H

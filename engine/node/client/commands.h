@@ -95,6 +95,8 @@
             "Accepts database 0, the only one.")                                                   \
     ASKS(SET, command_set, command_put_ok, WRITES, WRITE, -3, KEY_VALUE, "string", "1.0.0",        \
          "Sets the value of a key.")                                                               \
+    ANSWERS(SLOWLOG, command_slowlog, WAITS, ADMIN_POLLED("GET LEN"), -2, NO_KEYS, "server",       \
+            "2.2.12", "Shows the latest slow commands.")                                           \
     ASKS(STRLEN, command_read, command_put_length, READS, READ, 2, KEY, "string", "2.2.0",         \
          "Returns the length of a value.")                                                         \
     ANSWERS(TIME, command_time, 0, ANY, 1, NO_KEYS, "server", "2.6.0",                             \

@@ -12,6 +12,7 @@ void reply_queue_deinit(struct reply_queue *queue) {
     for (uint32_t i = 0; i < queue->capacity; i++) {
         buffer_deinit(&queue->slots[i].reply);
         buffer_deinit(&queue->slots[i].key);
+        buffer_deinit(&queue->slots[i].excerpt);
         gather_destroy(queue->slots[i].gather);
     }
     memory_release(queue->slots);

@@ -58,6 +58,9 @@ struct reply_slot {
     bool is_done;
     bool is_silent; /* the client wants no reply to this one */
     const struct command *command;
+    const struct command *rejected; /* without a `command`: what was asked for, if that is known */
+    struct instant parsed_at;
+    struct buffer excerpt; /* of the command's words: slowlog.h */
     struct footprint footprint;
     struct reply_claim claim;
     bool reads_large; /* a large answer is under way */

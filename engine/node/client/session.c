@@ -13,6 +13,7 @@ struct session *session_create(struct node *node, struct link_id link, struct by
     session->node = node;
     session->link = link;
     session->config = config;
+    session->stats = node_command_stats(node);
     session->protocol = RESP_2;
     session->user = users_anonymous(node_users(node));
     session->limits = (struct resp_limits){
@@ -33,7 +34,15 @@ bool session_is_writing(const struct session *session) {
     return session->queue.writes_running > 0;
 }
 
+/* A client that gives up has waited, too: without it, the slowest commands would not count. */
+static void count_unanswered(struct session *session) {
+    for (uint64_t i = session->queue.head; i < session->queue.tail; i++)
+        command_stats_answered(session, reply_queue_slot(&session->queue, i));
+    command_stats_settle(session->stats, node_now(session->node));
+}
+
 void session_destroy(struct session *session) {
+    count_unanswered(session);
     session_release_room(session);
     resp_parser_deinit(&session->parser);
     reply_queue_deinit(&session->queue);

@@ -9,6 +9,7 @@
 #ifndef DUNLIN_NODE_SESSION_INTERNAL_H
 #define DUNLIN_NODE_SESSION_INTERNAL_H
 
+#include "engine/node/client/command_stats.h"
 #include "engine/node/client/gather.h"
 #include "engine/node/client/reply_queue.h"
 #include "engine/node/client/resp.h"
@@ -77,6 +78,7 @@ struct session {
     struct node *node;
     struct link_id link;
     const struct node_config *config;
+    struct command_stats *stats; /* the node's */
     enum session_phase phase;
     enum resp_version protocol;
     const struct user_config *user; /* null: not logged in */
@@ -92,6 +94,9 @@ struct session {
     struct buffer input; /* what has not been understood or may not run yet */
     size_t input_from;
     struct instant heard; /* since when there is input: what runs now came then, or later */
+    /* When the request at hand was first parsed. One that has to wait is parsed again. */
+    struct instant parsed_at;
+    bool request_has_waited;
 
     struct reply_queue queue;
     enum session_wait wait; /* why the next command has not begun */

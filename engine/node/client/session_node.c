@@ -26,6 +26,14 @@ void node_drop_link(struct node *node, struct link_id id) {
     link_close(node, link);
 }
 
+struct command_stats *node_command_stats(struct node *node) {
+    return &node->clients->stats;
+}
+
+const struct host_report *node_host_report(const struct node *node) {
+    return node->clients->report;
+}
+
 struct budget *node_budget(struct node *node) {
     return &node->budget;
 }

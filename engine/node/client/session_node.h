@@ -14,6 +14,10 @@ struct buffer *node_output(struct node *node, struct link_id link);
 void node_close_link(struct node *node, struct link_id link);
 /* Closes without waiting for what the client does not take. */
 void node_drop_link(struct node *node, struct link_id link);
+/* Where sessions count their commands. */
+struct command_stats *node_command_stats(struct node *node);
+/* What came with this step's event; may be null. */
+const struct host_report *node_host_report(const struct node *node);
 /* Where sessions count what they hold. */
 struct budget *node_budget(struct node *node);
 /* The client has given the password, or has taken it back by RESET. */

@@ -27,6 +27,7 @@ void session_flush(struct session *session) {
             buffer_append(output, buffer_bytes(&slot->reply));
             session->output_unsent += slot->reply.size;
         }
+        command_stats_answered(session, slot);
         reply_queue_pop(&session->queue);
     }
     /* What is owed stays counted until it has left. */
@@ -38,8 +39,13 @@ void session_flush(struct session *session) {
 }
 
 void session_close_reply(struct session *session, struct reply_slot *slot) {
+    const struct buffer *written = session->direct != NULL ? session->direct : &slot->reply;
+    size_t from = session->direct != NULL ? session->direct_before : 0;
+    if (written->size > from && written->data[from] == '-')
+        command_stats_count_error(session->stats, slot,
+                                  bytes_of(written->data + from, written->size - from));
     if (session->direct != NULL)
-        session->output_unsent += session->direct->size - session->direct_before;
+        session->output_unsent += written->size - from;
     session->direct = NULL;
     session->answered_at = node_now(session->node);
     session->output_stored += slot->reply.size;

@@ -8,6 +8,7 @@ static struct reply_slot *open_plain_slot(struct session *session) {
     static const struct footprint NO_KEYS = {0};
     uint64_t sequence;
     struct reply_slot *slot = reply_queue_open(&session->queue, NULL, &NO_KEYS, &sequence);
+    slot->rejected = NULL;
     slot->is_silent = session->replies_off || session->skips_next;
     session->skips_next = false;
     return slot;
@@ -90,6 +91,9 @@ static bool begin_command(struct session *session, struct call *call) {
     }
     call->slot = reply_queue_open(queue, call->command, &footprint, &call->sequence);
     call->slot->claim = claim;
+    call->slot->parsed_at = session->parsed_at;
+    if (session->config->slowlog_max > 0)
+        slowlog_excerpt(call, &call->slot->excerpt);
     call->slot->is_silent = session->replies_off || session->skips_next;
     session->skips_next = false;
     session->last_command = call->command;
@@ -114,6 +118,7 @@ static bool begin_request(struct session *session) {
         return true;
     }
     struct reply_slot *slot = open_plain_slot(session);
+    slot->rejected = call.command;
     buffer_append(session_open_reply(session, slot), buffer_bytes(problem));
     session_close_reply(session, slot);
     return true;
@@ -150,6 +155,7 @@ static const struct resp_limits *limits_of(const struct session *session) {
 
 size_t session_run(struct session *session, struct bytes input) {
     size_t done = 0;
+    struct instant now = node_now(session->node);
     session->is_running = true;
     /* Ends: each round takes bytes, asks about one argument, or is the last. */
     for (bool more = true; more && session_may_go_on(session);) {
@@ -158,7 +164,10 @@ size_t session_run(struct session *session, struct bytes input) {
         switch (resp_parse(&session->parser, limits_of(session),
                            bytes_slice(input, done, input.size - done), &consumed)) {
         case RESP_COMPLETE:
-            if (!begin_request(session))
+            if (!session->request_has_waited)
+                session->parsed_at = now;
+            session->request_has_waited = !begin_request(session);
+            if (session->request_has_waited)
                 consumed = 0;
             break;
         case RESP_EMPTY:

@@ -1,5 +1,6 @@
 #include "engine/node/coordinator/reach.h"
 
+#include "engine/base/text.h"
 #include "engine/data/slot.h"
 #include "engine/node/coordinator/coordinator_internal.h"
 
@@ -7,19 +8,24 @@ static bool owner_is_usable(struct node *node, uint32_t member) {
     return is_self(node, member) || peer_is_usable(node, member);
 }
 
-static bool is_served(struct node *node, uint16_t partition) {
+static bool reaches_quorums(struct node *node, const struct keyspace *keyspace, uint16_t partition,
+                            struct request *plan) {
     static const struct wished_quorums ANY = {QUORUM_DEFAULT, QUORUM_DEFAULT, QUORUM_DEFAULT,
                                               QUORUM_DEFAULT, QUORUM_DEFAULT};
+    struct placement place = placement_in(node, keyspace, partition);
+    bool fits = coordinator_plan(node, &place, &ANY, plan);
+    CHECK(fits);
+    plan->kind = REQUEST_GET;
+    if (first_placement_is_open(node, &place) || !coordinator_get_is_possible(node, plan))
+        return false;
+    plan->kind = REQUEST_PUT;
+    return coordinator_put_is_possible(node, plan);
+}
+
+static bool is_served(struct node *node, uint16_t partition) {
     struct request plan = {0};
     for (uint32_t i = 0; i < node->keyspace_count; i++) {
-        struct placement place = placement_in(node, &node->keyspaces[i], partition);
-        bool fits = coordinator_plan(node, &place, &ANY, &plan);
-        CHECK(fits);
-        plan.kind = REQUEST_GET;
-        if (first_placement_is_open(node, &place) || !coordinator_get_is_possible(node, &plan))
-            return false;
-        plan.kind = REQUEST_PUT;
-        if (!coordinator_put_is_possible(node, &plan))
+        if (!reaches_quorums(node, &node->keyspaces[i], partition, &plan))
             return false;
     }
     return true;
@@ -49,4 +55,54 @@ void node_reach(struct node *node, struct node_reach *reach) {
         else
             reach->slots_served += slots;
     }
+}
+
+/* --- readiness -------------------------------------------------------------------------------- */
+
+/* Null, or what is wrong with this node itself. */
+static const char *own_obstacle(const struct node *node) {
+    enum store_condition disk = store_condition(node->store);
+    if (node->phase == NODE_NEW || node->phase == NODE_RECOVERING)
+        return "the node is recovering its store";
+    if (node->phase != NODE_SERVING)
+        return "the node is draining, and will stop";
+    if (!node->takes_clients)
+        return "the node is connecting to the other members";
+    if (disk == STORE_CONDITION_FULL)
+        return "the disk is full";
+    if (disk != STORE_CONDITION_SOUND && disk != STORE_CONDITION_TROUBLED)
+        return "the disk fails";
+    if (node->memory_is_short)
+        return "the node is short of memory";
+    return settings_match_refusal(node);
+}
+
+static bool serves_most_partitions(struct node *node) {
+    const struct keyspace *keyspace = keyspace_of(node, (struct bytes){0});
+    uint32_t all = node->config.partition_count, served = 0;
+    struct request plan = {0};
+    for (uint32_t i = 0; i < all && 2 * served <= all; i++)
+        served += reaches_quorums(node, keyspace, (uint16_t)i, &plan);
+    return 2 * served > all;
+}
+
+bool node_is_ready(struct node *node, struct buffer *why_not) {
+    const char *obstacle = own_obstacle(node);
+    if (obstacle != NULL) {
+        text_append(why_not, obstacle);
+        return false;
+    }
+    if (serves_most_partitions(node))
+        return true;
+    uint32_t reached = 0;
+    for (uint32_t member = 0; members_next(node, &member); member++)
+        reached += owner_is_usable(node, member);
+    text_append(why_not, "no quorum for half or more of the default keyspace: the node reaches ");
+    text_append_u64(why_not, reached);
+    text_append(why_not, " of ");
+    text_append_u64(why_not, members_count(node));
+    text_append(why_not, " members");
+    if (!node->identity.is_valid || node->replica->held.missing > 0)
+        text_append(why_not, ", and is not in sync yet");
+    return false;
 }

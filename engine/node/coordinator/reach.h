@@ -21,4 +21,11 @@ struct node_reach {
 
 void node_reach(struct node *node, struct node_reach *reach);
 
+/* Whether clients should be sent to this node: it takes them, can store, and can read and write
+ * more than half of the default keyspace. Otherwise appends the reason.
+ *
+ * Every node sees a dead member alike. If a few unavailable keys, or one demanding keyspace, made a
+ * node unready, a load balancer would drop all nodes and stop the keys that still work. */
+bool node_is_ready(struct node *node, struct buffer *why_not);
+
 #endif

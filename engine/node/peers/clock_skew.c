@@ -60,6 +60,15 @@ void clock_skew_hear(struct node *node, uint32_t member, struct wall_time told) 
         narrate_member(node, NOTE_INFO, member, "has a clock that agrees with this node's again");
 }
 
+bool clock_skew_offset(struct node *node, uint32_t member, int64_t *milliseconds) {
+    if (is_self(node, member) || !peer_is_usable(node, member))
+        return false;
+    const struct clock_skew *skew = &node->peers->members[member]->skew;
+    int64_t size = skew->milliseconds > INT64_MAX ? INT64_MAX : (int64_t)skew->milliseconds;
+    *milliseconds = skew->is_ahead ? size : -size;
+    return skew->finding != SKEW_UNKNOWN;
+}
+
 void clock_skew_explain(struct node *node, struct buffer *to) {
     uint32_t heard = 0, differing = 0, first = 0;
     for (uint32_t member = 0; members_next(node, &member); member++) {

@@ -30,6 +30,8 @@ struct clock_skew {
 };
 
 void clock_skew_hear(struct node *node, uint32_t member, struct wall_time told);
+/* How far the member's clock is ahead. False unless it has told its time, and still answers. */
+MUST_USE bool clock_skew_offset(struct node *node, uint32_t member, int64_t *milliseconds);
 /* A sentence when this node is the odd one: its clock is far from those of most members that
  * answer. Else nothing. */
 void clock_skew_explain(struct node *node, struct buffer *to);

@@ -87,15 +87,22 @@ static void take_figures(struct cluster_view *view, uint32_t member) {
     node->damages_lost = info_number(info, "damages_beyond_healing");
 }
 
+/* Up to release 0.2, other settings were the only reason for serves_clients:no. */
+static bool is_outvoted(const redisReply *info) {
+    char word[8] = "";
+    if (info_text(info, "settings_outvoted", word, sizeof word))
+        return strcmp(word, "1") == 0;
+    return info_text(info, "serves_clients", word, sizeof word) && strcmp(word, "no") == 0;
+}
+
 /* As the node itself sees it. */
 static enum node_state own_state(struct node_view *node, const redisReply *info) {
-    char serves[8] = "", store[16] = "";
-    (void)info_text(info, "serves_clients", serves, sizeof serves);
+    char store[16] = "";
     (void)info_text(info, "store_state", store, sizeof store);
     if (!info_text(info, "settings_problem", node->problem, sizeof node->problem) ||
         node->problem[0] == 0)
         (void)info_text(info, "store_problem", node->problem, sizeof node->problem);
-    if (!node->agrees || strcmp(serves, "no") == 0)
+    if (!node->agrees || is_outvoted(info))
         return STATE_OTHER_SETTINGS;
     if (info_number(info, "loading") != 0)
         return STATE_STARTING;
@@ -328,11 +335,6 @@ static enum cluster_state judge(const struct cluster_view *view) {
     return state;
 }
 
-static bool says_that_it_serves(const redisReply *info) {
-    char serves[8] = "";
-    return info_text(info, "serves_clients", serves, sizeof serves) && strcmp(serves, "yes") == 0;
-}
-
 /* A node with the newest map, when that is newer than the seed's; else null. What such a node says
  * does not fit the seed's members and lists. */
 static const struct node_view *find_newer_map(const struct cluster_view *view) {
@@ -353,8 +355,8 @@ static char *better_seed(const struct cluster_view *view) {
     const struct node_view *newer = find_newer_map(view);
     if (newer != NULL)
         return strdup(newer->address);
-    for (uint32_t i = 0; i < view->node_count && !says_that_it_serves(view->lists.info); i++) {
-        if (says_that_it_serves(view->answers[i].info))
+    for (uint32_t i = 0; i < view->node_count && is_outvoted(view->lists.info); i++) {
+        if (view->answers[i].kind == NODE_ANSWERED && !is_outvoted(view->answers[i].info))
             return strdup(view->nodes[i].address);
     }
     return NULL;

@@ -76,6 +76,8 @@ struct node *fake_core_create(const struct fake_options *options) {
         .requests_max = 1000,
         .pipeline_max = (uint32_t)or_usual(options->pipeline_max, 32),
         .client_output_bytes_max = or_usual(options->client_output_bytes_max, 1 << 20),
+        .slowlog_after = duration_of_seconds(1),
+        .slowlog_max = 4,
         .client_patience = duration_of_seconds(30),
         .store = store_config_default(),
     };
@@ -105,6 +107,7 @@ void fake_core_destroy(struct node *node) {
     membership_destroy(node->membership);
     store_destroy(node->store);
     budget_deinit(&node->budget);
+    command_stats_deinit(&node->stats);
     free(node);
 }
 
@@ -159,6 +162,15 @@ void fake_core_serve(struct node *node) {
                 session_serve(node->links[link.value].session, (enum budget_room_kind)kind);
         }
     }
+}
+
+struct command_stats *node_command_stats(struct node *node) {
+    return &node->stats;
+}
+
+const struct host_report *node_host_report(const struct node *node) {
+    (void)node;
+    return NULL;
 }
 
 struct budget *node_budget(struct node *node) {
@@ -242,6 +254,11 @@ void node_reach(struct node *node, struct node_reach *reach) {
     *reach = (struct node_reach){.slots_whole = SLOT_COUNT};
 }
 
+bool node_is_ready(struct node *node, struct buffer *why_not) {
+    (void)node, (void)why_not;
+    return true;
+}
+
 enum node_phase node_phase(const struct node *node) {
     (void)node;
     return NODE_SERVING;
@@ -311,6 +328,11 @@ void node_figures(const struct node *node, struct node_figures *figures) {
 struct filling_progress filling_progress(const struct node *node) {
     (void)node;
     return (struct filling_progress){0};
+}
+
+bool clock_skew_offset(struct node *node, uint32_t member, int64_t *milliseconds) {
+    (void)node, (void)member, (void)milliseconds;
+    return false;
 }
 
 void clock_skew_explain(struct node *node, struct buffer *to) {

@@ -6,6 +6,7 @@
 #ifndef DUNLIN_TESTS_FAKE_CORE_PARTS_H
 #define DUNLIN_TESTS_FAKE_CORE_PARTS_H
 
+#include "engine/node/client/command_stats.h"
 #include "engine/node/client/users.h"
 #include "tests/node/support/fake_core.h"
 
@@ -50,6 +51,7 @@ struct node {
     uint64_t operations;
     uint32_t web_pages;
     struct budget budget;
+    struct command_stats stats;
     struct operation last;
     uint32_t fail_after;
     enum operation_status failure;

@@ -1,0 +1,312 @@
+/* metric_table: every value that a node shows, a row each. The rows make INFO, /metrics and the
+ * table in docs/monitoring.md, which `dunlin metrics` prints.
+ *
+ *     X(field of INFO, name for Prometheus, value, help)
+ *
+ * Either name may be empty. A name that ends in _total is a counter, and labels follow in braces.
+ * The value is one of
+ *
+ *     NODE(f) STORE(f) CONFIG(f)    a field of node_figures, store_figures or node_config
+ *     BUDGET(f) HOST(f)             a field of the memory budget, or of host_report
+ *     MICROSECONDS(f)               a field of host_report, shown in seconds
+ *     NUMBER(x) TEXT(x) BYTES(x)    an expression over `from`, a struct metric_sources
+ *     FLAG(x, yes, no)              one of two words
+ *     BY(name)                      what metric_write_name() writes, see metric_values.h
+ *
+ * A released field or metric keeps its name and its meaning.
+ */
+#ifndef DUNLIN_NODE_METRIC_TABLE_H
+#define DUNLIN_NODE_METRIC_TABLE_H
+
+/* Title, rows, and whether INFO without arguments shows the section. */
+#define METRIC_SECTIONS(X)                                                                         \
+    X("Server", SERVER_METRICS, true)                                                              \
+    X("Clients", CLIENTS_METRICS, true)                                                            \
+    X("Memory", MEMORY_METRICS, true)                                                              \
+    X("Persistence", PERSISTENCE_METRICS, true)                                                    \
+    X("Stats", STATS_METRICS, true)                                                                \
+    X("Replication", REPLICATION_METRICS, true)                                                    \
+    X("CPU", CPU_METRICS, true)                                                                    \
+    X("Commandstats", COMMANDSTATS_METRICS, false)                                                 \
+    X("Errorstats", ERRORSTATS_METRICS, true)                                                      \
+    X("Latencystats", LATENCYSTATS_METRICS, false)                                                 \
+    X("Cluster", CLUSTER_METRICS, true)                                                            \
+    X("Keyspace", KEYSPACE_METRICS, true)
+
+/* The only row of a node that is starting or stopping. */
+#define READY_METRIC(X)                                                                            \
+    X("serves_clients", "dunlin_ready", BY(ready), "Whether the node can answer reads and writes.")
+
+#define SERVER_METRICS(X)                                                                          \
+    X("redis_version", "", TEXT("7.0.0"), "The Redis release that clients may assume.")            \
+    X("redis_mode", "", TEXT("cluster"), "Always cluster.")                                        \
+    X("server_name", "", TEXT("dunlin"), "Always dunlin.")                                         \
+    X("dunlin_version", "dunlin_node_info{cluster,node,version}", BY(release),                     \
+      "The release. INFO adds dunlin_commit and the version of each format.")                      \
+    X("node_name", "", BYTES(from->config->name), "The member's name.")                            \
+    X("run_id", "", BY(run_id), "Changes with each start.")                                        \
+    X("tcp_port", "", BY(port), "The port for clients.")                                           \
+    X("server_time_usec", "", NUMBER(from->wall_milliseconds * 1000), "The time of day.")          \
+    X("uptime_in_seconds", "dunlin_uptime_seconds", NUMBER(from->uptime_seconds),                  \
+      "Time since the start.")                                                                     \
+    X("uptime_in_days", "", NUMBER(from->uptime_seconds / DAY_SECONDS), "The same in days.")       \
+    X("certificate_days_left", "dunlin_certificate_expiry_seconds", BY(certificate),               \
+      "Time until the TLS certificate ends; negative afterwards, and absent without TLS.")
+
+#define CLIENTS_METRICS(X)                                                                         \
+    X("connected_clients", "dunlin_connected_clients", NODE(clients), "Open client connections.")  \
+    X("maxclients", "dunlin_connected_clients_limit", CONFIG(clients_max), "Their limit.")         \
+    X("rejected_connections", "dunlin_rejected_connections_total", NODE(clients_refused),          \
+      "Connections refused at that limit.")                                                        \
+    X("blocked_clients", "dunlin_blocked_clients", BY(blocked_clients),                            \
+      "Clients that wait for memory.")                                                             \
+    X("requests_under_way", "dunlin_requests_in_flight", NODE(requests_under_way),                 \
+      "Reads and writes that this node coordinates now.")                                          \
+    X("requests_max", "dunlin_requests_in_flight_limit", CONFIG(requests_max), "Their limit.")
+
+#define MEMORY_METRICS(X)                                                                          \
+    X("used_memory", "dunlin_memory_bytes", NUMBER(budget_used(from->budget) + from->store_bytes), \
+      "Memory of clients, peers, memtable and cache.")                                             \
+    X("used_memory_peak", "", NUMBER(from->budget->used_most + from->store_bytes),                 \
+      "The same with the peak for clients and peers.")                                             \
+    X("used_memory_rss", "dunlin_resident_memory_bytes", HOST(resident_bytes),                     \
+      "Resident memory of the process.")                                                           \
+    X("clients_memory", "dunlin_client_memory_bytes", NUMBER(budget_used(from->budget)),           \
+      "Memory that counts against limits.memory.")                                                 \
+    X("clients_memory_max", "dunlin_client_memory_limit_bytes", BUDGET(bytes_max),                 \
+      "limits.memory.")                                                                            \
+    X("clients_memory_peak", "", BUDGET(used_most), "The peak of clients_memory.")                 \
+    X("clients_memory_input", "",                                                                  \
+      NUMBER(from->budget->rooms[BUDGET_INPUT].taken + from->budget->pieces),                      \
+      "Its part for arriving requests.")                                                           \
+    X("clients_memory_small_operations", "", BUDGET(rooms[BUDGET_SMALL].taken),                    \
+      "Its part for small operations.")                                                            \
+    X("clients_memory_large_operations", "",                                                       \
+      NUMBER(from->budget->rooms[BUDGET_WRITES].taken + from->budget->rooms[BUDGET_LARGE].taken),  \
+      "Its part for large operations.")                                                            \
+    X("clients_memory_answered_operations", "", BUDGET(tails),                                     \
+      "Its part for answered operations that wait for their last replicas.")                       \
+    X("clients_memory_replies", "", BUDGET(replies), "Its part for replies.")                      \
+    X("clients_memory_peers", "", BUDGET(peers), "Its part for other nodes.")                      \
+    X("memtable_bytes", "dunlin_memtable_bytes", STORE(memtable_bytes), "Size of the memtable.")   \
+    X("memtable_bytes_max", "", CONFIG(store.memtable_bytes), "Its limit.")                        \
+    X("frozen_memtables", "dunlin_frozen_memtables", STORE(frozen_count),                          \
+      "Memtables that wait for their flush.")                                                      \
+    X("frozen_memtable_bytes", "dunlin_frozen_memtable_bytes", STORE(frozen_bytes),                \
+      "Size of the memtables that wait for their flush.")                                          \
+    X("block_cache_bytes", "dunlin_block_cache_bytes", STORE(cache_bytes),                         \
+      "Size of the block cache.")                                                                  \
+    X("block_cache_bytes_max", "", CONFIG(store.cache_bytes), "Its limit.")                        \
+    X("maxmemory", "dunlin_memory_limit_bytes",                                                    \
+      NUMBER(from->budget->bytes_max + from->config->store.memtable_bytes +                        \
+             from->config->store.cache_bytes),                                                     \
+      "The limits of clients, memtable and cache together.")                                       \
+    X("maxmemory_policy", "", TEXT("noeviction"), "No key is ever evicted.")
+
+#define PERSISTENCE_METRICS(X)                                                                     \
+    X("loading", "", NUMBER(node_phase(from->engine) != NODE_SERVING),                             \
+      "1 while the node starts or stops.")                                                         \
+    X("aof_enabled", "", NUMBER(1), "Always 1: there is a commit log.")                            \
+    X("aof_rewrite_in_progress", "", NUMBER(0), "Always 0.")                                       \
+    X("store_state", "dunlin_store_state{state}", BY(store_state),                                 \
+      "The disk's state: ok, troubled, full, recovering or failed.")                               \
+    X("store_problem", "", BYTES(store_problem(node_store(from->engine))),                         \
+      "The last disk error; empty when all is well.")                                              \
+    X("store_disk_errors", "dunlin_disk_errors_total", STORE(disk_errors),                         \
+      "Disk operations that failed and were retried.")                                             \
+    X("disk_free_bytes", "dunlin_disk_free_bytes", BY(disk_free),                                  \
+      "Free space on the data directory's disk.")                                                  \
+    X("disk_reserve_bytes", "dunlin_disk_reserve_bytes", CONFIG(disk_reserve_bytes),               \
+      "limits.disk_reserve.")                                                                      \
+    X("log_restarts", "dunlin_log_restarts_total", STORE(log_restarts),                            \
+      "Recoveries from a failed commit log.")                                                      \
+    X("log_bytes_written", "dunlin_log_written_bytes_total", STORE(log_bytes_written),             \
+      "Bytes written to the commit log.")                                                          \
+    X("log_syncs", "dunlin_log_syncs_total", STORE(log_syncs), "Syncs of the commit log.")         \
+    X("damages", "dunlin_damages", STORE(damages), "Corrupt ranges that are not repaired yet.")    \
+    X("damages_found", "dunlin_damages_found_total", STORE(damages_found),                         \
+      "Corrupt ranges found.")                                                                     \
+    X("damages_healed", "dunlin_damages_healed_total", STORE(damages_healed),                      \
+      "Corrupt ranges repaired.")                                                                  \
+    X("damages_beyond_healing", "dunlin_damages_beyond_healing", NODE(damages_beyond_healing),     \
+      "Corrupt ranges that no other replica has.")                                                 \
+    X("partitions_not_held", "dunlin_partitions_not_in_sync", NODE(partitions_not_held),           \
+      "Partitions for which this node's reads do not count yet.")                                  \
+    X("partitions_to_compare", "dunlin_partitions_to_compare", NODE(partitions_to_compare),        \
+      "Partitions that need anti-entropy before keyspaces can change.")                            \
+    X("filled_percent", "", NUMBER(filling_progress(from->engine).percent),                        \
+      "Progress of streaming to this node.")                                                       \
+    X("filled_in_seconds", "dunlin_streaming_left_seconds",                                        \
+      NUMBER(filling_progress(from->engine).seconds_left),                                         \
+      "Estimated time until streaming to this node ends.")                                         \
+    X("partitions_recounted", "dunlin_partitions_recounted_total", NODE(partitions_recounted),     \
+      "Merkle trees rebuilt by a scan.")                                                           \
+    X("partitions_to_convert", "dunlin_partitions_to_convert", NODE(partitions_to_convert),        \
+      "Partitions that may still have an older release's format.")                                 \
+    X("objects_unreadable", "dunlin_objects_unreadable_total", NODE(objects_unreadable),           \
+      "Times that a stored object could not be decoded; 0 on a healthy node.")                     \
+    X("flushes", "dunlin_flushes_total", STORE(flushes), "Memtables written to SSTables.")         \
+    X("compactions", "dunlin_compactions_total", STORE(compactions), "Compactions.")               \
+    X("compaction_bytes", "dunlin_compaction_bytes_total", STORE(worked_bytes),                    \
+      "Bytes that flushes and compactions have read and written.")                                 \
+    X("levels", "dunlin_levels", STORE(level_count), "Levels of the LSM tree.")                    \
+    X("tables", "dunlin_tables", STORE(table_count), "SSTables.")                                  \
+    X("table_bytes", "dunlin_table_bytes", STORE(table_bytes), "Size of all SSTables.")            \
+    X("table_bytes_written", "dunlin_table_written_bytes_total", STORE(table_bytes_written),       \
+      "Bytes written to SSTables.")                                                                \
+    X("rdb_bgsave_in_progress", "dunlin_checkpoint_in_progress", NODE(checkpoint_is_made),         \
+      "1 while a checkpoint is being made.")                                                       \
+    X("rdb_last_save_time", "dunlin_checkpoint_timestamp_seconds",                                 \
+      NUMBER(from->node.checkpoint_at / 1000),                                                     \
+      "When this process completed its last checkpoint; 0: never.")                                \
+    X("rdb_last_bgsave_status", "", FLAG(from->node.checkpoint_failed, "err", "ok"),               \
+      "Whether the last checkpoint succeeded: ok or err.")                                         \
+    X("checkpoints", "dunlin_checkpoints",                                                         \
+      NUMBER(store_checkpoint_count(node_store(from->engine))), "Checkpoints on disk.")            \
+    X("checkpoints_made", "dunlin_checkpoints_made_total", STORE(checkpoints),                     \
+      "Checkpoints completed.")                                                                    \
+    X("checkpoints_failed", "dunlin_checkpoints_failed_total", STORE(checkpoint_failures),         \
+      "Checkpoints that failed.")                                                                  \
+    X("write_stalls", "dunlin_write_stalls_total", STORE(stalls),                                  \
+      "Writes that had to wait for a flush or a compaction.")                                      \
+    X("writes_refused_for_space", "dunlin_writes_refused_for_space_total", STORE(refusals),        \
+      "Writes that a full disk refused.")
+
+#define STATS_METRICS(X)                                                                           \
+    X("total_connections_received", "dunlin_connections_total", NODE(clients_accepted),            \
+      "Client connections accepted.")                                                              \
+    X("total_commands_processed", "", NUMBER(from->node.reads + from->node.writes),                \
+      "The sum of reads and writes.")                                                              \
+    X("total_error_replies", "dunlin_error_replies_total", BY(error_replies),                      \
+      "Error replies of any kind.")                                                                \
+    X("failed_logins", "dunlin_failed_logins_total", BY(failed_logins),                            \
+      "Logins with a wrong user or password.")                                                     \
+    X("slow_commands", "dunlin_slow_commands_total", NUMBER(from->commands->slowlog.next_id),      \
+      "Commands that entered the slow log.")                                                       \
+    X("reads", "dunlin_reads_total", NODE(reads), "Reads of a key that this node coordinated.")    \
+    X("writes", "dunlin_writes_total", NODE(writes),                                               \
+      "Writes of a key that this node coordinated.")                                               \
+    X("reads_failed", "dunlin_reads_failed_total", NODE(reads_failed),                             \
+      "Reads that ended in an error.")                                                             \
+    X("writes_failed", "dunlin_writes_failed_total", NODE(writes_failed),                          \
+      "Writes that ended in an error and wrote nothing.")                                          \
+    X("writes_in_doubt", "dunlin_writes_in_doubt_total", NODE(writes_in_doubt),                    \
+      "Writes that may or may not have happened.")                                                 \
+    X("siblings_created", "dunlin_siblings_created_total", NODE(siblings_created),                 \
+      "Concurrent values that became siblings.")                                                   \
+    X("block_cache_hits", "dunlin_block_cache_hits_total", STORE(cache_hits),                      \
+      "Blocks found in the cache.")                                                                \
+    X("block_cache_misses", "dunlin_block_cache_misses_total", STORE(cache_misses),                \
+      "Blocks not found in the cache.")                                                            \
+    X("filter_skips", "dunlin_filter_skips_total", STORE(filter_skips),                            \
+      "Lookups that a Bloom filter saved.")                                                        \
+    X("blocks_read", "dunlin_blocks_read_total", STORE(blocks_read), "Blocks read from disk.")
+
+#define REPLICATION_METRICS(X)                                                                     \
+    X("role", "", TEXT("master"), "Always master.")                                                \
+    X("connected_slaves", "", NUMBER(0), "Always 0.")                                              \
+    X("read_repairs", "dunlin_read_repairs_total", NODE(read_repairs), "Read repairs.")            \
+    X("hints_pending", "dunlin_hints_pending", NODE(hints_pending),                                \
+      "Hints that this node keeps for others.")                                                    \
+    X("hint_bytes", "dunlin_hint_bytes", NODE(hint_bytes),                                         \
+      "Size of the hints that this node keeps.")                                                   \
+    X("", "dunlin_hint_limit_bytes", CONFIG(hint_bytes_max), "limits.hints.")                      \
+    X("hints_stored", "dunlin_hints_stored_total", NODE(hints_stored), "Hints stored.")            \
+    X("hints_delivered", "dunlin_hints_delivered_total", NODE(hints_delivered),                    \
+      "Hints delivered.")                                                                          \
+    X("tree_exchanges", "dunlin_repair_sessions_total", NODE(tree_exchanges),                      \
+      "Anti-entropy sessions.")                                                                    \
+    X("tree_keys_synced", "dunlin_repair_keys_total", NODE(tree_keys_synced),                      \
+      "Keys that anti-entropy repaired.")                                                          \
+    X("tree_bytes", "dunlin_repair_sent_bytes_total", NODE(tree_bytes),                            \
+      "Bytes of anti-entropy messages sent.")                                                      \
+    X("tree_data_bytes", "dunlin_repair_data_bytes_total", NODE(tree_data_bytes),                  \
+      "Bytes of keys and objects that this node's sessions moved.")                                \
+    X("tombstones", "dunlin_tombstones", NODE(tombstones), "Tombstones that wait for GC.")         \
+    X("tombstones_removed", "dunlin_tombstones_removed_total", NODE(tombstones_removed),           \
+      "Tombstones collected.")                                                                     \
+    X("horizon_age_seconds", "dunlin_tombstone_gc_age_seconds", BY(watermark_age),                 \
+      "Age of the GC watermark, which moves only while a tombstone waits.")                        \
+    X("horizon_waits_for", "dunlin_tombstone_gc_blocked{reason}", BY(watermark_obstacle),          \
+      "What holds the GC watermark back, if anything does.")                                       \
+    X("write_floor_valid", "dunlin_write_floor_valid", NODE(floor_is_valid),                       \
+      "0 while a new or restored node refuses writes.")                                            \
+    X("clock_warning", "dunlin_clock_wrong", BY(clock_warning),                                    \
+      "Set when this node's clock is far from those of most members.")                             \
+    X("", "dunlin_clock_offset_seconds{member}", BY(clock_offsets),                                \
+      "How far the member's clock is ahead of this node's, less the network delay.")
+
+#define CPU_METRICS(X)                                                                             \
+    X("used_cpu_sys", "dunlin_cpu_system_seconds_total",                                           \
+      MICROSECONDS(process.system_microseconds), "Processor time of the process in the kernel.")   \
+    X("used_cpu_user", "dunlin_cpu_user_seconds_total", MICROSECONDS(process.user_microseconds),   \
+      "Processor time of the process outside the kernel.")                                         \
+    X("used_cpu_sys_children", "", TEXT("0.000000"), "A node has no child processes.")             \
+    X("used_cpu_user_children", "", TEXT("0.000000"), "The same.")                                 \
+    X("used_cpu_sys_main_thread", "dunlin_main_thread_system_seconds_total",                       \
+      MICROSECONDS(main_thread.system_microseconds),                                               \
+      "Processor time of the event loop in the kernel.")                                           \
+    X("used_cpu_user_main_thread", "dunlin_main_thread_user_seconds_total",                        \
+      MICROSECONDS(main_thread.user_microseconds),                                                 \
+      "Processor time of the event loop outside the kernel.")
+
+#define COMMANDSTATS_METRICS(X)                                                                    \
+    X("cmdstat_COMMAND", "", BY(command_calls),                                                    \
+      "Its calls, usec, usec_per_call, rejected_calls and failed_calls.")                          \
+    X("", "dunlin_command_errors_total{command,error}", BY(command_errors),                        \
+      "Error replies by command and first word.")
+
+#define ERRORSTATS_METRICS(X)                                                                      \
+    X("errorstat_ERROR", "", BY(error_kinds), "The count of error replies with this first word.")
+
+#define LATENCYSTATS_METRICS(X)                                                                    \
+    X("latency_percentiles_usec_COMMAND", "", BY(latency_percentiles),                             \
+      "Its p50, p99 and p99.9 since the start, less than 10 % too high.")                          \
+    X("", "dunlin_command_duration_seconds{command,le}", BY(latency_histograms),                   \
+      "Histogram of the time from parsing a command to its reply.")
+
+#define CLUSTER_METRICS(X)                                                                         \
+    X("cluster_enabled", "", NUMBER(1), "Always 1.")                                               \
+    X("cluster_id", "", BY(cluster_id), "The cluster's identity; empty while it has none.")        \
+    READY_METRIC(X)                                                                                \
+    X("not_ready_reason", "", BYTES(buffer_bytes(&from->why_not_ready)),                           \
+      "Why it cannot, as /ready says it.")                                                         \
+    X("settings_problem", "dunlin_settings_differ", BY(settings_problem),                          \
+      "Set when a member's settings do not match this node's.")                                    \
+    X("settings_outvoted", "dunlin_settings_outvoted", NODE(is_outvoted),                          \
+      "1 while this node refuses clients because its settings differ.")                            \
+    X("members", "dunlin_members", NUMBER(members_count(from->engine)), "Members of the cluster.") \
+    X("members_up", "dunlin_members_up", BY(members_up),                                           \
+      "Members that this node reaches, itself included.")                                          \
+    X("members_down", "dunlin_members_down", BY(members_down),                                     \
+      "Members that this node does not reach.")                                                    \
+    X("memberN", "dunlin_member_up{member}", BY(members),                                          \
+      "Whether this node reaches the member. INFO has its gossip status and name.")                \
+    X("", "dunlin_member_hints{member}", BY(member_hints),                                         \
+      "Hints that this node keeps for the member.")                                                \
+    X("", "dunlin_may_fail{keyspace,prefix,operation,unit}", BY(margins),                          \
+      "How many more may fail before some key loses its quorum; -1: it is lost already.")          \
+    X("partitions", "dunlin_partitions", NUMBER(node_ring(from->engine)->partition_count),         \
+      "Partitions of the ring.")                                                                   \
+    X("keys_held", "dunlin_keys", BY(keys_held), "Keys of which this node has a replica.")         \
+    X("incarnation", "", NODE(incarnation), "Rises with each start.")                              \
+    X("actor", "", BY(actor), "Who this node is in version vectors.")                              \
+    X("map_version", "dunlin_map_version", NUMBER(node_map_version(from->engine)),                 \
+      "The version of the cluster map that this node uses.")                                       \
+    X("move_waits_for", "", BY(move_obstacle),                                                     \
+      "What this node has yet to do before moving partitions can go on.")                          \
+    X("map_life", "", NODE(map_life),                                                              \
+      "Tells this data directory from the member's earlier ones in votes on the map.")             \
+    X("map_voters", "", NODE(map_voters),                                                          \
+      "Members that vote on the map; 0 before its first change.")                                  \
+    X("map_voter", "", NODE(is_voter), "1 if this node is among them.")                            \
+    X("map_outlived", "", NODE(is_outlived),                                                       \
+      "1 if its vote belongs to a data directory that it has lost.")                               \
+    X("default_n", "", NUMBER(from->keyspace->n), "Replicas in the default keyspace.")             \
+    X("default_r", "", NUMBER(from->keyspace->r), "Its read quorum.")                              \
+    X("default_w", "", NUMBER(from->keyspace->w), "Its write quorum.")
+
+#define KEYSPACE_METRICS(X)                                                                        \
+    X("db0", "", BY(listed_keys), "The keys that SCAN lists on this node; absent without any.")
+
+#endif

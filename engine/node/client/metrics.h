@@ -1,0 +1,17 @@
+/* metrics: the rows of metric_table.h, for those outside the engine. INFO is the third reader.
+ *
+ *     metrics_for_prometheus(node, &report, &page);      // between two steps
+ */
+#ifndef DUNLIN_NODE_METRICS_H
+#define DUNLIN_NODE_METRICS_H
+
+#include "engine/base/host_report.h"
+#include "engine/node/node.h"
+
+/* Appends the page in Prometheus' text format. A node that is starting or stopping only says that
+ * it is not ready, and so does a null one. */
+void metrics_for_prometheus(struct node *node, const struct host_report *report, struct buffer *to);
+/* Appends a Markdown table that describes all rows. */
+void metrics_for_manual(struct buffer *to);
+
+#endif

@@ -1,0 +1,23 @@
+#include "server/daemon/process_usage.h"
+
+#include <sys/resource.h>
+#include <uv.h>
+
+static uint64_t microseconds_of(struct timeval time) {
+    return (uint64_t)time.tv_sec * 1000000 + (uint64_t)time.tv_usec;
+}
+
+static void measure_time(int who, struct processor_time *time) {
+    struct rusage usage;
+    if (getrusage(who, &usage) == 0)
+        *time = (struct processor_time){microseconds_of(usage.ru_utime),
+                                        microseconds_of(usage.ru_stime)};
+}
+
+void process_usage_measure(struct host_report *report) {
+    size_t resident;
+    measure_time(RUSAGE_THREAD, &report->main_thread);
+    measure_time(RUSAGE_SELF, &report->process);
+    if (uv_resident_set_memory(&resident) == 0)
+        report->resident_bytes = resident;
+}
