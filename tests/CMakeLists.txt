@@ -182,7 +182,14 @@ add_test(NAME server/import_export_test
          COMMAND ${run_tools_test} ${tools}/import_export_test.py $<TARGET_FILE:dunlin> Files)
 add_test(NAME server/import_redis_test
          COMMAND ${run_tools_test} ${tools}/import_export_test.py $<TARGET_FILE:dunlin> Redis)
-set_tests_properties(server/import_redis_test PROPERTIES LABELS deep)
+foreach(part Files Clients Peers Others)
+    string(TOLOWER ${part} name)
+    add_test(NAME server/tls_${name}_test
+             COMMAND ${run_tools_test} ${tools}/tls_test.py $<TARGET_FILE:dunlin> ${part})
+endforeach()
+add_test(NAME server/tls_rotation_test
+         COMMAND ${run_tools_test} ${tools}/tls_rotation_test.py $<TARGET_FILE:dunlin>)
+set_tests_properties(server/import_redis_test server/tls_others_test PROPERTIES LABELS deep)
 add_test(NAME server/log_test COMMAND ${run_tools_test} ${tools}/log_test.py $<TARGET_FILE:dunlin>)
 set_tests_properties(releases/open_directories_test server/backup_test server/identity_test
                      PROPERTIES COST 2000)

@@ -5,7 +5,8 @@
 # start: the data remembers the names of its cluster and its node.
 #
 # `dunlin settings` lists all settings, and `dunlin serve --check --config FILE` checks a file. A
-# node reads its file when it starts.
+# node reads its file when it starts. `systemctl reload dunlin` reloads certificates, users, secrets
+# and the log's settings.
 
 # Nodes of another cluster are refused.
 cluster: dunlin
@@ -18,6 +19,8 @@ directory: /var/lib/dunlin/default
 listen: 127.0.0.1:7000
 listen_peers: 127.0.0.1:8000
 #password: a long random text
+# TLS on both ports, with files in /etc/dunlin. `dunlin certificate --help` tells how to make them.
+#tls: {certificate: n1.pem, key: n1.key, authority: ca.pem}
 
 # The founding members, the same on all nodes.
 #members:

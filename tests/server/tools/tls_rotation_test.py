@@ -69,7 +69,8 @@ class Rotation(TlsTest):
     def finish(self) -> None:
         self.move_load(None, [])
         for name in self.names:
-            self.assertEqual(self.logged(name, "warning: TLS with"), 0, self.read(f"{name}.log"))
+            self.assertEqual(self.logged(name, "TLS with the peer"), 0, self.read(f"{name}.log"))
+            self.assertEqual(self.logged(name, "TLS with a peer"), 0, self.read(f"{name}.log"))
             self.assertEqual(self.logged(name, "closes connections"), 0, self.read(f"{name}.log"))
 
     def shown(self, name: str) -> dict[str, object]:
@@ -87,7 +88,6 @@ class Rotation(TlsTest):
         self.set_tls({})
         with self.assertRaisesRegex(ReplyError, "requires TLS"):
             self.client("n1", None)
-        self.write("n1.log", self.read("n1.log").replace("warning: TLS with a client", "expected"))
 
         self.set_tls({"peers": "dial", "clients": "accept"})
         self.move_load(None, self.names)

@@ -1,6 +1,9 @@
 """TLS and reloads on real nodes: who is let in, what the others are told, and the limits."""
+import contextlib
+import importlib
 import os
 import select
+import signal
 import socket
 import ssl
 import subprocess
@@ -9,7 +12,7 @@ import time
 import unittest
 
 from real_cluster import PATIENCE_SECONDS, ReplyError, encode, free_ports, wait_until
-from tls_cluster import PASSWORD, TlsTest
+from tls_cluster import PASSWORD, Client, TlsTest
 
 
 def client_hello(context: ssl.SSLContext) -> bytes:
@@ -21,12 +24,48 @@ def client_hello(context: ssl.SSLContext) -> bytes:
     return output.read()
 
 
+class HalfCloser:
+    """A client that reads on after its close_notify. Its handshake goes byte by byte."""
+
+    def __init__(self, connection: socket.socket, context: ssl.SSLContext) -> None:
+        self.connection, self.incoming, self.outgoing = connection, ssl.MemoryBIO(), ssl.MemoryBIO()
+        self.session = context.wrap_bio(self.incoming, self.outgoing, server_hostname="localhost")
+        connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+        while self.session.version() is None:
+            try:
+                self.session.do_handshake()
+            except ssl.SSLWantReadError:
+                for byte in self.outgoing.read():
+                    connection.sendall(bytes([byte]))
+                self.incoming.write(connection.recv(1 << 16))
+        self.session.write(encode("AUTH", PASSWORD))
+
+    def end(self) -> threading.Thread:
+        with contextlib.suppress(ssl.SSLWantReadError):
+            self.session.unwrap()
+        sender = threading.Thread(target=self.connection.sendall, args=[self.outgoing.read()])
+        sender.start()
+        return sender
+
+    def replies(self) -> bytes:
+        """All up to the node's close_notify; without that, an error is raised."""
+        while piece := self.connection.recv(1 << 20):
+            self.incoming.write(piece)
+        replies = bytearray()
+        with contextlib.suppress(ssl.SSLZeroReturnError):
+            while True:
+                replies += self.session.read(1 << 20)
+        return bytes(replies)
+
+
 class Tls(TlsTest):
     def expire(self, name: str) -> None:
-        expired = subprocess.check_output(
-            ["openssl", "x509", "-in", f"{name}.pem", "-CA", "ca.pem", "-CAkey", "ca.key",
-             "-days", "-1"], cwd=self.directory, text=True)
-        self.write(f"{name}.pem", expired)
+        request = subprocess.check_output(
+            ["openssl", "req", "-new", "-key", f"{name}.key", "-subj",
+             f"/CN={os.path.basename(name)}"], cwd=self.directory)
+        subprocess.run(["openssl", "x509", "-req", "-CA", "ca.pem", "-CAkey", "ca.key", "-days",
+                        "-1", "-out", f"{name}.pem"],
+                       input=request, cwd=self.directory, check=True, capture_output=True)
 
     def connect(self, port: int) -> socket.socket:
         connection = socket.create_connection(("127.0.0.1", port), PATIENCE_SECONDS)
@@ -109,6 +148,17 @@ class Files(Tls):
         self.processes["n1"].wait(PATIENCE_SECONDS)
         self.assertGreater(self.logged("n1", "info: "), self.logged("n1", "has reloaded") + 1)
 
+    def test_a_reload_cannot_take_the_password_from_a_node_that_listens_widely(self) -> None:
+        self.found(1)
+        self.configure("n1", None)
+        text = self.read("n1.yaml")
+        self.write("n1.yaml", text.replace("listen: 127.0.0.1", "listen: 0.0.0.0"))
+        self.launch("n1")
+        self.await_log("n1", "info: serves")
+        self.write("n1.yaml", text.replace("password:", "#"))
+        self.reload("n1", until="reaches beyond loopback")
+        self.assertRaisesRegex(ReplyError, "NOAUTH", self.client("n1", None, False).ask, "GET", "k")
+
 
 class Clients(Tls):
     def test_each_failure_names_its_cause_and_is_logged_once(self) -> None:
@@ -178,30 +228,30 @@ class Clients(Tls):
         self.found(1, "limits: {pipeline: 2, client_output: 2MiB}\n")
         self.start({})
         self.await_sync(self.context())
-        incoming, outgoing = ssl.MemoryBIO(), ssl.MemoryBIO()
-        session = self.context().wrap_bio(incoming, outgoing, server_hostname="localhost")
-        connection = self.connect(self.ports["n1"][0])
-        connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
-        while session.version() is None:
-            try:
-                session.do_handshake()
-            except ssl.SSLWantReadError:
-                for byte in outgoing.read():
-                    connection.sendall(bytes([byte]))
-                incoming.write(connection.recv(1 << 16))
         value = os.urandom(700_000)
-        session.write(encode("AUTH", PASSWORD) + encode("SET", "k", value) + encode("GET", "k") * 12
-                      + b"".join(encode("ECHO", i) for i in range(10000, 20000)))
-        self.assertRaises(ssl.SSLWantReadError, session.unwrap)
-        threading.Thread(target=connection.sendall, args=[outgoing.read()], daemon=True).start()
-        while piece := connection.recv(1 << 20):
-            incoming.write(piece)
-        replies = bytearray()
-        with self.assertRaises(ssl.SSLZeroReturnError):
-            while True:
-                replies += session.read(1 << 20)
-        self.assertTrue(replies == b"+OK\r\n" * 2 + b"$700000\r\n%s\r\n" % value * 12
+        client = HalfCloser(self.connect(self.ports["n1"][0]), self.context())
+        client.session.write(encode("SET", "k", value) + encode("GET", "k") * 12
+                             + b"".join(encode("ECHO", i) for i in range(10000, 20000)))
+        client.end()
+        self.assertTrue(client.replies() == b"+OK\r\n" * 2 + b"$700000\r\n%s\r\n" % value * 12
                         + b"".join(b"$5\r\n%d\r\n" % i for i in range(10000, 20000)))
+
+    def test_no_write_begins_after_silence_and_close_notify(self) -> None:
+        self.found(2, "timing: {request_timeout: 60s, suspect_after: 60s}\n")
+        self.start({})
+        self.await_sync(self.context())
+        client = HalfCloser(self.connect(self.ports["n1"][0]), self.context())
+        self.processes["n2"].send_signal(signal.SIGSTOP)
+        self.addCleanup(self.processes["n2"].send_signal, signal.SIGCONT)
+        client.session.write(encode("SET", "k", "first") + encode("GET", "k")
+                             + encode("SET", "k", "late"))
+        client.connection.sendall(client.outgoing.read())
+        self.client("n1", self.context())  # by now the node has read the commands
+        time.sleep(0.3)
+        client.end().join()
+        self.client("n1", self.context())
+        self.processes["n2"].send_signal(signal.SIGCONT)
+        self.assertIn(b"may have given up", client.replies())
 
     def test_handshakes_are_bounded_without_a_password_too(self) -> None:
         self.found(1, "limits: {memory: 32MiB}\n")
@@ -321,8 +371,8 @@ class Peers(Tls):
         self.assertIn("apples", self.dunlin("get", "small", *options))
         self.dunlin("export", self.path("keys.resp"), *options)
         self.dunlin("backup", "create", self.path("backup"), *options)
-        for restore in ["import", self.path("keys.resp")], ["backup", "restore", self.path("backup"),
-                                                            "--overwrite"]:
+        for restore in (["import", self.path("keys.resp")],
+                        ["backup", "restore", self.path("backup"), "--overwrite"]):
             self.dunlin("del", "large", *options)
             self.dunlin(*restore, *options)
             self.assertTrue(client.ask("GET", "large") == value)
@@ -342,6 +392,31 @@ class Peers(Tls):
              "--key", "app.key", "-a", PASSWORD, "GET", "small"],
             cwd=self.directory, capture_output=True, timeout=PATIENCE_SECONDS)
         self.assertEqual(said.stdout, b"apples\n")
+
+
+class Others(Tls):
+    """These need redis-server and redis-py."""
+
+    def test_redis_py_verifies_a_node_and_import_reads_a_redis_with_tls(self) -> None:
+        redis = importlib.import_module("redis")
+        self.found(1)
+        self.start({})
+        port = free_ports(1)[0]
+        server = subprocess.Popen(
+            ["redis-server", "--port", "0", "--tls-port", str(port), "--bind", "127.0.0.1",
+             "--save", "", "--tls-cert-file", "n1.pem", "--tls-key-file", "n1.key",
+             "--tls-ca-cert-file", "ca.pem"], cwd=self.directory, stdout=subprocess.DEVNULL)
+        self.addCleanup(server.wait)
+        self.addCleanup(server.kill)
+        wait_until(lambda: self.connect(port), "Redis listens")
+        with Client(port, self.context("n1"), False) as source:
+            source.ask("SET", "fruit", "apple")
+        self.dunlin("import", "--from-redis", f"127.0.0.1:{port}", *self.options(),
+                    "--redis-tls-authority", self.path("ca.pem"), "--redis-tls-certificate",
+                    self.path("n1.pem"), "--redis-tls-key", self.path("n1.key"))
+        with redis.Redis("localhost", self.ports["n1"][0], password=PASSWORD, ssl=True,
+                         ssl_ca_certs=self.path("ca.pem"), ssl_check_hostname=True) as client:
+            self.assertEqual(client.get("fruit"), b"apple")
 
 
 if __name__ == "__main__":
