@@ -197,7 +197,10 @@ void config_secrets_apply(struct server_config *config, const struct server_over
     struct node_config *node = &config->node;
     node->password = read_password(&reading, overrides);
     node->second_password = read_secret(&reading, "second_password", &file->second_password);
-    node->peer_secret = read_secret(&reading, "peer_secret", &file->peer_secret);
+    node->peer_secret = overrides->peer_secret_file != NULL
+                            ? fetch(&reading, "--peer_secret", "_file", secret_from_file,
+                                    overrides->peer_secret_file)
+                            : read_secret(&reading, "peer_secret", &file->peer_secret);
     node->second_peer_secret =
         read_secret(&reading, "second_peer_secret", &file->second_peer_secret);
     config->secrets.login.password = (const char *)node->password.data;

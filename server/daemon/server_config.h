@@ -22,7 +22,7 @@ struct server_overrides {
     const char *directory;
     const char *listen, *listen_peers;
     const char *advertise, *advertise_peers;
-    const char *password, *password_file;
+    const char *password, *password_file, *peer_secret_file;
     const char *log_format;
     const char *discover; /* with it, the node need not be among the file's members: discover.h */
     struct general_texts general;

@@ -36,8 +36,9 @@ static const char USAGE[] =
     "  --listen-peers HOST:PORT   for the other nodes (default 127.0.0.1:8000)\n"
     "  --advertise HOST:PORT, --advertise-peers HOST:PORT   where clients and the other nodes\n"
     "                       reach it, when it listens on a wildcard or behind address translation\n"
-    "  --password-file FILE   holds the password of clients and peers (docs/security.md)\n"
+    "  --password-file FILE   holds the password of the user `default` (docs/security.md)\n"
     "  --password TEXT      the password itself, which then shows in `ps`\n"
+    "  --peer-secret-file FILE   holds the secret of the nodes (default: the password)\n"
     "  --tls-certificate FILE, --tls-key FILE, --tls-authority FILE   TLS on both ports\n"
     "  --tls-peers MODE     accept, dial or require (default): see docs/security.md\n"
     "  --tls-clients MODE   accept, require (default) or certificate\n"
@@ -67,6 +68,7 @@ enum option_name {
     OPTION_OWN_TLS_AUTHORITY,
     OPTION_OWN_TLS_PEERS,
     OPTION_OWN_TLS_CLIENTS,
+    OPTION_PEER_SECRET_FILE,
     OPTION_SYNC,
     OPTION_SYNC_INTERVAL,
     OPTION_LOG_LEVEL,
@@ -87,6 +89,7 @@ static const struct option OPTIONS[] = {
     {"advertise-peers", required_argument, NULL, OPTION_ADVERTISE_PEERS},
     {"password", required_argument, NULL, OPTION_PASSWORD},
     {"password-file", required_argument, NULL, OPTION_PASSWORD_FILE},
+    {"peer-secret-file", required_argument, NULL, OPTION_PEER_SECRET_FILE},
     {"tls-certificate", required_argument, NULL, OPTION_OWN_TLS_CERTIFICATE},
     {"tls-key", required_argument, NULL, OPTION_OWN_TLS_KEY},
     {"tls-authority", required_argument, NULL, OPTION_OWN_TLS_AUTHORITY},
@@ -307,6 +310,9 @@ int subcommand_serve(int argc, char **argv) {
             break;
         case OPTION_OWN_TLS_CLIENTS:
             overrides.tls.clients = optarg;
+            break;
+        case OPTION_PEER_SECRET_FILE:
+            overrides.peer_secret_file = optarg;
             break;
         case OPTION_SYNC:
             overrides.store.sync = optarg;

@@ -1,4 +1,5 @@
 #include "server/tools/init_plan.h"
+#include "engine/node/core/secret.h"
 
 #include "engine/base/text.h"
 #include "server/text/quoting.h"
@@ -187,14 +188,28 @@ static void append_members(const struct init_plan *plan, struct buffer *to) {
     }
 }
 
+static void append_secrets(const struct init_plan *plan, struct buffer *to) {
+    append_text(to,
+                "\n# Keep this file secret. The password of the user `default`, who may do "
+                "everything:\npassword: ",
+                plan->secrets[INIT_ADMIN_PASSWORD]);
+    append_text(to, "# Nodes prove to each other that they know this:\npeer_secret: ",
+                plan->secrets[INIT_PEER_SECRET]);
+    struct sha256 digest = sha256_of(bytes_of_text(plan->secrets[INIT_APP_PASSWORD]));
+    text_append(to, "# Applications log in as `app`, with the password in app.password.\n"
+                    "users:\n  - name: app\n    password_sha256: \"");
+    for (size_t i = 0; i < SHA256_BYTES; i++)
+        append_format(to, "%02x", digest.bytes[i]);
+    text_append(to, "\"\n    keys: [\"*\"]\n    allow: [read, write]\n");
+}
+
 void init_plan_append_file(const struct init_plan *plan, uint32_t index, struct buffer *to) {
     text_append(to, "# One node of a Dunlin cluster. `dunlin settings` lists all settings, and\n"
                     "# `dunlin serve --check --config FILE` checks this file.\n\n");
     append_own_part(plan, &plan->nodes[index], to);
     text_append(to, "\n# --- From here on, the files of all nodes are the same. ---\n\n");
     append_text(to, "# Nodes of another cluster are refused.\ncluster: ", plan->cluster);
-    append_text(to, "# Clients (AUTH) and nodes must know it. Keep this file secret.\npassword: ",
-                plan->password);
+    append_secrets(plan, to);
     append_members(plan, to);
     uint32_t replicas = plan->count < REPLICAS ? plan->count : REPLICAS;
     text_append(to, "\n# A key has n replicas. A read waits for r of them, a write for w.\n"

@@ -10,6 +10,7 @@
 #include "engine/node/node.h"
 #include "server/daemon/address.h"
 
+enum init_secret { INIT_ADMIN_PASSWORD, INIT_APP_PASSWORD, INIT_PEER_SECRET, INIT_SECRETS };
 enum { INIT_PASSWORD_BYTES = 16, INIT_PEER_PORT_DISTANCE = 1000 };
 
 struct init_node {
@@ -23,7 +24,7 @@ struct init_plan {
     const char *data; /* each node has a directory of its name in here */
     int port;         /* of a host's first node, unless it is given */
     bool has_tls;
-    char password[2 * INIT_PASSWORD_BYTES + 1];
+    char secrets[INIT_SECRETS][2 * INIT_PASSWORD_BYTES + 1];
     struct init_node *nodes; /* the caller's, with room for all */
     uint32_t count;
 };

@@ -15,8 +15,8 @@
 static const char USAGE[] =
     "usage: dunlin init [NAME=]HOST[:PORT] ... [OPTIONS]\n"
     "\n"
-    "Writes a commented configuration file for each node of a new cluster, with one random\n"
-    "password. Nodes are called n1, n2, ... unless you name them. A host that is given several\n"
+    "Writes a commented configuration file for each node of a new cluster, with random\n"
+    "secrets. Nodes are called n1, n2, ... unless you name them. A host that is given several\n"
     "times gets several nodes. No file is replaced, and no host is contacted.\n"
     "\n"
     "  --out DIRECTORY  where the files go (default: the current directory)\n"
@@ -44,11 +44,26 @@ static int wrong_usage(const char *why) {
     return EXIT_USAGE;
 }
 
-static void draw_password(struct init_plan *plan) {
+static void draw_secrets(struct init_plan *plan) {
     uint8_t random[INIT_PASSWORD_BYTES];
-    CHECK(getrandom(random, sizeof random, 0) == (ssize_t)sizeof random);
-    for (size_t i = 0; i < sizeof random; i++)
-        (void)snprintf(plan->password + 2 * i, 3, "%02x", random[i]);
+    for (size_t secret = 0; secret < INIT_SECRETS; secret++) {
+        CHECK(getrandom(random, sizeof random, 0) == (ssize_t)sizeof random);
+        for (size_t i = 0; i < sizeof random; i++)
+            (void)snprintf(plan->secrets[secret] + 2 * i, 3, "%02x", random[i]);
+    }
+}
+
+static bool write_secrets(const struct init_plan *plan, struct new_files *files) {
+    static const char *const NAMES[INIT_SECRETS] = {[INIT_ADMIN_PASSWORD] = "admin.password",
+                                                    [INIT_APP_PASSWORD] = "app.password",
+                                                    [INIT_PEER_SECRET] = "peers.secret"};
+    for (size_t i = 0; i < INIT_SECRETS; i++) {
+        char line[sizeof plan->secrets[i] + 1];
+        (void)snprintf(line, sizeof line, "%s\n", plan->secrets[i]);
+        if (!new_files_write(files, NAMES[i], "", bytes_of_text(line), 0600))
+            return false;
+    }
+    return true;
 }
 
 /* The daemon's own reader has the last word on what is valid. */
@@ -91,6 +106,8 @@ static int write_files(const struct init_plan *plan, const char *out) {
             code = check_file(files.paths.items[files.paths.count - 1]);
         buffer_deinit(&text);
     }
+    if (code == EXIT_DONE && !write_secrets(plan, &files))
+        code = EXIT_FAILED;
     new_files_close(&files, code == EXIT_DONE);
     return code;
 }
@@ -100,7 +117,11 @@ static void print_next_steps(const struct init_plan *plan, const char *out) {
         printf("%s/%s.yaml  for %s, clients at port %d\n", out, plan->nodes[i].name,
                plan->nodes[i].host, plan->nodes[i].port);
     const char *name = plan->nodes[0].name;
-    printf("\nThe password is in the files. Copy each to its host, and start it there:\n"
+    printf("%s/admin.password  for you: dunlin cluster status --password-file admin.password\n"
+           "%s/app.password  for applications, which log in as `app`\n"
+           "%s/peers.secret  for nodes that join later: --peer-secret-file peers.secret\n",
+           out, out, out);
+    printf("\nCopy each node's file to its host, and start it there:\n"
            "  dunlin serve --config %s.yaml\n"
            "or, with the Debian package:\n"
            "  install -m 640 -g dunlin %s.yaml /etc/dunlin/ && systemctl enable --now dunlin@%s\n",
@@ -127,7 +148,7 @@ static int init(struct init_plan *plan, const char *out, int count, char **hosts
         code = init_plan_add(plan, hosts[i]) ? EXIT_DONE : EXIT_USAGE;
     if (code == EXIT_DONE && plan->has_tls && !init_plan_check_tls(plan))
         code = EXIT_USAGE;
-    draw_password(plan);
+    draw_secrets(plan);
     if (code == EXIT_DONE)
         code = write_files(plan, out);
     if (code == EXIT_DONE)

@@ -85,6 +85,14 @@ class FirstStart(unittest.TestCase):
         self.assertEqual(dunlin("put", "k", "v", *first, "--password", password).returncode, 0)
         self.assertEqual(dunlin("get", "k", *last, "--password", password).stdout, "v\n")
         self.assertEqual(dunlin("get", "k", *last).returncode, 1)
+        app = ("--user", "app", "--password-file", "app.password")
+        self.assertEqual(dunlin("get", "k", *last, *app).stdout, "v\n")
+        self.assertIn("NOPERM", dunlin("checkpoint", "list", *last, *app).stderr)
+        admin = ("--password-file", "admin.password")
+        self.assertEqual(dunlin("checkpoint", "list", *last, *admin).returncode, 0)
+        with open("peers.secret") as file:
+            self.assertEqual(file.read().strip(), load("n1.yaml")["peer_secret"])
+        self.assertNotEqual(load("n1.yaml")["peer_secret"], password)
 
     def test_each_cluster_has_a_password_of_its_own(self):
         for out in ("a", "b"):
@@ -126,9 +134,10 @@ class FirstStart(unittest.TestCase):
 
     def test_check_starts_nothing_and_runs_beside_the_node(self):
         (port,), _ = self.init_local(1)
+        files = set(os.listdir())
         with socket.create_server(("127.0.0.1", port)):
             answer = dunlin("serve", "--check", "--config", "n1.yaml")
-        self.assertEqual((answer.returncode, os.listdir()), (0, ["n1.yaml"]))
+        self.assertEqual((answer.returncode, set(os.listdir())), (0, files))
 
     def test_check_accepts_the_packaged_file_also_with_its_examples(self):
         text = (ROOT / "server/packaging/dunlin.yaml").read_text()
