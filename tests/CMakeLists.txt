@@ -176,6 +176,8 @@ set(run_tools_test /usr/bin/python3 -B)
 set(tools ${CMAKE_CURRENT_SOURCE_DIR}/server/tools)
 add_test(NAME server/backup_test
          COMMAND ${run_tools_test} ${tools}/backup_test.py $<TARGET_FILE:dunlin>)
+add_test(NAME server/secrets_test
+         COMMAND ${run_tools_test} ${tools}/secrets_test.py $<TARGET_FILE:dunlin>)
 add_test(NAME server/identity_test
          COMMAND ${run_tools_test} ${tools}/identity_test.py $<TARGET_FILE:dunlin>)
 add_test(NAME server/import_export_test

@@ -37,7 +37,8 @@ recovery/recovery"
 # ground that all stand on.
 NODE_DOORS="peers/peers replica/replica shape/shape repair/repair coordinator/coordinator
 coordinator/operation client/clients"
-SYSTEM_HEADERS='^(stdbool|stddef|stdint|string|limits|xxhash|lz4|zstd|nettle/(hmac|memops|sha2))\.h$'
+SYSTEM_HEADERS='^(stdbool|stddef|stdint|string|limits|xxhash|lz4|zstd|'
+SYSTEM_HEADERS+='nettle/(hmac|memops|sha2))\.h$'
 # The host lends memory (engine/base/memory.h) and stops at a failed check; nothing else comes from
 # outside.
 IMPORTS='^(host_memory_(allocate|allocate_zeroed|resize|release)|mem(cpy|move|cmp|set|chr)|strlen|'
