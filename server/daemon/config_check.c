@@ -54,6 +54,18 @@ static bool check_listeners(const struct server_config *config, struct buffer *p
            refuse(problem, "listen_peers", peers, "is also the address for clients");
 }
 
+static bool check_metrics(const struct server_config *config, struct buffer *problem) {
+    const char *text = config->listen_metrics;
+    if (text == NULL)
+        return true;
+    if (!check_address("listen_metrics", bytes_of_text(text), problem))
+        return false;
+    bool is_taken = strcmp(text, config->listen) == 0 || strcmp(text, config->listen_peers) == 0;
+    return !is_taken || strcmp(strrchr(text, ':'), ":0") == 0 ||
+           refuse(problem, "listen_metrics", bytes_of_text(text),
+                  "is also the address for clients or peers");
+}
+
 /* A directory that is missing is made at the start. */
 static bool check_directory(const char *directory, struct buffer *problem) {
     struct stat status;
@@ -62,8 +74,8 @@ static bool check_directory(const char *directory, struct buffer *problem) {
 }
 
 bool config_check(const struct server_config *config, const char *join, struct buffer *problem) {
-    return check_listeners(config, problem) && advertise_check(config, problem) &&
-           check_members(&config->node, problem) &&
+    return check_listeners(config, problem) && check_metrics(config, problem) &&
+           advertise_check(config, problem) && check_members(&config->node, problem) &&
            (join == NULL || check_address("--join", bytes_of_text(join), problem)) &&
            check_directory(config->directory, problem);
 }

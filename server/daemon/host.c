@@ -1,4 +1,5 @@
 #include "server/daemon/host_internal.h"
+#include "server/daemon/monitor.h"
 #include "server/daemon/notes.h"
 #include "server/daemon/service_manager.h"
 #include "server/memory/host_memory.h"
@@ -59,7 +60,11 @@ void host_step(struct host *host, struct event *event) {
     event->now = host_now();
     event->wall = wall_now();
     event->memory_is_short = host_memory_is_short();
+    event->report = &host->report;
+    if (instant_reached(event->now, host->report_is_due))
+        host_measure(host, event->now);
     node_step(host->node, event, &host->effects);
+    host->report.step_ended = host->effects.count > 0 ? host_now() : event->now;
     for (size_t i = 0; i < host->effects.count; i++)
         perform(host, &host->effects.items[i]);
 }
@@ -124,6 +129,7 @@ struct host *host_create(const struct host_options *options, struct buffer *prob
     host->patience_milliseconds = options->node->request_timeout.nanoseconds / 1000000 + 1;
     host->keepalive = options->node->tcp_keepalive;
     host->source = options->source;
+    host->monitor = options->monitor;
     host_tls_open(host, options);
     host->node = create_node(*options->node);
     if (!store_directory_open(&host->directory, options->directory, problem) ||
@@ -140,7 +146,9 @@ int host_run(struct host *host) {
     struct event start = {.kind = EVENT_START};
     CHECK(getrandom(start.entropy, sizeof start.entropy, 0) == (ssize_t)sizeof start.entropy);
     host_step(host, &start);
+    monitor_attach(host->monitor, &host->loop, host->node, &host->report);
     uv_run(&host->loop, UV_RUN_DEFAULT);
+    monitor_detach(host->monitor);
     return host->exit_code;
 }
 

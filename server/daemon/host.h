@@ -20,6 +20,7 @@
 
 #include "engine/node/node.h"
 
+struct monitor;
 struct server_config;
 struct server_overrides;
 
@@ -36,6 +37,7 @@ struct host_options {
     const char *directory;      /* created when it does not exist */
     const char *client_address; /* "host:port" to listen on for clients */
     const char *peer_address;   /* "host:port" to listen on for peers */
+    struct monitor *monitor;    /* may be null; it outlives the host */
     uint32_t files_max;         /* of the store, open at once */
 };
 

@@ -2,6 +2,7 @@
 #ifndef DUNLIN_SERVER_HOST_INTERNAL_H
 #define DUNLIN_SERVER_HOST_INTERNAL_H
 
+#include "engine/base/host_report.h"
 #include "engine/base/id_map.h"
 #include "engine/base/list.h"
 #include "server/daemon/host.h"
@@ -108,6 +109,9 @@ struct host {
     struct host_source source;
     bool reload_has_failed; /* the last one */
     struct host_tls tls;
+    struct monitor *monitor;
+    struct host_report report;
+    struct instant report_is_due;
 
     struct id_map links;
     uint64_t links_accepted;
@@ -135,6 +139,10 @@ struct host {
 
 /* Gives one event to the node, with the time filled in, and performs its effects. */
 void host_step(struct host *host, struct event *event);
+
+/* --- host_measure.c */
+/* Brings the report up to date, and says when that is due again. */
+void host_measure(struct host *host, struct instant now);
 
 /* --- host_signals.c */
 void host_take_signals(struct host *host);

@@ -5,7 +5,6 @@
 #include "engine/node/coordinator/reach.h"
 #include "server/daemon/failure_margins.h"
 #include "server/daemon/http_server.h"
-#include "server/daemon/process_usage.h"
 
 #include <stdatomic.h>
 #include <stdlib.h>
@@ -30,7 +29,7 @@ struct monitor {
     uv_thread_t early_thread;
     /* From then on. */
     struct node *node;
-    struct host_report *report;
+    const struct host_report *report;
 };
 
 /* --- answers ---------------------------------------------------------------------------------- */
@@ -47,7 +46,6 @@ static bool begin_page(struct page *page, uint64_t turn) {
 static struct http_reply answer_metrics(struct monitor *monitor, uint64_t turn) {
     if (monitor->node != NULL && begin_page(&monitor->metrics, turn)) {
         struct failure_margin margins[FAILURE_MARGINS_MAX];
-        process_usage_measure(monitor->report);
         struct host_report report = *monitor->report;
         report.margins = margins;
         report.margin_count = failure_margins_find(monitor->node, margins);
@@ -127,7 +125,7 @@ void monitor_waits(struct monitor *monitor, const char *reason) {
 }
 
 void monitor_attach(struct monitor *monitor, uv_loop_t *loop, struct node *node,
-                    struct host_report *report) {
+                    const struct host_report *report) {
     if (monitor == NULL)
         return;
     end_early(monitor);

@@ -23,7 +23,7 @@ struct monitor *monitor_open(const char *address, struct buffer *problem);
 void monitor_waits(struct monitor *monitor, const char *reason);
 /* Both pointers stay valid until monitor_detach(). */
 void monitor_attach(struct monitor *monitor, uv_loop_t *loop, struct node *node,
-                    struct host_report *report);
+                    const struct host_report *report);
 void monitor_detach(struct monitor *monitor);
 void monitor_close(struct monitor *monitor);
 

@@ -136,6 +136,7 @@ static void apply_all(struct settings *settings, struct server_config *config,
     config->listen = first_of(overrides->listen, file->listen, DEFAULT_LISTEN);
     config->listen_peers =
         first_of(overrides->listen_peers, file->listen_peers, DEFAULT_LISTEN_PEERS);
+    config->listen_metrics = first_of(overrides->listen_metrics, file->listen_metrics, NULL);
     config->advertise = first_of(overrides->advertise, file->advertise, NULL);
     config->advertise_peers = first_of(overrides->advertise_peers, file->advertise_peers, NULL);
     node->cluster = bytes_of_text(first_of(file->cluster, "dunlin", NULL));

@@ -20,7 +20,7 @@
 struct server_overrides {
     const char *node;
     const char *directory;
-    const char *listen, *listen_peers;
+    const char *listen, *listen_peers, *listen_metrics;
     const char *advertise, *advertise_peers;
     const char *password, *password_file, *peer_secret_file;
     const char *log_format;
@@ -36,6 +36,7 @@ struct server_config {
     struct node_config node;
     const char *directory;
     const char *listen, *listen_peers;
+    const char *listen_metrics;              /* null: not set */
     const char *advertise, *advertise_peers; /* null: not set. See advertise.h */
     struct buffer announced;
     struct tls_config tls;

@@ -4,7 +4,9 @@
 #include "server/daemon/descriptors.h"
 #include "server/daemon/discover.h"
 #include "server/daemon/host.h"
+#include "server/daemon/http_server.h"
 #include "server/daemon/join.h"
+#include "server/daemon/monitor.h"
 #include "server/daemon/server_config.h"
 #include "server/memory/host_memory.h"
 #include "server/subcommand.h"
@@ -34,6 +36,7 @@ static const char USAGE[] =
     "  --dir DIRECTORY      where it keeps its data (default dunlin-data)\n"
     "  --listen HOST:PORT   for clients (default 127.0.0.1:7000)\n"
     "  --listen-peers HOST:PORT   for the other nodes (default 127.0.0.1:8000)\n"
+    "  --listen-metrics HOST:PORT   for /metrics, /live and /ready over HTTP (default: off)\n"
     "  --advertise HOST:PORT, --advertise-peers HOST:PORT   where clients and the other nodes\n"
     "                       reach it, when it listens on a wildcard or behind address translation\n"
     "  --password-file FILE   holds the password of the user `default` (docs/security.md)\n"
@@ -61,6 +64,7 @@ enum option_name {
     OPTION_DIRECTORY,
     OPTION_LISTEN,
     OPTION_LISTEN_PEERS,
+    OPTION_LISTEN_METRICS,
     OPTION_ADVERTISE,
     OPTION_ADVERTISE_PEERS,
     OPTION_OWN_TLS_CERTIFICATE,
@@ -85,6 +89,7 @@ static const struct option OPTIONS[] = {
     {"dir", required_argument, NULL, OPTION_DIRECTORY},
     {"listen", required_argument, NULL, OPTION_LISTEN},
     {"listen-peers", required_argument, NULL, OPTION_LISTEN_PEERS},
+    {"listen-metrics", required_argument, NULL, OPTION_LISTEN_METRICS},
     {"advertise", required_argument, NULL, OPTION_ADVERTISE},
     {"advertise-peers", required_argument, NULL, OPTION_ADVERTISE_PEERS},
     {"password", required_argument, NULL, OPTION_PASSWORD},
@@ -105,10 +110,12 @@ static const struct option OPTIONS[] = {
 
 /* Takes no more clients than there are descriptors for. False when there are too few to work
  * with. */
-static bool share_descriptors(struct node_config *node, uint32_t *files, struct buffer *problem) {
+static bool share_descriptors(struct node_config *node, struct host_options *options,
+                              struct buffer *problem) {
     uint64_t limit = descriptors_raise();
+    uint64_t for_http = options->monitor != NULL ? HTTP_DESCRIPTORS : 0;
     struct descriptor_shares shares;
-    if (!descriptors_share(limit, node->member_count, &shares)) {
+    if (limit < for_http || !descriptors_share(limit - for_http, node->member_count, &shares)) {
         text_append(problem, "the system allows this process only ");
         text_append_u64(problem, limit);
         text_append(problem, " file descriptors: raise the limit (ulimit -n, LimitNOFILE=)");
@@ -120,7 +127,7 @@ static bool share_descriptors(struct node_config *node, uint32_t *files, struct 
                     shares.clients, node->clients_max, (unsigned long long)limit);
         node->clients_max = shares.clients;
     }
-    *files = shares.files;
+    options->files_max = shares.files;
     return true;
 }
 
@@ -151,15 +158,16 @@ static void print_start(const struct server_config *config) {
                        config->listen, config->listen_peers, config->directory);
 }
 
-static int run(const struct host_source *source, struct buffer *problem) {
+static int run(const struct host_source *source, struct monitor *monitor, struct buffer *problem) {
     const struct server_config *config = source->started;
     struct node_config node = config->node;
     struct host_options options = {.node = &node,
                                    .source = *source,
+                                   .monitor = monitor,
                                    .directory = config->directory,
                                    .client_address = config->listen,
                                    .peer_address = config->listen_peers};
-    if (!share_descriptors(&node, &options.files_max, problem))
+    if (!share_descriptors(&node, &options, problem))
         return EXIT_FAILED;
     host_memory_reserve(MEMORY_RESERVE_BYTES);
     struct host *host = host_create(&options, problem);
@@ -203,6 +211,24 @@ static bool find_cluster(struct server_config *config, const char *path, const c
     return join == NULL || join_cluster(config, join, problem);
 }
 
+static int start(struct server_config *config, const char *path, const char *join,
+                 struct server_overrides *overrides, struct buffer *problem) {
+    struct monitor *monitor = NULL;
+    if (config->listen_metrics != NULL) {
+        monitor = monitor_open(config->listen_metrics, problem);
+        if (monitor == NULL)
+            return EXIT_FAILED;
+        note_report(NOTE_INFO, "/metrics, /live and /ready at %s", config->listen_metrics);
+    }
+    if (join != NULL || overrides->discover != NULL)
+        monitor_waits(monitor, "the node waits to be let into the cluster\n");
+    int code = EXIT_FAILED;
+    if (find_cluster(config, path, join, overrides, problem))
+        code = run(&(struct host_source){path, overrides, config}, monitor, problem);
+    monitor_close(monitor);
+    return code;
+}
+
 static int serve(const char *path, const char *join, bool only_checks,
                  struct server_overrides *overrides) {
     struct buffer problem = {0};
@@ -215,10 +241,8 @@ static int serve(const char *path, const char *join, bool only_checks,
         note_report_warnings(path, buffer_bytes(&config.warnings));
         if (only_checks)
             code = check(&config, path, join, &problem);
-        else if (find_cluster(&config, path, join, overrides, &problem))
-            code = run(&(struct host_source){path, overrides, &config}, &problem);
         else
-            code = EXIT_FAILED;
+            code = start(&config, path, join, overrides, &problem);
         server_config_deinit(&config);
     }
     if (problem.size > 0)
@@ -283,6 +307,9 @@ int subcommand_serve(int argc, char **argv) {
             break;
         case OPTION_LISTEN_PEERS:
             overrides.listen_peers = optarg;
+            break;
+        case OPTION_LISTEN_METRICS:
+            overrides.listen_metrics = optarg;
             break;
         case OPTION_ADVERTISE:
             overrides.advertise = optarg;

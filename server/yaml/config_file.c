@@ -57,6 +57,7 @@ static const cyaml_schema_field_t FILE_FIELDS[] = {
     CONFIG_TEXT(config_file, directory),
     CONFIG_TEXT(config_file, listen),
     CONFIG_TEXT(config_file, listen_peers),
+    CONFIG_TEXT(config_file, listen_metrics),
     CONFIG_TEXT(config_file, advertise),
     CONFIG_TEXT(config_file, advertise_peers),
     SECRET(config_file, password),

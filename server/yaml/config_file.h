@@ -27,7 +27,7 @@ struct user_file {
 };
 
 struct config_file {
-    char *cluster, *node, *directory, *listen, *listen_peers;
+    char *cluster, *node, *directory, *listen, *listen_peers, *listen_metrics;
     struct secret_source password, second_password, peer_secret, second_peer_secret;
     struct user_file *users;
     uint32_t users_count;

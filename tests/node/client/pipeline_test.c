@@ -63,6 +63,7 @@ static const char *const WORDS[] = {
     "SELECT 0",
     "SET a 5",
     "SET b 678",
+    "SLOWLOG LEN",
     "STRLEN a",
     "TIME",
     "TTL b",

@@ -1,7 +1,9 @@
-#include "server/daemon/process_usage.h"
+/* What the host measures for INFO and the metrics. */
+#include "server/daemon/host_internal.h"
 
 #include <sys/resource.h>
-#include <uv.h>
+
+enum { MEASURE_EVERY_MILLISECONDS = 100 };
 
 static uint64_t microseconds_of(struct timeval time) {
     return (uint64_t)time.tv_sec * 1000000 + (uint64_t)time.tv_usec;
@@ -14,7 +16,9 @@ static void measure_time(int who, struct processor_time *time) {
                                         microseconds_of(usage.ru_stime)};
 }
 
-void process_usage_measure(struct host_report *report) {
+void host_measure(struct host *host, struct instant now) {
+    struct host_report *report = &host->report;
+    host->report_is_due = instant_after(now, duration_of_milliseconds(MEASURE_EVERY_MILLISECONDS));
     size_t resident;
     measure_time(RUSAGE_THREAD, &report->main_thread);
     measure_time(RUSAGE_SELF, &report->process);
