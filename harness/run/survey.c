@@ -72,6 +72,9 @@ void survey_disk(struct run *run, uint32_t host, void *context, survey_note *not
                                 .at = world_now(run->world),
                                 .host = host};
     surveyor.config.salvages = true;
+    /* As in the node itself. A store with fewer tallies refuses the tables. */
+    surveyor.config.tally_count =
+        NODE_REPLICAS_MAX * run->nodes[host].config.partition_count * STORE_TALLIES_PER_PAGE;
     struct program program = {.context = &surveyor,
                               .create = surveyor_create,
                               .destroy = surveyor_destroy,

@@ -20,6 +20,7 @@ enum { NODES = 3 };
 struct trial {
     const char *duration, *faults;
     enum sabotage sabotage;
+    bool has_many_partitions;
     uint64_t
         forgets_at; /* milliseconds; then all nodes lose their data, and no fault is to blame */
 };
@@ -37,10 +38,11 @@ static struct run_result run_trial(struct trial trial) {
     struct run_result result;
     (void)snprintf(text, sizeof text,
                    "name: test\nduration: %s\nclients: [{name: c, count: 1}]\n"
-                   "cluster: {nodes: 3, partitions: 8, keyspace: {n: 3, r: 2, w: 2}}\n"
+                   "cluster: {nodes: 3, partitions: %u, keyspace: {n: 3, r: 2, w: 2}}\n"
                    "operations: [{at: 500ms, client: c1, set: k0}]\n"
-                   "expect: {replica_monotone: off}\nfaults: [%s]\n",
-                   trial.duration, trial.faults);
+                   "expect: {replica_monotone: off, acknowledgements: off, compared: off, "
+                   "in_sync: off}\nfaults: [%s]\n",
+                   trial.duration, trial.has_many_partitions ? 1024 : 8, trial.faults);
     struct scenario *scenario = scenario_text_load(text, problem, sizeof problem);
     if (scenario == NULL)
         fail_msg("%s", problem);
@@ -68,6 +70,13 @@ static void faults_that_a_copy_has_outlived_excuse_nothing(void **state) {
     assert_fails(result, ORACLE_LOST_WRITES, "a copy outlived the last fault");
     assert_int_equal(result.figures[FIGURE_WRITES_LOST], 1);
     assert_int_equal(result.figures[FIGURE_WRITES_LOST_EXCUSED], 0);
+}
+
+static void copies_in_tables_are_seen_with_many_partitions(void **state) {
+    (void)state;
+    struct trial trial = {"4s", "{at: 600ms, for: 200ms, kind: stop, nodes: all}, " TWO_WIPES,
+                          .has_many_partitions = true, .forgets_at = 3000};
+    assert_fails(run_trial(trial), ORACLE_LOST_WRITES, "a copy outlived the last fault");
 }
 
 static void faults_that_come_after_a_loss_excuse_nothing(void **state) {
@@ -103,6 +112,7 @@ static void a_missing_copy_must_be_back_in_time(void **state) {
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(faults_that_a_copy_has_outlived_excuse_nothing),
+        cmocka_unit_test(copies_in_tables_are_seen_with_many_partitions),
         cmocka_unit_test(faults_that_come_after_a_loss_excuse_nothing),
         cmocka_unit_test(faults_that_destroy_every_copy_in_turn_are_an_excuse),
         cmocka_unit_test(a_missing_copy_must_be_back_in_time),
