@@ -24,6 +24,7 @@
     X(PAXOS_PROMISE_CARRIES_VOTE, "a voter tells a proposer of a map that it has accepted")        \
     X(PAXOS_VOTE_REPLACED, "a voter accepts a map for the second time in one version")             \
     X(PAXOS_MAP_ACCEPTED, "a voter accepts a map; the vote is not synced yet")                     \
+    X(PAXOS_VOTE_SENT, "a voter answers a proposer, and must not forget its answer")               \
     X(PAXOS_ACCEPT_REFUSED, "a voter refuses a map, because it has promised a greater ballot")     \
     X(MAP_LEARNT, "a node learns a newer map, and has not synced it yet")                          \
     X(PAXOS_VOTE_RECOVERED, "a node starts with an accepted map that is not known to be chosen")   \
@@ -35,6 +36,7 @@
     X(MAP_UNREADABLE, "a node cannot read the map in its store")                                   \
     X(JOIN_BEGUN, "a joining node starts with the map that it was given")                          \
     X(MAP_SYNCED, "a newer map has become durable on a node")                                      \
+    X(CHANGE_CONFIRMED, "a node tells an operator that a map was chosen")                          \
     X(CHANGE_YIELDS, "an operator's change waits for a proposal of the node itself")               \
     X(NEXT_PHASE_PROPOSED, "a node proposes the next map by itself")                               \
     X(FIRST_MAP_REMADE, "the first map came from a wrong guess of the placement")                  \
@@ -77,6 +79,7 @@
     X(SESSION_STOPPED, "a session is dropped before its end")                                      \
     X(SESSION_FAILED, "a session fails")                                                           \
     X(SESSION_VOIDED, "a session ends, but the node has lost something meanwhile")                 \
+    X(SESSION_COMPLETE, "a session ends, and its partitions count as compared")                    \
     X(SESSION_REPAIRED, "a session ends that has moved keys")                                      \
     X(SESSION_TIMED_OUT, "the peer of a session has fallen silent")                                \
     X(CATCH_UP_WAITS, "a catch-up waits for the peer's map, or for a first copy")                  \
@@ -90,6 +93,7 @@
     X(SESSION_OUTLASTED_PROMISE, "all members promised more while a session ran")                  \
     X(GC_PROMISE_MADE, "a node promises to take no older writes; not synced yet")                  \
     X(GC_PROMISE_SYNCED, "a node's promise is durable, and gossip may tell it")                    \
+    X(PROGRESS_GOSSIPED, "a node gossips its promise and the version of its map")                  \
     X(GC_HELD_BY_HINT, "an old hint holds a node's promise back")                                  \
     X(GC_PROMISE_RECALLED, "a peer remembers a promise that the node's disk lacks")                \
     X(GC_KNOWLEDGE_UNSYNCED, "a node has all writes up to a time, and waits for its disk")         \
@@ -104,6 +108,7 @@
     X(VECTOR_PRUNED, "a version vector is so long that old actors may be left out")                \
     X(VECTOR_TRUNCATED, "a version vector is so long that its oldest actors must go")              \
     /* Replicas */                                                                                 \
+    X(ENTRY_STORED, "a node gives an entry to its store; it is in no log yet")                     \
     X(VALUE_DISCARDED_AS_DELETED, "a replica discards a version as already deleted")               \
     X(WRITE_BELOW_PROMISE, "a replica refuses a write that is older than its promise")             \
     X(WRITE_DEFERRED, "a replica holds something newer, and asks for a second round")              \

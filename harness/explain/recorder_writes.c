@@ -12,30 +12,12 @@ uint32_t recorder_key_of_name(const struct recorder *recorder, struct bytes name
     return found == 0 ? KEY_NONE : (uint32_t)(found - 1);
 }
 
-/* A tombstone does not say which client's delete it is. When it is first seen, that delete is under
- * way or in doubt; where several are, it is the one that was given to this node. 0: not known. */
-static uint32_t find_delete(const struct recorder *recorder, uint32_t key, uint32_t host) {
-    const struct history *history = recorder->run->history;
-    uint32_t found = 0, candidates = 0, found_here = 0;
-    for (uint32_t id = history->keys[key].last_delete; id != 0;
-         id = history->writes[id].previous_delete) {
-        const struct write_record *write = &history->writes[id];
-        if (write->outcome != WRITE_UNDER_WAY && write->outcome != WRITE_IN_DOUBT)
-            continue;
-        found = id;
-        candidates++;
-        if (write->node == host)
-            found_here = id;
-    }
-    return candidates == 1 ? found : found_here;
-}
-
 static uint32_t id_of_tombstone(struct recorder *recorder, uint32_t key, uint32_t host,
                                 struct dot dot) {
     uint64_t name = hash_mix(hash_mix(dot.actor, dot.counter), key);
     uintptr_t known = (uintptr_t)id_map_get(&recorder->deletes, name);
     if (known == 0) {
-        known = find_delete(recorder, key, host) + 1;
+        known = history_guess_delete(recorder->run->history, key, host) + 1;
         id_map_put(&recorder->deletes, name, (void *)known);
     }
     return (uint32_t)(known - 1);

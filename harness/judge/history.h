@@ -308,6 +308,9 @@ bool history_is_covered(struct history *history, uint32_t id, const struct id_se
 bool history_came_before(const struct history *history, uint32_t earlier, uint32_t later);
 /* Writes that were begun after this come after the plain write, whatever the clocks say. */
 uint64_t history_reach(const struct history *history, uint32_t id);
+/* A tombstone does not say which client's delete it is. When it is first seen, that delete is under
+ * way or in doubt; where several are, it is the one that was given to this node. 0: not known. */
+uint32_t history_guess_delete(const struct history *history, uint32_t key, uint32_t host);
 /* When a write was visible to every reader. */
 uint64_t history_effective_end(const struct history *history, uint32_t id);
 

@@ -32,7 +32,17 @@
     X(AVAILABILITY, availability, CHECKED)   /* while nothing is wrong, requests are answered */   \
     X(GRACEFUL_STOP, graceful_stop, CHECKED) /* a node that is asked to stop does so in time */    \
     X(ACTIVITY, activity, CHECKED)           /* something was asked, and something answered */     \
-    X(AGREEMENT, agreement, CHECKED)         /* owners that differ at the end have an excuse */
+    X(AGREEMENT, agreement, CHECKED)         /* owners that differ at the end have an excuse */    \
+    CLAIM_ORACLES(X)
+
+/* These check what a node says of its data (claims.h), and so speak before any harm is done. */
+#define CLAIM_ORACLES(X)                                                                           \
+    X(IN_SYNC, in_sync, CHECKED)                                                                   \
+    X(COMPARED, compared, CHECKED)                                                                 \
+    X(WATERMARK, watermark, CHECKED)                                                               \
+    X(ACKNOWLEDGEMENTS, acknowledgements, CHECKED)                                                 \
+    X(HANDOVER, handover, CHECKED)                                                                 \
+    X(DURABLE_MAP, durable_map, CHECKED)
 
 enum oracle {
 #define ORACLE_ENUMERATOR(enumerator, name, mode) ORACLE_##enumerator,

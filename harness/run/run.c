@@ -1,5 +1,6 @@
 #include "harness/run/run.h"
 
+#include "harness/run/run_claims.h"
 #include "harness/run/run_internal.h"
 
 #include <stdio.h>
@@ -127,6 +128,7 @@ struct run *run_create_with(const struct scenario *scenario, uint64_t seed,
         replica_samples_create(scenario->cluster.node_count, run->history->key_count + 1);
     run->history->samples = run->samples;
     run_begin_marks(run);
+    run_begin_claims(run);
     run_add_nodes(run);
     struct prng prng;
     world_stream(run->world, 0, "faults", &prng);
@@ -159,6 +161,7 @@ void run_destroy(struct run *run) {
     injector_destroy(run->injector);
     schedule_deinit(&run->schedule);
     replica_samples_destroy(run->samples);
+    run_forget_claims(run);
     history_destroy(run->history);
     run_forget_nodes(run);
     run_forget_marks(run);

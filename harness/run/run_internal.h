@@ -5,6 +5,7 @@
  *     run_progress.c   lets time go on, and notices when it does not
  *     run_census.c     looks at all disks around each fault that destroys data
  *     run_marks.c      the marks that nodes pass, and the states of the cluster
+ *     run_claims.c     tells the oracles of claims what nodes store and say
  *     run_map.c        who owns which key, and whether the map has come to rest
  *     run_converge.c   after healing: do all owners agree?
  *     run_rest.c       what must be true when the cluster rests
@@ -59,6 +60,7 @@ struct run {
     uint32_t next_action;
     struct census_state census;
     struct run_marks *marks;
+    struct run_claims *claims; /* null: none is checked */
     struct node_host nodes[SCENARIO_NODES_MAX];
     const struct scenario_cluster *cluster; /* as it was last configured */
     struct layout *layouts;

@@ -2,6 +2,7 @@
  * only looks, so the run and its hash stay the same. */
 #include "harness/run/cluster_state.h"
 #include "harness/run/coverage.h"
+#include "harness/run/run_claims.h"
 #include "harness/run/run_internal.h"
 
 #include <stdlib.h>
@@ -86,6 +87,7 @@ static void take_hit(struct run *run, uint32_t host, const struct mark_hit *hit)
 
 void run_take_marks(struct run *run, uint32_t host) {
     struct mark_log *log = &run->marks->log;
+    run_check_claims(run, host, log);
     if (log->count == 0)
         return;
     for (uint32_t i = 0; i < log->count; i++)

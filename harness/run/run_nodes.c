@@ -2,6 +2,7 @@
 #include "harness/run/run_internal.h"
 
 #include "engine/cluster/agreement.h"
+#include "harness/run/run_claims.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -27,6 +28,7 @@ static void *node_host_create(void *context, uint32_t host) {
     struct node_config config = node_host->config;
     struct member_config members[SCENARIO_NODES_MAX];
     injector_prepare_start(node_host->run->injector, host, &config, members);
+    run_note_start(node_host->run, host);
     node_host->node = node_create(&config);
     run_lend_marks(node_host->run, node_host->node);
     return node_host;

@@ -160,6 +160,8 @@ static void complete(struct node *node, uint32_t member) {
     /* What was lost meanwhile may have been compared before. */
     if (exchange->doubts != node->replica->held.doubts)
         exchange->trees.count = 0;
+    MARK(node, SESSION_COMPLETE, .member = member, .number = node->member_ids[member],
+         .value = bytes_of(exchange->trees.items, exchange->trees.count * sizeof(uint32_t)));
     for (uint32_t i = 0; i < exchange->trees.count && i < exchange->known.count; i++)
         horizon_adopt(node, exchange->trees.items[i], exchange->known.items[i]);
     horizon_settle(node); /* saves that first: a move waits for the disk only up to here */
@@ -238,7 +240,7 @@ static void begin(struct node *node, uint32_t member) {
     exchange->pushes = false;
     exchange->synced = 0;
     node->figures.tree_exchanges++;
-    MARK(node, SESSION_BEGUN, .member = member);
+    MARK(node, SESSION_BEGUN, .member = member, .number = node->member_ids[member]);
     MARK_IF(node, exchange->eager, CATCH_UP_BEGUN, .member = member);
     MARK_IF(node, !exchange->eager && !exchange->covers_all, SESSION_PARTIAL);
     filling_note(node);

@@ -249,7 +249,6 @@ static void drop(struct node *node, uint16_t partition) {
     struct buffer prefix = {0};
     uint64_t sequence;
     enum store_status status = STORE_OK;
-    MARK(node, PARTITION_DROPPED, .partition = partition);
     entry_key_partition_prefix(partition, &prefix);
     for (uint32_t i = 0; i < KEY_CLASSES && status == STORE_OK; i++) {
         uint32_t page = i * node->config.partition_count + partition;
@@ -257,6 +256,7 @@ static void drop(struct node *node, uint16_t partition) {
             status =
                 store_remove_prefix(node->store, buffer_bytes(&prefix), page, node->now, &sequence);
     }
+    MARK_IF(node, status == STORE_OK, PARTITION_DROPPED, .partition = partition);
     MARK_IF(node, status != STORE_OK, PARTITION_DROP_FAILED);
     if (status == STORE_OK)
         narrate_removed(node, buffer_bytes(&prefix));

@@ -68,7 +68,8 @@ void horizon_adopt(struct node *node, uint32_t tree, struct timestamp known) {
     for (uint32_t i = 0; i < node->keyspace_count; i++) {
         if (!is_in_tree(node, i, tree) || !raise_cell(node, i, partition_of_tree(tree), known))
             continue;
-        MARK(node, GC_KNOWLEDGE_ADOPTED, .number = known.value);
+        MARK(node, GC_KNOWLEDGE_ADOPTED, .partition = partition_of_tree(tree),
+             .number = known.value);
         horizon->unsaved = true;                  /* no tombstone here would tell the next life */
         horizon->learned = (struct timestamp){0}; /* this is to be durable, too */
     }

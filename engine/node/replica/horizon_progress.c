@@ -26,6 +26,7 @@ void horizon_tell(struct node *node, uint64_t map) {
         if (hints_are_kept(node, member) && oldest.value <= told.promised.value)
             told.promised.value = oldest.value == 0 ? 0 : oldest.value - 1;
     }
+    MARK(node, PROGRESS_GOSSIPED, .number = told.promised.value, .other = told.map);
     membership_tell_horizon(node->membership, &told);
 }
 

@@ -61,6 +61,19 @@ static bool is_too_late(const struct node *node, const struct object *received, 
     return written != NULL && horizon_is_closed(node, written->at);
 }
 
+/* What this node has never heard of, and takes for superseded only because it is so old. */
+static void mark_discarded(struct node *node, const struct merge *merge,
+                           const struct object *local) {
+    for (uint32_t i = 0; node->marks != NULL && i < merge->received->sibling_count; i++) {
+        const struct sibling *sibling = &merge->received->siblings[i];
+        MARK_IF(node,
+                !timestamp_is_later(sibling->at, horizon_known(node, &merge->place)) &&
+                    !vector_covers(&local->vector, sibling->dot),
+                VALUE_DISCARDED_AS_DELETED, .key = merge->write->key, .number = sibling->dot.actor,
+                .other = sibling->dot.counter);
+    }
+}
+
 /* Merges what came with what was found. The common case, where the new object supersedes the
  * old one, keeps the bytes that came. */
 static enum peer_status merge_objects(struct node *node, struct merge *merge) {
@@ -84,10 +97,8 @@ static enum peer_status merge_objects(struct node *node, struct merge *merge) {
         return PEER_OK;
     merge->old_tombstone = reaper_newest_tombstone(local);
     if (merge->write->target == 0) {
-        uint32_t came = received->sibling_count;
+        mark_discarded(node, merge, local);
         object_drop_superseded(received, local, horizon_known(node, &merge->place));
-        MARK_IF(node, received->sibling_count < came,
-                VALUE_DISCARDED_AS_DELETED, .key = merge->write->key);
         horizon_fold(node, local);
     }
     if (merge->found && old_digest != received_digest) {

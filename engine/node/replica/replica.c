@@ -78,6 +78,9 @@ enum store_status replica_store_write(struct node *node, const struct store_batc
         recount_note_write(node, batch);
         reaper_note_write(node, batch);
         narrate_entries(node, batch);
+        for (uint32_t i = 0; node->marks != NULL && i < batch->count; i++)
+            MARK(node, ENTRY_STORED, .key = batch->entries[i].key, .value = batch->entries[i].value,
+                 .number = *sequence);
     }
     return status;
 }

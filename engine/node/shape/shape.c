@@ -172,6 +172,8 @@ static void send_all(struct node *node) {
         if (member == MEMBER_NONE)
             continue;
         struct node_link *accepted = node->peers->members[member]->accepted;
+        MARK_IF(node, message.kind == PEER_MAP_PROMISE || message.kind == PEER_MAP_ACCEPTED,
+                PAXOS_VOTE_SENT, .number = message.kind, .value = message.payload);
         if (!peer_message_is_answer(message.kind))
             (void)peer_send(node, member, &message);
         else if (accepted != NULL)
@@ -297,6 +299,8 @@ bool shape_next_outcome(struct node *node, enum agreement_outcome *outcome) {
         shape->is_awaited = false;
         if (shape->yields && *outcome == AGREEMENT_CHOSEN)
             *outcome = AGREEMENT_LOST;
+        MARK_IF(node, was_awaited && *outcome == AGREEMENT_CHOSEN, CHANGE_CONFIRMED,
+                .number = version_of(node));
         if (was_awaited)
             return true;
     }

@@ -1,0 +1,154 @@
+/* What all claims share: who is who, and the words of a verdict. */
+#include "harness/judge/claims_internal.h"
+
+#include "engine/base/hash.h"
+#include "engine/base/text.h"
+#include "server/text/quoting.h"
+
+#include <inttypes.h>
+
+struct claims *claims_create(struct history *history, const struct beliefs *beliefs) {
+    struct claims *claims = memory_allocate_zeroed(1, sizeof *claims);
+    claims->history = history;
+    claims->beliefs = *beliefs;
+    ledger_init(&claims->ledger, history);
+    for (uint32_t i = 0; i < claims->ledger.node_count; i++)
+        claims->nodes[i].id = hash64(bytes_of_text(claims_name(claims, i)));
+    return claims;
+}
+
+void claims_destroy(struct claims *claims) {
+    if (claims == NULL)
+        return;
+    for (uint32_t i = 0; i < claims->ledger.node_count; i++) {
+        LIST_DEINIT(&claims->nodes[i].adoptions);
+        LIST_DEINIT(&claims->nodes[i].map_records);
+    }
+    LIST_DEINIT(&claims->left);
+    id_map_deinit(&claims->found);
+    ledger_deinit(&claims->ledger);
+    buffer_deinit(&claims->falsehood.claim);
+    buffer_deinit(&claims->falsehood.truth);
+    memory_release(claims);
+}
+
+const struct ledger *claims_ledger(const struct claims *claims) {
+    return &claims->ledger;
+}
+
+/* --- who is who ------------------------------------------------------------------------------- */
+
+uint32_t claims_node_of(const struct claims *claims, uint64_t id) {
+    for (uint32_t i = 0; i < claims->ledger.node_count; i++) {
+        if (claims->nodes[i].id == id)
+            return i;
+    }
+    return SCENARIO_NODES_MAX;
+}
+
+const char *claims_name(const struct claims *claims, uint32_t node) {
+    return claims->history->scenario->cluster.nodes[node].name;
+}
+
+bool claims_roles(const struct claims *claims, uint32_t node, uint32_t key, struct roles *roles) {
+    const struct beliefs *beliefs = &claims->beliefs;
+    if (!beliefs->standing(beliefs->context, node, claims->ledger.keys[key].name, &roles->standing))
+        return false;
+    roles->was = roles->will = roles->leaving = roles->uncounted = 0;
+    for (uint32_t i = 0; i < roles->standing.owner_count; i++) {
+        const struct key_owner *owner = &roles->standing.owners[i];
+        uint32_t other = claims_node_of(claims, owner->id);
+        uint64_t bit = other < SCENARIO_NODES_MAX ? node_bit(other) : 0;
+        roles->was |= owner->was ? bit : 0;
+        roles->will |= owner->will ? bit : 0;
+        roles->leaving |= owner->leaves ? bit : 0;
+        roles->uncounted |= owner->only_coordinates ? bit : 0;
+    }
+    roles->owners = roles->was | roles->will;
+    return true;
+}
+
+bool claims_relies_on(const struct claims *claims, uint32_t node, uint32_t other) {
+    return claims->beliefs.relies_on(claims->beliefs.context, node, claims->nodes[other].id);
+}
+
+/* A move takes along what was acknowledged with the keyspace's quorum. Anything else is safe only
+ * while its minter has it. */
+bool claims_must_keep(const struct claims *claims, const struct version *version,
+                      const struct roles *roles) {
+    bool minter_keeps = (roles->owners & ~roles->leaving & ~claims->ledger.untrusted &
+                         ~version->lost_by & node_bit(version->minter)) != 0;
+    return !version->is_excused && (version->has_full_quorum || minter_keeps);
+}
+
+/* --- words ------------------------------------------------------------------------------------ */
+
+void claims_append_timestamp(const struct claims *claims, struct timestamp at, struct buffer *to) {
+    int64_t milliseconds = (int64_t)(at.value >> TIMESTAMP_LOGICAL_BITS) -
+                           (int64_t)claims->history->scenario->world.epoch.milliseconds;
+    uint64_t counter = at.value & (((uint64_t)1 << TIMESTAMP_LOGICAL_BITS) - 1);
+    append_format(to, "%.3f", (double)milliseconds / 1e3);
+    if (counter > 0)
+        append_format(to, "+%" PRIu64, counter);
+}
+
+void claims_append_version(const struct claims *claims, const struct version *version,
+                           struct buffer *to) {
+    if (version->write == 0)
+        text_append(to, version->deletes ? "a delete" : "a value");
+    else
+        append_format(to, "%s#%u", version->deletes ? "delete " : "", version->write);
+    text_append(to, " of ");
+    buffer_append(to, claims->ledger.keys[version->key].name);
+}
+
+void claims_append_nodes(const struct claims *claims, uint64_t nodes, struct buffer *to) {
+    if (nodes == 0)
+        text_append(to, " no node");
+    for (; nodes != 0; nodes &= nodes - 1)
+        append_format(to, " %s", claims_name(claims, (uint32_t)__builtin_ctzll(nodes)));
+}
+
+void claims_append_lack(const struct claims *claims, const struct copy *holder,
+                        const struct held_sibling *sibling, struct buffer *to) {
+    text_append(to, "it lacks ");
+    claims_append_version(claims, sibling->version, to);
+    append_format(to, ", which %s has held %ssince %.6f s", claims_name(claims, holder->node),
+                  holder->target == AS_DATA ? "" : "as a hint ", (double)sibling->since / 1e9);
+}
+
+void claims_append_move(const struct claims *claims, const struct roles *roles, struct buffer *to) {
+    if (roles->standing.phase == MOVING_NOT)
+        return;
+    text_append(to, roles->standing.phase == MOVING_JOINT ? " (joint phase, from"
+                                                          : " (streaming, from");
+    claims_append_nodes(claims, roles->was, to);
+    text_append(to, " to");
+    claims_append_nodes(claims, roles->will, to);
+    text_append(to, ")");
+}
+
+/* --- the verdict ------------------------------------------------------------------------------ */
+
+struct falsehood *claims_refute(struct claims *claims, enum oracle oracle, uint32_t node,
+                                const struct version *version) {
+    const struct history *history = claims->history;
+    if (history->verdict.failed || history->scenario->expect.modes[oracle] != ORACLE_CHECKED)
+        return NULL;
+    claims->falsehood.node = node;
+    claims->falsehood.version = version;
+    return &claims->falsehood;
+}
+
+void claims_fail(struct claims *claims, enum oracle oracle) {
+    const struct falsehood *falsehood = &claims->falsehood;
+    claims->has_failed = true;
+    history_fail(claims->history, oracle, (struct instant){claims_now(claims)}, "%s %.*s, but %.*s",
+                 claims_name(claims, falsehood->node), (int)falsehood->claim.size,
+                 (const char *)falsehood->claim.data, (int)falsehood->truth.size,
+                 (const char *)falsehood->truth.data);
+}
+
+const struct falsehood *claims_falsehood(const struct claims *claims) {
+    return claims->has_failed ? &claims->falsehood : NULL;
+}

@@ -1,0 +1,103 @@
+/* claims_internal: what the files of claims.h share. */
+#ifndef DUNLIN_HARNESS_CLAIMS_INTERNAL_H
+#define DUNLIN_HARNESS_CLAIMS_INTERNAL_H
+
+#include "harness/judge/claims.h"
+
+/* A key_standing, with a bit for each node in place of its owners. */
+struct roles {
+    struct key_standing standing;
+    uint64_t was, will, owners, leaving, uncounted;
+};
+
+/* What one version of a node's record of the cluster map says. */
+struct map_record {
+    uint64_t sequence, version;
+    struct ballot promised, accepted;
+};
+
+struct adoption {
+    uint64_t version, at;
+};
+
+/* What a node held when its last process ended. */
+struct left_sibling {
+    struct held_sibling sibling;
+    uint32_t target;
+    bool is_safe; /* from what has happened to the node since, as its store had told it */
+};
+
+struct claimant {
+    uint64_t id;
+    uint64_t started_at;
+    bool has_lost_disk; /* since its last start */
+    struct timestamp promised;
+    uint64_t sessions_begun[SCENARIO_NODES_MAX];
+    LIST_OF(struct adoption) adoptions; /* by this process */
+    LIST_OF(struct map_record) map_records;
+};
+
+struct claims {
+    struct history *history;
+    struct beliefs beliefs;
+    struct ledger ledger;
+    struct claimant nodes[SCENARIO_NODES_MAX];
+    uint64_t old_disks; /* bits: nodes that have started from an earlier state of their disk */
+    struct timestamp most_promised, most_known, most_watermark; /* by any node so far */
+    uint64_t newest_map;
+    /* Of the node that is starting: what it must find, and which copies it has found. */
+    LIST_OF(struct left_sibling) left;
+    struct id_map found;
+    bool has_failed;
+    struct falsehood falsehood;
+    struct object object;
+};
+
+static inline uint64_t claims_now(const struct claims *claims) {
+    return claims->beliefs.now(claims->beliefs.context).nanoseconds;
+}
+
+static inline bool claims_trust(const struct claims *claims, uint32_t node) {
+    return (claims->ledger.untrusted & node_bit(node)) == 0;
+}
+
+/* --- claims.c */
+
+/* SCENARIO_NODES_MAX when no node has this id. */
+uint32_t claims_node_of(const struct claims *claims, uint64_t id);
+const char *claims_name(const struct claims *claims, uint32_t node);
+/* As the node sees them. False when it does not serve. */
+bool claims_roles(const struct claims *claims, uint32_t node, uint32_t key, struct roles *roles);
+bool claims_relies_on(const struct claims *claims, uint32_t node, uint32_t other);
+/* Whether the cluster must not lose the version, even if no client was told that it is written. */
+bool claims_must_keep(const struct claims *claims, const struct version *version,
+                      const struct roles *roles);
+/* "#12 of k3" */
+void claims_append_version(const struct claims *claims, const struct version *version,
+                           struct buffer *to);
+/* " n1 n2", or " no node" */
+void claims_append_nodes(const struct claims *claims, uint64_t nodes, struct buffer *to);
+/* "it lacks #12 of k3, which n1 has held since 1.500000 s" */
+void claims_append_lack(const struct claims *claims, const struct copy *holder,
+                        const struct held_sibling *sibling, struct buffer *to);
+/* " (streaming from n1 n2 to n2 n3)"; nothing when the key does not move. */
+void claims_append_move(const struct claims *claims, const struct roles *roles, struct buffer *to);
+/* Returns the falsehood, empty, for the caller to put into words before claims_fail(). Null when
+ * the oracle is not checked, or the run has failed already. */
+struct falsehood *claims_refute(struct claims *claims, enum oracle oracle, uint32_t node,
+                                const struct version *version);
+void claims_fail(struct claims *claims, enum oracle oracle);
+
+/* --- what claims_copies.c asks before a copy changes, and after */
+
+void claims_check_minted(struct claims *claims, struct version *version);
+/* `next` is null when the entry is removed. */
+void claims_check_collected(struct claims *claims, uint32_t key, const struct copy *copy,
+                            const struct object *next);
+void claims_check_given_away(struct claims *claims, uint32_t key, const struct copy *copy);
+void claims_check_known(struct claims *claims, uint32_t node, uint32_t key);
+void claims_check_handover(struct claims *claims, uint32_t node, uint32_t key);
+void claims_note_map_record(struct claims *claims, uint32_t node, struct bytes value,
+                            uint64_t sequence);
+
+#endif

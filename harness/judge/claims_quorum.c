@@ -1,0 +1,270 @@
+/* Claims that other nodes have a write: an acknowledgement, a hint that is deleted, a copy that is
+ * dropped, a move that goes on. A copy counts if the node has had it, whatever a fault did to it
+ * afterwards. */
+#include "harness/judge/claims_internal.h"
+
+#include "engine/base/text.h"
+#include "server/text/quoting.h"
+
+static uint32_t count_of(uint64_t nodes) {
+    return (uint32_t)__builtin_popcountll(nodes);
+}
+
+static uint32_t least_of(uint32_t left, uint32_t right) {
+    return left < right ? left : right;
+}
+
+/* --- acknowledgements ------------------------------------------------------------------------- */
+
+/* One of the two placements of a key that moves; else the only one. */
+struct side {
+    const struct version *version;
+    const struct roles *roles;
+    const struct keyspace_config *keyspace;
+    uint32_t coordinator;
+    uint64_t replicas;
+    uint32_t most;           /* that a quorum can ask for */
+    uint64_t logged, synced; /* of the replicas, and of fallbacks where they count */
+};
+
+static void demand(struct claims *claims, const struct side *side, const char *quorum,
+                   uint32_t wanted, uint64_t holders, uint64_t among) {
+    struct falsehood *falsehood =
+        count_of(holders) >= wanted
+            ? NULL
+            : claims_refute(claims, ORACLE_ACKNOWLEDGEMENTS, side->coordinator, side->version);
+    if (falsehood == NULL)
+        return;
+    text_append(&falsehood->claim, "acknowledges ");
+    claims_append_version(claims, side->version, &falsehood->claim);
+    claims_append_move(claims, side->roles, &falsehood->claim);
+    append_format(&falsehood->claim, " with %s = %u of", quorum, wanted);
+    claims_append_nodes(claims, among, &falsehood->claim);
+    text_append(&falsehood->truth, strcmp(quorum, "dw") == 0 ? "it is synced" : "it is written");
+    text_append(&falsehood->truth, holders == 0 ? " on" : " only on");
+    claims_append_nodes(claims, holders, &falsehood->truth);
+    claims_fail(claims, ORACLE_ACKNOWLEDGEMENTS);
+}
+
+static uint64_t centre_of(const struct claims *claims, uint32_t node) {
+    const struct scenario_node *nodes = claims->history->scenario->cluster.nodes;
+    uint64_t centre = 0;
+    for (uint32_t i = 0; i < claims->ledger.node_count; i++)
+        centre |= strcmp(nodes[i].datacentre, nodes[node].datacentre) == 0 ? node_bit(i) : 0;
+    return centre;
+}
+
+/* `local` in a data centre without replicas may mean any other one. */
+static void check_centres(struct claims *claims, const struct side *side) {
+    uint64_t own = centre_of(claims, side->coordinator) & side->replicas, centre = 0;
+    bool is_local = side->keyspace->w_place == QUORUM_LOCAL;
+    for (uint64_t left = is_local && own != 0 ? own : side->replicas; left != 0;) {
+        centre = centre_of(claims, (uint32_t)__builtin_ctzll(left));
+        left &= ~centre;
+        uint32_t wanted = most_of(count_of(side->replicas & centre));
+        if (is_local && count_of(side->logged & centre) >= wanted)
+            return;
+        if (!is_local || left == 0)
+            demand(claims, side, "w", wanted, side->logged & centre, side->replicas & centre);
+    }
+}
+
+/* A keyspace's quorum shrinks to the replicas that there are. */
+static uint32_t quorum_of(const struct side *side, uint8_t asked, uint8_t configured) {
+    return least_of(asked > NODE_REPLICAS_MAX ? configured : asked, side->most);
+}
+
+/* Returns how many copies the acknowledgement stands for. */
+static uint32_t check_side(struct claims *claims, struct side *side, uint64_t owners,
+                           struct asked_quorums asked) {
+    const struct version *version = side->version;
+    const struct keyspace_config *keyspace = side->keyspace;
+    bool is_sloppy = side->roles->standing.before->sloppy || side->roles->standing.after->sloppy;
+    side->replicas = owners & ~side->roles->uncounted;
+    side->most = count_of(owners) - least_of(count_of(side->roles->uncounted), count_of(owners));
+    side->logged =
+        (version->data.logged & side->replicas) | (is_sloppy ? version->hints.logged : 0);
+    side->synced =
+        (version->data.synced & side->replicas) | (is_sloppy ? version->hints.synced : 0);
+    uint32_t w = quorum_of(side, asked.w, keyspace->w);
+    if (asked.w > NODE_REPLICAS_MAX && keyspace->w_place != QUORUM_ANYWHERE)
+        check_centres(claims, side);
+    else
+        demand(claims, side, "w", w, side->logged, side->replicas);
+    demand(claims, side, "dw", quorum_of(side, asked.dw, keyspace->dw), side->synced,
+           side->replicas);
+    demand(claims, side, "pw", quorum_of(side, asked.pw, keyspace->pw),
+           version->data.logged & side->replicas, side->replicas);
+    return w;
+}
+
+/* The client's own words count, whatever has reached the coordinator. */
+static struct asked_quorums as_the_client_asked(const struct history *history,
+                                                const struct version *version,
+                                                struct asked_quorums asked) {
+    const struct write_record *write = &history->writes[version->write];
+    if (version->write == 0 || version->deletes || write->blind)
+        return asked;
+    const struct client_group *group =
+        &history->scenario->groups[history->client_group[write->client]];
+    return (struct asked_quorums){.w = group->w != 0 ? group->w : asked.w,
+                                  .dw = group->dw != 0 ? group->dw : asked.dw,
+                                  .pw = group->pw != 0 ? group->pw : asked.pw};
+}
+
+void claims_acknowledged(struct claims *claims, uint32_t node, struct bytes name, struct dot dot,
+                         struct asked_quorums asked) {
+    uint32_t key;
+    struct roles roles;
+    if (!ledger_find_key(&claims->ledger, name, &key) || !claims_roles(claims, node, key, &roles))
+        return;
+    struct version *version = ledger_version(&claims->ledger, key, dot);
+    if (version == NULL || version->promised_copies != 0 ||
+        claims->ledger.keys[key].newest->number - version->number >= LEDGER_RECENT)
+        return;
+    asked = as_the_client_asked(claims->history, version, asked);
+    struct side side = {.version = version, .roles = &roles, .coordinator = node};
+    side.keyspace = roles.standing.before;
+    uint32_t copies = check_side(claims, &side, roles.was, asked);
+    version->has_full_quorum = copies > 0 && copies >= least_of(side.keyspace->w, side.most);
+    if (roles.standing.phase != MOVING_NOT) {
+        side.keyspace = roles.standing.after;
+        copies = least_of(copies, check_side(claims, &side, roles.will, asked));
+    }
+    version->promised_copies = (uint8_t)(copies > 0 ? copies : 1);
+    version->acknowledged_at = claims_now(claims);
+}
+
+/* --- giving away ------------------------------------------------------------------------------ */
+
+/* Whether a hint other than `but` is on its way to a member. */
+static bool is_hinted(const struct claims *claims, uint32_t judge, const struct version *version,
+                      const struct copy *but) {
+    const struct ledger_key *key = &claims->ledger.keys[version->key];
+    for (uint32_t i = 0; i < key->copies.count; i++) {
+        const struct copy *copy = &key->copies.items[i];
+        if (copy != but && copy->target != AS_DATA && copy_sibling(copy, version) != NULL &&
+            claims_relies_on(claims, judge, copy->target))
+            return true;
+    }
+    return false;
+}
+
+/* A hint for an owner that stays must be on that owner's disk. Any other may be passed on. */
+static bool is_delivered(const struct claims *claims, const struct copy *hint,
+                         const struct version *version, const struct roles *roles) {
+    if ((version->data.synced & node_bit(hint->target)) != 0)
+        return true;
+    if ((roles->will & ~roles->leaving & node_bit(hint->target)) != 0)
+        return false;
+    return !version->has_full_quorum || (version->data.stored & roles->will) != 0 ||
+           is_hinted(claims, hint->node, version, hint);
+}
+
+/* The other copies may have been destroyed before they could be passed on. */
+static bool rests_on_lost_copies(const struct claims *claims, const struct version *version) {
+    uint64_t holders = version->data.stored | version->hints.stored;
+    return version->lost_by != 0 || (holders & claims->ledger.untrusted) != 0;
+}
+
+static bool may_be_dropped(const struct claims *claims, const struct copy *copy,
+                           const struct version *version, const struct roles *roles) {
+    if ((roles->owners & node_bit(copy->node)) != 0)
+        return false;
+    return !version->has_full_quorum || rests_on_lost_copies(claims, version) ||
+           (version->data.stored & roles->owners) != 0 ||
+           is_hinted(claims, copy->node, version, NULL);
+}
+
+static void report_given_away(struct claims *claims, const struct copy *copy,
+                              const struct version *version, const struct roles *roles) {
+    struct falsehood *falsehood = claims_refute(claims, ORACLE_HANDOVER, copy->node, version);
+    if (falsehood == NULL)
+        return;
+    if (copy->target == AS_DATA) {
+        append_format(&falsehood->claim, "drops its copy of partition %u",
+                      claims->ledger.keys[version->key].partition);
+        text_append(&falsehood->truth, "the owners are");
+        claims_append_nodes(claims, roles->owners, &falsehood->truth);
+        text_append(&falsehood->truth, ", and ");
+    } else {
+        append_format(&falsehood->claim, "deletes its hint for %s as delivered",
+                      claims_name(claims, copy->target));
+    }
+    claims_append_move(claims, roles, &falsehood->claim);
+    claims_append_version(claims, version, &falsehood->truth);
+    text_append(&falsehood->truth, " has been synced on");
+    claims_append_nodes(claims, version->data.synced, &falsehood->truth);
+    text_append(&falsehood->truth, version->data.synced == 0 ? "" : " only");
+    claims_fail(claims, ORACLE_HANDOVER);
+}
+
+void claims_check_given_away(struct claims *claims, uint32_t key, const struct copy *copy) {
+    struct roles roles;
+    if (!claims_trust(claims, copy->node) || !claims_roles(claims, copy->node, key, &roles))
+        return;
+    for (uint32_t i = 0; i < copy->siblings.count; i++) {
+        const struct version *version = copy->siblings.items[i].version;
+        /* What a receiver discards below its `known` is the concern of the watermark's oracle. */
+        if (!ledger_is_current(&claims->ledger, version) || version->is_excused ||
+            version->is_discarded || (version->deletes && copy->target == AS_DATA))
+            continue;
+        if (copy->target == AS_DATA ? !may_be_dropped(claims, copy, version, &roles)
+                                    : !is_delivered(claims, copy, version, &roles))
+            report_given_away(claims, copy, version, &roles);
+    }
+}
+
+/* --- a move goes on --------------------------------------------------------------------------- */
+
+static bool is_held_by_a_sound_disk(const struct claims *claims, const struct version *version) {
+    const struct ledger_key *key = &claims->ledger.keys[version->key];
+    for (uint32_t i = 0; i < key->copies.count; i++) {
+        const struct copy *copy = &key->copies.items[i];
+        if (claims_trust(claims, copy->node) && copy_sibling(copy, version) != NULL)
+            return true;
+    }
+    return false;
+}
+
+/* How many of the next owners must have had the version when they begin to answer reads. */
+static uint32_t copies_to_hand_over(const struct claims *claims, uint32_t node,
+                                    const struct version *version, const struct roles *roles) {
+    uint64_t holders = version->data.stored | version->hints.stored;
+    if (!version->has_full_quorum || version->is_excused ||
+        !ledger_is_current(&claims->ledger, version) ||
+        (version->deletes && !timestamp_is_later(version->at, claims->most_watermark)) ||
+        (holders & (claims->ledger.untrusted | claims->old_disks)) != 0 ||
+        !is_held_by_a_sound_disk(claims, version) || is_hinted(claims, node, version, NULL))
+        return 0;
+    if (roles->standing.phase == MOVING_NOT || version->lost_by != 0 || version->hints.stored != 0)
+        return 1;
+    return least_of(roles->standing.after->w, count_of(roles->will & ~roles->uncounted));
+}
+
+void claims_check_handover(struct claims *claims, uint32_t node, uint32_t key) {
+    const struct ledger_key *record = &claims->ledger.keys[key];
+    struct roles roles;
+    if (record->open.count == 0 || !claims_roles(claims, node, key, &roles) ||
+        roles.standing.phase == MOVING_FILLING)
+        return;
+    for (uint32_t i = 0; i < record->open.count; i++) {
+        const struct version *version = record->open.items[i];
+        uint32_t wanted = copies_to_hand_over(claims, node, version, &roles);
+        uint64_t holders = version->data.stored & roles.will;
+        struct falsehood *falsehood = count_of(holders) >= wanted
+                                          ? NULL
+                                          : claims_refute(claims, ORACLE_HANDOVER, node, version);
+        if (falsehood == NULL)
+            continue;
+        append_format(&falsehood->claim, "hands partition %u over to", record->partition);
+        claims_append_nodes(claims, roles.will, &falsehood->claim);
+        claims_append_move(claims, &roles, &falsehood->claim);
+        append_format(&falsehood->truth, "%u of them must have ", wanted);
+        claims_append_version(claims, version, &falsehood->truth);
+        text_append(&falsehood->truth, holders == 0 ? ", and it has reached" : ", and only");
+        claims_append_nodes(claims, holders, &falsehood->truth);
+        text_append(&falsehood->truth, holders == 0 ? "" : " got it");
+        claims_fail(claims, ORACLE_HANDOVER);
+    }
+}

@@ -1,0 +1,176 @@
+#include "harness/run/run_claims.h"
+
+#include "engine/cluster/peer_message.h"
+#include "harness/run/run_internal.h"
+#include "harness/run/survey.h"
+
+struct run_claims {
+    struct claims *claims;
+    uint32_t losses_seen; /* of the history's */
+    bool has_met_liar;    /* what honest nodes say may rest on lies from then on */
+    uint64_t started, serving;
+    uint64_t maps[SCENARIO_NODES_MAX];
+};
+
+/* --- what nodes believe ----------------------------------------------------------------------- */
+
+static bool has_read_its_records(const struct node *node) {
+    return node != NULL && (node_phase(node) == NODE_SERVING || node_phase(node) == NODE_STOPPING);
+}
+
+static bool ask_standing(void *context, uint32_t host, struct bytes key,
+                         struct key_standing *standing) {
+    const struct run *run = context;
+    if ((run->claims->serving & node_bit(host)) == 0 ||
+        !has_read_its_records(run->nodes[host].node))
+        return false;
+    node_key_standing(run->nodes[host].node, key, standing);
+    return true;
+}
+
+static bool ask_relies_on(void *context, uint32_t host, uint64_t id) {
+    return node_relies_on(((const struct run *)context)->nodes[host].node, id);
+}
+
+static struct instant ask_time(void *context) {
+    return world_now(((const struct run *)context)->world);
+}
+
+void run_begin_claims(struct run *run) {
+    const enum oracle_mode *modes = run->scenario->expect.modes;
+#define OR_IS_CHECKED(enumerator, name, mode) || modes[ORACLE_##enumerator] == ORACLE_CHECKED
+    if (!(run->setup.tells_entries CLAIM_ORACLES(OR_IS_CHECKED)))
+        return;
+#undef OR_IS_CHECKED
+    struct beliefs beliefs = {
+        .context = run, .standing = ask_standing, .relies_on = ask_relies_on, .now = ask_time};
+    run->claims = memory_allocate_zeroed(1, sizeof *run->claims);
+    run->claims->claims = claims_create(run->history, &beliefs);
+}
+
+void run_forget_claims(struct run *run) {
+    if (run->claims != NULL)
+        claims_destroy(run->claims->claims);
+    memory_release(run->claims);
+    run->claims = NULL;
+}
+
+const struct claims *run_claims(const struct run *run) {
+    return run->claims == NULL ? NULL : run->claims->claims;
+}
+
+/* --- faults ----------------------------------------------------------------------------------- */
+
+/* A loss under a running process is one that it may not notice. What a power loss has taken shows
+ * at the next start. */
+static void note_faults(struct run *run) {
+    struct run_claims *state = run->claims;
+    const struct history *history = run->history;
+    claims_distrust(state->claims,
+                    run->census.untrusted | history->harmful_disks | history->deceiving_disks);
+    for (; state->losses_seen < history->loss_count; state->losses_seen++) {
+        const struct loss_record *loss = &history->losses[state->losses_seen];
+        if (loss->kind == LOSS_UNSYNCED)
+            continue;
+        if (run->nodes[loss->host].node != NULL)
+            claims_distrust(state->claims, node_bit(loss->host));
+        else
+            claims_disk_lost(state->claims, loss->host);
+    }
+    if (history->loss_count == HISTORY_LOSSES_MAX)
+        claims_distrust(state->claims, UINT64_MAX);
+}
+
+static void note_found(void *context, struct instant at, uint32_t host, struct bytes name,
+                       struct bytes value) {
+    (void)at;
+    claims_entry(context, host, name, value, 0);
+}
+
+void run_note_start(struct run *run, uint32_t host) {
+    struct run_claims *state = run->claims;
+    if (state == NULL || state->has_met_liar)
+        return;
+    note_faults(run);
+    claims_start(state->claims, host, run->nodes[host].config.store.sync == STORE_SYNC_ALWAYS);
+    if ((state->started & node_bit(host)) != 0)
+        survey_disk(run, host, state->claims, note_found);
+    claims_started(state->claims, host);
+    state->started |= node_bit(host);
+    state->serving &= ~node_bit(host);
+    state->maps[host] = 0;
+}
+
+/* --- a step ----------------------------------------------------------------------------------- */
+
+static struct dot dot_of(const struct mark_hit *hit) {
+    return (struct dot){.actor = hit->number, .counter = hit->other};
+}
+
+static void take_change(struct claims *claims, uint32_t host, const struct mark_hit *hit) {
+    if (hit->mark == MARK_ENTRY_STORED)
+        claims_entry(claims, host, hit->key, hit->value, hit->number);
+    else if (hit->mark == MARK_PARTITION_DROPPED)
+        claims_partition_dropped(claims, host, hit->partition);
+    else if (hit->mark == MARK_VALUE_DISCARDED_AS_DELETED)
+        claims_discarded(claims, host, hit->key, dot_of(hit));
+}
+
+static void take_acknowledgement(struct claims *claims, uint32_t host, const struct mark_hit *hit) {
+    const uint8_t *asked = hit->value.data;
+    CHECK(hit->value.size == 3);
+    claims_acknowledged(claims, host, hit->key, dot_of(hit),
+                        (struct asked_quorums){.w = asked[0], .dw = asked[1], .pw = asked[2]});
+}
+
+static void take_claim(struct claims *claims, uint32_t host, const struct mark_hit *hit) {
+    struct timestamp at = {hit->number};
+    struct agreement_message vote;
+    if (hit->mark == MARK_WRITE_ACKNOWLEDGED) {
+        take_acknowledgement(claims, host, hit);
+    } else if (hit->mark == MARK_PARTITION_COMPARED) {
+        claims_in_sync(claims, host, hit->partition);
+    } else if (hit->mark == MARK_SESSION_BEGUN) {
+        claims_session_begun(claims, host, hit->number);
+    } else if (hit->mark == MARK_SESSION_COMPLETE) {
+        claims_session_complete(claims, host, hit->number, hit->value);
+    } else if (hit->mark == MARK_GC_KNOWLEDGE_ADOPTED) {
+        claims_known(claims, host, hit->partition, at);
+    } else if (hit->mark == MARK_GC_KNOWLEDGE_RAISED) {
+        for (uint32_t i = 0; i < claims_ledger(claims)->partition_count; i++)
+            claims_known(claims, host, i, at);
+    } else if (hit->mark == MARK_WATERMARK_ADVANCED) {
+        claims_watermark(claims, host, at);
+    } else if (hit->mark == MARK_PROGRESS_GOSSIPED) {
+        claims_promise(claims, host, at);
+        claims_map_is_durable(claims, host, hit->other);
+    } else if (hit->mark == MARK_CHANGE_CONFIRMED) {
+        claims_map_is_durable(claims, host, hit->number);
+    } else if (hit->mark == MARK_PAXOS_VOTE_SENT && agreement_message_decode(hit->value, &vote)) {
+        claims_vote(claims, host, hit->number == PEER_MAP_ACCEPTED, &vote);
+    }
+}
+
+/* Nothing of a step is seen outside before its end, so its claims meet the data as it is then. */
+void run_check_claims(struct run *run, uint32_t host, const struct mark_log *log) {
+    struct run_claims *state = run->claims;
+    const struct node *node = run->nodes[host].node;
+    if (state == NULL || (state->has_met_liar |= injector_node_lies(run->injector, host)))
+        return;
+    note_faults(run);
+    bool begins_to_serve = (state->serving & node_bit(host)) == 0 && has_read_its_records(node);
+    state->serving |= begins_to_serve ? node_bit(host) : 0;
+    for (uint32_t i = 0; i < log->count; i++)
+        take_change(state->claims, host, &log->items[i]);
+    if ((state->serving & node_bit(host)) == 0)
+        return;
+    claims_advance(state->claims, host, store_written(node_store(node)),
+                   store_durable(node_store(node)));
+    if (begins_to_serve)
+        claims_serving(state->claims, host);
+    if (node_map_version(node) != state->maps[host])
+        claims_map_adopted(state->claims, host, node_map_version(node));
+    state->maps[host] = node_map_version(node);
+    for (uint32_t i = 0; i < log->count; i++)
+        take_claim(state->claims, host, &log->items[i]);
+}
