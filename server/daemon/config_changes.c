@@ -71,6 +71,7 @@ void config_changes_append(const struct server_config *started, const struct ser
     COMPARE_TEXT(listen_peers);
     COMPARE_TEXT(advertise);
     COMPARE_TEXT(advertise_peers);
+    name_if(started->log.is_json != now->log.is_json, "", "log_format", keys);
     bool lists_members = started->file->members_count > 0 || now->file->members_count > 0;
     name_if(lists_members && members_differ(left, right), "", "members", keys);
     name_if(keyspaces_differ(started->file, now->file), "", "keyspaces", keys);

@@ -15,15 +15,17 @@
 
 /* What the nodes behind the name have said. */
 struct survey {
+    char host[ADDRESS_TEXT_SIZE]; /* of that name; with TLS, each node's certificate has it */
     char best[ADDRESS_TEXT_SIZE]; /* the node with the newest map; empty: none of a cluster */
     uint64_t map_version;
-    /* Why the answers may be incomplete: the name is unknown, or a node refuses to tell. */
+    /* Why the answers may be incomplete: the name is unknown, or a node does not tell. */
     struct buffer doubt;
 };
 
 /* INFO comes before DMAP, which would make a node that has met nobody yet fix its first map. */
 static void ask_node(const char *address, struct survey *survey) {
-    const struct client_options options = {.address = address, .answer_seconds = ANSWER_SECONDS};
+    const struct client_options options = {
+        .address = address, .answer_seconds = ANSWER_SECONDS, .server_name = survey->host};
     struct client_problem problem;
     redisContext *connection = client_try_to_open(&options, &problem);
     redisReply *info = NULL;
@@ -32,8 +34,8 @@ static void ask_node(const char *address, struct survey *survey) {
         redisFree(connection);
     }
     if (info == NULL) {
-        if (problem.is_said_by_node && survey->doubt.size == 0)
-            append_format(&survey->doubt, "%s answers: %s", address, problem.sentence);
+        if (problem.has_connected && survey->doubt.size == 0)
+            append_format(&survey->doubt, "cannot ask %s: %s", address, problem.sentence);
         return;
     }
     char identity[32];
@@ -47,10 +49,9 @@ static void ask_node(const char *address, struct survey *survey) {
 }
 
 static void ask_all(const char *name, struct survey *survey) {
-    char host[ADDRESS_TEXT_SIZE];
     int port;
     struct address_list list;
-    if (!address_resolve(name, &list, &survey->doubt) || !address_split(name, host, &port))
+    if (!address_resolve(name, &list, &survey->doubt) || !address_split(name, survey->host, &port))
         return;
     for (uint32_t i = 0; i < list.count; i++) {
         char numeric[INET6_ADDRSTRLEN], address[ADDRESS_TEXT_SIZE];
@@ -62,16 +63,21 @@ static void ask_all(const char *name, struct survey *survey) {
     }
 }
 
+static struct cluster_access best_node(const struct survey *survey) {
+    return (struct cluster_access){
+        .addresses = {survey->best}, .count = 1, .server_name = survey->host};
+}
+
 /* Null when that node does not give a map of this cluster; `why` then says so. */
-static struct cluster_map *fetch_map(const struct server_config *config, const char *address,
-                                     struct buffer *why) {
-    const struct cluster_access access = {.addresses = {address}, .count = 1};
+static struct cluster_map *fetch_map(const struct server_config *config,
+                                     const struct survey *survey, struct buffer *why) {
+    const struct cluster_access access = best_node(survey);
     struct change_client client = {.access = &access};
     struct cluster_map *map = NULL;
     if (!change_client_read(&client)) {
         text_append(why, client.problem.sentence);
     } else if (!bytes_equal(cluster_map_contents(client.map)->cluster, config->node.cluster)) {
-        append_format(why, "the node at %s belongs to the cluster ", address);
+        append_format(why, "the node at %s belongs to the cluster ", survey->best);
         text_append_quoted(why, cluster_map_contents(client.map)->cluster, MAP_TEXT_MAX);
     } else {
         map = client.map;
@@ -91,7 +97,7 @@ static struct cluster_map *await_map(const struct server_config *config, const c
         struct buffer *why = &survey->doubt;
         if (survey->map_version > (config->is_founder ? 1 : 0)) {
             buffer_clear(why);
-            map = fetch_map(config, survey->best, why);
+            map = fetch_map(config, survey, why);
         } else if (!config->is_founder && why->size == 0) {
             text_append(why, "this node is no founder, and no node of a founded cluster answers");
         }
@@ -160,5 +166,6 @@ bool discover_cluster(struct server_config *config, const char *path,
         return true;
     bool is_named = take_name(config, path, overrides, map, problem);
     cluster_map_destroy(map);
-    return is_named && join_cluster(config, survey.best, problem);
+    const struct cluster_access access = best_node(&survey);
+    return is_named && join_cluster_by(config, &access, problem);
 }

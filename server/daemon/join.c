@@ -179,16 +179,16 @@ void join_log_in(const struct server_config *config) {
 }
 
 /* Null when the node cannot join; the map else. */
-static struct cluster_map *ask_to_join(const struct server_config *config, const char *address,
+static struct cluster_map *ask_to_join(const struct server_config *config,
+                                       const struct cluster_access *access,
                                        struct buffer *problem) {
-    const struct cluster_access access = {.addresses = {address}, .count = 1};
     join_log_in(config);
     /* A node that cannot use its directory must not get into the plan. */
     struct store_directory directory;
     if (!store_directory_open(&directory, config->directory, problem))
         return NULL;
     store_directory_close(&directory);
-    struct change_client client = {.access = &access};
+    struct change_client client = {.access = access};
     struct cluster_map *map = NULL;
     if (!change_client_read(&client)) {
         text_append(problem, "cannot join: ");
@@ -204,13 +204,19 @@ static struct cluster_map *ask_to_join(const struct server_config *config, const
 }
 
 bool join_cluster(struct server_config *config, const char *address, struct buffer *problem) {
+    return join_cluster_by(config, &(struct cluster_access){.addresses = {address}, .count = 1},
+                           problem);
+}
+
+bool join_cluster_by(struct server_config *config, const struct cluster_access *access,
+                     struct buffer *problem) {
     if (config->secrets.admits_no_peers) {
         text_append(problem, "cannot join: a node with `users` needs the cluster's `peer_secret`");
         return false;
     }
     struct cluster_map *map = join_read_kept(config);
     if (map == NULL)
-        map = ask_to_join(config, address, problem);
+        map = ask_to_join(config, access, problem);
     if (map == NULL)
         return false;
     buffer_append(&config->map, cluster_map_bytes(map));

@@ -28,5 +28,8 @@ void join_log_in(const struct server_config *config);
 /* Fills config->node.map, and what a node must know before it has read the map. */
 MUST_USE bool join_cluster(struct server_config *config, const char *address,
                            struct buffer *problem);
+struct cluster_access;
+MUST_USE bool join_cluster_by(struct server_config *config, const struct cluster_access *access,
+                              struct buffer *problem);
 
 #endif

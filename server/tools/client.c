@@ -67,7 +67,7 @@ static bool begin_tls(redisContext *connection, const char *address, const char 
 redisContext *client_try_to_open(const struct client_options *options,
                                  struct client_problem *problem) {
     const char *address = options->address != NULL ? options->address : CLIENT_DEFAULT_ADDRESS;
-    problem->is_said_by_node = false;
+    problem->is_said_by_node = problem->has_connected = false;
     char host[ADDRESS_TEXT_SIZE];
     int port;
     if (!address_split(address, host, &port)) {
@@ -84,7 +84,9 @@ redisContext *client_try_to_open(const struct client_options *options,
             redisFree(connection);
         return NULL;
     }
-    if (!begin_tls(connection, address, host, options->answer_seconds, problem)) {
+    problem->has_connected = true;
+    const char *name = options->server_name != NULL ? options->server_name : host;
+    if (!begin_tls(connection, address, name, options->answer_seconds, problem)) {
         redisFree(connection);
         return NULL;
     }

@@ -15,6 +15,7 @@
 struct client_options {
     const char *address;  /* "host:port"; null: the default */
     int answer_seconds;   /* how long an answer is waited for; 0: as long as it takes */
+    const char *server_name; /* that its certificate must have; null: the host in `address` */
 };
 
 enum { CLUSTER_ADDRESSES_MAX = 16 };
@@ -23,11 +24,13 @@ enum { CLUSTER_ADDRESSES_MAX = 16 };
 struct cluster_access {
     const char *addresses[CLUSTER_ADDRESSES_MAX]; /* "host:port"; the first that answers is taken */
     uint32_t count;
+    const char *server_name; /* for these addresses, as in client_options */
 };
 
 struct client_problem {
     char sentence[512];
     bool is_said_by_node; /* it answers that it does not do it; else there is no answer */
+    bool has_connected;   /* after client_try_to_open(): something listens there */
 };
 
 /* Null when it cannot be reached or the password is wrong; then a sentence went to standard error.

@@ -80,8 +80,9 @@ static bool take_map(struct change_client *client) {
     return true;
 }
 
-static bool ask_at(struct change_client *client, const char *address) {
-    const struct client_options options = {.address = address, .answer_seconds = DMAP_SECONDS};
+static bool ask_at(struct change_client *client, const char *address, const char *server_name) {
+    const struct client_options options = {
+        .address = address, .answer_seconds = DMAP_SECONDS, .server_name = server_name};
     hang_up(client);
     client->connection = client_try_to_open(&options, &client->problem);
     return client->connection != NULL && take_map(client);
@@ -93,7 +94,7 @@ static bool ask_members(struct change_client *client) {
         char address[MAP_TEXT_MAX + 1];
         snprintf(address, sizeof address, "%.*s", (int)map->members[i].client_address.size,
                  (const char *)map->members[i].client_address.data);
-        if (address[0] != 0 && ask_at(client, address))
+        if (address[0] != 0 && ask_at(client, address, NULL))
             return true;
     }
     return false;
@@ -104,7 +105,7 @@ bool change_client_read(struct change_client *client) {
         return true;
     for (int round = 0; round < ROUNDS; round++) {
         for (uint32_t i = 0; i < client->access->count; i++) {
-            if (ask_at(client, client->access->addresses[i]))
+            if (ask_at(client, client->access->addresses[i], client->access->server_name))
                 return true;
         }
         if (client->map == NULL)
