@@ -196,6 +196,21 @@ add_test(NAME server/log_test COMMAND ${run_tools_test} ${tools}/log_test.py $<T
 set_tests_properties(releases/open_directories_test server/backup_test server/identity_test
                      PROPERTIES COST 2000)
 
+# The StatefulSet's commands as local processes, and the alert rules.
+foreach(class Manifest Founders Scaling Tls)
+    string(TOLOWER ${class} name)
+    add_test(NAME server/kubernetes_${name}_test
+             COMMAND ${run_tools_test} ${tools}/kubernetes_test.py $<TARGET_FILE:dunlin_other_host>
+                     ${class})
+endforeach()
+add_test(NAME server/alerts_test
+         COMMAND ${run_tools_test} ${tools}/alerts_test.py $<TARGET_FILE:dunlin> Rules)
+add_test(NAME server/alerts_prometheus_test
+         COMMAND ${run_tools_test} ${tools}/alerts_test.py $<TARGET_FILE:dunlin> Prometheus)
+set_tests_properties(server/alerts_prometheus_test PROPERTIES LABELS deep)
+set_tests_properties(server/kubernetes_founders_test server/kubernetes_scaling_test
+                     PROPERTIES COST 2000)
+
 # No key of a scenario is read and then forgotten. That takes hundreds of runs, and minutes with
 # sanitizers.
 if(NOT CMAKE_BUILD_TYPE STREQUAL Debug)

@@ -33,6 +33,8 @@ install(CODE [[get_filename_component(prefix "${CMAKE_INSTALL_PREFIX}/" ABSOLUTE
 install_program(dunlin daemon)
 install_program(dunlin-sim simulator)
 install(DIRECTORY scenarios DESTINATION ${CMAKE_INSTALL_DATADIR}/dunlin COMPONENT simulator)
+install(DIRECTORY server/packaging/kubernetes server/packaging/prometheus
+        DESTINATION ${CMAKE_INSTALL_DATADIR}/dunlin COMPONENT daemon)
 # --help refers to these pages.
 install(DIRECTORY docs DESTINATION ${CMAKE_INSTALL_DOCDIR} COMPONENT daemon)
 install(FILES README.md DESTINATION ${CMAKE_INSTALL_DOCDIR} COMPONENT daemon)

@@ -36,6 +36,7 @@ systemd-analyze security --offline=true --threshold=20 dunlin.service | tail -n 
 [ "$(stat -c '%U %G %a' /etc/dunlin)" = "root dunlin 750" ]
 [ "$(stat -c '%U %G %a' /var/lib/dunlin)" = "dunlin dunlin 750" ]
 ls /usr/share/man/man1/dunlin{,-sim}.1.gz /usr/share/zsh/vendor-completions/_dunlin >/dev/null
+ls /usr/share/dunlin/{prometheus/alerts,kubernetes/dunlin}.yaml >/dev/null
 
 dunlin-sim run /usr/share/dunlin/scenarios/partition_heals.yaml --quiet
 start_node

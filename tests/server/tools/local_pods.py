@@ -1,0 +1,161 @@
+"""Plays Kubernetes for the StatefulSet of a manifest, with local processes as its pods.
+
+A pod runs the container's command with its environment and volumes. Only ports and mount paths are
+replaced. The program is dunlin_other_host, which gives each pod its own address and resolves names
+from a file. Each start of a pod has a new address.
+"""
+import http.client
+import os
+import random
+import re
+import shutil
+import subprocess
+from collections.abc import Iterable
+from typing import Any
+
+import yaml
+
+from real_cluster import DUNLIN, PATIENCE_SECONDS, ask_all, free_ports, wait_until
+
+PASSWORD = "correct horse"
+
+
+def read_manifest(path: str) -> dict[tuple[str, str], Any]:
+    with open(path) as file:
+        return {(one["kind"], one["metadata"]["name"]): one for one in yaml.safe_load_all(file)}
+
+
+class Pods:
+    def __init__(self, manifest: str, directory: str, settings: str) -> None:
+        """`settings` is more text for each file of the ConfigMap."""
+        self.objects, self.directory = read_manifest(manifest), directory
+        self.settings = settings
+        self.secret = {"password": PASSWORD, "peer-secret": "battery staple"}
+        self.set = self.objects["StatefulSet", "dunlin"]["spec"]
+        self.pod = self.set["template"]["spec"]
+        (self.container,) = self.pod["containers"]
+        named = {port["name"]: port["containerPort"] for port in self.container["ports"]}
+        self.local_ports = dict(zip(named.values(), free_ports(len(named))))
+        self.ports = {name: self.local_ports[number] for name, number in named.items()}
+        self.network = f"127.{random.randrange(1, 255)}.{random.randrange(256)}"
+        self.variables: dict[str, str] = {}
+        self.starts = 0
+        self.addresses: dict[int, str] = {}
+        self.processes: dict[int, subprocess.Popen[bytes]] = {}
+
+    def root(self, number: int) -> str:
+        return f"{self.directory}/dunlin-{number}"
+
+    def localize(self, number: int, text: str) -> str:
+        for mount in self.container["volumeMounts"]:
+            text = text.replace(mount["mountPath"], f"{self.root(number)}/{mount['name']}")
+        return re.sub(r":(\d+)\b", lambda port: f":{self.local_ports[int(port[1])]}", text)
+
+    def mount(self, number: int) -> None:
+        for claim in self.set["volumeClaimTemplates"]:
+            volume = f"{self.root(number)}/{claim['metadata']['name']}"
+            os.makedirs(f"{volume}/lost+found", exist_ok=True)
+        for volume in self.pod["volumes"]:
+            files = self.secret
+            if "configMap" in volume:
+                data = self.objects["ConfigMap", volume["configMap"]["name"]]["data"]
+                files = {name: self.localize(number, text + self.settings)
+                         for name, text in data.items()}
+            os.makedirs(f"{self.root(number)}/{volume['name']}", exist_ok=True)
+            for name, text in files.items():
+                with open(f"{self.root(number)}/{volume['name']}/{name}", "w") as file:
+                    file.write(text)
+
+    def environment(self, number: int) -> dict[str, str]:
+        values = {**os.environ, "DUNLIN_HOST": self.directory, "DUNLIN_POD": self.addresses[number]}
+        values.update({name: self.localize(number, text) for name, text in self.variables.items()})
+        for entry in self.container["env"]:
+            source = entry["valueFrom"]
+            values[entry["name"]] = (
+                self.secret[source["secretKeyRef"]["key"]] if "secretKeyRef" in source
+                else {"metadata.name": f"dunlin-{number}"}[source["fieldRef"]["fieldPath"]])
+        return values
+
+    def command(self, number: int, words: list[str]) -> list[str]:
+        values = self.environment(number)
+        assert words[0] == "dunlin"
+        return [DUNLIN] + [self.localize(number, re.sub(r"\$\((\w+)\)", lambda m: values[m[1]], w))
+                           for w in words[1:]]
+
+    def publish(self) -> None:
+        """The DNS records of the headless Service."""
+        name = self.set["serviceName"]
+        takes_all = self.objects["Service", name]["spec"].get("publishNotReadyAddresses")
+        listed = {number: address for number, address in sorted(self.addresses.items())
+                  if takes_all or self.probe(number, "readinessProbe")}
+        with open(f"{self.directory}/names.new", "w") as file:
+            file.writelines(f"dunlin-{number}.{name} {at}\n" for number, at in listed.items())
+            if listed:
+                file.write(f"{name} {','.join(listed.values())}\n")
+        os.rename(f"{self.directory}/names.new", f"{self.directory}/names")
+
+    def start(self, *numbers: int, publish: bool = True) -> None:
+        for number in numbers:
+            self.starts += 1
+            self.addresses[number] = f"{self.network}.{self.starts}"
+            self.mount(number)
+            words = self.command(number, self.container["command"] + self.container["args"])
+            with open(f"{self.root(number)}/log", "w") as log:
+                self.processes[number] = subprocess.Popen(
+                    words, env=self.environment(number), stdout=log, stderr=log)
+        if publish:
+            self.publish()
+
+    def delete(self, *numbers: int, with_volume: bool = False) -> None:
+        for number in numbers:
+            process = self.processes[number]
+            process.terminate()
+            code = process.wait(self.pod["terminationGracePeriodSeconds"])
+            assert code == 0, self.log(number)
+            del self.processes[number], self.addresses[number]
+            if with_volume:
+                shutil.rmtree(self.root(number))
+        self.publish()
+
+    def kill_all(self) -> None:
+        for process in self.processes.values():
+            process.kill()
+            process.wait()
+
+    def execute(self, number: int, words: list[str]) -> str:
+        done = subprocess.run(self.command(number, words), env=self.environment(number), text=True,
+                              capture_output=True, timeout=PATIENCE_SECONDS)
+        assert done.returncode == 0, done.stdout + done.stderr
+        return done.stdout
+
+    def probe(self, number: int, kind: str) -> bool:
+        request = self.container[kind]["httpGet"]
+        connection = http.client.HTTPConnection(self.addresses[number], self.ports[request["port"]])
+        try:
+            connection.request("GET", request["path"])
+            return connection.getresponse().status == 200
+        except OSError:
+            return False
+        finally:
+            connection.close()
+
+    def ask_all(self, number: int, commands: Iterable[Iterable[str]]) -> list[Any]:
+        return ask_all(self.ports["clients"], [("AUTH", PASSWORD), *commands],
+                       self.addresses[number])[1:]
+
+    def info(self, number: int) -> dict[str, str]:
+        lines = self.ask_all(number, [["INFO"]])[0].decode().splitlines()
+        return dict(line.split(":", 1) for line in lines if ":" in line)
+
+    def log(self, number: int) -> str:
+        with open(f"{self.root(number)}/log") as log:
+            return log.read()
+
+    def wait_for_log(self, number: int, text: str) -> None:
+        wait_until(lambda: text in self.log(number), f"dunlin-{number} logs '{text}'")
+
+    def settle(self) -> None:
+        for number in self.processes:
+            wait_until(lambda: self.probe(number, "readinessProbe")
+                       and self.info(number)["partitions_not_held"] == "0",
+                       f"dunlin-{number} is ready and in sync")
