@@ -63,8 +63,17 @@ void simulated_host_start(struct simulated_host *host) {
     simulated_host_defer(host, &start);
 }
 
+void simulated_host_end_interruption(struct simulated_host *host) {
+    if (host->held_chunk != NULL)
+        chunk_release(&host->timeline->chunks, host->held_chunk);
+    effects_deinit(&host->held_effects);
+    host->held_chunk = NULL;
+    host->is_interrupted = false;
+}
+
 void simulated_host_end(struct simulated_host *host) {
     CHECK(host->instance != NULL);
+    simulated_host_end_interruption(host);
     host->program.destroy(host->instance);
     host->instance = NULL;
     host->boot++;
@@ -80,7 +89,7 @@ void simulated_host_defer(struct simulated_host *host, const struct delivery *de
 }
 
 void simulated_host_wake(struct simulated_host *host) {
-    if (host->wake_scheduled || host->paused || host->inbox.count == 0)
+    if (host->wake_scheduled || host->paused || (host->inbox.count == 0 && !host->is_interrupted))
         return;
     host->wake_scheduled = true;
     event_queue_push(&host->timeline->queue, instant_later(host->timeline->now, host->busy_until),
@@ -154,7 +163,7 @@ static bool asks_others(const struct effects *effects) {
     return false;
 }
 
-struct instant simulated_host_spend(struct simulated_host *host, const struct effects *effects) {
+void simulated_host_spend(struct simulated_host *host, const struct effects *effects) {
     struct prng *prng = moment_stream_at(&host->cost_stream, host->timeline->now);
     uint64_t cost = distribution_sample(&host->step_cost, prng);
     if (!distribution_is_zero(&host->asking_cost) && asks_others(effects))
@@ -162,7 +171,6 @@ struct instant simulated_host_spend(struct simulated_host *host, const struct ef
     uint64_t limit = (uint64_t)1 << 60;
     host->busy_until =
         instant_after(host->timeline->now, (struct duration){cost < limit ? cost : limit});
-    return host->busy_until;
 }
 
 /* Timers are lazy: a deadline that moves away leaves the timer where it is, and the timer, when it

@@ -35,6 +35,11 @@ struct simulated_host {
     struct host_clock clock;
     struct simulated_disk disk;
 
+    /* Of a step that was interrupted: its effects, and the event's bytes, which they may borrow. */
+    bool is_interrupted;
+    struct effects held_effects;
+    struct chunk *held_chunk;
+
     struct delivery_queue inbox;
     struct instant busy_until;
     bool wake_scheduled;
@@ -63,9 +68,12 @@ void simulated_host_start(struct simulated_host *host);
  * up. */
 void simulated_host_end(struct simulated_host *host);
 
+/* The effects of an interrupted step are performed, or lost. */
+void simulated_host_end_interruption(struct simulated_host *host);
+
 /* Whether the program can take an event at once. */
 static inline bool simulated_host_is_free(const struct simulated_host *host) {
-    return !host->paused && host->inbox.count == 0 &&
+    return !host->paused && host->inbox.count == 0 && !host->is_interrupted &&
            !instant_before(host->timeline->now, host->busy_until);
 }
 /* Keeps a delivery for later. */
@@ -79,8 +87,8 @@ void simulated_host_end_suspension(struct simulated_host *host);
 /* Fills in all of the event that the host itself knows. */
 void simulated_host_fill_event(struct simulated_host *host, const struct delivery *delivery,
                                struct event *event);
-/* Draws the cost of the step that gave these effects, and returns when they begin. */
-struct instant simulated_host_spend(struct simulated_host *host, const struct effects *effects);
+/* Draws the cost of the step that gave these effects, which begin at `busy_until`. */
+void simulated_host_spend(struct simulated_host *host, const struct effects *effects);
 /* A step is over, or the clock was set: asks the program for its deadline and sets the timer. */
 void simulated_host_set_timer(struct simulated_host *host);
 void simulated_host_clock_changed(struct simulated_host *host);

@@ -328,6 +328,14 @@ bool world_step(struct world *world) {
     return true;
 }
 
+void world_interrupt(struct world *world) {
+    world->holds_step = world->is_interrupted = true;
+}
+
+void world_ask_deadline(struct world *world, uint32_t host) {
+    simulated_host_set_timer(host_at(world, host));
+}
+
 void world_run_until(struct world *world, struct instant until) {
     uint64_t happenings = UINT64_MAX;
     bool whole = world_run_within(world, until, &happenings);
@@ -341,6 +349,10 @@ bool world_run_within(struct world *world, struct instant until, uint64_t *happe
         if (!world_step(world))
             break;
         --*happenings;
+        if (world->is_interrupted) {
+            world->is_interrupted = false;
+            return true;
+        }
     }
     world->timeline.now = instant_later(world->timeline.now, until);
     return true;

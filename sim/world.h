@@ -228,6 +228,12 @@ void world_run_until(struct world *world, struct instant until);
  * operations), and subtracts those that it performed. False when more were due; virtual time then
  * stands at the last one. */
 MUST_USE bool world_run_within(struct world *world, struct instant until, uint64_t *happenings);
+/* During a program's step: the run of the world returns at this moment, before the step's effects
+ * are performed. They follow when the step's cost is spent, unless the process has ended by then;
+ * if it is paused, when it resumes. */
+void world_interrupt(struct world *world);
+/* The host's program has changed its deadline between two of its steps. */
+void world_ask_deadline(struct world *world, uint32_t host);
 
 /* Covers every event, and every effect but notes, each with its time and host. */
 uint64_t world_hash(const struct world *world);

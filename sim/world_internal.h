@@ -19,6 +19,8 @@ struct world {
     struct buffer remote; /* of the link being accepted */
     struct rolling_hash hash;
     uint64_t event_count;
+    /* After world_interrupt(): until the step ends, and until world_run_within() returns. */
+    bool holds_step, is_interrupted;
     struct world_observer own_observer; /* the one that the timeline points to, when there is one */
 };
 

@@ -64,15 +64,40 @@ static void perform_effect(struct world *world, struct simulated_host *host,
     }
 }
 
-static void perform_effects(struct world *world, struct simulated_host *host, struct instant at) {
-    for (size_t i = 0; i < world->effects.count; i++) {
-        const struct effect *effect = &world->effects.items[i];
+static void perform_effects(struct world *world, struct simulated_host *host,
+                            const struct effects *effects) {
+    for (size_t i = 0; i < effects->count; i++) {
+        const struct effect *effect = &effects->items[i];
         rolling_hash_effect(&world->hash, world->timeline.now, host->index, effect);
         if (world->timeline.observer != NULL && world->timeline.observer->effect != NULL)
             world->timeline.observer->effect(world->timeline.observer->context, world->timeline.now,
                                              host->index, effect);
-        perform_effect(world, host, effect, at);
+        perform_effect(world, host, effect, host->busy_until);
     }
+}
+
+static void end_step(struct world *world, struct simulated_host *host) {
+    if (host->halting)
+        world_end_process(world, host, CRASH_KILL);
+    else
+        simulated_host_set_timer(host);
+}
+
+/* The host takes over the step's effects and the event's chunk, until it wakes. */
+static void hold_step(struct world *world, struct simulated_host *host, struct chunk *chunk) {
+    world->holds_step = false;
+    host->is_interrupted = true;
+    host->held_effects = world->effects;
+    host->held_chunk = chunk;
+    world->effects = (struct effects){0};
+    simulated_host_wake(host);
+}
+
+static void finish_held_step(struct world *world, struct simulated_host *host) {
+    host->busy_until = instant_later(host->busy_until, world->timeline.now);
+    perform_effects(world, host, &host->held_effects);
+    simulated_host_end_interruption(host);
+    end_step(world, host);
 }
 
 static void fill_remote(struct world *world, const struct delivery *delivery, struct event *event) {
@@ -123,11 +148,13 @@ static bool step(struct world *world, struct simulated_host *host,
                                             host->index, &event);
         effects_clear(&world->effects);
         host->program.step(host->instance, &event, &world->effects);
-        perform_effects(world, host, simulated_host_spend(host, &world->effects));
-        if (host->halting)
-            world_end_process(world, host, CRASH_KILL);
-        else
-            simulated_host_set_timer(host);
+        simulated_host_spend(host, &world->effects);
+        if (world->holds_step) {
+            hold_step(world, host, delivery->chunk);
+            return true;
+        }
+        perform_effects(world, host, &world->effects);
+        end_step(world, host);
     }
     if (delivery->chunk != NULL)
         chunk_release(&world->timeline.chunks, delivery->chunk);
@@ -150,6 +177,8 @@ void world_wake_host(struct world *world, struct simulated_host *host) {
     host->wake_scheduled = false;
     if (host->paused)
         return;
+    if (host->is_interrupted)
+        finish_held_step(world, host);
     bool stepped = false;
     while (!stepped && host->inbox.count > 0) {
         struct delivery delivery = delivery_queue_pop(&host->inbox);

@@ -245,6 +245,22 @@ static struct instant client_deadline(const void *instance) {
     return ((const struct client *)instance)->due;
 }
 
+void client_hear_mark(struct client_setup *setup, uint32_t mark, uint32_t node) {
+    struct instant now = world_now(setup->world);
+    bool any = false;
+    for (uint32_t i = 0; i < setup->wait_count; i++)
+        any |= mark_wait_hear(&setup->waits[i], mark, node, now.nanoseconds);
+    if (!any)
+        return;
+    uint32_t host = setup->history->scenario->cluster.node_count + setup->client;
+    struct client *client = world_program(setup->world, host);
+    if (client->phase != CLIENT_IDLE || client->due.nanoseconds != INSTANT_NEVER.nanoseconds)
+        return;
+    now = instant_after(client->zero, (struct duration){now.nanoseconds});
+    wait_for_next(client, instant_before(now, client->scheduled) ? client->scheduled : now);
+    world_ask_deadline(setup->world, host);
+}
+
 struct program client_program(struct client_setup *setup) {
     return (struct program){.context = setup,
                             .create = client_create,

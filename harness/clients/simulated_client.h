@@ -15,15 +15,18 @@
 #define DUNLIN_HARNESS_SIMULATED_CLIENT_H
 
 #include "harness/judge/history.h"
+#include "harness/scenario/mark_wait.h"
 #include "sim/world.h"
 
 /* What clients did, as a scenario can write it out: one entry for each attempt, as long as there is
  * room. */
-enum { WRITTEN_FAILURES_MAX = 64 };
+enum { WRITTEN_FAILURES_MAX = 64, WRITTEN_ANCHORS_MAX = 64 };
 struct written_operations {
     uint32_t count, capacity;
     struct scenario_operation *operations;
     uint32_t failed[WRITTEN_FAILURES_MAX], failed_count; /* places of the first that failed */
+    /* Of the first faults that wait for a mark: mark_wait_anchor(); 0: it is not known. */
+    uint64_t anchors[WRITTEN_ANCHORS_MAX];
 };
 
 struct client_setup {
@@ -37,8 +40,13 @@ struct client_setup {
     struct written_operations *log;     /* null: nobody wants to know */
     struct prng *prng;                  /* what the client draws from, once it is there */
     bool is_idle;                       /* told to whoever waits for the last operation to end */
+    /* Of those of its written operations that have `when`, in their order. */
+    struct mark_wait *waits;
+    uint32_t wait_count;
 };
 
 struct program client_program(struct client_setup *setup);
+/* Lets the operations begin that have waited for this hit. */
+void client_hear_mark(struct client_setup *setup, uint32_t mark, uint32_t node);
 
 #endif

@@ -22,15 +22,26 @@ static void take_operation(struct client *client) {
     client->value_size = next->value_size;
     client->retries_left = client->group->retries;
     client->node = setup->client % setup->node_count;
+    uint32_t node = next->node;
+    if (node == SCENARIO_MARKED_NODE)
+        node = setup->waits[client->wait].node;
+    client->wait += next->when.is_set;
     for (uint32_t i = 0; i < setup->node_count; i++)
-        client->node = setup->nodes[i] == next->node ? i : client->node;
+        client->node = setup->nodes[i] == node ? i : client->node;
 }
 
 static struct instant due_as_written(struct client *client, struct instant now) {
     const struct scenario_operation *next = next_operation(client);
     if (next == NULL)
         return INSTANT_NEVER;
-    struct instant due = instant_after(client->zero, next->at);
+    struct duration at = next->at;
+    if (next->when.is_set) {
+        const struct mark_wait *wait = &client->setup->waits[client->wait];
+        if (!wait->is_over)
+            return INSTANT_NEVER;
+        at.nanoseconds = wait->due;
+    }
+    struct instant due = instant_after(client->zero, at);
     return instant_before(due, now) ? now : due;
 }
 

@@ -48,6 +48,7 @@ struct client {
     uint32_t key, retries_left, sequence;
     uint32_t silent_nodes; /* that have left this request unanswered */
     uint32_t operation;  /* of the scenario's, when it writes them out: the next to look at */
+    uint32_t wait;       /* the next of the setup's waits */
     uint32_t value_size; /* of this one; 0: drawn */
     uint32_t logged;     /* where this attempt stands in the log */
     struct read_record read;

@@ -114,6 +114,8 @@ void injector_name_ineffective(const struct injector *injector, char *text, size
         first++;
     enum fault_kind kind = injector->scenario->faults[first].kind;
     const char *why = injector->effects[first].why_not;
+    if (why == NULL && injector->scenario->faults[first].when.is_set)
+        why = "its mark did not come in time";
     if (why == NULL)
         why = kind == FAULT_RANDOM ? "it drew nothing" : "it parts nobody";
     (void)snprintf(text, size, "faults[%u], %s: %s", first, fault_kind_name(kind), why);

@@ -1,8 +1,10 @@
 #include "harness/faults/schedule.h"
 
 #include "engine/base/list.h"
+#include "engine/base/quantity.h"
 #include "engine/base/text.h"
 #include "harness/faults/schedule_internal.h"
+#include "harness/scenario/mark_names.h"
 
 uint64_t planner_draw(struct planner *planner, struct value_range range) {
     return range.low == range.high ? range.low : prng_between(planner->prng, range.low, range.high);
@@ -108,7 +110,10 @@ static void wipe_uncopied(struct schedule *schedule) {
         const struct action *action = &schedule->items[i];
         for (uint32_t j = 0; j < HOST_SET_WORDS && action->kind == ACT_SNAPSHOT; j++)
             copied.words[j] |= action->from.words[j];
-        if (action->kind == ACT_ROLLBACK && !share_hosts(&copied, &action->from))
+        if (action->kind == ACT_SNAPSHOT && host_set_has(&action->from, HOST_MARKED))
+            memset(copied.words, 0xff, sizeof copied.words);
+        if (action->kind == ACT_ROLLBACK && !action->settings->when.is_set &&
+            !share_hosts(&copied, &action->from))
             become_wipe(schedule, action->fault);
     }
 }
@@ -119,6 +124,9 @@ static void plan(struct schedule *schedule, const struct scenario *scenario, str
         const struct scenario_fault *fault = &scenario->faults[i];
         uint64_t at = planner_draw(&planner, fault->at);
         uint64_t lasting = planner_draw(&planner, fault->last);
+        if (fault->when.is_set)
+            *LIST_ADD(&schedule->waits) =
+                mark_wait_begin(scenario, &fault->when, at, prng, schedule->order);
         if (fault->kind == FAULT_RANDOM) {
             uint64_t end = scenario->duration.nanoseconds, until = at + lasting;
             planner_expand_random(&planner, fault, at, until < end ? until : end);
@@ -130,6 +138,7 @@ static void plan(struct schedule *schedule, const struct scenario *scenario, str
     sort_actions(schedule);
     wipe_uncopied(schedule);
     mark_ends(schedule);
+    schedule_set_aside(schedule);
 }
 
 void schedule_make(struct schedule *schedule, const struct scenario *scenario, struct prng *prng) {
@@ -153,10 +162,11 @@ void schedule_draw_anew(struct schedule *schedule, const struct scenario *scenar
     struct schedule drawn = {0}, old = *schedule;
     memcpy(drawn.order, old.order, sizeof drawn.order);
     plan(&drawn, scenario, prng);
-    *schedule = (struct schedule){.fault_count = old.fault_count + drawn.fault_count};
-    memcpy(schedule->order, old.order, sizeof old.order);
+    schedule->items = NULL;
+    schedule->count = schedule->capacity = 0;
+    schedule->fault_count += drawn.fault_count;
     for (uint32_t i = 0; i < old.count; i++) {
-        if (has_begun(&old, &old.items[i], now))
+        if (has_begun(&old, &old.items[i], now) || old.items[i].settings->when.is_set)
             *LIST_ADD(schedule) = old.items[i];
     }
     for (uint32_t i = 0; i < drawn.count; i++) {
@@ -169,11 +179,13 @@ void schedule_draw_anew(struct schedule *schedule, const struct scenario *scenar
         schedule->items[i].order = i;
     sort_actions(schedule);
     schedule_deinit(&drawn);
-    schedule_deinit(&old);
+    LIST_DEINIT(&old);
 }
 
 void schedule_deinit(struct schedule *schedule) {
     LIST_DEINIT(schedule);
+    LIST_DEINIT(&schedule->waits);
+    LIST_DEINIT(&schedule->waiting);
 }
 
 static void append_hosts(const struct host_set *set, const struct scenario *scenario,
@@ -224,6 +236,19 @@ static void describe_disk(const struct disk_settings *disk, struct buffer *to) {
     }
 }
 
+static void describe_trigger(const struct action *action, const struct scenario *scenario,
+                             struct buffer *to) {
+    const struct scenario_trigger *when = &action->settings->when;
+    bool is_delayed = when->delay.nanoseconds > 0;
+    text_append(to, ", ");
+    if (is_delayed)
+        quantity_append_duration(to, when->delay);
+    text_append(to, is_delayed ? " after " : "as ");
+    text_append(to, scenario->cluster.nodes[action->marked].name);
+    text_append(to, is_delayed ? " reached " : " reaches ");
+    text_append(to, mark_name((enum mark)when->mark));
+}
+
 void action_describe(const struct action *action, const struct scenario *scenario,
                      struct buffer *to) {
     static const char FROM[] = "{from}", TO[] = "{to}";
@@ -250,4 +275,6 @@ void action_describe(const struct action *action, const struct scenario *scenari
         text_append_u64(to, action->settings->bits);
         text_append(to, " bits");
     }
+    if (action->begins && action->settings->when.is_set && action->settings->kind != FAULT_RANDOM)
+        describe_trigger(action, scenario, to);
 }

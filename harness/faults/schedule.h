@@ -8,12 +8,14 @@
  *
  * Every range, every random set of nodes and every random fault is drawn here, from one stream of
  * the seed, before the run begins: what the run does cannot change its faults, and a thousand seeds
- * are a thousand schedules.
+ * are a thousand schedules. Only a fault that waits for a mark gets its time, and the node
+ * `marked`, from the run (schedule_marks.c).
  */
 #ifndef DUNLIN_HARNESS_SCHEDULE_H
 #define DUNLIN_HARNESS_SCHEDULE_H
 
-#include "harness/scenario/name_set.h"
+#include "engine/base/list.h"
+#include "harness/scenario/mark_wait.h"
 
 /* Of a whole run, of one `flap`, and of one `random`. */
 enum { SCHEDULE_ACTIONS_MAX = 20000, SCHEDULE_FLAPS_MAX = 5000, SCHEDULE_DRAWS_MAX = 2000 };
@@ -28,6 +30,7 @@ struct action {
     bool begins, ends;
     struct host_set from, to;
     int64_t milliseconds; /* of a clock step */
+    uint32_t marked;      /* of a fault that has waited: the node that reached its mark */
     const struct scenario_fault *settings;
 };
 
@@ -37,6 +40,9 @@ struct schedule {
     uint32_t fault_count;                   /* instances */
     const struct scenario_fault *cut_short; /* one that met a limit above, or null */
     uint32_t order[SCENARIO_NODES_MAX];
+    /* Of the faults that have `when`: one wait for each, and their actions as they were drawn. */
+    LIST_OF(struct mark_wait) waits;
+    LIST_OF(struct action) waiting;
 };
 
 /* `prng` is the seed's stream for faults. */
@@ -44,6 +50,8 @@ void schedule_make(struct schedule *schedule, const struct scenario *scenario, s
 /* Draws again what has not begun by `now`. A fault whose new time is over already does not come. */
 void schedule_draw_anew(struct schedule *schedule, const struct scenario *scenario,
                         struct prng *prng, uint64_t now);
+/* Adds the actions of the faults that have waited for this hit; false when there are none. */
+bool schedule_hear_mark(struct schedule *schedule, uint32_t mark, uint32_t node, uint64_t now);
 void schedule_deinit(struct schedule *schedule);
 /* One sentence for people. */
 void action_describe(const struct action *action, const struct scenario *scenario,

@@ -30,6 +30,9 @@ void planner_expand(struct planner *planner, const struct fault_instance *instan
 void planner_expand_random(struct planner *planner, const struct scenario_fault *fault, uint64_t at,
                            uint64_t until);
 
+/* Moves the actions of faults that wait for a mark to `waiting`. */
+void schedule_set_aside(struct schedule *schedule);
+
 /* Blocks both directions between two sets, or what `from` sends only. */
 void planner_block(struct planner *planner, const struct fault_instance *instance, uint64_t at,
                    const struct host_set *from, const struct host_set *to, bool one_way);

@@ -26,6 +26,7 @@ static void set_up_client(struct run *run, struct client_setup *setup, uint32_t 
                                   &set, &problem);
     CHECK(named);
     buffer_deinit(&problem);
+    run_begin_waits(run, setup);
     for (uint32_t i = 0; i < run->scenario->cluster.node_count; i++) {
         if (host_set_has(&set, i))
             setup->nodes[setup->node_count++] = i;
@@ -165,6 +166,7 @@ void run_destroy(struct run *run) {
     history_destroy(run->history);
     run_forget_nodes(run);
     run_forget_marks(run);
+    run_forget_waits(run);
     free(run->clients);
     free(run->owners);
     free(run);
@@ -208,6 +210,7 @@ static bool run_workload(struct run *run, struct instant until) {
 
 /* What a case says must have happened; else that nothing failed means nothing. */
 static void check_reached(const struct run *run, struct run_result *result) {
+    run_check_marks(run, result);
     for (uint32_t i = 0; i < run->scenario->reach_count; i++) {
         const struct figure_limit *reach = &run->scenario->reaches[i];
         enum figure figure;
@@ -292,6 +295,7 @@ void run_draw_anew(struct run *run, uint64_t seed) {
 }
 
 void run_log_operations(struct run *run, struct written_operations *log) {
+    run->log = log;
     for (uint32_t i = 0; i < run->client_count; i++)
         run->clients[i].log = log;
 }

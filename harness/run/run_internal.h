@@ -6,6 +6,7 @@
  *     run_census.c     looks at all disks around each fault that destroys data
  *     run_marks.c      the marks that nodes pass, and the states of the cluster
  *     run_claims.c     tells the oracles of claims what nodes store and say
+ *     run_waits.c      faults and operations that wait for a mark
  *     run_map.c        who owns which key, and whether the map has come to rest
  *     run_converge.c   after healing: do all owners agree?
  *     run_rest.c       what must be true when the cluster rests
@@ -66,6 +67,7 @@ struct run {
     struct layout *layouts;
     struct client_setup *clients;
     uint32_t client_count;
+    struct written_operations *log; /* null: nobody wants one */
     uint8_t *owners; /* [key][NODE_REPLICAS_MAX] */
     uint64_t converged_at;
     uint64_t happenings; /* so far: what run_on() counts */
@@ -102,6 +104,12 @@ void run_forget_marks(struct run *run);
 /* Before a node's first step; after each of its steps. */
 void run_lend_marks(struct run *run, struct node *node);
 void run_take_marks(struct run *run, uint32_t host);
+void run_begin_waits(struct run *run, struct client_setup *client);
+void run_forget_waits(struct run *run);
+/* Of a hit: starts what has waited for it. The world is interrupted for a fault. */
+void run_end_waits(struct run *run, uint32_t mark, uint32_t host);
+/* Of a run in which nothing has failed: it is out of date without a mark that it needs. */
+void run_check_marks(const struct run *run, struct run_result *result);
 /* Notes the cluster's state, which faults change without any mark. */
 void run_look_at_cluster(struct run *run);
 /* Before each action; before time goes on; when the workload is over. */

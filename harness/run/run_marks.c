@@ -81,6 +81,7 @@ static void take_hit(struct run *run, uint32_t host, const struct mark_hit *hit)
     struct run_marks *marks = run->marks;
     struct instant now = world_now(run->world);
     coverage_note_hit(&marks->coverage, hit->mark, host, now.nanoseconds);
+    run_end_waits(run, hit->mark, host);
     if (marks->watch != NULL)
         marks->watch(marks->watch_context, now, host, hit);
 }

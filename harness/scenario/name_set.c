@@ -162,6 +162,14 @@ static bool add_clients(const struct scenario *scenario, struct bytes term, stru
     return found || bytes_equal(term, bytes_of_text("clients"));
 }
 
+/* A node or a group of clients that has this name comes first. */
+static bool add_marked(struct bytes term, struct host_set *set) {
+    if (!bytes_equal(term, bytes_of_text("marked")))
+        return false;
+    host_set_add(set, HOST_MARKED);
+    return true;
+}
+
 static bool add_term(const struct scenario *scenario, struct bytes term, struct prng *prng,
                      const uint32_t *order, struct host_set *set) {
     static const char DATACENTRE[] = "datacentre:", RACK[] = "rack:", RANDOM[] = "random:",
@@ -205,7 +213,8 @@ static bool add_term(const struct scenario *scenario, struct bytes term, struct 
         return text_parse_u64(bytes_slice(term, strlen(THIRD), term.size - strlen(THIRD)),
                               &number) &&
                add_third(scenario, number, set);
-    return add_run(scenario, term, set) || add_clients(scenario, term, set);
+    return add_run(scenario, term, set) || add_clients(scenario, term, set) ||
+           add_marked(term, set);
 }
 
 bool name_set_has_term(const char *text, const char *word) {

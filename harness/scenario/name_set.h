@@ -7,6 +7,7 @@
  *     "random:2"            two nodes, drawn anew at every use (random: one)
  *     "pick:1"              the first node of this seed's shuffled order, wherever it is named
  *     "third:1"             the first third of the nodes; 2 and 3: the other two
+ *     "marked"              the node that reaches the mark that a fault waits for
  *     "rest"                every node that the other groups of a partition do not name
  *
  * Terms are joined by spaces. Hosts are numbered as the world has them: nodes, then clients group
@@ -20,7 +21,8 @@
 
 #include "harness/scenario/scenario.h"
 
-enum { HOST_SET_WORDS = WORLD_HOSTS_MAX / 64 };
+/* No host has the last number. In a set it stands for "marked", until the mark comes. */
+enum { HOST_SET_WORDS = WORLD_HOSTS_MAX / 64, HOST_MARKED = WORLD_HOSTS_MAX - 1 };
 
 struct host_set {
     uint64_t words[HOST_SET_WORDS];

@@ -91,6 +91,15 @@ bool scenario_keys_stay(const struct scenario *scenario);
  * the scenario gives its nodes. */
 struct keyspace_config scenario_least_keyspace(const struct scenario *scenario, struct bytes key);
 
+/* `when` of a fault or an operation: it waits for a mark of the engine (mark_wait.h). */
+struct scenario_trigger {
+    bool is_set;
+    uint32_t mark;       /* enum mark */
+    const char *nodes;   /* whose hits count, as a set of names; null: all */
+    uint32_t occurrence; /* from 1 */
+    struct duration delay;
+};
+
 /* --- clients ---------------------------------------------------------------------------------- */
 
 enum client_action {
@@ -147,8 +156,10 @@ struct scenario_operation {
     uint32_t key;  /* the number behind its group's prefix */
     uint32_t value_size; /* bytes; 0: as the group has it */
     enum client_action action;
+    struct scenario_trigger when;
 };
 #define SCENARIO_OWN_NODE UINT32_MAX
+#define SCENARIO_MARKED_NODE (UINT32_MAX - 1) /* the one that reached the mark */
 
 /* --- faults ----------------------------------------------------------------------------------- */
 
@@ -168,6 +179,7 @@ enum outage_manner { OUTAGE_KILL, OUTAGE_POWER, OUTAGE_NETWORK };
 struct scenario_fault {
     enum fault_kind kind;
     struct value_range at; /* nanoseconds */
+    struct scenario_trigger when;
     struct value_range
         /* undone after this long; high 0: at the end of the run, or never when there is nothing to
          * undo */
@@ -208,6 +220,7 @@ struct scenario_expectations {
     bool check_each_step;         /* in a release build, too (node_check()) */
     uint32_t limit_count;
     struct figure_limit limits[SCENARIO_LIMITS_MAX];
+    uint32_t *marks, mark_count; /* that each run must reach: enum mark */
 };
 
 struct scenario_tradeoff {

@@ -6,7 +6,7 @@
 
 #define NOBODY UINT32_MAX
 
-/* False for a set that is drawn anew at every use. */
+/* False for a set that is drawn anew at every use, or known only in the run. */
 static bool resolve(struct loader *loader, const char *text, struct host_set *set) {
     struct prng prng;
     uint32_t order[SCENARIO_NODES_MAX];
@@ -14,7 +14,8 @@ static bool resolve(struct loader *loader, const char *text, struct host_set *se
     prng_init(&prng, 1, 1);
     name_set_shuffle(loader->scenario, &prng, order);
     bool is_named = text != NULL && !name_set_has_term(text, "random") &&
-                    name_set_resolve(loader->scenario, text, &prng, order, set, &why);
+                    name_set_resolve(loader->scenario, text, &prng, order, set, &why) &&
+                    !host_set_has(set, HOST_MARKED);
     buffer_deinit(&why);
     return is_named;
 }
@@ -51,7 +52,8 @@ static void check_rollback(struct loader *loader, const struct scenario_fault *f
     for (uint32_t i = 0; i < scenario->fault_count; i++) {
         const struct scenario_fault *other = &scenario->faults[i];
         struct host_set copied = {0}, put_back = {0};
-        if (other->kind != FAULT_DISK_SNAPSHOT || other->at.low >= fault->at.high)
+        if (other->kind != FAULT_DISK_SNAPSHOT ||
+            (other->at.low >= fault->at.high && !fault->when.is_set))
             continue;
         if (!resolve(loader, other->nodes, &copied) || !resolve(loader, fault->nodes, &put_back) ||
             common_host(scenario, &copied, &put_back) != NOBODY)

@@ -127,6 +127,7 @@ void scenario_load_expectations(struct loader *loader, const struct scenario_fil
         return;
     loader_enter(loader, "expect");
     load_modes(loader, expect);
+    loader_expected_marks(loader, expect);
     loader_duration(loader, "sample_every", expect->sample_every, &scenario->expect.sample_every);
     scenario->expect.check_each_step = expect->check_each_step != NULL && *expect->check_each_step;
     if (expect->figures_count > SCENARIO_LIMITS_MAX) {

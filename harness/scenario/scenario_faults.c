@@ -59,7 +59,7 @@ enum fault_need fault_kind_need(enum fault_kind kind, const char *key) {
             return KEY_NAMES[i].may_miss ? FAULT_MAY_HAVE : FAULT_NEEDS;
         return (KEYS[kind].may & KEY_NAMES[i].bit) != 0 ? FAULT_MAY_HAVE : FAULT_HAS_NO;
     }
-    return FAULT_NEEDS; /* kind and at */
+    return strcmp(key, "kind") == 0 ? FAULT_NEEDS : FAULT_MAY_HAVE; /* at, when */
 }
 
 static void check_keys(struct loader *loader, const struct fault_file *file, enum fault_kind kind) {
@@ -178,8 +178,8 @@ static void load_settings(struct loader *loader, const struct fault_file *file,
 
 static void load_fault(struct loader *loader, const struct fault_file *file,
                        struct scenario_fault *fault) {
-    if (file->kind == NULL || file->at == NULL)
-        loader_refuse(loader, "", "needs kind and at");
+    if (file->kind == NULL || (file->at == NULL && file->when == NULL))
+        loader_refuse(loader, "", "needs kind and at, or kind and when");
     fault->kind =
         (enum fault_kind)loader_choice(loader, "kind", file->kind, FAULT_WORDS, FAULT_HEAL);
     if (loader->failed)
@@ -191,6 +191,8 @@ static void load_fault(struct loader *loader, const struct fault_file *file,
         loader_refuse(loader, "at", "lies beyond the scenario's duration");
     if (file->last != NULL && fault->last.low == 0)
         loader_refuse(loader, "for", "is 0");
+    loader_trigger(loader, file->when, &fault->when);
+    loader->knows_marked = fault->when.is_set;
     uint32_t node_count = loader_name_set(loader, "nodes", file->nodes);
     loader_name_set(loader, "from", file->from);
     loader_name_set(loader, "to", file->to);
@@ -204,10 +206,14 @@ static void load_fault(struct loader *loader, const struct fault_file *file,
     load_rot(loader, file, fault);
     if (fault->kind == FAULT_DISK_SWAP && node_count != 2)
         loader_refuse(loader, "nodes", "disks are swapped between two nodes, not %u", node_count);
+    if (fault->kind == FAULT_DISK_SWAP && fault->when.is_set && !loader->failed &&
+        name_set_has_term(file->nodes, "marked"))
+        loader_refuse(loader, "nodes", "'marked' may be the other node: name both, and when.node");
     if (fault->kind == FAULT_PARTITION)
         load_partition(loader, file, fault);
     if (fault->kind == FAULT_RANDOM)
         load_random(loader, file, fault);
+    loader->knows_marked = false;
 }
 
 void scenario_load_faults(struct loader *loader, const struct scenario_file *file) {

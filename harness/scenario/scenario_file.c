@@ -171,15 +171,21 @@ static const cyaml_schema_field_t CLIENT[] = {TEXT(client_file, name),
                                               CYAML_FIELD_END};
 static const cyaml_schema_value_t CLIENT_ENTRY = ENTRY(client_file, CLIENT);
 
+static const cyaml_schema_field_t TRIGGER[] = {TEXT(trigger_file, mark), TEXT(trigger_file, node),
+                                               NUMBER(trigger_file, occurrence),
+                                               TEXT(trigger_file, delay), CYAML_FIELD_END};
+
 static const cyaml_schema_field_t OPERATION[] = {
     TEXT(operation_file, at),    TEXT(operation_file, client), TEXT(operation_file, node),
     TEXT(operation_file, get),   TEXT(operation_file, read),   TEXT(operation_file, put),
     TEXT(operation_file, set),   TEXT(operation_file, delete), TEXT(operation_file, remove),
-    TEXT(operation_file, merge), TEXT(operation_file, size),   CYAML_FIELD_END};
+    TEXT(operation_file, merge), TEXT(operation_file, size),   PART(operation_file, when, TRIGGER),
+    CYAML_FIELD_END};
 static const cyaml_schema_value_t OPERATION_ENTRY = ENTRY(operation_file, OPERATION);
 
 static const cyaml_schema_field_t FAULT[] = {TEXT(fault_file, kind),
                                              TEXT(fault_file, at),
+                                             PART(fault_file, when, TRIGGER),
                                              CONFIG_TEXT_AT(fault_file, "for", last),
                                              TEXT(fault_file, nodes),
                                              TEXT(fault_file, from),
@@ -213,7 +219,8 @@ static const cyaml_schema_value_t LIMIT_ENTRY = ENTRY(limit_file, LIMIT);
 #define ORACLE_FIELD(enumerator, name, mode) CONFIG_TEXT_AT(expect_file, #name, oracles.name),
 static const cyaml_schema_field_t EXPECT[] = {
     TEXT(expect_file, sample_every), SWITCH(expect_file, check_each_step),
-    LIST(expect_file, figures, LIMIT_ENTRY), ORACLES(ORACLE_FIELD) CYAML_FIELD_END};
+    LIST(expect_file, figures, LIMIT_ENTRY), LIST(expect_file, marks, TEXT_ENTRY),
+    ORACLES(ORACLE_FIELD) CYAML_FIELD_END};
 
 static const cyaml_schema_field_t TRADEOFF[] = {
     LIST(tradeoff_file, n, NUMBER_ENTRY), LIST(tradeoff_file, r, NUMBER_ENTRY),

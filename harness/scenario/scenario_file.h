@@ -124,13 +124,20 @@ struct client_file {
     struct request_file *request;
 };
 
+struct trigger_file {
+    char *mark, *node, *delay;
+    uint32_t *occurrence;
+};
+
 struct operation_file {
     char *at, *client, *node, *get, *read, *put, *delete, *set, *remove, *merge, *size;
+    struct trigger_file *when;
 };
 
 struct fault_file {
     char *kind, *at, *last, *nodes, *from, *to, *shape, *how, *by, *datacentre, *period, *every,
         *lasting, *files;
+    struct trigger_file *when;
     char **groups;
     uint32_t groups_count;
     char **kinds;
@@ -162,6 +169,8 @@ struct expect_file {
     bool *check_each_step;
     struct limit_file *figures;
     uint32_t figures_count;
+    char **marks;
+    uint32_t marks_count;
 };
 
 struct tradeoff_file {

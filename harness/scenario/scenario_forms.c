@@ -2,6 +2,7 @@
 
 #include "engine/base/text.h"
 #include "harness/judge/figures.h"
+#include "harness/scenario/mark_names.h"
 #include "harness/scenario/scenario.h"
 #include "harness/scenario/scenario_file.h"
 #include "harness/scenario/scenario_words.h"
@@ -102,6 +103,8 @@ static const struct {
     {"operations.entry", "remove", ANY_TEXT, NULL},
     {"operations.entry", "merge", ANY_TEXT, NULL},
     {"operations.entry", "size", A_SIZE, NULL},
+    {"when", "node", ANY_TEXT, NULL},
+    {"when", "delay", A_DURATION, NULL},
     {"reaches.entry", "clients", ANY_TEXT, NULL},
     {"faults.entry", "kind", NULL, FAULT_WORDS},
     {"faults.entry", "at", DURATIONS, NULL},
@@ -148,7 +151,18 @@ static void append_figures(struct buffer *to) {
     text_append(to, "]");
 }
 
+static void append_marks(struct buffer *to) {
+    text_append(to, "\"enum\": [");
+    for (enum mark mark = 0; mark < MARK_COUNT; mark++)
+        append_format(to, "%s\"%s\"", mark == 0 ? "" : ", ", mark_name(mark));
+    text_append(to, "]");
+}
+
 void scenario_forms_append_text(const char *mapping, const char *key, struct buffer *to) {
+    if (strcmp(key, "mark") == 0 || strcmp(key, "marks.entry") == 0) {
+        append_marks(to);
+        return;
+    }
     if (strcmp(key, "figure") == 0) {
         append_figures(to);
         return;

@@ -66,14 +66,17 @@ static void load_operation(struct loader *loader, const struct operation_file *f
     uint32_t nodes = scenario->cluster.node_count;
     uint64_t size = 0;
     to->node = SCENARIO_OWN_NODE;
-    if (file->at == NULL || file->client == NULL) {
-        loader_refuse(loader, "", "needs at and client");
+    if ((file->at == NULL && file->when == NULL) || file->client == NULL) {
+        loader_refuse(loader, "", "needs at and client, or when and client");
         return;
     }
     loader_duration(loader, "at", file->at, &to->at);
+    loader_trigger(loader, file->when, &to->when);
     uint32_t host =
         find_host(loader, "client", file->client, nodes, nodes + scenario_client_count(scenario));
-    if (file->node != NULL)
+    if (file->node != NULL && to->when.is_set && strcmp(file->node, "marked") == 0)
+        to->node = SCENARIO_MARKED_NODE;
+    else if (file->node != NULL)
         to->node = find_host(loader, "node", file->node, 0, nodes);
     loader_size(loader, "size", file->size, &size);
     if (file->size != NULL && (size < VALUE_MIN || size > scenario->cluster.node.value_bytes_max))

@@ -166,7 +166,8 @@ static void append_fault_keys(struct buffer *to, enum fault_kind kind, enum faul
 
 static void append_fault_kinds(struct buffer *to) {
     text_append(to, "\"fault_kinds\": {\"allOf\": [{\"if\": {" IS_WHOLE "}, \"then\": "
-                    "{\"required\": [\"at\", \"kind\"]}}");
+                    "{\"required\": [\"kind\"], \"anyOf\": [{\"required\": [\"at\"]}, "
+                    "{\"required\": [\"when\"]}]}}");
     for (int i = 0; i < FAULT_KINDS; i++) {
         append_format(to,
                       ",\n{\"if\": {\"properties\": {\"kind\": {\"const\": \"%s\"}}, \"required\": "

@@ -189,9 +189,9 @@ unsigned loader_choice(struct loader *loader, const char *key, const char *text,
     return otherwise;
 }
 
-uint32_t loader_name_set(struct loader *loader, const char *key, const char *text) {
+struct host_set loader_hosts(struct loader *loader, const char *key, const char *text) {
     if (text == NULL || loader->failed)
-        return 0;
+        return (struct host_set){0};
     struct prng prng;
     uint32_t order[SCENARIO_NODES_MAX];
     struct host_set set;
@@ -201,6 +201,15 @@ uint32_t loader_name_set(struct loader *loader, const char *key, const char *tex
     bool known = name_set_resolve(loader->scenario, text, &prng, order, &set, &why);
     if (!known)
         loader_refuse(loader, key, "%.*s", (int)why.size, (const char *)why.data);
+    else if (host_set_has(&set, HOST_MARKED) && !loader->knows_marked)
+        loader_refuse(loader, key,
+                      "'marked' is the node that reaches a mark: it goes with `when`, in what a "
+                      "fault strikes or an operation asks");
     buffer_deinit(&why);
-    return known ? host_set_count(&set) : 0;
+    return known ? set : (struct host_set){0};
+}
+
+uint32_t loader_name_set(struct loader *loader, const char *key, const char *text) {
+    struct host_set set = loader_hosts(loader, key, text);
+    return host_set_count(&set);
 }

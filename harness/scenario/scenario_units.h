@@ -10,7 +10,7 @@
 #ifndef DUNLIN_HARNESS_SCENARIO_UNITS_H
 #define DUNLIN_HARNESS_SCENARIO_UNITS_H
 
-#include "harness/scenario/scenario.h"
+#include "harness/scenario/name_set.h"
 #include "harness/scenario/scenario_file.h"
 
 enum { LOADER_BASE_MAX = 160 };
@@ -20,6 +20,7 @@ struct loader {
     struct bytes text;
     struct config_problem *problem;
     bool failed;
+    bool knows_marked;          /* a set of hosts may name the node that reached a mark */
     char base[LOADER_BASE_MAX]; /* the path of the mapping that is being read */
 };
 
@@ -70,6 +71,12 @@ void loader_clock(struct loader *loader, const char *key, const struct clock_fil
 /* The text names hosts of this scenario. Nodes and clients must have been read before.
  * Returns how many they are. */
 uint32_t loader_name_set(struct loader *loader, const char *key, const char *text);
+/* The same, and returns them as some seed would draw them. */
+struct host_set loader_hosts(struct loader *loader, const char *key, const char *text);
+/* `when`, and `expect.marks` (scenario_marks.c). */
+void loader_trigger(struct loader *loader, const struct trigger_file *file,
+                    struct scenario_trigger *to);
+void loader_expected_marks(struct loader *loader, const struct expect_file *file);
 
 /* The parts of a file, each in its own source. */
 void scenario_load_cluster(struct loader *loader, const struct scenario_file *file);

@@ -161,7 +161,7 @@ static bool spares_cluster(const struct items *items, const char *key) {
 /* Each key and each entry so deep below this node that may be missing. */
 static void add_keys(struct items *items, const struct tree *tree, uint32_t at, uint32_t depth) {
     static const char NEEDED[] = "at kind client nodes groups from to name count figure at_least "
-                                 "at_most low get read put delete set remove merge "
+                                 "at_most mark low get read put delete set remove merge "
                                  "latency read_latency write_latency sync_latency unsynced";
     at++;
     for (uint32_t i = 0; i < tree->count; i++) {

@@ -1,5 +1,6 @@
 /* What the faults of one seed came to, as faults with one time and with names. */
 #include "harness/faults/schedule.h"
+#include "harness/scenario/mark_names.h"
 #include "harness/shrink/written_run.h"
 
 #include <stdio.h>
@@ -32,6 +33,8 @@ static struct tree *new_text(const char *key, const struct instance *instance,
             (size_t)snprintf(text + size, sizeof text - size, "%s%s", size > 0 ? " " : "", name);
         CHECK(size < sizeof text);
     }
+    if (host_set_has(set, HOST_MARKED))
+        snprintf(text + size, sizeof text - size, "%smarked", size > 0 ? " " : "");
     return tree_new(TREE_TEXT, key, text);
 }
 
@@ -164,21 +167,53 @@ static void write_instance(const struct instance *instance, const struct tree *f
         copy_settings(from, kind_of(instance->actions[0]), to->children[i]);
 }
 
+/* `fault` was written as if the mark came at once. With an anchor it waits for the first hit from
+ * there on, so that it does not depend on how many came before. */
+static void write_trigger(const struct instance *instance, const struct mark_wait *wait,
+                          uint64_t anchor, struct tree *fault) {
+    const struct scenario_trigger *when = wait->when;
+    uint64_t delay = when->delay.nanoseconds + tree_nanoseconds(fault, "at") - wait->from;
+    bool is_anchored = anchor != 0 && when->occurrence > 1;
+    tree_set_nanoseconds(fault, "at", is_anchored ? anchor : wait->from);
+    tree_set(fault, "when.mark", mark_name((enum mark)when->mark));
+    if (when->nodes != NULL)
+        tree_append(tree_find(fault, "when"), new_text("node", instance, &wait->nodes));
+    if (!is_anchored && when->occurrence > 1)
+        tree_set_number(fault, "when.occurrence", when->occurrence);
+    if (delay > 0)
+        tree_set_nanoseconds(fault, "when.delay", delay);
+}
+
+static void collect(struct instance *instance, uint32_t fault, const struct action *actions,
+                    uint32_t count) {
+    for (uint32_t i = 0; i < count; i++) {
+        if (actions[i].fault == fault)
+            instance->actions[instance->count++] = &actions[i];
+    }
+}
+
 void write_faults(const struct scenario *scenario, const struct tree *faults,
-                  const struct schedule *schedule, struct instant end, struct tree *to) {
+                  const struct schedule *schedule, const struct written_operations *log,
+                  struct instant end, struct tree *to) {
     struct instance *instance = malloc(sizeof *instance);
     CHECK(instance != NULL);
     for (uint32_t fault = 0; fault < schedule->fault_count; fault++) {
         instance->scenario = scenario;
         instance->count = 0;
-        for (uint32_t i = 0; i < schedule->count; i++) {
-            if (schedule->items[i].fault == fault)
-                instance->actions[instance->count++] = &schedule->items[i];
-        }
+        collect(instance, fault, schedule->items, schedule->count);
+        collect(instance, fault, schedule->waiting.items, schedule->waiting.count);
         if (instance->count == 0 || instance->actions[0]->at > end.nanoseconds)
             continue;
-        size_t place = (size_t)(instance->actions[0]->settings - scenario->faults);
-        write_instance(instance, faults->children[place], to);
+        const struct scenario_fault *settings = instance->actions[0]->settings;
+        uint32_t first = to->count, wait = 0;
+        write_instance(instance, faults->children[settings - scenario->faults], to);
+        if (!settings->when.is_set)
+            continue;
+        while (schedule->waits.items[wait].when != &settings->when)
+            wait++;
+        for (uint32_t i = first; i < to->count; i++)
+            write_trigger(instance, &schedule->waits.items[wait],
+                          wait < WRITTEN_ANCHORS_MAX ? log->anchors[wait] : 0, to->children[i]);
     }
     free(instance);
 }

@@ -95,7 +95,7 @@ struct tree *written_run(const struct scenario *scenario, uint64_t seed,
         write_clients(scenario, tree_find(from, "clients"), clients);
     written_operations_put(scenario, log, operations);
     struct run *run = run_create(scenario, seed);
-    write_faults(scenario, tree_find(from, "faults"), run_schedule(run), end, faults);
+    write_faults(scenario, tree_find(from, "faults"), run_schedule(run), log, end, faults);
     run_destroy(run);
     tree_append(to, clients);
     tree_append(to, operations);
@@ -104,6 +104,8 @@ struct tree *written_run(const struct scenario *scenario, uint64_t seed,
     const struct tree *expect = tree_find(from, "expect");
     if (expect != NULL)
         tree_append(to, tree_copy(expect));
+    if (scenario->expect.mark_count > 0) /* a part of the run need not reach them */
+        tree_set(to, "expect.marks", NULL);
     tree_free(from);
     return to;
 }

@@ -6,6 +6,7 @@
  *          nodes: random}                      faults:
  *                                                - {at: 2.71s, kind: crash, nodes: n3}
  *
+ * A fault that waits for a mark goes on doing so, because the moment moves when the run is changed.
  * What the world draws (latencies, disks) stays as the scenario has it.
  */
 #ifndef DUNLIN_HARNESS_WRITTEN_RUN_H
@@ -25,7 +26,8 @@ void written_operations_put(const struct scenario *scenario, const struct writte
 /* Appends to the list what the faults of this seed came to (written_faults.c). */
 struct schedule;
 void write_faults(const struct scenario *scenario, const struct tree *faults,
-                  const struct schedule *schedule, struct instant end, struct tree *to);
+                  const struct schedule *schedule, const struct written_operations *log,
+                  struct instant end, struct tree *to);
 
 uint64_t tree_number(const struct tree *tree, const char *key, uint64_t otherwise);
 void tree_set_number(struct tree *tree, const char *key, uint64_t number);

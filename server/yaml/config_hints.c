@@ -12,8 +12,7 @@ static size_t least(size_t left, size_t right) {
     return left < right ? left : right;
 }
 
-/* Levenshtein's distance, ignoring case. */
-static size_t count_edits(const char *known, const char *written) {
+size_t config_count_edits(const char *known, const char *written) {
     size_t row[KEY_MAX + 1] = {0}, size = least(strlen(written), KEY_MAX);
     for (size_t j = 0; j <= size; j++)
         row[j] = j;
@@ -33,7 +32,7 @@ static const char *find_nearest(const cyaml_schema_field_t *fields, const char *
     const char *nearest = NULL;
     size_t fewest = strlen(written) / 3 + 1;
     for (; fields->key != NULL; fields++) {
-        size_t edits = count_edits(fields->key, written);
+        size_t edits = config_count_edits(fields->key, written);
         if (edits < fewest) {
             fewest = edits;
             nearest = fields->key;

@@ -9,6 +9,8 @@
 
 #include <cyaml/cyaml.h>
 
+/* Levenshtein's distance from a lower-case word, ignoring case. */
+size_t config_count_edits(const char *known, const char *written);
 void config_hint_at_keys(const cyaml_schema_field_t *fields, const char *written,
                          struct buffer *to);
 

@@ -115,7 +115,9 @@ CHANGES = """
 - [faults.entry, faults.0, {cluster: *places, faults: [{at: 2s, for: 1s, kind: datacentre_outage, datacentre: east}]}, {datacentre: west}]
 - [operations.entry, operations.0, {operations: [{at: 1s, client: plain1, set: p1, node: n1, size: 100}]},
     {at: 2s, client: plain2, node: n4, set: p2, size: 200}]
-- [operations.entry, operations.0, {operations: [{at: 1s, client: plain1, get: p1}]}, {get: p2}]
+- [operations.entry, operations.0, {operations: [{at: 1s, client: plain1, get: p1}]}, {get: p2, when: {mark: restarted}}]
+- [when, faults.0.when, {faults: [{at: 1s, for: 1s, kind: pause, nodes: marked, when: {mark: write_minted}}]},
+    {mark: session_begun, node: "n4 n5", occurrence: 9, delay: 1ms}]
 - [operations.entry, operations.0, {operations: [{at: 1s, client: plain1, read: p1}]}, {read: p2}]
 - [operations.entry, operations.0, {operations: [{at: 1s, client: plain1, put: p1}]}, {put: p2}]
 - [operations.entry, operations.0, {operations: [{at: 1s, client: plain1, delete: p1}]}, {delete: p2}]
@@ -125,7 +127,7 @@ CHANGES = """
 
 # The same for the keys of a fault, which is the only one then.
 FAULTS = """
-- [{at: 1s, for: 1s, kind: pause, nodes: n1}, {at: 2s, for: 2s, kind: stop, nodes: n2}]
+- [{at: 1s, for: 1s, kind: pause, nodes: n1}, {at: 2s, for: 2s, kind: stop, nodes: n2, when: {mark: write_minted}}]
 - [{at: 1s, for: 1s, kind: partition, groups: [n1, rest]}, {groups: [n2, rest], one_way: true}]
 - [{at: 1s, for: 1s, kind: partition, shape: bridge}, {shape: ring_of_majorities}]
 - [{at: 1s, for: 1s, kind: flap, from: n1, to: n2, period: 200ms}, {from: n3, to: n3, period: 100ms, one_way: true}]

@@ -1,0 +1,58 @@
+/* Faults that wait for a mark. They are drawn with all others, as if the mark came at their `at`,
+ * and stand aside. When it comes, their actions are moved by the time that has passed, and the node
+ * that reached the mark takes the place of `marked`. */
+#include "harness/faults/schedule_internal.h"
+
+void schedule_set_aside(struct schedule *schedule) {
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < schedule->count; i++) {
+        if (schedule->items[i].settings->when.is_set)
+            *LIST_ADD(&schedule->waiting) = schedule->items[i];
+        else
+            schedule->items[kept++] = schedule->items[i];
+    }
+    schedule->count = kept;
+}
+
+/* The other side of a partition or a link was named before it was known who is on this one. */
+static void put_marked(struct host_set *side, struct host_set *other, uint32_t node) {
+    if (!host_set_has(side, HOST_MARKED))
+        return;
+    host_set_remove(side, HOST_MARKED);
+    host_set_add(side, node);
+    if (!host_set_has(other, HOST_MARKED))
+        host_set_remove(other, node);
+}
+
+/* Behind all that are due no later: those may have been performed already. */
+static void insert(struct schedule *schedule, const struct action *action) {
+    uint32_t place = schedule->count;
+    (void)LIST_ADD(schedule);
+    for (; place > 0 && schedule->items[place - 1].at > action->at; place--)
+        schedule->items[place] = schedule->items[place - 1];
+    schedule->items[place] = *action;
+}
+
+static void release(struct schedule *schedule, const struct mark_wait *wait) {
+    for (uint32_t i = 0; i < schedule->waiting.count; i++) {
+        struct action action = schedule->waiting.items[i];
+        if (&action.settings->when != wait->when)
+            continue;
+        action.at += wait->due - wait->from;
+        action.marked = wait->node;
+        put_marked(&action.from, &action.to, wait->node);
+        put_marked(&action.to, &action.from, wait->node);
+        insert(schedule, &action);
+    }
+}
+
+bool schedule_hear_mark(struct schedule *schedule, uint32_t mark, uint32_t node, uint64_t now) {
+    bool any = false;
+    for (uint32_t i = 0; i < schedule->waits.count; i++) {
+        if (!mark_wait_hear(&schedule->waits.items[i], mark, node, now))
+            continue;
+        release(schedule, &schedule->waits.items[i]);
+        any = true;
+    }
+    return any;
+}
