@@ -1,6 +1,7 @@
 #include "server/text/quoting.h"
 
 #include "engine/base/text.h"
+#include "engine/base/utf8.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -20,42 +21,9 @@ void append_format(struct buffer *to, const char *format, ...) {
     va_end(arguments);
 }
 
-/* A UTF-8 character, or a single byte that is not part of one. */
-struct character {
-    struct bytes bytes;
-    uint32_t number;
-    bool is_valid;
-};
-
-static struct character first_character(struct bytes text) {
-    /* The least that each length may stand for: what is shorter must be written so. */
-    static const uint32_t LEAST[] = {0, 0, 0x80, 0x800, 0x10000};
-    uint8_t first = text.data[0];
-    struct character byte = {bytes_slice(text, 0, 1), first, first < 0x80};
-    size_t size = first < 0xe0 ? 2 : first < 0xf0 ? 3 : 4;
-    if (first < 0xc0 || first >= 0xf8 || size > text.size)
-        return byte;
-    uint32_t number = first & (0x7fu >> size);
-    for (size_t i = 1; i < size; i++) {
-        if ((text.data[i] & 0xc0) != 0x80)
-            return byte;
-        number = number << 6 | (text.data[i] & 0x3fu);
-    }
-    bool is_surrogate = number >= 0xd800 && number < 0xe000;
-    if (number < LEAST[size] || number > 0x10ffff || is_surrogate)
-        return byte;
-    return (struct character){bytes_slice(text, 0, size), number, true};
-}
-
-static struct character take_character(struct bytes *text) {
-    struct character first = first_character(*text);
-    *text = bytes_slice(*text, first.bytes.size, text->size - first.bytes.size);
-    return first;
-}
-
 bool is_utf8(struct bytes text) {
     while (text.size > 0) {
-        if (!take_character(&text).is_valid)
+        if (!utf8_take(&text).is_valid)
             return false;
     }
     return true;
@@ -70,7 +38,7 @@ static bool is_printable(uint32_t number) {
 void append_json_bytes(struct buffer *to, struct bytes text) {
     text_append(to, "\"");
     while (text.size > 0) {
-        struct character character = take_character(&text);
+        struct character character = utf8_take(&text);
         if (character.number == '"' || character.number == '\\')
             buffer_put_u8(to, '\\');
         if (character.is_valid && is_printable(character.number))
@@ -118,7 +86,7 @@ void append_yaml_text(struct buffer *to, const char *text) {
 
 void append_xml_text(struct buffer *to, struct bytes text) {
     while (text.size > 0) {
-        struct character character = take_character(&text);
+        struct character character = utf8_take(&text);
         uint32_t number = character.number;
         if (!character.is_valid)
             text_append(to, "\xef\xbf\xbd");
@@ -133,7 +101,7 @@ void append_xml_text(struct buffer *to, struct bytes text) {
 
 void append_one_line(struct buffer *to, struct bytes text) {
     while (text.size > 0) {
-        struct character character = take_character(&text);
+        struct character character = utf8_take(&text);
         bool is_kept = character.is_valid && is_printable(character.number);
         buffer_append(to, is_kept ? character.bytes : bytes_of_text(" "));
     }

@@ -1,6 +1,7 @@
 #include "engine/node/client/metric_writer.h"
 
 #include "engine/base/text.h"
+#include "engine/base/utf8.h"
 
 /* --- what precedes the values ----------------------------------------------------------------- */
 
@@ -59,41 +60,20 @@ bool metric_begin(struct metric_writer *writer, const struct metric *metric) {
 
 /* --- labels ----------------------------------------------------------------------------------- */
 
-/* The size of the well-formed character of several bytes that begins the text, or 0 (RFC 3629). */
-static size_t multibyte_size(struct bytes text) {
-    static const uint32_t LEAST[] = {0, 0, 0x80, 0x800, 0x10000};
-    uint8_t first = text.data[0];
-    size_t size = first >= 0xf8 ? 0 : first >= 0xf0 ? 4 : first >= 0xe0 ? 3 : first >= 0xc0 ? 2 : 0;
-    if (size == 0 || size > text.size)
-        return 0;
-    uint32_t code = first & 0x7fu >> size;
-    for (size_t i = 1; i < size; i++) {
-        if ((text.data[i] & 0xc0) != 0x80)
-            return 0;
-        code = code << 6 | (text.data[i] & 0x3fu);
-    }
-    bool is_surrogate = code >= 0xd800 && code <= 0xdfff;
-    return code < LEAST[size] || code > 0x10ffff || is_surrogate ? 0 : size;
-}
-
 /* Prometheus drops a whole scrape for one label that is not UTF-8. Such bytes, and control
  * characters, appear as the text \xNN. */
 static void append_escaped(struct buffer *to, struct bytes value) {
-    for (size_t at = 0; at < value.size;) {
-        uint8_t byte = value.data[at];
-        size_t size = multibyte_size(bytes_slice(value, at, value.size - at));
-        if (size > 0) {
-            buffer_append(to, bytes_slice(value, at, size));
-        } else if (byte == '\n') {
+    while (value.size > 0) {
+        struct character character = utf8_take(&value);
+        if (character.number == '\n') {
             text_append(to, "\\n");
-        } else if (byte < ' ' || byte > '~') {
+        } else if (!character.is_valid || character.number < ' ') {
             text_append(to, "\\");
-            text_append_quoted(to, bytes_slice(value, at, 1), 1);
+            text_append_quoted(to, character.bytes, 1);
         } else {
-            text_append(to, byte == '"' || byte == '\\' ? "\\" : "");
-            buffer_put_u8(to, byte);
+            text_append(to, character.number == '"' || character.number == '\\' ? "\\" : "");
+            buffer_append(to, character.bytes);
         }
-        at += size > 0 ? size : 1;
     }
 }
 
