@@ -69,6 +69,7 @@ void config_changes_append(const struct server_config *started, const struct ser
     COMPARE_TEXT(directory);
     COMPARE_TEXT(listen);
     COMPARE_TEXT(listen_peers);
+    COMPARE_TEXT(listen_metrics);
     COMPARE_TEXT(advertise);
     COMPARE_TEXT(advertise_peers);
     name_if(started->log.is_json != now->log.is_json, "", "log_format", keys);

@@ -24,6 +24,9 @@ listen_peers: 127.0.0.1:8000
 # TLS on both ports, with files in /etc/dunlin. `dunlin certificate --help` tells how to make them.
 #tls: {certificate: n1.pem, key: n1.key, authority: ca.pem}
 
+# /metrics for Prometheus, /live and /ready, by plain HTTP and without a password.
+#listen_metrics: 127.0.0.1:9100
+
 # The founding members, the same on all nodes.
 #members:
 #  - {name: n1, address: "10.0.0.1:8000", client_address: "10.0.0.1:7000", rack: a}

@@ -10,7 +10,7 @@
 
 #define NAME_CHARACTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_."
 
-enum { PORT_MAX = 65535, REPLICAS = 3 };
+enum { PORT_MAX = 65535, METRICS_PORT = 9100, REPLICAS = 3 };
 
 static bool refuse(const char *word, const char *why) {
     (void)fprintf(stderr, "dunlin: '%s': %s\n", word, why);
@@ -150,6 +150,11 @@ static void append_own_part(const struct init_plan *plan, const struct init_node
     const char *host = is_exact ? node->host : "0.0.0.0";
     append_address(to, "listen: ", host, node->port);
     append_address(to, "listen_peers: ", host, node->port + INIT_PEER_PORT_DISTANCE);
+    int metrics_port = METRICS_PORT;
+    for (const struct init_node *earlier = plan->nodes; earlier < node; earlier++)
+        metrics_port += same_host(earlier, node);
+    text_append(to, "# /metrics, /live and /ready, by plain HTTP and without a password.\n");
+    append_address(to, "#listen_metrics: ", host, metrics_port);
     if (plan->has_tls)
         append_format(to,
                       "# TLS on both ports. These files lie beside this one.\n"
