@@ -211,6 +211,13 @@ set_tests_properties(server/alerts_prometheus_test PROPERTIES LABELS deep)
 set_tests_properties(server/kubernetes_founders_test server/kubernetes_scaling_test
                      PROPERTIES COST 2000)
 
+# The metrics port, and the manual's table of metrics. The deep one needs promtool and redis-py.
+add_test(NAME server/metrics_test
+         COMMAND ${run_tools_test} ${tools}/metrics_test.py $<TARGET_FILE:dunlin> Port)
+add_test(NAME server/metrics_programs_test
+         COMMAND ${run_tools_test} ${tools}/metrics_test.py $<TARGET_FILE:dunlin> OtherPrograms)
+set_tests_properties(server/metrics_programs_test PROPERTIES LABELS deep)
+
 # No key of a scenario is read and then forgotten. That takes hundreds of runs, and minutes with
 # sanitizers.
 if(NOT CMAKE_BUILD_TYPE STREQUAL Debug)

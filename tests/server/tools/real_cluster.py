@@ -86,6 +86,9 @@ class Cluster:
     def data(self, name: str) -> str:
         return f"{self.directory}/data/{name}"
 
+    def place_of(self, name: str) -> str:
+        return self.place
+
     def launch(self, name: str, *options: str) -> None:
         """A node that is no founder gets free ports, and a file that lists no members."""
         if name not in self.ports:
@@ -96,7 +99,7 @@ class Cluster:
                 f"listen_peers: 127.0.0.1:{self.ports[name][1]}\n")
         if name in self.founders:
             text += "cluster: shop\npartitions: 16\n" + self.settings + "members:\n" + "".join(
-                f"  - {{name: {one}, {self.place}"
+                f"  - {{name: {one}, {self.place_of(one)}"
                 f"client_address: '127.0.0.1:{self.ports[one][0]}', "
                 f"address: '127.0.0.1:{self.ports[one][1]}'}}\n" for one in self.founders)
         path = f"{self.directory}/{name}.yaml"
