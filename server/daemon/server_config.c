@@ -116,8 +116,8 @@ static void apply_log_style(struct settings *settings, struct server_config *con
                             const struct server_overrides *overrides) {
     const char *from_file = config->file != NULL ? config->file->log_format : NULL;
     const char *format = first_of(overrides->log_format, from_file, "text");
-    config->log.is_json = strcmp(format, "json") == 0;
-    if (!config->log.is_json && strcmp(format, "text") != 0)
+    config->log.is_json = text_equal_ignoring_case(bytes_of_text(format), "json");
+    if (!config->log.is_json && !text_equal_ignoring_case(bytes_of_text(format), "text"))
         config_refuse(&settings->problem, settings->text,
                       overrides->log_format != NULL ? "--log_format" : "log_format",
                       "'%s' is not one of: text, json", format);

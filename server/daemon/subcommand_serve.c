@@ -259,7 +259,7 @@ static void find_log_format(int argc, char **argv) {
     opterr = 0;
     while ((option = getopt_long(argc, argv, "-", OPTIONS, NULL)) != -1) {
         if (option == OPTION_LOG_FORMAT)
-            style.is_json = strcmp(optarg, "json") == 0;
+            style.is_json = text_equal_ignoring_case(bytes_of_text(optarg), "json");
     }
     notes_set_style(&style);
     opterr = !style.is_json;

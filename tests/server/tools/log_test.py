@@ -55,11 +55,11 @@ class Json(ClusterTest):
 
     def test_mistakes_in_the_options_are_json_wherever_the_flag_stands(self):
         for mistake in ("--nonsense", "stray", "--sync=sometimes", "--config=missing.yaml"):
-            for words in ([mistake, "--log-format", "json"], ["--log-format=json", mistake]):
+            for words in ([mistake, "--log-format", "json"], ["--log-format=Json", mistake]):
                 self.assertIn(mistake.split("=")[-1], self.only_error(*words)["message"])
 
     def test_a_bad_value_in_the_file_is_reported_in_the_format_of_that_file(self):
-        path = self.file("node: n7\npartitions: 3\nlog_format: json\n")
+        path = self.file("node: n7\npartitions: 3\nlog_format: JSON\n")
         record = self.only_error("--config", path)
         self.assertEqual(record["node"], "n7")
         self.assertIn("partitions", record["message"])
