@@ -25,7 +25,11 @@ struct host_report {
     struct instant step_ended; /* when the previous step had made its replies */
     struct processor_time process, main_thread;
     uint64_t resident_bytes;
-    uint64_t certificate_ends;            /* seconds since 1970; 0: there is no certificate */
+    /* Seconds since 1970; 0: no TLS. A certificate ends with its authority at the latest. */
+    uint64_t certificate_ends, authority_ends;
+    uint64_t tls_handshakes, tls_handshakes_failed;
+    uint64_t plain_peer_links, plain_client_links;
+    uint64_t reload_failed;               /* 1 when the last one has */
     const struct failure_margin *margins; /* only for a scrape */
     uint32_t margin_count;
 };

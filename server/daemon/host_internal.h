@@ -107,7 +107,6 @@ struct host {
     uv_signal_t signals[HOST_SIGNALS];
     struct resolver *resolver;
     struct host_source source;
-    bool reload_has_failed; /* the last one */
     struct host_tls tls;
     struct monitor *monitor;
     struct host_report report;

@@ -23,6 +23,8 @@ void host_forget_link(struct host_link *link) {
     if (link->is_closed)
         return;
     link->is_closed = true;
+    if (link->has_heard)
+        host_tls_count_plain(link, false);
     id_map_remove(&link->host->links, link->id.value);
     if (!link->is_dirty) /* the flush closes those that are still in its list */
         uv_close((uv_handle_t *)&link->socket, on_link_closed);

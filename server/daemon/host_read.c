@@ -54,6 +54,8 @@ void host_end_input(struct host_link *link, struct duration silence) {
 void host_give_bytes(struct host_link *link, struct bytes bytes) {
     if (bytes.size == 0 || link->close_after_output || link->is_closed)
         return;
+    if (!link->has_heard)
+        host_tls_count_plain(link, true);
     link->has_heard = true;
     struct event event = {.kind = EVENT_LINK_BYTES, .link = link->id, .bytes = bytes};
     host_step(link->host, &event);

@@ -64,10 +64,10 @@ static void apply(struct host *host, const struct server_config *config) {
 void host_reload(struct host *host) {
     struct buffer problem = {0}, keys = {0};
     struct server_config config;
-    host->reload_has_failed = !can_read_again(host->source.path, &problem) ||
-                              !check_for_restart(&host->source, &keys, &problem) ||
-                              !load_for_now(&host->source, &config, &problem);
-    if (host->reload_has_failed) {
+    host->report.reload_failed = !can_read_again(host->source.path, &problem) ||
+                                 !check_for_restart(&host->source, &keys, &problem) ||
+                                 !load_for_now(&host->source, &config, &problem);
+    if (host->report.reload_failed) {
         log_line(NOTE_ERROR, "cannot reload, and keeps the old settings: ", buffer_bytes(&problem));
     } else {
         apply(host, &config);

@@ -62,7 +62,7 @@ static void give_up(struct host_link *link, struct bytes cause) {
 }
 
 static void fail_handshake(struct host_link *link, struct bytes cause) {
-    link->host->tls.handshakes_failed++;
+    link->host->report.tls_handshakes_failed++;
     give_up(link, cause);
 }
 
@@ -157,7 +157,7 @@ static void shake(struct host_link *link) {
     if (tls_session_phase(session) != TLS_OPEN)
         return;
     link->is_secured = true;
-    link->host->tls.handshakes++;
+    link->host->report.tls_handshakes++;
     link->tls->active_at = uv_now(&link->host->loop);
     host_tls_review(link);
     if (!link->is_client && !link->is_lost)
@@ -259,7 +259,7 @@ void host_tls_deliver(struct host_link *link) {
         end_input(link);
     } else if (tls_session_phase(session) == TLS_FAILED) {
         /* In TLS 1.3 the dialling side hears only now that its certificate was refused. */
-        host->tls.handshakes_failed += link->is_dialled && !link->has_heard;
+        host->report.tls_handshakes_failed += link->is_dialled && !link->has_heard;
         give_up(link, tls_session_cause(session));
     }
 }

@@ -31,7 +31,6 @@ struct link_tls {
 struct host_tls {
     struct tls_config config;
     uint8_t *plain; /* HOST_READ_BYTES */
-    uint64_t handshakes, handshakes_failed;
 
     LIST_OF(struct link_id) shaking; /* clients, oldest first; some may be done or gone */
     uint32_t shaking_max;
@@ -45,12 +44,6 @@ struct host_tls {
     uv_timer_t redial_timer;
     uint64_t redial_milliseconds;
     uint32_t linked_before, redial_waits; /* when the last outdated link was closed; since then */
-};
-
-struct tls_figures {
-    uint64_t handshakes, handshakes_failed;
-    int64_t certificate_ends, authority_ends; /* seconds since 1970; 0: no TLS */
-    uint64_t plain_peer_links, plain_client_links;
 };
 
 /* --- host_tls.c */
@@ -75,6 +68,7 @@ void host_tls_configure(struct host *host, const struct tls_config *config);
 bool host_tls_allows_plain(const struct host_link *link);
 /* For a link whose handshake has ended: the settings may have changed meanwhile. */
 void host_tls_review(struct host_link *link);
-struct tls_figures host_tls_figures(const struct host *host);
+/* Counts a link that has begun or ceased to carry plain text, if it has no TLS. */
+void host_tls_count_plain(const struct host_link *link, bool begins);
 
 #endif

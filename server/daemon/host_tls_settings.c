@@ -103,6 +103,13 @@ static void log_closed(uint32_t count) {
     buffer_deinit(&line);
 }
 
+static void report_ends(struct host_report *report, const struct tls_context *context) {
+    report->authority_ends = context == NULL ? 0 : (uint64_t)context->authority_ends;
+    report->certificate_ends = context == NULL ? 0 : (uint64_t)context->certificate_ends;
+    if (report->certificate_ends > report->authority_ends)
+        report->certificate_ends = report->authority_ends;
+}
+
 void host_tls_configure(struct host *host, const struct tls_config *config) {
     if (config->context == NULL && host->tls.config.context != NULL)
         note_print(NOTE_WARNING, bytes_of_text("no longer uses TLS"));
@@ -112,6 +119,7 @@ void host_tls_configure(struct host *host, const struct tls_config *config) {
         host->tls.config.context = tls_context_share(config->context);
         log_settings(config);
     }
+    report_ends(&host->report, config->context);
     uint32_t lost_before = host->lost.count;
     struct host_link *link;
     size_t position = 0;
@@ -142,19 +150,9 @@ void host_tls_close(struct host *host) {
     free(host->tls.plain);
 }
 
-struct tls_figures host_tls_figures(const struct host *host) {
-    struct tls_figures figures = {.handshakes = host->tls.handshakes,
-                                  .handshakes_failed = host->tls.handshakes_failed};
-    if (host->tls.config.context != NULL) {
-        figures.certificate_ends = host->tls.config.context->certificate_ends;
-        figures.authority_ends = host->tls.config.context->authority_ends;
-    }
-    const struct host_link *link;
-    size_t position = 0;
-    uint64_t id;
-    while ((link = id_map_next(&host->links, &position, &id)) != NULL) {
-        if (link->tls == NULL && link->has_heard)
-            ++*(link->is_client ? &figures.plain_client_links : &figures.plain_peer_links);
-    }
-    return figures;
+void host_tls_count_plain(const struct host_link *link, bool begins) {
+    struct host_report *report = &link->host->report;
+    uint64_t *count = link->is_client ? &report->plain_client_links : &report->plain_peer_links;
+    if (link->tls == NULL)
+        *count = begins ? *count + 1 : *count - 1;
 }

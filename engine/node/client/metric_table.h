@@ -51,7 +51,20 @@
       "Time since the start.")                                                                     \
     X("uptime_in_days", "", NUMBER(from->uptime_seconds / DAY_SECONDS), "The same in days.")       \
     X("certificate_days_left", "dunlin_certificate_expiry_seconds", BY(certificate),               \
-      "Time until the TLS certificate ends; negative afterwards, and absent without TLS.")
+      "Time until the TLS certificate or its authority ends; negative afterwards, and absent "     \
+      "without TLS.")                                                                              \
+    X("authority_days_left", "dunlin_authority_expiry_seconds", BY(authority),                     \
+      "The same for the authority alone.")                                                         \
+    X("tls_handshakes", "dunlin_tls_handshakes_total", HOST(tls_handshakes),                       \
+      "TLS handshakes that have succeeded, with clients and peers.")                               \
+    X("tls_handshakes_failed", "dunlin_tls_handshakes_failed_total", HOST(tls_handshakes_failed),  \
+      "Those that have failed, also because only one side has TLS.")                               \
+    X("tls_plain_peer_links", "dunlin_tls_plain_peer_links", HOST(plain_peer_links),               \
+      "Links with peers that are in plain text.")                                                  \
+    X("tls_plain_client_links", "dunlin_tls_plain_client_links", HOST(plain_client_links),         \
+      "Client connections that are in plain text.")                                                \
+    X("reload_failed", "dunlin_reload_failed", HOST(reload_failed),                                \
+      "1 when the last reload has failed, so that the old settings are in force.")
 
 #define CLIENTS_METRICS(X)                                                                         \
     X("connected_clients", "dunlin_connected_clients", NODE(clients), "Open client connections.")  \

@@ -29,12 +29,13 @@ typedef void metric_value(struct metric_writer *out, struct metric_sources *from
 
 /* metric_values_node.c */
 metric_value metric_write_release, metric_write_run_id, metric_write_port, metric_write_certificate,
-    metric_write_blocked_clients, metric_write_store_state, metric_write_disk_free,
-    metric_write_watermark_age, metric_write_watermark_obstacle, metric_write_clock_warning,
-    metric_write_clock_offsets, metric_write_cluster_id, metric_write_ready,
-    metric_write_settings_problem, metric_write_members_up, metric_write_members_down,
-    metric_write_members, metric_write_member_hints, metric_write_margins, metric_write_keys_held,
-    metric_write_actor, metric_write_move_obstacle, metric_write_listed_keys;
+    metric_write_authority, metric_write_blocked_clients, metric_write_store_state,
+    metric_write_disk_free, metric_write_watermark_age, metric_write_watermark_obstacle,
+    metric_write_clock_warning, metric_write_clock_offsets, metric_write_cluster_id,
+    metric_write_ready, metric_write_settings_problem, metric_write_members_up,
+    metric_write_members_down, metric_write_members, metric_write_member_hints,
+    metric_write_margins, metric_write_keys_held, metric_write_actor, metric_write_move_obstacle,
+    metric_write_listed_keys;
 
 /* metric_values_commands.c */
 metric_value metric_write_error_replies, metric_write_failed_logins, metric_write_command_calls,

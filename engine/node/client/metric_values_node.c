@@ -60,13 +60,20 @@ void metric_write_port(struct metric_writer *out, struct metric_sources *from) {
     metric_number(out, text_parse_u64(after_colon(member_client_address(self)), &port) ? port : 0);
 }
 
-void metric_write_certificate(struct metric_writer *out, struct metric_sources *from) {
-    if (from->host->certificate_ends == 0)
+static void write_time_left(struct metric_writer *out, struct metric_sources *from, uint64_t ends) {
+    if (ends == 0)
         return;
-    int64_t seconds =
-        (int64_t)from->host->certificate_ends - (int64_t)(from->wall_milliseconds / 1000);
+    int64_t seconds = (int64_t)ends - (int64_t)(from->wall_milliseconds / 1000);
     int64_t days = seconds / DAY_SECONDS - (seconds % DAY_SECONDS < 0);
     metric_decimal(out, is_info(out) ? days : seconds, 0);
+}
+
+void metric_write_certificate(struct metric_writer *out, struct metric_sources *from) {
+    write_time_left(out, from, from->host->certificate_ends);
+}
+
+void metric_write_authority(struct metric_writer *out, struct metric_sources *from) {
+    write_time_left(out, from, from->host->authority_ends);
 }
 
 void metric_write_blocked_clients(struct metric_writer *out, struct metric_sources *from) {

@@ -73,6 +73,14 @@ class Rotation(TlsTest):
             self.assertEqual(self.logged(name, "TLS with a peer"), 0, self.read(f"{name}.log"))
             self.assertEqual(self.logged(name, "closes connections"), 0, self.read(f"{name}.log"))
 
+    def await_plain_links(self, peers: int, clients: int) -> None:
+        def count(name: str) -> list[int]:
+            info = self.info(name, self.context())
+            return [int(info[f"tls_plain_{kind}_links"]) for kind in ("peer", "client")]
+
+        for name in self.names:
+            wait_until(lambda: count(name) == [peers, clients], f"{name} counts its plain links")
+
     def shown(self, name: str) -> dict[str, object]:
         with Client(self.ports[name][0], self.context()) as client:
             assert isinstance(client.socket, ssl.SSLSocket)
@@ -83,8 +91,10 @@ class Rotation(TlsTest):
         self.await_sync(None)
         self.move_load(None, self.names)
         self.set_tls({"peers": "accept", "clients": "accept"})
+        self.await_plain_links(4, 1)
         self.move_load(self.context(), self.names)
         self.set_tls({"peers": "dial", "clients": "accept"}, REDIALLED)
+        self.await_plain_links(0, 0)
         self.set_tls({})
         with self.assertRaisesRegex(ReplyError, "requires TLS"):
             self.client("n1", None)
@@ -103,6 +113,10 @@ class Rotation(TlsTest):
         first = self.shown("n2")
         self.certificate("renew", *files, "--days", "900")
         self.step(REDIALLED)
+        info = self.info("n2", self.context())
+        self.assertIn(info["certificate_days_left"], ("899", "900"))
+        self.assertIn(info["authority_days_left"], ("3649", "3650"))
+        self.assertGreaterEqual(int(info["tls_handshakes"]), 8)
         self.assertNotEqual(self.shown("n2")["notAfter"], first["notAfter"])
         self.assertEqual(self.shown("n2")["subjectAltName"], first["subjectAltName"])
 

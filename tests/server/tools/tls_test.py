@@ -123,7 +123,7 @@ class Files(Tls):
                              rf"n1.yaml:\d+: .*{cause}")
             self.reload("n1", until="cannot reload, and keeps the old settings")
             self.assertRegex(self.read("n1.log").splitlines()[-1], cause)
-        self.assertEqual(client.ask("PING"), b"PONG")
+        self.assertIn(b"reload_failed:1", client.ask("INFO"))
         self.assertEqual(self.client("n1", self.context()).ask("PING"), b"PONG")
         with self.assertRaises(ReplyError):
             self.client("n1", None)
@@ -192,6 +192,8 @@ class Clients(Tls):
             self.await_log("n1", logged)
             self.assertLessEqual(self.logged("n1", logged), 1 + (time.monotonic() - began) // 10)
         self.dunlin("put", "k", "v", *showing("app"))
+        wait_until(lambda: self.info("n1", self.context("app"))["tls_handshakes_failed"] == "16",
+                   "all failures are counted")
 
     def test_commands_check_the_name_of_the_host(self) -> None:
         self.found(1)
