@@ -4,6 +4,7 @@
 #include "server/text/quoting.h"
 #include "server/tools/init_plan.h"
 #include "server/tools/new_files.h"
+#include "server/yaml/config_reader.h"
 
 #include <errno.h>
 #include <getopt.h>
@@ -134,12 +135,15 @@ static void replace(const char *path, struct bytes text, struct buffer *why) {
     free(temporary);
 }
 
-static bool holds_key(const char *path) {
-    struct buffer unsaid = {0};
-    struct tls_identity found = {.key = tls_read_key(path, &unsaid)};
-    bool holds = found.key != NULL;
-    tls_identity_free(&found);
-    buffer_deinit(&unsaid);
+/* Such as a key, or the certificates of intermediate authorities. */
+static bool holds_more(const char *path) {
+    static const char BEGIN[] = "-----BEGIN";
+    struct buffer text = {0};
+    bool is_read = config_read_text(path, 1, &text, &(struct config_problem){0});
+    buffer_put_u8(&text, 0);
+    const char *first = strstr((const char *)text.data, BEGIN);
+    bool holds = !is_read || (first != NULL && strstr(first + 1, BEGIN) != NULL);
+    buffer_deinit(&text);
     return holds;
 }
 
@@ -149,9 +153,8 @@ static bool renew_one(const struct tls_identity *authority, const char *path, in
     X509 *renewed = old == NULL ? NULL : tls_issue_again(authority, old, days);
     if (old != NULL && renewed == NULL) {
         append_format(&why, "%s is not the certificate of a node or a client", path);
-    } else if (renewed != NULL && holds_key(path)) {
-        append_format(&why, "%s also holds a key, which would be lost: move it to another file",
-                      path);
+    } else if (renewed != NULL && holds_more(path)) {
+        append_format(&why, "%s holds more than one certificate, and the rest would be lost", path);
     } else if (renewed != NULL) {
         tls_append_certificate(&text, renewed);
         replace(path, buffer_bytes(&text), &why);

@@ -96,6 +96,15 @@ class Files(Tls):
         self.assertIn("would pass as", self.dunlin("init", "a=x", "b=a", "--tls", "--out", out,
                                                    code=2))
 
+    def test_renewing_loses_nothing(self) -> None:
+        self.found(1)
+        for more in "n1.key", "ca.pem":
+            self.write("both.pem", self.read("n1.pem") + self.read(more))
+            self.assertIn("would be lost", self.dunlin(
+                "certificate", "renew", self.path("both.pem"), "--authority", self.directory,
+                code=1))
+            self.assertEqual(self.read("both.pem"), self.read("n1.pem") + self.read(more))
+
     def test_a_bad_file_is_named_at_the_start_and_changes_nothing_at_a_reload(self) -> None:
         self.found(1)
         self.certificate("node", "n2", "localhost")
