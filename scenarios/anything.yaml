@@ -241,6 +241,29 @@ faults:
       - ~
       - {repeat: 3..12, of: {at: 500ms..3900ms, for: {between: 20ms..200ms}, kind: pause, nodes: "pick:2"}}
     weights: [5, 1]
+  # Faults in the step in which a protocol is most exposed.
+  - one_of:
+      - ~
+      - repeat: 1..3
+        of:
+          at: {between: 0..3s}
+          for: {between: 10ms..2s}
+          when:
+            mark:
+              one_of: [map_learnt, paxos_promise_made, paxos_map_chosen, joint_phase_begun, streamed_not_synced,
+                partition_in_sync, partition_dropped, hint_stored, hint_removed, write_minted, write_acknowledged,
+                second_round_begun, write_forwarded, gc_promise_made, gc_knowledge_raised, tombstone_collected,
+                session_repaired, write_floor_known, restarted, flush_installing, compaction_installing]
+            occurrence: {one_of: [~, {between: 1..5}]}
+            delay: {one_of: [~, {between: 10us..20ms}]}
+          <<:
+            one_of:
+              - {kind: crash, how: {one_of: [kill, power]}, nodes: {one_of: [marked, marked, all]}}
+              - {kind: pause, nodes: marked}
+              - {kind: partition, groups: [marked, rest], one_way: {one_of: [~, true]}}
+              - {kind: disk_wipe, nodes: marked}
+            weights: [3, 1, 2, 1]
+    weights: [3, 1]
 
 expect:
   # A seed may draw a cluster that no client can reach, or clients that give up before any answer
