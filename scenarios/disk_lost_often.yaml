@@ -6,7 +6,6 @@ proves: a key does not fill up with the actors of lost disks
 duration: 150s
 converge_within: 60s
 cluster:
-  store: {log_segment: 64KiB}
   nodes: 3
   keyspace: {n: 3, r: 2, w: 2, sloppy: false}
   gossip_interval: 200ms

@@ -43,6 +43,16 @@ struct chunk *chunk_of_bytes(struct chunk_pool *pool, struct bytes bytes) {
     return chunk;
 }
 
+struct chunk *chunk_of_zeros(struct chunk_pool *pool, uint64_t size) {
+    if (pool->zeros != NULL && pool->zeros->size == size)
+        return chunk_acquire(pool->zeros);
+    if (pool->zeros != NULL)
+        chunk_release(pool, pool->zeros);
+    pool->zeros = chunk_create(pool, size);
+    memset(pool->zeros->data, 0, size);
+    return chunk_acquire(pool->zeros);
+}
+
 void chunk_release(struct chunk_pool *pool, struct chunk *chunk) {
     CHECK(chunk->references > 0);
     if (--chunk->references > 0)

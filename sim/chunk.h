@@ -32,12 +32,15 @@ _Static_assert(offsetof(struct chunk, data) % 16 == 0, "data is aligned");
 struct chunk_pool {
     struct chunk *free[CHUNK_CLASSES];
     struct chunk *made;
+    struct chunk *zeros; /* the last of chunk_of_zeros(), or null: one reference */
 };
 
 void chunk_pool_deinit(struct chunk_pool *pool);
 /* `size` uninitialised bytes, one reference. */
 struct chunk *chunk_create(struct chunk_pool *pool, uint64_t size);
 struct chunk *chunk_of_bytes(struct chunk_pool *pool, struct bytes bytes);
+/* Shared, with its hash, by all who ask for this size. Nobody may change it. */
+struct chunk *chunk_of_zeros(struct chunk_pool *pool, uint64_t size);
 void chunk_release(struct chunk_pool *pool, struct chunk *chunk);
 
 static inline struct chunk *chunk_acquire(struct chunk *chunk) {

@@ -83,8 +83,13 @@ static enum disk_status do_read(struct simulated_disk *disk, const struct disk_o
             (void)disk_flip_bit(disk, operation->entry, bit);
     }
     CHECK(size <= UINT32_MAX);
-    delivery->chunk = chunk_create(&disk->timeline->chunks, size);
     delivery->size = (uint32_t)size;
+    /* A recovery reads its log segments to their ends, and most of that was only allocated. */
+    if (file_image_is_hole(&file->cached, operation->offset, size)) {
+        delivery->chunk = chunk_of_zeros(&disk->timeline->chunks, size);
+        return DISK_OK;
+    }
+    delivery->chunk = chunk_create(&disk->timeline->chunks, size);
     file_image_read(&file->cached, operation->offset, delivery->chunk->data, size);
     return DISK_OK;
 }

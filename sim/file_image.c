@@ -76,6 +76,15 @@ void file_image_read(const struct file_image *image, uint64_t offset, uint8_t *t
     }
 }
 
+bool file_image_is_hole(const struct file_image *image, uint64_t offset, uint64_t size) {
+    CHECK(size > 0 && offset <= image->length && size <= image->length - offset);
+    for (uint64_t i = offset / FILE_BLOCK_BYTES; i <= (offset + size - 1) / FILE_BLOCK_BYTES; i++) {
+        if (image->blocks[i] != NULL)
+            return false;
+    }
+    return true;
+}
+
 static void share_block(struct file_image *to, struct chunk_pool *chunks,
                         const struct file_image *from, size_t index) {
     struct chunk *shared = index < from->block_count ? from->blocks[index] : NULL;

@@ -28,6 +28,8 @@ void file_image_write(struct file_image *image, struct chunk_pool *chunks, uint6
                       struct bytes bytes);
 /* offset + size <= length. */
 void file_image_read(const struct file_image *image, uint64_t offset, uint8_t *to, uint64_t size);
+/* Whether nothing was ever written there. 0 < size, and offset + size <= length. */
+bool file_image_is_hole(const struct file_image *image, uint64_t offset, uint64_t size);
 /* Makes `to` a copy of `from`. */
 void file_image_copy(struct file_image *to, struct chunk_pool *chunks,
                      const struct file_image *from);

@@ -2,6 +2,7 @@
 
 #include "engine/store/store.h"
 #include "harness/run/run_internal.h"
+#include "sim/world_lend.h"
 
 enum { WAITER = 1, PATIENCE_SECONDS = 3600 };
 
@@ -65,6 +66,12 @@ static struct instant surveyor_deadline(const void *instance) {
     return store_deadline(((const struct surveyor *)instance)->store);
 }
 
+/* On a disk that loses writes, the zeros at the end of a log may be where records should be. */
+static enum lending lending_of(const struct run *run, uint32_t host) {
+    uint64_t untrusted = run->census.untrusted | run->history->harmful_disks;
+    return (untrusted >> host & 1) != 0 ? LEND_ALL : LEND_WRITTEN_LOGS;
+}
+
 void survey_disk(struct run *run, uint32_t host, void *context, survey_note *note) {
     struct surveyor surveyor = {.config = run->nodes[host].config.store,
                                 .context = context,
@@ -72,6 +79,7 @@ void survey_disk(struct run *run, uint32_t host, void *context, survey_note *not
                                 .at = world_now(run->world),
                                 .host = host};
     surveyor.config.salvages = true;
+    surveyor.config.log_allocates = false; /* nothing will be written to the next segment */
     /* As in the node itself. A store with fewer tallies refuses the tables. */
     surveyor.config.tally_count =
         NODE_REPLICAS_MAX * run->nodes[host].config.partition_count * STORE_TALLIES_PER_PAGE;
@@ -84,7 +92,7 @@ void survey_disk(struct run *run, uint32_t host, void *context, survey_note *not
     world_defaults_fill(&defaults);
     struct world *world = world_create(1, &defaults);
     uint32_t here = world_add_host(world, "surveyor", &program);
-    world_copy_disk(world, here, run->world, host);
+    world_lend_disk(world, here, run->world, host, lending_of(run, host));
     world_start_host(world, here);
     struct instant end = instant_after(world_now(world), duration_of_seconds(PATIENCE_SECONDS));
     while (world_host_is_up(world, here) && instant_before(world_now(world), end) &&

@@ -1,7 +1,7 @@
 /* survey: what a node's disk brings back: every entry that its store would have, were it started
  * now.
  *
- *     disk of n2 ---copied---> a world of its own: a store recovers there, and is read to the end
+ *     disk of n2 ---lent---> a world of its own: a store recovers there, and is read to the end
  *
  * The run itself is not changed by that.
  *

@@ -82,7 +82,7 @@ static bool ask_another(struct node *node, struct request *request, uint8_t for_
 }
 
 static void answer(struct node *node, struct request *request) {
-    MARK_IF(node, request->primary_answers < request->r, READ_ANSWERED_BY_HINT);
+    MARK_IF(node, request->primary_answers < request->answers, READ_ANSWERED_BY_HINT);
     MARK_IF(node, node->moving.phase != MOVING_NOT, READ_ANSWERED_IN_MOVE);
     MARK_IF(node, request->keyspace->config.r_place == QUORUM_LOCAL, READ_QUORUM_LOCAL);
     MARK_IF(node, request->keyspace->config.r_place == QUORUM_EACH, READ_QUORUM_EACH);

@@ -1,0 +1,38 @@
+#include "sim/world_lend.h"
+
+#include "sim/world_internal.h"
+
+/* One block of zeros stays, so that a torn record reads as it does in the whole file. */
+static uint64_t written_length(const struct file_image *image) {
+    size_t blocks = image->block_count;
+    while (blocks > 0 && image->blocks[blocks - 1] == NULL)
+        blocks--;
+    uint64_t length = (uint64_t)(blocks + 1) * FILE_BLOCK_BYTES;
+    return length < image->length ? length : image->length;
+}
+
+/* The lender keeps its references, so no block of its own comes into the borrower's pool. */
+static void lend_file(struct simulated_disk *to, const struct directory_entry *from,
+                      enum lending lending) {
+    const struct file_image *image = &from->current->cached;
+    bool is_cut = lending == LEND_WRITTEN_LOGS && from->id.kind == FILE_LOG;
+    uint64_t length = is_cut ? written_length(image) : image->length;
+    struct directory_entry *entry = disk_directory_acquire(&to->directory, from->id);
+    struct simulated_file *file = disk_directory_create(&to->directory, entry);
+    file_image_copy_range(&file->cached, &to->timeline->chunks, image, 0, length);
+    to->used_bytes += length;
+    disk_directory_release(&to->directory, entry);
+}
+
+void world_lend_disk(struct world *to, uint32_t to_host, const struct world *from,
+                     uint32_t from_host, enum lending lending) {
+    CHECK(to != from && from_host < from->host_count);
+    world_wipe_disk(to, to_host);
+    struct simulated_disk *disk = &to->hosts[to_host]->disk;
+    for (const struct directory_entry *entry = from->hosts[from_host]->disk.directory.first;
+         entry != NULL; entry = entry->next) {
+        if (entry->current != NULL)
+            lend_file(disk, entry, lending);
+    }
+    disk_directory_sync_all(&disk->directory);
+}

@@ -1,0 +1,24 @@
+/* world_lend: a look at a disk from another world, without copying its bytes.
+ *
+ *     world_lend_disk(other, host, world, lender, LEND_WRITTEN_LOGS);
+ *     ...                                       // `world` stands still
+ *     world_destroy(other);
+ */
+#ifndef DUNLIN_SIM_WORLD_LEND_H
+#define DUNLIN_SIM_WORLD_LEND_H
+
+#include "sim/world.h"
+
+enum lending {
+    LEND_ALL,
+    /* Log segments end a little behind what was ever written to them. They are allocated ahead, and
+     * a recovery would search megabytes of zeros for records. */
+    LEND_WRITTEN_LOGS,
+};
+
+/* As world_copy_disk(), but the two disks share their blocks until `to` writes to one. `to` must be
+ * destroyed before `from` goes on. */
+void world_lend_disk(struct world *to, uint32_t to_host, const struct world *from,
+                     uint32_t from_host, enum lending lending);
+
+#endif
