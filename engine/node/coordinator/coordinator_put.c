@@ -319,7 +319,7 @@ void coordinator_put_hedge(struct node *node, struct request *request) {
         if (request->phase == REQUEST_ANSWERED && !relay_is_near(node, slot->member))
             continue;
         MARK(node, WRITE_HEDGED);
-        if (slot->relay == i)
+        if (slot->relay == i && node->config.hedge_after.nanoseconds != 0)
             coordinator_put_ask_stand_in(node, request, i);
         coordinator_put_ask_without(node, request, slot->relay);
     }

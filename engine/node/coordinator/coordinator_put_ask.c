@@ -93,6 +93,9 @@ void coordinator_put_ask(struct node *node, struct request *request) {
             peer_send_frame(node, slot->member,
                             frame_for(node, request, (relays >> i & 1) != 0, frames));
     }
+    /* A relay may be cut off from an owner that this node reaches, and does not say so. */
+    if (relays != 0)
+        request_hedge_in_any_case(node, request);
     buffer_deinit(&frames[0]);
     buffer_deinit(&frames[1]);
     for (uint8_t i = 0; i < request->n; i++) {

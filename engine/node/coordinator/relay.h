@@ -5,7 +5,8 @@
  *     n1 --PASS_ON------> n4 --PASSED--> n5      n5 answers n1
  *                            --PASSED--> n6      n6 answers n1
  *
- * If n4 fails, or is silent for `hedge_after`, n1 asks n5 and n6 itself.
+ * If n4 fails, or n5 and n6 are silent for `hedge_after`, n1 asks them itself. Without hedging it
+ * does so after half of the request's time.
  */
 #ifndef DUNLIN_NODE_RELAY_H
 #define DUNLIN_NODE_RELAY_H

@@ -190,6 +190,14 @@ void request_hedge_anew(struct node *node, struct request *request) {
     deadlines_set(&node->deadlines, &request->timer, request->hedged ? request->expires : due);
 }
 
+void request_hedge_in_any_case(struct node *node, struct request *request) {
+    if (!request->hedged || !instant_before(node->now, request->expires))
+        return;
+    struct duration half = {duration_between(node->now, request->expires).nanoseconds / 2};
+    request->hedged = false;
+    deadlines_set(&node->deadlines, &request->timer, instant_after(node->now, half));
+}
+
 struct operation request_operation(const struct request *request) {
     return (struct operation){
         .kind = request->asked,

@@ -172,6 +172,8 @@ struct request *request_surplus_tail(struct node *node);
 void request_start_timer(struct node *node, struct request *request, struct duration timeout);
 /* Replicas are asked once more: they have hedge_after from now on before others help them. */
 void request_hedge_anew(struct node *node, struct request *request);
+/* Where no hedge is to come, one comes after half of the time that is left. */
+void request_hedge_in_any_case(struct node *node, struct request *request);
 
 /* What a read that waits would be submitted as again. Its key is borrowed. */
 struct operation request_operation(const struct request *request);
