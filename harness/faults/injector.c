@@ -97,12 +97,33 @@ static uint64_t nodes_missed(const struct injector *injector) {
     return missed;
 }
 
-/* It is calm when no fault goes on but the absence of nodes, and none has lost what it held. */
+static void note_partitions(struct injector *injector) {
+    struct history *history = injector->history;
+    uint32_t nodes = injector->scenario->cluster.node_count;
+    memset(history->cut_off_from, 0, sizeof history->cut_off_from);
+    history->is_partitioned = false;
+    for (uint32_t i = 0; i < injector->blocks.count; i++) {
+        const struct block *block = &injector->blocks.items[i];
+        uint32_t low = block->from < block->to ? block->from : block->to;
+        uint32_t high = block->from < block->to ? block->to : block->from;
+        if (low >= nodes || high >= nodes + scenario_client_count(injector->scenario))
+            continue;
+        history->cut_off_from[high] |= 1ull << low;
+        history->cut_off_from[low] |= high < nodes ? 1ull << high : 0;
+        history->is_partitioned |= high < nodes;
+    }
+}
+
+/* It is calm when no fault goes on but the absence of nodes and partitions, and no node has lost
+ * what it held. */
 static void note_trouble(struct injector *injector) {
     struct history *history = injector->history;
     bool is_wrong = history->faults_active > injector->absences || history->data_was_lost;
     injector->was_moving = injector->mover != NULL && mover_is_busy(injector->mover);
-    is_wrong |= injector->was_moving || injector_founding_is_stalled(injector);
+    note_partitions(injector);
+    injector->was_split_early = injector_is_split_early(injector);
+    is_wrong |=
+        injector->was_moving || injector->was_split_early || injector_founding_is_stalled(injector);
     history->nodes_down = nodes_down(injector);
     history->nodes_missed = nodes_missed(injector);
     for (uint32_t i = 0; i < injector->scenario->cluster.node_count; i++)
@@ -112,10 +133,12 @@ static void note_trouble(struct injector *injector) {
     history->calm_since = is_wrong ? UINT64_MAX : since;
 }
 
-/* Whether the fault at most ends nodes, and does nothing else to them. */
+/* Whether the fault at most ends nodes or cuts them off, and does nothing else to them. */
 static bool is_absence(const struct action *action) {
     enum fault_kind kind = action->settings->kind;
-    return kind == FAULT_CRASH || kind == FAULT_STOP || kind == FAULT_COPY;
+    return kind == FAULT_CRASH || kind == FAULT_STOP || kind == FAULT_COPY ||
+           kind == FAULT_DATACENTRE_OUTAGE || action->kind == ACT_BLOCK ||
+           action->kind == ACT_UNBLOCK;
 }
 
 /* Whether operators ask for it, and clients are to notice nothing. */
@@ -163,6 +186,7 @@ void injector_watch(struct injector *injector) {
     }
     injector_watch_old_disks(injector);
     if (injector_empty_refused_disks(injector) ||
+        injector_is_split_early(injector) != injector->was_split_early ||
         (injector->mover != NULL && mover_is_busy(injector->mover) != injector->was_moving))
         note_trouble(injector);
     /* A node that was asked to stop has done so. */

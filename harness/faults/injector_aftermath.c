@@ -59,6 +59,20 @@ bool injector_founding_is_stalled(const struct injector *injector) {
     return is_missing && is_awaited;
 }
 
+bool injector_is_split_early(const struct injector *injector) {
+    for (uint32_t i = 0;
+         injector->history->is_partitioned && i < injector->scenario->cluster.node_count; i++) {
+        const struct node *node = *injector->nodes[i].running;
+        struct node_figures figures;
+        if (node == NULL || node_phase(node) != NODE_SERVING)
+            continue;
+        node_figures(node, &figures);
+        if (figures.partitions_not_held > 0 || !figures.floor_is_valid)
+            return true;
+    }
+    return false;
+}
+
 static bool reaches_a_peer(const struct injector *injector, uint32_t node) {
     for (uint32_t i = 0; i < injector->scenario->cluster.node_count; i++) {
         if (i != node && world_host_is_up(injector->world, i) && !injector->paused[i] &&

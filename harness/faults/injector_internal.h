@@ -37,6 +37,7 @@ struct injector {
     struct mover *mover; /* null: no fault needs these two */
     struct impostor *impostor;
     bool was_moving; /* at the last look the mover was busy */
+    bool was_split_early; /* the same of injector_is_split_early() */
     struct {
         const struct node_config *config;
         struct node *const *running;
@@ -55,7 +56,7 @@ struct injector {
     bool meant_down[SCENARIO_NODES_MAX], paused[SCENARIO_NODES_MAX];
     bool killed[SCENARIO_NODES_MAX]; /* until it serves again, nothing syncs what it had written */
     struct instant stop_asked[SCENARIO_NODES_MAX]; /* INSTANT_NEVER: not, or it has ended */
-    uint32_t absences; /* of the active faults: those that only keep nodes down */
+    uint32_t absences; /* of the active faults: those that only keep nodes down or apart */
     uint64_t halted_at[SCENARIO_NODES_MAX]; /* 0: it has not given up */
     bool lies[SCENARIO_NODES_MAX];
     struct clock_settings clocks[SCENARIO_NODES_MAX];
@@ -82,6 +83,8 @@ bool injector_note_effect(struct injector *injector, const struct action *action
 void injector_note_aftermath(struct injector *injector, const struct action *action);
 /* Whether a founder is down that another one has yet to compare its empty disk with. */
 bool injector_founding_is_stalled(const struct injector *injector);
+/* Whether a partition keeps a node from its first comparison with all others. */
+bool injector_is_split_early(const struct injector *injector);
 /* Tells the history of nodes that cannot learn that their disk is an old copy. */
 void injector_watch_old_disks(struct injector *injector);
 

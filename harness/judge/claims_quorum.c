@@ -144,6 +144,7 @@ static bool is_hinted(const struct claims *claims, uint32_t judge, const struct 
     for (uint32_t i = 0; i < key->copies.count; i++) {
         const struct copy *copy = &key->copies.items[i];
         if (copy != but && copy->target != AS_DATA && copy_sibling(copy, version) != NULL &&
+            claims_relies_on(claims, judge, copy->node) &&
             claims_relies_on(claims, judge, copy->target))
             return true;
     }

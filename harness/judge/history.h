@@ -195,9 +195,12 @@ struct history {
                       * shown */
     uint32_t faults_active;
     bool expects_answers; /* while there is no fault */
-    /* Since then nothing has been wrong, except that some nodes are down. UINT64_MAX: a fault goes
-     * on, or has done harm that lasts. */
+    /* Since then nothing has been wrong, except that the same nodes have been down and the same
+     * links blocked. UINT64_MAX: another fault goes on, or has done harm that lasts. */
     uint64_t calm_since;
+    /* By host, nodes first and then clients. Bits: the nodes to or from which it is blocked. */
+    uint64_t cut_off_from[SCENARIO_NODES_MAX + SCENARIO_CLIENTS_MAX];
+    bool is_partitioned; /* some node from another */
     /* When each node last lost its power, and with it its connections; 0: never. */
     uint64_t power_lost_at[SCENARIO_NODES_MAX];
     uint64_t nodes_down;    /* bits */

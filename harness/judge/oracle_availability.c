@@ -1,4 +1,4 @@
-/* Whether requests are answered while nothing is wrong.
+/* Whether requests are answered while nothing is wrong, or a quorum is within reach.
  *
  *     fault        fault ends      calm: a failure is one of the cluster's own
  *     |--------------|--- settling ---|--------------------------------------> next fault
@@ -7,6 +7,8 @@
  * notices. Where the scenario itself makes the network bad, a disk small or a processor slow,
  * nothing is expected. */
 #include "harness/judge/oracle.h"
+
+#include "harness/judge/reachable_quorum.h"
 
 enum { MILLISECOND = 1000000, START_SECONDS = 2, LATENCY_MAX = 50 * MILLISECOND };
 
@@ -117,22 +119,6 @@ static uint64_t settling_time(const struct history *history) {
            2 * node->gossip_interval.nanoseconds;
 }
 
-/* How many of the key's owners any of its requests may want. */
-static uint32_t most_wanted(const struct history *history, const struct client_group *group,
-                            uint32_t key) {
-    struct buffer text = {0};
-    history_key_text(history, key, &text);
-    const struct keyspace_config *keyspace =
-        scenario_keyspace_of(&history->scenario->cluster, buffer_bytes(&text));
-    const uint8_t wanted[] = {keyspace->r, keyspace->w, keyspace->dw, keyspace->pr, keyspace->pw,
-                              group->r,    group->w,    group->dw,    group->pr,    group->pw};
-    uint32_t most = 0;
-    for (size_t i = 0; i < sizeof wanted; i++)
-        most = wanted[i] > most ? wanted[i] : most;
-    buffer_deinit(&text);
-    return most;
-}
-
 /* Members may leave until there are fewer machines than a request names replicas. */
 static bool names_too_many(const struct history *history, const struct client_group *group) {
     const uint8_t named[] = {group->r, group->w, group->dw, group->pr, group->pw};
@@ -142,33 +128,8 @@ static bool names_too_many(const struct history *history, const struct client_gr
     return too_many;
 }
 
-/* The copy on a node that only coordinates counts for no quorum. */
-static bool is_there(const struct history *history, uint32_t owner) {
-    return (history->nodes_down >> owner & 1) == 0 &&
-           !history->scenario->cluster.nodes[owner].only_coordinates;
-}
-
-/* Whether most owners are up in each data centre of which the key's quorums may speak. */
-static bool centres_have_most(const struct history *history, uint32_t key, const uint8_t *owners) {
-    const struct scenario_cluster *cluster = &history->scenario->cluster;
-    struct buffer text = {0};
-    history_key_text(history, key, &text);
-    const struct centres *centres = &scenario_keyspace_of(cluster, buffer_bytes(&text))->centres;
-    buffer_deinit(&text);
-    for (uint32_t i = 0; i < centres->count; i++) {
-        uint32_t there = 0;
-        for (uint32_t j = 0; j < NODE_REPLICAS_MAX && owners[j] < SCENARIO_NODES_MAX; j++)
-            there += is_there(history, owners[j]) &&
-                     bytes_equal(bytes_of_text(cluster->nodes[owners[j]].datacentre),
-                                 centres->list[i].name);
-        if (there < most_of(centres->list[i].n))
-            return false;
-    }
-    return true;
-}
-
-/* Whether the nodes that are down leave the cluster all that this request can want. Where keys
- * move, the next owner of one may be down. */
+/* Whether the nodes that are down or cut off leave this request all that it can want. Where keys
+ * move, the next owner of one may be among them. */
 static bool has_what_it_needs(const struct history *history, const struct client_group *group,
                               const struct failed_request *failed) {
     /* A node that was removed closes its connections. What it answers before that must be good. */
@@ -176,16 +137,12 @@ static bool has_what_it_needs(const struct history *history, const struct client
     uint64_t gone = history->nodes_down | (is_error ? 0 : history->nodes_removed);
     if (names_too_many(history, group) || (gone >> failed->node & 1) != 0)
         return false;
-    if (history->nodes_missed == 0)
-        return true;
-    if (history->owners == NULL || !history->keys_stay)
+    uint32_t client = history->scenario->cluster.node_count + failed->client;
+    if ((history->cut_off_from[client] >> failed->node & 1) != 0)
         return false;
-    const uint8_t *owners = &history->owners[(size_t)failed->key * NODE_REPLICAS_MAX];
-    uint32_t there = 0;
-    for (uint32_t i = 0; i < NODE_REPLICAS_MAX && owners[i] < SCENARIO_NODES_MAX; i++)
-        there += is_there(history, owners[i]);
-    return there >= most_wanted(history, group, failed->key) &&
-           centres_have_most(history, failed->key, owners);
+    if (history->nodes_missed == 0 && !history->is_partitioned)
+        return true;
+    return history->owners != NULL && history->keys_stay && quorum_is_reachable(history, failed);
 }
 
 static void report_failure(struct history *history, const struct failed_request *failed,
@@ -196,8 +153,9 @@ static void report_failure(struct history *history, const struct failed_request 
                  "a %s of %.*s through %s, begun at %.6f s, failed although %s for %.3f s: %.*s",
                  failed->writes ? "write" : "read", (int)key.size, (const char *)key.data,
                  history->scenario->cluster.nodes[failed->node].name, (double)failed->begun / 1e9,
-                 history->nodes_missed == 0 ? "nothing had been wrong"
-                                            : "enough owners had been there",
+                 history->is_partitioned      ? "a quorum had been within its reach"
+                 : history->nodes_missed == 0 ? "nothing had been wrong"
+                                              : "enough owners had been there",
                  (double)(failed->begun - history->calm_since) / 1e9, (int)failed->why.size,
                  (const char *)failed->why.data);
     buffer_deinit(&key);
@@ -229,7 +187,7 @@ void oracle_check_failure(struct history *history, const struct failed_request *
         &history->scenario->groups[history->client_group[failed->client]];
     bool was_calm = history->calm_since < failed->begun &&
                     failed->begun - history->calm_since > settling_time(history);
-    if (refuses_own_context(history, failed, was_calm)) {
+    if (refuses_own_context(history, failed, was_calm && !history->is_partitioned)) {
         history_fail(history, ORACLE_AVAILABILITY, now,
                      "%s refuses a context that a node had given: %.*s",
                      history->scenario->cluster.nodes[failed->node].name, (int)failed->why.size,

@@ -4,6 +4,7 @@
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <stdio.h>
 
 #include <cmocka.h>
 
@@ -166,6 +167,54 @@ static void distant_nodes_must_answer_when_a_request_has_time_for_five_round_tri
     recorded_end(&recorded);
 }
 
+/* Key 0 belongs to n1, n2 and n3 of five nodes. `cuts` are pairs of hosts; 6 is the client. */
+static bool fails_in_partition(const char *keyspace, const char *cuts, uint32_t through,
+                               bool writes) {
+    static const uint8_t OWNERS[NODE_REPLICAS_MAX] = {0, 1, 2, 255, 255, 255, 255, 255};
+    char text[512];
+    struct recorded recorded;
+    (void)snprintf(text, sizeof text,
+                   "name: split\nclients: [{}]\ncluster: {nodes: 5, keyspace: %s, node_settings: "
+                   "[{nodes: all, datacentre: west}, {nodes: n1 n2, datacentre: east}]}\n",
+                   keyspace);
+    recorded_begin(&recorded, text);
+    recorded.history->owners = OWNERS;
+    recorded.history->is_partitioned = true;
+    for (const char *pair = cuts; pair < cuts + strlen(cuts); pair += 3) {
+        recorded.history->cut_off_from[pair[0] - '1'] |= 1U << (pair[1] - '1');
+        recorded.history->cut_off_from[pair[1] - '1'] |= 1U << (pair[0] - '1');
+    }
+    struct failed_request failed = {.begun = 20 * (uint64_t)SECOND,
+                                    .node = through - 1,
+                                    .writes = writes,
+                                    .why = bytes_of_text("-UNAVAILABLE")};
+    oracle_check_failure(recorded.history, &failed, (struct instant){21 * (uint64_t)SECOND});
+    bool has_failed = recorded.history->verdict.failed;
+    recorded_end(&recorded);
+    return has_failed;
+}
+
+static void a_partition_excuses_only_who_reaches_no_quorum(void **state) {
+    (void)state;
+    static const char STRICT[] = "{n: 3, r: 2, w: 2, sloppy: false}";
+    static const char SLOPPY[] = "{n: 3, r: 2, w: 2, sloppy: true}";
+    static const char LOCAL[] = "{n: {east: 2, west: 1}, r: local, w: local}";
+    static const char EACH[] = "{n: {east: 2, west: 1}, r: local, w: each}";
+    assert_true(fails_in_partition(STRICT, "13 23 ", 1, true));
+    assert_false(fails_in_partition(STRICT, "13 23 ", 3, true));
+    assert_false(fails_in_partition(STRICT, "13 23 16 ", 1, true));
+    /* A fallback takes a write, and cannot say that a key is absent. */
+    assert_true(fails_in_partition(SLOPPY, "13 23 ", 3, true));
+    assert_false(fails_in_partition(SLOPPY, "13 23 ", 3, false));
+    /* n4 reads by itself, and forwards a write to an owner. */
+    assert_false(fails_in_partition(STRICT, "14 24 ", 4, false));
+    assert_true(fails_in_partition(STRICT, "14 24 ", 4, true));
+    assert_false(fails_in_partition(STRICT, "12 13 23 ", 4, true));
+    assert_true(fails_in_partition(LOCAL, "13 23 ", 3, true));
+    assert_false(fails_in_partition(EACH, "13 23 ", 3, true));
+    assert_false(fails_in_partition(LOCAL, "12 ", 1, false));
+}
+
 static void a_stop_that_does_not_end_is_noticed(void **state) {
     (void)state;
     struct recorded recorded;
@@ -230,6 +279,7 @@ int main(void) {
         cmocka_unit_test(a_client_that_gives_up_before_an_answer_is_due_blames_nobody),
         cmocka_unit_test(nothing_is_expected_of_a_cluster_that_is_made_bad),
         cmocka_unit_test(distant_nodes_must_answer_when_a_request_has_time_for_five_round_trips),
+        cmocka_unit_test(a_partition_excuses_only_who_reaches_no_quorum),
         cmocka_unit_test(a_stop_that_does_not_end_is_noticed),
         cmocka_unit_test(copies_that_share_a_rack_are_noticed),
         cmocka_unit_test(copies_can_lie_on_no_more_racks_than_their_data_centres_have),
