@@ -114,6 +114,12 @@ void world_stop_listening(struct world *world, uint32_t host) {
     network_stop_listening(&world->network, host);
 }
 
+void world_reload_host(struct world *world, uint32_t host) {
+    CHECK(host_at(world, host)->instance != NULL);
+    struct delivery reload = {.kind = EVENT_RELOAD, .host = host};
+    simulated_host_defer(host_at(world, host), &reload);
+}
+
 void world_stop_host(struct world *world, uint32_t host) {
     CHECK(host_at(world, host)->instance != NULL);
     struct delivery stop = {.kind = EVENT_STOP, .host = host};
