@@ -7,7 +7,7 @@
 
 enum {
     SIGHTINGS_KEPT = 32,
-    CONTESTANTS = 4,
+    CONTESTANTS_MAX = 16,
     RUNS_PER_TURN = 4, /* a turn makes a feature as much less rare as so many runs that have it */
 };
 
@@ -126,7 +126,7 @@ const struct corpus_entry *corpus_choose(struct corpus *corpus, struct prng *prn
     while (corpus->seen[family].count == 0)
         family = (family + 1) % FEATURE_FAMILIES;
     struct slot *best = NULL;
-    for (uint32_t i = 0; i < CONTESTANTS; i++) {
+    for (uint32_t left = 2 + prng_below(prng, CONTESTANTS_MAX - 1); left > 0; left--) {
         uint32_t feature = corpus->seen[family].items[prng_below(prng, corpus->seen[family].count)];
         struct slot *slot = &corpus->slots[feature];
         if (best == NULL || slot->runs * slot->keeper->cost < best->runs * best->keeper->cost)

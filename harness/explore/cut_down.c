@@ -82,15 +82,16 @@ static void draw_operations(struct draft *draft, const struct scenario *scenario
         (void)draft_add_load(draft, draft_moment(draft));
         return;
     }
-    for (uint32_t left = 16 + draft_below(draft, 32); left > 0; left--) {
+    uint64_t end = draft_last_moment(draft) + SECOND;
+    for (uint32_t left = 24 + draft_below(draft, 48); left > 0; left--) {
         const struct client_group *group = &scenario->groups[draft_below(draft, clients->count)];
         uint32_t action = draft_below(draft, ACTION_COUNT);
         for (uint32_t i = 0; i < ACTION_COUNT && group->mix[action] == 0; i++)
             action = (action + 1) % ACTION_COUNT;
-        draft_add_operation(draft, draft_moment(draft),
+        draft_add_operation(draft, draft_moment_within(draft, end),
                             (struct operation_wish){.action = ACTION_WORDS[action]});
     }
-    tree_set_nanoseconds(draft->tree, "duration", draft_last_moment(draft) + draft_gap(draft));
+    tree_set_nanoseconds(draft->tree, "duration", end);
 }
 
 struct draft draft_of_scenario(struct prng *prng, const struct scenario *scenario, uint64_t seed) {

@@ -155,7 +155,7 @@ uint64_t draft_moment(const struct draft *draft) {
     const struct tree *near = draft_pick(draft, draft->tree, lot < 10 ? "faults" : "operations");
     if (lot == 0)
         return draft_span(draft, 100 * MICROSECOND, 50 * MILLISECOND);
-    if (lot == 1)
+    if (lot == 1 && draft_one_in(draft, 2))
         return draft_last_moment(draft) + draft_long_gap(draft);
     if (lot < 5 && draft->sighting_count > 0)
         return draft->sightings[draft_below(draft, draft->sighting_count)].at +
@@ -166,6 +166,11 @@ uint64_t draft_moment(const struct draft *draft) {
     uint64_t at = draft_one_in(draft, 2) ? entry_last_moment(near) : tree_nanoseconds(near, "at");
     uint64_t gap = draft_gap(draft);
     return draft_one_in(draft, 3) && gap < at ? at - gap : at + gap;
+}
+
+uint64_t draft_moment_within(const struct draft *draft, uint64_t end) {
+    uint64_t at = draft_moment(draft);
+    return at <= end ? at : prng_below_u64(draft->prng, end / MILLISECOND + 1) * MILLISECOND;
 }
 
 /* --- beginning and end ------------------------------------------------------------------------ */
@@ -188,6 +193,8 @@ static void set_expectations(const struct draft *draft) {
     bool repairs = exchange > 0 && handoff > 0;
     tree_set_nanoseconds(draft->tree, "converge_within", repairs ? patience : 5 * SECOND);
     tree_set(draft->tree, "expect.convergence", repairs ? NULL : "off");
+    /* Keys do not finish their moves either. */
+    tree_set(draft->tree, "expect.placement", repairs ? NULL : "off");
     tree_set(draft->tree, "expect.activity", "off");
 }
 

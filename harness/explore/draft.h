@@ -66,6 +66,7 @@ uint64_t draft_gap(const struct draft *draft);
 uint64_t draft_long_gap(const struct draft *draft);
 /* A time at which something happens already, or the cluster's birth, or after all else. */
 uint64_t draft_moment(const struct draft *draft);
+uint64_t draft_moment_within(const struct draft *draft, uint64_t end);
 uint64_t draft_last_moment(const struct draft *draft);
 
 /* --- settings (draft_settings.c) -------------------------------------------------------------- */
@@ -84,8 +85,11 @@ bool draft_has_datacentres(const struct draft *draft);
 struct operation_wish {
     const char *action;
     const struct tree *key_of; /* another operation */
+    bool wants_any_key;        /* else it is mostly one that other operations have */
     const char *node;
 };
+/* Whether the last write wins, as with SET. */
+bool draft_is_plain(const struct tree *operation);
 struct tree *draft_add_operation(struct draft *draft, uint64_t at, struct operation_wish wish);
 /* Writes to many keys, so that stores flush and compact, and trees grow. Returns when they end. */
 uint64_t draft_add_load(struct draft *draft, uint64_t at);

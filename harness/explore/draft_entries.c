@@ -23,6 +23,10 @@ static bool number_in(const struct tree *group, const char *key, uint64_t *numbe
            *number < tree_number(group, "keys", KEYS_USUAL);
 }
 
+bool draft_is_plain(const struct tree *operation) {
+    return shrink_says("set get remove", shrink_key_of(operation)->key);
+}
+
 /* Mostly one that goes with an earlier operation: some oracles judge only keys that are written in
  * one way. */
 static const char *draw_action(const struct draft *draft, const struct tree *model) {
@@ -30,8 +34,8 @@ static const char *draw_action(const struct draft *draft, const struct tree *mod
     static const char *const CAUSAL[] = {"put", "put", "put", "read", "read", "delete"};
     if (model == NULL || draft_one_in(draft, 12))
         return ACTION_WORDS[draft_below(draft, ACTION_COUNT)];
-    bool is_plain = shrink_says("set get remove", shrink_key_of(model)->key);
-    return (is_plain ? PLAIN : CAUSAL)[draft_below(draft, sizeof PLAIN / sizeof PLAIN[0])];
+    return (draft_is_plain(model) ? PLAIN
+                                  : CAUSAL)[draft_below(draft, sizeof PLAIN / sizeof PLAIN[0])];
 }
 
 struct tree *draft_add_operation(struct draft *draft, uint64_t at, struct operation_wish wish) {
@@ -41,7 +45,7 @@ struct tree *draft_add_operation(struct draft *draft, uint64_t at, struct operat
     struct tree *operation = tree_new(TREE_MAPPING, NULL, NULL);
     char text[TEXT_SIZE];
     uint64_t key;
-    if (model == NULL || (wish.key_of == NULL && draft_one_in(draft, 5)) ||
+    if (model == NULL || wish.wants_any_key || (wish.key_of == NULL && draft_one_in(draft, 8)) ||
         !number_in(group, shrink_key_of(model)->text, &key))
         key = prng_below_u64(draft->prng, tree_number(group, "keys", KEYS_USUAL));
     tree_set_nanoseconds(operation, "at", at);
@@ -63,16 +67,8 @@ uint64_t draft_add_load(struct draft *draft, uint64_t at) {
     bool is_large = draft_one_in(draft, 2), has_reads = draft_one_in(draft, 2);
     const char *action = draft_one_in(draft, 2) ? "set" : "put";
     for (uint64_t left = draft_span(draft, 6, 48); left > 0; left--, at += step) {
-        struct tree *operation =
-            draft_add_operation(draft, at, (struct operation_wish){.action = action});
-        char key[TEXT_SIZE];
-        const struct tree *group = tree_find(draft->tree, "clients")->children[0];
-        uint64_t number;
-        if (number_in(group, tree_text(operation, action), &number)) {
-            snprintf(key, sizeof key, "%s%u", prefix_of(group),
-                     draft_below(draft, (uint32_t)tree_number(group, "keys", KEYS_USUAL)));
-            tree_set(operation, action, key);
-        }
+        struct operation_wish wish = {.action = action, .wants_any_key = true};
+        struct tree *operation = draft_add_operation(draft, at, wish);
         if (is_large)
             draft_set(draft, operation, "size", "1KiB|2KiB|4KiB");
         if (has_reads)
@@ -217,8 +213,13 @@ static void set_hosts(const struct draft *draft, struct tree *fault, enum fault_
 static void add_copy_before(struct draft *draft, const struct tree *fault, enum fault_kind copy,
                             uint32_t node) {
     uint64_t at = tree_nanoseconds(fault, "at");
-    if (tree_has_entry(draft->tree, "faults", "kind", fault_kind_name(copy)))
-        return;
+    for (uint32_t i = 0; i < tree_count(draft->tree, "faults"); i++) {
+        const struct tree *other = tree_find(draft->tree, "faults")->children[i];
+        if (strcmp(tree_text(other, "kind"), fault_kind_name(copy)) == 0 &&
+            tree_nanoseconds(other, "at") < at &&
+            shrink_says(tree_text(fault, "nodes"), tree_text(other, "nodes")))
+            return;
+    }
     struct tree *before = draft_add_fault(
         draft, prng_below_u64(draft->prng, at / MILLISECOND + 1) * MILLISECOND, copy, node);
     tree_set(before, "nodes", tree_text(fault, "nodes"));

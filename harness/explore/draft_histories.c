@@ -11,7 +11,7 @@
 
 /* A step is one of some words, each a kind of fault or one of these:
  *
- *     write, erase, look    an operation on the history's key; look reads through several nodes
+ *     write, erase, look    an operation on each of the history's keys; look reads several times
  *     load                  writes to many keys
  *     any                   a fault of any kind
  *     wait                  long enough for tombstone GC, or for a move to end
@@ -50,13 +50,16 @@ static const char *const HISTORIES[] = {
     "load erase load crash|stop|bit_rot|bad_sector|disk:A end look",
 };
 
+/* Keys have different replicas, so each further one is another chance, for much less than a run. */
+enum { KEYS_MAX = 4 };
+
 struct telling {
     struct draft *draft;
     uint64_t now, faults_end;
     uint32_t a, b, joiner;
-    bool is_plain;
-    const struct tree *first; /* operation: it has the history's key */
-    struct tree *open;        /* the fault that lasts until `]` */
+    uint32_t key_count;
+    const struct tree *keys[KEYS_MAX]; /* an operation on each; null: the key is yet to be drawn */
+    struct tree *open;                 /* the fault that lasts until `]` */
 };
 
 static bool is(struct bytes word, const char *text) {
@@ -65,14 +68,19 @@ static bool is(struct bytes word, const char *text) {
 
 static void operate(struct telling *telling, const char *plain, const char *causal,
                     const char *node) {
-    struct operation_wish wish = {
-        .action = telling->is_plain ? plain : causal, .key_of = telling->first, .node = node};
-    const struct tree *operation = draft_add_operation(telling->draft, telling->now, wish);
-    telling->first = telling->first == NULL ? operation : telling->first;
+    for (uint32_t i = 0; i < telling->key_count; i++) {
+        const struct tree *known = telling->keys[i];
+        bool is_plain = known == NULL ? draft_one_in(telling->draft, 2) : draft_is_plain(known);
+        struct operation_wish wish = {.action = is_plain ? plain : causal,
+                                      .key_of = known,
+                                      .wants_any_key = known == NULL,
+                                      .node = node};
+        telling->keys[i] = draft_add_operation(telling->draft, telling->now, wish);
+    }
 }
 
 static void look(struct telling *telling) {
-    for (uint32_t left = 1 + draft_below(telling->draft, 3); left > 0; left--) {
+    for (uint32_t left = 1 + draft_below(telling->draft, 2); left > 0; left--) {
         operate(telling, "get", "read", NULL);
         telling->now += draft_span(telling->draft, MILLISECOND / 4, 16 * MILLISECOND);
     }
@@ -145,10 +153,8 @@ uint64_t draft_add_history(struct draft *draft, uint64_t at) {
     struct telling telling = {.draft = draft, .now = at, .joiner = UINT32_MAX};
     telling.a = draft_one_in(draft, 2) ? draft->focus : draft_node(draft);
     telling.b = nodes < 2 ? 0 : (telling.a + 1 + draft_below(draft, nodes - 1)) % nodes;
-    telling.first = draft_one_in(draft, 2) ? draft_pick(draft, draft->tree, "operations") : NULL;
-    telling.is_plain = telling.first == NULL
-                           ? draft_one_in(draft, 2)
-                           : shrink_says("set get remove", shrink_key_of(telling.first)->key);
+    telling.key_count = 1 + draft_below(draft, KEYS_MAX);
+    telling.keys[0] = draft_one_in(draft, 2) ? draft_pick(draft, draft->tree, "operations") : NULL;
     for (; *steps != 0; steps += strspn(steps, " ")) {
         size_t size = strcspn(steps, " ");
         tell_step(&telling, bytes_of(steps, size));
@@ -162,16 +168,23 @@ void draft_dense(struct draft *draft) {
     tree_set(draft->tree, "duration", "1ms");
     draft_cluster(draft);
     uint64_t now = draft_one_in(draft, 8) ? 0 : draft_span(draft, 40 * MILLISECOND, SECOND / 2);
-    for (uint32_t left = draft_below(draft, 3); left > 0; left--) {
+    for (uint32_t left = draft_below(draft, 4); left > 0; left--)
+        draft_add_operation(
+            draft, now,
+            (struct operation_wish){.action = draft_one_in(draft, 2) ? "set" : "put",
+                                    .wants_any_key = true});
+    /* Histories mostly overlap, which makes them meet and keeps the run short. */
+    for (uint32_t left = (draft_below(draft, 5) + 1) / 2; left > 0; left--) {
         uint64_t end = draft_add_history(draft, now);
-        now = draft_one_in(draft, 2) ? end : now;
+        now = draft_one_in(draft, 4) ? end : now;
     }
     uint32_t faults =
         tree_count(draft->tree, "faults") == 0 ? 2 + draft_below(draft, 5) : draft_below(draft, 3);
     for (; faults > 0; faults--)
         draft_add_fault(draft, draft_moment(draft), draft_kind(draft),
                         draft_one_in(draft, 2) ? draft->focus : draft_node(draft));
-    for (uint32_t left = 4 + draft_below(draft, 24); left > 0; left--)
-        draft_add_operation(draft, draft_moment(draft), (struct operation_wish){0});
-    tree_set_nanoseconds(draft->tree, "duration", draft_last_moment(draft) + draft_gap(draft));
+    uint64_t end = draft_last_moment(draft) + draft_gap(draft);
+    for (uint64_t left = draft_span(draft, 6, 48); left > 0; left--)
+        draft_add_operation(draft, draft_moment_within(draft, end), (struct operation_wish){0});
+    tree_set_nanoseconds(draft->tree, "duration", end);
 }

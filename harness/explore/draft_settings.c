@@ -54,7 +54,7 @@ static const struct knob KNOBS[] = {
     {"disk.unsynced", 2, "lost|lost|drawn"},
     {"disk.sector", 8, "64|4KiB"},
     {"disk.after_sync_error", 4, "forgets|shows"},
-    {"expect.sample_every", 2, "20ms..160ms"},
+    {"expect.sample_every", 4, "20ms..160ms"},
 };
 enum { KNOB_COUNT = sizeof KNOBS / sizeof KNOBS[0] };
 
@@ -131,7 +131,8 @@ static bool wants_overlap(const struct draft *draft) {
 
 static void draw_keyspace(const struct draft *draft, struct tree *keyspace) {
     uint32_t nodes = shrink_node_count(draft->tree);
-    uint32_t n = draft_one_in(draft, 2) ? 3 : 1 + draft_below(draft, 4);
+    static const uint32_t REPLICAS[] = {1, 2, 2, 2, 3, 3, 3, 3, 3, 4};
+    uint32_t n = REPLICAS[draft_below(draft, sizeof REPLICAS / sizeof REPLICAS[0])];
     n = n < nodes ? n : nodes;
     bool overlaps = wants_overlap(draft);
     uint32_t w = draft_one_in(draft, 2) ? n / 2 + 1 : 1 + draft_below(draft, n);
@@ -251,7 +252,7 @@ void draft_change_setting(struct draft *draft) {
 static void add_clients(const struct draft *draft, const char *name) {
     struct tree *group = tree_new(TREE_MAPPING, NULL, NULL);
     tree_set(group, "name", name);
-    tree_set(group, "count", "3");
+    tree_set(group, "count", "4");
     tree_set(group, "keys", "20");
     draw_client_habits(draft, group);
     tree_append(draft_list(draft->tree, "clients"), group);

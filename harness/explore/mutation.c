@@ -76,8 +76,10 @@ static void repeat_fault(struct mutation *mutation) {
 
 static void remove_child(struct tree *list, const struct tree *child) {
     for (uint32_t i = 0; i < list->count; i++) {
-        if (list->children[i] == child)
+        if (list->children[i] == child) {
             tree_remove(list, i);
+            return;
+        }
     }
 }
 
