@@ -122,7 +122,7 @@ uint64_t draft_long_gap(const struct draft *draft) {
                              3 * (exchange < 5 * SECOND ? exchange : 5 * SECOND));
 }
 
-uint64_t draft_gap(const struct draft *draft) {
+static uint64_t draw_gap(const struct draft *draft) {
     switch (draft_below(draft, 8)) {
     case 0:
         return draft_span(draft, 10 * MICROSECOND, MILLISECOND);
@@ -141,6 +141,11 @@ uint64_t draft_gap(const struct draft *draft) {
     }
 }
 
+uint64_t draft_gap(const struct draft *draft) {
+    uint64_t gap = draw_gap(draft), most = draft->theme->gap_milliseconds_max * MILLISECOND;
+    return most == 0 || gap <= most ? gap : draft_span(draft, most / 8, most);
+}
+
 uint64_t draft_last_moment(const struct draft *draft) {
     uint64_t last = 0;
     for (uint32_t i = entry_count(draft->tree); i-- > 0;) {
@@ -155,7 +160,7 @@ uint64_t draft_moment(const struct draft *draft) {
     const struct tree *near = draft_pick(draft, draft->tree, lot < 10 ? "faults" : "operations");
     if (lot == 0)
         return draft_span(draft, 100 * MICROSECOND, 50 * MILLISECOND);
-    if (lot == 1 && draft_one_in(draft, 2))
+    if (lot == 1 && draft->theme->gap_milliseconds_max == 0 && draft_one_in(draft, 2))
         return draft_last_moment(draft) + draft_long_gap(draft);
     if (lot < 5 && draft->sighting_count > 0)
         return draft->sightings[draft_below(draft, draft->sighting_count)].at +
@@ -175,27 +180,23 @@ uint64_t draft_moment_within(const struct draft *draft, uint64_t end) {
 
 /* --- beginning and end ------------------------------------------------------------------------ */
 
+const struct theme *draft_theme(const struct draft *draft) {
+    uint32_t sum = 0;
+    const struct theme *theme = THEMES;
+    for (uint32_t i = 0; i < THEME_COUNT; i++)
+        sum += THEMES[i].weight;
+    for (uint32_t lot = draft_below(draft, sum); lot >= theme->weight; theme++)
+        lot -= theme->weight;
+    return theme;
+}
+
 struct draft draft_begin(struct prng *prng, struct tree *tree) {
     struct draft draft = {.prng = prng,
                           .tree = tree != NULL ? tree : tree_new(TREE_MAPPING, NULL, NULL)};
     draft.focus = draft_node(&draft);
+    draft.theme = draft_theme(&draft);
     draft_choose_kinds(&draft);
     return draft;
-}
-
-/* Replicas get time for many rounds of the slowest repair. Without one of the repairs they need not
- * agree at all, and the run does not wait for it. */
-static void set_expectations(const struct draft *draft) {
-    enum { ROUNDS = 60 };
-    uint64_t exchange = draft_timing(draft, "anti_entropy_interval");
-    uint64_t handoff = draft_timing(draft, "handoff_interval");
-    uint64_t patience = 180 * SECOND + ROUNDS * (exchange > handoff ? exchange : handoff);
-    bool repairs = exchange > 0 && handoff > 0;
-    tree_set_nanoseconds(draft->tree, "converge_within", repairs ? patience : 5 * SECOND);
-    tree_set(draft->tree, "expect.convergence", repairs ? NULL : "off");
-    /* Keys do not finish their moves either. */
-    tree_set(draft->tree, "expect.placement", repairs ? NULL : "off");
-    tree_set(draft->tree, "expect.activity", "off");
 }
 
 bool draft_finish(struct draft *draft, struct buffer *text) {
@@ -208,7 +209,7 @@ bool draft_finish(struct draft *draft, struct buffer *text) {
         tree_count(tree, "faults") > DRAFT_FAULTS_MAX ||
         tree_nanoseconds(tree, "duration") > SECONDS_MAX * SECOND)
         return false;
-    set_expectations(draft);
+    draft_set_expectations(draft);
     tree_set(tree, "name", NULL);
     struct buffer body = {0};
     tree_write(tree, &body);

@@ -17,6 +17,7 @@
 
 #include "engine/base/prng.h"
 #include "harness/explore/features.h"
+#include "harness/explore/themes.h"
 #include "harness/shrink/shrink.h"
 #include "harness/shrink/timeline.h"
 #include "harness/shrink/written_run.h"
@@ -26,6 +27,7 @@ enum { DRAFT_OPERATIONS_MAX = 200, DRAFT_FAULTS_MAX = 24, DRAFT_NODES_MAX = 7 };
 struct draft {
     struct prng *prng;
     struct tree *tree;
+    const struct theme *theme;
     uint32_t focus;                     /* the node that most new faults hit */
     uint32_t kind_weights[FAULT_KINDS]; /* swarm testing: each draft leaves many kinds out */
     const struct sighting *sightings;   /* marks that the run of the parent reached */
@@ -37,6 +39,9 @@ struct draft draft_begin(struct prng *prng, struct tree *tree);
 /* Puts the entries in order, sets the expectations, and writes the scenario. Its name is a hash of
  * the rest. False when it has grown too large. */
 bool draft_finish(struct draft *draft, struct buffer *text);
+
+/* Of a draft whose entries are in order (expectations.c). */
+void draft_set_expectations(const struct draft *draft);
 
 /* --- draws ------------------------------------------------------------------------------------ */
 
@@ -57,6 +62,7 @@ struct tree *draft_list(struct tree *tree, const char *path);
 /* A child of the list under this key; null when there is none. */
 struct tree *draft_pick(const struct draft *draft, const struct tree *tree, const char *path);
 uint32_t draft_node(const struct draft *draft);
+const struct theme *draft_theme(const struct draft *draft);
 
 /* A duration among the cluster's settings, or its default. */
 uint64_t draft_timing(const struct draft *draft, const char *key);
@@ -73,6 +79,7 @@ uint64_t draft_last_moment(const struct draft *draft);
 
 /* Nodes, keyspaces, timing, network, disks and clients of a new scenario. */
 void draft_cluster(struct draft *draft);
+void draft_apply_theme(struct draft *draft);
 void draft_change_setting(struct draft *draft);
 void draft_change_keyspace(struct draft *draft);
 /* The `cluster` of a fault of kind `keyspaces` or `settings`. */
@@ -91,6 +98,8 @@ struct operation_wish {
 /* Whether the last write wins, as with SET. */
 bool draft_is_plain(const struct tree *operation);
 struct tree *draft_add_operation(struct draft *draft, uint64_t at, struct operation_wish wish);
+/* A few operations on one key, most within milliseconds of each other. */
+void draft_add_burst(struct draft *draft, uint64_t at);
 /* Writes to many keys, so that stores flush and compact, and trees grow. Returns when they end. */
 uint64_t draft_add_load(struct draft *draft, uint64_t at);
 

@@ -62,6 +62,14 @@ struct tree *draft_add_operation(struct draft *draft, uint64_t at, struct operat
     return operation;
 }
 
+void draft_add_burst(struct draft *draft, uint64_t at) {
+    struct operation_wish wish = {0};
+    for (uint32_t left = 1 + draft_below(draft, 4); left > 0; left--) {
+        wish.key_of = draft_add_operation(draft, at, wish);
+        at += draft_span(draft, MILLISECOND / 16, (draft_one_in(draft, 4) ? 64 : 4) * MILLISECOND);
+    }
+}
+
 uint64_t draft_add_load(struct draft *draft, uint64_t at) {
     uint64_t step = draft_span(draft, MILLISECOND / 4, 64 * MILLISECOND);
     bool is_large = draft_one_in(draft, 2), has_reads = draft_one_in(draft, 2);
@@ -79,6 +87,16 @@ uint64_t draft_add_load(struct draft *draft, uint64_t at) {
 
 /* --- kinds of faults -------------------------------------------------------------------------- */
 
+static uint32_t count_word(const char *words, const char *word) {
+    uint32_t count = 0;
+    for (; *words != 0; words += strspn(words, " ")) {
+        size_t size = strcspn(words, " ");
+        count += bytes_equal(bytes_of(words, size), bytes_of_text(word));
+        words += size;
+    }
+    return count;
+}
+
 void draft_choose_kinds(struct draft *draft) {
     /* Beyond the weight of 1 that every kind has. */
     static const uint32_t MORE[FAULT_KINDS] = {
@@ -88,11 +106,17 @@ void draft_choose_kinds(struct draft *draft) {
         [FAULT_CLOCK_STEP] = 3,   [FAULT_LINK] = 3,      [FAULT_DISK] = 3,
         [FAULT_CUT] = 1,          [FAULT_REWEIGH] = 1,   [FAULT_BIT_ROT] = 1,
         [FAULT_DISK_ROLLBACK] = 1};
-    for (uint32_t kind = 0; kind < FAULT_KINDS; kind++)
-        draft->kind_weights[kind] = draft_one_in(draft, 2) ? 1 + MORE[kind] : 0;
-    draft->kind_weights[FAULT_CRASH]++;    /* some kind is always left */
-    draft->kind_weights[FAULT_LIE] = 0;    /* no promise covers what a liar writes */
-    draft->kind_weights[FAULT_RANDOM] = 0; /* drafts spell their faults out */
+    const char *own = draft_one_in(draft, 6) ? NULL : draft->theme->kinds;
+    uint32_t sum = 0;
+    while (sum == 0) {
+        for (uint32_t kind = 0; kind < FAULT_KINDS; kind++) {
+            uint32_t weight = own == NULL ? 1 + MORE[kind] : count_word(own, FAULT_WORDS[kind]);
+            /* No promise covers what a liar writes, and drafts spell their faults out. */
+            bool is_in = kind != FAULT_LIE && kind != FAULT_RANDOM && !draft_one_in(draft, 3);
+            draft->kind_weights[kind] = is_in ? weight : 0;
+            sum += draft->kind_weights[kind];
+        }
+    }
 }
 
 enum fault_kind draft_kind(const struct draft *draft) {

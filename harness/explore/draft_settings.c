@@ -5,6 +5,8 @@
 
 #include <stdio.h>
 
+enum { PREFIX_SIZE = 128 };
+
 struct knob {
     const char *path;
     uint32_t rarity; /* a new scenario sets it once in so many times */
@@ -34,7 +36,7 @@ static const struct knob KNOBS[] = {
     {"cluster.store.sync", 1, "always|always|interval|interval|never"},
     {"cluster.store.sync_interval", 1, "20ms..1280ms"},
     {"cluster.store.log_segment", 1, "16KiB|16KiB|64KiB"},
-    {"cluster.store.memtable", 3, "8KiB|8KiB|16KiB|~"},
+    {"cluster.store.memtable", 3, "2KiB|8KiB|16KiB|~"},
     {"cluster.store.table", 3, "8KiB|32KiB"},
     {"cluster.store.block", 6, "512|1KiB"},
     {"cluster.store.cache", 6, "16KiB|128KiB"},
@@ -124,6 +126,10 @@ bool draft_has_datacentres(const struct draft *draft) {
  * that, because the weakest promise of a run holds for all of it. */
 static bool wants_overlap(const struct draft *draft) {
     const char *sloppy = tree_text(draft->tree, "cluster.keyspace.sloppy");
+    if (sloppy == NULL && draft->theme->quorums == QUORUMS_SLOPPY)
+        return false;
+    if (sloppy == NULL && draft->theme->quorums == QUORUMS_OVERLAP)
+        return !draft_one_in(draft, 6);
     if (sloppy == NULL || draft_one_in(draft, 4))
         return draft_one_in(draft, 2);
     return strcmp(sloppy, "false") == 0;
@@ -140,7 +146,8 @@ static void draw_keyspace(const struct draft *draft, struct tree *keyspace) {
     tree_set_number(keyspace, "n", n);
     tree_set_number(keyspace, "r", r);
     tree_set_number(keyspace, "w", w);
-    tree_set_number(keyspace, "dw", draft_one_in(draft, 4) ? 1 + draft_below(draft, w) : 0);
+    bool is_durable = draft_one_in(draft, draft->theme->quorums == QUORUMS_DURABLE ? 2 : 5);
+    tree_set_number(keyspace, "dw", is_durable ? 1 + draft_below(draft, w) : 0);
     tree_set_number(keyspace, "pr", draft_one_in(draft, 8) ? 1 + draft_below(draft, r) : 0);
     tree_set_number(keyspace, "pw", draft_one_in(draft, 8) ? 1 + draft_below(draft, w) : 0);
     draft_set(draft, keyspace, "sloppy", overlaps ? "false" : "true|true|true|false");
@@ -162,8 +169,11 @@ static void draw_keyspace_in(const struct draft *draft, struct tree *parent, boo
     struct tree *keyspace = tree_new(TREE_MAPPING, NULL, NULL);
     const struct tree *known = draft_pick(draft, draft->tree, "cluster.keyspaces");
     if (is_second) {
+        char prefix[PREFIX_SIZE];
+        const char *keys = tree_text(draft_pick(draft, draft->tree, "clients"), "key_prefix");
+        (void)snprintf(prefix, sizeof prefix, "%s1", keys == NULL ? "k" : keys);
         tree_set(keyspace, "name", known == NULL ? "second" : tree_text(known, "name"));
-        tree_set(keyspace, "prefix", known == NULL ? "k1" : tree_text(known, "prefix"));
+        tree_set(keyspace, "prefix", known == NULL ? prefix : tree_text(known, "prefix"));
     }
     draw_keyspace(draft, keyspace);
     if (!is_second) {
@@ -249,23 +259,44 @@ void draft_change_setting(struct draft *draft) {
         draft_set(draft, draft->tree, knob->path, knob->alternatives);
 }
 
-static void add_clients(const struct draft *draft, const char *name) {
-    struct tree *group = tree_new(TREE_MAPPING, NULL, NULL);
-    tree_set(group, "name", name);
-    tree_set(group, "count", "4");
-    tree_set(group, "keys", "20");
-    draw_client_habits(draft, group);
-    tree_append(draft_list(draft->tree, "clients"), group);
+/* The names of keys decide where they lie in rings and trees, so each scenario has its own. */
+static void add_clients(const struct draft *draft) {
+    const char prefix[] = {(char)('a' + draft_below(draft, 26)),
+                           (char)('a' + draft_below(draft, 26)), ':', 0};
+    const char *keys = draft_one_in(draft, 4) ? "200" : "20";
+    for (uint32_t i = 0; i < 2; i++) {
+        struct tree *group = tree_new(TREE_MAPPING, NULL, NULL);
+        tree_set(group, "name", i == 0 ? "a" : "b");
+        tree_set(group, "count", "6");
+        tree_set(group, "key_prefix", prefix);
+        tree_set(group, "keys", keys);
+        draw_client_habits(draft, group);
+        tree_append(draft_list(draft->tree, "clients"), group);
+    }
+}
+
+static void add_nodes(const struct draft *draft) {
+    uint32_t lot = draft_below(draft, 12);
+    draft_set(draft, draft->tree, "cluster.nodes", lot < 3 ? "4|4|5|6" : "2|3|3|3|3|3|4|4|4|5");
+    if (lot < 2) {
+        tree_set(add_node_settings(draft, "all"), "datacentre", "west");
+        tree_set(add_node_settings(draft, "n1 n3"), "datacentre", "east");
+    } else if (lot == 2) {
+        tree_set(add_node_settings(draft, "all"), "rack", "r1");
+        tree_set(add_node_settings(draft, "n2"), "rack", "r2");
+        draft_set(draft, add_node_settings(draft, "n1 n3"), "host", "h1|~|~");
+    }
+}
+
+void draft_apply_theme(struct draft *draft) {
+    const struct theme_setting *settings = draft->theme->settings;
+    for (uint32_t i = 0; i < THEME_SETTINGS_MAX && settings[i].path != NULL; i++)
+        draft_set(draft, draft->tree, settings[i].path, settings[i].alternatives);
 }
 
 void draft_cluster(struct draft *draft) {
-    bool has_datacentres = draft_one_in(draft, 6);
-    draft_set(draft, draft->tree, "cluster.nodes",
-              has_datacentres ? "4|4|5|6" : "2|3|3|3|3|3|4|4|4|5");
-    if (has_datacentres) {
-        tree_set(add_node_settings(draft, "all"), "datacentre", "west");
-        tree_set(add_node_settings(draft, "n1 n3"), "datacentre", "east");
-    }
+    add_nodes(draft);
+    add_clients(draft);
     draw_keyspace_in(draft, draft->tree, false);
     if (draft_one_in(draft, 5))
         draw_keyspace_in(draft, draft->tree, true);
@@ -279,7 +310,6 @@ void draft_cluster(struct draft *draft) {
         delay_messages(draft);
     if (draft_one_in(draft, 3))
         change_unlisted_setting(draft);
-    add_clients(draft, "a");
-    add_clients(draft, "b");
+    draft_apply_theme(draft);
     draft->focus = draft_node(draft);
 }

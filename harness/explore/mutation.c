@@ -31,27 +31,29 @@ static void add_fault(struct mutation *mutation) {
     operate_around(draft, at);
 }
 
-/* Mostly on the node that reached the mark, and before its next step is over. */
+/* Mostly on the node that reached the mark: before what its step sends and writes is out, or just
+ * after that. A fault that waits stays with its mark when later mutations move it. */
 static void add_fault_at_mark(struct mutation *mutation) {
     struct draft *draft = mutation->draft;
     if (draft->sighting_count == 0)
         return;
     const struct sighting *seen = &draft->sightings[draft_below(draft, draft->sighting_count)];
     bool is_there = seen->node < shrink_node_count(draft->tree) && !draft_one_in(draft, 3);
-    uint64_t at = seen->at + draft_span(draft, 1000, 2 * MILLISECOND);
-    draft_add_fault(draft, at, draft_kind(draft), is_there ? seen->node : draft_node(draft));
-    operate_around(draft, at);
+    enum fault_kind kind = draft_one_in(draft, 4) ? FAULT_CRASH : draft_kind(draft);
+    struct tree *fault = draft_add_fault(draft, seen->at - seen->at % MILLISECOND, kind,
+                                         is_there ? seen->node : draft_node(draft));
+    tree_set(fault, "when.mark", mark_name((enum mark)seen->mark));
+    draft_set(draft, fault, "when.delay", "~|50us..6400us");
+    const char *nodes = tree_text(fault, "nodes");
+    if (is_there && nodes != NULL && kind != FAULT_DISK_ROLLBACK &&
+        strcmp(nodes, shrink_node_name(draft->tree, seen->node).text) == 0)
+        tree_set(fault, "nodes", "marked");
+    operate_around(draft, seen->at);
 }
 
 static void add_operations(struct mutation *mutation) {
-    struct draft *draft = mutation->draft;
-    uint64_t at = draft_moment(draft);
-    struct operation_wish wish = {0};
-    for (uint32_t left = 1 + draft_below(draft, 5); left > 0; left--) {
-        wish.key_of = draft_add_operation(draft, at, wish);
-        at += draft_one_in(draft, 4) ? draft_gap(draft)
-                                     : draft_span(draft, MILLISECOND / 16, 8 * MILLISECOND);
-    }
+    for (uint32_t left = 1 + draft_below(mutation->draft, 4); left > 0; left--)
+        draft_add_burst(mutation->draft, draft_moment(mutation->draft));
 }
 
 static void add_history(struct mutation *mutation) {
@@ -127,6 +129,9 @@ static void swap_victims(struct mutation *mutation) {
 static void change_node_count(struct mutation *mutation) {
     struct draft *draft = mutation->draft;
     uint32_t count = shrink_node_count(draft->tree);
+    /* A group that speaks only to the node that goes would go with it. */
+    for (uint32_t i = 0; i < tree_count(draft->tree, "clients"); i++)
+        tree_set(tree_find(draft->tree, "clients")->children[i], "nodes", NULL);
     if (count > 2 && draft_one_in(draft, 2))
         shrink_drop_node(draft->tree, draft_node(draft));
     else if (count < DRAFT_NODES_MAX && tree_count(draft->tree, "cluster.names") == 0)
@@ -136,6 +141,10 @@ static void change_node_count(struct mutation *mutation) {
 
 static void change_setting(struct mutation *mutation) {
     draft_change_setting(mutation->draft);
+}
+
+static void apply_theme(struct mutation *mutation) {
+    draft_apply_theme(mutation->draft);
 }
 
 static void change_keyspace(struct mutation *mutation) {
@@ -217,7 +226,7 @@ void draft_mutate(struct draft *draft, const struct tree *donor) {
         {add_load, 1},        {repeat_fault, 2},       {drop_fault, 4},        {replace_fault, 4},
         {swap_victims, 3},    {replace_operation, 4},  {change_node_count, 1}, {change_setting, 8},
         {change_keyspace, 3}, {change_seed, 2},        {change_end, 2},        {vary, 14},
-        {splice_entries, 4},  {splice_settings, 1},
+        {splice_entries, 4},  {splice_settings, 1},    {apply_theme, 2},
     };
     struct mutation mutation = {
         .draft = draft, .donor = donor, .variation = {.prng = draft->prng, .tree = draft->tree}};

@@ -1,0 +1,92 @@
+/* What may be demanded of a draft. It follows from the draft alone, so that nothing is inherited
+ * which held only for a parent. */
+#include "harness/explore/draft.h"
+
+/* When the writes that begin before `at` are surely over, with the hints that they leave. Each
+ * client may have to wait for all its operations to time out, one after the other. */
+static uint64_t writes_over(const struct draft *draft, uint64_t at) {
+    uint64_t timeout = draft_timing(draft, "request_timeout"), over = 0;
+    uint64_t ends[DRAFT_OPERATIONS_MAX];
+    const struct tree *operations = tree_find(draft->tree, "operations");
+    for (uint32_t i = 0; i < operations->count; i++) {
+        const struct tree *operation = operations->children[i];
+        uint64_t begin = tree_nanoseconds(operation, "at");
+        if (begin > at)
+            break;
+        for (uint32_t j = 0; j < i; j++) {
+            if (ends[j] > begin && strcmp(tree_text(operations->children[j], "client"),
+                                          tree_text(operation, "client")) == 0)
+                begin = ends[j];
+        }
+        ends[i] = begin + 2 * timeout;
+        if (!shrink_says("get read", shrink_key_of(operation)->key) && ends[i] > over)
+            over = ends[i];
+    }
+    return over;
+}
+
+static bool is_sloppy(const struct tree *keyspace) {
+    const char *sloppy = keyspace == NULL ? NULL : tree_text(keyspace, "sloppy");
+    return sloppy == NULL || strcmp(sloppy, "true") == 0;
+}
+
+static bool keeps_all_hints(const struct tree *tree) {
+    return is_sloppy(tree_find(tree, "cluster.keyspace")) &&
+           tree_count(tree, "cluster.keyspaces") == 0 && tree_count(tree, "cluster.limits") == 0;
+}
+
+/* Hints alone make replicas agree if none is refused or lost, and no coordinator ends before it has
+ * stored its own. */
+static bool hints_suffice(const struct draft *draft) {
+    const struct tree *tree = draft->tree, *faults = tree_find(tree, "faults");
+    const char *sync = tree_text(tree, "cluster.store.sync");
+    bool has_delays = false, has_crashes = false;
+    if (!keeps_all_hints(tree))
+        return false;
+    for (uint32_t i = 0; i < tree_count(tree, "clients"); i++) {
+        if (tree_text(tree_find(tree, "clients")->children[i], "timeout") != NULL)
+            has_delays = true;
+    }
+    for (uint32_t i = 0; faults != NULL && i < faults->count; i++) {
+        const struct tree *fault = faults->children[i];
+        const char *kind = tree_text(fault, "kind");
+        uint64_t at = tree_nanoseconds(fault, "at");
+        bool is_crash = shrink_says("crash stop", kind);
+        if (is_crash && (sync == NULL || strcmp(sync, "always") != 0 ||
+                         tree_find(fault, "when") != NULL || writes_over(draft, at) > at))
+            return false;
+        if (!is_crash && !shrink_says("partition heal cut flap link pause", kind))
+            return false;
+        has_crashes |= is_crash;
+        has_delays |= shrink_says("link pause", kind);
+    }
+    return !has_crashes || !has_delays;
+}
+
+/* A move ends only with both repairs. */
+static void let_moves_end(const struct draft *draft) {
+    static const char *const REPAIRS[] = {"anti_entropy_interval", "handoff_interval"};
+    const struct tree *faults = tree_find(draft->tree, "faults");
+    bool moves = false;
+    for (uint32_t i = 0; faults != NULL && i < faults->count; i++)
+        moves |= shrink_says("join leave lose reweigh keyspaces",
+                             tree_text(faults->children[i], "kind"));
+    for (size_t i = 0; moves && i < sizeof REPAIRS / sizeof REPAIRS[0]; i++) {
+        if (draft_timing(draft, REPAIRS[i]) == 0)
+            tree_set(tree_find(draft->tree, "cluster"), REPAIRS[i], "1s");
+    }
+}
+
+/* Replicas get time for many rounds of the slowest repair. Where the repairs that are switched on
+ * are not enough, they need not agree at all, and the run does not wait for it. */
+void draft_set_expectations(const struct draft *draft) {
+    enum { ROUNDS = 60 };
+    let_moves_end(draft);
+    uint64_t exchange = draft_timing(draft, "anti_entropy_interval");
+    uint64_t handoff = draft_timing(draft, "handoff_interval");
+    uint64_t patience = 180 * SECOND + ROUNDS * (exchange > handoff ? exchange : handoff);
+    bool converges = handoff > 0 && (exchange > 0 || hints_suffice(draft));
+    tree_set_nanoseconds(draft->tree, "converge_within", converges ? patience : SECOND);
+    tree_set(draft->tree, "expect.convergence", converges ? NULL : "off");
+    tree_set(draft->tree, "expect.activity", "off");
+}
