@@ -23,3 +23,5 @@ faults:
   - {at: 4s..4500ms, kind: bit_rot, nodes: "pick:1", files: log, bits: 8}
   - {at: 8s..9s, for: 600ms, kind: crash, how: power, nodes: "pick:1"}
   - {at: 8s..8500ms, kind: bit_rot, nodes: "pick:1", files: log, bits: 8}
+expect:
+  marks: [log_damaged, damage_repaired]

@@ -29,6 +29,7 @@ clients:
 faults:
   - {at: 4s, for: 4s, kind: datacentre_outage, datacentre: west, how: {one_of: [kill, power]}}
 expect:
+  marks: [write_quorum_each]
   figures:
     - {figure: reads_failed, clients: readers, at_most: 0}
     - {figure: availability_permille, clients: before, at_least: 1000}

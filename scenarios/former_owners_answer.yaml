@@ -16,3 +16,5 @@ faults:
   - {at: 1s, kind: join, nodes: n5}
   - {at: 900ms, for: 6s, kind: crash, nodes: n4}
   - {at: 2s, for: 4s, kind: flap, from: n1, to: "n2 n3 n5", period: 200ms}
+expect:
+  marks: [read_answered_in_move]

@@ -22,3 +22,5 @@ faults:
   - {at: 600ms, for: 50ms, kind: disk_snapshot, nodes: n1}
   - {at: 3500ms, for: 10ms..200ms, kind: disk_rollback, nodes: n1}
   - {at: 3500ms, kind: keyspaces, cluster: {keyspace: {n: 2}}}
+expect:
+  marks: [value_discarded_as_deleted]

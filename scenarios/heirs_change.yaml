@@ -20,3 +20,5 @@ faults:
   - {at: 4s, kind: reweigh, nodes: n5}
   - {at: 4500ms, kind: reweigh, nodes: n3}
   - {at: 5500ms, kind: leave, nodes: n2}
+expect:
+  marks: [hint_passed_to_heirs]

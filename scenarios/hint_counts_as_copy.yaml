@@ -21,3 +21,5 @@ clients:
 faults:
   - {at: 2s, for: 5s, kind: partition, groups: ["pick:1 pick:2 left", "pick:3 pick:4"]}
   - {at: 5500ms..6s, for: 500ms, kind: disk_wipe, nodes: "pick:1"}
+expect:
+  marks: [write_acknowledged_by_hints]

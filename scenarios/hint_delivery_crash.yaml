@@ -22,5 +22,6 @@ faults:
   - {at: 2s, for: 6s, kind: crash, how: kill, nodes: "pick:4"}
   - {at: 8020ms..9s, for: 500ms, kind: crash, how: power, nodes: "pick:4"}
 expect:
+  marks: [hint_sent, hint_removed, restarted]
   figures:
     - {figure: hints_delivered, at_least: 1}

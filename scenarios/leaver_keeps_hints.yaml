@@ -23,5 +23,6 @@ faults:
   - {at: 4s, for: 7s, kind: crash, nodes: n5}
   - {at: 9s, for: 500ms, kind: disk_wipe, nodes: n1}
 expect:
+  marks: [hint_stored_on_leaver]
   figures:
     - {figure: hints_stored, at_least: 1}

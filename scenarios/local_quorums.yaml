@@ -26,6 +26,7 @@ clients:
 faults:
   - {at: 4s..5s, for: 4s..6s, kind: datacentre_outage, datacentre: west, how: {one_of: [network, kill, power]}}
 expect:
+  marks: [read_quorum_local, write_quorum_local]
   figures:
     - {figure: reads_failed, clients: east, at_most: 0}
     - {figure: writes_refused, clients: east, at_most: 0}

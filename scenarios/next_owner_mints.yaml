@@ -16,3 +16,5 @@ clients:
 faults:
   - {repeat: 10, of: {at: 1s..9s, kind: reweigh, nodes: random}}
   - {repeat: 8, of: {at: 1s..9s, for: 300ms..900ms, kind: crash, nodes: random}}
+expect:
+  marks: [next_replica_mints]

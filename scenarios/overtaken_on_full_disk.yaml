@@ -14,3 +14,5 @@ clients:
   - {count: 20, rate: 600, start: 2s, node: any, keys: 1, value_size: 16..2KiB, mix: {set: 4, remove: 1, get: 1}}
 faults:
   - {at: 2s..3s, for: 6s, kind: random, every: 100ms..300ms, lasting: 50ms..200ms, kinds: [disk], disk: {capacity: 4KiB}}
+expect:
+  marks: [second_round_on_full_disk]

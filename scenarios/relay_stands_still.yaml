@@ -23,6 +23,7 @@ faults:
   - {at: 4500ms, for: 1500ms, kind: pause, nodes: n5}
   - {at: 7s, for: 1500ms, kind: pause, nodes: n6}
 expect:
+  marks: [relay_bypassed]
   figures:
     - {figure: availability_permille, at_least: 1000}
     - {figure: write_microseconds_p99, at_most: 250000}

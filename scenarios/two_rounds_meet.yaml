@@ -14,3 +14,5 @@ clients:
   - {count: 8, start: 1s, think_time: {low: 1ms, high: 5ms}, keys: 10, value_size: 16..4KiB, context: fresh, mix: {get: 1, read: 1, set: 4, put: 3}}
 faults:
   - {at: 3s, for: 2s, kind: disk, nodes: n2 n3, disk: {capacity: 64KiB}}
+expect:
+  marks: [second_round_begun]
