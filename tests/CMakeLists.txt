@@ -130,6 +130,8 @@ endif()
 add_test(NAME purity/check_texts
          COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/purity/check_texts.pl ${PROJECT_SOURCE_DIR})
 
+add_test(NAME purity/check_marks COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/purity/check_marks.sh)
+
 # The page of settings is as the rows have it.
 add_test(NAME docs/settings
          COMMAND sh -c "$<TARGET_FILE:dunlin> settings | diff - docs/settings.md ||
