@@ -168,11 +168,23 @@ struct cluster_map *cluster_map_cancel(const struct cluster_map *map, struct buf
     return make(&draft, problem);
 }
 
+/* Partitions that wait for a newcomer count as moving once it is given up. In the joint phase they
+ * would be read from next owners that were never filled. */
+static bool gives_up_one_that_came(const struct map_contents *contents,
+                                   const struct map_change *change) {
+    for (uint32_t i = 0; i < contents->member_count; i++) {
+        if (map_member_is_absent(&contents->members[i]) &&
+            bytes_equal(contents->members[i].name, change->name))
+            return false;
+    }
+    return change->kind == MAP_GIVE_UP;
+}
+
 bool cluster_map_may_commit(const struct cluster_map *map) {
     const struct map_contents *contents = cluster_map_contents(map);
     bool only_gives_up = true;
     for (uint32_t i = 0; i < contents->staged_count; i++)
-        only_gives_up &= contents->staged[i].kind == MAP_GIVE_UP;
+        only_gives_up &= gives_up_one_that_came(contents, &contents->staged[i]);
     return !contents->is_joint || only_gives_up;
 }
 
@@ -302,6 +314,16 @@ struct cluster_map *cluster_map_readdress(const struct cluster_map *map, uint64_
     return make(&draft, problem);
 }
 
+/* A forced map cannot wait for the end of the joint phase. All writes of that phase are on the
+ * former owners too, so reads may go back to them. */
+static void stream_again(struct map_contents *draft) {
+    for (uint32_t i = 0; draft->is_joint && i < draft->partition_count; i++) {
+        if (draft->partitions[i].next.count > 0)
+            draft->partitions[i].since = draft->version;
+    }
+    draft->is_joint = false;
+}
+
 /* A newcomer that has not reported its life does so itself: its partitions begin to move then. */
 struct cluster_map *cluster_map_force(const struct cluster_map *map, const struct map_fate *fates,
                                       struct buffer *problem) {
@@ -313,6 +335,8 @@ struct cluster_map *cluster_map_force(const struct cluster_map *map, const struc
     for (uint32_t i = 0; i < draft.member_count; i++) {
         struct map_member *member = &draft.members[i];
         gives_up |= fates[i].is_lost;
+        if (fates[i].is_lost && map_member_is_absent(member))
+            stream_again(&draft);
         if (fates[i].is_lost)
             member->standing = STANDING_LOST;
         else if (member->standing != STANDING_LOST && !map_member_is_absent(member))

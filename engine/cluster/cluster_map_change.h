@@ -38,7 +38,7 @@ MUST_USE struct cluster_map *cluster_map_stage_anew(const struct cluster_map *ma
 MUST_USE struct cluster_map *cluster_map_cancel(const struct cluster_map *map,
                                                 struct buffer *problem);
 /* False while the last change is about to end. But it may be a lost member that it waits for, so
- * one can be given up all the time. */
+ * one can be given up all the time, unless it is a newcomer that never came. */
 bool cluster_map_may_commit(const struct cluster_map *map);
 /* Partitions may still be moving from an earlier commit: then they get new next owners, so that a
  * newcomer that died can be removed. A partition whose owners only change their order moves, too:

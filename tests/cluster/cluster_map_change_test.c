@@ -124,6 +124,31 @@ static void what_waits_for_a_newcomer_holds_up_no_other_move(void **state) {
     cluster_map_destroy(map);
 }
 
+static void a_newcomer_that_never_came_begins_no_move_in_the_joint_phase(void **state) {
+    (void)state;
+    struct buffer problem = {0};
+    struct cluster_map *map = changed(changed(sample_map(4), adding(4)), adding(5));
+    map = sample_renew(map, 5, 7);
+    map = sample_step(map, cluster_map_join(map, &problem), &problem);
+    struct map_fate fates[6];
+    for (uint32_t i = 0; i < 6; i++) {
+        const struct map_member *member = &cluster_map_contents(map)->members[i];
+        fates[i] = (struct map_fate){.is_lost = member == member_of(map, 4), .life = member->life};
+    }
+    struct cluster_map *forced = cluster_map_force(map, fates, &problem);
+    assert_true(sample_moving(forced) > 0);
+    assert_false(cluster_map_contents(forced)->is_joint);
+    cluster_map_destroy(forced);
+    map =
+        sample_stage(map, &(struct map_change){.kind = MAP_GIVE_UP, .name = sample_member(4).name});
+    assert_null(cluster_map_commit(map, &problem));
+    buffer_deinit(&problem);
+    map = sample_finish(map);
+    map = sample_step(map, cluster_map_commit(map, &problem), &problem);
+    assert_null(member_of(map, 4));
+    cluster_map_destroy(map);
+}
+
 /* By that version nodes notice that they have to ask others, and pass hints on. */
 static void each_phase_of_a_move_tells_the_version_that_began_it(void **state) {
     (void)state;
@@ -351,6 +376,7 @@ int main(void) {
         cmocka_unit_test(a_newcomer_that_was_never_there_does_not_vote),
         cmocka_unit_test(partitions_wait_for_a_newcomer_that_is_not_there_yet),
         cmocka_unit_test(what_waits_for_a_newcomer_holds_up_no_other_move),
+        cmocka_unit_test(a_newcomer_that_never_came_begins_no_move_in_the_joint_phase),
         cmocka_unit_test(each_phase_of_a_move_tells_the_version_that_began_it),
         cmocka_unit_test(a_leaver_goes_with_its_last_partition_and_never_comes_back),
         cmocka_unit_test(a_replacement_takes_the_places_of_the_old_member_and_no_others),
