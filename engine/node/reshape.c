@@ -238,6 +238,7 @@ void reshape_clean_up(struct node *node) {
 
 void reshape_settle(struct node *node) {
     const struct cluster_map *map;
+    held_note_map(node, !shape_write_next_map(node));
     while ((map = shape_next_map(node)) != NULL)
         take(node, map);
 }

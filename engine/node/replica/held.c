@@ -248,7 +248,7 @@ void held_doubt(struct node *node, uint16_t partition) {
 static void drop(struct node *node, uint16_t partition) {
     struct buffer prefix = {0};
     uint64_t sequence;
-    enum store_status status = STORE_OK;
+    enum store_status status = node->replica->held.map_is_unsaved ? STORE_BUSY : STORE_OK;
     entry_key_partition_prefix(partition, &prefix);
     for (uint32_t i = 0; i < KEY_CLASSES && status == STORE_OK; i++) {
         uint32_t page = i * node->config.partition_count + partition;
@@ -300,6 +300,10 @@ void held_owners_changed(struct node *node, uint16_t partition, bool owned, bool
         drop(node, partition);
     if (owns && is_alone(node, partition))
         set_bit(held, partition);
+}
+
+void held_note_map(struct node *node, bool is_unsaved) {
+    node->replica->held.map_is_unsaved = is_unsaved;
 }
 
 void held_count(struct node *node) {

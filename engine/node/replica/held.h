@@ -27,6 +27,7 @@ struct held {
     uint64_t doubts;            /* how often it came up that something may be lacking */
     uint64_t compared_sequence; /* of the store, when a partition of a move was last compared */
     bool unsaved;
+    bool map_is_unsaved; /* so no key may be removed yet */
 };
 
 void held_init(struct node *node);
@@ -68,6 +69,9 @@ bool held_answers(const struct node *node, uint16_t partition, uint32_t key_clas
 void held_owners_changed(struct node *node, uint16_t partition, bool owned, bool stayed);
 /* After all of these. */
 void held_count(struct node *node);
+/* Keys that have moved away are removed only behind the map in the log. A restart with the former
+ * map would otherwise find this node their owner, in sync and knowing all of them, and empty. */
+void held_note_map(struct node *node, bool is_unsaved);
 /* At the start: drops the partitions that the last process had given away and could not drop,
  * because the store was full or busy. True when there were some. */
 MUST_USE bool held_drop_left_overs(struct node *node);

@@ -215,12 +215,17 @@ bool shape_is_unsaved(const struct node *node) {
     return shape->unsaved.size > 0 || shape->cluster_id.is_lost || shape->addresses.is_unsaved;
 }
 
-static void save(struct node *node) {
+static void write_changes(struct node *node) {
     struct shape *shape = node->shape;
     if (agreement_is_unsaved(shape->agreement))
         take_unsaved(node);
     if (shape->unsaved.size > 0)
         write(node);
+}
+
+static void save(struct node *node) {
+    struct shape *shape = node->shape;
+    write_changes(node);
     if (shape->unsaved.size > 0 || shape->save_number == 0 ||
         store_durable(node->store) < shape->save_sequence)
         return;
@@ -353,6 +358,12 @@ void shape_settle(struct node *node) {
     struct instant due = instant_earlier(agreement_deadline(shape->agreement), look);
     if (shape->timer.position == 0 || instant_before(due, shape->timer.due))
         deadlines_set(&node->deadlines, &shape->timer, due);
+}
+
+bool shape_write_next_map(struct node *node) {
+    if (version_of(node) > node->shape->taken)
+        write_changes(node);
+    return node->shape->unsaved.size == 0;
 }
 
 const struct cluster_map *shape_next_map(struct node *node) {

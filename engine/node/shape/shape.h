@@ -58,6 +58,9 @@ void shape_refresh_first_map(struct node *node);
 /* The disk may have lost what was saved: it is written once more at the end of the step. */
 void shape_save_again(struct node *node);
 bool shape_is_unsaved(const struct node *node);
+/* Gives the store the map that shape_next_map() is about to return. False while the store refuses
+ * a map. */
+bool shape_write_next_map(struct node *node);
 /* A member is linked. It remembers this incarnation of the node; 0: none. */
 void shape_meets(struct node *node, uint32_t member, uint64_t remembered);
 /* False when the message makes no sense. */
