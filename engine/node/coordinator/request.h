@@ -118,6 +118,10 @@ struct request {
     struct instant handed_at; /* of a handed put: when it was last sent */
 
     bool met_other_owners; /* of a put: a new map came while it was under way */
+    /* Of a put: members that were asked by a former map, in another role, and have not answered.
+     * What a former owner acknowledges is no hint, and a former stand-in's hint is no copy. */
+    uint16_t asked_before[REQUEST_SLOTS_MAX];
+    uint8_t asked_before_count;
     bool has_company;      /* of a put: other values stand beside it */
     struct dot dot;
     struct timestamp at; /* of a put: when its client asked for it */
