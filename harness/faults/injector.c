@@ -1,5 +1,7 @@
 #include "harness/faults/injector_internal.h"
 
+#include "engine/node/core/core.h"
+
 #include <stdlib.h>
 
 struct injector *injector_create(const struct scenario *scenario, struct world *world,
@@ -64,6 +66,11 @@ static void watch_stop(struct injector *injector, uint32_t node) {
     bool ended = !world_host_is_up(injector->world, node);
     if (asked.nanoseconds == INSTANT_NEVER.nanoseconds)
         return;
+    /* The stop itself is a fault, for as long as the node is meant to be down. */
+    if (injector->history->faults_active > (injector->meant_down[node] ? 1U : 0U))
+        injector->history->stop_hindered_at[node] = world_now(injector->world).nanoseconds;
+    if (injector->aftermath_until > injector->history->stop_hindered_at[node])
+        injector->history->stop_hindered_at[node] = injector->aftermath_until;
     oracle_check_stop(injector->history, node, asked, ended, world_now(injector->world));
     if (!ended)
         return;
@@ -206,8 +213,10 @@ void injector_let_in(struct injector *injector, uint32_t node) {
 }
 
 void injector_note_phase(struct injector *injector, uint32_t node, bool serves) {
-    if (serves)
+    if (serves) {
         injector_note_killed(injector, node, false);
+        injector->nodes[node].durable_map = (*injector->nodes[node].running)->map_durable;
+    }
     if (!serves)
         injector->serves_since[node] = INSTANT_NEVER;
     else if (injector->serves_since[node].nanoseconds == INSTANT_NEVER.nanoseconds)

@@ -26,6 +26,15 @@ static void note_retry(struct injector *injector, const struct action *action, u
     last_until(injector, now + (delay < most.nanoseconds ? delay : most.nanoseconds));
 }
 
+static uint64_t removed_on_disk(const struct injector *injector, uint32_t node) {
+    uint64_t removed = injector->history->nodes_removed;
+    for (uint32_t i = 0; i < injector->scenario->cluster.node_count; i++) {
+        if (injector->history->members[i].left > injector->nodes[node].durable_map)
+            removed &= ~((uint64_t)1 << i);
+    }
+    return removed;
+}
+
 void injector_note_aftermath(struct injector *injector, const struct action *action) {
     if (action->kind == ACT_LINK_BACK)
         last_until(injector, world_last_arrival(injector->world).nanoseconds);
@@ -38,7 +47,7 @@ void injector_note_aftermath(struct injector *injector, const struct action *act
             injector->history->power_lost_at[i] = world_now(injector->world).nanoseconds;
         if (action->kind == ACT_SNAPSHOT) {
             injector->nodes[i].has_snapshot = true;
-            injector->nodes[i].removed_at_snapshot = injector->history->nodes_removed;
+            injector->nodes[i].removed_at_snapshot = removed_on_disk(injector, i);
         }
         injector->nodes[i].has_yet_to_hear |= action->kind == ACT_ROLLBACK;
     }

@@ -44,7 +44,8 @@ struct injector {
         bool had_old_disk;        /* by a rollback or a restore */
         struct instant fitted_at; /* when there was last no reason to empty it */
         bool has_snapshot;
-        uint64_t removed_at_snapshot; /* bits: the nodes that were removed by then */
+        uint64_t durable_map;         /* its version, when the node last served */
+        uint64_t removed_at_snapshot; /* bits: the nodes that were removed by that map then */
         bool has_yet_to_hear;         /* that its disk is an old copy */
         uint64_t first_refusal;       /* of its disk, plus one; 0: none yet */
     } nodes[SCENARIO_NODES_MAX];

@@ -128,6 +128,7 @@ void claims_acknowledged(struct claims *claims, uint32_t node, struct bytes name
     uint32_t copies = check_side(claims, &side, roles.was, asked);
     version->has_full_quorum = copies > 0 && copies >= least_of(side.keyspace->w, side.most);
     if (roles.standing.phase != MOVING_NOT) {
+        version->was_acknowledged_in_move = true;
         side.keyspace = roles.standing.after;
         copies = least_of(copies, check_side(claims, &side, roles.will, asked));
     }
@@ -137,15 +138,16 @@ void claims_acknowledged(struct claims *claims, uint32_t node, struct bytes name
 
 /* --- giving away ------------------------------------------------------------------------------ */
 
-/* Whether a hint other than `but` is on its way to a member. */
+/* Whether a hint other than `but` is on its way to a member, or to the heirs of a lost owner. */
 static bool is_hinted(const struct claims *claims, uint32_t judge, const struct version *version,
-                      const struct copy *but) {
+                      const struct roles *roles, const struct copy *but) {
     const struct ledger_key *key = &claims->ledger.keys[version->key];
     for (uint32_t i = 0; i < key->copies.count; i++) {
         const struct copy *copy = &key->copies.items[i];
         if (copy != but && copy->target != AS_DATA && copy_sibling(copy, version) != NULL &&
             claims_relies_on(claims, judge, copy->node) &&
-            claims_relies_on(claims, judge, copy->target))
+            (claims_relies_on(claims, judge, copy->target) ||
+             (roles->owners & node_bit(copy->target)) != 0))
             return true;
     }
     return false;
@@ -156,10 +158,11 @@ static bool is_delivered(const struct claims *claims, const struct copy *hint,
                          const struct version *version, const struct roles *roles) {
     if ((version->data.synced & node_bit(hint->target)) != 0)
         return true;
-    if ((roles->will & ~roles->leaving & node_bit(hint->target)) != 0)
+    if ((roles->was & roles->will & ~roles->leaving & node_bit(hint->target)) != 0)
         return false;
-    return !version->has_full_quorum || (version->data.stored & roles->will) != 0 ||
-           is_hinted(claims, hint->node, version, hint);
+    uint64_t sources = roles->standing.phase == MOVING_FILLING ? roles->owners : roles->will;
+    return !version->has_full_quorum || (version->data.stored & sources) != 0 ||
+           is_hinted(claims, hint->node, version, roles, hint);
 }
 
 /* The other copies may have been destroyed before they could be passed on. */
@@ -174,7 +177,7 @@ static bool may_be_dropped(const struct claims *claims, const struct copy *copy,
         return false;
     return !version->has_full_quorum || rests_on_lost_copies(claims, version) ||
            (version->data.stored & roles->owners) != 0 ||
-           is_hinted(claims, copy->node, version, NULL);
+           is_hinted(claims, copy->node, version, roles, NULL);
 }
 
 static void report_given_away(struct claims *claims, const struct copy *copy,
@@ -236,7 +239,10 @@ static uint32_t copies_to_hand_over(const struct claims *claims, uint32_t node,
         !ledger_is_current(&claims->ledger, version) ||
         (version->deletes && !timestamp_is_later(version->at, claims->most_watermark)) ||
         (holders & (claims->ledger.untrusted | claims->old_disks)) != 0 ||
-        !is_held_by_a_sound_disk(claims, version) || is_hinted(claims, node, version, NULL))
+        !is_held_by_a_sound_disk(claims, version) || is_hinted(claims, node, version, roles, NULL))
+        return 0;
+    /* The next owners' share of its quorum was hints, and nobody streams it again for them. */
+    if (version->was_acknowledged_in_move && (version->lost_by & version->hints.stored) != 0)
         return 0;
     if (roles->standing.phase == MOVING_NOT || version->lost_by != 0 || version->hints.stored != 0)
         return 1;

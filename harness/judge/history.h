@@ -203,6 +203,8 @@ struct history {
     bool is_partitioned; /* some node from another */
     /* When each node last lost its power, and with it its connections; 0: never. */
     uint64_t power_lost_at[SCENARIO_NODES_MAX];
+    /* When another fault last went on while each node was stopping. */
+    uint64_t stop_hindered_at[SCENARIO_NODES_MAX];
     uint64_t nodes_down;    /* bits */
     uint64_t nodes_missed;  /* of them those that have a part in the cluster */
     uint64_t nodes_removed; /* that are members by no map any more */

@@ -52,6 +52,7 @@ struct version {
     uint8_t minter;
     uint8_t promised_copies; /* by its acknowledgement; 0: there was none */
     bool has_full_quorum;    /* that were as many as its keyspace asks for */
+    bool was_acknowledged_in_move;
     bool deletes;
     bool is_superseded; /* on some node */
     bool is_discarded;  /* by some node, as already deleted */

@@ -216,9 +216,9 @@ void oracle_check_stop(struct history *history, uint32_t node, struct instant as
     uint64_t lasted = now.nanoseconds - asked.nanoseconds;
     if (lasted / MILLISECOND > history->figures[FIGURE_STOP_MILLISECONDS_MAX])
         history->figures[FIGURE_STOP_MILLISECONDS_MAX] = lasted / MILLISECOND;
-    /* The stop itself counts as a fault; another one may be what holds it up. */
-    if (history->expects_answers && history->faults_active <= 1 &&
-        lasted > stop_limit(history->scenario).nanoseconds)
+    uint64_t limit = stop_limit(history->scenario).nanoseconds;
+    if (history->expects_answers && lasted > limit &&
+        now.nanoseconds > history->stop_hindered_at[node] + limit)
         history_fail(history, ORACLE_GRACEFUL_STOP, now,
                      "%s was asked to stop at %.6f s and %s %.3f s later",
                      history->scenario->cluster.nodes[node].name, (double)asked.nanoseconds / 1e9,

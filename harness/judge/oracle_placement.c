@@ -63,6 +63,25 @@ static uint32_t count_wanted(const struct scenario *scenario, const uint8_t *mem
     return wanted;
 }
 
+/* Where some keyspace names data centres, each place of the list belongs to one, and a plain n takes
+ * the first places. So its copies can only be spread within the data centres that they fall to. */
+static struct keyspace_config as_placed(const struct scenario *scenario, const uint8_t *owners,
+                                        uint32_t owner_count,
+                                        const struct keyspace_config *keyspace) {
+    struct keyspace_config placed = *keyspace;
+    for (uint32_t i = 0; i < scenario->cluster.node.keyspace_count; i++) {
+        const struct centres *named = &scenario->cluster.keyspaces[i].centres;
+        if (keyspace->centres.count == 0 && named->count > placed.centres.count)
+            placed.centres = *named;
+    }
+    for (uint32_t i = 0; keyspace->centres.count == 0 && i < placed.centres.count; i++) {
+        uint8_t inside[SCENARIO_NODES_MAX];
+        struct centre *centre = &placed.centres.list[i];
+        centre->n = (uint8_t)pick_inside(scenario, centre->name, owners, owner_count, inside);
+    }
+    return centres_total(&placed.centres) == owner_count ? placed : *keyspace;
+}
+
 /* Each data centre has as many copies as the keyspace names for it, or as it has hosts. */
 static void check_centres(struct history *history, uint32_t key, const uint8_t *owners,
                           uint32_t owner_count, const uint8_t *members, uint32_t member_count,
@@ -100,8 +119,10 @@ void oracle_check_placement(struct history *history, uint32_t key, const uint8_t
     }
     check_centres(history, key, owners, owner_count, members, member_count, &keyspace->centres,
                   now);
+    struct keyspace_config placed = as_placed(scenario, owners, owner_count, keyspace);
     for (uint32_t level = 0; level < 3; level++) {
-        uint32_t wanted = count_wanted(scenario, members, member_count, keyspace, level);
+        uint32_t wanted =
+            count_wanted(scenario, members, member_count, level == 0 ? keyspace : &placed, level);
         uint32_t used = count_places(scenario, owners, owner_count, level);
         if (used == wanted)
             continue;

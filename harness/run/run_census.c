@@ -115,6 +115,8 @@ void run_census_after(struct run *run) {
         return;
     struct census census = take_census(run);
     oracle_note_disks_after(run->history, &census);
+    for (uint32_t i = 0; i < run->scenario->cluster.node_count; i++)
+        run_census_note_map(run, i);
     free(census.of);
     run->census.is_due = false;
     run->census.losses_seen = run->history->loss_count;
@@ -123,4 +125,17 @@ void run_census_after(struct run *run) {
 void run_census_at_end(struct run *run) {
     if (!is_after_a_loss(run) && quiet_since(run) != UINT64_MAX)
         look_before(run);
+}
+
+/* A former owner rightly drops its copy, so that one is no survivor of the last fault. Whether it
+ * was handed over is the concern of claims.h. */
+void run_census_note_map(struct run *run, uint32_t host) {
+    for (uint32_t id = 1; id < run->history->write_count; id++) {
+        struct write_record *write = &run->history->writes[id];
+        if ((write->kept_by >> host & 1) == 0 || !run_has_given_away(run, host, write->key))
+            continue;
+        write->kept_by &= ~((uint64_t)1 << host);
+        if (write->fate == FATE_KEPT && (write->kept_by | write->hinted_for) == 0)
+            write->fate = FATE_DESTROYED;
+    }
 }

@@ -163,8 +163,11 @@ bool run_converge(struct run *run, struct instant until) {
         run_start_newcomers(run);
         run->counts_wrongly = false;
         run_watch_voters(run);
-        if (!clients_rest(run) || !nodes_serve(run, false) || !run_map_rests(run) ||
-            !run_holds_nothing(run) || !run_keeps_no_moved_keys(run) || !trees_agree(run))
+        run->map_is_changing = run->roll != NULL;
+        if (!clients_rest(run) || !nodes_serve(run, false) || !run_map_rests(run))
+            continue;
+        run->map_is_changing = false;
+        if (!run_holds_nothing(run) || !run_keeps_no_moved_keys(run) || !trees_agree(run))
             continue;
         uint64_t agreed_at = world_now(run->world).nanoseconds;
         if (!inspect(run, until))

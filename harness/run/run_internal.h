@@ -71,6 +71,7 @@ struct run {
     uint8_t *owners; /* [key][NODE_REPLICAS_MAX] */
     uint64_t converged_at;
     uint64_t happenings; /* so far: what run_on() counts */
+    bool map_is_changing; /* at the last look: `owners` may be out of date */
     bool counts_wrongly; /* the owners agree, but see run_counts_keys() */
     char why_not[512];   /* the last reason for not having converged */
     /* Where trees differ, that is the reason: whose, and over which partition. */
@@ -116,6 +117,8 @@ void run_look_at_cluster(struct run *run);
 void run_census_before(struct run *run, const struct action *action);
 void run_census_after(struct run *run);
 void run_census_at_end(struct run *run);
+/* The node goes by another map. */
+void run_census_note_map(struct run *run, uint32_t host);
 /* Lets the world go on until then; a run in which too much happens for that fails, and its time
  * stands still. */
 void run_on(struct run *run, struct instant until);

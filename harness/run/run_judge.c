@@ -1,6 +1,9 @@
 /* What is judged when a run is over, whether its owners had to agree in time or not. */
 #include "harness/run/run_internal.h"
 
+#include "engine/base/hash.h"
+#include "engine/node/key_standing.h"
+
 enum { EXCHANGES_ENOUGH = 10, EXCHANGES_PER_NODE = 4 };
 
 /* --- did anything happen? --------------------------------------------------------------------- */
@@ -78,11 +81,19 @@ static void judge_placement(struct run *run, uint32_t key) {
     buffer_deinit(&text);
 }
 
+/* A map that gave a node up may be chosen, and forgotten by all in a power loss. It then takes effect
+ * only with the next change. */
+static bool is_member_at_the_end(const struct run *run, uint32_t node) {
+    const struct node *member = run_any_member(run);
+    uint64_t id = hash64(bytes_of_text(run->scenario->cluster.nodes[node].name));
+    return run_has_node(run, node) || (member != NULL && node_relies_on(member, id));
+}
+
 void run_judge(struct run *run) {
     struct history *history = run->history;
     struct key_end end;
     for (uint32_t i = 0; i < run->scenario->cluster.node_count; i++)
-        history->strangers |= (uint64_t)!run_has_node(run, i) << i;
+        history->strangers |= (uint64_t)!is_member_at_the_end(run, i) << i;
     judge_activity(run);
     oracle_check_linearizability(history, world_now(run->world));
     /* Also after a failure, so that all lost writes are counted. */
@@ -91,7 +102,9 @@ void run_judge(struct run *run) {
             continue;
         oracle_check_end(history, key, &end, world_now(run->world));
         judge_agreement(run, key);
-        judge_placement(run, key);
+        /* With `convergence: off` the map may not have come to rest. */
+        if (!run->map_is_changing)
+            judge_placement(run, key);
     }
     if (run->counts_wrongly)
         history_fail(history, ORACLE_CONVERGENCE, world_now(run->world),

@@ -56,6 +56,7 @@ static void time_move(struct node_host *node_host, struct instant now) {
 static void note_map(struct run *run, uint32_t host) {
     struct instant now = world_now(run->world);
     replica_samples_forget(run->samples, host, now);
+    run_census_note_map(run, host);
     time_move(&run->nodes[host], now);
     const struct cluster_map *map = agreement_map(node_agreement(run->nodes[host].node));
     if (run->roll != NULL)
