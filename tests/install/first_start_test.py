@@ -141,6 +141,9 @@ class FirstStart(unittest.TestCase):
 
     def test_check_accepts_the_packaged_file_also_with_its_examples(self):
         text = (ROOT / "server/packaging/dunlin.yaml").read_text()
+        dunlin("certificate", "authority")
+        dunlin("certificate", "node", "n1", "10.0.0.1")
+        pathlib.Path("shop.password").write_text("secret\n")
         for variant in (text, re.sub(r"(?m)^#(?=\w|  )", "", text)):
             pathlib.Path("n1.yaml").write_text(variant)
             answer = dunlin("serve", "--check", "--config", "n1.yaml")
