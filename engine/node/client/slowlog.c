@@ -24,8 +24,9 @@ void slowlog_excerpt(const struct call *call, struct buffer *excerpt) {
     for (const struct bytes *word = call->words; word < call->words + kept; word++) {
         uint32_t size = (uint32_t)word->size;
         memcpy(to, &size, sizeof size);
+        /* gcc makes a bounded memcpy() a string instruction, which is slow for short words. */
         if (size > 0)
-            memcpy(to + sizeof size, word->data, bytes_kept(size));
+            memmove(to + sizeof size, word->data, bytes_kept(size));
         to += sizeof size + bytes_kept(size);
     }
     excerpt->size = (size_t)(to - excerpt->data);
