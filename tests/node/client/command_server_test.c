@@ -229,16 +229,16 @@ static void info_has_sections(void **state) {
 static void commands_describe_themselves(void **state) {
     (void)state;
     struct transcript client = transcript_open(&USUAL);
-    transcript_says(&client, "COMMAND COUNT\r\n", ":43\r\n");
+    transcript_says(&client, "COMMAND COUNT\r\n", ":44\r\n");
     transcript_says(&client, "COMMAND INFO get nosuch\r\n",
                     "*2\r\n*10\r\n$3\r\nget\r\n:2\r\n*1\r\n+readonly\r\n:1\r\n:1\r\n:1\r\n*1\r\n"
                     "+@read\r\n*0\r\n*0\r\n*0\r\n$-1\r\n");
     transcript_says(&client, "COMMAND DOCS ping nosuch\r\n",
                     "*2\r\n$4\r\nping\r\n*6\r\n$7\r\nsummary\r\n$13\r\nReturns PONG.\r\n"
                     "$5\r\nsince\r\n$5\r\n1.0.0\r\n$5\r\ngroup\r\n$10\r\nconnection\r\n");
-    transcript_says_begin(&client, "COMMAND\r\n", "*43\r\n*10\r\n$3\r\nacl\r\n");
-    transcript_says_begin(&client, "COMMAND DOCS\r\n", "*86\r\n$3\r\nacl\r\n");
-    transcript_says_begin(&client, "COMMAND LIST\r\n", "*43\r\n$3\r\nacl\r\n$4\r\nauth\r\n");
+    transcript_says_begin(&client, "COMMAND\r\n", "*44\r\n*10\r\n$3\r\nacl\r\n");
+    transcript_says_begin(&client, "COMMAND DOCS\r\n", "*88\r\n$3\r\nacl\r\n");
+    transcript_says_begin(&client, "COMMAND LIST\r\n", "*44\r\n$3\r\nacl\r\n$4\r\nauth\r\n");
     transcript_close(&client);
 }
 
