@@ -7,6 +7,8 @@ duration: 150s
 converge_within: 60s
 cluster:
   nodes: 3
+  # A short log, because the run recovers a copy of each disk at every loss.
+  store: {log_segment: 64KiB, memtable: 64KiB}
   keyspace: {n: 3, r: 2, w: 2, sloppy: false}
   gossip_interval: 200ms
   anti_entropy_interval: 1s
