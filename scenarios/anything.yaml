@@ -195,6 +195,7 @@ faults:
                   kinds: {some_of: [partition, cut, crash, stop, pause, slow, clock_step, clock_freeze, flap, link, disk_wipe, bit_rot, join, leave, reweigh, lose]}
           - {kind: cut, from: random, to: all}
           - {kind: heal}
+          - {kind: change_secret, nodes: {one_of: [random, all]}}
           - {kind: {one_of: [join, leave, reweigh, lose]}, nodes: {one_of: [random, "random:2"]}}
           - {kind: clock_step, nodes: {one_of: [random, all]}, by: {one_of: [{between: -2s..2s}, {between: -2m..2m}, {between: -72h..72h}]}}
           - {kind: bit_rot, nodes: random, bits: {between: 1..20}, files: {one_of: [~, log, table, manifest]}}
@@ -206,7 +207,7 @@ faults:
             <<:
               one_of:
                 - {kind: {one_of: [move, readdress]}, nodes: {one_of: [random, "random:2", all]}}
-                - {kind: {one_of: [copy, other_cluster]}, nodes: random}
+                - {kind: {one_of: [copy, other_cluster, wrong_secret]}, nodes: random}
           - {kind: disk_swap, nodes: "random:2", for: {between: 1500ms..4s}}
           - kind: keyspaces
             cluster:
@@ -216,7 +217,7 @@ faults:
                 w: {between: 1..n}
                 sloppy: {one_of: [~, true, false]}
                 strict: {one_of: [~, true, false]}
-        weights: [12, 1, 1, 2, 1, 1, 1, 1, 1, 1, 3, 1, 1]
+        weights: [12, 1, 1, 2, 2, 1, 1, 1, 1, 1, 1, 3, 1, 1]
   # Late in the run, when deletes have moved the GC watermark: clocks go back, and one or two nodes
   # return empty, perhaps with nobody but each other to meet.
   - one_of:

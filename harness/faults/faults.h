@@ -79,6 +79,8 @@ enum fault_key {
     X(CHECKPOINT, checkpoint, KEY_NODES, 0, DO(CHECKPOINT, CHECKPOINT))                            \
     X(RESTORE, restore, KEY_NODES, KEY_FOR, DO_WHILE_DOWN(RESTORE))                                \
     X(BACKUP, backup, KEY_NODES, 0, DO(BACKUP, BACKUP))                                            \
+    X(WRONG_SECRET, wrong_secret, KEY_NODES, KEY_FOR, DO_WHILE_DOWN(WRONG_SECRET))                 \
+    X(CHANGE_SECRET, change_secret, KEY_NODES, 0, DO(CHANGE_SECRET, CHANGE_SECRET))                \
     X(RANDOM, random, KEY_FOR | KEY_RANDOM, KEY_DISK | KEY_FILES | KEY_BITS, DRAWS)
 
 enum fault_kind {
@@ -127,6 +129,9 @@ enum action_trait {
     X(COPY_END, injector_copy, 0, "ends the copy of {from}")                                       \
     X(OTHER_CLUSTER, injector_other_cluster, 0,                                                    \
       "starts another cluster's node in place of {from}")                                          \
+    X(WRONG_SECRET, injector_wrong_secret, 0,                                                      \
+      "starts a copy with a wrong secret in place of {from}")                                      \
+    X(CHANGE_SECRET, injector_change_secret, AT_ONCE, "changes the peer secrets of {from}")        \
     X(BACKUP, injector_backup, AT_ONCE, "backs the cluster up through {from}")                     \
     X(DISK, change_disk, 0, "changes the disk of {from}")                                          \
     X(DISK_BACK, change_disk, 0, "gives its disk back to {from}")                                  \

@@ -11,7 +11,8 @@ struct impostor {
     struct injector *injector;
     uint32_t host;
     uint32_t member; /* that it poses as */
-    bool is_foreign;
+    bool is_foreign; /* it has the member's addresses */
+    bool is_outsider; /* it has a wrong secret */
     struct node *node;
 };
 
@@ -78,7 +79,7 @@ static void end(struct impostor *impostor) {
         world_crash_host(injector->world, impostor->host, CRASH_KILL);
     if (impostor->is_foreign)
         mover_hand_addresses(injector->mover, impostor->member, impostor->member);
-    impostor->is_foreign = false;
+    impostor->is_foreign = impostor->is_outsider = false;
 }
 
 void impostor_end_copy(struct impostor *impostor) {
@@ -99,14 +100,25 @@ void impostor_start_copy(struct impostor *impostor, uint32_t node) {
     world_start_host(world, impostor->host);
 }
 
-void impostor_start_foreigner(struct impostor *impostor, uint32_t node) {
-    end(impostor);
-    if (!take_foreign_disk(impostor, node))
-        return;
+static void take_place(struct impostor *impostor, uint32_t node) {
     impostor->member = node;
     impostor->is_foreign = true;
     mover_hand_addresses(impostor->injector->mover, node, impostor->host);
     world_start_host(impostor->injector->world, impostor->host);
+}
+
+void impostor_start_foreigner(struct impostor *impostor, uint32_t node) {
+    end(impostor);
+    if (take_foreign_disk(impostor, node))
+        take_place(impostor, node);
+}
+
+void impostor_start_outsider(struct impostor *impostor, uint32_t node) {
+    struct world *world = impostor->injector->world;
+    end(impostor);
+    impostor->is_outsider = true;
+    world_copy_disk(world, impostor->host, world, node);
+    take_place(impostor, node);
 }
 
 /* --- the program, and its oracle -------------------------------------------------------------- */
@@ -118,12 +130,17 @@ static void judge_frames(const struct impostor *impostor, struct bytes sent) {
     while (peer_message_decode(sent, &used, &message) == PEER_FRAME_OK) {
         sent = bytes_slice(sent, used, sent.size - used);
         history->figures[FIGURE_IMPOSTOR_GREETINGS] += message.kind == PEER_HELLO;
-        if (message.kind == PEER_HELLO || message.kind == PEER_INTRODUCTION ||
+        /* An outsider must not get beyond the proof. */
+        bool is_proof = message.kind == PEER_PROOF || message.secret.size > 0;
+        bool is_greeting = message.kind == PEER_HELLO || message.kind == PEER_INTRODUCTION;
+        if (is_proof || (is_greeting && !impostor->is_outsider) ||
             (message.kind == PEER_WELCOME && message.status != PEER_OK))
             continue;
         history_fail(history, ORACLE_ISOLATION, world_now(impostor->injector->world),
                      "%s %s has linked with a member, and sends it \"%s\"",
-                     impostor->is_foreign ? "another cluster's" : "a copy of",
+                     impostor->is_outsider  ? "with a wrong secret,"
+                     : impostor->is_foreign ? "another cluster's"
+                                            : "a copy of",
                      history->scenario->cluster.nodes[impostor->member].name,
                      peer_message_name(message.kind));
     }
@@ -144,6 +161,10 @@ static void *start(void *context, uint32_t host) {
     struct member_config members[SCENARIO_NODES_MAX];
     struct node_config config = *impostor->injector->nodes[impostor->member].config;
     mover_read_file(impostor->injector->mover, &config, members);
+    if (impostor->is_outsider)
+        config.peer_secret = bytes_of_text("a guess");
+    else
+        injector_give_secrets(impostor->injector, impostor->member, &config);
     config.map = (struct bytes){0};
     config.note_level = config.note_level > NOTE_WARNING ? NOTE_WARNING : config.note_level;
     impostor->node = node_create(&config);

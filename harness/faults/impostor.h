@@ -3,8 +3,9 @@
  *     copy             a copy of the member's disk, started beside it at an address of its own
  *     other_cluster    the same member of a second cluster born from the same files, at the
  *                      member's addresses. Only the identity tells the two apart
+ *     wrong_secret     a copy at the member's addresses. Only the peers' secret tells them apart
  *
- * The oracle `isolation` reads what the impostor sends. All but greetings and refusals fails it.
+ * The oracle `isolation` reads what the impostor sends. All but handshakes and refusals fails it.
  *
  *     impostor_start_copy(impostor, node);
  *     impostor_end_copy(impostor);
@@ -24,6 +25,8 @@ struct program impostor_program(struct impostor *impostor);
 void impostor_start_copy(struct impostor *impostor, uint32_t node);
 /* The node is a founder, and is down. */
 void impostor_start_foreigner(struct impostor *impostor, uint32_t node);
+/* The node is down. It ends as a foreigner does. */
+void impostor_start_outsider(struct impostor *impostor, uint32_t node);
 void impostor_end_copy(struct impostor *impostor);
 void impostor_end_foreigner(struct impostor *impostor);
 

@@ -38,7 +38,9 @@ void injector_meet_node(struct injector *injector, uint32_t node, const struct n
 /* The programs of the hosts that change addresses (mover.h) and pose as members (impostor.h). */
 void injector_identity_hosts(struct injector *injector, uint32_t impostor_host,
                              struct program *mover, struct program *impostor);
-/* Before each start of a node: corrects its addresses. `members` is room for them. */
+/* The peers' secrets that the node's file has now. They are borrowed until the next call. */
+void injector_give_secrets(struct injector *injector, uint32_t node, struct node_config *config);
+/* Before each start of a node: sets its secrets and addresses. `members` is room for them. */
 void injector_prepare_start(struct injector *injector, uint32_t node, struct node_config *config,
                             struct member_config *members);
 void injector_perform(struct injector *injector, const struct action *action);

@@ -57,6 +57,7 @@ void injector_other_cluster(struct injector *injector, const struct action *acti
 
 void injector_prepare_start(struct injector *injector, uint32_t node, struct node_config *config,
                             struct member_config *members) {
+    injector_give_secrets(injector, node, config);
     if (injector->mover == NULL)
         return;
     impostor_end_foreigner(injector->impostor);

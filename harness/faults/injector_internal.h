@@ -9,6 +9,8 @@
 #include "harness/faults/injector.h"
 #include "harness/faults/mover.h"
 
+enum { SECRET_TEXT_SIZE = 24 };
+
 /* One direction that one fault holds. */
 struct block {
     uint32_t fault;
@@ -48,7 +50,9 @@ struct injector {
         uint64_t removed_at_snapshot; /* bits: the nodes that were removed by that map then */
         bool has_yet_to_hear;         /* that its disk is an old copy */
         uint64_t first_refusal;       /* of its disk, plus one; 0: none yet */
+        uint32_t secret_step;         /* injector_secrets.c */
     } nodes[SCENARIO_NODES_MAX];
+    char secret_texts[SECRETS_MAX][SECRET_TEXT_SIZE];
     LIST_OF(uint64_t) identities; /* that the cluster has had, the newest last */
     LIST_OF(struct block) blocks;
     LIST_OF(struct action) holds; /* that have yet to be undone, the oldest first */
@@ -110,6 +114,10 @@ void injector_other_cluster(struct injector *injector, const struct action *acti
 void injector_note_old_disks(struct injector *injector, const struct action *action);
 /* True when it has emptied one. */
 bool injector_empty_refused_disks(struct injector *injector);
+
+/* injector_secrets.c */
+void injector_change_secret(struct injector *injector, const struct action *action, uint32_t node);
+void injector_wrong_secret(struct injector *injector, const struct action *action, uint32_t node);
 
 /* injector_network.c: the rows of PAIR_ACTIONS, and single links. */
 void injector_block(struct injector *injector, const struct action *action);

@@ -49,7 +49,7 @@ void planner_do(struct planner *planner, const struct fault_instance *instance,
 static void do_while_down(struct planner *planner, const struct fault_instance *instance,
                           const struct host_set *hosts, enum action_kind what) {
     bool keeps = what == ACT_SNAPSHOT || what == ACT_MOVE || what == ACT_READDRESS ||
-                 what == ACT_OTHER_CLUSTER;
+                 what == ACT_OTHER_CLUSTER || what == ACT_WRONG_SECRET;
     uint64_t back =
         instance->until != 0
             ? instance->until

@@ -69,6 +69,7 @@
     X(RESTARTS, restarts)                                                                          \
     X(ADDRESS_CHANGES, address_changes)                                                            \
     X(IMPOSTOR_GREETINGS, impostor_greetings)                                                      \
+    X(SECRET_CHANGES, secret_changes)                                                              \
     X(HALTS, halts)                                                                                \
     X(BACKUPS, backups)                                                                            \
     X(BACKUPS_FAILED, backups_failed)                                                              \

@@ -78,11 +78,22 @@ static void note_departures(struct run *run, uint32_t host, const struct event *
     }
 }
 
+static void reload(struct node_host *node_host, struct event event, struct effects *effects) {
+    struct node_config config = node_host->config;
+    injector_give_secrets(node_host->run->injector, (uint32_t)(node_host - node_host->run->nodes),
+                          &config);
+    event.config = &config;
+    node_step(node_host->node, &event, effects);
+}
+
 static void node_host_step(void *instance, const struct event *event, struct effects *effects) {
     struct node_host *node_host = instance;
     uint32_t host = (uint32_t)(node_host - node_host->run->nodes);
     uint64_t map = node_map_version(node_host->node);
-    node_step(node_host->node, event, effects);
+    if (event->kind == EVENT_RELOAD)
+        reload(node_host, *event, effects);
+    else
+        node_step(node_host->node, event, effects);
     run_take_marks(node_host->run, host);
     note_departures(node_host->run, host, event, effects);
     if (node_map_version(node_host->node) != map)

@@ -39,7 +39,12 @@ bool scenario_has_archivist(const struct scenario *scenario) {
 
 bool scenario_has_mover(const struct scenario *scenario) {
     return has_fault(scenario, FAULT_MOVE) || has_fault(scenario, FAULT_READDRESS) ||
-           has_fault(scenario, FAULT_COPY) || has_fault(scenario, FAULT_OTHER_CLUSTER);
+           has_fault(scenario, FAULT_COPY) || has_fault(scenario, FAULT_OTHER_CLUSTER) ||
+           has_fault(scenario, FAULT_WRONG_SECRET);
+}
+
+bool scenario_has_secret(const struct scenario *scenario) {
+    return has_fault(scenario, FAULT_WRONG_SECRET) || has_fault(scenario, FAULT_CHANGE_SECRET);
 }
 
 bool scenario_has_administrators(const struct scenario *scenario) {

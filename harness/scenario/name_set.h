@@ -51,6 +51,8 @@ uint32_t scenario_host_count(const struct scenario *scenario);
 bool scenario_has_archivist(const struct scenario *scenario);
 /* Whether addresses change or impostors come: then there are two hosts for that. */
 bool scenario_has_mover(const struct scenario *scenario);
+/* Whether peers prove a secret. */
+bool scenario_has_secret(const struct scenario *scenario);
 /* Whether the cluster's map is changed; then the last hosts are the administrators'. */
 bool scenario_has_administrators(const struct scenario *scenario);
 /* Writes the host's name, zero-terminated. */

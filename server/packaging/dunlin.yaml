@@ -20,7 +20,7 @@ listen: 127.0.0.1:7000
 listen_peers: 127.0.0.1:8000
 #password: a long random text
 #peer_secret: another one, the same on all nodes
-#users: [{name: shop, password_file: shop.password, keys: ["cart:*"], allow: [read, write]}]
+#users: [{name: shop, password: a third one, keys: ["cart:*"], allow: [read, write]}]
 # TLS on both ports, with files in /etc/dunlin. `dunlin certificate --help` tells how to make them.
 #tls: {certificate: n1.pem, key: n1.key, authority: ca.pem}
 

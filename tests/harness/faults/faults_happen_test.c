@@ -114,6 +114,16 @@ static void check_foreigner(const struct story *story) {
     assert_true(story->beginning.hosts[N2].foreigners > 0);
 }
 
+static void check_outsider(const struct story *story) {
+    check_down(story);
+    assert_true(story->beginning.hosts[N2].outsiders > 0);
+}
+
+static void check_new_secret(const struct story *story) {
+    assert_true(story->beginning.hosts[N1].reloads == 2 && story->beginning.hosts[N2].reloads == 1);
+    assert_int_equal(story->beginning.closed[N1][N2] + story->during.closed[N1][N2], 0);
+}
+
 /* The same, but with the disk that it had written to meanwhile. */
 static void check_snapshot_alone(const struct story *story) {
     assert_true(story->during.hosts[N1].files > 0);
@@ -349,6 +359,10 @@ static const struct fault_case CASES[] = {
      "{at: 4s, for: 3s, kind: link, from: n1, to: n2, "
      "link: {stall_chance: 1/5, stall: {low: 400ms}}}",
      check_stalling},
+    {FAULT_WRONG_SECRET, "{at: 4s, for: 3s, kind: wrong_secret, nodes: n1}", check_outsider},
+    {FAULT_CHANGE_SECRET,
+     "{at: 4s, kind: change_secret, nodes: all}, {at: 4010ms, kind: change_secret, nodes: n1}",
+     check_new_secret},
     {FAULT_LIE, "{at: 4s, for: 3s, kind: lie, nodes: n1}", check_lying},
     {FAULT_RANDOM,
      "{at: 4s, for: 3s, kind: random, kinds: [crash], every: 300ms, lasting: 200ms..500ms}",

@@ -104,6 +104,7 @@ static void on_event(void *context, struct instant instant, uint32_t host,
     seen->starts += event->kind == EVENT_START;
     seen->boot = event->kind == EVENT_START ? event->boot : seen->boot;
     seen->stops += event->kind == EVENT_STOP;
+    seen->reloads += event->kind == EVENT_RELOAD;
     if (event->kind == EVENT_LINK_ACCEPTED)
         remember_peer(witness, host, event->link, event->remote);
     uint32_t peer = peer_of(witness, host, event->link);
@@ -141,6 +142,7 @@ static void on_effect(void *context, struct instant instant, uint32_t host,
                      memmem(effect->bytes.data, effect->bytes.size, "quarantine", 10) != NULL;
     seen->copies += has_words(effect, EFFECT_NOTE, "refuses a copy");
     seen->foreigners += has_words(effect, EFFECT_NOTE, "another cluster");
+    seen->outsiders += has_words(effect, EFFECT_NOTE, "has another `peer_secret`");
     seen->new_addresses += has_words(effect, EFFECT_CONNECT, ":8001");
     seen->backups += effect->kind == EFFECT_NOTE &&
                      memmem(effect->bytes.data, effect->bytes.size, "backed up", 9) != NULL;

@@ -1,0 +1,40 @@
+/* The peers' secret in a run, and its change. Each node is at a step:
+ *
+ *     step      0    1      2    3      4
+ *     secrets   A    A, B   B    B, C   C
+ *
+ * An operator finishes a step on all nodes before the next, so any two nodes share a secret. */
+#include "harness/faults/injector_internal.h"
+
+#include <stdio.h>
+
+static struct bytes name_secret(char text[SECRET_TEXT_SIZE], uint32_t generation) {
+    (void)snprintf(text, SECRET_TEXT_SIZE, "secret %u", generation);
+    return bytes_of_text(text);
+}
+
+void injector_give_secrets(struct injector *injector, uint32_t node, struct node_config *config) {
+    if (!scenario_has_secret(injector->scenario))
+        return;
+    uint32_t step = injector->nodes[node].secret_step;
+    config->peer_secret = name_secret(injector->secret_texts[0], step / 2);
+    if (step % 2 == 1)
+        config->second_peer_secret = name_secret(injector->secret_texts[1], step / 2 + 1);
+}
+
+void injector_change_secret(struct injector *injector, const struct action *action, uint32_t node) {
+    (void)action;
+    for (uint32_t i = 0; i < injector->scenario->cluster.node_count; i++) {
+        if (injector->nodes[i].secret_step < injector->nodes[node].secret_step)
+            return;
+    }
+    injector->nodes[node].secret_step++;
+    injector->history->figures[FIGURE_SECRET_CHANGES]++;
+    if (world_host_is_up(injector->world, node))
+        world_reload_host(injector->world, node);
+}
+
+void injector_wrong_secret(struct injector *injector, const struct action *action, uint32_t node) {
+    (void)action;
+    impostor_start_outsider(injector->impostor, node);
+}
