@@ -72,12 +72,12 @@ int sim_command_marks(int count, char **arguments) {
     int option;
     while ((option = getopt_long(count, arguments, "h", OPTIONS, NULL)) != -1) {
         if (option != 's') {
-            fputs(HELP, option == 'h' ? stdout : stderr);
+            (void)fputs(HELP, option == 'h' ? stdout : stderr);
             return option == 'h' ? EXIT_PASSED : EXIT_USAGE;
         }
         const char *problem = command_parse_seeds(optarg, &first, &last);
         if (problem != NULL) {
-            fprintf(stderr, "dunlin-sim marks: --seeds: %s\n", problem);
+            (void)fprintf(stderr, "dunlin-sim marks: --seeds: %s\n", problem);
             return EXIT_USAGE;
         }
     }

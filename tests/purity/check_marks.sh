@@ -5,6 +5,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../.."
 
 rows=$(sed -n 's/^ *X(\([A-Z0-9_]*\),.*/\1/p' engine/base/marks.h | sort)
+# shellcheck disable=SC2016 # the variable is perl's
 placed=$(find engine -name '*.c' -print0 | xargs -0 perl -0777 -ne '
     s{/\*.*?\*/}{}gs;
     print "$_\n" for map { /,\s*([A-Z][A-Z0-9_]*)\s*(?=,\s*\.|\)$)/g } /\bMARK(?:_IF)?\([^;]*/g;
