@@ -32,7 +32,8 @@ _Static_assert(offsetof(struct chunk, data) % 16 == 0, "data is aligned");
 struct chunk_pool {
     struct chunk *free[CHUNK_CLASSES];
     struct chunk *made;
-    struct chunk *zeros; /* the last of chunk_of_zeros(), or null: one reference */
+    uint64_t file_changes; /* so far, of all images with blocks of this pool (file_image.h) */
+    struct chunk *zeros;   /* the last of chunk_of_zeros(), or null: one reference */
 };
 
 void chunk_pool_deinit(struct chunk_pool *pool);

@@ -31,6 +31,7 @@ static void reserve(struct file_image *image, uint64_t length) {
 /* The block, made when there was a hole, and this image's own when it was shared. */
 static uint8_t *own_block(struct file_image *image, struct chunk_pool *chunks, size_t index) {
     struct chunk *block = image->blocks[index];
+    image->version = ++chunks->file_changes;
     if (block != NULL && block->references == 1)
         return block->data;
     struct chunk *own = chunk_create(chunks, FILE_BLOCK_BYTES);
@@ -90,6 +91,7 @@ static void share_block(struct file_image *to, struct chunk_pool *chunks,
     struct chunk *shared = index < from->block_count ? from->blocks[index] : NULL;
     if (shared == to->blocks[index])
         return;
+    to->version = ++chunks->file_changes;
     if (to->blocks[index] != NULL)
         chunk_release(chunks, to->blocks[index]);
     to->blocks[index] = shared == NULL ? NULL : chunk_acquire(shared);
@@ -131,6 +133,7 @@ void file_image_copy_range(struct file_image *to, struct chunk_pool *chunks,
 }
 
 void file_image_set_length(struct file_image *image, struct chunk_pool *chunks, uint64_t length) {
+    image->version = ++chunks->file_changes;
     reserve(image, length);
     if (length < image->length) {
         size_t kept = (size_t)((length + FILE_BLOCK_BYTES - 1) / FILE_BLOCK_BYTES);

@@ -20,6 +20,7 @@ struct file_image {
     struct chunk **blocks;
     size_t block_count;
     uint64_t length;
+    uint64_t version; /* another one after each change; no two images of a pool have the same */
 };
 
 void file_image_clear(struct file_image *image, struct chunk_pool *chunks);

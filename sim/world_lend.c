@@ -1,5 +1,6 @@
 #include "sim/world_lend.h"
 
+#include "engine/base/hash.h"
 #include "sim/world_internal.h"
 
 /* One block of zeros stays, so that a torn record reads as it does in the whole file. */
@@ -35,4 +36,18 @@ void world_lend_disk(struct world *to, uint32_t to_host, const struct world *fro
             lend_file(disk, entry, lending);
     }
     disk_directory_sync_all(&disk->directory);
+}
+
+uint64_t world_disk_stamp(const struct world *world, uint32_t host) {
+    uint64_t stamp = 0;
+    for (const struct directory_entry *entry = world->hosts[host]->disk.directory.first;
+         entry != NULL; entry = entry->next) {
+        if (entry->current == NULL)
+            continue;
+        const struct file_image *image = &entry->current->cached;
+        uint64_t words[] = {stamp,          entry->id.kind, entry->id.checkpoint, entry->id.number,
+                            image->version, image->length};
+        stamp = hash64(bytes_of(words, sizeof words));
+    }
+    return stamp | 1;
 }

@@ -2,6 +2,7 @@
 
 #include "harness/run/run_claims.h"
 #include "harness/run/run_internal.h"
+#include "harness/run/survey.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -165,6 +166,7 @@ void run_destroy(struct run *run) {
     run_forget_claims(run);
     history_destroy(run->history);
     run_forget_nodes(run);
+    survey_forget(run);
     run_forget_marks(run);
     run_forget_waits(run);
     free(run->clients);

@@ -30,6 +30,9 @@ struct node_host {
     struct liar liar;
     struct node *node; /* null while it is down */
     struct buffer map; /* of a node that has joined */
+    /* What survey_disk() found last, and a stamp of the disk as it was then; 0: nothing. */
+    struct buffer surveyed;
+    uint64_t surveyed_stamp;
     uint64_t steps;
     bool moves; /* partitions, by the last map that it took; then since when: */
     struct instant moves_since;

@@ -1,5 +1,6 @@
 #include "harness/run/survey.h"
 
+#include "engine/base/hash.h"
 #include "engine/store/store.h"
 #include "harness/run/run_internal.h"
 #include "sim/world_lend.h"
@@ -9,13 +10,9 @@ enum { WAITER = 1, PATIENCE_SECONDS = 3600 };
 struct surveyor {
     struct store_config config;
     struct store *store;
-    struct buffer last; /* the entry that was told last */
+    struct buffer last; /* the entry that was found last */
     bool is_over;
-
-    void *context;
-    survey_note *note;
-    struct instant at;
-    uint32_t host;
+    struct buffer *found; /* names and values, a length before each */
 };
 
 static void *surveyor_create(void *context, uint32_t host) {
@@ -32,12 +29,13 @@ static void surveyor_destroy(void *instance) {
 }
 
 /* Goes on with the next entry until a block must be read, or there is none. */
-static void tell_entries(struct surveyor *surveyor, struct effects *effects) {
+static void find_entries(struct surveyor *surveyor, struct effects *effects) {
     struct store_entry entry;
     enum store_status status;
     while ((status = store_scan(surveyor->store, (struct bytes){0}, buffer_bytes(&surveyor->last),
                                 surveyor->last.size > 0, WAITER, &entry, effects)) == STORE_OK) {
-        surveyor->note(surveyor->context, surveyor->at, surveyor->host, entry.key, entry.value);
+        buffer_put_bytes(surveyor->found, entry.key);
+        buffer_put_bytes(surveyor->found, entry.value);
         buffer_clear(&surveyor->last);
         buffer_append(&surveyor->last, entry.key);
     }
@@ -55,7 +53,7 @@ static void surveyor_step(void *instance, const struct event *event, struct effe
         continue;
     enum store_phase phase = store_phase(surveyor->store);
     if (phase == STORE_PHASE_SERVING && !surveyor->is_over)
-        tell_entries(surveyor, effects);
+        find_entries(surveyor, effects);
     if (phase == STORE_PHASE_FAILED || surveyor->is_over)
         effects_halt(effects, (struct bytes){0});
     else
@@ -72,12 +70,8 @@ static enum lending lending_of(const struct run *run, uint32_t host) {
     return (untrusted >> host & 1) != 0 ? LEND_ALL : LEND_WRITTEN_LOGS;
 }
 
-void survey_disk(struct run *run, uint32_t host, void *context, survey_note *note) {
-    struct surveyor surveyor = {.config = run->nodes[host].config.store,
-                                .context = context,
-                                .note = note,
-                                .at = world_now(run->world),
-                                .host = host};
+static void recover(struct run *run, uint32_t host, struct buffer *found) {
+    struct surveyor surveyor = {.config = run->nodes[host].config.store, .found = found};
     surveyor.config.salvages = true;
     surveyor.config.log_allocates = false; /* nothing will be written to the next segment */
     /* As in the node itself. A store with fewer tallies refuses the tables. */
@@ -99,4 +93,25 @@ void survey_disk(struct run *run, uint32_t host, void *context, survey_note *not
            world_step(world))
         continue;
     world_destroy(world);
+}
+
+void survey_disk(struct run *run, uint32_t host, void *context, survey_note *note) {
+    struct node_host *node = &run->nodes[host];
+    uint64_t stamp = hash_mix(world_disk_stamp(run->world, host), node->config.partition_count) | 1;
+    if (stamp != node->surveyed_stamp) {
+        buffer_clear(&node->surveyed);
+        recover(run, host, &node->surveyed);
+        node->surveyed_stamp = stamp;
+    }
+    struct reader reader = reader_of(buffer_bytes(&node->surveyed));
+    while (reader.left > 0) {
+        struct bytes name = reader_bytes(&reader), value = reader_bytes(&reader);
+        CHECK(!reader.failed);
+        note(context, world_now(run->world), host, name, value);
+    }
+}
+
+void survey_forget(struct run *run) {
+    for (uint32_t i = 0; i < run->scenario->cluster.node_count; i++)
+        buffer_deinit(&run->nodes[i].surveyed);
 }

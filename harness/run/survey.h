@@ -3,7 +3,7 @@
  *
  *     disk of n2 ---lent---> a world of its own: a store recovers there, and is read to the end
  *
- * The run itself is not changed by that.
+ * The run itself is not changed by that. A disk is recovered again only when it has changed.
  *
  *     survey_disk(run, host, context, note);      // calls note() for each entry
  */
@@ -17,5 +17,7 @@ typedef void survey_note(void *context, struct instant at, uint32_t host, struct
                          struct bytes value);
 
 void survey_disk(struct run *run, uint32_t host, void *context, survey_note *note);
+/* At the end of the run. */
+void survey_forget(struct run *run);
 
 #endif

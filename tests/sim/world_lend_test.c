@@ -71,10 +71,42 @@ static void only_logs_end_a_block_behind_what_was_written(void **state) {
     lend(LEND_WRITTEN_LOGS, (uint64_t)3 * FILE_BLOCK_BYTES);
 }
 
+static void assert_stamp_changed(const struct world *world, uint64_t *stamp) {
+    assert_int_not_equal(world_disk_stamp(world, 0), *stamp);
+    *stamp = world_disk_stamp(world, 0);
+}
+
+static void each_change_of_a_disk_changes_its_stamp(void **state) {
+    (void)state;
+    struct world *world = world_of_one_host(), *borrower = world_of_one_host();
+    struct chunk_pool *chunks = &world->timeline.chunks;
+    uint64_t stamp = world_disk_stamp(world, 0);
+    put(world, LOG, "old");
+    put(world, TABLE, "two");
+    assert_stamp_changed(world, &stamp);
+    put(world, LOG, "new");
+    assert_stamp_changed(world, &stamp);
+    assert_true(file_image_flip_bit(image_of(world, LOG), chunks, (uint64_t)WRITTEN_AT * 8));
+    assert_stamp_changed(world, &stamp);
+    file_image_copy(image_of(world, LOG), chunks, image_of(world, TABLE));
+    assert_stamp_changed(world, &stamp);
+    file_image_set_length(image_of(world, LOG), chunks, 0);
+    file_image_set_length(image_of(world, LOG), chunks, image_of(world, TABLE)->length);
+    assert_stamp_changed(world, &stamp);
+    world_lend_disk(borrower, 0, world, 0, LEND_ALL);
+    put(borrower, TABLE, "new");
+    world_destroy(borrower);
+    assert_int_equal(world_disk_stamp(world, 0), stamp);
+    world_wipe_disk(world, 0);
+    assert_stamp_changed(world, &stamp);
+    world_destroy(world);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_borrower_writes_to_blocks_of_its_own),
         cmocka_unit_test(only_logs_end_a_block_behind_what_was_written),
+        cmocka_unit_test(each_change_of_a_disk_changes_its_stamp),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
