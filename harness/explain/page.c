@@ -1,6 +1,7 @@
 #include "harness/explain/page.h"
 
 #include "engine/base/text.h"
+#include "harness/explain/claim_notes.h"
 #include "harness/explain/turning_points.h"
 #include "harness/run/run_report.h"
 #include "harness/scenario/name_set.h"
@@ -80,11 +81,24 @@ static void append_fact(const struct recording *recording, const struct fact *fa
     text_append(to, "]");
 }
 
+/* Claims about a key are shown with whichever key is chosen. */
+static bool is_shown(const struct subject *subject, struct claim_choice *claims,
+                     const struct fact *fact) {
+    if (fact->claim != CLAIM_NONE)
+        return claim_choice_takes(claims, fact) ||
+               (fact->key != KEY_NONE && fact->claim != CLAIM_STAMP);
+    if (fact->kind == FACT_NOTE && fact->partition != 0)
+        return fact->partition == subject->partition;
+    return fact->kind != FACT_TALK && (fact->kind != FACT_NOTE || fact->level <= NOTE_INFO);
+}
+
 void page_append_data(const struct recording *recording, struct buffer *to) {
     const struct run_result *result = &recording->result;
     bool has_failed = result->status == RUN_FAILED || result->status == RUN_NOT_CONVERGED;
     struct subject subject = subject_of(recording);
     struct turning_points *points = turning_points_find(recording, &subject);
+    struct claim_choice claims;
+    claim_choice_init(&claims, recording, subject.key, &subject);
     text_append(to, "{\"scenario\":");
     append_json_text(to, recording->scenario->name);
     append_format(to, ",\"seed\":%" PRIu64 ",\"property\":\"%s\",\"because\":", recording->seed,
@@ -101,7 +115,7 @@ void page_append_data(const struct recording *recording, struct buffer *to) {
     const char *between = "";
     for (uint32_t i = 0; i < recording->count; i++) {
         const struct fact *fact = &recording->facts[i];
-        if (fact->kind == FACT_TALK || (fact->kind == FACT_NOTE && fact->level > NOTE_INFO))
+        if (!is_shown(&subject, &claims, fact))
             continue;
         text_append(to, between);
         append_fact(recording, fact, turning_points_at(points, fact), to);

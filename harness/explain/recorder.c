@@ -4,6 +4,7 @@
 #include "engine/base/text.h"
 #include "engine/data/entry_key.h"
 #include "harness/run/narrator.h"
+#include "harness/run/run_claims.h"
 #include "harness/run/run_report.h"
 #include "harness/run/survey.h"
 #include "harness/scenario/name_set.h"
@@ -170,6 +171,9 @@ struct recorder *recorder_attach(struct run *run) {
     struct world_observer observer = {.context = recorder, .event = on_event, .effect = on_effect};
     world_observe(run->world, &observer);
     run_watch_actions(run, recorder, on_action);
+    recorder->claims =
+        (struct claim_watch){.recording = &recorder->recording, .claims = run_claims(run)};
+    run_watch_marks(run, &recorder->claims, claim_watch_hit);
     return recorder;
 }
 
@@ -220,8 +224,10 @@ static void end_faults(struct recorder *recorder, struct instant ended) {
 void recorder_finish(struct recorder *recorder, const struct run_result *result,
                      struct recording *recording) {
     world_observe(recorder->run->world, NULL);
+    run_watch_marks(recorder->run, NULL, NULL);
     end_faults(recorder, result->ended);
     add_operations(recorder);
+    claim_watch_finish(&recorder->claims, result->violated_at);
     recording_sort(&recorder->recording);
     *recording = recorder->recording;
     recording->result = *result;
@@ -230,6 +236,7 @@ void recorder_finish(struct recorder *recorder, const struct run_result *result,
 
 void recorder_destroy(struct recorder *recorder) {
     wire_destroy(recorder->wire);
+    claim_watch_deinit(&recorder->claims);
     disk_watch_deinit(&recorder->disks);
     tree_watch_deinit(&recorder->trees);
     standing_watch_deinit(&recorder->standings);

@@ -8,6 +8,7 @@
 
 #include "engine/base/id_map.h"
 #include "engine/data/object.h"
+#include "harness/explain/claim_notes.h"
 #include "harness/explain/disk_watch.h"
 #include "harness/explain/key_places.h"
 #include "harness/explain/recorder.h"
@@ -21,6 +22,7 @@ struct recorder {
     struct recording recording;
     struct wire *wire;
     struct disk_watch disks;
+    struct claim_watch claims;
     struct tree_watch trees;
     struct standing_watch standings;
     /* The step that a node has not ended yet: what it does, and 0 when there is none. */

@@ -32,6 +32,20 @@ enum fact_kind {
     FACT_KINDS,
 };
 
+/* What a note says of a node's data (claim_notes.h). */
+enum claim_kind {
+    CLAIM_NONE,
+    CLAIM_STAMP,
+    CLAIM_QUORUM,
+    CLAIM_DISCARD,
+    CLAIM_COLLECTED,
+    CLAIM_PROMISE,
+    CLAIM_KNOWN,
+    CLAIM_WATERMARK,
+    CLAIM_FALSE,
+    CLAIM_KINDS,
+};
+
 #define KEY_NONE UINT32_MAX
 #define HOST_NONE UINT32_MAX
 #define NOT_YET UINT64_MAX
@@ -50,6 +64,9 @@ struct fact {
     const char *text;            /* null: there is nothing to add */
     bool has_failed;             /* of a read, an answer, or a tree; the text says why */
     enum note_level level;       /* of a note */
+    enum claim_kind claim;       /* of a note */
+    uint64_t stamp;              /* of a claim: its timestamp */
+    const char *turn;            /* of a false claim: what is true instead */
 };
 
 /* The zero value is an empty recording. */

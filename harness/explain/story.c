@@ -278,10 +278,15 @@ static void learn(struct teller *teller, const struct fact *fact) {
 static void gather_lines(struct teller *teller) {
     const struct recording *recording = teller->recording;
     teller->partition = recording_partition(recording, teller->options->key);
+    if (teller->verdict != NULL)
+        teller->partition = teller->verdict->partition;
+    claim_choice_init(&teller->claims, recording, teller->options->key, teller->options->subject);
     for (uint32_t i = 0; i < recording->count; i++) {
-        if (story_tells(teller, &recording->facts[i]))
-            tell(teller, &recording->facts[i]);
-        learn(teller, &recording->facts[i]);
+        const struct fact *fact = &recording->facts[i];
+        if ((fact->claim == CLAIM_NONE || claim_choice_takes(&teller->claims, fact)) &&
+            story_tells(teller, fact))
+            tell(teller, fact);
+        learn(teller, fact);
     }
     story_lines_sort(&teller->lines);
 }

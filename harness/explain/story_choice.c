@@ -50,8 +50,12 @@ bool story_tells(const struct teller *teller, const struct fact *fact) {
     case FACT_DOWN:
         return fact->at >= since;
     case FACT_NOTE:
+        if (fact->claim != CLAIM_NONE)
+            return true; /* claim_choice_takes() has decided */
         if (fact->partition != 0)
             return fact->at >= since && fact->partition == teller->partition;
+        if (teller->verdict != NULL && subject_excludes(teller->verdict, teller->recording, fact))
+            return false;
         if (fact->key != KEY_NONE && options->key != KEY_NONE)
             return is_of_key;
         return fact->at >= since && tells_note(teller, fact);
@@ -104,7 +108,7 @@ bool story_is_about_verdict(const struct teller *teller, const struct fact *fact
     case FACT_WRITE:
         return subject_meets(teller->verdict, teller->recording, fact);
     case FACT_NOTE:
-        return teller->has_lost[fact->host];
+        return fact->claim != CLAIM_NONE || teller->has_lost[fact->host];
     case FACT_MESSAGE:
     case FACT_FAULT:
     case FACT_UP:

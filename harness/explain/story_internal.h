@@ -3,6 +3,7 @@
 #ifndef DUNLIN_HARNESS_STORY_INTERNAL_H
 #define DUNLIN_HARNESS_STORY_INTERNAL_H
 
+#include "harness/explain/claim_notes.h"
 #include "harness/explain/story.h"
 #include "harness/explain/story_lines.h"
 #include "harness/explain/turning_points.h"
@@ -24,6 +25,7 @@ struct teller {
     const struct fact *started[SCENARIO_NODES_MAX];
     bool has_lost[SCENARIO_NODES_MAX]; /* something of the key, and does not serve again yet */
     struct saying said[SCENARIO_NODES_MAX][SCENARIO_NODES_MAX]; /* [from][to] */
+    struct claim_choice claims;
     struct story_lines lines;
 };
 

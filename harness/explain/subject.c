@@ -69,11 +69,33 @@ static void add_hinted(struct subject *subject, const struct recording *recordin
     }
 }
 
+static bool is_elsewhere(const struct subject *subject, const struct recording *recording,
+                         uint32_t key) {
+    return subject->partition != 0 && key != KEY_NONE &&
+           recording_partition(recording, key) != subject->partition;
+}
+
+bool subject_excludes(const struct subject *subject, const struct recording *recording,
+                      const struct fact *fact) {
+    return is_elsewhere(subject, recording, fact->key);
+}
+
+/* As facts have it. */
+static uint32_t find_partition(const char *sentence) {
+    static const char WORD[] = "partition ";
+    for (const char *at = strstr(sentence, WORD); at != NULL; at = strstr(at + 1, WORD)) {
+        if (isdigit((unsigned char)at[sizeof WORD - 1]))
+            return (uint32_t)strtoul(at + sizeof WORD - 1, NULL, 10) + 1;
+    }
+    return 0;
+}
+
 /* Whatever the sentence names. Of a key alone, it is about the hints that are left. */
 struct subject subject_of(const struct recording *recording) {
     struct subject subject = {.key = KEY_NONE, .node = HOST_NONE};
     uint32_t nodes = 0;
     const char *sentence = recording->result.sentence;
+    subject.partition = find_partition(sentence);
     for (const char *at = strchr(sentence, '#'); at != NULL; at = strchr(at + 1, '#'))
         subject_add(&subject, recording->history, (uint32_t)strtoul(at + 1, NULL, 10));
     for (const char *word = sentence; *word != 0;) {
@@ -82,10 +104,14 @@ struct subject subject_of(const struct recording *recording) {
         uint32_t node = find_node(recording->scenario, bytes_of(word, shown));
         if (shown > 0 && subject.key == KEY_NONE)
             subject.key = recording_find_key(recording, bytes_of(word, shown));
+        if (subject.id_count == 0 && is_elsewhere(&subject, recording, subject.key))
+            subject.key = KEY_NONE;
         nodes += node != HOST_NONE && node != subject.node;
         subject.node = node == HOST_NONE ? subject.node : node;
         word += size + strspn(word + size, " ,");
     }
+    if (subject.partition == 0)
+        subject.partition = recording_partition(recording, subject.key);
     if (nodes > 1)
         subject.node = HOST_NONE;
     if (subject.key != KEY_NONE && subject.id_count == 0)

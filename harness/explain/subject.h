@@ -14,6 +14,7 @@ enum { SUBJECT_IDS_MAX = 8 };
 
 struct subject {
     uint32_t key;   /* KEY_NONE: the verdict is about no key */
+    uint32_t partition; /* that the sentence names, or else the key's; as facts have it */
     uint32_t node;  /* the only one that the sentence names; else HOST_NONE */
     uint64_t since; /* when the first of the writes was begun; 0: none is named */
     uint32_t id_count;
@@ -30,5 +31,8 @@ bool subject_has(const struct subject *subject, uint32_t id);
 /* Whether the fact names one of the subject's writes. */
 bool subject_meets(const struct subject *subject, const struct recording *recording,
                    const struct fact *fact);
+/* Whether the fact is about a key of another partition. */
+bool subject_excludes(const struct subject *subject, const struct recording *recording,
+                      const struct fact *fact);
 
 #endif

@@ -160,7 +160,11 @@ struct turning_points *turning_points_find(const struct recording *recording,
     const struct fact *last = NULL;
     for (uint32_t i = 0; i < recording->count; i++) {
         const struct fact *fact = &recording->facts[i];
+        /* A run goes on for a moment after it has failed. */
+        if (recording->result.violated_at != 0 && fact->at > recording->result.violated_at)
+            break;
         if (fact->kind == FACT_NOTE && fact->has_failed &&
+            !subject_excludes(subject, recording, fact) &&
             (subject->key == KEY_NONE || fact->key == subject->key))
             add(points, fact, "the tree is wrong from here on", 0, 0);
         if (!concerns(subject, fact))
@@ -180,7 +184,7 @@ const char *turning_points_at(const struct turning_points *points, const struct 
         if (points->points[i].fact == fact)
             return points->points[i].sentence;
     }
-    return NULL;
+    return fact->turn;
 }
 
 void turning_points_add_culprits(const struct turning_points *points, struct subject *subject) {

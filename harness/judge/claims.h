@@ -52,6 +52,15 @@ const struct falsehood *claims_falsehood(const struct claims *claims);
 /* In seconds of the nodes' clocks since the run began: "12.345", or with a counter "12.345+2". */
 void claims_append_timestamp(const struct claims *claims, struct timestamp at, struct buffer *to);
 
+/* "#12 of k3" */
+void claims_append_version(const struct claims *claims, const struct version *version,
+                           struct buffer *to);
+/* What the node does at this moment with the version, and on what grounds. */
+void claims_tell_quorum(const struct claims *claims, uint32_t node, const struct version *version,
+                        struct buffer *to);
+void claims_tell_discard(const struct claims *claims, uint32_t node, const struct version *version,
+                         struct buffer *to);
+
 /* --- what happens to stores */
 
 /* These disks may lose anything from now on, unseen. */

@@ -72,9 +72,6 @@ bool claims_relies_on(const struct claims *claims, uint32_t node, uint32_t other
 /* Whether the cluster must not lose the version, even if no client was told that it is written. */
 bool claims_must_keep(const struct claims *claims, const struct version *version,
                       const struct roles *roles);
-/* "#12 of k3" */
-void claims_append_version(const struct claims *claims, const struct version *version,
-                           struct buffer *to);
 /* " n1 n2", or " no node" */
 void claims_append_nodes(const struct claims *claims, uint64_t nodes, struct buffer *to);
 /* "it lacks #12 of k3, which n1 has held since 1.500000 s" */

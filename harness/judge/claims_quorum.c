@@ -136,6 +136,34 @@ void claims_acknowledged(struct claims *claims, uint32_t node, struct bytes name
     version->acknowledged_at = claims_now(claims);
 }
 
+static void tell_holders(const struct claims *claims, const char *words, uint64_t nodes,
+                         struct buffer *to) {
+    if (nodes == 0)
+        return;
+    text_append(to, words);
+    claims_append_nodes(claims, nodes, to);
+}
+
+void claims_tell_quorum(const struct claims *claims, uint32_t node, const struct version *version,
+                        struct buffer *to) {
+    struct roles roles;
+    text_append(to, "has its quorum for ");
+    claims_append_version(claims, version, to);
+    if (claims_roles(claims, node, version->key, &roles)) {
+        enum quorum_place place = roles.standing.before->w_place;
+        if (place != QUORUM_ANYWHERE)
+            text_append(to, place == QUORUM_LOCAL ? ", w = local" : ", w = each");
+        else if (version->promised_copies != 0)
+            append_format(to, ", w = %u", version->promised_copies);
+        tell_holders(claims, " of", roles.standing.phase == MOVING_NOT ? roles.owners : 0, to);
+        claims_append_move(claims, &roles, to);
+    }
+    text_append(to, ": it is written on");
+    claims_append_nodes(claims, version->data.logged, to);
+    tell_holders(claims, ", synced on", version->data.synced, to);
+    tell_holders(claims, ", a hint on", version->hints.logged, to);
+}
+
 /* --- giving away ------------------------------------------------------------------------------ */
 
 /* Whether a hint other than `but` is on its way to a member, or to the heirs of a lost owner. */

@@ -76,6 +76,19 @@ void claims_known(struct claims *claims, uint32_t node, uint32_t partition,
         claims_check_known(claims, node, key - 1);
 }
 
+void claims_tell_discard(const struct claims *claims, uint32_t node, const struct version *version,
+                         struct buffer *to) {
+    struct roles roles;
+    text_append(to, "discards ");
+    claims_append_version(claims, version, to);
+    append_stamped(claims, version->at, to);
+    text_append(to, " as already deleted");
+    if (!claims_roles(claims, node, version->key, &roles))
+        return;
+    text_append(to, ", because it ");
+    append_known(claims, version->key, &roles, to);
+}
+
 void claims_discarded(struct claims *claims, uint32_t node, struct bytes name, struct dot dot) {
     uint32_t key;
     struct roles roles;
@@ -92,11 +105,7 @@ void claims_discarded(struct claims *claims, uint32_t node, struct bytes name, s
     struct falsehood *falsehood = claims_refute(claims, ORACLE_WATERMARK, node, version);
     if (falsehood == NULL)
         return;
-    text_append(&falsehood->claim, "discards ");
-    claims_append_version(claims, version, &falsehood->claim);
-    append_stamped(claims, version->at, &falsehood->claim);
-    text_append(&falsehood->claim, " as already deleted, because it ");
-    append_known(claims, key, &roles, &falsehood->claim);
+    claims_tell_discard(claims, node, version, &falsehood->claim);
     text_append(&falsehood->truth, "no write has superseded it");
     claims_fail(claims, ORACLE_WATERMARK);
 }

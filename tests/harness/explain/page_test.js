@@ -37,6 +37,7 @@ const claims = {
     assert.match(await page.textContent("#title"), /^page, seed 1: /);
     assert.match(await page.textContent("#because"), /restarts/);
     assert.ok(await page.isVisible("#wrong"));
+    assert.ok(await page.evaluate(() => shown[view.cursor].at <= run.end));
   },
 
   async "steps go through the events, one by one and back"(page) {

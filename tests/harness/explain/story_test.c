@@ -1,4 +1,5 @@
 /* Stories of recordings that are told by hand. */
+#include "harness/explain/page.h"
 #include "harness/explain/story.h"
 #include "tests/harness/support/recorded_history.h"
 
@@ -75,6 +76,79 @@ static void the_story_names_the_moment_at_which_the_last_copy_vanished(void **st
     add(&told, 50, FACT_UP, 2, KEY_NONE, 0);
     fail_with(&told, "write #1 to k2 was acknowledged and is gone", 90);
     assert_true(tells(&told, "[    0.040000] n2 > starts     <== no node has #1 any more\n"));
+    end(&told);
+}
+
+static void add_claim(struct told *told, uint64_t milliseconds, enum claim_kind kind, uint32_t id,
+                      uint64_t stamp, const char *text) {
+    struct fact fact = {.at = milliseconds * 1000000,
+                        .kind = FACT_NOTE,
+                        .other = HOST_NONE,
+                        .key = id == 0 ? KEY_NONE : 2,
+                        .level = NOTE_DETAIL,
+                        .claim = kind,
+                        .stamp = stamp,
+                        .text = text,
+                        .turn = kind == CLAIM_FALSE ? "false: it lacks #1" : NULL};
+    recording_add_about(&told->recording, &fact, &id, id == 0 ? 0 : 1);
+}
+
+static bool mentions(const struct told *told, const char *words) {
+    return memmem(told->text.data, told->text.size, words, strlen(words)) != NULL;
+}
+
+static void timestamps_are_told_where_a_write_was_discarded_for_its_age(void **state) {
+    (void)state;
+    for (int discards = 0; discards < 2; discards++) {
+        struct told told;
+        begin(&told);
+        uint32_t id = recorded_set(&told.recorded, 0, 2, 10, 20);
+        add_claim(&told, 11, CLAIM_STAMP, id, 100, "gives #1 timestamp 100");
+        add_claim(&told, 12, CLAIM_QUORUM, id, 0, "has its quorum");
+        add_claim(&told, 30, CLAIM_KNOWN, 0, 99, "knows 99");
+        add_claim(&told, 40, CLAIM_KNOWN, 0, 101, "knows 101");
+        add_claim(&told, 50, CLAIM_KNOWN, 0, 102, "knows 102");
+        if (discards)
+            add_claim(&told, 60, CLAIM_DISCARD, id, 0, "discards #1 as already deleted");
+        add_claim(&told, 90, CLAIM_FALSE, id, 0, "is in sync");
+        fail_with(&told, "n1 is in sync, but it lacks #1 of k2", 90);
+        assert_true(mentions(&told, "n1 > is in sync     <== false: it lacks #1\n"));
+        assert_true(mentions(&told, "has its quorum"));
+        assert_int_equal(mentions(&told, "timestamp 100"), discards);
+        assert_int_equal(mentions(&told, "knows 101"), discards);
+        assert_int_equal(mentions(&told, "already deleted"), discards);
+        assert_false(mentions(&told, "knows 99") || mentions(&told, "knows 102"));
+        end(&told);
+    }
+}
+
+static void a_story_stays_in_the_partition_of_its_verdict(void **state) {
+    (void)state;
+    struct told told;
+    char sentence[128];
+    begin(&told);
+    uint32_t partition = recording_partition(&told.recording, 2);
+    assert_int_not_equal(partition, recording_partition(&told.recording, 1));
+    add(&told, 11, FACT_HOLDS, 0, 1, recorded_set(&told.recorded, 0, 1, 10, 20));
+    add(&told, 31, FACT_HOLDS, 0, 2, recorded_set(&told.recorded, 0, 2, 30, 40));
+    (void)snprintf(sentence, sizeof sentence,
+                   "n1 and n2 have different trees over partition %u; their owners differ on k1, k2",
+                   partition - 1);
+    fail_with(&told, sentence, 90);
+    assert_true(mentions(&told, "holds #2"));
+    assert_false(mentions(&told, "holds #1"));
+    end(&told);
+}
+
+static void nothing_turns_after_the_violation(void **state) {
+    (void)state;
+    struct told told;
+    begin(&told);
+    add(&told, 11, FACT_HOLDS, 0, 2, recorded_set(&told.recorded, 0, 2, 10, 20));
+    add(&told, 95, FACT_UP, 0, KEY_NONE, 0);
+    fail_with(&told, "a read of k2 missed #1", 90);
+    page_append_data(&told.recording, &told.text);
+    assert_false(mentions(&told, "any more"));
     end(&told);
 }
 
@@ -217,6 +291,9 @@ int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_story_has_the_write_with_which_a_writer_got_its_context),
         cmocka_unit_test(the_story_names_the_moment_at_which_the_last_copy_vanished),
+        cmocka_unit_test(timestamps_are_told_where_a_write_was_discarded_for_its_age),
+        cmocka_unit_test(a_story_stays_in_the_partition_of_its_verdict),
+        cmocka_unit_test(nothing_turns_after_the_violation),
         cmocka_unit_test(a_copy_that_one_node_finds_again_has_not_vanished),
         cmocka_unit_test(the_story_names_the_moment_at_which_an_older_write_came_back),
         cmocka_unit_test(a_story_of_a_failure_leaves_other_keys_out),
