@@ -155,6 +155,12 @@ add_test(NAME harness/sim_commands_test
                  ${CMAKE_CURRENT_SOURCE_DIR}/harness/commands/sim_commands_test.py
                  $<TARGET_FILE:dunlin-sim>)
 
+# The search, as people call it.
+add_test(NAME harness/explore_command_test
+         COMMAND /usr/bin/python3
+                 ${CMAKE_CURRENT_SOURCE_DIR}/harness/explore/explore_command_test.py
+                 $<TARGET_FILE:dunlin-sim>)
+
 # The simulator takes its cluster from the file of a real node.
 add_test(NAME harness/real_cluster_file_test
          COMMAND /usr/bin/python3

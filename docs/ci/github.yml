@@ -2,6 +2,7 @@
 #
 # Each push runs every scenario on 100 seeds, each night on 2,000. Four machines share the work. The
 # log ends with each cause of failures, and the artifact of a machine has the page of a failed run.
+# Each night they also search for new failures, from the corpus that the night before has left.
 name: scenarios
 
 on:
@@ -34,3 +35,39 @@ jobs:
         with:
           name: failures-${{ matrix.shard }}
           path: out
+
+  search:
+    if: github.event_name == 'schedule'
+    runs-on: ubuntu-latest
+    container: debian:12
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [1, 2, 3, 4]
+    steps:
+      - uses: actions/checkout@v4
+      - run: scripts/install
+      - run: cmake --preset release
+      - run: cmake --build --preset release --target dunlin-sim
+      - uses: actions/cache/restore@v4
+        with:
+          path: search/*/corpus
+          key: corpus-${{ matrix.shard }}-${{ github.run_id }}
+          restore-keys: corpus-${{ matrix.shard }}-
+      - run: >-
+          build/release/bin/dunlin-sim explore scenarios scenarios/family scenarios/cases
+          --seconds 1800 --seed "$GITHUB_RUN_NUMBER" --shard "$SHARD/4" --out search
+        env:
+          SHARD: ${{ matrix.shard }}
+      - uses: actions/cache/save@v4
+        if: always()
+        with:
+          path: search/*/corpus
+          key: corpus-${{ matrix.shard }}-${{ github.run_id }}
+      - uses: actions/upload-artifact@v4
+        if: always()
+        with:
+          name: search-${{ matrix.shard }}
+          path: |
+            search
+            !search/*/corpus/**

@@ -9,8 +9,10 @@
 
 enum {
     MUTANTS_PER_TURN = 8,
-    GIVEN_OPERATIONS_MAX = 2000, /* a scenario with more is only run cut down */
-    GIVEN_NODE_SECONDS_MAX = 2000,
+    /* A given scenario runs as it is if it costs no more than this, or than this part of the work
+     * so far. */
+    GIVEN_COST = 80000,
+    GIVEN_PART = 100,
     REFUSAL_COST = 200, /* of a turn that made no candidate */
 };
 
@@ -19,7 +21,7 @@ struct candidates {
     struct corpus *corpus;
     struct prng prng;
     uint64_t spent[STREAMS]; /* work, divided by the share */
-    uint64_t taken[STREAMS];
+    uint64_t taken[STREAMS], work;
     uint32_t damaged;
     /* The parent whose turn it is. Its entry may leave the corpus meanwhile. */
     struct tree *parent, *donor;
@@ -95,7 +97,9 @@ static struct scenario *draw_given(struct candidates *candidates, uint64_t turn,
     return scenario;
 }
 
-static bool is_cheap(const struct scenario *scenario) {
+/* In events, roughly. */
+static uint64_t estimate_cost(const struct scenario *scenario) {
+    enum { PER_OPERATION = 40, PER_NODE_SECOND = 40, BYTES_PER_EVENT = 100 };
     uint64_t milliseconds = scenario->duration.nanoseconds / MILLISECOND;
     uint64_t operations = scenario->operation_count, bytes = 0;
     for (uint32_t i = 0; scenario->operation_count == 0 && i < scenario->group_count; i++) {
@@ -106,16 +110,17 @@ static bool is_cheap(const struct scenario *scenario) {
         operations += own;
         bytes += own * group->value_size.high;
     }
-    return operations + bytes / 4096 <= GIVEN_OPERATIONS_MAX &&
-           scenario->cluster.node_count * milliseconds / 1000 <= GIVEN_NODE_SECONDS_MAX;
+    return operations * PER_OPERATION + bytes / BYTES_PER_EVENT +
+           scenario->cluster.node_count * milliseconds / 1000 * PER_NODE_SECOND;
 }
 
 /* The limits of a case with written operations may hold for its own seed alone. */
 static bool next_given(struct candidates *candidates, uint64_t turn, struct candidate *candidate) {
     uint64_t seed;
     struct scenario *scenario = draw_given(candidates, turn, candidate, &seed);
-    bool is_run =
-        scenario != NULL && is_cheap(scenario) && (seed == 1 || scenario->operation_count == 0);
+    bool is_run = scenario != NULL &&
+                  estimate_cost(scenario) <= GIVEN_COST + candidates->work / GIVEN_PART &&
+                  (seed == 1 || scenario->operation_count == 0);
     if (is_run) {
         struct tree *tree = tree_read_scenario(buffer_bytes(&scenario->text));
         tree_set_number(tree, "seed_offset", scenario->seed_offset + seed - 1);
@@ -191,6 +196,7 @@ static uint64_t share_of(const struct candidates *candidates, enum stream stream
 void candidates_charge(struct candidates *candidates, const struct candidate *candidate,
                        uint64_t cost) {
     uint64_t share = share_of(candidates, candidate->stream);
+    candidates->work += cost;
     candidates->spent[candidate->stream] += share == 0 ? 0 : 32 * cost / share;
 }
 

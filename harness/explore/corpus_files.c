@@ -37,6 +37,12 @@ static void name_file(const char *directory, struct bytes text, const char *endi
              ending);
 }
 
+bool corpus_file_has(const char *directory, const char *path, struct bytes text) {
+    char own[PATH_MAX];
+    name_file(directory, text, "yaml", own);
+    return strcmp(own, path) == 0;
+}
+
 bool corpus_file_save(const char *directory, struct bytes text) {
     char path[PATH_MAX], unfinished[PATH_MAX];
     name_file(directory, text, "yaml", path);

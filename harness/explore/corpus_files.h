@@ -18,6 +18,8 @@ bool corpus_text_is_whole(struct bytes text);
 /* Whether a file of this name, without its directory, is an entry. */
 bool corpus_file_is_entry(const char *name);
 
+/* Whether this is the path under which the text is saved. */
+bool corpus_file_has(const char *directory, const char *path, struct bytes text);
 /* Readers never see half a file. False when it cannot be written; says why. */
 bool corpus_file_save(const char *directory, struct bytes text);
 void corpus_file_remove(const char *directory, struct bytes text);

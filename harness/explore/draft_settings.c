@@ -45,7 +45,7 @@ static const struct knob KNOBS[] = {
     {"cluster.limits.requests", 32, "8|16|~"},
     {"cluster.limits.repair_rate", 16, "64KiB|1MiB|~"},
     {"cluster.clock", 12, "{offset: 1s, drift_per_million: 500}|{offset: -5s}|~"},
-    {"network.connection_timeout", 1, "300ms..5s"},
+    {"network.connection_timeout", 1, "300ms..5s|300ms..5s|5s..80s"},
     {"network.link.latency", 2,
      "{low: 100us..1600us}|{low: 10us, high: 1ms..16ms}|{low: 1ms..16ms}|{low: 10ms..40ms}|"
      "{kind: pareto, low: 100us..2ms, high: 500ms}"},

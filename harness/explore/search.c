@@ -4,6 +4,7 @@
 #include "harness/commands/output.h"
 #include "harness/commands/sim_command.h"
 #include "harness/explore/candidates.h"
+#include "harness/explore/corpus_files.h"
 #include "harness/explore/findings.h"
 #include "harness/explore/search_log.h"
 #include "harness/run/watchdog.h"
@@ -73,15 +74,19 @@ static void take_failure(struct search *search, const struct candidate *candidat
     findings_keep(&search->findings, &failure);
 }
 
-/* A file of our own corpus goes when others have all its features. */
+/* A file of our own corpus goes when others have all its features, or when it has got other
+ * expectations, and so another name. */
 static void take_pass(struct search *search, const struct job *job, uint64_t cost) {
     const struct candidate *candidate = &job->candidate;
     size_t size = strlen(search->corpus_directory);
     if (candidate->stream == STREAM_GIVEN)
         return;
     bool stays = corpus_offer(search->corpus, buffer_bytes(&candidate->text), job->features, cost);
-    if (!stays && candidate->stream == STREAM_KEPT && search->settings->keeps_corpus &&
-        strncmp(candidate->path, search->corpus_directory, size) == 0 &&
+    if (candidate->stream != STREAM_KEPT || !search->settings->keeps_corpus)
+        return;
+    stays = stays && corpus_file_has(search->corpus_directory, candidate->path,
+                                     buffer_bytes(&candidate->text));
+    if (!stays && strncmp(candidate->path, search->corpus_directory, size) == 0 &&
         candidate->path[size] == '/')
         (void)remove(candidate->path);
 }

@@ -13,7 +13,7 @@ const struct theme THEMES[] = {
      .histories = {"write +any:A +any:A +write|any:A look",
                    "[" AWAY ":A write any:B write|erase|- ] any look",
                    "clock_step:A write:A write|erase:B look crash|stop|-:A write:A look",
-                   "write [any:A ] wait write look",
+                   "write [partition|pause|any:A wait ] wait write look write look",
                    "write [crash|stop:A wait write look ] look"}},
 
     /* Requests that race with each other and with short faults. Repairs come late. */
@@ -28,6 +28,7 @@ const struct theme THEMES[] = {
                    "write +crash|cut|pause|partition:A +look end write look",
                    "[link|disk|partition:A write:A +look:A +write:B +look ] +look +look",
                    "write [partition:A write:A ] +look:A +look +look",
+                   "[partition|link:A write:B look:A write|-:A +cut|crash:B +cut:A ] look",
                    "[link|disk:A write +look:A +crash|cut:A ] look end look",
                    "[pause|link:A write:A write|erase:B ] look look"}},
 

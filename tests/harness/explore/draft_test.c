@@ -1,0 +1,199 @@
+#include "harness/explore/draft.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <cmocka.h>
+
+enum { DRAFTS = 200 };
+
+static struct scenario *load(struct bytes text) {
+    struct buffer problem = {0};
+    struct scenario *scenario = scenario_load_bytes(text, "draft", &problem);
+    buffer_deinit(&problem);
+    return scenario;
+}
+
+/* Null when the draft is no scenario. */
+static struct scenario *finish(struct draft *draft) {
+    struct buffer text = {0};
+    struct scenario *scenario = draft_finish(draft, &text) ? load(buffer_bytes(&text)) : NULL;
+    buffer_deinit(&text);
+    return scenario;
+}
+
+static bool is_clock_years_off(const struct scenario_fault *fault) {
+    const int64_t year = INT64_C(365) * 24 * 3600 * 1000, by = (int64_t)fault->by.low;
+    return fault->kind == FAULT_CLOCK_STEP && (by > year || by < -year);
+}
+
+static void dense_scenarios_have_every_kind_of_fault_and_quorum(void **state) {
+    (void)state;
+    struct prng prng;
+    uint64_t kinds = 0;
+    uint32_t valid = 0, places = 0, at_birth = 0, years_off = 0, second_changes = 0;
+    prng_init(&prng, 1, 1);
+    for (uint32_t i = 0; i < 3 * DRAFTS; i++) {
+        struct draft draft = draft_begin(&prng, NULL);
+        draft_dense(&draft);
+        struct scenario *scenario = finish(&draft);
+        tree_free(draft.tree);
+        if (scenario == NULL)
+            continue;
+        valid++;
+        places |= 1u << scenario->cluster.keyspaces[0].w_place;
+        for (uint32_t j = 0; j < scenario->fault_count; j++) {
+            const struct scenario_fault *fault = &scenario->faults[j];
+            kinds |= (uint64_t)1 << fault->kind;
+            at_birth += fault->at.low < 5 * MILLISECOND;
+            years_off += is_clock_years_off(fault);
+            second_changes +=
+                fault->kind == FAULT_KEYSPACES && fault->cluster->node.keyspace_count > 1;
+        }
+        scenario_destroy(scenario);
+    }
+    assert_in_range(valid, 3 * DRAFTS * 9 / 10, 3 * DRAFTS);
+    for (enum fault_kind kind = 0; kind < FAULT_KINDS; kind++) {
+        if ((kinds >> kind & 1) != (kind != FAULT_LIE && kind != FAULT_RANDOM))
+            fail_msg("kind: %s", fault_kind_name(kind));
+    }
+    assert_true((places >> QUORUM_LOCAL & 1) != 0 && (places >> QUORUM_EACH & 1) != 0);
+    assert_true(at_birth > 0 && years_off > 0 && second_changes > 0);
+}
+
+static void assert_all_set(const struct tree *part, const struct setting_table *table) {
+    for (uint32_t i = 0; i < table->count; i++) {
+        if (table->rows[i].kind != SETTING_IS_TEXT && tree_find(part, table->rows[i].key) == NULL)
+            fail_msg("%s is never set", table->rows[i].key);
+    }
+}
+
+static void every_setting_of_a_node_is_drawn(void **state) {
+    (void)state;
+    struct prng prng;
+    struct tree *seen = tree_new(TREE_MAPPING, NULL, NULL);
+    static const char *const PARTS[] = {"cluster", "cluster.store", "cluster.limits"};
+    prng_init(&prng, 1, 1);
+    struct draft draft = draft_begin(&prng, NULL);
+    draft_cluster(&draft);
+    for (uint32_t i = 0; i < 60 * DRAFTS; i++) {
+        draft_change_setting(&draft);
+        for (size_t part = 0; part < sizeof PARTS / sizeof PARTS[0]; part++) {
+            for (uint32_t j = 0; j < tree_count(draft.tree, PARTS[part]); j++)
+                tree_set(seen, tree_find(draft.tree, PARTS[part])->children[j]->key, "");
+        }
+    }
+    assert_all_set(seen, &GENERAL_TABLE);
+    assert_all_set(seen, &TIMING_TABLE);
+    assert_all_set(seen, &STORE_TABLE);
+    assert_all_set(seen, &LIMITS_TABLE);
+    tree_free(seen);
+    tree_free(draft.tree);
+}
+
+static void most_mutants_of_mutants_are_scenarios_and_some_wait_for_marks(void **state) {
+    (void)state;
+    struct prng prng;
+    const struct sighting sighting = {.at = SECOND, .mark = MARK_MAP_LEARNT};
+    uint32_t valid = 0, waiting = 0;
+    prng_init(&prng, 2, 1);
+    struct draft parent = draft_begin(&prng, NULL), donor = draft_begin(&prng, NULL);
+    draft_dense(&parent);
+    draft_dense(&donor);
+    for (uint32_t i = 0; i < DRAFTS; i++) {
+        struct draft mutant = draft_begin(&prng, tree_copy(parent.tree));
+        mutant.sightings = &sighting;
+        mutant.sighting_count = 1;
+        draft_mutate(&mutant, donor.tree);
+        struct scenario *scenario = finish(&mutant);
+        valid += scenario != NULL;
+        for (uint32_t j = 0; scenario != NULL && j < scenario->fault_count; j++)
+            waiting += scenario->faults[j].when.is_set;
+        bool is_next_parent = scenario != NULL && scenario->operation_count < 100 &&
+                              scenario->fault_count < DRAFT_FAULTS_MAX / 2;
+        tree_free(is_next_parent ? parent.tree : mutant.tree);
+        parent.tree = is_next_parent ? mutant.tree : parent.tree;
+        scenario_destroy(scenario);
+    }
+    assert_in_range(valid, DRAFTS * 3 / 4, DRAFTS);
+    assert_true(waiting > 0);
+    tree_free(parent.tree);
+    tree_free(donor.tree);
+}
+
+static struct scenario *cut_down(const char *text) {
+    struct prng prng;
+    prng_init(&prng, 1, 1);
+    struct scenario *given = load(bytes_of_text(text));
+    assert_non_null(given);
+    struct draft draft = draft_of_scenario(&prng, given, 1);
+    struct scenario *scenario = finish(&draft);
+    assert_non_null(scenario);
+    tree_free(draft.tree);
+    scenario_destroy(given);
+    return scenario;
+}
+
+static void a_scenario_loses_its_load_and_what_held_only_for_it(void **state) {
+    (void)state;
+    struct scenario *scenario =
+        cut_down("name: big\nduration: 1h\nconverge_within: 1s\ndisk: {capacity: 1MiB}\n"
+                 "clients: [{count: 4, rate: 1000, keys: 100000}]\n"
+                 "faults: [{at: 1s..2s, for: 1s, kind: crash, nodes: random},\n"
+                 "         {at: 1s, kind: lie, nodes: n1}]\n"
+                 "reaches: [{figure: reads, at_least: 1000}]\n"
+                 "expect: {stale_reads: checked, lost_writes: off,\n"
+                 "         figures: [{figure: reads_failed, at_most: 0}]}\n");
+    assert_in_range(scenario->operation_count, 1, DRAFT_OPERATIONS_MAX);
+    assert_in_range(scenario->duration.nanoseconds, SECOND, 5 * SECOND);
+    assert_true(scenario->converge_within.nanoseconds >= 180 * SECOND);
+    assert_int_equal(scenario->fault_count, 1);
+    assert_int_equal(scenario->world.disk.capacity, 0);
+    assert_int_equal(scenario->expect.limit_count + scenario->reach_count, 0);
+    assert_int_equal(scenario->expect.modes[ORACLE_STALE_READS], ORACLE_MEASURED);
+    assert_int_equal(scenario->expect.modes[ORACLE_LOST_WRITES], ORACLE_CHECKED);
+    scenario_destroy(scenario);
+}
+
+#define WITHOUT_ANTI_ENTROPY(sloppy, fault)                                                        \
+    "name: hints\nduration: 10s\nclients: [{name: a}]\n"                                           \
+    "cluster: {nodes: 4, anti_entropy_interval: 0, request_timeout: 200ms,\n"                      \
+    "          store: {sync: always}, keyspace: {sloppy: " sloppy "}}\n"                           \
+    "operations: [{at: 1s, client: a1, set: k1}]\nfaults: [{nodes: n1, " fault "}]\n"
+
+static bool must_converge(const char *text) {
+    struct scenario *scenario = cut_down(text);
+    bool must = scenario->expect.modes[ORACLE_CONVERGENCE] == ORACLE_CHECKED;
+    scenario_destroy(scenario);
+    return must;
+}
+
+static void hints_alone_must_converge_only_where_none_can_be_lost(void **state) {
+    (void)state;
+    assert_true(must_converge(WITHOUT_ANTI_ENTROPY("true", "at: 1s, kind: pause")));
+    assert_false(must_converge(WITHOUT_ANTI_ENTROPY("false", "at: 1s, kind: pause")));
+    assert_true(must_converge(WITHOUT_ANTI_ENTROPY("true", "at: 5s, kind: crash")));
+    assert_false(must_converge(WITHOUT_ANTI_ENTROPY("true", "at: 1100ms, kind: crash")));
+    assert_false(must_converge(WITHOUT_ANTI_ENTROPY("true", "at: 5s, kind: disk_wipe")));
+}
+
+static void a_move_gets_the_repairs_that_it_needs(void **state) {
+    (void)state;
+    struct scenario *scenario = cut_down(WITHOUT_ANTI_ENTROPY("true", "at: 2s, kind: leave"));
+    assert_true(scenario->cluster.node.anti_entropy_interval.nanoseconds > 0);
+    scenario_destroy(scenario);
+}
+
+int main(void) {
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(dense_scenarios_have_every_kind_of_fault_and_quorum),
+        cmocka_unit_test(every_setting_of_a_node_is_drawn),
+        cmocka_unit_test(most_mutants_of_mutants_are_scenarios_and_some_wait_for_marks),
+        cmocka_unit_test(a_scenario_loses_its_load_and_what_held_only_for_it),
+        cmocka_unit_test(hints_alone_must_converge_only_where_none_can_be_lost),
+        cmocka_unit_test(a_move_gets_the_repairs_that_it_needs),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

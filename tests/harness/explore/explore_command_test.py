@@ -1,0 +1,130 @@
+#!/usr/bin/env python3
+"""What `dunlin-sim explore` prints and leaves.
+
+    tests/harness/explore/explore_command_test.py build/release/bin/dunlin-sim
+"""
+import json
+import os
+import pathlib
+import re
+import shutil
+import signal
+import subprocess
+import sys
+import tempfile
+import time
+import unittest
+
+SIM = os.path.abspath(sys.argv.pop(1))
+
+FAILS = """name: fails
+duration: 1s
+clients: [{rate: 30, keys: 3, mix: {read: 1, set: 1}}]
+faults: [{at: 500ms, for: 300ms, kind: crash, nodes: n2, how: kill}]
+expect: {figures: [{figure: restarts, at_most: 0}]}
+"""
+DIVERGES = """name: diverges
+duration: 1s
+converge_within: 2s
+cluster: {keyspace: {sloppy: false}, anti_entropy_interval: 0, read_repair: false}
+clients: [{name: a}]
+operations: [{at: 500ms, client: a1, node: n1, set: k1}]
+faults: [{at: 100ms, kind: crash, nodes: n2}]
+"""
+
+
+class Explore(unittest.TestCase):
+    def setUp(self):
+        self.folder = pathlib.Path(tempfile.mkdtemp())
+        self.addCleanup(shutil.rmtree, self.folder)
+        # Without gnuplot, which costs more than these searches and is not needed for them.
+        self.environment = {**os.environ, "PATH": "/nonexistent", "TMPDIR": str(self.folder)}
+
+    def sim(self, words, code=0):
+        done = subprocess.run([SIM, *words.split()], cwd=self.folder, env=self.environment,
+                              capture_output=True, text=True, timeout=600)
+        self.assertEqual(done.returncode, code, done.stdout + done.stderr)
+        return done.stdout + done.stderr
+
+    def corpus(self, out):
+        return sorted(path.name for path in (self.folder / out).glob("corpus/*.yaml"))
+
+    def count(self, name, text):
+        return int(re.search(name, text)[1])
+
+    def test_a_seed_gives_the_same_search_and_another_seed_another(self):
+        hashes = [re.search(r"10 runs.* hash (\w+)",
+                            self.sim(f"explore --runs 10 --jobs 1 --seed {seed} --out {out}"))[1]
+                  for seed, out in ((1, "a"), (1, "b"), (2, "c"))]
+        self.assertEqual(hashes[0], hashes[1])
+        self.assertEqual(self.corpus("a"), self.corpus("b"))
+        self.assertNotEqual(hashes[0], hashes[2])
+        self.assertTrue(self.corpus("a"))
+
+    def test_the_end_names_missing_marks_and_plots_coverage(self):
+        self.environment["PATH"] = os.environ["PATH"]
+        text = self.sim("explore --runs 2 --jobs 2")
+        reached, marks = map(int, re.search(r"marks (\d+)/(\d+)", text).groups())
+        self.assertEqual(len(re.findall(r"^  [a-z_]+ +\w", text, re.M)), marks - reached)
+        plot = pathlib.Path(re.search(r"coverage over time: (.*)", text)[1])
+        self.assertIn("2 runs, seed 1", plot.read_text())
+
+    def test_a_failure_is_left_as_a_smaller_case_with_its_story(self):
+        (self.folder / "fails.yaml").write_text(FAILS)
+        text = self.sim("explore fails.yaml --seconds 500 --jobs 1 --fail-fast --out out "
+                        "--shrink-seconds 1", code=1)
+        self.assertRegex(text, r"FAIL  run 1  [\d.]+ s cpu  figures: restarts")
+        seen = json.loads((self.folder / "out/findings.jsonl").read_text())
+        self.assertEqual((seen["run"], seen["property"], seen["from"]),
+                         (1, "figures", "fails.yaml"))
+        self.assertIn("restarts", self.sim("run " + seen["case"], code=1))
+        case = self.folder / seen["case"]
+        self.assertNotIn("rate:", case.read_text())
+        self.assertIn("kills", (case.parent / (case.stem + "-seed1") / "story.txt").read_text())
+
+    def test_the_search_goes_on_after_a_failure_and_shards_are_merged(self):
+        (self.folder / "diverges.yaml").write_text(DIVERGES)
+        words = "--runs 5 --jobs 1 --shrink-seconds 0 --out out --shard"
+        self.assertIn("5 runs", self.sim(f"explore diverges.yaml {words} 1/2", code=3))
+        self.assertIn("shard 2 of 2 is missing", self.sim("merge out", code=3))
+        self.sim(f"explore {words} 2/2")
+        self.assertTrue(set(self.corpus("out/shard-1-of-2")) & set(self.corpus("out/shard-2-of-2")))
+        merged = self.sim("merge out", code=3)
+        self.assertIn("1 failed", merged)
+        self.assertNotIn("shard 2", merged)
+
+    def test_a_corpus_is_continued_in_spite_of_a_damaged_entry(self):
+        self.sim("explore --runs 4 --jobs 1 --out out")
+        kept = self.corpus("out")
+        (self.folder / "out/corpus" / kept[0]).write_text("name: [")
+        text = self.sim("explore out --runs 12 --jobs 1 --seed 2 --out more")
+        self.assertIn("1 kept entries were skipped", text)
+        self.assertTrue(set(kept[1:]) & set(self.corpus("more")))
+        self.assertEqual(self.corpus("out"), kept)
+
+    def test_an_interrupt_sums_up_and_loses_nothing(self):
+        with subprocess.Popen([SIM, *"explore --seconds 500 --jobs 2 --out out".split()],
+                              cwd=self.folder, env=self.environment, text=True,
+                              stdout=subprocess.PIPE, stderr=subprocess.DEVNULL) as search:
+            deadline = time.monotonic() + 300
+            while len(self.corpus("out")) < 2 and time.monotonic() < deadline:
+                time.sleep(0.02)
+            search.send_signal(signal.SIGINT)
+            text = search.communicate(timeout=300)[0]
+        self.assertEqual(search.returncode, -signal.SIGINT)
+        self.assertEqual(self.count(r"corpus (\d+)", text), len(self.corpus("out")))
+
+    def test_mistakes_are_named(self):
+        (self.folder / "wrong.yaml").write_text("name: wrong\nnodes: 3\n")
+        (self.folder / "empty").mkdir()
+        for words, said in (("", "for how long"), ("--seconds 1.5", "--seconds"),
+                            ("--runs 1 --shard 3/2", "--shard"),
+                            ("--runs 1 wrong.yaml", "wrong.yaml:2"),
+                            ("--runs 1 missing.yaml", "missing.yaml"),
+                            ("--runs 1 empty", "empty has neither"),
+                            ("--runs 1 --out wrong.yaml", "wrong.yaml")):
+            self.assertIn(said, self.sim("explore " + words, code=2))
+
+
+if __name__ == "__main__":
+    unittest.main()
