@@ -100,6 +100,9 @@ void command_scan(struct session *session, const struct call *call) {
     uint64_t cursor = 0;
     const char *error = read_cursor(session, call->words[1], &cursor) ? take_options(call, &options)
                                                                       : "ERR invalid cursor";
+    /* An export relies on HELD to list everything, so it must fail rather than miss keys. */
+    if (error == NULL && options.held && !user_has_every_key(session->user))
+        error = "NOPERM this user has no permissions to access every key";
     if (error != NULL) {
         session_reply_error(session, call->slot, error);
         return;

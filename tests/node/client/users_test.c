@@ -182,6 +182,8 @@ static void a_scan_shows_each_own_key_and_nothing_of_others(void **state) {
     }
     log_in("shop");
     assert_string_equal(ASK("SCAN", "17"), "-ERR invalid cursor");
+    assert_string_equal(ASK("SCAN", "0", "HELD"),
+                        "-NOPERM this user has no permissions to access every key");
     uint64_t cursor = 0;
     uint32_t pages = 0;
     struct buffer shown = {0};
@@ -189,7 +191,7 @@ static void a_scan_shows_each_own_key_and_nothing_of_others(void **state) {
         (void)snprintf(word, sizeof word, "%llu", (unsigned long long)cursor ^ 1);
         assert_string_equal(ASK("SCAN", word), "-ERR invalid cursor");
         (void)snprintf(word, sizeof word, "%llu", (unsigned long long)cursor);
-        const char *page = ASK("SCAN", word, "COUNT", "1", "HELD");
+        const char *page = ASK("SCAN", word, "COUNT", "1");
         buffer_append(&shown, bytes_of_text(page));
         cursor = strtoull(page + 1, NULL, 10);
         assert_true(cursor == 0 || cursor >> 52 == 1);

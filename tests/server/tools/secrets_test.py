@@ -147,6 +147,17 @@ class Users(ClusterTest):
         cluster.reload("n1", "shop, keys: ['cart:*'], allow: [read, wirte]", "other, allow: []")
         wait_until(lambda: load.error is not None, "the user has lost its connection")
 
+    def test_an_export_fails_for_a_user_who_cannot_read_every_key(self):
+        cluster = self.guarded(1, settings(OLD).replace("[read, write]", "[read, admin]"))
+        ask_as(cluster.port, "ops", "Zx9Qkops", "SET", "bank:1", "v")
+        for user, password, is_whole in ("shop", f"{OLD}-shop", False), ("ops", "Zx9Qkops", True):
+            done = subprocess.run(
+                [DUNLIN, "export", "--address", f"127.0.0.1:{cluster.port}", "--user", user,
+                 "--password", password, "-"], capture_output=True)
+            self.assertEqual(done.returncode == 0, is_whole, done.stderr)
+            self.assertEqual(b"bank:1" in done.stdout, is_whole)
+            self.assertEqual(b"NOPERM" in done.stderr, not is_whole, done.stderr)
+
     def test_secrets_come_from_files_the_environment_and_digests(self):
         password_file = self.write("ops", b"\xef\xbb\xbfZx9Qkops\r\n")
         digest = hashlib.sha256(b"Zx9Qkshop").hexdigest()
