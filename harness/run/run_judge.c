@@ -1,8 +1,7 @@
 /* What is judged when a run is over, whether its owners had to agree in time or not. */
 #include "harness/run/run_internal.h"
 
-#include "engine/base/hash.h"
-#include "engine/node/key_standing.h"
+#include "engine/cluster/agreement.h"
 
 enum { EXCHANGES_ENOUGH = 10, EXCHANGES_PER_NODE = 4 };
 
@@ -82,11 +81,22 @@ static void judge_placement(struct run *run, uint32_t key) {
 }
 
 /* A map that gave a node up may be chosen, and forgotten by all in a power loss. It then takes effect
- * only with the next change. */
+ * only with the next change. The member's map decides, not its list of peers, in which a removed node
+ * stays for a while. */
 static bool is_member_at_the_end(const struct run *run, uint32_t node) {
-    const struct node *member = run_any_member(run);
-    uint64_t id = hash64(bytes_of_text(run->scenario->cluster.nodes[node].name));
-    return run_has_node(run, node) || (member != NULL && node_relies_on(member, id));
+    if (run_has_node(run, node))
+        return true;
+    struct node *member = run_any_member(run);
+    const struct cluster_map *map = member == NULL ? NULL : agreement_map(node_agreement(member));
+    if (map == NULL)
+        return false;
+    const struct map_contents *contents = cluster_map_contents(map);
+    struct bytes name = bytes_of_text(run->scenario->cluster.nodes[node].name);
+    for (uint32_t i = 0; i < contents->member_count; i++) {
+        if (bytes_equal(contents->members[i].name, name))
+            return !map_member_leaves(&contents->members[i]);
+    }
+    return false;
 }
 
 void run_judge(struct run *run) {
