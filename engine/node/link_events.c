@@ -4,7 +4,6 @@
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
 #include "engine/node/node_switch.h"
-#include "engine/node/peers/certified.h"
 #include "engine/node/peers/peers.h"
 
 /* Links that came early have waited with what they sent. */
@@ -35,6 +34,15 @@ static void accept_link(struct node *node, const struct event *event) {
         link_close(node, link);
     else if (event->role == LINK_CLIENT)
         clients_accept(node, link);
+}
+
+static void open_link(struct node *node, const struct event *event) {
+    struct node_link *link = link_find(node, event->link);
+    if (link == NULL)
+        return;
+    buffer_append(&link->certified, event->bytes);
+    if (link->dialled)
+        peer_on_opened(node, link);
 }
 
 /* Before the node takes them, bytes wait; a client that sends too much is told to come back. A peer
@@ -100,12 +108,9 @@ void link_events_take(struct node *node, const struct event *event) {
     case EVENT_LINK_ACCEPTED:
         accept_link(node, event);
         break;
-    case EVENT_LINK_OPENED: {
-        struct node_link *link = link_find(node, event->link);
-        if (link != NULL)
-            certified_open(node, link, event->bytes);
+    case EVENT_LINK_OPENED:
+        open_link(node, event);
         break;
-    }
     case EVENT_LINK_BYTES:
         receive(node, event);
         break;

@@ -3,8 +3,8 @@
 #define DUNLIN_SERVER_TLS_CONFIG_H
 
 #include "server/tls/tls_context.h"
-#include "server/tls/tls_settings.h"
 #include "server/yaml/config_problem.h"
+#include "server/yaml/tls_settings.h"
 
 /* The zero value is a node without TLS. */
 struct tls_config {

@@ -2,7 +2,7 @@
 
 #include "engine/base/text.h"
 #include "server/text/quoting.h"
-#include "server/tls/tls_settings.h"
+#include "server/yaml/tls_settings.h"
 
 #include <errno.h>
 #include <openssl/err.h>

@@ -2,7 +2,7 @@
 #include "engine/base/text.h"
 #include "engine/node/node.h"
 #include "server/subcommand.h"
-#include "server/tls/tls_settings.h"
+#include "server/yaml/tls_settings.h"
 
 #include <stdio.h>
 
@@ -17,7 +17,7 @@ static const char INTRODUCTION[] =
     "\n"
     "`dunlin settings >docs/settings.md` writes this page, from the rows in\n"
     "`engine/node/core/node_config.h`, `engine/store/store_config.h` and\n"
-    "`server/tls/tls_settings.h`.\n";
+    "`server/yaml/tls_settings.h`.\n";
 
 static const struct {
     const char *title, *note;

@@ -4,8 +4,8 @@
 #define DUNLIN_SERVER_CONFIG_FILE_H
 
 #include "engine/node/node.h"
-#include "server/tls/tls_settings.h"
 #include "server/yaml/config_problem.h"
+#include "server/yaml/tls_settings.h"
 
 enum { CONFIG_FILE_MEBIBYTES_MAX = 1 };
 

@@ -34,17 +34,12 @@ static void log_refusal(struct node *node, const struct node_link *link, uint32_
     buffer_deinit(&line);
 }
 
-void certified_open(struct node *node, struct node_link *link, struct bytes names) {
-    buffer_append(&link->certified, names);
-    if (!link->dialled)
-        return;
-    if (may_be(link, node->member_ids[link->member])) {
-        peer_on_opened(node, link);
-        return;
-    }
+bool certified_is_dialled_member(struct node *node, const struct node_link *link) {
+    if (may_be(link, node->member_ids[link->member]))
+        return true;
     if (peer_may_warn(node, link->member, WARNING_OTHER_MEMBER))
         log_refusal(node, link, link->member);
-    peer_give_up(node, link);
+    return false;
 }
 
 bool certified_allows(struct node *node, const struct node_link *link,

@@ -16,8 +16,8 @@
 struct node;
 struct node_link;
 
-/* Takes EVENT_LINK_OPENED: greets on a dialled link, or closes it. */
-void certified_open(struct node *node, struct node_link *link, struct bytes names);
+/* False, with a log line, if a dialled link's certificate does not have the member's name. */
+MUST_USE bool certified_is_dialled_member(struct node *node, const struct node_link *link);
 /* False, with a log line, for a HELLO in a name that the link's certificate does not have. */
 MUST_USE bool certified_allows(struct node *node, const struct node_link *link,
                                const struct peer_message *message);

@@ -3,6 +3,7 @@
 #include "engine/base/list.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
+#include "engine/node/peers/certified.h"
 #include "engine/node/peers/peers.h"
 
 enum { PEER_OUTPUT_MIN = 1 << 20 }; /* bytes */
@@ -137,6 +138,10 @@ void peer_on_timer(struct node *node, uint32_t member) {
 }
 
 void peer_on_opened(struct node *node, struct node_link *link) {
+    if (!certified_is_dialled_member(node, link)) {
+        peer_give_up(node, link);
+        return;
+    }
     struct peer *peer = node->peers->members[link->member];
     CHECK(peer->dialled == link && peer->phase == PEER_DIALLING);
     peer->phase = PEER_GREETING;
