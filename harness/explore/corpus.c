@@ -132,6 +132,7 @@ const struct corpus_entry *corpus_choose(struct corpus *corpus, struct prng *prn
         if (best == NULL || slot->runs * slot->keeper->cost < best->runs * best->keeper->cost)
             best = slot;
     }
+    CHECK(best != NULL);
     best->runs += RUNS_PER_TURN;
     return best->keeper;
 }

@@ -33,8 +33,8 @@ bool corpus_file_is_entry(const char *name) {
 
 static void name_file(const char *directory, struct bytes text, const char *ending,
                       char path[PATH_MAX]) {
-    snprintf(path, PATH_MAX, "%s/%.*s.%s", directory, NAME_SIZE, (const char *)text.data + KEY_SIZE,
-             ending);
+    (void)snprintf(path, PATH_MAX, "%s/%.*s.%s", directory, NAME_SIZE,
+                   (const char *)text.data + KEY_SIZE, ending);
 }
 
 bool corpus_file_has(const char *directory, const char *path, struct bytes text) {

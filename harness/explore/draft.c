@@ -73,7 +73,7 @@ void draft_set(const struct draft *draft, struct tree *tree, const char *path,
     struct bytes chosen = draft_alternative(draft, bytes_of_text(alternatives));
     char text[256];
     CHECK(chosen.size > 0 && chosen.size < sizeof text);
-    snprintf(text, sizeof text, "%.*s", (int)chosen.size, (const char *)chosen.data);
+    (void)snprintf(text, sizeof text, "%.*s", (int)chosen.size, (const char *)chosen.data);
     if (text[0] == '{')
         draft_put(tree, path, tree_read(chosen));
     else

@@ -49,12 +49,12 @@ struct tree *draft_add_operation(struct draft *draft, uint64_t at, struct operat
         !number_in(group, shrink_key_of(model)->text, &key))
         key = prng_below_u64(draft->prng, tree_number(group, "keys", KEYS_USUAL));
     tree_set_nanoseconds(operation, "at", at);
-    snprintf(text, sizeof text, "%s%u", tree_text(group, "name"),
-             1 + draft_below(draft, (uint32_t)tree_number(group, "count", 1)));
+    (void)snprintf(text, sizeof text, "%s%u", tree_text(group, "name"),
+                   1 + draft_below(draft, (uint32_t)tree_number(group, "count", 1)));
     tree_set(operation, "client", text);
     struct node_name node = shrink_node_name(draft->tree, draft_node(draft));
     tree_set(operation, "node", wish.node != NULL ? wish.node : node.text);
-    snprintf(text, sizeof text, "%s%llu", prefix_of(group), (unsigned long long)key);
+    (void)snprintf(text, sizeof text, "%s%llu", prefix_of(group), (unsigned long long)key);
     tree_set(operation, wish.action != NULL ? wish.action : draw_action(draft, model), text);
     if (shrink_has_value(operation) && draft_one_in(draft, 16))
         draft_set(draft, operation, "size", "16|1KiB|4KiB|9KiB");
@@ -145,12 +145,12 @@ static void name_victims(const struct draft *draft, enum fault_kind kind, uint32
     bool is_single = kind == FAULT_JOIN || kind == FAULT_COPY || kind == FAULT_OTHER_CLUSTER ||
                      kind == FAULT_BACKUP || kind == FAULT_WRONG_SECRET;
     if (kind == FAULT_DISK_SWAP || (!is_single && draft_one_in(draft, 6)))
-        snprintf(text, TEXT_SIZE, "%s %s", shrink_node_name(draft->tree, node).text,
-                 other_than(draft, node).text);
+        (void)snprintf(text, TEXT_SIZE, "%s %s", shrink_node_name(draft->tree, node).text,
+                       other_than(draft, node).text);
     else if (may_hit_all && draft_one_in(draft, 6))
-        snprintf(text, TEXT_SIZE, "all");
+        (void)snprintf(text, TEXT_SIZE, "all");
     else
-        snprintf(text, TEXT_SIZE, "%s", shrink_node_name(draft->tree, node).text);
+        (void)snprintf(text, TEXT_SIZE, "%s", shrink_node_name(draft->tree, node).text);
 }
 
 static void set_groups(const struct draft *draft, struct tree *fault, uint32_t node) {
@@ -204,8 +204,8 @@ static const struct {
 /* From a millisecond to some years, forwards or back. */
 static void set_clock_step(const struct draft *draft, struct tree *fault) {
     char by[32];
-    snprintf(by, sizeof by, "%s%llums", draft_one_in(draft, 2) ? "-" : "",
-             (unsigned long long)draft_span(draft, 8, (uint64_t)1 << 37));
+    (void)snprintf(by, sizeof by, "%s%llums", draft_one_in(draft, 2) ? "-" : "",
+                   (unsigned long long)draft_span(draft, 8, (uint64_t)1 << 37));
     tree_set(fault, "by", by);
 }
 

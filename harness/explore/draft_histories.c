@@ -1,5 +1,5 @@
-/* Histories of several steps (themes.h), which independent draws would hardly ever put together, and the dense
- * scenarios that are made of them. */
+/* Histories of several steps (themes.h), which independent draws would hardly ever put together,
+ * and the dense scenarios that are made of them. */
 #include "harness/explore/draft.h"
 #include "harness/scenario/scenario_words.h"
 

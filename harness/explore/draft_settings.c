@@ -103,7 +103,7 @@ static void change_unlisted_setting(const struct draft *draft) {
     char path[128];
     struct duration time;
     uint64_t size;
-    snprintf(path, sizeof path, "%s.%s", TABLES[table].prefix, row->key);
+    (void)snprintf(path, sizeof path, "%s.%s", TABLES[table].prefix, row->key);
     if (has_knob(path) || row->kind == SETTING_IS_TEXT)
         return;
     if (row->kind == SETTING_IS_CHOICE || row->kind == SETTING_IS_LIST)

@@ -18,7 +18,7 @@ static bool add_file(struct inputs *inputs, const char *path) {
     }
     struct buffer problem = {0};
     struct scenario_source *source = scenario_source_open(path, &problem);
-    if (source != NULL)
+    if (source != NULL) /* NOLINTNEXTLINE(bugprone-sizeof-expression): the items are pointers. */
         *LIST_ADD(&inputs->scenarios) = source;
     else
         (void)fprintf(stderr, "%.*s\n", (int)problem.size, (const char *)problem.data);

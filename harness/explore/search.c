@@ -157,7 +157,7 @@ static void work(struct search *search) {
     }
 }
 
-/* For `merge`, the runs of a shard are its cases. One more is missing until the search has ended. */
+/* For `merge`, the runs of a shard are its cases. One more is missing until the search ends. */
 static bool write_head(const struct search *search, bool has_ended) {
     const struct search_settings *settings = search->settings;
     struct shard head = {.directory = settings->directory,

@@ -4,8 +4,8 @@
  *         ^                      |
  *         +------ corpus <--features
  *
- * Only the end of a budget in seconds depends on a clock. So with one job, the same seed, inputs and
- * number of runs give the same search.
+ * Only the end of a budget in seconds depends on a clock. So with one job, the same seed, inputs
+ * and number of runs give the same search.
  *
  *     struct search_settings settings = {.seed = 1, .jobs = 1, .runs = 1000, .directory = "out"};
  *     int code = search_run(&settings, &inputs);

@@ -11,7 +11,7 @@ const struct theme THEMES[] = {
     /* Anything with anything, and bursts on one node. */
     {.weight = 3, .faults = 5, .bursts = 16,
      .histories = {"write +any:A +any:A +write|any:A look",
-                   "[" AWAY ":A write any:B write|erase|- ] any look",
+                   ("[" AWAY ":A write any:B write|erase|- ] any look"),
                    "clock_step:A write:A write|erase:B look crash|stop|-:A write:A look",
                    "write [partition|pause|any:A wait ] wait write look write look",
                    "write [crash|stop:A wait write look ] look"}},
@@ -42,7 +42,7 @@ const struct theme THEMES[] = {
      .histories = {"write +write|erase|look crash:* end look",
                    "write +crash:A end write|erase crash:A end look",
                    "[disk:A write +write|look|erase +crash:A ] look",
-                   "[" AWAY ":A write ] crash:* end look",
+                   ("[" AWAY ":A write ] crash:* end look"),
                    "write crash|stop:A end +crash:A end write look"}},
 
     /* Hints, with no other repair that could hide what they lose. */
@@ -77,7 +77,8 @@ const struct theme THEMES[] = {
                   {"cluster.gossip_interval", "50ms..100ms"}},
      .histories = {"write disk_snapshot|checkpoint:A end erase wait any|- disk_rollback|restore:A "
                    "end look",
-                   "write disk_snapshot:A end erase wait " MOVE ":B wait|- disk_rollback:A any look",
+                   "write disk_snapshot:A end erase wait " MOVE ":B wait|- disk_rollback:A "
+                   "any look",
                    "write [" AWAY ":A erase wait any:B ] look wait|- look",
                    "write erase wait clock_step|any:A " LOSS ":A end write look",
                    "write erase [link|pause|disk|slow|partition:A write wait ] wait|- look",

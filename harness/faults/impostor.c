@@ -10,8 +10,8 @@ enum { BIRTH_SECONDS = 2 };
 struct impostor {
     struct injector *injector;
     uint32_t host;
-    uint32_t member; /* that it poses as */
-    bool is_foreign; /* it has the member's addresses */
+    uint32_t member;  /* that it poses as */
+    bool is_foreign;  /* it has the member's addresses */
     bool is_outsider; /* it has a wrong secret */
     struct node *node;
 };

@@ -37,7 +37,8 @@ struct falsehood {
     struct buffer claim, truth;
 };
 
-/* A write's quorums, as its coordinator was asked for them. More than NODE_REPLICAS_MAX: as the keyspace has it. */
+/* A write's quorums, as its coordinator was asked for them. More than NODE_REPLICAS_MAX: as the
+ * keyspace has it. */
 struct asked_quorums {
     uint8_t w, dw, pw;
 };

@@ -1,4 +1,4 @@
-/* Keeps the ledger up to date, and checks that a node finds at its start what it had called safe. */
+/* Keeps the ledger up to date, and checks that a node starts with all that it had called safe. */
 #include "harness/judge/claims_internal.h"
 
 #include "engine/base/text.h"

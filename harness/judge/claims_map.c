@@ -1,5 +1,5 @@
-/* A Paxos vote and a version of the cluster map must be on the node's disk before it speaks of them:
- * others rely on its never forgetting them. */
+/* A Paxos vote and a version of the cluster map must be on the node's disk before it speaks of
+ * them: others rely on its never forgetting them. */
 #include "harness/judge/claims_internal.h"
 
 #include "engine/base/text.h"

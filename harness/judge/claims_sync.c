@@ -18,7 +18,7 @@ static bool may_be_collected(const struct claims *claims, const struct held_sibl
             !ledger_is_current(&claims->ledger, version));
 }
 
-/* Whether the holder has had the sibling since before that moment, and `own` has not heard of it. */
+/* Whether the holder has had the sibling since before `moment`, and `own` has not heard of it. */
 static bool lacks(const struct claims *claims, const struct copy *own,
                   const struct held_sibling *sibling, uint64_t moment) {
     return sibling->since < moment && !copy_knows(own, sibling) &&

@@ -2,13 +2,14 @@
  *
  *     k3    n1  {#7 #9}             a copy: what one node stores, as data or as a hint
  *           n2  {#7}
- *           n4  {#9} for n2         #9 is a version: one dot, with where it has been and how it ended
+ *           n4  {#9} for n2         #9 is a version: one dot, where it has been, how it ended
  *
  * The history knows what clients did, and the ledger what became of it. It is told each entry that
  * a node gives to its store, and what a node finds on its disk when it starts. It judges nothing:
  * claims.h does.
  *
- *     ledger_store(ledger, &(struct stored){.key = key, .node = 0, .target = AS_DATA}, &object, now);
+ *     struct stored stored = {.key = key, .node = 0, .target = AS_DATA};
+ *     ledger_store(ledger, &stored, &object, now);
  *     ledger_advance(ledger, 0, written, durable);
  *     if (!copy_knows(ledger_copy(ledger, key, 1, AS_DATA), sibling)) ...
  */

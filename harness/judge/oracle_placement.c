@@ -63,8 +63,8 @@ static uint32_t count_wanted(const struct scenario *scenario, const uint8_t *mem
     return wanted;
 }
 
-/* Where some keyspace names data centres, each place of the list belongs to one, and a plain n takes
- * the first places. So its copies can only be spread within the data centres that they fall to. */
+/* Where some keyspace names data centres, each place of the list belongs to one, and a plain n
+ * takes the first places. So its copies can only be spread within their own data centres. */
 static struct keyspace_config as_placed(const struct scenario *scenario, const uint8_t *owners,
                                         uint32_t owner_count,
                                         const struct keyspace_config *keyspace) {

@@ -80,9 +80,9 @@ static void judge_placement(struct run *run, uint32_t key) {
     buffer_deinit(&text);
 }
 
-/* A map that gave a node up may be chosen, and forgotten by all in a power loss. It then takes effect
- * only with the next change. The member's map decides, not its list of peers, in which a removed node
- * stays for a while. */
+/* A map that gave a node up may be chosen, and forgotten by all in a power loss. It then takes
+ * effect only with the next change. The member's map decides, not its list of peers, in which
+ * a removed node stays for a while. */
 static bool is_member_at_the_end(const struct run *run, uint32_t node) {
     if (run_has_node(run, node))
         return true;

@@ -12,7 +12,7 @@ static void keep_seed(struct shrinking *shrinking) {
     const char *before = tree_text(shrinking->tree, "seed_offset");
     uint64_t offset = (before == NULL ? 0 : strtoull(before, NULL, 10)) + shrinking->seed - 1;
     char number[24];
-    snprintf(number, sizeof number, "%" PRIu64, offset);
+    (void)snprintf(number, sizeof number, "%" PRIu64, offset);
     tree_set(shrinking->tree, "seed_offset", offset == 0 ? NULL : number);
     shrinking->seed = 1;
 }
@@ -25,7 +25,7 @@ static void name_case(struct tree *tree, const char *path) {
     size_t size = strspn(begin, ALLOWED);
     if (size == 0 || size > SCENARIO_NAME_MAX || (begin[size] != 0 && begin[size] != '.'))
         return;
-    snprintf(name, sizeof name, "%.*s", (int)size, begin);
+    (void)snprintf(name, sizeof name, "%.*s", (int)size, begin);
     tree_set(tree, "name", name);
 }
 
@@ -50,8 +50,8 @@ void case_file_append(struct shrinking *shrinking, const char *path, const char 
     char comment[2 * sizeof shrinking->outcome.sentence];
     keep_seed(shrinking);
     name_case(shrinking->tree, path);
-    snprintf(comment, sizeof comment, "Made by dunlin-sim %.256s. It failed by %s: %s", origin,
-             reason_name(&shrinking->outcome.reason), shrinking->outcome.sentence);
+    (void)snprintf(comment, sizeof comment, "Made by dunlin-sim %.256s. It failed by %s: %s",
+                   origin, reason_name(&shrinking->outcome.reason), shrinking->outcome.sentence);
     append_comment(comment, to);
     tree_write(shrinking->tree, to);
 }

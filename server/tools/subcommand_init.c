@@ -33,9 +33,12 @@ static const char USAGE[] =
     "  dunlin init localhost localhost localhost --dir data\n";
 
 static const struct option OPTIONS[] = {
-    {"out", required_argument, NULL, 'o'}, {"cluster", required_argument, NULL, 'c'},
-    {"dir", required_argument, NULL, 'd'}, {"port", required_argument, NULL, 'p'},
-    {"tls", no_argument, NULL, 't'},       {"help", no_argument, NULL, 'h'},
+    {"out", required_argument, NULL, 'o'},
+    {"cluster", required_argument, NULL, 'c'},
+    {"dir", required_argument, NULL, 'd'},
+    {"port", required_argument, NULL, 'p'},
+    {"tls", no_argument, NULL, 't'},
+    {"help", no_argument, NULL, 'h'},
     {NULL, 0, NULL, 0},
 };
 

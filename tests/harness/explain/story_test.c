@@ -132,7 +132,8 @@ static void a_story_stays_in_the_partition_of_its_verdict(void **state) {
     add(&told, 11, FACT_HOLDS, 0, 1, recorded_set(&told.recorded, 0, 1, 10, 20));
     add(&told, 31, FACT_HOLDS, 0, 2, recorded_set(&told.recorded, 0, 2, 30, 40));
     (void)snprintf(sentence, sizeof sentence,
-                   "n1 and n2 have different trees over partition %u; their owners differ on k1, k2",
+                   "n1 and n2 have different trees over partition %u; "
+                   "their owners differ on k1, k2",
                    partition - 1);
     fail_with(&told, sentence, 90);
     assert_true(mentions(&told, "holds #2"));
