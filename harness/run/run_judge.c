@@ -1,6 +1,7 @@
 /* What is judged when a run is over, whether its owners had to agree in time or not. */
 #include "harness/run/run_internal.h"
 
+#include "engine/base/hash.h"
 #include "engine/cluster/agreement.h"
 
 enum { EXCHANGES_ENOUGH = 10, EXCHANGES_PER_NODE = 4 };
@@ -86,17 +87,15 @@ static void judge_placement(struct run *run, uint32_t key) {
 static bool is_member_at_the_end(const struct run *run, uint32_t node) {
     if (run_has_node(run, node))
         return true;
-    struct node *member = run_any_member(run);
-    const struct cluster_map *map = member == NULL ? NULL : agreement_map(node_agreement(member));
+    const struct node *member = run_any_member(run);
+    const struct agreement *agreement = member == NULL ? NULL : node_agreement(member);
+    const struct cluster_map *map = agreement == NULL ? NULL : agreement_map(agreement);
     if (map == NULL)
         return false;
-    const struct map_contents *contents = cluster_map_contents(map);
-    struct bytes name = bytes_of_text(run->scenario->cluster.nodes[node].name);
-    for (uint32_t i = 0; i < contents->member_count; i++) {
-        if (bytes_equal(contents->members[i].name, name))
-            return !map_member_leaves(&contents->members[i]);
-    }
-    return false;
+    uint64_t id = hash64(bytes_of_text(run->scenario->cluster.nodes[node].name));
+    uint16_t place = cluster_map_find(map, id);
+    return place != MAP_MEMBER_NONE &&
+           !map_member_leaves(&cluster_map_contents(map)->members[place]);
 }
 
 void run_judge(struct run *run) {
