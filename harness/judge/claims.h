@@ -41,6 +41,7 @@ struct falsehood {
  * keyspace has it. */
 struct asked_quorums {
     uint8_t w, dw, pw;
+    bool precedes_move; /* the map that names the next owners came later in the same step */
 };
 
 struct claims;

@@ -122,12 +122,13 @@ void claims_acknowledged(struct claims *claims, uint32_t node, struct bytes name
     if (version == NULL || version->promised_copies != 0 ||
         claims->ledger.keys[key].newest->number - version->number >= LEDGER_RECENT)
         return;
+    bool is_in_move = roles.standing.phase != MOVING_NOT && !asked.precedes_move;
     asked = as_the_client_asked(claims->history, version, asked);
     struct side side = {.version = version, .roles = &roles, .coordinator = node};
     side.keyspace = roles.standing.before;
     uint32_t copies = check_side(claims, &side, roles.was, asked);
     version->has_full_quorum = copies > 0 && copies >= least_of(side.keyspace->w, side.most);
-    if (roles.standing.phase != MOVING_NOT) {
+    if (is_in_move) {
         version->was_acknowledged_in_move = true;
         side.keyspace = roles.standing.after;
         copies = least_of(copies, check_side(claims, &side, roles.will, asked));

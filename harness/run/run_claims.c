@@ -116,18 +116,32 @@ static void take_change(struct claims *claims, uint32_t host, const struct mark_
         claims_discarded(claims, host, hit->key, dot_of(hit));
 }
 
-static void take_acknowledgement(struct claims *claims, uint32_t host, const struct mark_hit *hit) {
+/* One sync can complete a write and then the vote for a map. The write went by the map before. */
+static bool precedes_move(const struct mark_log *log, const struct mark_hit *hit) {
+    for (; hit < log->items + log->count; hit++) {
+        if (hit->mark == MARK_STREAMING_BEGUN)
+            return true;
+    }
+    return false;
+}
+
+static void take_acknowledgement(struct claims *claims, uint32_t host, const struct mark_log *log,
+                                 const struct mark_hit *hit) {
     const uint8_t *asked = hit->value.data;
     CHECK(hit->value.size == 3);
     claims_acknowledged(claims, host, hit->key, dot_of(hit),
-                        (struct asked_quorums){.w = asked[0], .dw = asked[1], .pw = asked[2]});
+                        (struct asked_quorums){.w = asked[0],
+                                               .dw = asked[1],
+                                               .pw = asked[2],
+                                               .precedes_move = precedes_move(log, hit)});
 }
 
-static void take_claim(struct claims *claims, uint32_t host, const struct mark_hit *hit) {
+static void take_claim(struct claims *claims, uint32_t host, const struct mark_log *log,
+                       const struct mark_hit *hit) {
     struct timestamp at = {hit->number};
     struct agreement_message vote;
     if (hit->mark == MARK_WRITE_ACKNOWLEDGED) {
-        take_acknowledgement(claims, host, hit);
+        take_acknowledgement(claims, host, log, hit);
     } else if (hit->mark == MARK_PARTITION_COMPARED) {
         claims_in_sync(claims, host, hit->partition);
     } else if (hit->mark == MARK_SESSION_BEGUN) {
@@ -172,5 +186,5 @@ void run_check_claims(struct run *run, uint32_t host, const struct mark_log *log
         claims_map_adopted(state->claims, host, node_map_version(node));
     state->maps[host] = node_map_version(node);
     for (uint32_t i = 0; i < log->count; i++)
-        take_claim(state->claims, host, &log->items[i]);
+        take_claim(state->claims, host, log, &log->items[i]);
 }

@@ -138,7 +138,7 @@ static void hold(uint32_t node, uint64_t counter) {
 
 static void acknowledge(uint64_t counter, uint8_t dw) {
     claims_acknowledged(bench.claims, N1, KEY, (struct dot){ACTOR, counter},
-                        (struct asked_quorums){AS_KEYSPACE, dw, AS_KEYSPACE});
+                        (struct asked_quorums){.w = AS_KEYSPACE, .dw = dw, .pw = AS_KEYSPACE});
 }
 
 static void know(uint32_t node, uint64_t up_to) {
