@@ -96,6 +96,7 @@ static struct version *add_version(struct ledger *ledger, const struct stored *s
     if (key->newest == NULL)
         list_key(ledger, stored->key);
     key->newest = version;
+    /* NOLINTNEXTLINE(bugprone-sizeof-expression): the items are pointers. */
     *LIST_ADD(&key->open) = version;
     id_map_put(&ledger->versions, hash_of(stored->key, sibling->dot), version);
     return version;

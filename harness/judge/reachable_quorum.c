@@ -17,6 +17,7 @@ static uint32_t most(uint32_t left, uint32_t right) {
 }
 
 static uint64_t reached_by(const struct history *history, uint32_t node) {
+    CHECK(history->scenario->cluster.node_count > 0);
     uint64_t all = UINT64_MAX >> (SCENARIO_NODES_MAX - history->scenario->cluster.node_count);
     return all & ~history->nodes_down & ~history->cut_off_from[node];
 }
