@@ -29,7 +29,7 @@ static void note_retry(struct injector *injector, const struct action *action, u
 static uint64_t removed_on_disk(const struct injector *injector, uint32_t node) {
     uint64_t removed = injector->history->nodes_removed;
     for (uint32_t i = 0; i < injector->scenario->cluster.node_count; i++) {
-        if (injector->history->members[i].left > injector->nodes[node].durable_map)
+        if (injector->history->members[i].gone > injector->nodes[node].durable_map)
             removed &= ~((uint64_t)1 << i);
     }
     return removed;

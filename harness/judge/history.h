@@ -145,6 +145,7 @@ struct pause_record {
 /* Versions of the cluster's map; 0: none. */
 struct membership_record {
     uint64_t left;   /* the first by which the node is removed */
+    uint64_t gone;   /* the first that does not have it any more, not even as one that leaves */
     uint64_t stayed; /* the last by which it is a member that stays */
 };
 

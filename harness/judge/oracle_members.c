@@ -39,6 +39,8 @@ void oracle_check_map(struct history *history, const struct cluster_map *map, st
         uint64_t id = hash64(bytes_of_text(history->scenario->cluster.nodes[i].name));
         uint16_t place = cluster_map_find(map, id);
         history->nodes_removed |= (uint64_t)cluster_map_is_banned(map, id) << i;
+        if (cluster_map_is_banned(map, id) && (record->gone == 0 || version < record->gone))
+            record->gone = version;
         if (has_left(map, place, id))
             record->left = record->left == 0 || version < record->left ? version : record->left;
         else if (place != MAP_MEMBER_NONE && version > record->stayed)
