@@ -1,0 +1,22 @@
+# Fails linearizability. A defect of the engine: a strict read counts a replica that has logged a
+# write but not synced it, also with sync: always and dw. The write is not acknowledged yet, a power
+# loss takes it from all replicas, and the next read goes back.
+name: strict_read_of_an_unsynced_write
+duration: 1100ms
+cluster:
+  nodes: 3
+  keyspace: {n: 3, r: 2, w: 2, dw: 2, sloppy: false, strict: true}
+  partitions: 1
+  store: {sync: always, log_segment: 16KiB}
+network: {link: {latency: {low: 300us}}}
+disk: {unsynced: lost, sync_latency: {low: 20ms}, write_latency: {low: 50us}}
+clients:
+  - {name: b, count: 3, context: none}
+operations:
+  - {at: 500ms, client: b1, node: n2, set: k0}
+  - {at: 900ms, client: b1, node: n2, set: k1}
+  - {at: 903ms, client: b3, node: n1, get: k1}
+  - {at: 1000ms, client: b2, node: n1, get: k1}
+faults:
+  - {at: 910ms, kind: crash, nodes: all, for: 1ms, how: power}
+expect: {activity: off}
