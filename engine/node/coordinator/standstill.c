@@ -20,6 +20,11 @@ static struct duration rest(const struct node *node) {
     return (struct duration){node->config.request_timeout.nanoseconds / 4};
 }
 
+/* Clients can connect and send while the store is still recovered. */
+static bool gets_commands(const struct node *node) {
+    return node->phase == NODE_RECOVERING || node->phase == NODE_SERVING;
+}
+
 static bool is_waking(const struct standstill *standstill) {
     return standstill->awake_since.nanoseconds == UINT64_MAX;
 }
@@ -60,7 +65,7 @@ void standstill_look(struct node *node, enum event_kind kind, struct instant due
         instant_reached(node->now, instant_after(due, least(node))) || wall_has_leapt(node);
     standstill->stepped_at = node->now;
     standstill->stepped_at_wall = node->wall;
-    if (is_late && node->phase == NODE_SERVING) {
+    if (is_late && gets_commands(node)) {
         MARK(node, PAUSE_NOTICED);
         narrate(node, NOTE_WARNING, "stood still: refuses writes that may have waited for long");
         wake(node);
@@ -71,11 +76,13 @@ void standstill_look(struct node *node, enum event_kind kind, struct instant due
 
 void standstill_end_recovery(struct node *node) {
     struct standstill *standstill = &node->coordinator->standstill;
-    struct instant patient = instant_after(node->started_at, node->config.request_timeout);
-    /* A node that has just woken has yet to read what lay there. */
-    if (!is_waking(standstill) && instant_reached(node->now, patient))
-        standstill->awake_since.nanoseconds =
-            node->now.nanoseconds - node->config.request_timeout.nanoseconds;
+    struct duration timeout = node->config.request_timeout;
+    if (!instant_reached(node->now, instant_after(node->started_at, timeout)))
+        return;
+    /* After a pause, even what was read a moment ago may be old. */
+    struct instant oldest = {node->now.nanoseconds - timeout.nanoseconds};
+    if (instant_before(standstill->awake_since, oldest))
+        standstill->awake_since = oldest;
 }
 
 bool standstill_concerns(const struct node *node, struct instant heard) {
@@ -86,6 +93,5 @@ struct instant standstill_deadline(const struct node *node) {
     const struct standstill *standstill = &node->coordinator->standstill;
     if (is_waking(standstill))
         return standstill->until;
-    return node->phase == NODE_SERVING ? instant_after(standstill->stepped_at, rest(node))
-                                       : INSTANT_NEVER;
+    return gets_commands(node) ? instant_after(standstill->stepped_at, rest(node)) : INSTANT_NEVER;
 }

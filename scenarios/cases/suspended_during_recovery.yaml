@@ -1,7 +1,5 @@
-# Fails write_order. A defect of the engine: n1 is suspended before it serves, and standstill.c
-# notices pauses only while a node serves. A SET that waited in a socket for nine seconds is carried
-# out, and overwrites a later one that was acknowledged. With the suspension at 20ms, the run
-# passes.
+# n1 is suspended while it recovers its store. It must refuse a SET that waited in its socket for
+# nine seconds, and would overwrite a later, acknowledged one.
 name: suspended_during_recovery
 seed_offset: 223803
 duration: 9513ms
@@ -68,7 +66,7 @@ faults:
   - {at: 754750us, kind: resume, nodes: n5}
   - {at: 1550950us, kind: suspend, nodes: n5, for: 260ms}
 converge_within: 696s
-expect: {activity: off}
+expect: {activity: off, marks: [pause_noticed]}
 reaches:
   - {figure: writes, at_least: 1}
   - {figure: reads, at_least: 1}

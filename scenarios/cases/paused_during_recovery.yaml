@@ -1,5 +1,5 @@
-# Fails write_order, as suspended_during_recovery does, but with a pause: n2 is paused before it
-# serves, and then carries out a SET that its client gave up 18 s before. It undoes a later DEL.
+# n2 is paused before it serves. It must refuse a SET that waited in its socket meanwhile: the
+# client gave it up long before, and it would undo a later DEL.
 name: paused_during_recovery
 seed_offset: 580461
 duration: 22571262443ns
@@ -137,7 +137,7 @@ faults:
   - {at: 570512443ns, kind: pause, nodes: n2, for: 22000750us}
   - {at: 635861us, kind: checkpoint, nodes: n1}
 converge_within: 396s
-expect: {activity: off}
+expect: {activity: off, marks: [pause_noticed]}
 reaches:
   - {figure: writes, at_least: 1}
   - {figure: reads, at_least: 1}
