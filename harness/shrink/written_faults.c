@@ -70,7 +70,8 @@ static void write_blocks(const struct instance *instance, struct tree *to) {
     for (uint32_t i = 0; i < instance->count; i++) {
         const struct action *block = instance->actions[i], *end = NULL;
         bool there = false, back = false;
-        if (block->kind != ACT_BLOCK)
+        /* A link that flaps until the end of the run does not get to its last turns. */
+        if (block->kind != ACT_BLOCK || block->at >= instance->scenario->duration.nanoseconds)
             continue;
         for (uint32_t j = 0; j < instance->count; j++) {
             const struct action *other = instance->actions[j];

@@ -116,6 +116,8 @@ static void describe_schedule(const struct scenario *scenario, uint64_t seed, st
     LIST_OF(char *) lines = {0};
     for (uint32_t i = 0; i < schedule->count; i++) {
         const struct action *action = &schedule->items[i];
+        if (action->at >= scenario->duration.nanoseconds)
+            continue; /* the run ends before it */
         buffer_clear(&sentence);
         append_format(&sentence, "%llu ", (unsigned long long)action->at);
         action_describe(action, scenario, &sentence);
