@@ -44,6 +44,7 @@ struct host_tls {
     uv_timer_t redial_timer;
     uint64_t redial_milliseconds;
     uint32_t linked_before, redial_waits; /* when the last outdated link was closed; since then */
+    struct instant relinked_at;           /* when that link was seen to be back */
 };
 
 /* --- host_tls.c */

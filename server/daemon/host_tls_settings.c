@@ -9,6 +9,7 @@
 
 #include "engine/base/text.h"
 #include "engine/node/client/strangers.h"
+#include "engine/node/coordinator/reach.h"
 
 #include <stdlib.h>
 
@@ -47,22 +48,33 @@ static bool is_outdated(const struct host_link *link) {
                                 !tls_session_is_trusted_by(link->tls->session, config->context));
 }
 
+/* The link that was closed last is back only when the node sends requests on it. Until then they
+ * went without it, and those must not lose a second link. */
+static bool has_recovered(struct host *host) {
+    struct host_tls *tls = &host->tls;
+    if (tls->linked_before == 0)
+        return true;
+    if (node_count_usable(host->node) < tls->linked_before)
+        return false;
+    tls->relinked_at = instant_earlier(tls->relinked_at, host_now());
+    return !node_has_request_before(host->node, tls->relinked_at);
+}
+
 static void on_redial_timer(uv_timer_t *timer) {
     struct host *host = timer->data;
     struct host_tls *tls = &host->tls;
+    if (!has_recovered(host) && tls->redial_waits++ < REDIAL_WAITS_MAX)
+        return;
     struct host_link *link, *outdated = NULL;
-    uint32_t linked = 0;
     size_t position = 0;
     uint64_t id;
     while ((link = id_map_next(&host->links, &position, &id)) != NULL) {
-        linked += link->is_dialled && link->has_heard && !link->is_lost;
         if (is_outdated(link))
             outdated = link;
     }
-    if (linked < tls->linked_before && tls->redial_waits++ < REDIAL_WAITS_MAX)
-        return;
     tls->redial_waits = 0;
-    tls->linked_before = outdated == NULL ? 0 : linked;
+    tls->relinked_at = INSTANT_NEVER;
+    tls->linked_before = outdated == NULL ? 0 : node_count_usable(host->node);
     if (outdated != NULL) {
         host_lose_link(outdated);
         return;

@@ -106,3 +106,20 @@ bool node_is_ready(struct node *node, struct buffer *why_not) {
         text_append(why_not, ", and is not in sync yet");
     return false;
 }
+
+uint32_t node_count_usable(struct node *node) {
+    uint32_t count = 0;
+    for (uint32_t member = 0; members_next(node, &member); member++)
+        count += owner_is_usable(node, member);
+    return count;
+}
+
+bool node_has_request_before(struct node *node, struct instant time) {
+    for (uint32_t i = 0; i < request_capacity(node); i++) {
+        const struct request *request = request_at(node, i);
+        if (request != NULL && request->phase != REQUEST_ANSWERED &&
+            instant_before(request->began, time))
+            return true;
+    }
+    return false;
+}

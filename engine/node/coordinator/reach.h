@@ -28,4 +28,9 @@ void node_reach(struct node *node, struct node_reach *reach);
  * node unready, a load balancer would drop all nodes and stop the keys that still work. */
 bool node_is_ready(struct node *node, struct buffer *why_not);
 
+/* For a host that replaces links one at a time: how many members requests can be sent to, and
+ * whether a request that began before `time` still waits for its quorum. */
+uint32_t node_count_usable(struct node *node);
+bool node_has_request_before(struct node *node, struct instant time);
+
 #endif
