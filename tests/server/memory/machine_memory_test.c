@@ -16,7 +16,9 @@ struct file {
     char *path, *text;
 };
 
-static const struct file *files;
+/* Libraries may open files while they are loaded, before any test has named some. */
+static const struct file NO_FILES[FILES_MAX];
+static const struct file *files = NO_FILES;
 
 /* The linker takes it for fopen(), whatever the headers make of that name. */
 FILE *open_instead(const char *path, const char *mode) __asm__("fopen");
