@@ -1,6 +1,7 @@
 # Fails replica_monotone. A defect of the engine: n1 loses its manifest, and n2 has a bad sector. n1
 # then claims to know all writes up to a time although it lacks one, discards that one as already
-# deleted, and the removal spreads to n3, whose disk is intact. Why n1 claims it is not known.
+# deleted, and the removal spreads to n3, whose disk is intact. The likely cause: n1 takes
+# over what n2 knew when their session began, and n2 finds its damage during that session.
 name: two_damaged_disks_lose_a_key
 duration: 2655570us
 converge_within: 190800ms
