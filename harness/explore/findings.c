@@ -9,6 +9,7 @@
 #include <errno.h>
 #include <inttypes.h>
 #include <limits.h>
+#include <sys/resource.h>
 #include <sys/wait.h>
 
 static FILE *open_file(const struct findings *findings, const char *name) {
@@ -57,7 +58,7 @@ static void announce(struct findings *findings, const struct failure *failure,
     (void)snprintf(path, PATH_MAX, "%s/%s_%08" PRIx32 ".yaml", findings->directory, property,
                    checksum32(buffer_bytes(&kind)));
     append_format(&line, "FAIL  run %" PRIu64 "  %.2f s cpu  %s: %s\n", failure->run, seconds,
-                  property, run_report_reason(&report));
+                  property, failure->outcome->sentence);
     write_line(stdout, &line);
     append_format(&line, "{\"run\": %" PRIu64 ", \"cpu_seconds\": %.3f, \"property\": \"%s\"",
                   failure->run, seconds, property);
@@ -102,9 +103,11 @@ static void shrink_case(struct findings *findings, struct bytes text, const char
 static void take_story(struct findings *findings, struct worker *worker) {
     struct run_report report;
     struct buffer memory = {0}, line = {0};
+    struct rusage usage = {0};
     int status = 0;
-    while (waitpid(worker->process, &status, 0) < 0 && errno == EINTR)
+    while (wait4(worker->process, &status, 0, &usage) < 0 && errno == EINTR)
         continue;
+    findings->cpu_nanoseconds += trial_cpu_of(&usage);
     worker_collect(worker, status);
     if (worker_next_report(worker, &report, &memory)) {
         (void)causes_add(&findings->cases, &report);

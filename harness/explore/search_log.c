@@ -80,6 +80,7 @@ bool search_log_end(struct search_log *log, uint64_t cpu, uint32_t kinds_of_fail
     if (log->unreadable > 0)
         (void)printf("%u kept entries were skipped: they are damaged, or of another release\n",
                      log->unreadable);
+    (void)fflush(stdout); /* before gnuplot complains in the middle of a line */
     plot(log);
     (void)printf("%" PRIu64 " runs, corpus %u, marks %u/%d, %u features, %" PRIu64
                  " failed (%u kinds), %.1f s cpu, hash %016" PRIx64 "\n",

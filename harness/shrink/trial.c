@@ -171,7 +171,7 @@ static void begin_child(struct laboratory *laboratory) {
     child_at_work = laboratory->child;
 }
 
-static uint64_t cpu_of(const struct rusage *usage) {
+uint64_t trial_cpu_of(const struct rusage *usage) {
     return (uint64_t)(usage->ru_utime.tv_sec + usage->ru_stime.tv_sec) * 1000000000u +
            (uint64_t)(usage->ru_utime.tv_usec + usage->ru_stime.tv_usec) * 1000u;
 }
@@ -185,7 +185,7 @@ static int end_child(struct laboratory *laboratory, uint64_t *cpu) {
     close(laboratory->channel);
     CHECK(wait4(laboratory->child, &status, 0, &usage) == laboratory->child);
     laboratory->child = 0;
-    *cpu = cpu_of(&usage);
+    *cpu = trial_cpu_of(&usage);
     return status;
 }
 
@@ -213,11 +213,13 @@ const struct written_operations *trial_operations(const struct laboratory *labor
 }
 
 /* "check failed: a < b (FILE:12)" names the check up to its place, which changes. */
-static void note_check(int errors, struct outcome *outcome) {
+static void note_check(int errors, int status, struct outcome *outcome) {
     char said[sizeof outcome->sentence] = "";
     ssize_t size = pread(errors, said, sizeof said - 1, 0);
     said[size < 0 ? 0 : size] = 0;
     said[strcspn(said, "\n")] = 0;
+    if (said[0] == 0 && WIFSIGNALED(status))
+        snprintf(said, sizeof said, "it was ended by a signal: %s", strsignal(WTERMSIG(status)));
     const char *place = strstr(said, " (");
     outcome->fails = outcome->reason.is_check = true;
     memcpy(outcome->sentence, said, sizeof said);
@@ -278,7 +280,7 @@ void trial_finish(struct laboratory *laboratory, struct outcome *outcome) {
     int status = end_child(laboratory, &cpu);
     *outcome = (struct outcome){.is_scenario = true};
     if (!given_up && !trial_is_interrupted())
-        note_check(laboratory->errors, outcome);
+        note_check(laboratory->errors, status, outcome);
     outcome->cpu_nanoseconds =
         cpu - (cpu < laboratory->cpu_of_child ? cpu : laboratory->cpu_of_child);
     laboratory->cpu_of_child = 0;
@@ -320,6 +322,6 @@ bool trial_passes_with(const char *program, const char *path, uint64_t seed, uin
         posix_spawn(&child, program, &actions, NULL, (char **)(uintptr_t)words, environ) == 0;
     posix_spawn_file_actions_destroy(&actions);
     bool ended = begun && wait4(child, &status, 0, &usage) == child;
-    *cpu += cpu_of(&usage);
+    *cpu += trial_cpu_of(&usage);
     return ended && WIFEXITED(status) && WEXITSTATUS(status) == EXIT_PASSED;
 }

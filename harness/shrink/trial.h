@@ -97,4 +97,8 @@ const char *reason_name(const struct reason *reason);
 bool trial_passes_with(const char *program, const char *path, uint64_t seed, uint32_t seeds,
                        uint64_t *cpu);
 
+/* Processor time in nanoseconds, of user and system together. */
+struct rusage;
+uint64_t trial_cpu_of(const struct rusage *usage);
+
 #endif

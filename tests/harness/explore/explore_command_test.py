@@ -53,13 +53,17 @@ class Explore(unittest.TestCase):
         return int(re.search(name, text)[1])
 
     def test_a_seed_gives_the_same_search_and_another_seed_another(self):
-        hashes = [re.search(r"10 runs.* hash (\w+)",
-                            self.sim(f"explore --runs 10 --jobs 1 --seed {seed} --out {out}"))[1]
-                  for seed, out in ((1, "a"), (1, "b"), (2, "c"))]
-        self.assertEqual(hashes[0], hashes[1])
-        self.assertEqual(self.corpus("a"), self.corpus("b"))
-        self.assertNotEqual(hashes[0], hashes[2])
-        self.assertTrue(self.corpus("a"))
+        # Enough runs for mutants of several parents, whose choice depends on the runs before.
+        def search(seed, runs, out):
+            text = self.sim(f"explore --runs {runs} --jobs 1 --seed {seed} --out {out}")
+            return re.sub(r"[\d.]+ s cpu", "", re.search(r".* hash .*", text)[0]), self.corpus(out)
+
+        summary, corpus = search(1, 30, "a")
+        self.assertRegex(summary, rf"^30 runs, corpus {len(corpus)},.* hash \w*[1-9a-f]")
+        self.assertEqual(search(1, 30, "b"), (summary, corpus))
+        one, other = search(1, 2, "c"), search(2, 2, "d")
+        self.assertEqual(len({text.split()[-1] for text in (summary, one[0], other[0])}), 3)
+        self.assertFalse(set(one[1]) & set(other[1]))
 
     def test_the_end_names_missing_marks_and_plots_coverage(self):
         self.environment["PATH"] = os.environ["PATH"]
@@ -102,17 +106,40 @@ class Explore(unittest.TestCase):
         self.assertTrue(set(kept[1:]) & set(self.corpus("more")))
         self.assertEqual(self.corpus("out"), kept)
 
+    def start(self, words):
+        search = subprocess.Popen([SIM, *words.split()], cwd=self.folder, env=self.environment,
+                                  text=True, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL,
+                                  start_new_session=True)
+        self.addCleanup(search.kill)
+        return search
+
+    def wait_until(self, condition):
+        deadline = time.monotonic() + 300
+        while not condition():
+            self.assertLess(time.monotonic(), deadline)
+            time.sleep(0.02)
+
     def test_an_interrupt_sums_up_and_loses_nothing(self):
-        with subprocess.Popen([SIM, *"explore --seconds 500 --jobs 2 --out out".split()],
-                              cwd=self.folder, env=self.environment, text=True,
-                              stdout=subprocess.PIPE, stderr=subprocess.DEVNULL) as search:
-            deadline = time.monotonic() + 300
-            while len(self.corpus("out")) < 2 and time.monotonic() < deadline:
-                time.sleep(0.02)
-            search.send_signal(signal.SIGINT)
-            text = search.communicate(timeout=300)[0]
+        search = self.start("explore --seconds 500 --jobs 2 --out out")
+        self.wait_until(lambda: len(self.corpus("out")) >= 2)
+        os.killpg(search.pid, signal.SIGINT)  # as Ctrl-C does: the jobs get it too
+        text = search.communicate(timeout=300)[0]
         self.assertEqual(search.returncode, -signal.SIGINT)
         self.assertEqual(self.count(r"corpus (\d+)", text), len(self.corpus("out")))
+        self.assertIn(" 0 failed", text)
+
+    def test_a_job_that_dies_is_a_finding_and_the_search_goes_on(self):
+        search = self.start("explore --seconds 500 --jobs 1 --shrink-seconds 0 --out out")
+        self.wait_until(lambda: self.corpus("out"))
+        children = pathlib.Path(f"/proc/{search.pid}/task/{search.pid}/children")
+        os.kill(int(children.read_text().split()[0]), signal.SIGKILL)
+        self.assertRegex(search.stdout.readline(), "^FAIL .* crash: .*signal: Killed")
+        case = search.stdout.readline().split()[-1]
+        before = set(self.corpus("out"))
+        self.wait_until(lambda: set(self.corpus("out")) - before)
+        search.terminate()
+        self.assertIn("1 failed (1 kinds)", search.communicate(timeout=300)[0])
+        self.assertIn("signal: Killed", (self.folder / case).read_text())
 
     def test_mistakes_are_named(self):
         (self.folder / "wrong.yaml").write_text("name: wrong\nnodes: 3\n")
