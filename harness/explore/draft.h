@@ -110,6 +110,16 @@ struct tree *draft_add_fault(struct draft *draft, uint64_t at, enum fault_kind k
 /* A node that is no founder, which is added if there is none. */
 uint32_t draft_spare_node(struct draft *draft);
 
+/* --- waiting for marks (draft_waits.c) -------------------------------------------------------- */
+
+/* Mostly on the node that reached the mark: before what its step sends and writes is out, or just
+ * after that. */
+void draft_add_fault_at_mark(struct draft *draft, const struct sighting *seen);
+/* A few on one key, half of them through the node that reached the mark. */
+void draft_add_operations_at_mark(struct draft *draft, const struct sighting *seen);
+/* A fault, operations or both, at a mark that the theme is likely to reach. */
+void draft_add_waits_of_theme(struct draft *draft);
+
 /* --- whole scenarios -------------------------------------------------------------------------- */
 
 /* Several steps that belong together (draft_histories.c). Returns the time of the last one. */

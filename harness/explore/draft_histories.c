@@ -33,6 +33,15 @@ static void operate(struct telling *telling, const char *plain, const char *caus
     }
 }
 
+/* Together they exceed what one message of a repair, or the room of a read, holds. */
+static void write_large_values(struct telling *telling, const char *node) {
+    uint32_t first = tree_count(telling->draft->tree, "operations");
+    operate(telling, "set", "put", node);
+    for (uint32_t i = 0; i < telling->key_count; i++)
+        draft_set(telling->draft, entry_at(telling->draft->tree, first + i), "size",
+                  "20KiB|70KiB|70KiB|300KiB");
+}
+
 static void look(struct telling *telling, const char *node) {
     for (uint32_t left = 1 + draft_below(telling->draft, 2); left > 0; left--) {
         operate(telling, "get", "read", node);
@@ -76,6 +85,10 @@ static void tell_word(struct telling *telling, struct bytes word, uint8_t letter
         operate(telling, "set", "put", through);
     } else if (is(word, "erase")) {
         operate(telling, "remove", "delete", through);
+    } else if (is(word, "merge")) {
+        operate(telling, "set", "merge", through);
+    } else if (is(word, "bulk")) {
+        write_large_values(telling, through);
     } else if (is(word, "look")) {
         look(telling, through);
     } else if (is(word, "load")) {
@@ -155,5 +168,7 @@ void draft_dense(struct draft *draft) {
     for (uint64_t left = draft_span(draft, draft->theme->bursts / 4, draft->theme->bursts);
          left > 0; left--)
         draft_add_burst(draft, draft_moment_within(draft, end));
+    for (uint32_t left = draft_below(draft, 3); left > 0; left--)
+        draft_add_waits_of_theme(draft);
     tree_set_nanoseconds(draft->tree, "duration", end);
 }

@@ -152,6 +152,7 @@ static void draw_keyspace(const struct draft *draft, struct tree *keyspace) {
     tree_set_number(keyspace, "pw", draft_one_in(draft, 8) ? 1 + draft_below(draft, w) : 0);
     draft_set(draft, keyspace, "sloppy", overlaps ? "false" : "true|true|true|false");
     draft_set(draft, keyspace, "strict", overlaps ? "true|false" : "false|false|false|true");
+    draft_set(draft, keyspace, "siblings", "~|~|~|~|winner|error");
     if (!draft_has_datacentres(draft) || draft_one_in(draft, 4))
         return;
     draft_set(draft, keyspace, "n",
@@ -241,6 +242,9 @@ static void draw_client_habits(const struct draft *draft, struct tree *group) {
     draft_set(draft, group, "context", "fresh|fresh|last|last|none");
     draft_set(draft, group, "timeout", "~|~|~|~|5ms..320ms|1s..8s");
     draft_set(draft, group, "half_close", "~|~|~|~|~|~|~|~|~|true");
+    draft_set(draft, group, "retries", "~|~|~|~|~|~|~|2");
+    draft_set(draft, group, "request",
+              draft_one_in(draft, 12) ? "{r: 1}|{w: 1}|{r: 2, w: 2}|{dw: 1}|{pr: 1, pw: 1}" : "~");
 }
 
 void draft_change_setting(struct draft *draft) {
@@ -275,12 +279,21 @@ static void add_clients(const struct draft *draft) {
     }
 }
 
+static void add_datacentres(const struct draft *draft) {
+    tree_set(add_node_settings(draft, "all"), "datacentre", "west");
+    tree_set(add_node_settings(draft, "n1 n3"), "datacentre", "east");
+    if (draft_one_in(draft, 3))
+        return;
+    struct tree *distance = tree_read(bytes_of_text("{from: east, to: west}"));
+    draft_set(draft, distance, "link.latency", "{low: 2ms..40ms}|{low: 2ms, high: 8ms..64ms}");
+    tree_append(draft_list(draft->tree, "network.datacentres"), distance);
+}
+
 static void add_nodes(const struct draft *draft) {
-    uint32_t lot = draft_below(draft, 12);
+    uint32_t lot = draft->theme->layout == LAYOUT_DATACENTRES ? 0 : 1 + draft_below(draft, 12);
     draft_set(draft, draft->tree, "cluster.nodes", lot < 3 ? "4|4|5|6" : "2|3|3|3|3|3|4|4|4|5");
     if (lot < 2) {
-        tree_set(add_node_settings(draft, "all"), "datacentre", "west");
-        tree_set(add_node_settings(draft, "n1 n3"), "datacentre", "east");
+        add_datacentres(draft);
     } else if (lot == 2) {
         tree_set(add_node_settings(draft, "all"), "rack", "r1");
         tree_set(add_node_settings(draft, "n2"), "rack", "r2");
@@ -298,7 +311,7 @@ void draft_cluster(struct draft *draft) {
     add_nodes(draft);
     add_clients(draft);
     draw_keyspace_in(draft, draft->tree, false);
-    if (draft_one_in(draft, 5))
+    if (draft->theme->layout == LAYOUT_TWO_KEYSPACES || draft_one_in(draft, 6))
         draw_keyspace_in(draft, draft->tree, true);
     for (uint32_t i = 0; i < KNOB_COUNT; i++) {
         if (draft_one_in(draft, KNOBS[i].rarity))

@@ -13,6 +13,8 @@ static uint64_t writes_over(const struct draft *draft, uint64_t at) {
         uint64_t begin = tree_nanoseconds(operation, "at");
         if (begin > at)
             break;
+        if (tree_find(operation, "when") != NULL)
+            return UINT64_MAX;
         for (uint32_t j = 0; j < i; j++) {
             if (ends[j] > begin && strcmp(tree_text(operations->children[j], "client"),
                                           tree_text(operation, "client")) == 0)
@@ -44,7 +46,8 @@ static bool hints_suffice(const struct draft *draft) {
     if (!keeps_all_hints(tree))
         return false;
     for (uint32_t i = 0; i < tree_count(tree, "clients"); i++) {
-        if (tree_text(tree_find(tree, "clients")->children[i], "timeout") != NULL)
+        const struct tree *group = tree_find(tree, "clients")->children[i];
+        if (tree_text(group, "timeout") != NULL || tree_text(group, "retries") != NULL)
             has_delays = true;
     }
     for (uint32_t i = 0; faults != NULL && i < faults->count; i++) {

@@ -31,24 +31,27 @@ static void add_fault(struct mutation *mutation) {
     operate_around(draft, at);
 }
 
-/* Mostly on the node that reached the mark: before what its step sends and writes is out, or just
- * after that. A fault that waits stays with its mark when later mutations move it. */
+static const struct sighting *draw_sighting(const struct draft *draft) {
+    return draft->sighting_count == 0
+               ? NULL
+               : &draft->sightings[draft_below(draft, draft->sighting_count)];
+}
+
 static void add_fault_at_mark(struct mutation *mutation) {
     struct draft *draft = mutation->draft;
-    if (draft->sighting_count == 0)
+    const struct sighting *seen = draw_sighting(draft);
+    if (seen == NULL)
         return;
-    const struct sighting *seen = &draft->sightings[draft_below(draft, draft->sighting_count)];
-    bool is_there = seen->node < shrink_node_count(draft->tree) && !draft_one_in(draft, 3);
-    enum fault_kind kind = draft_one_in(draft, 4) ? FAULT_CRASH : draft_kind(draft);
-    struct tree *fault = draft_add_fault(draft, seen->at - seen->at % MILLISECOND, kind,
-                                         is_there ? seen->node : draft_node(draft));
-    tree_set(fault, "when.mark", mark_name((enum mark)seen->mark));
-    draft_set(draft, fault, "when.delay", "~|50us..6400us");
-    const char *nodes = tree_text(fault, "nodes");
-    if (is_there && nodes != NULL && kind != FAULT_DISK_ROLLBACK &&
-        strcmp(nodes, shrink_node_name(draft->tree, seen->node).text) == 0)
-        tree_set(fault, "nodes", "marked");
+    draft_add_fault_at_mark(draft, seen);
+    if (draft_one_in(draft, 4))
+        draft_add_operations_at_mark(draft, seen);
     operate_around(draft, seen->at);
+}
+
+static void add_operations_at_mark(struct mutation *mutation) {
+    const struct sighting *seen = draw_sighting(mutation->draft);
+    if (seen != NULL)
+        draft_add_operations_at_mark(mutation->draft, seen);
 }
 
 static void add_operations(struct mutation *mutation) {
@@ -195,7 +198,7 @@ static void splice_entries(struct mutation *mutation) {
          i < tree_count(mutation->donor, "operations") && taken < OPERATIONS_MAX; i++) {
         const struct tree *operation = entry_at(mutation->donor, i);
         uint64_t at = tree_nanoseconds(operation, "at");
-        if (at < from || at > until)
+        if (at < from || at > until || tree_find(operation, "when") != NULL)
             continue;
         draft_add_operation(draft, at - from + to,
                             (struct operation_wish){.action = shrink_key_of(operation)->key,
@@ -222,11 +225,16 @@ void draft_mutate(struct draft *draft, const struct tree *donor) {
         void (*apply)(struct mutation *);
         uint32_t weight;
     } KINDS[] = {
-        {add_fault, 10},      {add_fault_at_mark, 10}, {add_operations, 10},   {add_history, 4},
-        {add_load, 1},        {repeat_fault, 2},       {drop_fault, 4},        {replace_fault, 4},
-        {swap_victims, 3},    {replace_operation, 4},  {change_node_count, 1}, {change_setting, 8},
-        {change_keyspace, 3}, {change_seed, 2},        {change_end, 2},        {vary, 14},
-        {splice_entries, 4},  {splice_settings, 1},    {apply_theme, 2},
+        {add_fault, 10},        {add_fault_at_mark, 10},
+        {add_operations, 10},   {add_history, 4},
+        {add_load, 1},          {repeat_fault, 2},
+        {drop_fault, 4},        {replace_fault, 4},
+        {swap_victims, 3},      {replace_operation, 4},
+        {change_node_count, 1}, {change_setting, 8},
+        {change_keyspace, 3},   {change_seed, 2},
+        {change_end, 2},        {vary, 14},
+        {splice_entries, 4},    {splice_settings, 1},
+        {apply_theme, 2},       {add_operations_at_mark, 6},
     };
     struct mutation mutation = {
         .draft = draft, .donor = donor, .variation = {.prng = draft->prng, .tree = draft->tree}};

@@ -9,6 +9,7 @@
  * A history is a row of steps. A step is one of some words, each a kind of fault or one of these:
  *
  *     write, erase, look    an operation on each of the history's keys; look may read twice
+ *     merge, bulk           a write that resolves siblings; a write of a large value
  *     load                  writes to many keys
  *     any                   a fault of any kind
  *     wait                  long enough for tombstone GC, or for a move to end
@@ -31,11 +32,14 @@ struct theme {
         const char *path, *alternatives; /* as draft_set() takes them */
     } settings[THEME_SETTINGS_MAX];
     const char *kinds; /* of faults; null: all */
+    /* "a|b": beginnings of the names of marks, for which some faults and operations wait. */
+    const char *marks;
     const char *histories[THEME_HISTORIES_MAX];
     /* At most so many beside those of the histories. */
     uint32_t faults, bursts;
     uint32_t gap_milliseconds_max; /* 0: no limit */
     enum theme_quorums { QUORUMS_ANY, QUORUMS_OVERLAP, QUORUMS_SLOPPY, QUORUMS_DURABLE } quorums;
+    enum theme_layout { LAYOUT_ANY, LAYOUT_DATACENTRES, LAYOUT_TWO_KEYSPACES } layout;
 };
 
 extern const struct theme THEMES[];

@@ -1,4 +1,5 @@
 #include "harness/explore/draft.h"
+#include "harness/scenario/mark_names.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -29,11 +30,20 @@ static bool is_clock_years_off(const struct scenario_fault *fault) {
     return fault->kind == FAULT_CLOCK_STEP && (by > year || by < -year);
 }
 
+static uint32_t count_operations_at_marked_node(const struct scenario *scenario) {
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < scenario->operation_count; i++)
+        count += scenario->operations[i].when.is_set &&
+                 scenario->operations[i].node == SCENARIO_MARKED_NODE;
+    return count;
+}
+
 static void dense_scenarios_have_every_kind_of_fault_and_quorum(void **state) {
     (void)state;
     struct prng prng;
     uint64_t kinds = 0;
     uint32_t valid = 0, places = 0, at_birth = 0, years_off = 0, second_changes = 0;
+    uint32_t waiting_faults = 0, waiting_operations = 0;
     prng_init(&prng, 1, 1);
     for (uint32_t i = 0; i < 3 * DRAFTS; i++) {
         struct draft draft = draft_begin(&prng, NULL);
@@ -43,11 +53,13 @@ static void dense_scenarios_have_every_kind_of_fault_and_quorum(void **state) {
         if (scenario == NULL)
             continue;
         valid++;
+        waiting_operations += count_operations_at_marked_node(scenario);
         places |= 1u << scenario->cluster.keyspaces[0].w_place;
         for (uint32_t j = 0; j < scenario->fault_count; j++) {
             const struct scenario_fault *fault = &scenario->faults[j];
             kinds |= (uint64_t)1 << fault->kind;
             at_birth += fault->at.low < 5 * MILLISECOND;
+            waiting_faults += fault->when.is_set;
             years_off += is_clock_years_off(fault);
             second_changes +=
                 fault->kind == FAULT_KEYSPACES && fault->cluster->node.keyspace_count > 1;
@@ -61,6 +73,51 @@ static void dense_scenarios_have_every_kind_of_fault_and_quorum(void **state) {
     }
     assert_true((places >> QUORUM_LOCAL & 1) != 0 && (places >> QUORUM_EACH & 1) != 0);
     assert_true(at_birth > 0 && years_off > 0 && second_changes > 0);
+    assert_true(waiting_faults > 0 && waiting_operations > 0);
+}
+
+static bool begins_a_mark(struct bytes beginning) {
+    for (enum mark mark = 0; mark < MARK_COUNT; mark++) {
+        if (bytes_start_with(bytes_of_text(mark_name(mark)), beginning))
+            return true;
+    }
+    return false;
+}
+
+static void themes_wait_for_marks_that_exist(void **state) {
+    (void)state;
+    for (uint32_t i = 0; i < THEME_COUNT; i++) {
+        for (const char *marks = THEMES[i].marks; *marks != 0; marks += strspn(marks, "|")) {
+            size_t size = strcspn(marks, "|");
+            if (!begins_a_mark(bytes_of(marks, size)))
+                fail_msg("no mark begins with %.*s", (int)size, marks);
+            marks += size;
+        }
+    }
+}
+
+/* A theme whose scenarios the loader refuses would be missed by nobody. */
+static void every_theme_makes_scenarios_of_its_layout(void **state) {
+    (void)state;
+    enum { EACH = 30 };
+    struct prng prng;
+    prng_init(&prng, 3, 1);
+    for (const struct theme *theme = THEMES; theme < THEMES + THEME_COUNT; theme++) {
+        uint32_t valid = 0;
+        for (uint32_t i = 0; i < EACH; i++) {
+            struct draft draft = draft_begin(&prng, NULL);
+            draft.theme = theme;
+            draft_dense(&draft);
+            assert_true(theme->layout != LAYOUT_DATACENTRES || draft_has_datacentres(&draft));
+            assert_true(theme->layout != LAYOUT_TWO_KEYSPACES ||
+                        tree_count(draft.tree, "cluster.keyspaces") > 0);
+            struct scenario *scenario = finish(&draft);
+            valid += scenario != NULL;
+            scenario_destroy(scenario);
+            tree_free(draft.tree);
+        }
+        assert_in_range(valid, EACH / 2, EACH);
+    }
 }
 
 static void assert_all_set(const struct tree *part, const struct setting_table *table) {
@@ -96,12 +153,16 @@ static void every_setting_of_a_node_is_drawn(void **state) {
 static void most_mutants_of_mutants_are_scenarios_and_some_wait_for_marks(void **state) {
     (void)state;
     struct prng prng;
-    const struct sighting sighting = {.at = SECOND, .mark = MARK_MAP_LEARNT};
-    uint32_t valid = 0, waiting = 0;
+    const struct sighting sighting = {.at = SECOND, .mark = MARK_MAP_UNREADABLE}; /* of no theme */
+    uint32_t valid = 0, waiting = 0, waiting_operations = 0;
     prng_init(&prng, 2, 1);
     struct draft parent = draft_begin(&prng, NULL), donor = draft_begin(&prng, NULL);
     draft_dense(&parent);
     draft_dense(&donor);
+    for (uint32_t i = entry_count(parent.tree); i-- > 0;) {
+        if (tree_find(entry_at(parent.tree, i), "when") != NULL)
+            entry_remove(parent.tree, i);
+    }
     for (uint32_t i = 0; i < DRAFTS; i++) {
         struct draft mutant = draft_begin(&prng, tree_copy(parent.tree));
         mutant.sightings = &sighting;
@@ -110,7 +171,9 @@ static void most_mutants_of_mutants_are_scenarios_and_some_wait_for_marks(void *
         struct scenario *scenario = finish(&mutant);
         valid += scenario != NULL;
         for (uint32_t j = 0; scenario != NULL && j < scenario->fault_count; j++)
-            waiting += scenario->faults[j].when.is_set;
+            waiting +=
+                scenario->faults[j].when.is_set && scenario->faults[j].when.mark == sighting.mark;
+        waiting_operations += scenario == NULL ? 0 : count_operations_at_marked_node(scenario);
         bool is_next_parent = scenario != NULL && scenario->operation_count < 100 &&
                               scenario->fault_count < DRAFT_FAULTS_MAX / 2;
         tree_free(is_next_parent ? parent.tree : mutant.tree);
@@ -118,7 +181,7 @@ static void most_mutants_of_mutants_are_scenarios_and_some_wait_for_marks(void *
         scenario_destroy(scenario);
     }
     assert_in_range(valid, DRAFTS * 3 / 4, DRAFTS);
-    assert_true(waiting > 0);
+    assert_true(waiting > 0 && waiting_operations > 0);
     tree_free(parent.tree);
     tree_free(donor.tree);
 }
@@ -189,6 +252,8 @@ static void a_move_gets_the_repairs_that_it_needs(void **state) {
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(dense_scenarios_have_every_kind_of_fault_and_quorum),
+        cmocka_unit_test(themes_wait_for_marks_that_exist),
+        cmocka_unit_test(every_theme_makes_scenarios_of_its_layout),
         cmocka_unit_test(every_setting_of_a_node_is_drawn),
         cmocka_unit_test(most_mutants_of_mutants_are_scenarios_and_some_wait_for_marks),
         cmocka_unit_test(a_scenario_loses_its_load_and_what_held_only_for_it),
