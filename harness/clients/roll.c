@@ -98,6 +98,9 @@ void roll_hear(struct roll *roll, const struct cluster_map *map) {
             roll->members[i] = GONE;
         } else if (member != MAP_MEMBER_NONE && is_leaving(map, member)) {
             roll->members[i] = LEAVING;
+        } else if (member != MAP_MEMBER_NONE && roll->members[i] >= LEAVING) {
+            /* A forced map has dropped its removal. */
+            roll->members[i] = LET_IN;
         }
     }
     if (removes)
@@ -114,14 +117,17 @@ bool roll_is_stuck(const struct roll *roll) {
     return roll->is_stuck;
 }
 
-struct cluster_map *roll_force(const struct roll *roll, const struct cluster_map *map) {
+struct cluster_map *roll_force(struct roll *roll, const struct cluster_map *map) {
     struct map_fate fates[SCENARIO_NODES_MAX] = {0};
     struct buffer problem = {0};
     for (uint32_t i = 0; i < roll->scenario->cluster.node_count; i++) {
         uint64_t id = hash64(bytes_of_text(roll->scenario->cluster.nodes[i].name));
         uint16_t member = cluster_map_find(map, id);
-        if (member != MAP_MEMBER_NONE)
-            fates[member].life = roll->lives[i];
+        if (member == MAP_MEMBER_NONE)
+            continue;
+        fates[member].life = roll->lives[i];
+        if (roll->members[i] == OUTSIDE)
+            roll_note(roll, MAP_ADD, i, map);
     }
     struct cluster_map *forced = cluster_map_force(map, fates, &problem);
     buffer_deinit(&problem);

@@ -31,8 +31,9 @@ void roll_replace_lost(struct roll *roll);
  * node's disk; null: the map is not stuck. */
 void roll_note_stuck(struct roll *roll, const uint64_t *lives);
 bool roll_is_stuck(const struct roll *roll);
-/* The forced map that names these lives, and gives no member up. */
-struct cluster_map *roll_force(const struct roll *roll, const struct cluster_map *map);
+/* The forced map that names these lives, and gives no member up. All members must agree to it, so
+ * one is let in whose addition was committed without an answer. */
+struct cluster_map *roll_force(struct roll *roll, const struct cluster_map *map);
 /* Whether no newer map has been noted. */
 bool roll_is_current(const struct roll *roll, const struct cluster_map *map);
 /* A founder, or one that was let in, and nobody has asked to remove it. */

@@ -128,9 +128,9 @@ static void note_trouble(struct injector *injector) {
     bool is_wrong = history->faults_active > injector->absences || history->data_was_lost;
     injector->was_moving = injector->mover != NULL && mover_is_busy(injector->mover);
     note_partitions(injector);
-    injector->was_split_early = injector_is_split_early(injector);
+    injector->was_hindered = injector_first_repair_is_hindered(injector);
     is_wrong |=
-        injector->was_moving || injector->was_split_early || injector_founding_is_stalled(injector);
+        injector->was_moving || injector->was_hindered || injector_founding_is_stalled(injector);
     history->nodes_down = nodes_down(injector);
     history->nodes_missed = nodes_missed(injector);
     for (uint32_t i = 0; i < injector->scenario->cluster.node_count; i++)
@@ -194,7 +194,7 @@ void injector_watch(struct injector *injector) {
     }
     injector_watch_old_disks(injector);
     if (injector_empty_refused_disks(injector) ||
-        injector_is_split_early(injector) != injector->was_split_early ||
+        injector_first_repair_is_hindered(injector) != injector->was_hindered ||
         (injector->mover != NULL && mover_is_busy(injector->mover) != injector->was_moving))
         note_trouble(injector);
     /* A node that was asked to stop has done so. */

@@ -68,12 +68,22 @@ bool injector_founding_is_stalled(const struct injector *injector) {
     return is_missing && is_awaited;
 }
 
-bool injector_is_split_early(const struct injector *injector) {
-    for (uint32_t i = 0;
-         injector->history->is_partitioned && i < injector->scenario->cluster.node_count; i++) {
+static bool repair_is_throttled(const struct node_config *config) {
+    struct node_config usual;
+    node_config_default(&usual);
+    return config->repair_rate != 0 && config->repair_rate < usual.repair_rate;
+}
+
+bool injector_first_repair_is_hindered(const struct injector *injector) {
+    bool is_partitioned = injector->history->is_partitioned;
+    if (!is_partitioned && !repair_is_throttled(&injector->scenario->cluster.node))
+        return false;
+    for (uint32_t i = 0; i < injector->scenario->cluster.node_count; i++) {
         const struct node *node = *injector->nodes[i].running;
         struct node_figures figures;
-        if (node == NULL || node_phase(node) != NODE_SERVING)
+        /* However slowly partitions stream, their current replicas serve meanwhile. */
+        if (node == NULL || node_phase(node) != NODE_SERVING ||
+            (!is_partitioned && node_moves(node)))
             continue;
         node_figures(node, &figures);
         if (figures.partitions_not_held > 0 || !figures.floor_is_valid)

@@ -91,14 +91,17 @@ static bool is_refused(struct injector *injector, uint32_t node) {
     enum { PATIENCE_SECONDS = 10 };
     struct instant now = world_now(injector->world), *since = &injector->nodes[node].fitted_at;
     uint64_t newest = injector->identities.items[injector->identities.count - 1];
-    if (!injector->nodes[node].had_old_disk || injector->history->faults_active > 0 ||
+    bool may_be_outdated =
+        injector->nodes[node].had_old_disk || (injector->history->nodes_removed >> node & 1) != 0;
+    if (!may_be_outdated || injector->history->faults_active > 0 ||
         !world_host_is_up(injector->world, node) || identity_of(injector, node) == newest)
         *since = now;
     return instant_reached(now, instant_after(*since, duration_of_seconds(PATIENCE_SECONDS)));
 }
 
-/* A cluster that has lost or restored all its disks is a new one, and refuses older disks. The log
- * tells the operator to empty those. Any other refusal stays, and the run does not converge. */
+/* A cluster that has lost or restored all its disks is a new one, and refuses older disks: those
+ * that were put back, and those of removed nodes, which cannot learn of their removal then. The log
+ * tells the operator to empty them. Any other refusal stays, and the run does not converge. */
 bool injector_empty_refused_disks(struct injector *injector) {
     static const enum action_kind STEPS[] = {ACT_POWER, ACT_WIPE, ACT_START};
     bool has_emptied = false;

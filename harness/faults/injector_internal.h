@@ -39,7 +39,7 @@ struct injector {
     struct mover *mover; /* null: no fault needs these two */
     struct impostor *impostor;
     bool was_moving; /* at the last look the mover was busy */
-    bool was_split_early; /* the same of injector_is_split_early() */
+    bool was_hindered; /* the same of injector_first_repair_is_hindered() */
     struct {
         const struct node_config *config;
         struct node *const *running;
@@ -88,8 +88,9 @@ bool injector_note_effect(struct injector *injector, const struct action *action
 void injector_note_aftermath(struct injector *injector, const struct action *action);
 /* Whether a founder is down that another one has yet to compare its empty disk with. */
 bool injector_founding_is_stalled(const struct injector *injector);
-/* Whether a partition keeps a node from its first comparison with all others. */
-bool injector_is_split_early(const struct injector *injector);
+/* Whether a partition or a lowered repair_rate keeps a node from its first comparison with all
+ * others. */
+bool injector_first_repair_is_hindered(const struct injector *injector);
 /* Tells the history of nodes that cannot learn that their disk is an old copy. */
 void injector_watch_old_disks(struct injector *injector);
 

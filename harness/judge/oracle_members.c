@@ -30,6 +30,18 @@ static void count_serving(struct history *history, const struct cluster_map *map
     history->serving_machines = machines_now < machines_next ? machines_now : machines_next;
 }
 
+void oracle_note_forced_map(struct history *history, uint64_t known) {
+    for (uint32_t i = 0; i < history->scenario->cluster.node_count; i++) {
+        struct membership_record *record = &history->members[i];
+        if (record->left > known)
+            record->left = 0;
+        if (record->gone > known) {
+            record->gone = 0;
+            history->nodes_removed &= ~((uint64_t)1 << i);
+        }
+    }
+}
+
 void oracle_check_map(struct history *history, const struct cluster_map *map, struct instant now) {
     uint64_t version = cluster_map_contents(map)->version;
     if (version > history->newest_map)

@@ -169,6 +169,7 @@ void run_destroy(struct run *run) {
     survey_forget(run);
     run_forget_marks(run);
     run_forget_waits(run);
+    run_forget_left_hints(run);
     free(run->clients);
     free(run->owners);
     free(run);

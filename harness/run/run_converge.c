@@ -48,6 +48,28 @@ static bool nodes_serve(struct run *run, bool is_over) {
     return true;
 }
 
+/* A member with another identity is refused by the others, also if it owns nothing. */
+static bool are_one_cluster(struct run *run) {
+    uint64_t identity = 0;
+    uint32_t first = 0;
+    for (uint32_t i = 0; i < run->scenario->cluster.node_count; i++) {
+        struct node_figures figures;
+        if (!run_has_node(run, i))
+            continue;
+        node_figures(run->nodes[i].node, &figures);
+        if (identity == 0) {
+            identity = figures.cluster_id;
+            first = i;
+        } else if (figures.cluster_id != 0 && figures.cluster_id != identity) {
+            snprintf(run->why_not, sizeof run->why_not, "%s and %s belong to different clusters",
+                     run->scenario->cluster.nodes[first].name,
+                     run->scenario->cluster.nodes[i].name);
+            return false;
+        }
+    }
+    return true;
+}
+
 /* Every owner has the same tree over each partition. The first n of the list own it; keyspaces with
  * fewer replicas make the trees of a partition's later owners differ, so those are compared by key
  * only. */
@@ -100,6 +122,7 @@ static bool clients_rest(struct run *run) {
 /* Asks every owner of every key, for as long as they answer. */
 static bool inspect(struct run *run, struct instant until) {
     struct duration silence = duration_of_seconds(INSPECTION_SILENCE_SECONDS);
+    run_note_left_hints(run);
     inspector_begin(run->inspector);
     while (!inspector_is_done(run->inspector) && !run->history->verdict.failed &&
            instant_before(world_now(run->world), until) &&
@@ -164,7 +187,8 @@ bool run_converge(struct run *run, struct instant until) {
         run->counts_wrongly = false;
         run_watch_voters(run);
         run->map_is_changing = run->roll != NULL;
-        if (!clients_rest(run) || !nodes_serve(run, false) || !run_map_rests(run))
+        if (!clients_rest(run) || !nodes_serve(run, false) || !are_one_cluster(run) ||
+            !run_map_rests(run))
             continue;
         run->map_is_changing = false;
         if (!run_holds_nothing(run) || !run_keeps_no_moved_keys(run) || !trees_agree(run))
@@ -219,9 +243,12 @@ bool run_visit(struct run *run, struct instant until) {
     visitor_begin(run->visitor);
     world_start_host(run->world, run_visitor_host(run));
     while (!visitor_is_done(run->visitor) &&
-           instant_before(world_now(run->world), instant_earlier(end, until)))
+           instant_before(world_now(run->world), instant_earlier(end, until))) {
         world_run_until(run->world,
                         instant_after(world_now(run->world), duration_of_milliseconds(10)));
+        /* The operator's work may be unfinished if the run has not waited for convergence. */
+        injector_watch(run->injector);
+    }
     if (visitor_is_done(run->visitor))
         return true;
     struct buffer text = {0};

@@ -10,12 +10,14 @@
  *     run_map.c        who owns which key, and whether the map has come to rest
  *     run_converge.c   after healing: do all owners agree?
  *     run_rest.c       what must be true when the cluster rests
+ *     run_left_hints.c the hints that are still undelivered at the end
  *     run_judge.c      at the end: what every owner holds, and whether anything happened at all
  *     run_figures.c    what the run measured, and its limits
  */
 #ifndef DUNLIN_HARNESS_RUN_INTERNAL_H
 #define DUNLIN_HARNESS_RUN_INTERNAL_H
 
+#include "engine/base/list.h"
 #include "harness/clients/administrator.h"
 #include "harness/clients/simulated_client.h"
 #include "harness/faults/injector.h"
@@ -45,6 +47,16 @@ struct census_state {
     uint64_t last_action_at;
 };
 
+struct left_hint {
+    uint64_t key_hash;
+    uint32_t first_id, id_count; /* its values, in `ids` */
+};
+
+struct left_hints {
+    LIST_OF(struct left_hint) hints;
+    LIST_OF(uint32_t) ids;
+};
+
 struct layout;
 
 struct run {
@@ -63,6 +75,7 @@ struct run {
     struct schedule schedule;
     uint32_t next_action;
     struct census_state census;
+    struct left_hints left_hints;
     struct run_marks *marks;
     struct run_claims *claims; /* null: none is checked */
     struct node_host nodes[SCENARIO_NODES_MAX];
@@ -134,6 +147,11 @@ bool run_holds_nothing(struct run *run);
 bool run_keeps_no_moved_keys(struct run *run);
 /* After an inspection: false while the nodes together count other keys than there are. */
 bool run_counts_keys(struct run *run);
+/* Before each inspection, so that a hint which is delivered meanwhile is not missed. */
+void run_note_left_hints(struct run *run);
+/* Counts each of those hints for the key as one more replica. */
+void run_add_left_hints(const struct run *run, uint32_t key, struct key_end *end);
+void run_forget_left_hints(struct run *run);
 /* Appends the keys of the hints that a running node has on its disk, and for whom it keeps them: ":
  * k4 for n1, k9 for n2". */
 void run_name_hints(struct run *run, uint32_t node, struct buffer *to);

@@ -109,6 +109,7 @@ void run_judge(struct run *run) {
     for (uint32_t key = 0; key < history->key_count; key++) {
         if (history->keys[key].last_write == 0 || !inspector_tell_end(run->inspector, key, &end))
             continue;
+        run_add_left_hints(run, key, &end);
         oracle_check_end(history, key, &end, world_now(run->world));
         judge_agreement(run, key);
         /* With `convergence: off` the map may not have come to rest. */

@@ -52,8 +52,19 @@ static void time_move(struct node_host *node_host, struct instant now) {
     node_host->moves = node_moves(node_host->node);
 }
 
+/* The newest map that a running node had before `host` left `former`. */
+static uint64_t newest_map_known(const struct run *run, uint32_t host, uint64_t former) {
+    uint64_t newest = former;
+    for (uint32_t i = 0; i < run->scenario->cluster.node_count; i++) {
+        const struct node *node = run->nodes[i].node;
+        if (i != host && node != NULL && node_map_version(node) > newest)
+            newest = node_map_version(node);
+    }
+    return newest;
+}
+
 /* What the node owns no more by its new map it may drop. */
-static void note_map(struct run *run, uint32_t host) {
+static void note_map(struct run *run, uint32_t host, uint64_t former) {
     struct instant now = world_now(run->world);
     replica_samples_forget(run->samples, host, now);
     run_census_note_map(run, host);
@@ -61,6 +72,9 @@ static void note_map(struct run *run, uint32_t host) {
     const struct cluster_map *map = agreement_map(node_agreement(run->nodes[host].node));
     if (run->roll != NULL)
         roll_hear(run->roll, map);
+    if (cluster_map_contents(map)->version / MAP_FORCED_LEAP >
+        run->history->newest_map / MAP_FORCED_LEAP)
+        oracle_note_forced_map(run->history, newest_map_known(run, host, former));
     oracle_check_map(run->history, map, now);
 }
 
@@ -97,7 +111,7 @@ static void node_host_step(void *instance, const struct event *event, struct eff
     run_take_marks(node_host->run, host);
     note_departures(node_host->run, host, event, effects);
     if (node_map_version(node_host->node) != map)
-        note_map(node_host->run, host);
+        note_map(node_host->run, host, map);
     injector_note_phase(node_host->run->injector, host,
                         node_phase(node_host->node) == NODE_SERVING);
     if (++node_host->steps % STEPS_PER_CHECK == 0 ||

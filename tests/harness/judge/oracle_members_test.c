@@ -77,9 +77,35 @@ static void a_member_that_was_removed_and_comes_back_is_noticed(void **state) {
     recorded_end(&recorded);
 }
 
+/* Map 3 removes n3, and a map that has it is forced by members that knew map `known`. */
+static void force_after_removal(struct recorded *recorded, uint64_t known) {
+    struct buffer problem = {0};
+    const struct map_fate fates[3] = {{.life = 7}, {.life = 8}, {.life = 9}};
+    struct cluster_map *removal = map_without_third(), *forced = map_with_third(2);
+    forced = follow(forced, cluster_map_force(forced, fates, &problem));
+    recorded_begin(recorded, THREE);
+    oracle_check_map(recorded->history, removal, (struct instant){0});
+    oracle_note_forced_map(recorded->history, known);
+    oracle_check_map(recorded->history, forced, (struct instant){0});
+    cluster_map_destroy(removal);
+    cluster_map_destroy(forced);
+}
+
+static void a_forced_map_may_drop_only_a_removal_that_no_member_knew(void **state) {
+    (void)state;
+    struct recorded recorded;
+    force_after_removal(&recorded, 2);
+    assert_oracle_silent(&recorded);
+    recorded_end(&recorded);
+    force_after_removal(&recorded, 3);
+    assert_oracle_speaks(&recorded, ORACLE_REMOVED_MEMBERS);
+    recorded_end(&recorded);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_member_that_was_removed_and_comes_back_is_noticed),
+        cmocka_unit_test(a_forced_map_may_drop_only_a_removal_that_no_member_knew),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

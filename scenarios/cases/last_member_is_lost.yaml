@@ -1,6 +1,6 @@
-# Fails convergence. n1 is destroyed just after it has chosen the map that removes n2, before n2
-# learns it. n1 comes back empty as a new cluster, and the two refuse each other. Probably the
-# scenario asks the impossible: it loses the only member.
+# n1 is destroyed just after it has chosen the map that removes n2, before n2 learns it. n1 comes
+# back empty as a new cluster, and refuses n2, which so never learns of its removal. The operator
+# empties n2, as its log advises.
 name: last_member_is_lost
 duration: 5991161999ns
 converge_within: 33m

@@ -1,6 +1,5 @@
-# Fails removed_members. Only n2 and n3 can have the map by which n1 leaves, and both lose their
-# disks. The forced map stems from an older one, in which n1 stays. docs/map.md says that such maps
-# are gone, so the oracle probably asks too much.
+# Only n2 and n3 have the map by which n1 leaves, and both lose their disks. The forced map stems
+# from an older one, in which n1 stays. Such a removal is gone (docs/map.md), and n1 must serve.
 name: forced_map_forgets_a_removal
 duration: 1401ms
 converge_within: 33m
@@ -35,6 +34,6 @@ faults:
     when: {mark: comparison_owed_for_hints}
   - {at: 100ms, kind: leave, nodes: n1}
   - {at: 100ms, kind: crash, nodes: n1, for: 1300ms, how: kill}
-expect: {activity: off}
+expect: {activity: off, marks: [paxos_forced_map_sent]}
 reaches:
   - {figure: restarts, at_least: 1}

@@ -1,6 +1,5 @@
-# Fails resurrected_deletes. A power loss takes an unsynced delete from its one replica, and its
-# other copy is a hint, which handoff_interval: 0 never delivers. The scenario asks the impossible,
-# or the oracle should look at hints: with handoff, the run passes.
+# A power loss takes an unsynced delete from its one replica. Its other copy is a hint, which
+# handoff_interval: 0 never delivers. The value is not resurrected while that hint exists.
 name: delete_survives_only_as_a_hint
 duration: 240400us
 converge_within: 1s

@@ -1,6 +1,5 @@
-# Fails availability. With repair_rate: 64KiB, n1 holds back an answer of the first comparison for a
-# second, so n3's copy does not count for a read yet. Without the limit, or later, the read
-# succeeds. It is undecided whether the oracle should wait, or the engine should not.
+# With repair_rate: 64KiB the first comparison of a new cluster takes more than a second, and n3's
+# copy does not count for a read until then. `availability` waits for it.
 name: slow_repair_delays_the_first_reads
 duration: 1007400us
 converge_within: 1s

@@ -1,6 +1,6 @@
-# Fails availability. After a restore of all nodes, n4 is restored from a checkpoint of the former
-# identity, and is refused, as docs/backup.md says. The harness should empty that disk as an
-# operator would, but the run converges first, because n4 owns nothing.
+# After a restore of all nodes, n4 is restored from a checkpoint of the former identity, and is
+# refused, as docs/backup.md says. It owns nothing, so all replicas agree without it. The cluster
+# has converged only when the operator has emptied that disk, and n4 serves again.
 name: checkpoint_of_the_former_cluster
 duration: 2245200us
 converge_within: 348s

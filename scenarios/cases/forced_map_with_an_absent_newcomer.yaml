@@ -1,0 +1,19 @@
+# Two of three voters lose their disks just as n4 is added, so the administrator gets no answer and
+# does not start n4. A forced map needs all members: the administrator starts n4 then, as `dunlin
+# cluster give-up --force` advises.
+name: forced_map_with_an_absent_newcomer
+duration: 1s
+converge_within: 3m
+cluster: {nodes: 4, founders: 3, partitions: 4, store: {sync: always, log_segment: 16KiB}}
+disk: {sync_latency: {low: 5ms}}
+clients:
+  - {name: a, count: 1}
+operations:
+  - {at: 200ms, client: a1, node: n1, put: k1}
+faults:
+  - {at: 300ms, kind: join, nodes: n4}
+  - when: {mark: map_learnt, occurrence: 5, delay: 400us}
+    kind: disk_wipe
+    nodes: "n1 n2"
+    for: 100ms
+expect: {activity: off, marks: [paxos_forced_map_sent]}
