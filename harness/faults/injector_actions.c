@@ -171,10 +171,12 @@ void injector_set_disk(struct injector *injector, uint32_t node, const struct di
     uint64_t bit = (uint64_t)1 << node;
     struct disk_settings judged = without_refusals(injector, *disk);
     bool harms = disk_settings_harm(&judged), deceives = disk_settings_deceive(&judged);
-    if (deceives || (history->deceiving_disks & bit) != 0)
+    if (deceives || (history->deceiving_disks & bit) != 0) {
         lose(injector, node, LOSS_TOTAL);
-    else if (harms || (history->harmful_disks & bit) != 0)
+        injector->found_at_start[node] = true;
+    } else if (harms || (history->harmful_disks & bit) != 0) {
         lose(injector, node, LOSS_KNOWN);
+    }
     history->harmful_disks = (history->harmful_disks & ~bit) | (harms ? bit : 0);
     history->deceiving_disks = (history->deceiving_disks & ~bit) | (deceives ? bit : 0);
     replica_samples_forget(injector->samples, node, world_now(injector->world));

@@ -55,9 +55,10 @@ bool oracle_expects_answers(const struct scenario *scenario);
 /* Of all operations in the history's log. */
 void oracle_check_linearizability(struct history *history, struct instant now);
 
-/* The nodes that hold a key. Its keyspace says how many copies there are to be, and where. */
+/* The nodes that hold a key. The keyspaces of `cluster`, which are those in force now, say how many
+ * copies there are to be, and where. */
 void oracle_check_placement(struct history *history, uint32_t key, const uint8_t *owners,
-                            uint32_t owner_count, const struct keyspace_config *keyspace,
+                            uint32_t owner_count, const struct scenario_cluster *cluster,
                             struct instant now);
 
 /* Before the check of a map that was forced. `known` is the newest version that the remaining

@@ -89,17 +89,26 @@ static bool has_usual_limits(const struct node_config *config) {
            config->request_timeout.nanoseconds >= 200 * (uint64_t)MILLISECOND;
 }
 
-static bool has_good_links(const struct scenario *scenario) {
-    uint64_t limit = latency_limit(&scenario->cluster.node);
+static bool has_good_links(const struct scenario *scenario, const struct node_config *config) {
+    uint64_t limit = latency_limit(config);
     bool good = is_good_link(&scenario->world.link, limit);
     for (uint32_t i = 0; i < scenario->datacentre_link_count; i++)
         good = good && is_good_link(&scenario->datacentre_links[i].link, limit);
     return good;
 }
 
+static bool has_fair_settings(const struct scenario *scenario, const struct node_config *config) {
+    return has_good_links(scenario, config) && has_usual_limits(config);
+}
+
 bool oracle_expects_answers(const struct scenario *scenario) {
-    if (!has_good_links(scenario) || !has_usual_limits(&scenario->cluster.node))
+    if (!has_fair_settings(scenario, &scenario->cluster.node))
         return false;
+    for (uint32_t i = 0; i < scenario->fault_count; i++) {
+        const struct scenario_cluster *changed = scenario->faults[i].cluster;
+        if (changed != NULL && !has_fair_settings(scenario, &changed->node))
+            return false;
+    }
     for (uint32_t i = 0; i < scenario->cluster.node_count; i++) {
         if (!is_good_node(&scenario->cluster.nodes[i]))
             return false;
@@ -178,7 +187,8 @@ static bool refuses_own_context(const struct history *history, const struct fail
                                 bool was_calm) {
     bool is_new = failed->node >= history->scenario->cluster.founder_count;
     return bytes_start_with(failed->why, bytes_of_text("-BADCONTEXT")) && !history->data_was_lost &&
-           has_good_links(history->scenario) && (was_calm || !is_new);
+           has_good_links(history->scenario, &history->scenario->cluster.node) &&
+           (was_calm || !is_new);
 }
 
 void oracle_check_failure(struct history *history, const struct failed_request *failed,

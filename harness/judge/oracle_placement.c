@@ -65,12 +65,13 @@ static uint32_t count_wanted(const struct scenario *scenario, const uint8_t *mem
 
 /* Where some keyspace names data centres, each place of the list belongs to one, and a plain n
  * takes the first places. So its copies can only be spread within their own data centres. */
-static struct keyspace_config as_placed(const struct scenario *scenario, const uint8_t *owners,
-                                        uint32_t owner_count,
+static struct keyspace_config as_placed(const struct scenario *scenario,
+                                        const struct scenario_cluster *cluster,
+                                        const uint8_t *owners, uint32_t owner_count,
                                         const struct keyspace_config *keyspace) {
     struct keyspace_config placed = *keyspace;
-    for (uint32_t i = 0; i < scenario->cluster.node.keyspace_count; i++) {
-        const struct centres *named = &scenario->cluster.keyspaces[i].centres;
+    for (uint32_t i = 0; i < cluster->node.keyspace_count; i++) {
+        const struct centres *named = &cluster->keyspaces[i].centres;
         if (keyspace->centres.count == 0 && named->count > placed.centres.count)
             placed.centres = *named;
     }
@@ -107,7 +108,7 @@ static void check_centres(struct history *history, uint32_t key, const uint8_t *
 }
 
 void oracle_check_placement(struct history *history, uint32_t key, const uint8_t *owners,
-                            uint32_t owner_count, const struct keyspace_config *keyspace,
+                            uint32_t owner_count, const struct scenario_cluster *cluster,
                             struct instant now) {
     static const char *const LEVELS[] = {"hosts", "racks", "data centres"};
     const struct scenario *scenario = history->scenario;
@@ -117,20 +118,21 @@ void oracle_check_placement(struct history *history, uint32_t key, const uint8_t
         if ((history->strangers >> i & 1) == 0)
             members[member_count++] = (uint8_t)i;
     }
+    struct buffer name = {0};
+    history_key_text(history, key, &name);
+    const struct keyspace_config *keyspace = scenario_keyspace_of(cluster, buffer_bytes(&name));
     check_centres(history, key, owners, owner_count, members, member_count, &keyspace->centres,
                   now);
-    struct keyspace_config placed = as_placed(scenario, owners, owner_count, keyspace);
+    struct keyspace_config placed = as_placed(scenario, cluster, owners, owner_count, keyspace);
     for (uint32_t level = 0; level < 3; level++) {
         uint32_t wanted =
             count_wanted(scenario, members, member_count, level == 0 ? keyspace : &placed, level);
         uint32_t used = count_places(scenario, owners, owner_count, level);
         if (used == wanted)
             continue;
-        struct buffer name = {0};
-        history_key_text(history, key, &name);
         history_fail(history, ORACLE_PLACEMENT, now,
                      "the %u copies of %.*s lie on %u %s, and could lie on %u", owner_count,
                      (int)name.size, (const char *)name.data, used, LEVELS[level], wanted);
-        buffer_deinit(&name);
     }
+    buffer_deinit(&name);
 }

@@ -73,12 +73,7 @@ static void judge_placement(struct run *run, uint32_t key) {
     uint32_t count = 0;
     while (count < NODE_REPLICAS_MAX && owners[count] < run->scenario->cluster.node_count)
         count++;
-    struct buffer text = {0};
-    history_key_text(run->history, key, &text);
-    oracle_check_placement(run->history, key, owners, count,
-                           scenario_keyspace_of(run->cluster, buffer_bytes(&text)),
-                           world_now(run->world));
-    buffer_deinit(&text);
+    oracle_check_placement(run->history, key, owners, count, run->cluster, world_now(run->world));
 }
 
 /* A map that gave a node up may be chosen, and forgotten by all in a power loss. It then takes

@@ -1,6 +1,7 @@
 /* Hints that are still undelivered when a run is judged. A hint counts towards w, so after a disk
  * has lost data it may be the only copy of an acknowledged write or delete. It is then judged like
- * one more replica. While no disk has lost anything, the replicas must have every write. */
+ * one more replica. The replicas alone must have a write that has lost no copy, or that only
+ * replicas could acknowledge. */
 #include "harness/run/run_internal.h"
 
 #include "engine/base/hash.h"
@@ -66,9 +67,17 @@ static void add_hint(const struct run *run, const struct left_hint *hint, uint32
     end->everywhere.count = kept;
 }
 
+static bool may_depend_on_hints(const struct history *history, uint32_t key) {
+    for (uint32_t id = history->keys[key].last_write; id != 0; id = history->writes[id].previous) {
+        if (history->writes[id].owners == 0 && history_copies_lost(history, id) > 0)
+            return true;
+    }
+    return false;
+}
+
 void run_add_left_hints(const struct run *run, uint32_t key, struct key_end *end) {
     const struct left_hints *left = &run->left_hints;
-    if (left->hints.count == 0)
+    if (left->hints.count == 0 || !may_depend_on_hints(run->history, key))
         return;
     struct buffer text = {0};
     history_key_text(run->history, key, &text);

@@ -142,6 +142,8 @@ static void nothing_is_expected_of_a_cluster_that_is_made_bad(void **state) {
         "name: bad\nclients: [{}]\ndisk: {capacity: 64KiB}\n",
         "name: bad\nclients: [{}]\ncluster: {step_cost: {low: 10ms}}\n",
         "name: bad\nclients: [{}]\ncluster: {limits: {requests: 1}}\n",
+        ("name: bad\nclients: [{}]\nnetwork: {link: {latency: {low: 40ms}}}\n"
+         "faults: [{at: 1s, kind: settings, nodes: n1, cluster: {request_timeout: 200ms}}]\n"),
     };
     for (size_t i = 0; i < sizeof BAD / sizeof BAD[0]; i++) {
         struct recorded recorded;
@@ -237,10 +239,10 @@ static void copies_that_share_a_rack_are_noticed(void **state) {
         "clients: [{}]\n";
     struct recorded recorded;
     recorded_begin(&recorded, RACKS);
-    const struct keyspace_config two = {.n = 2};
-    oracle_check_placement(recorded.history, 0, (uint8_t[]){0, 3}, 2, &two, (struct instant){0});
+    const struct scenario_cluster *racks = &recorded.scenario->cluster;
+    oracle_check_placement(recorded.history, 0, (uint8_t[]){0, 3}, 2, racks, (struct instant){0});
     assert_oracle_silent(&recorded);
-    oracle_check_placement(recorded.history, 0, (uint8_t[]){2, 3}, 2, &two, (struct instant){0});
+    oracle_check_placement(recorded.history, 0, (uint8_t[]){2, 3}, 2, racks, (struct instant){0});
     assert_oracle_speaks(&recorded, ORACLE_PLACEMENT);
     recorded_end(&recorded);
 }
@@ -256,11 +258,11 @@ static void copies_can_lie_on_no_more_racks_than_their_data_centres_have(void **
         "clients: [{}]\n";
     struct recorded recorded;
     recorded_begin(&recorded, CENTRES);
-    const struct keyspace_config *keyspace = &recorded.scenario->cluster.keyspaces[0];
-    oracle_check_placement(recorded.history, 0, (uint8_t[]){0, 2, 3}, 3, keyspace,
+    const struct scenario_cluster *centres = &recorded.scenario->cluster;
+    oracle_check_placement(recorded.history, 0, (uint8_t[]){0, 2, 3}, 3, centres,
                            (struct instant){0});
     assert_oracle_silent(&recorded);
-    oracle_check_placement(recorded.history, 0, (uint8_t[]){0, 1, 3}, 3, keyspace,
+    oracle_check_placement(recorded.history, 0, (uint8_t[]){0, 1, 3}, 3, centres,
                            (struct instant){0});
     assert_oracle_speaks(&recorded, ORACLE_PLACEMENT);
     recorded_end(&recorded);

@@ -50,7 +50,7 @@ static void judge_each_set(const char *scenario, uint32_t west) {
                        (west == 0 ? there > 0 && there < COPIES : there == west);
         recorded_begin(&recorded, scenario);
         oracle_check_placement(recorded.history, 0, owners, COPIES,
-                               &recorded.scenario->cluster.keyspaces[0], (struct instant){0});
+                               &recorded.scenario->cluster, (struct instant){0});
         if (is_good)
             assert_oracle_silent(&recorded);
         else
