@@ -13,12 +13,20 @@ cluster:
   nodes: {one_of: [{between: 3..5}, {between: 1..9}], weights: [2, 1]}
   founders: {one_of: [~, {between: 1..nodes}], weights: [3, 1]}
   keyspace:
-    n: {one_of: [3, {between: 1..5}, {between: 1..8}], weights: [3, 3, 1]}
-    r: {between: 1..n}
-    w: {between: 1..n}
-    dw: {one_of: [~, {between: 0..w}]}
-    pr: {one_of: [~, {between: 0..r}], weights: [2, 1]}
-    pw: {one_of: [~, {between: 0..w}], weights: [2, 1]}
+    <<:
+      one_of:
+        - n: {one_of: [3, {between: 1..5}, {between: 1..8}], weights: [3, 3, 1]}
+          r: {between: 1..n}
+          w: {between: 1..n}
+          dw: {one_of: [~, {between: 0..w}]}
+          pr: {one_of: [~, {between: 0..r}], weights: [2, 1]}
+          pw: {one_of: [~, {between: 0..w}], weights: [2, 1]}
+        # Most of these are drawn again, because a data centre has too few nodes for them.
+        - &by_datacentre
+          n: {east: {between: 1..3}, west: {between: 1..3}}
+          r: {one_of: [local, each, all, 2], weights: [3, 2, 1, 1]}
+          w: {one_of: [local, each, all, 2], weights: [3, 3, 1, 1]}
+          dw: {one_of: [~, 1], weights: [2, 1]}
     sloppy: {one_of: [true, false]}
     strict: {one_of: [true, false]}
     siblings: {one_of: [~, winner, error]}
@@ -88,6 +96,9 @@ cluster:
 
 network:
   connection_timeout: {between: 300ms..5s}
+  datacentres:
+    one_of: [~, [{from: east, to: west, link: {latency: {low: {between: 2ms..60ms}}}}]]
+    weights: [3, 1]
   link:
     latency:
       one_of:
@@ -217,7 +228,17 @@ faults:
                 w: {between: 1..n}
                 sloppy: {one_of: [~, true, false]}
                 strict: {one_of: [~, true, false]}
-        weights: [12, 1, 1, 2, 2, 1, 1, 1, 1, 1, 1, 3, 1, 1]
+          - {kind: keyspaces, cluster: {keyspace: *by_datacentre}}
+          - kind: keyspaces
+            cluster:
+              keyspaces:
+                - name: other
+                  prefix: "other:"
+                  n: {between: 1..5}
+                  r: {between: 1..n}
+                  w: {between: 1..n}
+                  sloppy: {one_of: [~, true, false]}
+        weights: [12, 1, 1, 2, 2, 1, 1, 1, 1, 1, 1, 3, 1, 1, 1, 1]
   # Late in the run, when deletes have moved the GC watermark: clocks go back, and one or two nodes
   # return empty, perhaps with nobody but each other to meet.
   - one_of:
