@@ -51,8 +51,10 @@ bool corpus_file_save(const char *directory, struct bytes text) {
     if (file == NULL)
         return false;
     (void)fwrite(text.data, 1, text.size, file); /* output_file_end() sees an error */
-    if (!output_file_end(file, unfinished))
+    if (!output_file_end(file, unfinished)) {
+        (void)remove(unfinished);
         return false;
+    }
     bool is_renamed = rename(unfinished, path) == 0;
     if (!is_renamed)
         perror(path);

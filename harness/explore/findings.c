@@ -30,6 +30,14 @@ static void write_line(FILE *file, struct buffer *line) {
     buffer_deinit(line);
 }
 
+/* The error is told at the end, when errno has long been overwritten. */
+static void write_record(struct findings *findings, FILE *file, struct buffer *line) {
+    bool was_good = ferror(file) == 0;
+    write_line(file, line);
+    if (was_good && ferror(file) != 0)
+        findings->write_error = errno;
+}
+
 static struct run_report report_of(const struct outcome *outcome) {
     return (struct run_report){.scenario = "explore",
                                .path = "",
@@ -69,7 +77,7 @@ static void announce(struct findings *findings, const struct failure *failure,
     append_format(&line, ", \"case\": ");
     append_json_text(&line, path);
     append_format(&line, "}\n");
-    write_line(findings->seen, &line);
+    write_record(findings, findings->seen, &line);
     buffer_deinit(&kind);
 }
 
@@ -112,7 +120,7 @@ static void take_story(struct findings *findings, struct worker *worker) {
     if (worker_next_report(worker, &report, &memory)) {
         (void)causes_add(&findings->cases, &report);
         run_report_append_json(&report, &line);
-        write_line(findings->results, &line);
+        write_record(findings, findings->results, &line);
         findings->told++;
     }
     worker_release(worker);
@@ -152,6 +160,7 @@ int findings_end(struct findings *findings) {
     if (text.size > 0)
         write_line(stdout, &text);
     buffer_deinit(&text);
+    errno = findings->write_error;
     bool is_written = findings->seen == NULL || output_file_end(findings->seen, "findings.jsonl");
     is_written &= findings->results == NULL || output_file_end(findings->results, "results.jsonl");
     causes_deinit(&findings->kinds);

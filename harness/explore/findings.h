@@ -30,6 +30,7 @@ struct findings {
     uint64_t shrink_seconds; /* of processor time for each; 0: cases are not shrunk */
     struct causes kinds;     /* as the search met them */
     struct causes cases;     /* as they are after shrinking */
+    int write_error;         /* the errno of a record that could not be written */
     uint64_t failures, told;
     uint64_t cpu_nanoseconds; /* that child processes have used for this */
     int worst;                /* exit code */

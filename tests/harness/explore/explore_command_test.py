@@ -61,6 +61,9 @@ class Explore(unittest.TestCase):
         summary, corpus = search(1, 30, "a")
         self.assertRegex(summary, rf"^30 runs, corpus {len(corpus)},.* hash \w*[1-9a-f]")
         self.assertEqual(search(1, 30, "b"), (summary, corpus))
+        offsets = [re.search(r"seed_offset: .*", (self.folder / "a/corpus" / name).read_text())[0]
+                   for name in corpus]
+        self.assertLess(len(set(offsets)), len(offsets))  # mutants have their parent's
         one, other = search(1, 2, "c"), search(2, 2, "d")
         self.assertEqual(len({text.split()[-1] for text in (summary, one[0], other[0])}), 3)
         self.assertFalse(set(one[1]) & set(other[1]))
@@ -96,6 +99,25 @@ class Explore(unittest.TestCase):
         merged = self.sim("merge out", code=3)
         self.assertIn("1 failed", merged)
         self.assertNotIn("shard 2", merged)
+
+    def test_shards_of_one_seed_draw_different_scenarios(self):
+        for shard in (1, 2):
+            self.sim(f"explore --runs 1 --jobs 1 --shard {shard}/2 --out {shard}")
+        self.assertNotEqual(self.corpus("1/shard-1-of-2"), self.corpus("2/shard-2-of-2"))
+
+    def test_a_kind_of_failure_is_announced_once(self):
+        for name in ("one", "two"):
+            (self.folder / f"{name}.yaml").write_text(FAILS.replace("fails", name))
+        text = self.sim("explore one.yaml two.yaml --runs 16 --jobs 1 --shrink-seconds 0", code=1)
+        self.assertGreater(self.count(r"(\d+) failed \(1 kinds", text), 1)
+        self.assertEqual(text.count("FAIL  run"), 1)
+
+    def test_a_full_disk_is_named(self):
+        (self.folder / "fails.yaml").write_text(FAILS)
+        (self.folder / "out").mkdir()
+        (self.folder / "out/findings.jsonl").symlink_to("/dev/full")
+        text = self.sim("explore fails.yaml --runs 1 --shrink-seconds 0 --out out", code=4)
+        self.assertIn("findings.jsonl: No space left", text)
 
     def test_a_corpus_is_continued_in_spite_of_a_damaged_entry(self):
         self.sim("explore --runs 4 --jobs 1 --out out")
