@@ -111,15 +111,13 @@
     X(ENTRY_STORED, "a node gives an entry to its store; it is in no log yet")                     \
     X(VALUE_DISCARDED_AS_DELETED, "a replica discards a version as already deleted")               \
     X(WRITE_BELOW_PROMISE, "a replica refuses a write that is older than its promise")             \
-    X(WRITE_DEFERRED, "a replica holds something newer, and asks for a second round")              \
+    X(WRITE_MEETS_NEWER, "a replica takes a write, and reports that it held something newer")      \
     X(DELETE_MEETS_UNKNOWN_VALUE, "a delete meets a value that its sender did not know")           \
     X(SIBLINGS_MERGED, "a merge leaves a key with siblings")                                       \
     X(DELETE_FORGOTTEN_BY_MERGE, "a replica drops a tombstone that another has collected")         \
     X(HINT_FOR_REMOVED_MEMBER, "a hint comes for a member that is gone")                           \
     X(WRITE_BELOW_FLOOR, "a write's timestamp is not above the write floor")                       \
     X(WRITE_RESTAMPED, "a write gets a later timestamp, because something newer is stored")        \
-    X(SUCCESSOR_RAISED, "a second round finds that a later write took its place")                  \
-    X(SECOND_ROUND_ON_FULL_DISK, "a second round finds no space on the replica that minted")       \
     X(WRITE_MINTED, "a write has its dot, and is in no log yet")                                   \
     X(DELETE_MINTED, "a delete has its dot, and is in no log yet")                                 \
     X(READ_OUT_OF_SYNC, "a replica refuses a read of a partition that is not in sync")             \
@@ -159,27 +157,29 @@
     X(WRITE_QUORUM_EACH, "a write is answered in a keyspace with w: each")                         \
     X(WRITE_IN_DOUBT, "a write was minted, and has not got its quorum")                            \
     X(COORDINATOR_KEEPS_HINT, "no fallback took a replica's write, so the coordinator keeps it")   \
-    X(SECOND_ROUND_BEGUN, "a write goes round again with a later timestamp")                       \
-    X(SECOND_ROUND_FAILED, "a second round cannot be minted")                                      \
+    X(WRITE_REPEATED, "a write has met a newer one, and is written once more")                     \
+    X(REPEAT_ABANDONED, "a write has met a newer one, and its client may be gone")                 \
+    X(REPEAT_REFUSED, "a write that may be stored fails its next try")                             \
+    X(QUERY_RAISES_TIMESTAMP, "a strict write finds a timestamp later than its own")               \
+    X(QUERY_FAILED, "too few replicas tell a strict write their timestamps")                       \
+    X(QUERY_RESTARTED, "a key gets other replicas during the query of a strict write")             \
     X(WRITE_LEFT_TO_NEW_OWNERS, "a key has moved away before its write was minted")                \
     X(WRITE_REPLANNED, "a write gets other replicas while it waits for its quorum")                \
     X(WRITE_OVERTAKES_LOG, "a slow log no longer holds a write back from other replicas")          \
     X(WRITE_HEDGED, "a replica has not answered a write within hedge_after")                       \
     X(FALLBACK_ASKED, "a write goes to a fallback as a hint")                                      \
     X(RELAY_BYPASSED, "a write goes straight to a replica whose relay is silent")                  \
-    X(DEFERRED_WRITE_SENT_AGAIN, "a replica that deferred a write gets it unchanged")              \
     X(WRITE_MEETS_FULL_DISK, "a replica has no space to mint a write")                             \
-    X(WRITE_OVERTAKEN, "a write is not minted, because something newer is stored")                 \
-    X(FORWARD_EXPIRED, "a forwarded write has waited so long that it may be hedged")               \
     X(WRITE_RELAYED, "a replica passes a write on in its data centre")                             \
     X(WRITE_FORWARDED, "a node forwards a write to a replica")                                     \
-    X(FORWARD_SECOND_ROUND, "a forwarded write needs a second round")                              \
+    X(FORWARD_REPEATED, "a forwarded write has met a newer one")                                   \
+    X(FORWARD_BELOW_FLOOR, "a forwarded write comes back, because it is too old")                  \
     X(FORWARD_MEETS_OTHER_MAP, "a forwarded write is refused for its map")                         \
     X(FORWARD_RESUMED_BY_MAP, "a forwarded write that waited for a map goes on")                   \
     X(FORWARD_LINK_LOST, "the link closes while a forwarded write is unanswered")                  \
     X(FORWARD_HEDGED, "a forwarded write goes to a second replica")                                \
     X(HEDGED_COPY_FAILED, "one of two replicas refuses a hedged write")                            \
-    X(HEDGED_COPY_OVERTAKEN, "one copy of a hedged write has met a newer write")                   \
+    X(HEDGED_COPY_OVERTAKEN, "one copy of a hedged write meets a newer write")                     \
     X(READ_REPLANNED, "a read starts again, because its key has other replicas")                   \
     X(MAP_REFUSALS_EXHAUSTED, "a replica keeps refusing a request for its map")                    \
     X(QUORUM_SHRUNK, "a write asked for more replicas than its key has now")                       \
@@ -206,7 +206,6 @@
     X(NODE_GIVES_UP, "a node halts, because it cannot go on")                                      \
     X(DRAIN_BEGUN, "a node begins to stop gracefully")                                             \
     X(DRAIN_CUT_SHORT, "a stopping node ends requests that are still under way")                   \
-    X(DRAIN_AWAITS_FORWARD, "a stopping peer still has a forwarded write")                         \
     X(MEMBER_SUSPECTED, "a node suspects another member")                                          \
     X(MEMBER_DECLARED_DEAD, "a node takes another member for dead")                                \
     X(MEMBER_ALIVE_BUT_SILENT, "a member is alive by gossip, and does not answer this node")       \

@@ -34,8 +34,8 @@ enum speaker { ASKS = 1, ANSWERS = 2, EITHER = ASKS | ANSWERS };
     X(GOSSIP_REPLY, ANSWERS, "gossip reply", DIGEST | SEAL | PAYLOAD)                              \
     X(PROBE, ASKS, "probe", MEMBER)                                                                \
     X(PROBE_REPLY, ANSWERS, "probe reply", STATUS | MEMBER)                                        \
-    X(PUT, ASKS, "put", FLAGS | QUORUM | DOT | AT | MAP | KEY | CONTEXT | PAYLOAD)                 \
-    X(PUT_REPLY, ANSWERS, "put reply", STATUS | FLAGS | DOT | AT | CONTEXT)                        \
+    X(PUT, ASKS, "put", FLAGS | QUORUM | AT | MAP | KEY | CONTEXT | PAYLOAD)                       \
+    X(PUT_REPLY, ANSWERS, "put reply", STATUS | FLAGS | AT | CONTEXT)                              \
     X(WRITE, ASKS, "write", FLAGS | MEMBER | DOT | MAP | KEY | PAYLOAD)                            \
     X(WRITE_REPLY, ANSWERS, "write reply", STATUS | FLAGS | AT)                                    \
     X(READ, ASKS, "read", FLAGS | MEMBER | MAP | KEY)                                              \
@@ -85,6 +85,7 @@ static const char *const STATUS_NAMES[PEER_STATUS_COUNT] = {
     [PEER_UNWRITTEN] = "unwritten",
     [PEER_OTHER_MAP] = "other map",
     [PEER_NOT_AT_ADDRESS] = "not at its address",
+    [PEER_BELOW_FLOOR] = "below the floor",
 };
 
 uint32_t peer_kind_fields(uint32_t kind) {

@@ -65,16 +65,15 @@ enum peer_message_kind {
     /* member = whom to probe: the receiver itself, or a member that it should ask for the sender */
     PEER_PROBE,
     PEER_PROBE_REPLY, /* member = the one that was probed */
-    /* "Coordinate this write": to an owner of the key. payload = the value; at = when the client
-     * asked for it. With a dot: the write was minted before and gets the timestamp `at` now; there
-     * is no value then. */
+    /* "Coordinate this write": to an owner of the key. payload = the value; at = its timestamp,
+     * which the receiver never changes */
     PEER_PUT,
-    /* context = what the client has seen now; dot = of the write; at: see PEER_OVERTAKEN */
+    /* context = what the client has seen now; at = the greatest timestamp that the write met */
     PEER_PUT_REPLY,
     /* "Merge this object." payload = the object; member = for whom to keep it as a hint; dot = of a
      * client's new write in it */
     PEER_WRITE,
-    /* at = of the newest sibling that was held already, if newer than the write `dot`; else 0 */
+    /* at = the greatest timestamp that was held, if the write `dot` is to be later; else 0 */
     PEER_WRITE_REPLY,
     /* "What do you hold?" member = for whom, when hints are asked for */
     PEER_READ,
@@ -126,7 +125,7 @@ enum peer_status {
     PEER_FULL,         /* too many siblings: nothing was done */
     PEER_NO_SPACE,     /* on the receiver's disk: nothing was done */
     PEER_OTHER_LAYOUT, /* of a greeting: the two place keys by different settings */
-    /* of a handed-over put: done, but some replica held a write with the greater timestamp `at` */
+    /* of a handed-over put: done, but it has its full effect only if repeated later than `at` */
     PEER_OVERTAKEN,
     PEER_LARGE, /* of a read: the object has `digest` bytes, and the read did not allow any size */
     /* of a read: as OK, but some of it may not be in the log yet, and would be lost in a kill */
@@ -136,6 +135,8 @@ enum peer_status {
     PEER_OTHER_MAP,
     /* of a greeting: the dialler is not the process at its member's address. payload = address */
     PEER_NOT_AT_ADDRESS,
+    /* of a handed-over put: it is not later than the receiver's floor `at`; nothing was done */
+    PEER_BELOW_FLOOR,
     PEER_STATUS_COUNT,
 };
 
@@ -149,9 +150,8 @@ enum peer_flag {
     PEER_FLAG_ALL = 64,      /* of a tree message: whatever there is, and not only what differs */
     PEER_FLAG_UNKNOWN = 16,  /* of tree sums: they begin with the trees that `at` is not about */
     PEER_FLAG_ANY_SIZE = 32, /* of a read: answer it also with a large object */
-    /* The sender will come again when something newer is held. So the receiver of a write does not
-     * merge it then; the receiver of a put mints it all the same. */
-    PEER_FLAG_COMES_AGAIN = 32,
+    /* of a read: answer without the object, and with its greatest timestamp in `at` */
+    PEER_FLAG_TIMESTAMP = 64,
     PEER_FLAG_PASS_ON = 64, /* of a write: to the other owners in the receiver's data centre */
     PEER_FLAG_PASSED = 128, /* of a write: `member` coordinates it, and gets the answer */
 };

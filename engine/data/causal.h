@@ -51,13 +51,16 @@ enum { VECTOR_ENTRIES_MAX = 256, VECTOR_GAPS_MAX = 512 };
 struct version_vector {
     uint32_t count, gap_count;
     struct timestamp reach; /* 0: none */
+    /* Of a client's context: the greatest timestamp that it has seen. Its next write is later, so a
+     * tombstone outlives what it deletes. Only the token encodes it (context.h). */
+    struct timestamp latest;
     struct dot dots[VECTOR_ENTRIES_MAX];
     struct dots gaps[VECTOR_GAPS_MAX];
 };
 
 static inline void vector_clear(struct version_vector *vector) {
     vector->count = vector->gap_count = 0;
-    vector->reach.value = 0;
+    vector->reach.value = vector->latest.value = 0;
 }
 void vector_copy(struct version_vector *to, const struct version_vector *from);
 /* 0 when the actor is unknown. */
@@ -98,6 +101,9 @@ MUST_USE bool vector_decode(struct reader *from, struct version_vector *vector);
 
 static inline bool timestamp_is_later(struct timestamp left, struct timestamp right) {
     return left.value > right.value;
+}
+static inline struct timestamp timestamp_later(struct timestamp left, struct timestamp right) {
+    return left.value > right.value ? left : right;
 }
 static inline struct timestamp timestamp_earlier(struct timestamp left, struct timestamp right) {
     return left.value < right.value ? left : right;

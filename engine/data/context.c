@@ -2,9 +2,9 @@
 
 enum {
     CONTEXT_SEAL_SIZE = 8,
-    /* version, count, then actor and counter at their longest, gaps likewise, reach, seal */
+    /* version, count, then actor and counter at their longest, gaps likewise, reach, latest, seal */
     CONTEXT_BYTES_MAX = 1 + 2 + VECTOR_ENTRIES_MAX * (8 + 10) + 2 +
-                        VECTOR_GAPS_MAX * (2 + 10 + 10) + 8 + CONTEXT_SEAL_SIZE,
+                        VECTOR_GAPS_MAX * (2 + 10 + 10) + 8 + 8 + CONTEXT_SEAL_SIZE,
 };
 _Static_assert((CONTEXT_BYTES_MAX + 2) / 3 * 4 <= CONTEXT_TEXT_MAX, "the longest token fits");
 
@@ -77,6 +77,7 @@ void context_encode(const struct version_vector *vector, struct bytes key,
     size_t start = text->size;
     buffer_put_u8(text, CONTEXT_VERSION);
     vector_encode(vector, text);
+    buffer_put_u64(text, vector->latest.value);
     buffer_put_u64(text, seal_of(bytes_of(text->data + start, text->size - start), key, secret));
     uint8_t raw[CONTEXT_BYTES_MAX];
     size_t size = text->size - start;
@@ -103,9 +104,12 @@ bool context_decode(struct bytes text, struct bytes key, const struct siphash_ke
     if (fitting == secret_count)
         return false;
     struct reader reader = reader_of(body);
-    bool version_known = reader_u8(&reader) == CONTEXT_VERSION;
-    if (version_known && vector_decode(&reader, vector) && reader_finished(&reader) &&
-        vector->count > 0)
+    uint8_t version = reader_u8(&reader);
+    bool decoded = (version == CONTEXT_VERSION || version == CONTEXT_VERSION_OF_0_2) &&
+                   vector_decode(&reader, vector);
+    if (version == CONTEXT_VERSION)
+        vector->latest.value = reader_u64(&reader);
+    if (decoded && reader_finished(&reader) && vector->count > 0)
         return true;
     vector_clear(vector);
     return false;

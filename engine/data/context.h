@@ -1,7 +1,7 @@
 /* context: the token in which a client carries what it has seen. Its contents are opaque to the
  * client.
  *
- *     base64url( version u8 | vector | seal u64 )       the seal covers the key too
+ *     base64url( version u8 | vector | latest u64 | seal u64 )       the seal covers the key too
  *
  * DGET hands out a token, DSET and DDEL take it back. Making one takes the secret, so a node can
  * refuse a token that was invented, cut, changed or belongs to another key. The empty token means
@@ -13,7 +13,8 @@
 #include "engine/base/siphash.h"
 #include "engine/data/causal.h"
 
-enum { CONTEXT_VERSION = 4, CONTEXT_TEXT_MAX = 24576 };
+/* Version 4, of release 0.2, has no latest timestamp. It is read and never written. */
+enum { CONTEXT_VERSION = 5, CONTEXT_VERSION_OF_0_2 = 4, CONTEXT_TEXT_MAX = 24576 };
 
 void context_encode(const struct version_vector *vector, struct bytes key,
                     struct siphash_key secret, struct buffer *text);

@@ -3,11 +3,25 @@
 #include "engine/base/hash.h"
 #include "engine/data/dot_order.h"
 
-/* By timestamp, then dot: the total order in which blind writes supersede and winners win. */
+/* Ranks siblings with one timestamp. Hidden ones come first, so that a tie which an earlier release
+ * decided by dot stays decided. */
+static int tie_rank(const struct sibling *sibling) {
+    if ((sibling->flags & SIBLING_OVERTAKEN) != 0)
+        return 0;
+    if ((sibling->flags & SIBLING_BLIND) == 0)
+        return 3;
+    return (sibling->flags & SIBLING_TOMBSTONE) != 0 ? 1 : 2;
+}
+
+/* The total order in which blind writes supersede and winners win. A blind write that two owners
+ * have minted has two dots. Values are compared first, so that no rival sorts between them. */
 static bool is_older(const struct sibling *left, const struct sibling *right) {
     if (left->at.value != right->at.value)
         return left->at.value < right->at.value;
-    return dot_compare(left->dot, right->dot) < 0;
+    int order = tie_rank(left) - tie_rank(right);
+    if (order == 0 && (left->flags & (SIBLING_BLIND | SIBLING_OVERTAKEN)) == SIBLING_BLIND)
+        order = bytes_compare(left->value, right->value);
+    return (order != 0 ? order : dot_compare(left->dot, right->dot)) < 0;
 }
 
 void object_clear(struct object *object) {
@@ -19,9 +33,17 @@ bool object_is_empty(const struct object *object) {
     return object->vector.count == 0;
 }
 
+static struct sibling sibling_of(const struct object_write *write, struct dot dot) {
+    return (struct sibling){.dot = dot,
+                            .at = write->at,
+                            .flags = (uint8_t)((write->tombstone ? SIBLING_TOMBSTONE : 0) |
+                                               (write->blind ? SIBLING_BLIND : 0)),
+                            .value = write->tombstone ? (struct bytes){0} : write->value};
+}
+
 static bool write_supersedes(const struct object_write *write, struct dot dot,
                              const struct version_vector *context, const struct sibling *sibling) {
-    struct sibling written = {.dot = dot, .at = write->at};
+    struct sibling written = sibling_of(write, dot);
     return write->blind ? is_older(sibling, &written)
                         : context != NULL && vector_covers(context, sibling->dot);
 }
@@ -53,10 +75,6 @@ static void insert_sibling(struct object *object, const struct sibling *sibling)
 
 struct timestamp sibling_reach(const struct sibling *sibling) {
     return (sibling->flags & SIBLING_BLIND) != 0 ? sibling->at : sibling->reach;
-}
-
-static struct timestamp later_of(struct timestamp left, struct timestamp right) {
-    return timestamp_is_later(left, right) ? left : right;
 }
 
 /* It ends before the write itself: so of two writes each never reaches the other. */
@@ -100,34 +118,15 @@ enum object_status object_write(struct object *object, uint64_t actor,
         if (may_stay && !write_supersedes(write, minted, context, sibling))
             object->siblings[kept++] = *sibling;
         else
-            reach = later_of(reach, sibling_reach(sibling));
+            reach = timestamp_later(reach, sibling_reach(sibling));
     }
     object->sibling_count = kept;
     vector_copy(&object->vector, &next);
-    uint8_t flags =
-        (uint8_t)((write->tombstone ? SIBLING_TOMBSTONE : 0) | (write->blind ? SIBLING_BLIND : 0));
-    insert_sibling(object,
-                   &(struct sibling){.dot = minted,
-                                     .at = write->at,
-                                     .reach = limit_reach(reach, write),
-                                     .flags = flags,
-                                     .value = write->tombstone ? (struct bytes){0} : write->value});
+    struct sibling written = sibling_of(write, minted);
+    written.reach = limit_reach(reach, write);
+    insert_sibling(object, &written);
     *dot = minted;
     return OBJECT_OK;
-}
-
-bool object_raise(struct object *object, struct dot dot, struct timestamp at) {
-    for (uint32_t i = 0; i < object->sibling_count; i++) {
-        struct sibling *sibling = &object->siblings[i];
-        if (dot_compare(sibling->dot, dot) != 0)
-            continue;
-        if (sibling->at.value < at.value) {
-            sibling->at = at;
-            sibling->flags &= (uint8_t)~SIBLING_OVERTAKEN;
-        }
-        return true;
-    }
-    return false;
 }
 
 enum { MERGED_MAX = 2 * OBJECT_SIBLINGS_MAX };
@@ -203,22 +202,21 @@ const struct sibling *object_sibling(const struct object *object, struct dot dot
 }
 
 void object_settle(struct object *object) {
-    const struct sibling *blind = NULL;
+    struct sibling blind = {0};
     struct timestamp reach = {0};
     for (uint32_t i = 0; i < object->sibling_count; i++) {
-        struct sibling *sibling = &object->siblings[i];
-        /* What overtook it may be gone, superseded by one that is older than this. */
-        sibling->flags &= (uint8_t)~SIBLING_OVERTAKEN;
-        reach = later_of(reach, sibling->reach);
-        if ((sibling->flags & SIBLING_BLIND) != 0 && (blind == NULL || is_older(blind, sibling)))
-            blind = sibling;
+        const struct sibling *sibling = &object->siblings[i];
+        reach = timestamp_later(reach, sibling->reach);
+        if ((sibling->flags & SIBLING_BLIND) != 0 &&
+            (blind.flags == 0 || is_older(&blind, sibling)))
+            blind = *sibling;
     }
-    if (blind == NULL && reach.value == 0)
-        return;
     for (uint32_t i = 0; i < object->sibling_count; i++) {
         struct sibling *sibling = &object->siblings[i];
-        if ((blind != NULL && is_older(sibling, blind)) || sibling->at.value <= reach.value)
-            sibling->flags |= SIBLING_OVERTAKEN;
+        bool is_hidden = (blind.flags != 0 && is_older(sibling, &blind)) ||
+                         (reach.value != 0 && sibling->at.value <= reach.value);
+        sibling->flags &= (uint8_t)~SIBLING_OVERTAKEN;
+        sibling->flags |= is_hidden ? SIBLING_OVERTAKEN : 0;
     }
 }
 
@@ -231,10 +229,11 @@ void object_leave_out_overtaken(struct object *object) {
             has_room = has_room && vector_remove(&object->vector, sibling->dot);
             continue;
         }
-        object->vector.reach = later_of(object->vector.reach, sibling_reach(sibling));
+        object->vector.reach = timestamp_later(object->vector.reach, sibling_reach(sibling));
         object->siblings[kept++] = *sibling;
     }
     object->sibling_count = kept;
+    object->vector.latest = object_latest(object);
 }
 
 static bool is_copy(const struct sibling *sibling, const struct object_write *write) {
@@ -244,14 +243,21 @@ static bool is_copy(const struct sibling *sibling, const struct object_write *wr
            (write->tombstone || bytes_equal(sibling->value, write->value));
 }
 
+struct timestamp object_latest(const struct object *object) {
+    struct timestamp latest = {0};
+    for (uint32_t i = 0; i < object->sibling_count; i++)
+        latest = timestamp_later(latest, object->siblings[i].at);
+    return latest;
+}
+
 struct timestamp object_newer_than(const struct object *object, const struct object_write *write) {
-    struct timestamp newest = {0};
     for (uint32_t i = 0; i < object->sibling_count; i++) {
         const struct sibling *sibling = &object->siblings[i];
-        if (!timestamp_is_later(write->at, sibling->at) && !is_copy(sibling, write))
-            newest = later_of(newest, sibling->at);
+        struct timestamp to_pass = write->blind ? sibling->at : sibling_reach(sibling);
+        if (!timestamp_is_later(write->at, to_pass) && !is_copy(sibling, write))
+            return object_latest(object);
     }
-    return newest;
+    return (struct timestamp){0};
 }
 
 /* Those of actors that have been left out. */

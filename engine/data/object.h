@@ -12,8 +12,8 @@
  * of release 0.1, is read and never written (docs/formats/objects.md).
  *
  * Invariants: the vector covers every sibling's dot; siblings are sorted by dot and distinct. A dot
- * that the vector covers and no sibling has was superseded. object_raise() may raise a sibling's
- * timestamp, and nothing lowers it: of two siblings with the same dot the greater timestamp counts.
+ * that the vector covers and no sibling has was superseded. A sibling's timestamp never changes.
+ * Releases 0.1 and 0.2 could raise it, so of two siblings with one dot the later timestamp counts.
  * Objects form a join semilattice under object_merge(): the same set of writes gives the same bytes
  * on every replica, in whatever order they came.
  *
@@ -41,9 +41,9 @@ enum {
 enum {
     SIBLING_TOMBSTONE = 1,
     SIBLING_BLIND = 2,
-    /* A newer blind write, or a sibling's reach, hides this sibling from readers. It can come back
-     * with a later timestamp (object_raise). So it is superseded only by a newer blind write, or by
-     * a write whose writer had seen it before. */
+    /* A newer blind write, or a sibling's reach, hides this sibling from readers. It stays until a
+     * write supersedes it, because another replica may hold it with a later timestamp from release
+     * 0.2. Were each to drop what it hides, their merge would be empty. */
     SIBLING_OVERTAKEN = 4,
 };
 
@@ -91,8 +91,6 @@ bool object_is_empty(const struct object *object);
 MUST_USE enum object_status object_write(struct object *object, uint64_t actor,
                                          const struct version_vector *context,
                                          const struct object_write *write, struct dot *dot);
-/* Gives the write with this dot the later timestamp `at`. False when it has been superseded. */
-bool object_raise(struct object *object, struct dot dot, struct timestamp at);
 /* object := the join of both. A sibling survives when both have it, or when the side without it
  * does not know its dot. Siblings beyond OBJECT_SIBLINGS_MAX or OBJECT_VALUES_MAX are superseded,
  * the oldest first: a merge may not refuse them, because replicas must agree. On OBJECT_FULL the
@@ -101,19 +99,20 @@ MUST_USE enum object_status object_merge(struct object *object, const struct obj
 /* The sibling with this dot. Null when it has been superseded, or was never here. */
 const struct sibling *object_sibling(const struct object *object, struct dot dot);
 /* Every replica calls this after a write or a merge. It marks siblings as overtaken that are older
- * than the newest blind one (by timestamp, then dot), or within the reach of another, as if the
- * blind writer had seen them. It never drops the newest sibling of all, so replicas that see writes
- * in different orders cannot drop both. */
+ * than the newest blind one (by timestamp, value and dot), or within the reach of another, as if
+ * the blind writer had seen them. It never hides the newest sibling of all. */
 void object_settle(struct object *object);
 /* A blind sibling's reach is its own timestamp. */
 struct timestamp sibling_reach(const struct sibling *sibling);
 /* Prepares an object for a reader: removes overtaken siblings, and their dots from the vector,
  * because the reader's next write must not supersede what the reader was not shown. The vector is
- * then what the reader has seen, with its reach. */
+ * then what the reader has seen, with its reach and its latest timestamp. */
 void object_leave_out_overtaken(struct object *object);
-/* The greatest timestamp of a sibling that is not older than the write; 0 when there is none. Two
- * owners may have minted one write, so dots decide nothing here: a sibling with the write's own
- * timestamp and value is the write itself, and every other one of that timestamp counts. */
+/* The greatest timestamp of any sibling; 0 when there is none. */
+struct timestamp object_latest(const struct object *object);
+/* object_latest() if the write needs a later timestamp than that to have its full effect, else 0.
+ * A blind write must be later than every sibling but its own copies, which two owners may have
+ * minted. A write with a context must only be later than what would hide it. */
 struct timestamp object_newer_than(const struct object *object, const struct object_write *write);
 
 /* Shortens the vector. All replicas must know every write up to `known`. When no sibling is later
@@ -154,9 +153,8 @@ static inline bool object_format_is_known(uint8_t format) {
  * is the XOR of digests, and digest reads compare them. */
 uint64_t object_digest(const struct object *object, struct bytes key);
 
-/* The winner, for clients that want one value: the sibling with the greatest (timestamp, dot) that
- * is no tombstone. Null when there is none. So a value that no client has deleted is shown,
- * whatever was deleted beside it. */
+/* The winner, for clients that want one value: the newest sibling that is no tombstone. Null when
+ * there is none. So a value that no client has deleted is shown, whatever was deleted beside it. */
 const struct sibling *object_winner(const struct object *object);
 /* Siblings that are neither tombstones nor overtaken. */
 uint32_t object_live_count(const struct object *object);

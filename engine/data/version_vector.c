@@ -40,6 +40,7 @@ void vector_copy(struct version_vector *to, const struct version_vector *from) {
     to->count = from->count;
     to->gap_count = from->gap_count;
     to->reach = from->reach;
+    to->latest = from->latest;
     memcpy(to->dots, from->dots, from->count * sizeof from->dots[0]);
     memcpy(to->gaps, from->gaps, from->gap_count * sizeof from->gaps[0]);
 }

@@ -26,7 +26,7 @@ static void serve(struct node *node) {
         healing_recount_all(node);
     horizon_start(node);
     write_floor_look(node);
-    horizon_tell(node, coordinator_settled_map(node));
+    horizon_tell(node, node->map_durable);
     membership_start(node->membership, node->identity.incarnation, node->now);
     peers_start(node);
     reshape_clean_up(node);
@@ -125,7 +125,7 @@ static void carry_gossip(struct node *node) {
     struct instant due = membership_deadline(node->membership);
     if (instant_reached(node->now, due)) {
         write_floor_look(node);
-        horizon_tell(node, coordinator_settled_map(node));
+        horizon_tell(node, node->map_durable);
         membership_tick(node->membership, node->now);
         shape_listen(node);
     }

@@ -27,8 +27,6 @@ void clients_end_input(struct node *node, struct node_link *link, struct duratio
             link_close(node, link);
         return;
     }
-    if (link->may_be_gone && session_is_writing(link->session))
-        coordinator_client_left(node, link->id);
     session_end_input(link->session);
 }
 
@@ -133,8 +131,6 @@ void clients_init(struct node *node) {
 void clients_forget(struct node *node, struct node_link *link) {
     strangers_remove(node, link);
     deadlines_cancel(&node->deadlines, &link->login_timer);
-    if (link->session != NULL && session_is_writing(link->session))
-        coordinator_client_left(node, link->id);
     if (link->session != NULL)
         session_destroy(link->session);
     link->session = NULL;

@@ -30,10 +30,6 @@ struct session *session_create(struct node *node, struct link_id link, struct by
     return session;
 }
 
-bool session_is_writing(const struct session *session) {
-    return session->queue.writes_running > 0;
-}
-
 /* A client that gives up has waited, too: without it, the slowest commands would not count. */
 static void count_unanswered(struct session *session) {
     for (uint64_t i = session->queue.head; i < session->queue.tail; i++)

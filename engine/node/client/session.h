@@ -18,8 +18,6 @@ struct session;
 
 struct session *session_create(struct node *node, struct link_id link, struct bytes remote);
 void session_destroy(struct session *session);
-/* Whether a command that writes is under way. */
-bool session_is_writing(const struct session *session);
 /* Takes bytes from the link; may submit operations, append replies and close the link. */
 void session_receive(struct session *session, struct bytes bytes);
 /* The same for bytes that have been waiting since then. */

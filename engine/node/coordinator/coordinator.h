@@ -2,10 +2,11 @@
  *
  *     get:  ask the first n --> merge r answers --> (strict: repair) --> answer --> repair the rest
  *           a stand-in counts for a value that it keeps; that there is none, only r owners can say
- *     put:  not a replica: hand over to one
+ *     put:  (strict: ask a quorum for the greatest timestamp)
+ *           not a replica: hand over to one
  *           mint here (no space: hand over) --> own log --> write to the other n - 1
  *                --> w acknowledgements --> answer --> hints
- *           when one of them held something newer: all of it once more, with a later timestamp
+ *           not strict, and one of them held something newer: once more, as a later write
  *
  * Where one of the first n cannot be reached, or has no space, and the keyspace is sloppy, the next
  * usable host of the preference list stands in for it.
@@ -67,13 +68,8 @@ void coordinator_on_reply(struct node *node, uint32_t member, const struct peer_
 void coordinator_answered(struct node *node, const struct replica_answer *answer);
 /* The member's link closed. */
 void coordinator_member_lost(struct node *node, uint32_t member);
-/* The client's link closed, and it had writes under way. */
-void coordinator_client_left(struct node *node, struct link_id link);
 /* Partitions have other owners since a map later than `former`. */
 void coordinator_owners_changed(struct node *node, uint64_t former);
-/* The version of the map that this node reports to the others. It reports the joint phase only when
- * its earlier writes are answered: they may need a second round on an owner that is about to go. */
-uint64_t coordinator_settled_map(struct node *node);
 /* A block has come, or there is room in the store. */
 void coordinator_wake(struct node *node, uint64_t number);
 void coordinator_on_timer(struct node *node, uint64_t number);

@@ -57,22 +57,10 @@ void coordinator_owners_changed(struct node *node, uint64_t former) {
             read_anew(node, request);
             continue;
         }
-        request->met_other_owners = true;
         replan(node, request);
         if (request->kind == REQUEST_PUT)
             coordinator_put_anew(node, request);
         else
             coordinator_hand_anew(node, request);
     }
-}
-
-uint64_t coordinator_settled_map(struct node *node) {
-    if (node->moving.phase != MOVING_JOINT || node->map_durable < node->map)
-        return node->map_durable;
-    for (uint32_t i = 0; i < request_capacity(node); i++) {
-        const struct request *request = request_at(node, i);
-        if (request != NULL && request->met_other_owners && request->phase != REQUEST_ANSWERED)
-            return node->map - 1;
-    }
-    return node->map_durable;
 }

@@ -19,17 +19,28 @@ static void check_answers(const struct request *request) {
         primary += i < request->n;
         durable += slot->is_durable;
     }
-    uint32_t own = request->own_is_durable && !request->awaits_own_durability;
     CHECK(request->answers == answers && request->primary_answers == primary);
-    CHECK(request->durable_answers >= durable && request->durable_answers <= durable + own);
+    CHECK(request->durable_answers == durable + (request->own_sync == OWN_SYNC_DONE));
 }
 
 static void check_slots(const struct request *request) {
     CHECK(request->slot_count <= REQUEST_SLOTS_MAX);
     for (uint32_t i = 0; i < request->slot_count; i++)
         CHECK(request->slots[i].stands_for == i || request->slots[i].stands_for < request->n);
-    if (request->phase == REQUEST_COLLECTING)
+    if (request->phase == REQUEST_COLLECTING || request->phase == REQUEST_QUERYING)
         check_answers(request);
+}
+
+/* A client is told that nothing was written only while no copy can exist. */
+static void check_stage(const struct request *request) {
+    bool is_handed = request->phase == REQUEST_HANDED || request->phase == REQUEST_AWAITING_MAP;
+    CHECK(is_handed == (request->kind == REQUEST_HANDED_PUT));
+    CHECK(request->phase != REQUEST_QUERYING || request->stage == STAGE_TENTATIVE);
+    if (request->kind != REQUEST_PUT)
+        return;
+    bool is_minted = request->phase != REQUEST_QUERYING && request->phase != REQUEST_MINTING;
+    CHECK(!is_minted || (request_is_exposed(request) && request->dot.counter != 0));
+    CHECK(!request->from_peer || request->stage == (is_minted ? STAGE_EXPOSED : STAGE_TENTATIVE));
 }
 
 /* Whatever becomes of its replicas, a request ends at its deadline at the latest. */
@@ -45,6 +56,7 @@ static void check_request(const struct request *request, struct counted *counted
     counted->tails += request->phase == REQUEST_ANSWERED;
     counted->under_way += request->phase != REQUEST_ANSWERED;
     check_slots(request);
+    check_stage(request);
 }
 
 static const struct request *place(const struct request_pool *pool, uint32_t reference) {

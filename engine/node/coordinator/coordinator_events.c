@@ -11,7 +11,7 @@ static void take_write_reply(struct node *node, struct request *request, uint32_
     /* The owner that minted a delete may have missed what it deletes. */
     if ((message->flags & PEER_FLAG_EXISTED) != 0)
         request->existed = true;
-    if (request->kind == REQUEST_PUT)
+    if (request->kind == REQUEST_PUT && request->phase != REQUEST_QUERYING)
         coordinator_put_take(node, request, member, message->status, durable, message->at);
     else if (request->kind == REQUEST_GET)
         coordinator_get_repaired(node, request, member, message->status == PEER_OK);
@@ -37,6 +37,8 @@ void coordinator_on_reply(struct node *node, uint32_t member, const struct peer_
         take_write_reply(node, request, member, message);
     else if (message->kind == PEER_READ_REPLY && request->kind == REQUEST_GET)
         take_read_reply(node, request, member, message);
+    else if (message->kind == PEER_READ_REPLY && request->phase == REQUEST_QUERYING)
+        write_query_take(node, request, member, message->status, message->at);
     else if (message->kind == PEER_PUT_REPLY && request->kind == REQUEST_HANDED_PUT)
         coordinator_hand_reply(node, request, member, message);
 }
@@ -49,7 +51,9 @@ void coordinator_answered(struct node *node, const struct replica_answer *answer
     struct request *request = request_find(node, answer->origin.number);
     if (request == NULL)
         return;
-    if (answer->is_read)
+    if (request->phase == REQUEST_QUERYING)
+        write_query_take(node, request, node->self, answer->status, answer->known);
+    else if (answer->is_read)
         coordinator_get_take(node, request, node->self, answer->status, answer->object,
                              answer->known);
     else if (request->kind == REQUEST_PUT)
@@ -61,7 +65,6 @@ void coordinator_answered(struct node *node, const struct replica_answer *answer
 /* --- lost members, blocks, timers ------------------------------------------------------------- */
 
 void coordinator_member_lost(struct node *node, uint32_t member) {
-    node->coordinator->farewells[member].is_owed = false;
     node->coordinator->repairs[member] = (struct repairs_under_way){0};
     node->coordinator->forwards[member].is_silent = false;
     /* Requests that begin while this walks do not wait for the member: it is not usable. */
@@ -88,7 +91,6 @@ void coordinator_member_lost(struct node *node, uint32_t member) {
 }
 
 static void hedge(struct node *node, struct request *request) {
-    request->hedged = true;
     deadlines_set(&node->deadlines, &request->timer, request->expires);
     if (request->kind == REQUEST_GET)
         coordinator_get_hedge(node, request);

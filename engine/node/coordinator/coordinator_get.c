@@ -6,8 +6,7 @@ static bool must_repair_first(const struct request *request) {
     return request->keyspace->config.strict && quorums_meet(request);
 }
 
-/* Of the first n. */
-static bool can_be_asked(struct node *node, const struct request *request, uint32_t place) {
+bool coordinator_can_read(struct node *node, const struct request *request, uint32_t place) {
     uint32_t member = request->list[place];
     if ((request->left_out >> place & 1) != 0 || !quorum_asks(request, place))
         return false;
@@ -113,8 +112,8 @@ static bool has_quorum(const struct request *request) {
     bool waits_for_owner = false;
     for (uint32_t i = 0; i < request->n; i++)
         waits_for_owner = waits_for_owner || request->slots[i].state == SLOT_ASKED;
-    return (!waits_for_owner || request->hedged) && quorum_of_read_is_met(request, true) &&
-           has_live_value(request);
+    return (!waits_for_owner || request_is_hedged(request)) &&
+           quorum_of_read_is_met(request, true) && has_live_value(request);
 }
 
 static bool awaits_repairs(const struct request *request) {
@@ -274,7 +273,7 @@ void coordinator_get_expire(struct node *node, struct request *request) {
 static uint32_t usable_owners(struct node *node, const struct request *plan) {
     uint32_t places = 0;
     for (uint32_t i = 0; i < plan->n; i++)
-        places |= (uint32_t)can_be_asked(node, plan, i) << i;
+        places |= (uint32_t)coordinator_can_read(node, plan, i) << i;
     return places;
 }
 
@@ -320,7 +319,7 @@ static void begin(struct node *node, struct request *request) {
     request->slot_count = request->n;
     for (uint8_t i = 0; i < request->n; i++) {
         request->slots[i] = (struct request_slot){.member = request->list[i], .stands_for = i};
-        if (can_be_asked(node, request, i))
+        if (coordinator_can_read(node, request, i))
             continue;
         request->slots[i].state = SLOT_FAILED;
         request->slots[i].is_filling =

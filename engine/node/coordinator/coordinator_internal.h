@@ -9,6 +9,8 @@
  *     coordinator_large.c        an answer that there is no room for
  *     coordinator_put_begin.c, coordinator_put_mint.c, coordinator_put_ask.c, coordinator_put.c
  *                                a write: it begins, gets its dot, is sent, and is answered
+ *     write_order.c              which timestamp it gets, and when it is repeated
+ *     write_query.c              the first round trip of a strict write
  *     coordinator_hand.c         a write that another replica coordinates
  *     coordinator_hand_hedge.c   the same, when that replica falls silent
  *     relay.c                    a write that crosses the distance once
@@ -64,6 +66,8 @@ const char *coordinator_why_unavailable(const struct node *node, uint16_t partit
 
 /* --- coordinator_get.c */
 void coordinator_get(struct node *node, const struct operation *operation);
+/* Whether this one of the first n can be asked. */
+bool coordinator_can_read(struct node *node, const struct request *request, uint32_t place);
 /* Whether enough replicas can be reached for a get as planned, whatever its key. */
 bool coordinator_get_is_possible(struct node *node, const struct request *plan);
 void coordinator_get_take(struct node *node, struct request *request, uint32_t member,
@@ -98,15 +102,29 @@ void read_repair_send(struct node *node, struct request *request, bool tracked);
 /* The member has answered a repair that no request waits for. */
 void read_repair_answered(struct node *node, uint32_t member);
 
-/* --- coordinator_put.c
- *
- * The node that holds the client's session draws a write's timestamp when it takes the command in,
- * and the node that mints the dot uses that one: so two writes of a client never change places,
- * however late one of them is carried out. When clocks disagree, a replica may hold an earlier
- * write with a greater timestamp; it says so instead of taking the write. Then the session's node,
- * and only it, gives the write a timestamp behind that one, and all are asked once more. What a
- * replica tells of in the second round cannot have been acknowledged before the write began, and no
- * longer matters. */
+/* --- write_order.c */
+#define WRITE_ORDER_TOO_LATE                                                                       \
+    "this node stood still or took the client for gone, and something newer was written"
+/* Whether the write may get a later timestamp now. */
+bool write_order_may_restamp(const struct node *node, const struct request *request);
+/* Gives the write the timestamp right after `newer`. False when its client may be gone. */
+MUST_USE bool write_order_pass(struct node *node, struct request *request, struct timestamp newer);
+/* A quorum has the write. True when it must be repeated before the client is answered. */
+bool write_order_needs_repeat(const struct request *request);
+/* Begins the repeat from the request's value and context; the request may be gone afterwards. False
+ * when its client may be gone: then the write is in doubt. */
+MUST_USE bool write_order_repeat(struct node *node, struct request *request);
+
+/* --- write_query.c */
+bool write_query_is_needed(const struct request *plan);
+/* Also when the key has got other owners. The request may be gone afterwards. */
+void write_query_begin(struct node *node, struct request *request);
+void write_query_take(struct node *node, struct request *request, uint32_t member,
+                      enum peer_status status, struct timestamp latest);
+/* The request is gone afterwards. */
+void write_query_fail(struct node *node, struct request *request);
+
+/* --- coordinator_put_begin.c, coordinator_put.c */
 void coordinator_put(struct node *node, const struct operation *operation);
 /* Whether an owner's put can begin. If not, and one data centre is the reason, `centre` is its
  * name; it may be null. */
@@ -115,9 +133,12 @@ bool coordinator_put_reaches_enough(struct node *node, const struct request *pla
 /* The same for a put. */
 bool coordinator_put_is_possible(struct node *node, const struct request *plan);
 void coordinator_put_anew(struct node *node, struct request *request);
-/* Whether the client that asked here still waits for this very write. */
-bool coordinator_put_client_waits(const struct node *node, const struct request *request);
-/* Nothing was written, unless there was a first round. The request is gone afterwards. */
+/* Mints a write that has waited, or hands it over. The request may be gone afterwards. */
+void coordinator_put_resume(struct node *node, struct request *request);
+/* Answers the client: a quorum has the write. */
+void coordinator_put_complete(struct node *node, struct request *request);
+/* This copy was not written. If another may be, the write is in doubt. The request is gone
+ * afterwards. */
 void coordinator_put_refuse(struct node *node, struct request *request,
                             enum operation_status status, const char *reason);
 /* This node's log holds what was minted: now others may know of it. */
@@ -129,13 +150,16 @@ void coordinator_put_self(struct node *node, struct request *request, enum peer_
 void coordinator_put_lost(struct node *node, struct request *request, uint32_t member);
 void coordinator_put_hedge(struct node *node, struct request *request);
 void coordinator_put_expire(struct node *node, struct request *request);
-/* True when the write can still come after the newer sibling that was met: the client waits here
- * for its answer. Then it has got a timestamp behind that sibling. */
-MUST_USE bool coordinator_put_catches_up(struct node *node, struct request *request);
 /* Ends the tail: replicas that have not acknowledged will get a hint. */
 void coordinator_put_finish(struct node *node, struct request *request);
 
 /* --- coordinator_put_mint.c */
+/* Copies what a write needs while it waits, unless it has waited before. */
+void coordinator_put_keep(struct request *request, struct bytes value,
+                          const struct version_vector *context);
+/* What was kept, decoded into `room`; null for a blind write. */
+const struct version_vector *coordinator_put_context(const struct request *request,
+                                                     struct version_vector *room);
 void coordinator_put_mint(struct node *node, struct request *request, struct bytes value,
                           const struct version_vector *context);
 void coordinator_put_wake(struct node *node, struct request *request);
@@ -149,9 +173,6 @@ void coordinator_put_ask_stand_in(struct node *node, struct request *request, ui
 /* This one of the first n does not pass the write on, or too late: the others are asked
  * directly. */
 void coordinator_put_ask_without(struct node *node, struct request *request, uint32_t relay);
-/* Of a write that was answered, and so does not come with a later timestamp: replicas that did not
- * take it, because they held something newer, get it as it is. */
-void coordinator_put_ask_again(struct node *node, struct request *request);
 /* The same replica goes by another map, and is asked again. False when it has refused too often. */
 MUST_USE bool coordinator_put_ask_behind(struct node *node, struct request *request,
                                          struct request_slot *slot);
@@ -179,8 +200,7 @@ const char *coordinator_doubt(struct node *node, const struct request *request);
 /* Whether an owner that answers reads can take the put, from this place of the list on. While a
  * partition moves, the other owners may lose it with the next map, and could not finish the put. */
 bool coordinator_hand_finds_reader(struct node *node, const struct request *plan, uint32_t first);
-void coordinator_hand(struct node *node, struct request *request,
-                      const struct operation *operation);
+void coordinator_hand(struct node *node, struct request *request);
 /* This owner's disk has no space, and nothing is done yet: another one is asked. The request may be
  * gone afterwards. False when that is for the peer to do that handed it over. */
 MUST_USE bool coordinator_hand_over(struct node *node, struct request *request);
@@ -190,8 +210,6 @@ void coordinator_hand_reply(struct node *node, struct request *request, uint32_t
 void coordinator_hand_anew(struct node *node, struct request *request);
 void coordinator_hand_lost(struct node *node, struct request *request, uint32_t member);
 void coordinator_hand_expire(struct node *node, struct request *request);
-/* Whether a put that was handed to this member waits for its answer. */
-bool coordinator_hand_awaits(struct node *node, uint32_t member);
 /* Hands the put to the next replica that can be reached; false when there is none left. */
 bool coordinator_hand_on(struct node *node, struct request *request);
 
@@ -200,13 +218,6 @@ bool coordinator_hand_on(struct node *node, struct request *request);
 /* Sets the timer to when the replica that was asked last is overdue. */
 void coordinator_hand_watch(struct node *node, struct request *request);
 void coordinator_hand_hedge(struct node *node, struct request *request);
-/* Notes a reply that is no success. False when no other replica owes one: then it is not noted. */
-MUST_USE bool coordinator_hand_sets_aside(struct node *node, struct request *request,
-                                          struct request_slot *slot,
-                                          const struct peer_message *reply);
-/* Of the last reply and those set aside: leaves the one to act on in `reply`, gives its slot. */
-struct request_slot *coordinator_hand_resume(struct request *request, struct request_slot *last,
-                                             struct peer_message *reply);
 
 /* --- scan.c */
 void scan_begin(struct node *node, const struct operation *operation);

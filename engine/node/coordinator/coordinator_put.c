@@ -4,53 +4,25 @@
 
 /* --- answering -------------------------------------------------------------------------------- */
 
-/* Something newer was there, and the write is to come after it. */
-static bool is_overtaken(const struct request *request) {
-    return request->newer.value != 0 && !request->is_second;
-}
-
-static void answer_peer(struct node *node, const struct request *request,
-                        const struct version_vector *context) {
+static void answer_peer(struct node *node, const struct request *request) {
+    struct version_vector context;
     struct peer_message reply = {
         .kind = PEER_PUT_REPLY,
         .request = request->tag,
-        .status = is_overtaken(request) ? PEER_OVERTAKEN : PEER_OK,
-        .dot = request->dot,
-        .at = request->newer,
+        .status = request->newer.value != 0 ? PEER_OVERTAKEN : PEER_OK,
+        .at = timestamp_later(request->latest, request->newer),
         .flags = (request->existed ? (uint32_t)PEER_FLAG_EXISTED : 0) |
                  (request->has_company ? (uint32_t)PEER_FLAG_MORE : 0),
-        .context = context,
+        .context = coordinator_put_context(request, &context),
     };
     peer_reply(node, request->link, &reply);
 }
 
-/* The client may write again from now on, and that must stay the last. */
-static void let_client_go_on(struct node *node, const struct request *request) {
-    answered_writes_note(&node->replica->answered, request->dot.counter);
-}
-
-static void answer(struct node *node, struct request *request) {
-    MARK_IF(node, !is_overtaken(request), WRITE_ACKNOWLEDGED, .key = buffer_bytes(&request->key),
-            .number = request->dot.actor, .other = request->dot.counter,
-            .value = bytes_of(
-                (uint8_t[]){request->wished.w, request->wished.dw, request->wished.pw}, 3));
-    MARK_IF(node, request->primary_answers < request->answers, WRITE_ACKNOWLEDGED_BY_HINTS);
-    MARK_IF(node, node->moving.phase != MOVING_NOT, WRITE_ACKNOWLEDGED_IN_MOVE);
-    MARK_IF(node, request->keyspace->config.w_place == QUORUM_LOCAL, WRITE_QUORUM_LOCAL);
-    MARK_IF(node, request->keyspace->config.w_place == QUORUM_EACH, WRITE_QUORUM_EACH);
-    node->figures.writes++;
-    if (!is_overtaken(request))
-        let_client_go_on(node, request);
-    request_move(node, request, REQUEST_ANSWERED);
+void coordinator_put_complete(struct node *node, struct request *request) {
     struct version_vector context;
-    struct reader reader = reader_of(buffer_bytes(&request->context));
-    bool decoded = vector_decode(&reader, &context);
-    /* The node that asked for a second round has the context of the first. */
-    CHECK(decoded || (request->is_second && request->from_peer));
-    if (request->from_peer) {
-        answer_peer(node, request, &context);
-        return;
-    }
+    vector_clear(&context);
+    (void)coordinator_put_context(request, &context);
+    context.latest = request->latest;
     struct operation_result result = {.status = OPERATION_OK,
                                       .context = &context,
                                       .existed = request->existed,
@@ -58,9 +30,36 @@ static void answer(struct node *node, struct request *request) {
     node->complete(node, request->link, request->tag, &result);
 }
 
+static void answer(struct node *node, struct request *request) {
+    MARK(node, WRITE_ACKNOWLEDGED, .key = buffer_bytes(&request->key), .number = request->dot.actor,
+         .other = request->dot.counter,
+         .value =
+             bytes_of((uint8_t[]){request->wished.w, request->wished.dw, request->wished.pw}, 3));
+    MARK_IF(node, request->primary_answers < request->answers, WRITE_ACKNOWLEDGED_BY_HINTS);
+    MARK_IF(node, node->moving.phase != MOVING_NOT, WRITE_ACKNOWLEDGED_IN_MOVE);
+    MARK_IF(node, request->keyspace->config.w_place == QUORUM_LOCAL, WRITE_QUORUM_LOCAL);
+    MARK_IF(node, request->keyspace->config.w_place == QUORUM_EACH, WRITE_QUORUM_EACH);
+    node->figures.writes++;
+    request_move(node, request, REQUEST_ANSWERED);
+    if (request->from_peer)
+        answer_peer(node, request);
+    else
+        coordinator_put_complete(node, request);
+}
+
+void coordinator_put_refuse(struct node *node, struct request *request,
+                            enum operation_status status, const char *reason) {
+    if (request_is_exposed(request) && status != OPERATION_IN_DOUBT) {
+        MARK(node, REPEAT_REFUSED);
+        status = OPERATION_IN_DOUBT;
+        reason = "a replica may have the write, and the next try failed";
+    }
+    coordinator_fail(node, request, status, reason);
+    request_release(node, request);
+}
+
 static void answer_in_doubt(struct node *node, struct request *request, const char *reason) {
     MARK(node, WRITE_IN_DOUBT);
-    let_client_go_on(node, request);
     request_move(node, request, REQUEST_ANSWERED);
     coordinator_fail(node, request, OPERATION_IN_DOUBT, reason);
 }
@@ -70,7 +69,7 @@ static void answer_in_doubt(struct node *node, struct request *request, const ch
 static bool slot_is_covered(const struct request *request, uint32_t primary) {
     for (uint32_t i = 0; i < request->slot_count; i++) {
         const struct request_slot *slot = &request->slots[i];
-        if (slot->stands_for == primary && slot->state == SLOT_ANSWERED && !slot->holds_newer)
+        if (slot->stands_for == primary && slot->state == SLOT_ANSWERED)
             return true;
     }
     return false;
@@ -93,108 +92,44 @@ void coordinator_put_finish(struct node *node, struct request *request) {
     request_release(node, request);
 }
 
-/* --- a second round --------------------------------------------------------------------------- */
-
-/* A client whose connection is gone may have written again on another one, and been answered. This
- * write must not come after that. */
-bool coordinator_put_client_waits(const struct node *node, const struct request *request) {
-    if (request->from_peer || standstill_concerns(node, request->began))
-        return false;
-    const struct node_link *link = link_find(node, request->link);
-    return link != NULL && !link->may_be_gone;
-}
-
-bool coordinator_put_catches_up(struct node *node, struct request *request) {
-    if (!coordinator_put_client_waits(node, request) || request->newer.value == 0)
-        return false;
-    /* Right behind it, and not at this moment: others may have written since, after one that took
-     * this write's place. */
-    request->at = logical_clock_follow(&node->clock, request->newer, node->wall);
-    request->newer = (struct timestamp){0};
-    return true;
-}
-
-static void swap(struct buffer *left, struct buffer *right) {
-    struct buffer kept = *left;
-    *left = *right;
-    *right = kept;
-}
-
-/* The object of the first round is kept: hints are made of it should there be no second one. */
-static void begin_second_round(struct node *node, struct request *request) {
-    MARK(node, SECOND_ROUND_BEGUN);
-    request_renumber(request);
-    request_move(node, request, REQUEST_MINTING);
-    request->is_second = true;
-    swap(&request->value, &request->object);
-    buffer_clear(&request->object);
-    request->answers = 0;
-    request->durable_answers = 0;
-    request->own_is_durable = false;
-    request->primary_answers = 0;
-    request->slot_count = request->asked_before_count = 0;
-    request->next_fallback = request->n;
-    request_hedge_anew(node, request);
-    coordinator_put_wake(node, request);
-}
-
-void coordinator_put_refuse(struct node *node, struct request *request,
-                            enum operation_status status, const char *reason) {
-    static const char SECOND_TRY[] = "an earlier write was in the way, and the second try failed";
-    if (request->is_second && !request->from_peer) {
-        MARK(node, SECOND_ROUND_FAILED);
-        swap(&request->value, &request->object);
-        answer_in_doubt(node, request, SECOND_TRY);
-        coordinator_put_finish(node, request);
-        return;
-    }
-    /* The first round of a write that was handed over was a request of its own, and has left its
-     * hints. */
-    if (request->is_second)
-        coordinator_fail(node, request, OPERATION_IN_DOUBT, SECOND_TRY);
-    else
-        coordinator_fail(node, request, status, reason);
-    request_release(node, request);
-}
-
 /* --- judging ---------------------------------------------------------------------------------- */
+
+/* A write that was minted at once has its value only in the object. */
+static void keep_value(struct request *request) {
+    struct object object;
+    bool decoded = object_decode(buffer_bytes(&request->object), &object);
+    const struct sibling *written = object_sibling(&object, request->dot);
+    CHECK(decoded && written != NULL);
+    buffer_clear(&request->value);
+    buffer_append(&request->value, written->value);
+}
 
 /* The request may be gone afterwards. */
 static void judge(struct node *node, struct request *request) {
     if (request->phase == REQUEST_COLLECTING) {
-        bool ends = !is_overtaken(request) || request->from_peer;
-        bool is_met = quorum_of_write_is_met(request);
-        if (is_met && !ends && request->self_is_owner &&
-            coordinator_put_catches_up(node, request)) {
-            begin_second_round(node, request);
-            return;
-        }
-        if (is_met && ends)
+        if (!quorum_of_write_is_met(request)) {
+            if (!quorum_of_write_can_be_met(request))
+                answer_in_doubt(node, request, coordinator_doubt(node, request));
+        } else if (!write_order_needs_repeat(request)) {
             answer(node, request);
-        else if (is_met)
-            answer_in_doubt(node, request,
-                            "this node stood still, owns the key no more or took the client for "
-                            "gone, and something newer was written");
-        else if (!quorum_of_write_can_be_met(request))
-            answer_in_doubt(node, request, coordinator_doubt(node, request));
+        } else {
+            keep_value(request);
+            if (write_order_repeat(node, request))
+                return;
+            answer_in_doubt(node, request, WRITE_ORDER_TOO_LATE);
+        }
     }
-    if (request->phase == REQUEST_ANSWERED)
-        coordinator_put_ask_again(node, request);
     if (request->phase == REQUEST_ANSWERED && request_asked_count(request) == 0)
         coordinator_put_finish(node, request);
 }
 
 /* --- other owners ----------------------------------------------------------------------------- */
 
-/* Nothing was written yet, but for a write that came to its second round here. */
 static void leave_to_owners(struct node *node, struct request *request) {
-    static const char MOVED[] = "the key has moved to other nodes meanwhile";
     MARK(node, WRITE_LEFT_TO_NEW_OWNERS);
-    if (!request->is_second && coordinator_hand_over(node, request))
-        return;
-    coordinator_fail(node, request, request->is_second ? OPERATION_IN_DOUBT : OPERATION_BUSY,
-                     MOVED);
-    request_release(node, request);
+    if (!coordinator_hand_over(node, request))
+        coordinator_put_refuse(node, request, OPERATION_BUSY,
+                               "the key has moved to other nodes meanwhile");
 }
 
 static bool asks_as_owner(const struct request *request, uint32_t member) {
@@ -232,6 +167,11 @@ void coordinator_put_anew(struct node *node, struct request *request) {
     struct request_slot before[REQUEST_SLOTS_MAX];
     uint32_t count = request->slot_count;
     memcpy(before, request->slots, sizeof before);
+    if (request->phase == REQUEST_QUERYING) {
+        MARK(node, QUERY_RESTARTED);
+        write_query_begin(node, request);
+        return;
+    }
     if (request->phase == REQUEST_MINTING && !request->self_is_owner) {
         leave_to_owners(node, request);
         return;
@@ -240,7 +180,10 @@ void coordinator_put_anew(struct node *node, struct request *request) {
         return;
     MARK(node, WRITE_REPLANNED);
     note_asked_before(request);
-    request->answers = request->durable_answers = request->primary_answers = 0;
+    request->answers = request->primary_answers = 0;
+    if (!request->self_is_owner)
+        request->own_sync = OWN_SYNC_NONE;
+    request->durable_answers = request->own_sync == OWN_SYNC_DONE;
     coordinator_put_ask(node, request);
     for (uint32_t i = 0; i < request->n; i++) {
         struct request_slot *slot = &request->slots[i];
@@ -248,7 +191,7 @@ void coordinator_put_anew(struct node *node, struct request *request) {
             if (before[j].member != slot->member || before[j].stands_for != j)
                 continue;
             slot->was_asked_again = before[j].state == SLOT_ASKED && slot->state == SLOT_ASKED;
-            if (before[j].state != SLOT_ANSWERED || before[j].holds_newer)
+            if (before[j].state != SLOT_ANSWERED)
                 continue;
             slot->state = SLOT_ANSWERED;
             slot->is_durable = before[j].is_durable;
@@ -256,9 +199,6 @@ void coordinator_put_anew(struct node *node, struct request *request) {
             request->primary_answers++;
             request->durable_answers = (uint8_t)(request->durable_answers + slot->is_durable);
         }
-        request->durable_answers =
-            (uint8_t)(request->durable_answers +
-                      (is_self(node, slot->member) && request->own_is_durable));
     }
     judge(node, request);
 }
@@ -286,9 +226,7 @@ void coordinator_put_take(struct node *node, struct request *request, uint32_t m
     }
     if (status == PEER_OTHER_MAP && coordinator_put_ask_behind(node, request, slot))
         return;
-    slot->holds_newer = newer.value != 0 && !request->is_second;
-    if (newer.value > request->newer.value)
-        request->newer = newer;
+    request->newer = timestamp_later(request->newer, newer);
     bool done = status == PEER_OK;
     slot->state = done ? SLOT_ANSWERED : SLOT_FAILED;
     slot->is_full = status == PEER_NO_SPACE;
@@ -308,29 +246,19 @@ void coordinator_put_take(struct node *node, struct request *request, uint32_t m
 
 void coordinator_put_self(struct node *node, struct request *request, enum peer_status status,
                           bool durable_part) {
-    if (durable_part) {
-        request->durable_answers =
-            (uint8_t)(request->durable_answers + request->awaits_own_durability);
-        request->own_is_durable = true;
-        request->awaits_own_durability = false;
+    if (!durable_part) {
+        coordinator_put_take(node, request, node->self, status, false, (struct timestamp){0});
+    } else if (request->own_sync == OWN_SYNC_AWAITED) {
+        request->own_sync = OWN_SYNC_DONE;
+        request->durable_answers++;
         judge(node, request);
-        return;
-    }
-    coordinator_put_take(node, request, node->self, status, false, (struct timestamp){0});
-}
-
-void coordinator_client_left(struct node *node, struct link_id link) {
-    uint32_t capacity = request_capacity(node);
-    for (uint32_t i = 0; i < capacity; i++) {
-        const struct request *request = request_at(node, i);
-        if (request != NULL && request->kind == REQUEST_PUT && !request->from_peer &&
-            request->link.value == link.value)
-            let_client_go_on(node, request);
     }
 }
 
 void coordinator_put_lost(struct node *node, struct request *request, uint32_t member) {
-    if (request->phase != REQUEST_MINTING && request->phase != REQUEST_WRITING)
+    if (request->phase == REQUEST_QUERYING)
+        write_query_take(node, request, member, PEER_FAILED, (struct timestamp){0});
+    else
         coordinator_put_take(node, request, member, PEER_FAILED, false, (struct timestamp){0});
 }
 
@@ -340,7 +268,7 @@ void coordinator_put_hedge(struct node *node, struct request *request) {
         replica_stop_awaiting_log(node);
         return;
     }
-    if (request->phase == REQUEST_MINTING)
+    if (request->phase == REQUEST_QUERYING || request->phase == REQUEST_MINTING)
         return;
     for (uint8_t i = 0; i < request->n; i++) {
         const struct request_slot *slot = &request->slots[i];
@@ -359,6 +287,9 @@ void coordinator_put_hedge(struct node *node, struct request *request) {
 
 void coordinator_put_expire(struct node *node, struct request *request) {
     switch (request->phase) {
+    case REQUEST_QUERYING:
+        write_query_fail(node, request);
+        return;
     case REQUEST_MINTING:
         coordinator_put_refuse(node, request, OPERATION_BUSY,
                                "this node's store did not answer in time");
@@ -372,6 +303,7 @@ void coordinator_put_expire(struct node *node, struct request *request) {
     case REQUEST_FREE:
     case REQUEST_READING:
     case REQUEST_HANDED:
+    case REQUEST_AWAITING_MAP:
     case REQUEST_REPAIRING:
     case REQUEST_PHASES:
         CHECK_UNREACHABLE("a put is never in this phase");

@@ -3,9 +3,8 @@
 
 #include "engine/base/mark.h"
 
-/* Before the client has its answer, a replica that holds something newer says so instead of taking
- * the write, which may come again with a later timestamp. Afterwards the write is as it is, and
- * every replica takes it like any repair. */
+/* Before the client has its answer, a replica is told which sibling is new: it reports what is newer
+ * than that. Afterwards it takes the object like any repair. */
 static struct peer_message write_message(const struct request *request) {
     struct peer_message message = {
         .kind = PEER_WRITE,
@@ -14,10 +13,8 @@ static struct peer_message write_message(const struct request *request) {
         .payload = buffer_bytes(&request->object),
         .flags = request->dw > 0 ? (uint32_t)PEER_FLAG_DURABLE : 0,
     };
-    if (request->phase == REQUEST_ANSWERED)
-        return message;
-    message.flags |= request->is_second ? 0 : (uint32_t)PEER_FLAG_COMES_AGAIN;
-    message.dot = request->dot;
+    if (request->phase != REQUEST_ANSWERED)
+        message.dot = request->dot;
     return message;
 }
 
@@ -114,18 +111,6 @@ void coordinator_put_ask_without(struct node *node, struct request *request, uin
         ask(node, request, slot);
         if (slot->state == SLOT_FAILED)
             coordinator_put_ask_stand_in(node, request, (uint8_t)i);
-    }
-}
-
-void coordinator_put_ask_again(struct node *node, struct request *request) {
-    for (uint32_t i = 0; i < request->slot_count; i++) {
-        struct request_slot *slot = &request->slots[i];
-        if (!slot->holds_newer)
-            continue;
-        MARK(node, DEFERRED_WRITE_SENT_AGAIN);
-        slot->holds_newer = false;
-        request_hedge_anew(node, request);
-        ask(node, request, slot);
     }
 }
 

@@ -17,25 +17,42 @@ bool coordinator_put_reaches_enough(struct node *node, const struct request *pla
 
 static void refuse(struct node *node, struct request *request, const char *reason) {
     MARK(node, WRITE_UNAVAILABLE);
-    coordinator_fail(node, request, OPERATION_UNAVAILABLE, reason);
-    request_release(node, request);
+    coordinator_put_refuse(node, request, OPERATION_UNAVAILABLE, reason);
 }
 
-static void begin(struct node *node, struct request *request, const struct operation *operation,
-                  struct duration timeout) {
+static bool mints_here(struct node *node, const struct request *request) {
+    return request->from_peer || request->self_is_reader ||
+           (request->self_is_owner && !coordinator_hand_finds_reader(node, request, 0));
+}
+
+static void mint_or_hand(struct node *node, struct request *request, struct bytes value,
+                         const struct version_vector *context) {
     struct bytes centre = {0};
-    request->tombstone = operation->kind == OPERATION_DELETE;
-    request->blind = operation->context == NULL;
-    MARK_IF(node, !write_floor_allows(node, request->list, request->n), WRITE_REFUSED_FOR_FLOOR);
-    request_start_timer(node, request, timeout);
-    if (request->kind == REQUEST_HANDED_PUT)
-        coordinator_hand(node, request, operation);
-    else if (!write_floor_allows(node, request->list, request->n))
+    if (!mints_here(node, request)) {
+        coordinator_put_keep(request, value, context);
+        coordinator_hand(node, request);
+        return;
+    }
+    MARK_IF(node, !request->from_peer && !request->self_is_reader, NEXT_REPLICA_MINTS);
+    if (!write_floor_allows(node, request->list, request->n)) {
+        MARK(node, WRITE_REFUSED_FOR_FLOOR);
         refuse(node, request, WRITE_FLOOR_REFUSAL);
-    else if (coordinator_put_reaches_enough(node, request, &centre))
-        coordinator_put_mint(node, request, operation->value, operation->context);
-    else
+    } else if (coordinator_put_reaches_enough(node, request, &centre)) {
+        coordinator_put_mint(node, request, value, context);
+    } else {
         refuse(node, request, coordinator_too_few(node, centre));
+    }
+}
+
+void coordinator_put_resume(struct node *node, struct request *request) {
+    struct version_vector context;
+    request->kind = REQUEST_PUT;
+    request_move(node, request, REQUEST_MINTING);
+    request_restart(node, request);
+    request->newer = (struct timestamp){0};
+    buffer_clear(&request->object);
+    mint_or_hand(node, request, buffer_bytes(&request->value),
+                 coordinator_put_context(request, &context));
 }
 
 /* Null, or why no write may begin for this client now. */
@@ -58,18 +75,22 @@ void coordinator_put(struct node *node, const struct operation *operation) {
         coordinator_fail_operation(node, operation, OPERATION_BUSY, reason);
         return;
     }
-    bool mints = plan.self_is_reader ||
-                 (plan.self_is_owner && !coordinator_hand_finds_reader(node, &plan, 0));
-    MARK_IF(node, mints && !plan.self_is_reader, NEXT_REPLICA_MINTS);
-    enum request_kind kind = mints ? REQUEST_PUT : REQUEST_HANDED_PUT;
-    struct request *request = coordinator_acquire(node, &plan, kind, operation);
+    struct request *request = coordinator_acquire(node, &plan, REQUEST_PUT, operation);
     if (request == NULL)
         return;
-    struct timestamp seen = {0};
-    if (operation->context != NULL)
-        seen = operation->context->reach;
-    request->at = logical_clock_tick_behind(&node->clock, seen, node->wall);
-    begin(node, request, operation, node->config.request_timeout);
+    const struct version_vector *context = operation->context;
+    request->blind = context == NULL;
+    if (context != NULL)
+        request->latest = timestamp_later(context->latest, context->reach);
+    request->at = logical_clock_tick_behind(&node->clock, request->latest, node->wall);
+    request_start_timer(node, request, node->config.request_timeout);
+    if (!write_query_is_needed(request)) {
+        mint_or_hand(node, request, operation->value, context);
+        return;
+    }
+    coordinator_put_keep(request, operation->value, context);
+    request_move(node, request, REQUEST_QUERYING);
+    write_query_begin(node, request);
 }
 
 static void refuse_peer(struct node *node, struct link_id link, const struct peer_message *message,
@@ -130,14 +151,13 @@ void coordinator_put_for_peer(struct node *node, struct link_id link,
     }
     request->from_peer = true;
     request->at = message->at;
-    request->dot = message->dot;
-    request->tries = (message->flags & PEER_FLAG_COMES_AGAIN) != 0;
-    request->is_second = message->dot.counter != 0;
+    request->blind = operation.context == NULL;
     request->link = link;
     struct duration timeout = duration_of_milliseconds(message->quorum.timeout_milliseconds);
     if (timeout.nanoseconds == 0 || timeout.nanoseconds > node->config.request_timeout.nanoseconds)
         timeout = node->config.request_timeout;
-    begin(node, request, &operation, timeout);
+    request_start_timer(node, request, timeout);
+    mint_or_hand(node, request, operation.value, operation.context);
 }
 
 bool coordinator_put_is_possible(struct node *node, const struct request *plan) {

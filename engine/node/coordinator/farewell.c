@@ -1,7 +1,5 @@
 #include "engine/node/coordinator/coordinator_internal.h"
 
-#include "engine/base/mark.h"
-
 void farewell_say(struct node *node) {
     struct peer_message message = {.kind = PEER_FAREWELL};
     for (uint32_t member = 0; members_next(node, &member); member++) {
@@ -27,17 +25,7 @@ void farewell_answered(struct node *node, uint32_t member) {
 }
 
 void farewell_heard(struct node *node, uint32_t member) {
-    peer_stops(node, member);
-    node->coordinator->farewells[member].is_owed = true;
-    farewell_settle(node, member);
-}
-
-void farewell_settle(struct node *node, uint32_t member) {
-    struct farewell *farewell = &node->coordinator->farewells[member];
     struct peer_message message = {.kind = PEER_FAREWELL};
-    MARK_IF(node, farewell->is_owed && coordinator_hand_awaits(node, member), DRAIN_AWAITS_FORWARD);
-    if (!farewell->is_owed || coordinator_hand_awaits(node, member))
-        return;
-    farewell->is_owed = false;
+    peer_stops(node, member);
     (void)peer_send(node, member, &message);
 }

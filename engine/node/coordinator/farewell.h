@@ -1,13 +1,10 @@
 /* farewell: a node that stops parts from its peers, so that none is left with a request in doubt.
  *
  *     the one that stops   FAREWELL --> peer      the peer sends it nothing new
- *                                   <-- FAREWELL  after all that the peer had sent before, once no
- *                                                 write that it handed over waits for an answer
+ *                                   <-- FAREWELL  after all that the peer had sent before
  *                          answers what came before the peer's FAREWELL, and closes its links
  *
- * A write that was handed over may have to come again, with a later timestamp, and only the replica
- * that minted it can take that: so a peer parts when each of them has ended. One that does not
- * answer is waited for as long as a request may take.
+ * A peer that does not answer is waited for as long as a request may take.
  */
 #ifndef DUNLIN_NODE_FAREWELL_H
 #define DUNLIN_NODE_FAREWELL_H
@@ -19,7 +16,6 @@ struct node;
 
 /* How far this node and another member have parted. */
 struct farewell {
-    bool is_owed;    /* it stops, and has not been answered */
     bool is_awaited; /* this node stops, and it has not answered */
 };
 
@@ -30,8 +26,5 @@ bool farewell_is_over(const struct node *node);
 void farewell_answered(struct node *node, uint32_t member);
 /* A peer stops. */
 void farewell_heard(struct node *node, uint32_t member);
-/* A write that was handed to the peer has ended: if it stops, and this was the last one, it may
- * go. */
-void farewell_settle(struct node *node, uint32_t member);
 
 #endif

@@ -14,12 +14,6 @@ void forward_watch_time(struct node *node, uint32_t member, struct instant sent_
     usual->nanoseconds = taken > fallen ? taken : fallen;
 }
 
-struct instant forward_watch_silent_since(const struct node *node, uint32_t member,
-                                          struct instant sent_at) {
-    struct instant heard_at = node->coordinator->forwards[member].heard_at;
-    return instant_before(sent_at, heard_at) ? heard_at : sent_at;
-}
-
 struct instant forward_watch_due(const struct node *node, uint32_t member, struct instant sent_at) {
     const struct forward_watch *watch = &node->coordinator->forwards[member];
     if (node->config.hedge_after.nanoseconds == 0)
@@ -27,12 +21,8 @@ struct instant forward_watch_due(const struct node *node, uint32_t member, struc
     uint64_t usual = watch->usual.nanoseconds;
     if (usual == 0)
         usual = node->config.request_timeout.nanoseconds / 8;
-    return instant_after(forward_watch_silent_since(node, member, sent_at),
+    return instant_after(instant_before(sent_at, watch->heard_at) ? watch->heard_at : sent_at,
                          (struct duration){node->config.hedge_after.nanoseconds + 2 * usual});
-}
-
-struct duration forward_watch_hedge_delay(const struct node *node) {
-    return (struct duration){node->config.request_timeout.nanoseconds / 4 * 3};
 }
 
 void forward_watch_give_up(struct node *node, uint32_t member) {

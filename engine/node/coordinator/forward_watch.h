@@ -26,14 +26,8 @@ struct forward_watch {
 void forward_watch_hear(struct node *node, uint32_t member);
 /* It has answered a write that was forwarded at this time. */
 void forward_watch_time(struct node *node, uint32_t member, struct instant sent_at);
-/* The later of this time and the member's last reply. */
-struct instant forward_watch_silent_since(const struct node *node, uint32_t member,
-                                          struct instant sent_at);
 /* When a write that was forwarded at this time is overdue, unless the member is heard before. */
 struct instant forward_watch_due(const struct node *node, uint32_t member, struct instant sent_at);
-/* How long a replica must be silent before a write is hedged: a pause of this length never goes
- * unnoticed (standstill.h). */
-struct duration forward_watch_hedge_delay(const struct node *node);
 void forward_watch_give_up(struct node *node, uint32_t member);
 bool forward_watch_is_silent(const struct node *node, uint32_t member);
 

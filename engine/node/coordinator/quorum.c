@@ -317,7 +317,7 @@ bool quorum_of_write_can_be_met(const struct request *request) {
         primaries += may_count && i < request->n;
     }
     /* An own write that is written and not yet durable owes its durability. */
-    uint32_t own_durability = request->awaits_own_durability;
+    uint32_t own_durability = request->own_sync == OWN_SYNC_AWAITED;
     return is_met_by_number(request, request->answers + asked, ANSWERED_OR_ASKED) &&
            request->durable_answers + asked + own_durability >= request->dw &&
            request->primary_answers + primaries >= request->pw &&

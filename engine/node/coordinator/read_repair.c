@@ -112,6 +112,9 @@ static bool send_to_peer(struct node *node, const struct request *request, uint3
         .request = tracked ? request->number : 0,
         .key = buffer_bytes(&request->key),
         .payload = buffer_bytes(&request->object),
+        .flags = tracked && replica_must_sync(node, &request->keyspace->config)
+                     ? (uint32_t)PEER_FLAG_DURABLE
+                     : 0,
     };
     return peer_is_usable(node, member) &&
            (tracked || may_repair(node, member, request->object.size)) &&
@@ -134,7 +137,10 @@ static void repair_slot(struct node *node, struct request *request, struct reque
     struct replica_write write = {.key = buffer_bytes(&request->key),
                                   .object = buffer_bytes(&request->object)};
     if (tracked)
-        write.origin = (struct origin){.kind = ORIGIN_REQUEST, .number = request->number};
+        write.origin =
+            (struct origin){.kind = ORIGIN_REQUEST,
+                            .number = request->number,
+                            .durable = replica_must_sync(node, &request->keyspace->config)};
     struct replica_answer answer = replica_write(node, &write);
     coordinator_answered(node, &answer);
 }

@@ -7,17 +7,24 @@
 
 /* Which phases may follow each one. */
 static const uint32_t ALLOWED[REQUEST_PHASES] = {
-    [REQUEST_FREE] = PHASE(REQUEST_READING) | PHASE(REQUEST_MINTING) | PHASE(REQUEST_HANDED) |
-                     PHASE(REQUEST_WRITING) | PHASE(REQUEST_COLLECTING),
+    [REQUEST_FREE] = PHASE(REQUEST_READING) | PHASE(REQUEST_QUERYING) | PHASE(REQUEST_MINTING) |
+                     PHASE(REQUEST_HANDED) | PHASE(REQUEST_WRITING) | PHASE(REQUEST_COLLECTING),
     [REQUEST_READING] = PHASE(REQUEST_FREE),
-    [REQUEST_MINTING] = PHASE(REQUEST_WRITING) | PHASE(REQUEST_HANDED) | PHASE(REQUEST_ANSWERED) |
-                        PHASE(REQUEST_FREE),
+    [REQUEST_QUERYING] = PHASE(REQUEST_MINTING) | PHASE(REQUEST_FREE),
+    [REQUEST_MINTING] = PHASE(REQUEST_WRITING) | PHASE(REQUEST_HANDED) | PHASE(REQUEST_FREE),
     [REQUEST_WRITING] = PHASE(REQUEST_COLLECTING) | PHASE(REQUEST_ANSWERED) | PHASE(REQUEST_FREE),
-    [REQUEST_HANDED] = PHASE(REQUEST_FREE),
+    [REQUEST_HANDED] = PHASE(REQUEST_AWAITING_MAP) | PHASE(REQUEST_MINTING) | PHASE(REQUEST_FREE),
+    [REQUEST_AWAITING_MAP] = PHASE(REQUEST_HANDED) | PHASE(REQUEST_FREE),
     [REQUEST_COLLECTING] = PHASE(REQUEST_REPAIRING) | PHASE(REQUEST_MINTING) |
                            PHASE(REQUEST_ANSWERED) | PHASE(REQUEST_FREE),
     [REQUEST_REPAIRING] = PHASE(REQUEST_ANSWERED) | PHASE(REQUEST_FREE),
     [REQUEST_ANSWERED] = PHASE(REQUEST_FREE),
+};
+
+static const uint32_t ALLOWED_STAGES[WRITE_STAGES] = {
+    [STAGE_TENTATIVE] = PHASE(STAGE_EXPOSED) | PHASE(STAGE_ORDERED),
+    [STAGE_EXPOSED] = PHASE(STAGE_FINAL),
+    [STAGE_ORDERED] = PHASE(STAGE_FINAL),
 };
 
 static void add_chunk(struct request_pool *pool) {
@@ -123,14 +130,29 @@ void request_move(struct node *node, struct request *request, enum request_phase
     request->phase = phase;
 }
 
+void request_set_stage(struct request *request, enum write_stage stage) {
+    CHECK((ALLOWED_STAGES[request->stage] & PHASE(stage)) != 0);
+    request->stage = stage;
+}
+
+void request_expose(struct request *request) {
+    if (!request_is_exposed(request))
+        request_set_stage(request, request->stage == STAGE_ORDERED ? STAGE_FINAL : STAGE_EXPOSED);
+}
+
 static uint64_t next_number(const struct request *request) {
     return number_of_pool(NUMBER_REQUEST, (request->number >> NUMBER_INDEX_BITS) + 1,
                           number_index(request->number));
 }
 
-void request_renumber(struct request *request) {
+void request_restart(struct node *node, struct request *request) {
     request->number = next_number(request);
     request->timer.owner = request->number;
+    request->slot_count = request->asked_before_count = request->answers = 0;
+    request->durable_answers = request->primary_answers = 0;
+    request->own_sync = OWN_SYNC_NONE;
+    request->next_fallback = request->n;
+    request_hedge_anew(node, request);
 }
 
 void request_release(struct node *node, struct request *request) {
@@ -186,15 +208,14 @@ void request_start_timer(struct node *node, struct request *request, struct dura
 void request_hedge_anew(struct node *node, struct request *request) {
     struct duration hedge = node->config.hedge_after;
     struct instant due = instant_after(node->now, hedge);
-    request->hedged = hedge.nanoseconds == 0 || !instant_before(due, request->expires);
-    deadlines_set(&node->deadlines, &request->timer, request->hedged ? request->expires : due);
+    bool hedges = hedge.nanoseconds != 0 && instant_before(due, request->expires);
+    deadlines_set(&node->deadlines, &request->timer, hedges ? due : request->expires);
 }
 
 void request_hedge_in_any_case(struct node *node, struct request *request) {
-    if (!request->hedged || !instant_before(node->now, request->expires))
+    if (!request_is_hedged(request) || !instant_before(node->now, request->expires))
         return;
     struct duration half = {duration_between(node->now, request->expires).nanoseconds / 2};
-    request->hedged = false;
     deadlines_set(&node->deadlines, &request->timer, instant_after(node->now, half));
 }
 

@@ -1,9 +1,10 @@
 /* request: one operation that waits for replicas or for the store, and the pool that it lives in.
  *
- *                    +--> MINTING --+     (--> WRITING; disk full: --> HANDED; overtaken: again)
- *     FREE --------->+--> HANDED    +--> COLLECTING --> REPAIRING --> ANSWERED --> FREE
- *                    +--> READING   |         |                         ^
- *                    +--------------+         +-------------------------+
+ *     a read     FREE --> COLLECTING --> (REPAIRING) --> ANSWERED --> FREE
+ *     a write    FREE --> (QUERYING) --> (MINTING) --> WRITING --> COLLECTING --> ANSWERED --> FREE
+ *                                          |    ^                      |
+ *                                          v    +------ repeated ------+
+ *                     AWAITING_MAP <--> HANDED --> FREE, or repeated
  *
  * Requests are numbered (kind, generation, index in the pool), so a reply finds its request without
  * a search, and a reply to a request that is gone finds nothing. A request that has answered its
@@ -26,15 +27,29 @@ enum request_kind { REQUEST_GET, REQUEST_PUT, REQUEST_HANDED_PUT, REQUEST_LOCAL,
 
 enum request_phase {
     REQUEST_FREE,
-    REQUEST_READING,    /* of a local read or a scan: waits for a block */
-    REQUEST_MINTING,    /* waits for a block, or for room in the store; nothing is written yet */
-    REQUEST_WRITING,    /* minted, and not yet in this node's log: no other node knows of it */
-    REQUEST_HANDED,     /* a replica coordinates; its answer is awaited */
-    REQUEST_COLLECTING, /* replicas were asked, too few have answered */
-    REQUEST_REPAIRING,  /* a strict read: enough have answered, too few hold the result */
-    REQUEST_ANSWERED,   /* the client has its answer, some replicas still owe theirs */
+    REQUEST_READING,  /* of a local read or a scan: waits for a block */
+    REQUEST_QUERYING, /* a strict write asks replicas for their greatest timestamp */
+    REQUEST_MINTING, /* waits for a block, or for room in the store; this copy is not written yet */
+    REQUEST_WRITING, /* minted, and not yet in this node's log: no other node knows of it */
+    REQUEST_HANDED,  /* a replica coordinates; its answer is awaited */
+    REQUEST_AWAITING_MAP, /* all replicas refused it, because they have a newer map */
+    REQUEST_COLLECTING,   /* replicas were asked, too few have answered */
+    REQUEST_REPAIRING,    /* a strict read: enough have answered, too few hold the result */
+    REQUEST_ANSWERED,     /* the client has its answer, some replicas still owe theirs */
     REQUEST_PHASES,
 };
+
+/* What may still become of a write's timestamp. A stored copy keeps the one that it has.
+ *
+ *                              no copy exists      a copy may exist
+ *     may be written again     TENTATIVE    -->    EXPOSED
+ *                                  |                  |  repeated
+ *     is never repeated        ORDERED      -->    FINAL
+ */
+enum write_stage { STAGE_TENTATIVE, STAGE_EXPOSED, STAGE_ORDERED, STAGE_FINAL, WRITE_STAGES };
+
+/* Of a write with DW that this node has minted. */
+enum own_sync { OWN_SYNC_NONE, OWN_SYNC_AWAITED, OWN_SYNC_DONE };
 
 enum slot_state { SLOT_UNASKED, SLOT_ASKED, SLOT_ANSWERED, SLOT_FAILED };
 
@@ -45,10 +60,9 @@ struct request_slot {
     uint8_t stands_for; /* the slot whose work it does; its own index for the first n */
     uint8_t relay; /* of a put: the slot whose member brings it the write; else its own index */
     bool has_stand_in;
-    bool is_full;     /* its disk has no space: nothing was done */
-    bool any_size;    /* of a read: it was asked for a large object too */
-    bool holds_newer; /* than a put: it was not taken */
-    bool is_durable;  /* a put that it has taken */
+    bool is_full;    /* its disk has no space: nothing was done */
+    bool any_size;   /* of a read: it was asked for a large object too */
+    bool is_durable; /* a put that it has taken */
     /* of a read: it stands in for an owner and has nothing for it, which says nothing */
     bool keeps_nothing;
     /* after its owners changed: the first question may still be refused, the second one counts */
@@ -101,9 +115,7 @@ struct request {
     uint16_t readers;            /* bits: the owners that answer reads, and mint if they can */
     bool self_is_reader;         /* an own answer counts, where the partition is held */
     uint8_t left_out;            /* bits: those of the first n that count as no replicas */
-    bool self_is_owner, tombstone, blind, existed, hedged;
-    bool awaits_own_durability; /* of a put whose DW this node counts for */
-    bool own_is_durable;
+    bool self_is_owner;
     bool must_hold; /* of a local read: it answers for all owners */
 
     uint8_t slot_count;
@@ -117,31 +129,32 @@ struct request {
     struct instant began, expires;
     struct instant handed_at; /* of a handed put: when it was last sent */
 
-    bool met_other_owners; /* of a put: a new map came while it was under way */
-    /* Of a put: members that were asked by a former map, in another role, and have not answered.
-     * What a former owner acknowledges is no hint, and a former stand-in's hint is no copy. */
+    /* Of a put. */
+    enum write_stage stage;
+    enum own_sync own_sync;
+    bool blind;       /* it has no context */
+    bool existed;     /* it has met a live value */
+    bool has_company; /* other values stand beside it */
+    uint8_t tries;    /* how often a handed put was sent back */
+    /* Members that were asked by a former map, in another role, and have not answered. What a
+     * former owner acknowledges is no hint, and a former stand-in's hint is no copy. */
     uint16_t asked_before[REQUEST_SLOTS_MAX];
     uint8_t asked_before_count;
-    bool has_company;      /* of a put: other values stand beside it */
     struct dot dot;
-    struct timestamp at; /* of a put: when its client asked for it */
-    /* of a put: the greatest timestamp that a replica held already, if greater; else 0 */
-    struct timestamp newer;
-    bool is_second; /* of a put: it was overtaken, and gets a later timestamp */
-    /* of a put that was handed over: how often it was overtaken before it was minted */
-    uint8_t tries;
-    bool awaits_map;  /* of a handed put: all owners refused it because they have a newer map */
-    bool may_be_done; /* of a handed put: an owner took it, and was lost before it answered */
+    struct timestamp at;
+    struct timestamp latest; /* the greatest that it has met */
+    struct timestamp newer;  /* it has its full effect only if it is later than this; 0: it has */
+
     struct buffer key;
-    struct buffer value;   /* of a put that waits; in the second round, the object of the first */
+    struct buffer value;   /* of a put that waits, or was handed over */
     struct buffer context; /* encoded: of a put that waits, then of its result */
-    bool has_context;
-    struct buffer object; /* encoded: what is written, or what was merged so far */
-    uint64_t cursor;      /* of a scan */
+    struct buffer object;  /* encoded: what is written, or what was merged so far */
+    uint64_t cursor;       /* of a scan */
     uint32_t wanted, found;
     uint64_t room;             /* of a read: bytes that the answer may have */
     enum operation_kind asked; /* what it began as */
     bool scans_held;           /* of a scan: all that is here */
+    bool is_past_key;          /* of a scan: the entry at `key` was taken */
 };
 
 /* The pool grows by so many. Few, because several walks visit every place, also the free ones. */
@@ -163,10 +176,16 @@ void request_release(struct node *node, struct request *request);
 /* Null when the number belongs to a request that is gone. */
 struct request *request_find(struct node *node, uint64_t number);
 void request_move(struct node *node, struct request *request, enum request_phase phase);
+void request_set_stage(struct request *request, enum write_stage stage);
+/* A copy of the write may be stored from now on. */
+void request_expose(struct request *request);
+static inline bool request_is_exposed(const struct request *request) {
+    return request->stage == STAGE_EXPOSED || request->stage == STAGE_FINAL;
+}
 /* So many bytes are awaited by a read whose client has room for a large answer. */
 void request_count_asked(struct node *node, struct request *request, uint64_t bytes);
-/* Replies to what was asked so far will find nothing. */
-void request_renumber(struct request *request);
+/* Forgets whom it has asked, and what they answered. Their later replies will find nothing. */
+void request_restart(struct node *node, struct request *request);
 /* For walks over all: null for a free place. */
 struct request *request_at(struct node *node, uint32_t index);
 uint32_t request_capacity(const struct node *node);
@@ -178,6 +197,10 @@ void request_start_timer(struct node *node, struct request *request, struct dura
 void request_hedge_anew(struct node *node, struct request *request);
 /* Where no hedge is to come, one comes after half of the time that is left. */
 void request_hedge_in_any_case(struct node *node, struct request *request);
+/* Whether only the deadline is left to wait for. */
+static inline bool request_is_hedged(const struct request *request) {
+    return !instant_before(request->timer.due, request->expires);
+}
 
 /* What a read that waits would be submitted as again. Its key is borrowed. */
 struct operation request_operation(const struct request *request);

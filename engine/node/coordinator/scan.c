@@ -43,7 +43,7 @@ static void prepare(struct request *request) {
         return;
     uint64_t position = request->cursor == 0 ? 0 : request->cursor - 1;
     entry_key_leaf_prefix((uint16_t)(position >> 8), (uint8_t)position, &request->key);
-    request->has_context = false; /* the entry at the key was not taken yet */
+    request->is_past_key = false;
 }
 
 /* Of what another owner lists, whole partitions are passed over. */
@@ -52,7 +52,7 @@ static bool pass_partition(const struct node *node, struct request *request, uin
         return false;
     buffer_clear(&request->key);
     entry_key_leaf_prefix((uint16_t)(partition + 1), 0, &request->key);
-    request->has_context = false;
+    request->is_past_key = false;
     return true;
 }
 
@@ -63,7 +63,7 @@ static void go_on(struct node *node, struct request *request) {
         struct store_entry entry;
         enum store_status status =
             store_scan(node->store, bytes_of(&PREFIX, 1), buffer_bytes(&request->key),
-                       request->has_context, request->number, &entry, node->effects);
+                       request->is_past_key, request->number, &entry, node->effects);
         if (status == STORE_NEED_BLOCK)
             return;
         struct entry_key key;
@@ -89,7 +89,7 @@ static void go_on(struct node *node, struct request *request) {
         take_entry(node, request, &key, entry.value);
         buffer_clear(&request->key);
         buffer_append(&request->key, entry.key);
-        request->has_context = true;
+        request->is_past_key = true;
     }
 }
 

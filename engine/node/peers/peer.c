@@ -217,18 +217,14 @@ static bool has_room(const struct node *node, const struct node_link *link) {
     return link->queued + link->output.size <= output_max(node);
 }
 
-bool peer_may_end_what_it_began(struct node *node, uint32_t member) {
-    const struct peer *peer = node->peers->members[member];
-    return peer->phase == PEER_READY && membership_is_usable(node->membership, member) &&
-           has_room(node, peer->dialled);
-}
-
 void peer_stops(struct node *node, uint32_t member) {
     node->peers->members[member]->stops = true;
 }
 
 bool peer_is_usable(struct node *node, uint32_t member) {
-    return !node->peers->members[member]->stops && peer_may_end_what_it_began(node, member);
+    const struct peer *peer = node->peers->members[member];
+    return !peer->stops && peer->phase == PEER_READY &&
+           membership_is_usable(node->membership, member) && has_room(node, peer->dialled);
 }
 
 static void put_message(struct node *node, struct node_link *link, struct peer_message *message) {

@@ -109,9 +109,6 @@ void peer_stops(struct node *node, uint32_t member);
 
 /* Worth sending a request to: alive, linked, and not behind on what it was sent. Not for self. */
 bool peer_is_usable(struct node *node, uint32_t member);
-/* The same of a member that may be about to stop: it still takes what belongs to a write that it
- * was handed before. */
-bool peer_may_end_what_it_began(struct node *node, uint32_t member);
 /* Sends on the dialled link. False when there is none. */
 bool peer_send(struct node *node, uint32_t member, struct peer_message *message);
 /* Appends a frame that was encoded before. The peer must be usable. */

@@ -92,9 +92,7 @@ static enum peer_status merge_objects(struct node *node, struct merge *merge) {
     MARK_IF(node, is_too_late(node, received, merge->write->dot), WRITE_BELOW_PROMISE);
     if (is_too_late(node, received, merge->write->dot))
         return PEER_BUSY;
-    MARK_IF(node, merge->newer.value != 0 && merge->write->comes_again, WRITE_DEFERRED);
-    if (merge->newer.value != 0 && merge->write->comes_again)
-        return PEER_OK;
+    MARK_IF(node, merge->newer.value != 0, WRITE_MEETS_NEWER);
     merge->old_tombstone = reaper_newest_tombstone(local);
     if (merge->write->target == 0) {
         mark_discarded(node, merge, local);

@@ -164,6 +164,16 @@ static void answer_peer(struct node *node, const struct replica_read *read,
     peer_reply(node, read->origin.link, &reply);
 }
 
+/* Tombstones up to `known` may have been collected, and a write must be later than these too. */
+static void reduce_to_timestamp(struct replica_answer *answer) {
+    struct object object;
+    object_clear(&object);
+    if (answer->object.size > 0 && !object_decode(answer->object, &object))
+        answer->status = PEER_FAILED;
+    answer->known = timestamp_later(answer->known, object_latest(&object));
+    answer->object = (struct bytes){0};
+}
+
 static void answer_read(struct node *node, const struct replica_read *read, enum peer_status status,
                         struct bytes object, struct timestamp known,
                         struct replica_answer *answer) {
@@ -172,6 +182,8 @@ static void answer_read(struct node *node, const struct replica_read *read, enum
                                   .status = status,
                                   .object = object,
                                   .known = known};
+    if (read->timestamp_only)
+        reduce_to_timestamp(&made);
     if (read->origin.kind == ORIGIN_PEER)
         answer_peer(node, read, &made);
     else
@@ -246,10 +258,11 @@ static enum attempt attempt_read(struct node *node, const struct replica_read *r
         refuse_read(node, read, PEER_NOT_HELD, answer);
         return ATTEMPT_ANSWERED;
     }
-    if (replica_is_unwritten(node, place.leaf, waiter))
+    if (!read->timestamp_only && replica_is_unwritten(node, place.leaf, waiter))
         return ATTEMPT_NEEDS_BLOCK;
     struct bytes value = {0};
-    enum peer_status done = replica_may_lose(node, &place) ? PEER_UNWRITTEN : PEER_OK;
+    bool may_lose = !read->timestamp_only && replica_may_lose(node, &place);
+    enum peer_status done = may_lose ? PEER_UNWRITTEN : PEER_OK;
     MARK_IF(node, done == PEER_UNWRITTEN, READ_OF_UNLOGGED);
     switch (replica_find(node, &place, read->target, read->key, waiter, &value)) {
     case STORE_NEED_BLOCK:
@@ -317,7 +330,6 @@ struct replica_answer replica_write(struct node *node, const struct replica_writ
     job->is_write = true;
     job->target = write->target;
     job->dot = write->dot;
-    job->comes_again = write->comes_again;
     job->changes_hands = write->changes_hands;
     job->origin = write->origin;
     if (attempt == ATTEMPT_NEEDS_ROOM)
@@ -353,6 +365,7 @@ struct replica_answer replica_read(struct node *node, const struct replica_read 
     struct replica_job *job = acquire_job(node->replica, read->key, (struct bytes){0});
     job->is_write = false;
     job->any_size = read->any_size;
+    job->timestamp_only = read->timestamp_only;
     job->target = read->target;
     job->origin = read->origin;
     park(node, job, attempt);
@@ -373,7 +386,6 @@ struct replica_answer replica_wake(struct node *node, uint64_t number) {
                                       .object = buffer_bytes(&job->object),
                                       .target = job->target,
                                       .dot = job->dot,
-                                      .comes_again = job->comes_again,
                                       .changes_hands = job->changes_hands,
                                       .origin = job->origin};
         MARK_IF(node, has_moved_away(node, &write), WRITE_OUTLASTED_OWNERSHIP);
@@ -385,6 +397,7 @@ struct replica_answer replica_wake(struct node *node, uint64_t number) {
         struct replica_read read = {.key = buffer_bytes(&job->key),
                                     .target = job->target,
                                     .any_size = job->any_size,
+                                    .timestamp_only = job->timestamp_only,
                                     .origin = job->origin};
         if (is_given_up(node, job))
             refuse_read(node, &read, PEER_BUSY, &answer);

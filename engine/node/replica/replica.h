@@ -23,7 +23,6 @@
 #include "engine/cluster/peer_message.h"
 #include "engine/data/merkle.h"
 #include "engine/node/core/core.h"
-#include "engine/node/replica/answered_writes.h"
 #include "engine/node/replica/clock_lead.h"
 #include "engine/node/replica/conversion.h"
 #include "engine/node/replica/empty_leaf.h"
@@ -58,7 +57,7 @@ struct origin {
     uint64_t number;
     bool durable; /* answer when durable, not already when written */
     bool existed; /* of a delete: it met a live value that its sender had not known */
-    /* of a client's write: the greatest timestamp that was held already, if greater; else 0 */
+    /* of a client's write: object_newer_than() of what was held */
     struct timestamp newer;
     /* of what this node's exchange has fetched: there is more now than what came */
     bool is_richer;
@@ -71,7 +70,6 @@ struct replica_write {
     uint64_t target;     /* not 0: keep it as a hint for this member id */
     bool changes_hands; /* a hint that has been kept for another one: there is always room for it */
     struct dot dot;     /* of a client's new write within the object; counter 0: it repairs */
-    bool comes_again;   /* when something newer is held, which is all that it wants to know then */
     struct origin origin;
 };
 
@@ -79,6 +77,7 @@ struct replica_read {
     struct bytes key;
     uint64_t target; /* not 0: what is held on behalf of this member id */
     bool any_size;
+    bool timestamp_only; /* the answer has no object, and its greatest timestamp as `known` */
     struct origin origin;
 };
 
@@ -101,38 +100,31 @@ struct replica_mint {
     struct bytes value;
     const struct version_vector *context; /* null exactly when blind */
     bool tombstone, blind;
-    /* `dot` was minted before: it gets the later timestamp `at`, and needs neither value nor
-     * context */
-    bool is_second;
-    bool client_waits; /* here: so the write comes after all that is held, whatever `at` says */
-    /* when something newer is held: so it is minted behind that, and gets its later timestamp
-     * then */
-    bool comes_again;
+    /* It may still get a later timestamp, and then comes after all that is held here. */
+    bool may_restamp;
     uint64_t waiter; /* comes back when a block has arrived */
 
     /* What came of it. */
-    struct timestamp at;    /* before: when the client asked for it */
-    struct timestamp newer; /* the greatest timestamp that was held already, if greater; else 0 */
+    struct timestamp at;     /* before: the timestamp that it was given */
+    struct timestamp latest; /* the greatest in the object, or the floor that refused it */
+    bool is_overtaken;       /* it has its full effect only if repeated later than `latest` */
     struct dot dot;
     uint64_t sequence;
     bool existed;
     bool has_company;      /* other values stand beside it */
     struct buffer *object; /* appended to: the object as it is now */
-    /* replaced when it is done: what the client may claim to have seen; nothing when blind */
+    /* replaced when it is done, unless it is blind: what the client may claim to have seen */
     struct buffer *context_after;
 };
 
 enum mint_outcome {
     MINT_DONE,
-    /* a second round, and no space is left on the disk: `object` is for those that have some */
-    MINT_FOR_OTHERS,
     MINT_NEEDS_BLOCK,
     MINT_BUSY,
-    /* something newer is held, and the client does not wait here: nothing was written */
-    MINT_OVERTAKEN,
-    MINT_FULL,     /* too many siblings: nothing was written */
-    MINT_NO_SPACE, /* on the disk: nothing was written */
-    MINT_CORRUPT,  /* what is held cannot be read: nothing was written */
+    MINT_BELOW_FLOOR, /* and it may not be restamped: nothing was written */
+    MINT_FULL,        /* too many siblings: nothing was written */
+    MINT_NO_SPACE,    /* on the disk: nothing was written */
+    MINT_CORRUPT,     /* what is held cannot be read: nothing was written */
     MINT_FAILED,
 };
 
@@ -143,7 +135,7 @@ struct replica_job {
     struct buffer key, object;
     uint64_t target;
     struct dot dot;
-    bool comes_again, changes_hands;
+    bool timestamp_only, changes_hands;
     struct origin origin;
     struct instant until; /* of a read that waits for its link: the peer has given up by then */
     uint32_t next_free;   /* index + 1 */
@@ -194,7 +186,6 @@ struct replica {
     bool log_is_late;                /* nothing waits for it until it has caught up */
     struct buffer entry;             /* the last that replica_entry() has made */
     struct buffer merged;            /* the last object that a merge has made */
-    struct answered_writes answered; /* of those that this node minted */
     struct clock_lead clock_lead;
 
     struct held held;
@@ -232,8 +223,11 @@ MUST_USE bool replica_is_unwritten(struct node *node, uint8_t leaf, uint64_t wai
  * never see the leaf written. So the next write of the leaf comes after a read that has waited
  * twice: true when it must wait, and then it is woken. */
 MUST_USE bool replica_gives_way(struct node *node, uint8_t leaf, uint64_t waiter);
+/* Whether a strict read counts only synced copies: its keyspace's writes outlive a power loss, so
+ * what it returns must do so too. */
+bool replica_must_sync(const struct node *node, const struct keyspace_config *keyspace);
 /* True when the log lacks a write of what lies here, whichever node made it: a kill may take that
- * away. */
+ * away. Where replica_must_sync(), also when the write is not synced. */
 bool replica_may_lose(const struct node *node, const struct placement *place);
 /* The same for a caller that wants to wait: the waiter is woken now and then, and when it is
  * over. */

@@ -8,12 +8,6 @@ enum { CLAIMED_GAPS_MAX = 32 };
  * last write of the key, which was number `last`, and this one there was none. Where something was
  * deleted there is nothing to see. */
 static void claim_context(struct replica_mint *mint, const struct object *object, uint64_t last) {
-    static const struct version_vector NOTHING;
-    if (mint->blind) { /* its client gets no context */
-        buffer_clear(mint->context_after);
-        vector_encode(&NOTHING, mint->context_after);
-        return;
-    }
     const struct version_vector *before = mint->context;
     struct version_vector claimed;
     vector_copy(&claimed, before);
@@ -38,66 +32,32 @@ static void claim_context(struct replica_mint *mint, const struct object *object
     vector_encode(fits ? &claimed : before, mint->context_after);
 }
 
-/* Clocks may disagree. A client that waits here for the answer asks now, so after all that is held.
- * Of any other write it is not known whether what is newer was there first: false, and the node
- * that the client speaks to decides. When it has done so once, others may go on writing: the write
- * is taken, and only its timestamp has to come again. */
+/* Clocks may disagree, so what is held may be newer than the write. Nothing is stored yet, so the
+ * node that its client waits on can still choose a later timestamp. False when the timestamp is not
+ * above the floor: such a write could be taken for a deleted value. */
 static bool settle_timestamp(struct node *node, struct replica_mint *mint,
                              const struct object *object, struct object_write *write) {
-    mint->newer = object_newer_than(object, write);
-    /* What was promised to be the last may have been deleted and forgotten. */
-    bool is_closed = !timestamp_is_later(mint->at, node->clock.floor);
-    MARK_IF(node, is_closed, WRITE_BELOW_FLOOR);
-    if (is_closed && timestamp_is_later(node->clock.floor, mint->newer))
-        mint->newer = node->clock.floor;
-    if (mint->newer.value == 0)
-        return true;
-    if (!mint->client_waits)
-        return mint->comes_again && !is_closed;
-    MARK(node, WRITE_RESTAMPED);
-    write->at = mint->at = logical_clock_tick_behind(&node->clock, mint->newer, node->wall);
-    mint->newer = (struct timestamp){0};
-    return true;
-}
-
-/* A later plain write that was minted here took its place, and may be hidden itself: it came after
- * all that this one came after. Not so of an earlier one that was minted late, so only the newest
- * of them counts. Once it has been answered it stays where it is: it hides what was answered before
- * it, and others may have written after it. */
-static void raise_successor(const struct node *node, struct object *object,
-                            const struct replica_mint *mint) {
-    const struct sibling *successor = NULL;
-    for (uint32_t i = 0; i < object->sibling_count; i++) {
-        const struct sibling *sibling = &object->siblings[i];
-        bool is_later = (sibling->flags & SIBLING_BLIND) != 0 &&
-                        sibling->dot.actor == mint->dot.actor &&
-                        sibling->dot.counter > mint->dot.counter;
-        if (is_later && (successor == NULL || !timestamp_is_later(successor->at, sibling->at)))
-            successor = sibling;
+    bool is_below_floor = !timestamp_is_later(mint->at, node->clock.floor);
+    MARK_IF(node, is_below_floor, WRITE_BELOW_FLOOR);
+    struct timestamp latest = timestamp_later(object_latest(object), node->clock.floor);
+    if (mint->may_restamp && !timestamp_is_later(mint->at, latest)) {
+        MARK(node, WRITE_RESTAMPED);
+        write->at = mint->at = logical_clock_tick_behind(&node->clock, latest, node->wall);
     }
-    MARK_IF(node, successor != NULL, SUCCESSOR_RAISED);
-    if (successor != NULL &&
-        !answered_writes_have(&node->replica->answered, successor->dot.counter))
-        (void)object_raise(object, successor->dot, mint->at);
+    mint->is_overtaken = object_newer_than(object, write).value != 0;
+    mint->latest = timestamp_later(latest, mint->at);
+    return mint->may_restamp || !is_below_floor;
 }
 
-/* Puts the new write into the object, or gives the one that was minted before its later
- * timestamp. */
 static enum mint_outcome change_object(struct node *node, struct replica_mint *mint,
                                        struct object *object) {
-    if (mint->is_second) {
-        /* A client that saw it may have superseded it meanwhile: then it is done. */
-        if (!object_raise(object, mint->dot, mint->at))
-            raise_successor(node, object, mint);
-        return MINT_DONE;
-    }
     struct object_write write = {.counter = store_next_sequence(node->store),
                                  .value = mint->value,
                                  .at = mint->at,
                                  .tombstone = mint->tombstone,
                                  .blind = mint->blind};
     if (!settle_timestamp(node, mint, object, &write))
-        return MINT_OVERTAKEN;
+        return MINT_BELOW_FLOOR;
     enum object_status status =
         object_write(object, node->identity.actor, mint->context, &write, &mint->dot);
     return status == OBJECT_OK ? MINT_DONE : MINT_FULL;
@@ -124,16 +84,6 @@ static enum mint_outcome outcome_of(enum store_status status) {
     return status == STORE_BUSY ? MINT_BUSY : MINT_FAILED;
 }
 
-/* This node holds the write since its first round, so it can tell others of the later timestamp
- * without noting it itself. Not so of anything else in the object that its log lacks. */
-static enum mint_outcome for_others(struct node *node, struct replica_mint *mint,
-                                    const struct placement *place) {
-    if (!replica_is_unwritten(node, place->leaf, mint->waiter))
-        return MINT_FOR_OTHERS;
-    buffer_clear(mint->object);
-    return MINT_NEEDS_BLOCK;
-}
-
 static enum mint_outcome write_and_store(struct node *node, struct replica_mint *mint,
                                          const struct placement *place, struct object *object) {
     uint64_t old_digest = object_digest(object, mint->key);
@@ -158,9 +108,6 @@ static enum mint_outcome write_and_store(struct node *node, struct replica_mint 
         return MINT_FULL;
     }
     enum store_status status = store_minted(node, mint, place, object, tally, old_tombstone);
-    MARK_IF(node, status == STORE_FULL && mint->is_second, SECOND_ROUND_ON_FULL_DISK);
-    if (status == STORE_FULL && mint->is_second)
-        return for_others(node, mint, place);
     if (status != STORE_OK) {
         buffer_clear(mint->object);
         return outcome_of(status);
@@ -169,7 +116,7 @@ static enum mint_outcome write_and_store(struct node *node, struct replica_mint 
     MARK(node, WRITE_MINTED);
     MARK_IF(node, mint->tombstone, DELETE_MINTED);
     replica_note_change(node, place, mint->sequence);
-    if (!mint->is_second)
+    if (!mint->blind)
         claim_context(mint, object, last);
     node->figures.siblings_created += object->sibling_count > 1;
     return MINT_DONE;
@@ -187,7 +134,7 @@ static enum mint_outcome replace(struct node *node, struct replica_mint *mint,
 enum mint_outcome replica_mint(struct node *node, struct replica_mint *mint) {
     struct placement place = placement_of(node, mint->key);
     CHECK(place.self_is_owner && node->identity.actor != 0);
-    CHECK(mint->is_second || mint->blind == (mint->context == NULL));
+    CHECK(mint->blind == (mint->context == NULL));
     if (replica_gives_way(node, place.leaf, mint->waiter))
         return MINT_NEEDS_BLOCK;
     store_tally_prefetch(node->store, tally_of(node, &place));

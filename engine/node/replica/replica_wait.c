@@ -161,17 +161,23 @@ void replica_note_change(struct node *node, const struct placement *place, uint6
     node->replica->changed[index_of(place)] = sequence;
 }
 
+bool replica_must_sync(const struct node *node, const struct keyspace_config *keyspace) {
+    return keyspace->strict && (policy_is_always(node) || keyspace->dw >= keyspace->w);
+}
+
 bool replica_may_lose(const struct node *node, const struct placement *place) {
-    uint64_t written = store_written(node->store);
+    uint64_t safe = replica_must_sync(node, &place->keyspace->config) ? store_durable(node->store)
+                                                                      : store_written(node->store);
     /* The table is too large for the processor's cache, and mostly the log has everything. */
-    return node->replica->last_sequence > written &&
-           node->replica->changed[index_of(place)] > written;
+    return node->replica->last_sequence > safe && node->replica->changed[index_of(place)] > safe;
 }
 
 bool replica_waits_to_keep(struct node *node, const struct placement *place, uint64_t waiter) {
     bool waits = replica_may_lose(node, place);
+    struct acknowledgement item = {.sequence = node->replica->last_sequence,
+                                   .origin = {.kind = ORIGIN_WAITER, .number = waiter}};
     if (waits)
-        await_log(node, waiter);
+        enqueue(node, replica_must_sync(node, &place->keyspace->config), &item);
     return waits;
 }
 

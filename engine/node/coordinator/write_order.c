@@ -1,0 +1,54 @@
+/* Which timestamp a write gets, so that it comes after every write that was acknowledged before.
+ *
+ * The node that holds the client's session chooses the timestamp, and no other node changes it. So
+ * a copy that is minted late does not pass the client's later writes. Clocks may disagree, so one
+ * of the first W replicas may hold something newer. Then the write is repeated once: a new dot,
+ * that timestamp plus one, on any owner. With 2 W > N those W replicas include one that has each
+ * acknowledged write, so whatever the repeat meets is concurrent with it.
+ *
+ * Readers may see both copies, with another value in between. A strict write avoids that by asking
+ * first (write_query.c), and is never repeated. */
+#include "engine/base/mark.h"
+#include "engine/node/coordinator/coordinator_internal.h"
+
+/* A client whose connection is gone may have written again on another one, and been answered. This
+ * write must not come after that. */
+static bool client_waits(const struct node *node, const struct request *request) {
+    if (request->from_peer || standstill_concerns(node, request->began))
+        return false;
+    const struct node_link *link = link_find(node, request->link);
+    return link != NULL && !link->may_be_gone;
+}
+
+/* All copies of a strict write must have one timestamp. */
+bool write_order_may_restamp(const struct node *node, const struct request *request) {
+    return request->stage != STAGE_FINAL && client_waits(node, request);
+}
+
+/* Right after it, and not at this moment, so that the write passes as few others as it can. */
+bool write_order_pass(struct node *node, struct request *request, struct timestamp newer) {
+    CHECK(request->stage != STAGE_FINAL);
+    if (!client_waits(node, request))
+        return false;
+    request->at =
+        logical_clock_follow(&node->clock, timestamp_later(newer, request->at), node->wall);
+    return true;
+}
+
+/* Of a forwarded write, the node that forwarded it decides. */
+bool write_order_needs_repeat(const struct request *request) {
+    CHECK(request_is_exposed(request));
+    return request->newer.value != 0 && request->stage == STAGE_EXPOSED && !request->from_peer;
+}
+
+bool write_order_repeat(struct node *node, struct request *request) {
+    CHECK(write_order_needs_repeat(request));
+    if (!write_order_pass(node, request, timestamp_later(request->newer, request->latest))) {
+        MARK(node, REPEAT_ABANDONED);
+        return false;
+    }
+    MARK(node, WRITE_REPEATED, .value = buffer_bytes(&request->value));
+    request_set_stage(request, STAGE_FINAL);
+    coordinator_put_resume(node, request);
+    return true;
+}

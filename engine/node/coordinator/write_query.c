@@ -1,0 +1,113 @@
+/* The first round trip of a strict write: it asks a quorum for the key's greatest timestamp, and
+ * takes a later one before any copy exists. Strict reads write back what they return, so together
+ * they make each key a linearizable register for any number of writers.
+ *
+ * The node that holds the client's session asks, and not the owner that mints. So all copies of a
+ * forwarded write have one timestamp.
+ *
+ * Source: Attiya, Bar-Noy and Dolev, "Sharing memory robustly in message-passing systems", 1995;
+ * Lynch and Shvartsman, "Robust emulation of shared memory using dynamic quorum-acknowledged
+ * broadcasts", 1997, for several writers. */
+#include "engine/base/mark.h"
+#include "engine/node/coordinator/coordinator_internal.h"
+
+/* A client that asks for fewer copies than a majority wants its write taken without one. */
+bool write_query_is_needed(const struct request *plan) {
+    const struct keyspace_config *keyspace = &plan->keyspace->config;
+    uint32_t w = plan->wished.w < keyspace->w ? plan->wished.w : keyspace->w;
+    return keyspace->strict && !keyspace->sloppy && keyspace->r + keyspace->w > keyspace->n &&
+           2 * w > keyspace->n;
+}
+
+/* R replicas meet every write quorum, and so do W. While a partition moves only R are sure to
+ * include one that refuses an outdated map (docs/map.md). */
+static bool has_quorum(const struct request *request) {
+    bool moves = request->sides[0].owners != 0;
+    return quorum_of_read_is_met(request, false) || (!moves && request->answers >= request->w);
+}
+
+static void ask(struct node *node, struct request *request, struct request_slot *slot) {
+    struct peer_message message = {.kind = PEER_READ,
+                                   .request = request->number,
+                                   .key = buffer_bytes(&request->key),
+                                   .flags = PEER_FLAG_TIMESTAMP};
+    if (!peer_send(node, slot->member, &message))
+        slot->state = SLOT_FAILED;
+}
+
+void write_query_fail(struct node *node, struct request *request) {
+    struct bytes centre = {0};
+    MARK(node, QUERY_FAILED);
+    const char *reason =
+        coordinator_put_reaches_enough(node, request, &centre)
+            ? coordinator_why_unavailable(node, request->partition,
+                                          "too few owners of the key told its last timestamp")
+            : coordinator_too_few(node, centre);
+    coordinator_put_refuse(node, request, OPERATION_UNAVAILABLE, reason);
+}
+
+static void finish(struct node *node, struct request *request) {
+    bool is_behind = !timestamp_is_later(request->at, request->latest);
+    MARK_IF(node, is_behind, QUERY_RAISES_TIMESTAMP);
+    if (is_behind && !write_order_pass(node, request, request->latest)) {
+        coordinator_put_refuse(node, request, OPERATION_BUSY, WRITE_ORDER_TOO_LATE);
+        return;
+    }
+    request_set_stage(request, STAGE_ORDERED);
+    coordinator_put_resume(node, request);
+}
+
+static void judge(struct node *node, struct request *request) {
+    CHECK(request->phase == REQUEST_QUERYING && request->stage == STAGE_TENTATIVE);
+    if (has_quorum(request))
+        finish(node, request);
+    else if (request_asked_count(request) == 0)
+        write_query_fail(node, request);
+}
+
+void write_query_take(struct node *node, struct request *request, uint32_t member,
+                      enum peer_status status, struct timestamp latest) {
+    struct request_slot *slot = request_asked_slot(request, member);
+    if (slot == NULL)
+        return;
+    if (status == PEER_OK) {
+        slot->state = SLOT_ANSWERED;
+        request->primary_answers = ++request->answers;
+        request->latest = timestamp_later(request->latest, latest);
+    } else if (status == PEER_OTHER_MAP && coordinator_gives_map(node, slot)) {
+        ask(node, request, slot);
+    } else if (status != PEER_OTHER_MAP || !coordinator_awaits_map(node)) {
+        slot->state = SLOT_FAILED;
+    }
+    judge(node, request);
+}
+
+static void ask_self(struct node *node, struct request *request) {
+    struct replica_read read = {.key = buffer_bytes(&request->key),
+                                .timestamp_only = true,
+                                .origin = {.kind = ORIGIN_REQUEST, .number = request->number}};
+    struct replica_answer answer = replica_read(node, &read);
+    coordinator_answered(node, &answer);
+}
+
+void write_query_begin(struct node *node, struct request *request) {
+    request_restart(node, request);
+    request->slot_count = request->n;
+    for (uint8_t i = 0; i < request->n; i++) {
+        bool is_asked = (request->readers >> i & 1) != 0 && coordinator_can_read(node, request, i);
+        request->slots[i] = (struct request_slot){.member = request->list[i],
+                                                  .stands_for = i,
+                                                  .state = is_asked ? SLOT_ASKED : SLOT_FAILED};
+    }
+    /* This node first: with R = 1 its answer is enough. */
+    uint64_t number = request->number;
+    if (request_asked_slot(request, node->self) != NULL)
+        ask_self(node, request);
+    if (request->number != number)
+        return;
+    for (uint32_t i = 0; i < request->n; i++) {
+        if (request->slots[i].state == SLOT_ASKED && !is_self(node, request->slots[i].member))
+            ask(node, request, &request->slots[i]);
+    }
+    judge(node, request);
+}
