@@ -41,6 +41,19 @@ cluster:
           sloppy: {one_of: [true, false]}
           strict: {one_of: [true, false]}
       weights: [3, 1]
+    # Linearizable, for the last group of clients.
+    - one_of:
+        - ~
+        - name: registers
+          prefix: "r:"
+          sloppy: false
+          strict: true
+          <<:
+            one_of:
+              [{n: 3, r: 2, w: 2}, {n: 3, r: 2, w: 2, dw: 2}, {n: 3, r: 1, w: 3},
+               {n: 3, r: 3, w: 2}, {n: 4, r: 2, w: 3}, {n: 5, r: 3, w: 3}]
+            weights: [3, 2, 1, 1, 1, 1]
+      weights: [1, 3]
   node_settings:
     - {nodes: all, datacentre: west}
     - one_of:
@@ -168,6 +181,17 @@ clients:
           - {r: {between: 1..3}, w: {between: 1..3}}
           - {dw: {between: 0..2}, pr: {between: 0..1}, pw: {between: 0..1}}
         weights: [6, 1, 1]
+  - one_of:
+      - ~
+      - count: {between: 2..5}
+        node: {one_of: [sticky, any]}
+        rate: {between: 5..60}
+        timeout: {one_of: [~, {between: 50ms..5s}]}
+        key_prefix: "r:"
+        keys: {one_of: [1, {between: 2..10}, {between: 10..100}]}
+        distribution: zipf
+        mix: {get: {between: 2..4}, set: {between: 1..3}, remove: {between: 0..1}}
+    weights: [1, 2]
 
 faults:
   - repeat: 0..5
@@ -274,7 +298,7 @@ faults:
             mark:
               one_of: [map_learnt, paxos_promise_made, paxos_map_chosen, joint_phase_begun, streamed_not_synced,
                 partition_in_sync, partition_dropped, hint_stored, hint_removed, write_minted, write_acknowledged,
-                second_round_begun, write_forwarded, gc_promise_made, gc_knowledge_raised, tombstone_collected,
+                write_repeated, write_forwarded, gc_promise_made, gc_knowledge_raised, tombstone_collected,
                 session_repaired, write_floor_known, restarted, flush_installing, compaction_installing]
             occurrence: {one_of: [~, {between: 1..5}]}
             delay: {one_of: [~, {between: 10us..20ms}]}

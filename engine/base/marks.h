@@ -161,6 +161,7 @@
     X(REPEAT_ABANDONED, "a write has met a newer one, and its client may be gone")                 \
     X(REPEAT_REFUSED, "a write that may be stored fails its next try")                             \
     X(QUERY_RAISES_TIMESTAMP, "a strict write finds a timestamp later than its own")               \
+    X(QUERY_FORWARDED, "a node reaches no quorum, and lets an owner ask for timestamps")           \
     X(QUERY_FAILED, "too few replicas tell a strict write their timestamps")                       \
     X(QUERY_RESTARTED, "a key gets other replicas during the query of a strict write")             \
     X(WRITE_LEFT_TO_NEW_OWNERS, "a key has moved away before its write was minted")                \

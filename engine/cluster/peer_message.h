@@ -150,7 +150,8 @@ enum peer_flag {
     PEER_FLAG_ALL = 64,      /* of a tree message: whatever there is, and not only what differs */
     PEER_FLAG_UNKNOWN = 16,  /* of tree sums: they begin with the trees that `at` is not about */
     PEER_FLAG_ANY_SIZE = 32, /* of a read: answer it also with a large object */
-    /* of a read: answer without the object, and with its greatest timestamp in `at` */
+    /* Answer only with the key's greatest timestamp, in `at`. Of a read: that of the receiver. Of a
+     * put: that of a quorum, and nothing is written. */
     PEER_FLAG_TIMESTAMP = 64,
     PEER_FLAG_PASS_ON = 64, /* of a write: to the other owners in the receiver's data centre */
     PEER_FLAG_PASSED = 128, /* of a write: `member` coordinates it, and gets the answer */

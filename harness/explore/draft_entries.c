@@ -27,11 +27,19 @@ bool draft_is_plain(const struct tree *operation) {
     return shrink_says("set get remove", shrink_key_of(operation)->key);
 }
 
+/* Only keys without causal writes are checked for linearizability. */
+static bool prefers_plain(const struct draft *draft) {
+    const char *strict = tree_text(draft->tree, "cluster.keyspace.strict");
+    return strict != NULL && strcmp(strict, "true") == 0 && !draft_one_in(draft, 4);
+}
+
 /* Mostly one that goes with an earlier operation: some oracles judge only keys that are written in
  * one way. */
 static const char *draw_action(const struct draft *draft, const struct tree *model) {
     static const char *const PLAIN[] = {"set", "set", "set", "get", "get", "remove"};
     static const char *const CAUSAL[] = {"put", "put", "put", "read", "read", "delete"};
+    if (model == NULL && prefers_plain(draft))
+        return "set";
     if (model == NULL || draft_one_in(draft, 12))
         return ACTION_WORDS[draft_below(draft, ACTION_COUNT)];
     return (draft_is_plain(model) ? PLAIN
@@ -73,7 +81,7 @@ void draft_add_burst(struct draft *draft, uint64_t at) {
 uint64_t draft_add_load(struct draft *draft, uint64_t at) {
     uint64_t step = draft_span(draft, MILLISECOND / 4, 64 * MILLISECOND);
     bool is_large = draft_one_in(draft, 2), has_reads = draft_one_in(draft, 2);
-    const char *action = draft_one_in(draft, 2) ? "set" : "put";
+    const char *action = prefers_plain(draft) || draft_one_in(draft, 2) ? "set" : "put";
     for (uint64_t left = draft_span(draft, 6, 48); left > 0; left--, at += step) {
         struct operation_wish wish = {.action = action, .wants_any_key = true};
         struct tree *operation = draft_add_operation(draft, at, wish);

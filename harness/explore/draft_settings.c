@@ -151,7 +151,7 @@ static void draw_keyspace(const struct draft *draft, struct tree *keyspace) {
     tree_set_number(keyspace, "pr", draft_one_in(draft, 8) ? 1 + draft_below(draft, r) : 0);
     tree_set_number(keyspace, "pw", draft_one_in(draft, 8) ? 1 + draft_below(draft, w) : 0);
     draft_set(draft, keyspace, "sloppy", overlaps ? "false" : "true|true|true|false");
-    draft_set(draft, keyspace, "strict", overlaps ? "true|false" : "false|false|false|true");
+    draft_set(draft, keyspace, "strict", overlaps ? "true|true|false" : "false|false|false|true");
     draft_set(draft, keyspace, "siblings", "~|~|~|~|winner|error");
     if (!draft_has_datacentres(draft) || draft_one_in(draft, 4))
         return;

@@ -88,6 +88,10 @@ bool history_saw(struct history *history, uint32_t later, uint32_t earlier) {
     return false;
 }
 
+bool history_supersedes(struct history *history, uint32_t later, uint32_t earlier) {
+    return !history->writes[earlier].is_repeated && history_saw(history, later, earlier);
+}
+
 bool history_may_cover(struct history *history, uint32_t later, uint32_t earlier) {
     const struct write_record *target = &history->writes[earlier];
     uint32_t depth = 0, steps = 0;

@@ -227,6 +227,7 @@ uint32_t history_begin_write(struct history *history, const struct write_request
     history->figures[FIGURE_KEYS] += key->last_write == 0;
     key->last_write = id;
     key->write_count++;
+    key->has_blind_write |= request->blind;
     if (request->deletes)
         key->last_delete = id;
     return id;

@@ -73,7 +73,8 @@ struct write_record {
     uint8_t owners;         /* of the key, when only they may acknowledge; 0: others may stand in */
     uint8_t node;           /* the one that its client spoke to */
     bool deletes, blind;
-    bool adrift; /* its client gave up, and the node has not heard of it yet */
+    bool is_repeated; /* a context that has seen it may not cover its second copy */
+    bool adrift;      /* its client gave up, and the node has not heard of it yet */
 };
 
 struct write_request {
@@ -97,6 +98,7 @@ struct key_record {
     uint32_t write_count;
     uint32_t frontier_count;
     uint32_t frontier[FRONTIER_MAX];
+    bool has_blind_write;
 };
 
 /* What one client last did to one key; a direct-mapped table, so an entry may have made room for
@@ -302,6 +304,8 @@ bool history_may_be_lost(const struct history *history, uint32_t id);
 
 /* True when `later` was issued by a client that had seen `earlier`, directly or through others. */
 bool history_saw(struct history *history, uint32_t later, uint32_t earlier);
+/* True when `earlier` must not be read beside or after `later`, whose client had seen it. */
+bool history_supersedes(struct history *history, uint32_t later, uint32_t earlier);
 /* True when `later` may have superseded `earlier`: it saw it, or a blind write in between may have
  * met it. */
 bool history_may_cover(struct history *history, uint32_t later, uint32_t earlier);

@@ -194,8 +194,9 @@ static struct version *read_siblings(struct ledger *ledger, const struct stored 
         struct version *version = ledger_version(ledger, stored->key, sibling->dot);
         if (version == NULL)
             version = minted = add_version(ledger, stored, sibling, now);
-        if (timestamp_is_later(sibling->at, version->at))
-            version->at = sibling->at;
+        if (sibling->at.value != version->at.value && stored->sequence != 0)
+            history_fail(ledger->history, ORACLE_WRITE_ORDER, now,
+                         "a stored timestamp of write #%u has changed", version->write);
         const struct held_sibling *held = copy_sibling(before, version);
         bool stays = held != NULL && held->at.value == sibling->at.value;
         /* What a start finds is not safe before the new process says so of anything. */

@@ -42,7 +42,7 @@ struct reached {
 
 struct version {
     struct dot dot;
-    struct timestamp at; /* the latest that it was given */
+    struct timestamp at;
     uint64_t minted_at, acknowledged_at;
     struct version *older; /* of the same key */
     struct reached data, hints;

@@ -52,6 +52,9 @@ void oracle_check_stop(struct history *history, uint32_t node, struct instant as
 /* Whether the scenario's cluster could answer everything while there is no fault. */
 bool oracle_expects_answers(const struct scenario *scenario);
 
+/* A node writes this value once more, with a later timestamp. */
+void oracle_note_repeat(struct history *history, uint32_t id);
+
 /* Of all operations in the history's log. */
 void oracle_check_linearizability(struct history *history, struct instant now);
 

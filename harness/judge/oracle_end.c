@@ -176,7 +176,7 @@ static void count_lost_deletes(struct history *history, uint32_t key, const stru
             continue;
         bool is_undone = false;
         for (uint32_t i = 0; i < live->count; i++)
-            is_undone |= history_saw(history, id, live->ids[i]) ||
+            is_undone |= history_supersedes(history, id, live->ids[i]) ||
                          (write->blind && history_came_before(history, live->ids[i], id));
         if (!is_undone)
             continue;
@@ -197,52 +197,13 @@ static void check_resurrected(struct history *history, uint32_t key, const struc
         if (!is_acknowledged(write, before) || history_is_excused(history, id))
             continue;
         for (uint32_t i = 0; i < live->count; i++) {
-            if (history_saw(history, id, live->ids[i]))
+            if (history_supersedes(history, id, live->ids[i]))
                 history_fail(
                     history, ORACLE_RESURRECTED_DELETES, now,
                     "#%u is back under %s although delete #%u, acknowledged at %.6f s, had seen it",
                     live->ids[i], name, id, (double)write->completed / 1e9);
         }
     }
-}
-
-/* Whether some owner has taken both writes and lost neither: then it knows that the second took the
- * place of the first, and all others hear it from there. */
-static bool have_met(const struct history *history, uint32_t first, uint32_t second) {
-    const struct write_record *one = &history->writes[first], *other = &history->writes[second];
-    if (one->outcome != WRITE_ACKNOWLEDGED || other->outcome != WRITE_ACKNOWLEDGED ||
-        one->owners == 0 || other->owners == 0)
-        return false;
-    uint32_t lost = history_copies_lost(history, first) + history_copies_lost(history, second);
-    return one->copies + other->copies > other->owners + lost;
-}
-
-/* Whether the context that a write came with may say that the plain write `id` was deleted. The
- * reply that gave it shows nothing of that. */
-static bool may_know_deleted(struct history *history, uint32_t id,
-                             const struct write_record *write) {
-    uint32_t other = write->previous_delete;
-    for (; other >= id; other = history->writes[other].previous_delete) {
-        if (history->writes[other].outcome != WRITE_NOT_WRITTEN &&
-            history->writes[other].begun < write->context_at &&
-            (other == id || history_may_cover(history, other, id)))
-            return true;
-    }
-    return false;
-}
-
-/* Whether a client that had seen the plain write, or a later one in its place, has written with a
- * context since. Then the plain write is gone, and an older write that arrives only now does not
- * meet it: a write with a context supersedes nothing by time. */
-static bool was_passed_on(struct history *history, uint32_t key, uint32_t id) {
-    uint32_t other = history->keys[key].last_write;
-    for (; other > id; other = history->writes[other].previous) {
-        const struct write_record *write = &history->writes[other];
-        if (!write->blind && write->outcome != WRITE_NOT_WRITTEN &&
-            (history_may_cover(history, other, id) || may_know_deleted(history, id, write)))
-            return true;
-    }
-    return false;
 }
 
 /* Values from before a plain write (SET, DEL) must not be there after it, whichever client wrote
@@ -254,9 +215,7 @@ static void check_order(struct history *history, uint32_t key, const struct id_s
         for (; id > live->ids[i]; id = history->writes[id].previous) {
             const struct write_record *write = &history->writes[id];
             if (!write->blind || !is_acknowledged(write, before) ||
-                !history_came_before(history, live->ids[i], id) ||
-                history_is_excused(history, id) ||
-                (!have_met(history, live->ids[i], id) && was_passed_on(history, key, id)))
+                !history_came_before(history, live->ids[i], id) || history_is_excused(history, id))
                 continue;
             history_fail(history, ORACLE_WRITE_ORDER, now,
                          "#%u is there under %s, although %s #%u came after it: begun at %.6f s, "
@@ -272,7 +231,8 @@ static void check_antichain(struct history *history, const struct id_set *live, 
                             struct instant now) {
     for (uint32_t i = 0; i < live->count; i++) {
         for (uint32_t j = 0; j < live->count; j++) {
-            if (live->ids[i] > live->ids[j] && history_saw(history, live->ids[i], live->ids[j]))
+            if (live->ids[i] > live->ids[j] &&
+                history_supersedes(history, live->ids[i], live->ids[j]))
                 history_fail(
                     history, ORACLE_FALSE_CONCURRENCY, now,
                     "%s ended with #%u and #%u as siblings, but #%u was written with #%u seen",

@@ -57,6 +57,17 @@ static bool keyspace_promises_order(const struct history *history, uint32_t key,
     return promised;
 }
 
+/* The one race that the guarantees leave open: a reader may have superseded only the first copy. */
+void oracle_note_repeat(struct history *history, uint32_t id) {
+    struct keyspace_config keyspace;
+    if (id == 0 || id >= history->write_count)
+        return;
+    struct write_record *write = &history->writes[id];
+    bool is_strict =
+        keyspace_promises_order(history, write->key, &keyspace) && 2 * write->copies > keyspace.n;
+    write->is_repeated = !is_strict && history->keys[write->key].has_blind_write;
+}
+
 static bool write_is_plain(const struct history *history, const struct logged_operation *operation,
                            const struct keyspace_config *keyspace) {
     const struct client_group *group =
@@ -75,23 +86,6 @@ struct key_operations {
     struct keyspace_config keyspace;
 };
 
-/* Up to when the write may still meet others. One in doubt may do so until a later one has surely
- * taken its place. */
-static uint64_t settled_at(const struct history *history, const struct by_key *by_key,
-                           const struct key_operations *of, uint32_t index) {
-    const struct operation_log *log = history->log;
-    const struct logged_operation *write = &log->operations[by_key->operations[index]];
-    uint64_t reach = history_reach(history, write->write);
-    if (write->end == OPERATION_DONE)
-        return reach;
-    for (uint32_t i = index + 1; i < of->until; i++) {
-        const struct logged_operation *later = &log->operations[by_key->operations[i]];
-        if (later->write != 0 && later->end == OPERATION_DONE && later->begun > reach)
-            return later->ended;
-    }
-    return UINT64_MAX;
-}
-
 static struct register_operation judged_as(const struct history *history,
                                            const struct logged_operation *operation) {
     struct register_operation judged = {.from = operation->from,
@@ -105,47 +99,11 @@ static struct register_operation judged_as(const struct history *history,
     return judged;
 }
 
-/* Writes that meet: each begins before those before it are settled.
- *
- *     #1 |------|        #3 |--|            #5 |---|
- *           #2 |------------------|
- *        |<-------- a meeting --->|
- *
- * A write that meets a newer one gets a later timestamp, and may take with it what has superseded
- * it (docs/causality.md). Readers may then see the same value twice, with another in between, until
- * all of the writes are over. */
-struct meeting {
-    struct register_operation *first, *last;
-    uint64_t settled;
-    uint32_t until; /* its last end */
-};
-
-static void end_meeting(const struct meeting *meeting) {
-    for (struct register_operation *write = meeting->first;
-         meeting->first != meeting->last && write <= meeting->last; write++)
-        write->settles = write->writes ? meeting->until : 0;
-}
-
-static void join_meeting(struct meeting *meeting, struct register_operation *write, uint64_t begun,
-                         uint64_t settled) {
-    if (meeting->first != NULL && begun > meeting->settled) {
-        end_meeting(meeting);
-        *meeting = (struct meeting){0};
-    }
-    if (meeting->first == NULL)
-        meeting->first = write;
-    meeting->last = write;
-    meeting->settled = settled > meeting->settled ? settled : meeting->settled;
-    /* The end of one in doubt is that of the write which took its place. */
-    if ((write->until != REGISTER_OPEN || settled == UINT64_MAX) && write->until > meeting->until)
-        meeting->until = write->until;
-}
-
 /* Fills in by_key->judged. False when the key's history is not that of a register, or nobody wrote
  * to it. */
 static bool gather(const struct history *history, struct by_key *by_key,
                    const struct key_operations *of, uint32_t *count) {
-    struct meeting meeting = {0};
+    bool is_written = false;
     *count = 0;
     for (uint32_t i = of->from; i < of->until; i++) {
         const struct logged_operation *operation = &history->log->operations[by_key->operations[i]];
@@ -155,13 +113,10 @@ static bool gather(const struct history *history, struct by_key *by_key,
         if (operation->end == OPERATION_FAILED || operation->id_count > 1 ||
             (!writes && operation->end != OPERATION_DONE))
             continue;
-        struct register_operation *judged = &by_key->judged[(*count)++];
-        *judged = judged_as(history, operation);
-        if (writes)
-            join_meeting(&meeting, judged, operation->begun, settled_at(history, by_key, of, i));
+        by_key->judged[(*count)++] = judged_as(history, operation);
+        is_written = is_written || writes;
     }
-    end_meeting(&meeting);
-    return meeting.first != NULL;
+    return is_written;
 }
 
 static double seconds_at(const struct operation_log *log, uint32_t moment) {

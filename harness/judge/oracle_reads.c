@@ -17,7 +17,7 @@ static void check_concurrency(struct history *history, const struct read_record 
     for (uint32_t i = 0; i < ids->count; i++) {
         for (uint32_t j = 0; j < ids->count; j++) {
             if (i == j || ids->ids[i] <= ids->ids[j] ||
-                !history_saw(history, ids->ids[i], ids->ids[j]))
+                !history_supersedes(history, ids->ids[i], ids->ids[j]))
                 continue;
             struct buffer key = {0};
             history_fail(
@@ -34,7 +34,7 @@ static void check_concurrency(struct history *history, const struct read_record 
  * shows the newest, so the proof is an older one: what the write had seen, or what came before
  * it. */
 static bool is_older(struct history *history, uint32_t shown, uint32_t id) {
-    return history_saw(history, id, shown) || history_came_before(history, shown, id);
+    return history_supersedes(history, id, shown) || history_came_before(history, shown, id);
 }
 
 /* Whether the reply shows the effect of an acknowledged write, or of something that superseded
@@ -45,7 +45,7 @@ static bool shows(struct history *history, const struct read_record *read, uint3
     if (write->deletes) {
         /* The delete shows by the absence of what it deleted. */
         for (uint32_t i = 0; i < ids->count; i++) {
-            if (history_saw(history, id, ids->ids[i]) ||
+            if (history_supersedes(history, id, ids->ids[i]) ||
                 (write->blind && history_came_before(history, ids->ids[i], id)))
                 return false;
         }

@@ -10,7 +10,6 @@ struct span {
     uint32_t asked; /* the last beginning: the value is there, or comes */
     uint32_t value;
     uint32_t asked_before; /* the greatest `asked` of this value and those known before it */
-    uint32_t settles;      /* of a delete that wavers */
     bool deletes;
 };
 
@@ -65,23 +64,6 @@ static void add_span(struct judgement *judgement, uint32_t value, uint32_t known
             (struct span){.known = known, .asked = asked, .value = value};
 }
 
-/* Each read of a write that wavers can have a moment of its own. Only what is read when it has
- * settled was there all the time since. */
-static void add_wavering(struct judgement *judgement, const struct register_operation *write,
-                         const struct register_operation *operations, uint32_t count) {
-    uint32_t asked = 0;
-    for (uint32_t i = 0; i < count; i++) {
-        const struct register_operation *operation = &operations[i];
-        if (operation->from > write->settles)
-            asked = greatest(asked, operation->from);
-        else
-            add_span(judgement, write->value, least(operation->until, write->settles),
-                     greatest(operation->from, write->from));
-    }
-    if (asked > 0)
-        add_span(judgement, write->value, write->settles, asked);
-}
-
 /* Takes the operations with one value together. False when a read ended before the write began. */
 static bool add_value(struct judgement *judgement, const struct register_operation *operations,
                       uint32_t count) {
@@ -97,10 +79,7 @@ static bool add_value(struct judgement *judgement, const struct register_operati
         known = least(operation->until, known);
         asked = greatest(operation->from, asked);
     }
-    if (write->settles != 0)
-        add_wavering(judgement, write, operations, count);
-    else
-        add_span(judgement, write->value, known, asked);
+    add_span(judgement, write->value, known, asked);
     return true;
 }
 
@@ -110,11 +89,8 @@ static bool gather_spans(struct judgement *judgement, struct register_operation 
     uint32_t next = 0;
     for (; next < count && operations[next].value == 0; next++) {
         const struct register_operation *operation = &operations[next];
-        judgement->absences[judgement->absence_count++] =
-            (struct span){.known = operation->until,
-                          .asked = operation->from,
-                          .deletes = operation->writes,
-                          .settles = operation->settles};
+        judgement->absences[judgement->absence_count++] = (struct span){
+            .known = operation->until, .asked = operation->from, .deletes = operation->writes};
     }
     while (next < count) {
         uint32_t end = next + 1;
@@ -177,11 +153,10 @@ static bool values_have_order(struct judgement *judgement) {
  * value holds the register. */
 struct window {
     uint32_t first, last;
-    bool wavers; /* it may stand there several times */
 };
 
 static struct window window_of(const struct judgement *judgement, const struct span *span) {
-    struct window window = {span->asked, greatest(span->known, span->settles), span->settles != 0};
+    struct window window = {span->asked, span->known};
     const struct span *holder = holder_at(judgement, window.first);
     if (holder != NULL && window.first < holder->asked)
         window.first = holder->asked;
@@ -243,18 +218,16 @@ static void move_on(struct supply *supply, uint32_t place) {
     supply->open_count = kept;
 }
 
-/* Lets the delete that has to end first stand here, or one that may stand elsewhere too. False when
- * there is none. */
+/* Lets the delete that has to end first stand here. False when there is none. */
 static bool use_one(struct supply *supply, uint32_t place) {
     uint32_t chosen = 0;
     if (supply->open_count == 0)
         return false;
-    for (uint32_t i = 1; i < supply->open_count && !supply->open[chosen].wavers; i++) {
-        if (supply->open[i].wavers || supply->open[i].last < supply->open[chosen].last)
+    for (uint32_t i = 1; i < supply->open_count; i++) {
+        if (supply->open[i].last < supply->open[chosen].last)
             chosen = i;
     }
-    if (!supply->open[chosen].wavers)
-        supply->open[chosen] = supply->open[--supply->open_count];
+    supply->open[chosen] = supply->open[--supply->open_count];
     supply->latest = place;
     return true;
 }

@@ -28,9 +28,6 @@ struct register_operation {
     uint32_t from, until;
     uint32_t value; /* 0: absent, as at the beginning */
     bool writes;
-    /* Of a write that wavers: after it has taken effect it may do so again, up to this place. 0: it
-     * does not waver. */
-    uint32_t settles;
 };
 
 enum register_conflict_kind {

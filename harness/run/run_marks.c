@@ -1,5 +1,7 @@
 /* What a run makes of the marks that its nodes pass, and of the states that its cluster is in. It
  * only looks, so the run and its hash stay the same. */
+#include "harness/clients/written_value.h"
+#include "harness/judge/oracle.h"
 #include "harness/run/cluster_state.h"
 #include "harness/run/coverage.h"
 #include "harness/run/run_claims.h"
@@ -82,6 +84,8 @@ static void take_hit(struct run *run, uint32_t host, const struct mark_hit *hit)
     struct instant now = world_now(run->world);
     coverage_note_hit(&marks->coverage, hit->mark, host, now.nanoseconds);
     run_end_waits(run, hit->mark, host);
+    if (hit->mark == MARK_WRITE_REPEATED)
+        oracle_note_repeat(run->history, written_value_claimed_id(hit->value));
     if (marks->watch != NULL)
         marks->watch(marks->watch_context, now, host, hit);
 }

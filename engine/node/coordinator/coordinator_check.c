@@ -35,12 +35,13 @@ static void check_slots(const struct request *request) {
 static void check_stage(const struct request *request) {
     bool is_handed = request->phase == REQUEST_HANDED || request->phase == REQUEST_AWAITING_MAP;
     CHECK(is_handed == (request->kind == REQUEST_HANDED_PUT));
-    CHECK(request->phase != REQUEST_QUERYING || request->stage == STAGE_TENTATIVE);
     if (request->kind != REQUEST_PUT)
         return;
+    CHECK((request->phase == REQUEST_QUERYING) == (request->stage == STAGE_UNORDERED));
     bool is_minted = request->phase != REQUEST_QUERYING && request->phase != REQUEST_MINTING;
     CHECK(!is_minted || (request_is_exposed(request) && request->dot.counter != 0));
-    CHECK(!request->from_peer || request->stage == (is_minted ? STAGE_EXPOSED : STAGE_TENTATIVE));
+    CHECK(!request->from_peer ||
+          (request->stage != STAGE_ORDERED && request->stage != STAGE_FINAL));
 }
 
 /* Whatever becomes of its replicas, a request ends at its deadline at the latest. */

@@ -40,6 +40,10 @@ static bool send_put(struct node *node, struct request *request, uint32_t member
         .at = request->at,
         .context = coordinator_put_context(request, &context),
     };
+    if (request->stage == STAGE_UNORDERED) {
+        message.flags |= PEER_FLAG_TIMESTAMP;
+        message.payload = (struct bytes){0};
+    }
     MARK(node, WRITE_FORWARDED);
     clock_lead_note_forwarded(node);
     return peer_send(node, member, &message);
@@ -185,10 +189,14 @@ static void take_success(struct node *node, struct request *request,
     bool is_last = slot == &request->slots[request->slot_count - 1];
     forward_watch_time(node, slot->member,
                        is_hedged && !is_last ? request->began : request->handed_at);
+    request->latest = timestamp_later(request->latest, message->at);
+    if (request->stage == STAGE_UNORDERED) {
+        write_query_finish(node, request);
+        return;
+    }
     request_expose(request);
     take_context(request, message->context_bytes);
     request->has_company = (message->flags & PEER_FLAG_MORE) != 0;
-    request->latest = timestamp_later(request->latest, message->at);
     if (message->status == PEER_OVERTAKEN)
         request->newer = message->at;
     if (write_order_needs_repeat(request)) {

@@ -117,11 +117,14 @@ MUST_USE bool write_order_repeat(struct node *node, struct request *request);
 
 /* --- write_query.c */
 bool write_query_is_needed(const struct request *plan);
-/* Also when the key has got other owners. The request may be gone afterwards. */
+/* After each of the following the request may be gone. */
 void write_query_begin(struct node *node, struct request *request);
+/* From the start, also when the key has got other owners. */
+void write_query_ask(struct node *node, struct request *request);
+/* A quorum holds nothing later than the request's `latest`. */
+void write_query_finish(struct node *node, struct request *request);
 void write_query_take(struct node *node, struct request *request, uint32_t member,
                       enum peer_status status, struct timestamp latest);
-/* The request is gone afterwards. */
 void write_query_fail(struct node *node, struct request *request);
 
 /* --- coordinator_put_begin.c, coordinator_put.c */

@@ -53,6 +53,9 @@ void coordinator_put_refuse(struct node *node, struct request *request,
         MARK(node, REPEAT_REFUSED);
         status = OPERATION_IN_DOUBT;
         reason = "a replica may have the write, and the next try failed";
+    } else if (request->stage == STAGE_UNORDERED && status == OPERATION_IN_DOUBT) {
+        status = OPERATION_UNAVAILABLE;
+        reason = "no owner of the key told its last timestamp";
     }
     coordinator_fail(node, request, status, reason);
     request_release(node, request);
@@ -169,7 +172,7 @@ void coordinator_put_anew(struct node *node, struct request *request) {
     memcpy(before, request->slots, sizeof before);
     if (request->phase == REQUEST_QUERYING) {
         MARK(node, QUERY_RESTARTED);
-        write_query_begin(node, request);
+        write_query_ask(node, request);
         return;
     }
     if (request->phase == REQUEST_MINTING && !request->self_is_owner) {

@@ -89,7 +89,6 @@ void coordinator_put(struct node *node, const struct operation *operation) {
         return;
     }
     coordinator_put_keep(request, operation->value, context);
-    request_move(node, request, REQUEST_QUERYING);
     write_query_begin(node, request);
 }
 
@@ -157,7 +156,10 @@ void coordinator_put_for_peer(struct node *node, struct link_id link,
     if (timeout.nanoseconds == 0 || timeout.nanoseconds > node->config.request_timeout.nanoseconds)
         timeout = node->config.request_timeout;
     request_start_timer(node, request, timeout);
-    mint_or_hand(node, request, operation.value, operation.context);
+    if ((message->flags & PEER_FLAG_TIMESTAMP) != 0)
+        write_query_begin(node, request);
+    else
+        mint_or_hand(node, request, operation.value, operation.context);
 }
 
 bool coordinator_put_is_possible(struct node *node, const struct request *plan) {

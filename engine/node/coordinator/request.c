@@ -10,7 +10,7 @@ static const uint32_t ALLOWED[REQUEST_PHASES] = {
     [REQUEST_FREE] = PHASE(REQUEST_READING) | PHASE(REQUEST_QUERYING) | PHASE(REQUEST_MINTING) |
                      PHASE(REQUEST_HANDED) | PHASE(REQUEST_WRITING) | PHASE(REQUEST_COLLECTING),
     [REQUEST_READING] = PHASE(REQUEST_FREE),
-    [REQUEST_QUERYING] = PHASE(REQUEST_MINTING) | PHASE(REQUEST_FREE),
+    [REQUEST_QUERYING] = PHASE(REQUEST_MINTING) | PHASE(REQUEST_HANDED) | PHASE(REQUEST_FREE),
     [REQUEST_MINTING] = PHASE(REQUEST_WRITING) | PHASE(REQUEST_HANDED) | PHASE(REQUEST_FREE),
     [REQUEST_WRITING] = PHASE(REQUEST_COLLECTING) | PHASE(REQUEST_ANSWERED) | PHASE(REQUEST_FREE),
     [REQUEST_HANDED] = PHASE(REQUEST_AWAITING_MAP) | PHASE(REQUEST_MINTING) | PHASE(REQUEST_FREE),
@@ -22,8 +22,9 @@ static const uint32_t ALLOWED[REQUEST_PHASES] = {
 };
 
 static const uint32_t ALLOWED_STAGES[WRITE_STAGES] = {
-    [STAGE_TENTATIVE] = PHASE(STAGE_EXPOSED) | PHASE(STAGE_ORDERED),
+    [STAGE_TENTATIVE] = PHASE(STAGE_EXPOSED) | PHASE(STAGE_UNORDERED),
     [STAGE_EXPOSED] = PHASE(STAGE_FINAL),
+    [STAGE_UNORDERED] = PHASE(STAGE_ORDERED),
     [STAGE_ORDERED] = PHASE(STAGE_FINAL),
 };
 
@@ -136,8 +137,10 @@ void request_set_stage(struct request *request, enum write_stage stage) {
 }
 
 void request_expose(struct request *request) {
-    if (!request_is_exposed(request))
-        request_set_stage(request, request->stage == STAGE_ORDERED ? STAGE_FINAL : STAGE_EXPOSED);
+    if (request->stage == STAGE_TENTATIVE)
+        request_set_stage(request, STAGE_EXPOSED);
+    else if (request->stage == STAGE_ORDERED)
+        request_set_stage(request, STAGE_FINAL);
 }
 
 static uint64_t next_number(const struct request *request) {

@@ -41,12 +41,19 @@ enum request_phase {
 
 /* What may still become of a write's timestamp. A stored copy keeps the one that it has.
  *
- *                              no copy exists      a copy may exist
- *     may be written again     TENTATIVE    -->    EXPOSED
- *                                  |                  |  repeated
- *     is never repeated        ORDERED      -->    FINAL
+ *                  no copy exists                    a copy may exist
+ *                  TENTATIVE ----------------------> EXPOSED
+ *                      |                                | repeated
+ *     strict:      UNORDERED --- query --> ORDERED --> FINAL
  */
-enum write_stage { STAGE_TENTATIVE, STAGE_EXPOSED, STAGE_ORDERED, STAGE_FINAL, WRITE_STAGES };
+enum write_stage {
+    STAGE_TENTATIVE,
+    STAGE_EXPOSED,
+    STAGE_UNORDERED,
+    STAGE_ORDERED,
+    STAGE_FINAL,
+    WRITE_STAGES,
+};
 
 /* Of a write with DW that this node has minted. */
 enum own_sync { OWN_SYNC_NONE, OWN_SYNC_AWAITED, OWN_SYNC_DONE };
@@ -177,7 +184,7 @@ void request_release(struct node *node, struct request *request);
 struct request *request_find(struct node *node, uint64_t number);
 void request_move(struct node *node, struct request *request, enum request_phase phase);
 void request_set_stage(struct request *request, enum write_stage stage);
-/* A copy of the write may be stored from now on. */
+/* A replica may have done what it was asked to: unless that was a query, a copy may be stored. */
 void request_expose(struct request *request);
 static inline bool request_is_exposed(const struct request *request) {
     return request->stage == STAGE_EXPOSED || request->stage == STAGE_FINAL;

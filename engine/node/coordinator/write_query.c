@@ -2,8 +2,9 @@
  * takes a later one before any copy exists. Strict reads write back what they return, so together
  * they make each key a linearizable register for any number of writers.
  *
- * The node that holds the client's session asks, and not the owner that mints. So all copies of a
- * forwarded write have one timestamp.
+ * The answer goes to the node that holds the client's session, and not to the owner that mints. So
+ * all copies of a forwarded write have one timestamp. A node that reaches no quorum itself lets an
+ * owner ask for it.
  *
  * Source: Attiya, Bar-Noy and Dolev, "Sharing memory robustly in message-passing systems", 1995;
  * Lynch and Shvartsman, "Robust emulation of shared memory using dynamic quorum-acknowledged
@@ -46,7 +47,14 @@ void write_query_fail(struct node *node, struct request *request) {
     coordinator_put_refuse(node, request, OPERATION_UNAVAILABLE, reason);
 }
 
-static void finish(struct node *node, struct request *request) {
+void write_query_finish(struct node *node, struct request *request) {
+    if (request->from_peer) {
+        struct peer_message reply = {
+            .kind = PEER_PUT_REPLY, .request = request->tag, .at = request->latest};
+        peer_reply(node, request->link, &reply);
+        request_release(node, request);
+        return;
+    }
     bool is_behind = !timestamp_is_later(request->at, request->latest);
     MARK_IF(node, is_behind, QUERY_RAISES_TIMESTAMP);
     if (is_behind && !write_order_pass(node, request, request->latest)) {
@@ -58,11 +66,18 @@ static void finish(struct node *node, struct request *request) {
 }
 
 static void judge(struct node *node, struct request *request) {
-    CHECK(request->phase == REQUEST_QUERYING && request->stage == STAGE_TENTATIVE);
-    if (has_quorum(request))
-        finish(node, request);
-    else if (request_asked_count(request) == 0)
+    CHECK(request->phase == REQUEST_QUERYING && request->stage == STAGE_UNORDERED);
+    if (has_quorum(request)) {
+        write_query_finish(node, request);
+    } else if (request_asked_count(request) > 0) {
+        return;
+    } else if (request->from_peer || request->self_is_owner) {
         write_query_fail(node, request);
+    } else {
+        MARK(node, QUERY_FORWARDED);
+        request_restart(node, request);
+        coordinator_hand(node, request);
+    }
 }
 
 void write_query_take(struct node *node, struct request *request, uint32_t member,
@@ -90,7 +105,7 @@ static void ask_self(struct node *node, struct request *request) {
     coordinator_answered(node, &answer);
 }
 
-void write_query_begin(struct node *node, struct request *request) {
+void write_query_ask(struct node *node, struct request *request) {
     request_restart(node, request);
     request->slot_count = request->n;
     for (uint8_t i = 0; i < request->n; i++) {
@@ -110,4 +125,10 @@ void write_query_begin(struct node *node, struct request *request) {
             ask(node, request, &request->slots[i]);
     }
     judge(node, request);
+}
+
+void write_query_begin(struct node *node, struct request *request) {
+    request_move(node, request, REQUEST_QUERYING);
+    request_set_stage(request, STAGE_UNORDERED);
+    write_query_ask(node, request);
 }

@@ -30,17 +30,15 @@ struct search {
 
 static bool has_order(struct search *search, uint32_t left, uint32_t value, uint32_t now);
 
-/* Lets the operation take effect, for the first time or again. */
+/* Lets the operation take effect. */
 static bool goes_on_with(struct search *search, uint32_t left, uint32_t value, uint32_t now,
                          const struct register_operation *operation) {
     uint32_t bit = (uint32_t)1 << (operation - search->history->operations);
     uint32_t next = operation->from > now ? operation->from : now;
     if (!operation->writes && operation->value != value)
         return false;
-    if ((left & bit) != 0 && next < operation->until &&
-        has_order(search, left & ~bit, operation->value, next))
-        return true;
-    return next < operation->settles && has_order(search, left, operation->value, next);
+    return (left & bit) != 0 && next < operation->until &&
+           has_order(search, left & ~bit, operation->value, next);
 }
 
 static bool has_order(struct search *search, uint32_t left, uint32_t value, uint32_t now) {
@@ -93,18 +91,6 @@ static void settle_reads(struct small_history *history) {
     }
 }
 
-/* For as long as the write goes on, or longer. */
-static void let_some_waver(struct small_history *history, struct prng *prng) {
-    for (uint32_t i = 0; i < history->count; i++) {
-        struct register_operation *write = &history->operations[i];
-        if (!write->writes || prng_below(prng, 4) != 0)
-            continue;
-        const struct register_operation *other =
-            &history->operations[prng_below(prng, history->count)];
-        write->settles = other->until > write->until ? other->until : write->until;
-    }
-}
-
 static void draw_history(struct small_history *history, struct prng *prng) {
     uint32_t under_way[CLIENTS], open = 0, wanted = 2 + prng_below(prng, OPERATIONS_MAX - 1);
     memset(under_way, 0xff, sizeof under_way);
@@ -120,15 +106,13 @@ static void draw_history(struct small_history *history, struct prng *prng) {
         }
     }
     settle_reads(history);
-    let_some_waver(history, prng);
 }
 
 static void print_history(const struct small_history *history) {
     for (uint32_t i = 0; i < history->count; i++) {
         const struct register_operation *operation = &history->operations[i];
-        print_error("  %u..%d %s %u, settles %d\n", operation->from, (int)operation->until,
-                    operation->writes ? "writes" : "reads", operation->value,
-                    (int)operation->settles);
+        print_error("  %u..%d %s %u\n", operation->from, (int)operation->until,
+                    operation->writes ? "writes" : "reads", operation->value);
     }
 }
 
