@@ -88,13 +88,20 @@ static void a_context_from_elsewhere_keeps_late_arrivals_out(void **state) {
     assert_true(objects_hold(&here, "new"));
 }
 
+/* What releases 0.1 and 0.2 did to a write that had met a newer one. */
+static void raise_as_released(struct object *object, struct dot dot, uint64_t at) {
+    struct sibling *sibling = &object->siblings[object_sibling(object, dot) - object->siblings];
+    sibling->at.value = at;
+    sibling->flags &= (uint8_t)~SIBLING_OVERTAKEN;
+}
+
 static void a_timestamp_that_was_raised_stays_raised(void **state) {
     (void)state;
     struct object here;
     object_clear(&here);
     struct dot dot = objects_put(&here, 1, &NOTHING, "v", 5);
     struct object there = here;
-    assert_true(object_raise(&there, dot, (struct timestamp){9}));
+    raise_as_released(&there, dot, 9);
     assert_true(object_digest(&here, bytes_of_text("k")) !=
                 object_digest(&there, bytes_of_text("k")));
     struct object both = here;
@@ -102,8 +109,6 @@ static void a_timestamp_that_was_raised_stays_raised(void **state) {
     objects_merge(&there, &here);
     objects_assert_same(&both, &there);
     assert_int_equal(both.siblings[0].at.value, 9);
-    (void)objects_put(&both, 1, &both.vector, "w", 10);
-    assert_false(object_raise(&both, dot, (struct timestamp){11}));
 }
 
 /* Two plain writes meet. Meanwhile a third client, which has seen neither, writes with a
@@ -129,7 +134,7 @@ static void what_may_come_again_outlives_a_write_that_has_not_seen_it(void **sta
     object_leave_out_overtaken(&seen);
     assert_false(vector_covers(&seen.vector, overtaken));
     (void)objects_put(&there, 2, &seen.vector, "with context", 8);
-    assert_true(object_raise(&here, overtaken, (struct timestamp){9}));
+    raise_as_released(&here, overtaken, 9);
     object_settle(&here);
     objects_merge(&here, &there);
     assert_true(objects_hold(&here, "early"));
@@ -185,7 +190,7 @@ static void what_has_been_superseded_hides_nothing(void **state) {
     assert_int_equal(object_write(&here, 2, NULL, &write, &other), OBJECT_OK);
     assert_int_equal(here.sibling_count, 1);
 
-    assert_true(object_raise(&there, first, (struct timestamp){9}));
+    raise_as_released(&there, first, 9);
     write = (struct object_write){.value = bytes_of_text("third"), .at = {8}, .blind = true};
     assert_int_equal(object_write(&there, 3, NULL, &write, &other), OBJECT_OK);
     object_settle(&there);
@@ -242,8 +247,56 @@ static void digests_tell_clocks_and_keys_apart(void **state) {
     assert_true(object_digest(&object, key) == object_digest(&other, key));
 }
 
-/* Another write of the same timestamp may lie between the two dots, so it counts whatever its
- * dot. */
+static void merge_blind(struct object *object, uint64_t actor, const char *value) {
+    struct object_write write = {.value = bytes_of_text(value), .at = {7}, .blind = true};
+    struct object minted;
+    struct dot dot;
+    object_clear(&minted);
+    assert_int_equal(object_write(&minted, actor, NULL, &write, &dot), OBJECT_OK);
+    objects_merge(object, &minted);
+}
+
+/* Owners 1 and 3 have minted one write, and the dot of its rival lies between theirs. */
+static void no_rival_sorts_between_two_copies_of_a_write(void **state) {
+    (void)state;
+    static const char *const VALUES[] = {"a", "b"};
+    for (uint32_t copied = 0; copied < 2; copied++) {
+        struct object object;
+        object_clear(&object);
+        merge_blind(&object, 1, VALUES[copied]);
+        for (uint64_t actor = 2; actor <= 3; actor++) {
+            merge_blind(&object, actor, VALUES[actor == 2 ? 1 - copied : copied]);
+            object_settle(&object);
+            assert_int_equal(object_live_count(&object), 1);
+            assert_true(bytes_equal(object_winner(&object)->value, bytes_of_text("b")));
+        }
+    }
+}
+
+static void a_tie_that_a_release_decided_by_dot_stays_decided(void **state) {
+    (void)state;
+    struct object object;
+    object_clear(&object);
+    merge_blind(&object, 1, "b");
+    merge_blind(&object, 2, "a");
+    object.siblings[0].flags |= SIBLING_OVERTAKEN;
+    merge_blind(&object, 1, "b");
+    object_settle(&object);
+    assert_int_equal(object_live_count(&object), 1);
+    assert_true(bytes_equal(object_winner(&object)->value, bytes_of_text("a")));
+}
+
+static void a_write_with_a_context_need_not_pass_other_such_writes(void **state) {
+    (void)state;
+    struct object object;
+    object_clear(&object);
+    (void)objects_put(&object, 1, &NOTHING, "newer", 9);
+    struct object_write write = {.value = bytes_of_text("v"), .at = {5}};
+    assert_int_equal(object_newer_than(&object, &write).value, 0);
+    merge_blind(&object, 2, "hides it");
+    assert_int_equal(object_newer_than(&object, &write).value, 9);
+}
+
 static void a_write_that_two_owners_minted_is_not_newer_than_itself(void **state) {
     (void)state;
     const struct object_write held = {.value = bytes_of_text("a"), .at = {7}, .blind = true};
@@ -277,6 +330,9 @@ int main(void) {
         cmocka_unit_test(what_has_been_superseded_hides_nothing),
         cmocka_unit_test(the_newest_value_wins_whatever_was_deleted_beside_it),
         cmocka_unit_test(digests_tell_clocks_and_keys_apart),
+        cmocka_unit_test(no_rival_sorts_between_two_copies_of_a_write),
+        cmocka_unit_test(a_tie_that_a_release_decided_by_dot_stays_decided),
+        cmocka_unit_test(a_write_with_a_context_need_not_pass_other_such_writes),
         cmocka_unit_test(a_write_that_two_owners_minted_is_not_newer_than_itself),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

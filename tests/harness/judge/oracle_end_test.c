@@ -277,7 +277,7 @@ static void clocks_that_are_apart_excuse_the_order_of_doubtful_writes_of_two_nod
     }
 }
 
-static void what_comes_late_may_stand_beside_a_causal_write_over_the_later_one(void **state) {
+static void a_causal_write_over_the_later_one_keeps_the_earlier_one_away(void **state) {
     (void)state;
     struct recorded recorded;
     recorded_begin(&recorded, RECORDED_PLAIN);
@@ -285,47 +285,39 @@ static void what_comes_late_may_stand_beside_a_causal_write_over_the_later_one(v
     uint32_t second = recorded_set(&recorded, 0, 0, 30, 40);
     uint32_t causal = recorded_put(&recorded, 1, 0, IDS(second), 50, 60);
     recorded_finish(&recorded, 0, IDS(late, causal));
-    assert_oracle_silent(&recorded);
-    recorded_end(&recorded);
-}
-
-/* A SET that may come late, a DEL after it, and a write whose context was given at that time. */
-static void delete_and_write_on(struct recorded *recorded, enum write_outcome first_outcome,
-                                uint64_t context_at) {
-    recorded_begin(recorded, RECORDED_PLAIN);
-    struct write_request request = {.copies = 2, .owners = 3, .blind = true};
-    uint32_t first = recorded_write(recorded, request, NULL, 0, 10, 20, first_outcome);
-    request.deletes = true;
-    recorded_write(recorded, request, NULL, 0, 30, 40, WRITE_ACKNOWLEDGED);
-    struct write_request causal = {.client = 1, .copies = 2, .context_at = context_at * 1000000};
-    uint32_t last = recorded_write(recorded, causal, NULL, 0, 50, 60, WRITE_ACKNOWLEDGED);
-    recorded_finish(recorded, 0, IDS(first, last));
-}
-
-static void what_comes_late_may_stand_beside_a_write_that_knew_of_the_delete(void **state) {
-    (void)state;
-    struct recorded recorded;
-    delete_and_write_on(&recorded, WRITE_IN_DOUBT, 45);
-    assert_oracle_silent(&recorded);
-    recorded_end(&recorded);
-}
-
-static void a_write_that_cannot_know_of_the_delete_excuses_no_order(void **state) {
-    (void)state;
-    for (uint64_t context_at = 0; context_at <= 25; context_at += 25) {
-        struct recorded recorded;
-        delete_and_write_on(&recorded, WRITE_IN_DOUBT, context_at);
-        assert_oracle_speaks(&recorded, ORACLE_WRITE_ORDER);
-        recorded_end(&recorded);
-    }
-}
-
-static void nothing_excuses_the_order_of_writes_that_have_met_on_an_owner(void **state) {
-    (void)state;
-    struct recorded recorded;
-    delete_and_write_on(&recorded, WRITE_ACKNOWLEDGED, 45);
     assert_oracle_speaks(&recorded, ORACLE_WRITE_ORDER);
     recorded_end(&recorded);
+}
+
+/* A value is still there after a DDEL whose client had read it. */
+static void delete_what_was_read(const char *scenario, bool is_blind, bool is_repeated,
+                                 bool is_excused) {
+    struct recorded recorded;
+    recorded_begin(&recorded, scenario);
+    struct write_request request = {.copies = 2, .blind = is_blind};
+    uint32_t value = recorded_write(&recorded, request, NULL, 0, 10, 60, WRITE_ACKNOWLEDGED);
+    if (is_repeated)
+        oracle_note_repeat(recorded.history, value);
+    request = (struct write_request){.client = 1, .copies = 2, .deletes = true};
+    recorded_write(&recorded, request, IDS(value), 30, 40, WRITE_ACKNOWLEDGED);
+    recorded_finish(&recorded, 0, IDS(value));
+    if (is_excused)
+        assert_oracle_silent(&recorded);
+    else
+        assert_oracle_speaks(&recorded, ORACLE_RESURRECTED_DELETES);
+    recorded_end(&recorded);
+}
+
+static void only_a_repeat_may_bring_back_what_a_reader_has_superseded(void **state) {
+    (void)state;
+    delete_what_was_read(RECORDED_PLAIN, true, true, true);
+    delete_what_was_read(RECORDED_PLAIN, true, false, false);
+}
+
+static void no_repeat_is_excused_in_a_strict_keyspace_or_without_blind_writes(void **state) {
+    (void)state;
+    delete_what_was_read(RECORDED_STRICT, true, true, false);
+    delete_what_was_read(RECORDED_PLAIN, false, true, false);
 }
 
 /* The first of two writes was given up, and its node, n1, hears of it after so many milliseconds:
@@ -368,10 +360,9 @@ int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_doubtful_plain_write_must_not_take_the_place_of_the_next_one),
         cmocka_unit_test(clocks_that_are_apart_excuse_the_order_of_doubtful_writes_of_two_nodes),
-        cmocka_unit_test(what_comes_late_may_stand_beside_a_causal_write_over_the_later_one),
-        cmocka_unit_test(what_comes_late_may_stand_beside_a_write_that_knew_of_the_delete),
-        cmocka_unit_test(a_write_that_cannot_know_of_the_delete_excuses_no_order),
-        cmocka_unit_test(nothing_excuses_the_order_of_writes_that_have_met_on_an_owner),
+        cmocka_unit_test(a_causal_write_over_the_later_one_keeps_the_earlier_one_away),
+        cmocka_unit_test(only_a_repeat_may_bring_back_what_a_reader_has_superseded),
+        cmocka_unit_test(no_repeat_is_excused_in_a_strict_keyspace_or_without_blind_writes),
         cmocka_unit_test(
             a_write_may_come_at_any_time_until_its_node_hears_that_its_client_has_left),
         cmocka_unit_test(an_acknowledged_write_that_is_gone_is_lost),

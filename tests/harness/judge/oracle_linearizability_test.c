@@ -72,9 +72,9 @@ static void a_value_that_was_shown_must_not_vanish(void **state) {
     recorded_end(&recorded);
 }
 
-static void writes_that_meet_may_take_turns_until_both_are_over(void **state) {
+static void concurrent_writes_must_not_take_turns(void **state) {
     (void)state;
-    for (uint32_t too_late = 0; too_late < 2; too_late++) {
+    for (uint32_t comes_back = 0; comes_back < 2; comes_back++) {
         struct recorded recorded;
         struct write_request request = {.copies = 2, .blind = true};
         begin(&recorded);
@@ -84,12 +84,10 @@ static void writes_that_meet_may_take_turns_until_both_are_over(void **state) {
         ids[1] = recorded_write(&recorded, request, NULL, 0, 12, 20, WRITE_ACKNOWLEDGED);
         get(&recorded, ids[0], 22);
         get(&recorded, ids[1], 26);
-        get(&recorded, ids[0], 30);
+        get(&recorded, ids[1 - comes_back], 30);
         history_end_write(recorded.history, ids[0], WRITE_ACKNOWLEDGED, (struct instant){40000000});
-        get(&recorded, ids[0], 50);
-        get(&recorded, ids[too_late], 60);
         judge(&recorded);
-        assert_int_equal(recorded.history->figures[FIGURE_KEYS_NOT_LINEARIZABLE], too_late);
+        assert_int_equal(recorded.history->figures[FIGURE_KEYS_NOT_LINEARIZABLE], comes_back);
         recorded_end(&recorded);
     }
 }
@@ -121,7 +119,7 @@ int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_value_that_was_shown_must_not_give_way_to_an_older_one),
         cmocka_unit_test(a_value_that_was_shown_must_not_vanish),
-        cmocka_unit_test(writes_that_meet_may_take_turns_until_both_are_over),
+        cmocka_unit_test(concurrent_writes_must_not_take_turns),
         cmocka_unit_test(keys_with_causal_writes_are_no_registers),
         cmocka_unit_test(what_disks_lost_is_not_judged),
     };

@@ -129,7 +129,7 @@ static void the_later_write_wins_through_whatever_nodes_and_clocks(void **state)
 }
 
 /* The first owner has missed a write of a node whose clock is ahead. So a write that it takes in is
- * asked for a later timestamp, in a second round. */
+ * repeated with a later timestamp. */
 static void make_first_owner_late(struct small_cluster *cluster, const char *key) {
     uint32_t late = small_cluster_owner(cluster, key, 0);
     uint32_t other = small_cluster_owner(cluster, key, 1);
@@ -199,7 +199,8 @@ static void a_write_comes_after_all_that_its_replicas_hold_whichever_answers_fir
 static void hold_disks_in_second_round(void *cluster, struct node *node) {
     for (uint32_t i = 0; i < request_capacity(node); i++) {
         const struct request *request = request_at(node, i);
-        for (uint32_t other = 1; request != NULL && request->is_second && other < 3; other++)
+        for (uint32_t other = 1; request != NULL && request->stage == STAGE_FINAL && other < 3;
+             other++)
             small_cluster_hold_disk(cluster, other, true);
     }
 }

@@ -119,7 +119,7 @@ static void draw_read(struct fixture *fixture, struct cell *cell, struct peer_me
 
 /* A plain write or delete at any time, by one who knows what is held here or nothing. */
 static void draw_write(struct fixture *fixture, struct cell *cell, struct peer_message *question,
-                       bool is_sync, struct buffer *payload) {
+                       struct buffer *payload) {
     static const uint8_t VALUE[PEER_SMALL_OBJECT_MAX];
     static struct object held, sent;
     struct object_write write = {
@@ -149,10 +149,7 @@ static void draw_write(struct fixture *fixture, struct cell *cell, struct peer_m
             !vector_covers(&sent.vector, held.siblings[i].dot))
             cell->wanted.flags |= PEER_FLAG_EXISTED;
     }
-    bool comes_again = !is_sync && draw(fixture, 2);
-    question->flags |= comes_again ? PEER_FLAG_COMES_AGAIN : 0;
-    if (!comes_again || cell->wanted.at.value == 0)
-        assert_int_equal(object_merge(&held, &sent), OBJECT_OK);
+    assert_int_equal(object_merge(&held, &sent), OBJECT_OK);
     object_settle(&held);
     buffer_clear(&cell->next);
     object_encode(&held, &cell->next);
@@ -184,7 +181,7 @@ static void ask(struct fixture *fixture, uint32_t index, bool writes) {
         target == NULL ? node_owns(fixture->node, question.key) : index / KEYS < VALID_TARGETS;
     bool is_sync = writes && is_valid && index < SYNCED_KEYS;
     if (writes)
-        draw_write(fixture, cell, &question, is_sync, &payload);
+        draw_write(fixture, cell, &question, &payload);
     else
         draw_read(fixture, cell, &question);
     if (is_sync) {
