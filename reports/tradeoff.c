@@ -32,6 +32,8 @@ void tradeoff_destroy(struct tradeoff *tradeoff) {
         series_deinit(&row->read_times);
         series_deinit(&row->write_times);
         series_deinit(&row->read_ages);
+        series_deinit(&row->linearizable_times[A_READ]);
+        series_deinit(&row->linearizable_times[A_WRITE]);
         for (int j = 0; j < QUORUMS; j++) {
             LIST_DEINIT(&row->answers[j]);
             LIST_DEINIT(&row->splits[j]);
@@ -135,6 +137,12 @@ static void sum_up_row(struct tradeoff_row *row) {
     for (int i = 0; i < PERCENTILES; i++) {
         row->reads[i] = series_percentile(&row->read_times, TRADEOFF_PERCENTILES[i]);
         row->writes[i] = series_percentile(&row->write_times, TRADEOFF_PERCENTILES[i]);
+    }
+    for (int kind = 0; kind < REQUEST_KINDS; kind++) {
+        struct series *times = &row->linearizable_times[kind];
+        series_sort(times);
+        for (int i = 0; i < PERCENTILES && times->values.count > 0; i++)
+            row->linearizable[kind][i] = series_percentile(times, TRADEOFF_PERCENTILES[i]);
     }
     row->fresh_after = visibility_moment(&row->read_ages, RARE);
     for (int i = 0; i < QUORUMS; i++) {

@@ -1,6 +1,7 @@
 /* tradeoff: what each choice of N, R and W costs and buys, measured in simulated clusters.
  *
  *     each seed:   calm                     latency, and how soon a write shows in reads
+ *                  calm, strict: true       latency, where that makes keys linearizable
  *                  faults, sloppy quorums   answers, and reads that miss a write
  *                  faults, strict quorums   the same
  *                  a split, with each       the same with clients on both sides (tradeoff_split.h)
@@ -57,6 +58,7 @@ struct tradeoff_row {
     bool is_default; /* what a cluster does that is told nothing */
 
     struct series read_times, write_times, read_ages;
+    struct series linearizable_times[REQUEST_KINDS];
     LIST_OF(struct run_answers) answers[QUORUMS];
     LIST_OF(struct split_answers) splits[QUORUMS];
     uint64_t operations; /* of all runs */
@@ -65,6 +67,7 @@ struct tradeoff_row {
 
     /* From here on: by tradeoff_sum_up(). Times are nanoseconds, shares are from 0 to 1. */
     struct interval reads[PERCENTILES], writes[PERCENTILES];
+    struct interval linearizable[REQUEST_KINDS][PERCENTILES];
     struct interval fresh_after;
     struct {
         struct interval answered, by_kind[REQUEST_KINDS], stale;

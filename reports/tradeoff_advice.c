@@ -75,6 +75,14 @@ static void tell_measured(const struct subject *subject, struct buffer *to) {
     else
         tell_figures(subject->tradeoff, subject->row, subject->keyspace->sloppy ? SLOPPY : STRICT,
                      to);
+    if (subject->row == NULL || !subject->keyspace->strict || subject->keyspace->sloppy ||
+        !tradeoff_setting_can_be_linearizable(&subject->setting))
+        return;
+    text_append(to, " With strict: true, 99.9 % of reads take at most ");
+    tradeoff_append_time(to, subject->row->linearizable[A_READ][AT_999].value);
+    text_append(to, ", of writes ");
+    tradeoff_append_time(to, subject->row->linearizable[A_WRITE][AT_999].value);
+    text_append(to, ".");
 }
 
 static bool adds_guarantee(const struct tradeoff_setting *own,

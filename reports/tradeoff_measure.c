@@ -9,7 +9,7 @@
 
 #include <stdlib.h>
 
-/* What a run is for. Calm runs have sloppy quorums. */
+/* What a run is for. Calm runs have sloppy quorums, or else `strict: true`. */
 enum trial { TRIAL_CALM, TRIAL_FAULTS, TRIAL_SPLIT };
 
 /* One run of one setting. */
@@ -51,6 +51,8 @@ static struct scenario *copy_for(const struct scenario *scenario, struct piece *
         struct keyspace_config *keyspace = &copy->cluster.keyspaces[i];
         tradeoff_setting_apply(&piece->row->setting, &scenario->cluster, keyspace);
         keyspace->sloppy = piece->quorum == SLOPPY;
+        if (piece->trial == TRIAL_CALM && piece->quorum == STRICT)
+            keyspace->strict = true;
     }
     for (uint32_t i = 0; i < copy->group_count; i++) {
         struct client_group *group = &copy->groups[i];
@@ -83,6 +85,17 @@ static void take_times(const struct operation_log *log, struct tradeoff_row *row
     series_end_run(&row->read_times);
     series_end_run(&row->write_times);
     series_end_run(&row->read_ages);
+}
+
+static void take_linearizable_times(const struct operation_log *log, struct series *times) {
+    for (uint32_t i = 0; i < log->count; i++) {
+        const struct logged_operation *operation = &log->operations[i];
+        if (operation->end == OPERATION_DONE)
+            *LIST_ADD(&times[operation->write != 0 ? A_WRITE : A_READ].values) =
+                operation->ended - operation->begun;
+    }
+    series_end_run(&times[A_READ]);
+    series_end_run(&times[A_WRITE]);
 }
 
 /* Goes through the faults as time goes on. */
@@ -163,7 +176,9 @@ static void take(void *context, uint32_t number, void *result) {
     struct tradeoff_row *row = piece->row;
     (void)number;
     row->operations += run_history(piece->run)->log->count;
-    if (piece->trial == TRIAL_CALM) {
+    if (piece->trial == TRIAL_CALM && piece->quorum == STRICT) {
+        take_linearizable_times(run_history(piece->run)->log, row->linearizable_times);
+    } else if (piece->trial == TRIAL_CALM) {
         take_times(run_history(piece->run)->log, row);
         row->runs++;
     } else if (piece->trial == TRIAL_SPLIT) {
@@ -182,11 +197,10 @@ static void take(void *context, uint32_t number, void *result) {
 }
 
 void tradeoff_measure(struct tradeoff *tradeoff, uint64_t first_seed, struct progress *progress) {
-    static const struct piece OF_SEED[] = {{.trial = TRIAL_CALM, .quorum = SLOPPY},
-                                           {.trial = TRIAL_FAULTS, .quorum = SLOPPY},
-                                           {.trial = TRIAL_FAULTS, .quorum = STRICT},
-                                           {.trial = TRIAL_SPLIT, .quorum = SLOPPY},
-                                           {.trial = TRIAL_SPLIT, .quorum = STRICT}};
+    static const struct piece OF_SEED[] = {
+        {.trial = TRIAL_CALM, .quorum = STRICT},   {.trial = TRIAL_CALM, .quorum = SLOPPY},
+        {.trial = TRIAL_FAULTS, .quorum = SLOPPY}, {.trial = TRIAL_FAULTS, .quorum = STRICT},
+        {.trial = TRIAL_SPLIT, .quorum = SLOPPY},  {.trial = TRIAL_SPLIT, .quorum = STRICT}};
     uint64_t pieces = sizeof OF_SEED / sizeof OF_SEED[0];
     pieces -= tradeoff_has_split(tradeoff) ? 0 : QUORUMS;
     struct plan plan = {.scenario = tradeoff->scenario, .progress = progress};
@@ -194,16 +208,17 @@ void tradeoff_measure(struct tradeoff *tradeoff, uint64_t first_seed, struct pro
     for (uint32_t i = 0; i < tradeoff->count; i++) {
         struct tradeoff_row *row = &tradeoff->rows[i];
         uint32_t most = row->runs == 0 ? row->wanted : 2 * row->runs;
+        uint32_t first = tradeoff_setting_can_be_linearizable(&row->setting) ? 0 : 1;
         for (uint32_t run = row->runs; run < row->wanted && run < most; run++) {
-            for (uint32_t j = 0; j < pieces; j++) {
+            for (uint32_t j = first; j < pieces; j++) {
                 struct piece *piece = LIST_ADD(&plan.pieces);
                 *piece = OF_SEED[j];
                 piece->row = row;
                 piece->seed = first_seed + run;
             }
         }
-        plan.done += row->runs * pieces;
-        progress->total += (row->wanted > row->runs ? row->wanted : row->runs) * pieces;
+        plan.done += row->runs * (pieces - first);
+        progress->total += (row->wanted > row->runs ? row->wanted : row->runs) * (pieces - first);
     }
     crew_work(&(struct crew_task){
         .context = &plan, .count = plan.pieces.count, .work = simulate, .take = take});

@@ -161,6 +161,23 @@ static void append_table(const struct tradeoff *tradeoff, struct buffer *to) {
     }
 }
 
+static void append_linearizable_rows(const struct tradeoff *tradeoff, struct buffer *to) {
+    for (uint32_t i = 0; i < tradeoff->count; i++) {
+        const struct tradeoff_row *row = &tradeoff->rows[i];
+        if (!tradeoff_setting_can_be_linearizable(&row->setting))
+            continue;
+        tradeoff_append_row_head(tradeoff, row, to);
+        for (int kind = 0; kind < REQUEST_KINDS; kind++) {
+            const struct interval *usual = kind == A_READ ? row->reads : row->writes;
+            tradeoff_append_cell(to, usual[AT_500], MILLISECOND, 2);
+            tradeoff_append_cell(to, row->linearizable[kind][AT_500], MILLISECOND, 2);
+            tradeoff_append_cell(to, usual[AT_999], MILLISECOND, 2);
+            tradeoff_append_cell(to, row->linearizable[kind][AT_999], MILLISECOND, 2);
+        }
+        text_append(to, "</tr>\n");
+    }
+}
+
 /* The picture without the lines that only a file of its own needs. */
 static bool append_picture(const char *directory, const char *name, struct buffer *to) {
     char path[PATH_SIZE], part[4096];
@@ -211,6 +228,8 @@ bool tradeoff_write_page(const struct tradeoff *tradeoff, const char *directory)
         SPLIT_HIDDEN,
         SPLIT_ABOUT,
         SPLIT_ROWS,
+        STRICT_HIDDEN,
+        STRICT_ROWS,
         TABLE,
         CHOICE,
         FRESHNESS,
@@ -220,8 +239,9 @@ bool tradeoff_write_page(const struct tradeoff *tradeoff, const char *directory)
         PARTS
     };
     static const char *const NAMES[PARTS] = {
-        "TITLE",      "ABOUT", "FAULTS", "SENTENCES", "USES",    "SPLIT_HIDDEN", "SPLIT_ABOUT",
-        "SPLIT_ROWS", "TABLE", "choice", "freshness", "latency", "availability", "partition"};
+        "TITLE",       "ABOUT",      "FAULTS",        "SENTENCES",   "USES",  "SPLIT_HIDDEN",
+        "SPLIT_ABOUT", "SPLIT_ROWS", "STRICT_HIDDEN", "STRICT_ROWS", "TABLE", "choice",
+        "freshness",   "latency",    "availability",  "partition"};
     struct buffer parts[PARTS] = {0}, page = {0};
     struct template_value values[PARTS];
     append_xml_text(&parts[TITLE], bytes_of_text(tradeoff->scenario->name));
@@ -236,6 +256,8 @@ bool tradeoff_write_page(const struct tradeoff *tradeoff, const char *directory)
     text_append(&parts[SPLIT_HIDDEN], has_split ? "" : " hidden");
     tradeoff_append_split_about(tradeoff, &parts[SPLIT_ABOUT]);
     tradeoff_append_split_rows(tradeoff, &parts[SPLIT_ROWS]);
+    append_linearizable_rows(tradeoff, &parts[STRICT_ROWS]);
+    text_append(&parts[STRICT_HIDDEN], parts[STRICT_ROWS].size > 0 ? "" : " hidden");
     append_table(tradeoff, &parts[TABLE]);
     bool good = true;
     for (int i = CHOICE; good && i < (has_split ? PARTS : PARTITION); i++)

@@ -8,6 +8,11 @@ bool tradeoff_setting_overlaps(const struct tradeoff_setting *setting) {
            (setting->r_place == QUORUM_LOCAL && setting->w_place == QUORUM_EACH);
 }
 
+bool tradeoff_setting_can_be_linearizable(const struct tradeoff_setting *setting) {
+    return setting->r + setting->w > setting->n && 2 * setting->w > setting->n &&
+           setting->r_place != QUORUM_LOCAL;
+}
+
 bool tradeoff_setting_equal(const struct tradeoff_setting *left,
                             const struct tradeoff_setting *right) {
     return left->n == right->n && left->r == right->r && left->w == right->w &&

@@ -18,6 +18,8 @@ struct tradeoff_setting {
 /* Whether every read quorum meets every write quorum. That guarantees fresh reads only with
  * `sloppy: false`, because a fallback is in no other quorum (docs/guarantees.md). */
 bool tradeoff_setting_overlaps(const struct tradeoff_setting *setting);
+/* Whether `strict: true` and `sloppy: false` would make its keys linearizable. */
+bool tradeoff_setting_can_be_linearizable(const struct tradeoff_setting *setting);
 bool tradeoff_setting_equal(const struct tradeoff_setting *left,
                             const struct tradeoff_setting *right);
 /* What the keyspace comes to in this cluster, which may have fewer machines than `n`. */

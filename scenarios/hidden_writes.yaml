@@ -1,6 +1,6 @@
 # Proves that a client removes no write that it was not shown. n1 is far from the others and its
 # clock is late, so a SET that it takes in often comes after others that it has not heard of. Such a
-# SET is hidden until its second round gives it a later timestamp. Clients that read on n1
+# SET is hidden until it is repeated with a later timestamp. Clients that read on n1
 # meanwhile, and write with that context, have not seen it.
 name: hidden_writes
 proves: a context covers no write that waits for its later timestamp

@@ -1,6 +1,6 @@
 # Proves that a write which waits for the disk while its key moves to other nodes is not lost: the
 # node that has ceased to own the key hands it over. The stores keep nothing in memory and some
-# reads take longer than a request may. Writes through a late clock come to a second round, and
+# reads take longer than a request may. Writes through a late clock are repeated, and
 # their time runs out there.
 name: slow_reads_while_moving
 proves: a write that waits for the disk while its key moves goes to the new owners

@@ -1,5 +1,5 @@
 # The owner that leaves is far from another one, so writes between them take longer than the joint
-# phase would. They meet newer ones, and come back to it for their second round.
+# phase would. They meet newer ones, and are repeated.
 name: slow_writes_while_moving
 proves: an owner keeps a key until the writes that it has minted are answered
 duration: 12s

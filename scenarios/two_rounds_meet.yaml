@@ -1,7 +1,7 @@
 # Proves that a write which is on its way to a later timestamp takes nothing away. The clock of n1
 # is twelve seconds late, so every write that it takes in meets something newer and needs a second
 # round, while other clients write the same keys with and without a context. Disks that are full for
-# a while refuse some of the second rounds.
+# a while refuse some of the repeats.
 name: two_rounds_meet
 proves: writes that overtake each other leave what was acknowledged last, and no key loses all
 duration: 8s

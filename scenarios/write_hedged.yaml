@@ -8,7 +8,7 @@ cluster:
   nodes: 5
   hedge_after: {between: 1ms..10ms}
   request_timeout: 200ms
-  keyspace: {n: 3, r: 2, w: 2, sloppy: false, strict: true}
+  keyspace: {n: 3, r: 2, w: 2, sloppy: false, strict: {one_of: [false, true]}}
 network: {link: {latency: {low: 200us, high: 2ms}}}
 clients:
   - {name: plain, count: 6, nodes: n4 n5, node: any, rate: 200, keys: 8, mix: {set: 3, remove: 1}}

@@ -2,7 +2,7 @@
 
 enum {
     CONTEXT_SEAL_SIZE = 8,
-    /* version, count, then actor and counter at their longest, gaps likewise, reach, latest, seal */
+    /* version, count, then actor and counter at their longest, gaps too, reach, latest, seal */
     CONTEXT_BYTES_MAX = 1 + 2 + VECTOR_ENTRIES_MAX * (8 + 10) + 2 +
                         VECTOR_GAPS_MAX * (2 + 10 + 10) + 8 + 8 + CONTEXT_SEAL_SIZE,
 };

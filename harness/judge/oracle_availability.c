@@ -13,8 +13,8 @@
 enum { MILLISECOND = 1000000, START_SECONDS = 2, LATENCY_MAX = 50 * MILLISECOND };
 
 /* The journeys between nodes for one write, at most: to an owner that finds it below its floor, and
- * back; there again, then to the other owners, which hold something newer, and back; and all of this
- * once more with a later timestamp (engine/node/coordinator/coordinator.h). */
+ * back; there again, then to the other owners, which hold something newer, and back; and all of
+ * this once more with a later timestamp (engine/node/coordinator/coordinator.h). */
 enum { JOURNEYS_MAX = 10, DISKS_MILLISECONDS = 50 };
 
 /* --- what the scenario makes of its cluster --------------------------------------------------- */

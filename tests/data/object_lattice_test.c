@@ -168,13 +168,11 @@ static void merging_is_commutative_associative_and_idempotent(void **state) {
     }
 }
 
+/* A write's value is its number, so of those with one timestamp the last is the newest. */
 static uint32_t newest_of(const struct history *history) {
     uint32_t newest = 0;
     for (uint32_t i = 1; i < history->write_count; i++) {
-        uint64_t at = history->at[i].value;
-        uint64_t greatest = history->at[newest].value;
-        if (at > greatest ||
-            (at == greatest && history->dots[i].actor > history->dots[newest].actor))
+        if (history->at[i].value >= history->at[newest].value)
             newest = i;
     }
     return newest;

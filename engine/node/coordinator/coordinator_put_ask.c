@@ -3,8 +3,8 @@
 
 #include "engine/base/mark.h"
 
-/* Before the client has its answer, a replica is told which sibling is new: it reports what is newer
- * than that. Afterwards it takes the object like any repair. */
+/* Before the client has its answer, a replica is told which sibling is new: it reports what is
+ * newer than that. Afterwards it takes the object like any repair. */
 static struct peer_message write_message(const struct request *request) {
     struct peer_message message = {
         .kind = PEER_WRITE,

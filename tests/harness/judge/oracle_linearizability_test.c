@@ -80,9 +80,9 @@ static void concurrent_writes_must_not_take_turns(void **state) {
         begin(&recorded);
         uint32_t ids[2];
         ids[0] = recorded_write(&recorded, request, NULL, 0, 10, 0, WRITE_UNDER_WAY);
+        get(&recorded, ids[0], 12);
         request.client = 1;
-        ids[1] = recorded_write(&recorded, request, NULL, 0, 12, 20, WRITE_ACKNOWLEDGED);
-        get(&recorded, ids[0], 22);
+        ids[1] = recorded_write(&recorded, request, NULL, 0, 16, 20, WRITE_ACKNOWLEDGED);
         get(&recorded, ids[1], 26);
         get(&recorded, ids[1 - comes_back], 30);
         history_end_write(recorded.history, ids[0], WRITE_ACKNOWLEDGED, (struct instant){40000000});

@@ -7,6 +7,7 @@
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <stdlib.h>
 
 #include <cmocka.h>
 
@@ -226,6 +227,84 @@ static void the_later_timestamp_is_on_as_many_disks_as_the_write_asks_for(void *
     small_cluster_destroy(cluster);
 }
 
+/* Of the only sibling, which DLOCAL shows as [[actor, :counter, :timestamp, kind, value]]. */
+static uint64_t timestamp_on(struct small_cluster *cluster, uint32_t node) {
+    const char *timestamp = strrchr(small_cluster_ask(cluster, node, "DLOCAL", "k", NULL), ':');
+    assert_non_null(timestamp);
+    return strtoull(timestamp + 1, NULL, 10);
+}
+
+/* No clock follows the first node's, and the owner that mints has never seen the value. */
+static void a_write_with_a_context_is_later_than_what_its_client_has_seen(void **state) {
+    (void)state;
+    struct small_cluster *cluster = small_cluster_create(&(struct small_cluster_options){
+        .nodes = 2, .n = 2, .r = 1, .w = 1, .configure = without_repairs});
+    small_cluster_start_all(cluster);
+    set_clock(cluster, 0, 2 * 24 * 3600 * 1000);
+    small_cluster_cut(cluster, 0, 1);
+    const char *context = small_cluster_ask(cluster, 0, "DSET", "k", "", "one", NULL);
+    assert_true(small_cluster_ask(cluster, 1, "DDEL", "k", context, NULL)[0] != '-');
+    assert_true(timestamp_on(cluster, 1) > timestamp_on(cluster, 0));
+    small_cluster_destroy(cluster);
+}
+
+static struct small_cluster *create_strict(uint32_t nodes, enum store_sync sync) {
+    struct small_cluster *cluster = small_cluster_create(&(struct small_cluster_options){
+        .nodes = nodes, .n = 3, .r = 2, .w = 2, .strict = true, .sync = sync});
+    small_cluster_start_all(cluster);
+    return cluster;
+}
+
+static void note_stages(void *stages, struct node *node) {
+    for (uint32_t i = 0; i < request_capacity(node); i++) {
+        if (request_at(node, i) != NULL)
+            *(uint32_t *)stages |= 1U << request_at(node, i)->stage;
+    }
+}
+
+static void only_a_strict_write_asks_first(void **state) {
+    (void)state;
+    for (uint32_t is_strict = 0; is_strict < 2; is_strict++) {
+        struct small_cluster *cluster =
+            is_strict ? create_strict(3, STORE_SYNC_INTERVAL) : create(3, false);
+        uint32_t stages = 0;
+        small_cluster_watch(cluster, note_stages, &stages);
+        assert_string_equal(small_cluster_ask(cluster, 0, "SET", "k", "v", NULL), "+OK");
+        assert_int_equal(stages, is_strict ? 1U << STAGE_UNORDERED | 1U << STAGE_FINAL
+                                           : 1U << STAGE_EXPOSED);
+        small_cluster_destroy(cluster);
+    }
+}
+
+static void a_node_that_reaches_one_owner_lets_it_ask_for_the_timestamp(void **state) {
+    (void)state;
+    struct small_cluster *cluster = create_strict(4, STORE_SYNC_INTERVAL);
+    uint32_t stranger = stranger_of(cluster, "k", 0);
+    uint32_t ahead = small_cluster_owner(cluster, "k", 1);
+    set_clock(cluster, ahead, 2 * 24 * 3600 * 1000);
+    assert_string_equal(small_cluster_ask(cluster, ahead, "SET", "k", "one", NULL), "+OK");
+    small_cluster_cut(cluster, stranger, ahead);
+    small_cluster_cut(cluster, stranger, small_cluster_owner(cluster, "k", 2));
+    assert_string_equal(small_cluster_ask(cluster, stranger, "SET", "k", "two", NULL), "+OK");
+    assert_string_equal(small_cluster_ask(cluster, ahead, "GET", "k", NULL), "two");
+    small_cluster_destroy(cluster);
+}
+
+/* A loss of power would take the value away again. */
+static void a_strict_read_shows_nothing_unsynced_where_writes_wait_for_syncs(void **state) {
+    (void)state;
+    struct small_cluster *cluster = create_strict(3, STORE_SYNC_ALWAYS);
+    assert_string_equal(small_cluster_ask(cluster, 0, "SET", "k", "old", NULL), "+OK");
+    for (uint32_t node = 0; node < 3; node++)
+        small_cluster_hold_syncs(cluster, node, true);
+    assert_true(begins_with(small_cluster_ask(cluster, 0, "SET", "k", "new", NULL), "-INDOUBT"));
+    assert_true(begins_with(small_cluster_ask(cluster, 1, "GET", "k", NULL), "-UNAVAILABLE"));
+    for (uint32_t node = 0; node < 3; node++)
+        small_cluster_hold_syncs(cluster, node, false);
+    assert_everywhere(cluster, 3, "k", "new");
+    small_cluster_destroy(cluster);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_write_comes_after_all_that_its_replicas_hold_whichever_answers_first),
@@ -236,6 +315,10 @@ int main(void) {
         cmocka_unit_test(the_later_write_wins_through_whatever_nodes_and_clocks),
         cmocka_unit_test(what_a_late_write_gives_back_covers_it),
         cmocka_unit_test(the_later_timestamp_is_on_as_many_disks_as_the_write_asks_for),
+        cmocka_unit_test(a_write_with_a_context_is_later_than_what_its_client_has_seen),
+        cmocka_unit_test(only_a_strict_write_asks_first),
+        cmocka_unit_test(a_node_that_reaches_one_owner_lets_it_ask_for_the_timestamp),
+        cmocka_unit_test(a_strict_read_shows_nothing_unsynced_where_writes_wait_for_syncs),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

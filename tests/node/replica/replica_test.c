@@ -294,7 +294,8 @@ static void what_would_wait_beyond_a_bound_is_refused_and_not_done(void **state)
         else
             fixture->node->config.requests_max = 8;
         small_cluster_watch(fixture->cluster, expect_bounds, NULL);
-        for (uint32_t i = 0; i < ROUNDS / 2; i++)
+        /* Only the rare large values reach the bound on bytes. */
+        for (uint32_t i = 0; i < ROUNDS / 2 || (fixture->refused == 0 && i < 4 * ROUNDS); i++)
             play(fixture, (struct round){.disk_is_held = true, .has_bounds = true});
         assert_true(fixture->refused > 0);
         end(fixture);
