@@ -15,4 +15,4 @@ clients:
 faults:
   - {at: 2s..3s, for: 6s, kind: random, every: 100ms..300ms, lasting: 50ms..200ms, kinds: [disk], disk: {capacity: 4KiB}}
 expect:
-  marks: [second_round_on_full_disk]
+  marks: [write_repeated, write_meets_full_disk]

@@ -15,4 +15,4 @@ clients:
 faults:
   - {at: 3s, for: 2s, kind: disk, nodes: n2 n3, disk: {capacity: 64KiB}}
 expect:
-  marks: [second_round_begun]
+  marks: [write_repeated]

@@ -1,6 +1,6 @@
 /* mark: a named place in the engine, and the list of those that a step has passed.
  *
- *     MARK(node, SECOND_ROUND_BEGUN);                              // a row in marks.h
+ *     MARK(node, WRITE_REPEATED);                                  // a row in marks.h
  *     MARK(node, PARTITION_DROPPED, .partition = partition);       // with facts, for oracles
  *     MARK_IF(store, trouble->full, DISK_FOUND_FULL);
  *

@@ -5,7 +5,7 @@
  *     transitions   the pairs of such states of which one followed the other, hashed
  *
  *     const struct coverage *coverage = run_coverage(run);
- *     if (coverage->counts[MARK_SECOND_ROUND_BEGUN] > 0) ...
+ *     if (coverage->counts[MARK_WRITE_REPEATED] > 0) ...
  */
 #ifndef DUNLIN_HARNESS_COVERAGE_H
 #define DUNLIN_HARNESS_COVERAGE_H

@@ -3,20 +3,20 @@
 #include "engine/node/coordinator/coordinator_internal.h"
 #include "engine/node/shape/shape.h"
 
-/* Each takes a round trip, and the map is there after one. */
-enum { REFUSALS_MAX = 8 };
+/* One retry normally finds both nodes with the same map; allow eight. */
+enum { RETRIES_MAX = 8 };
 
-bool coordinator_gives_map(struct node *node, struct request_slot *slot) {
-    MARK_IF(node, slot->refusals == REFUSALS_MAX, MAP_REFUSALS_EXHAUSTED);
-    if (slot->refusals == REFUSALS_MAX)
-        return false;
-    if (slot->refusals++ == 0 && node->map > 1)
-        shape_tell(node, slot->member);
-    return true;
+bool coordinator_awaits_map(const struct request_slot *slot) {
+    return slot->refusals > RETRIES_MAX;
 }
 
-bool coordinator_awaits_map(const struct node *node) {
-    return member_parting(node, node->self) != MEMBER_STAYS;
+bool coordinator_gives_map(struct node *node, struct request_slot *slot) {
+    if (slot->refusals == 0 && node->map > 1)
+        shape_tell(node, slot->member);
+    if (!coordinator_awaits_map(slot))
+        slot->refusals++;
+    MARK_IF(node, coordinator_awaits_map(slot), MAP_REFUSALS_EXHAUSTED);
+    return !coordinator_awaits_map(slot);
 }
 
 /* A read begins from the start: its client still waits, and learns nothing of it. */

@@ -11,9 +11,11 @@ static void take_write_reply(struct node *node, struct request *request, uint32_
     /* The owner that minted a delete may have missed what it deletes. */
     if ((message->flags & PEER_FLAG_EXISTED) != 0)
         request->existed = true;
+    /* The newer map will start the read again. */
+    bool awaits_map = message->status == PEER_OTHER_MAP && request->phase == REQUEST_REPAIRING;
     if (request->kind == REQUEST_PUT && request->phase != REQUEST_QUERYING)
         coordinator_put_take(node, request, member, message->status, durable, message->at);
-    else if (request->kind == REQUEST_GET)
+    else if (request->kind == REQUEST_GET && !awaits_map)
         coordinator_get_repaired(node, request, member, message->status == PEER_OK);
 }
 

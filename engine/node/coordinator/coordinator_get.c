@@ -172,12 +172,11 @@ void coordinator_get_take(struct node *node, struct request *request, uint32_t m
     struct request_slot *slot = request_asked_slot(request, member);
     if (slot == NULL)
         return;
-    if (status == PEER_OTHER_MAP && coordinator_gives_map(node, slot)) {
-        ask(node, request, slot);
+    if (status == PEER_OTHER_MAP) {
+        if (coordinator_gives_map(node, slot))
+            ask(node, request, slot);
         if (slot->state == SLOT_ASKED)
             return;
-    } else if (status == PEER_OTHER_MAP && coordinator_awaits_map(node)) {
-        return;
     }
     if ((status == PEER_OK || status == PEER_UNWRITTEN) && is_no_reader(request, slot)) {
         MARK(node, READ_FROM_FORMER_REPLICA);

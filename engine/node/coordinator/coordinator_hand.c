@@ -245,7 +245,7 @@ static void take_failure(struct node *node, struct request *request, struct requ
         request->slot_count = 0;
     if (is_passing(message->status) && coordinator_hand_on(node, request))
         return;
-    if (message->status == PEER_OTHER_MAP && coordinator_awaits_map(node))
+    if (message->status == PEER_OTHER_MAP)
         request_move(node, request, REQUEST_AWAITING_MAP);
     else
         fail_by_status(node, request, message->status);

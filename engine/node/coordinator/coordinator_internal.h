@@ -176,19 +176,20 @@ void coordinator_put_ask_stand_in(struct node *node, struct request *request, ui
 /* This one of the first n does not pass the write on, or too late: the others are asked
  * directly. */
 void coordinator_put_ask_without(struct node *node, struct request *request, uint32_t relay);
-/* The same replica goes by another map, and is asked again. False when it has refused too often. */
+/* The replica goes by another map. False when the write neither asks it again nor waits for that
+ * map. */
 MUST_USE bool coordinator_put_ask_behind(struct node *node, struct request *request,
                                          struct request_slot *slot);
 
 /* --- coordinator_anew.c: while partitions get other owners */
 
 /* The member has refused because it goes by another map. Gives it this node's, which is the newer
- * one or will soon be replaced. True when the member is to be asked again; false when it has
- * refused too often. */
+ * one or will soon be replaced. True when the member is to be asked again. After too many refusals
+ * the slot stays open instead, until a newer map comes or the request expires: a leaving node gets
+ * the map that removes it only when the other node has that on disk. */
 MUST_USE bool coordinator_gives_map(struct node *node, struct request_slot *slot);
-/* Whether a request that is refused again and again waits for the newer map. A leaver is told the
- * map that removes it only when the other node has that on disk. */
-bool coordinator_awaits_map(const struct node *node);
+/* Whether the slot is open although its member owes no answer. */
+bool coordinator_awaits_map(const struct request_slot *slot);
 
 /* --- coordinator_full.c: sentences about those that are missing, or have no space, borrowed for
  * this step */

@@ -143,13 +143,16 @@ static bool asks_as_owner(const struct request *request, uint32_t member) {
     return false;
 }
 
+static bool owes_answer(const struct request_slot *slot) {
+    return slot->state == SLOT_ASKED && !coordinator_awaits_map(slot);
+}
+
 /* Before the slots are made anew. */
 static void note_asked_before(struct request *request) {
     for (uint32_t i = 0; i < request->slot_count; i++) {
         const struct request_slot *slot = &request->slots[i];
         bool keeps_role = slot->stands_for == i && asks_as_owner(request, slot->member);
-        if (slot->state == SLOT_ASKED && !keeps_role &&
-            request->asked_before_count < REQUEST_SLOTS_MAX)
+        if (owes_answer(slot) && !keeps_role && request->asked_before_count < REQUEST_SLOTS_MAX)
             request->asked_before[request->asked_before_count++] = slot->member;
     }
 }
@@ -179,21 +182,21 @@ void coordinator_put_anew(struct node *node, struct request *request) {
         leave_to_owners(node, request);
         return;
     }
+    if (!request->self_is_owner)
+        request->own_sync = OWN_SYNC_NONE;
+    request->durable_answers = request->own_sync == OWN_SYNC_DONE;
     if (request->phase != REQUEST_COLLECTING)
         return;
     MARK(node, WRITE_REPLANNED);
     note_asked_before(request);
     request->answers = request->primary_answers = 0;
-    if (!request->self_is_owner)
-        request->own_sync = OWN_SYNC_NONE;
-    request->durable_answers = request->own_sync == OWN_SYNC_DONE;
     coordinator_put_ask(node, request);
     for (uint32_t i = 0; i < request->n; i++) {
         struct request_slot *slot = &request->slots[i];
         for (uint32_t j = 0; j < count; j++) {
             if (before[j].member != slot->member || before[j].stands_for != j)
                 continue;
-            slot->was_asked_again = before[j].state == SLOT_ASKED && slot->state == SLOT_ASKED;
+            slot->was_asked_again = owes_answer(&before[j]) && slot->state == SLOT_ASKED;
             if (before[j].state != SLOT_ANSWERED)
                 continue;
             slot->state = SLOT_ANSWERED;

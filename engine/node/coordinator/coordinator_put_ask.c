@@ -117,7 +117,7 @@ void coordinator_put_ask_without(struct node *node, struct request *request, uin
 bool coordinator_put_ask_behind(struct node *node, struct request *request,
                                 struct request_slot *slot) {
     if (!coordinator_gives_map(node, slot))
-        return false;
+        return request->phase != REQUEST_ANSWERED;
     ask(node, request, slot);
     return slot->state == SLOT_ASKED;
 }

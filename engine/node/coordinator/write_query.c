@@ -89,10 +89,10 @@ void write_query_take(struct node *node, struct request *request, uint32_t membe
         slot->state = SLOT_ANSWERED;
         request->primary_answers = ++request->answers;
         request->latest = timestamp_later(request->latest, latest);
-    } else if (status == PEER_OTHER_MAP && coordinator_gives_map(node, slot)) {
-        ask(node, request, slot);
-    } else if (status != PEER_OTHER_MAP || !coordinator_awaits_map(node)) {
+    } else if (status != PEER_OTHER_MAP) {
         slot->state = SLOT_FAILED;
+    } else if (coordinator_gives_map(node, slot)) {
+        ask(node, request, slot);
     }
     judge(node, request);
 }

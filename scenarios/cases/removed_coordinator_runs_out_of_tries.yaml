@@ -1,7 +1,6 @@
-# Fails availability. A defect of the engine: two leaving nodes take the map that removes them 5 ms
-# after the others, which is the time of one sync. Meanwhile the others refuse their write for its
-# old map. The eight tries of coordinator_anew.c follow each other at once, and the client gets
-# INDOUBT.
+# Two leaving nodes get the map that removes them one sync later than the others, who meanwhile
+# refuse their write for its old map. That takes more round trips than there are retries, so the
+# write must wait for the map instead of ending in doubt (availability).
 name: removed_coordinator_runs_out_of_tries
 duration: 1239ms
 converge_within: 33m

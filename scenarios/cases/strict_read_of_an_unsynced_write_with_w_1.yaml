@@ -1,5 +1,5 @@
-# Fails regular_reads, as strict_read_of_an_unsynced_write fails linearizability: a strict read
-# returns a write that is logged but not synced, and a power loss takes it from both replicas.
+# As strict_read_of_an_unsynced_write, with a causal write and W = 1: a strict read must not return
+# a write that a power loss can still take from both replicas (regular_reads).
 name: strict_read_of_an_unsynced_write_with_w_1
 duration: 87ms
 converge_within: 1s

@@ -1,6 +1,5 @@
-# Fails linearizability. A defect of the engine: a strict read counts a replica that has logged a
-# write but not synced it, also with sync: always and dw. The write is not acknowledged yet, a power
-# loss takes it from all replicas, and the next read goes back.
+# A strict read meets a write that is logged but not synced, and then all nodes lose power. With
+# sync: always the read must wait for the sync, or the next read goes back (linearizability).
 name: strict_read_of_an_unsynced_write
 duration: 1100ms
 cluster:
