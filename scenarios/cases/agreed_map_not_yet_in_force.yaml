@@ -5,7 +5,7 @@ duration: 805ms
 converge_within: 180s
 cluster:
   nodes: 3
-  keyspace: {n: 1, r: 1, w: 1, pr: 1, pw: 1, sloppy: false, strict: true}
+  keyspace: {n: 1, r: 1, w: 1, pr: 1, pw: 1, sloppy: false, strict: false}
   keyspaces: []
   node_settings:
     - {nodes: all, datacentre: west}

@@ -6,7 +6,7 @@ seed_offset: 279137
 cluster:
   nodes: 5
   founders: 5
-  keyspace: {n: 3, r: 2, w: 2, strict: true, sloppy: false}
+  keyspace: {n: 3, r: 2, w: 2, strict: false, sloppy: false}
   partitions: 16
   request_timeout: 1s
   anti_entropy_interval: 30s

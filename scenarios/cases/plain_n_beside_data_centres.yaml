@@ -10,7 +10,7 @@ cluster:
     - {nodes: all, datacentre: west}
     - {nodes: "n1 n3", datacentre: east}
     - {nodes: n2, rack: r2}
-  keyspace: {n: 3, r: 1, w: 3, dw: 0, pr: 0, pw: 0, sloppy: false, strict: true}
+  keyspace: {n: 3, r: 1, w: 3, dw: 0, pr: 0, pw: 0, sloppy: false, strict: false}
   keyspaces:
     - name: second
       prefix: k1

@@ -18,7 +18,7 @@ clients:
   - {name: writer, nodes: n1, failover: false, rate: 40, start: 2s, stop: 2600ms, keys: 8, timeout: 2s, context: last, mix: {put: 1}}
   - {name: reader, count: 3, node: any, rate: 200, start: 1s, keys: 8, mix: {read: 1}}
 faults:
-  - {at: 2s, for: 1200ms, kind: partition, groups: ["n1 writer", "n2 n3 reader"]}
+  - {at: 2s, when: {mark: write_minted}, for: 1200ms, kind: partition, groups: ["n1 writer", "n2 n3 reader"]}
 expect:
   monotonic_reads: checked
   figures:
