@@ -56,7 +56,7 @@ enum speaker { ASKS = 1, ANSWERS = 2, EITHER = ASKS | ANSWERS };
     X(MAP_ACCEPT, ASKS, "map accept", PAYLOAD)                                                     \
     X(MAP_ACCEPTED, ANSWERS, "map accepted", PAYLOAD)                                              \
     X(INTRODUCTION, EITHER, "introduction", MEMBER | PAYLOAD)                                      \
-    X(FLOOR, EITHER, "floor", STATUS | AT | PAYLOAD)                                               \
+    X(FLOOR, EITHER, "floor", STATUS | AT | MAP | PAYLOAD)                                         \
     X(PROOF, EITHER, "proof", MEMBER | PAYLOAD)
 
 struct peer_kind {

@@ -53,7 +53,9 @@ struct peer {
     uint64_t map;          /* the version that it went by when it let this node in */
     struct deadline timer; /* when to dial again, or to give up on a greeting or a silent link */
     bool stops;            /* it has said so: not usable until it is dialled anew */
-    bool has_told_floor;   /* write_floor.h */
+    bool has_told_floor;   /* write_floor.h; and what it said with it: */
+    bool floor_is_valid;
+    uint64_t floor_map;
     struct clock_skew skew;
     struct acquaintance acquaintance;
     uint64_t dials;  /* so far */

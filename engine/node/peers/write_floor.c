@@ -16,18 +16,29 @@ void write_floor_tell(struct node *node, uint32_t member) {
     buffer_deinit(&seals);
 }
 
+/* The first map follows from the settings, so every node has it. */
+static bool is_heard(const struct node *node, uint32_t member) {
+    const struct peer *peer = node->peers->members[member];
+    return peer->has_told_floor && (peer->floor_map <= 1 || peer->floor_map <= node->map);
+}
+
 /* A member that was given up judges no write any more. */
 static bool is_awaited(const struct node *node, uint32_t member) {
-    return !is_self(node, member) && !node->peers->members[member]->has_told_floor &&
+    return !is_self(node, member) && !is_heard(node, member) &&
            member_parting(node, member) != MEMBER_IS_LOST;
 }
 
-static bool has_heard_all(const struct node *node) {
+/* A valid member, or all members. */
+static bool has_heard_enough(const struct node *node) {
+    bool has_heard_all = true;
     for (uint32_t member = 0; members_next(node, &member); member++) {
         if (is_awaited(node, member))
-            return false;
+            has_heard_all = false;
+        else if (!is_self(node, member) && is_heard(node, member) &&
+                 node->peers->members[member]->floor_is_valid)
+            return true;
     }
-    return true;
+    return has_heard_all;
 }
 
 /* The note of this life saves the floor together with the bit. */
@@ -51,8 +62,11 @@ bool write_floor_hear(struct node *node, uint32_t member, const struct peer_mess
         node->identity.is_unsaved |= seals_hear(&node->seals, told.known[i]);
     logical_clock_raise_floor(&node->clock, message->at);
     logical_clock_observe(&node->clock, message->clock, node->wall);
-    node->peers->members[member]->has_told_floor = true;
-    if (!node->identity.is_valid && (message->status == PEER_OK || has_heard_all(node)))
+    struct peer *peer = node->peers->members[member];
+    peer->has_told_floor = true;
+    peer->floor_is_valid = message->status == PEER_OK;
+    peer->floor_map = message->map;
+    if (!node->identity.is_valid && has_heard_enough(node))
         become_valid(node);
     return true;
 }
@@ -61,14 +75,15 @@ void write_floor_look(struct node *node) {
     for (uint32_t member = 0; members_next(node, &member); member++)
         logical_clock_raise_floor(&node->clock,
                                   membership_horizon(node->membership, member)->promised);
-    if (!node->identity.is_valid && has_heard_all(node))
+    if (!node->identity.is_valid && has_heard_enough(node))
         become_valid(node);
 }
 
 bool write_floor_allows(const struct node *node, const uint16_t *owners, uint32_t count) {
     for (uint32_t i = 0; !node->identity.is_valid && i < count; i++) {
+        /* The map that it waited for may have come since the last heartbeat. */
         if (is_awaited(node, owners[i]))
-            return false;
+            return has_heard_enough(node);
     }
     return true;
 }

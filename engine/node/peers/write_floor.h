@@ -11,6 +11,9 @@
  * A valid node has kept its own promises, or has a floor from one that has. Hearing all owners is
  * enough as well, because only they judge the write.
  *
+ * A member counts as heard only once this node has that member's cluster map. A move may have ended
+ * because this node knew of it, and by an older map it would acknowledge writes that it then drops.
+ *
  * The message that carries the floor also carries the secrets that seal contexts (core/seals.h).
  * So a valid node knows the secret of every founder, met or not.
  *
