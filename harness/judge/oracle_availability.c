@@ -128,12 +128,28 @@ static uint64_t settling_time(const struct history *history) {
            2 * node->gossip_interval.nanoseconds;
 }
 
-/* Members may leave until there are fewer machines than a request names replicas. */
-static bool names_too_many(const struct history *history, const struct client_group *group) {
+/* Members may leave, and a keyspace may get a lower n. */
+static uint32_t fewest_replicas(const struct history *history, uint32_t key) {
+    const struct scenario *scenario = history->scenario;
+    uint32_t fewest = history->serving_machines;
+    struct buffer name = {0};
+    history_key_text(history, key, &name);
+    for (uint32_t i = 0; i < scenario->fault_count; i++) {
+        const struct scenario_cluster *changed = scenario->faults[i].cluster;
+        if (changed == NULL)
+            continue;
+        uint32_t n = scenario_keyspace_of(changed, buffer_bytes(&name))->n;
+        fewest = n < fewest ? n : fewest;
+    }
+    buffer_deinit(&name);
+    return fewest;
+}
+
+static bool names_too_many(const struct client_group *group, uint32_t replicas) {
     const uint8_t named[] = {group->r, group->w, group->dw, group->pr, group->pw};
     bool too_many = false;
     for (size_t i = 0; i < sizeof named; i++)
-        too_many |= named[i] > history->serving_machines;
+        too_many |= named[i] > replicas;
     return too_many;
 }
 
@@ -144,7 +160,8 @@ static bool has_what_it_needs(const struct history *history, const struct client
     /* A node that was removed closes its connections. What it answers before that must be good. */
     bool is_error = bytes_start_with(failed->why, bytes_of_text("-"));
     uint64_t gone = history->nodes_down | (is_error ? 0 : history->nodes_removed);
-    if (names_too_many(history, group) || (gone >> failed->node & 1) != 0)
+    if (names_too_many(group, fewest_replicas(history, failed->key)) ||
+        (gone >> failed->node & 1) != 0)
         return false;
     uint32_t client = history->scenario->cluster.node_count + failed->client;
     if ((history->cut_off_from[client] >> failed->node & 1) != 0)
