@@ -57,7 +57,10 @@ void coordinator_owners_changed(struct node *node, uint64_t former) {
             read_anew(node, request);
             continue;
         }
+        bool was_durable = request->dw > 0;
         replan(node, request);
+        if (!was_durable && request->dw > 0)
+            coordinator_put_demand_syncs(node, request);
         if (request->kind == REQUEST_PUT)
             coordinator_put_anew(node, request);
         else

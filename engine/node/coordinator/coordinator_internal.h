@@ -166,6 +166,8 @@ const struct version_vector *coordinator_put_context(const struct request *reque
 void coordinator_put_mint(struct node *node, struct request *request, struct bytes value,
                           const struct version_vector *context);
 void coordinator_put_wake(struct node *node, struct request *request);
+/* A new map has raised the write's DW from 0. coordinator_put_anew() then asks all replicas. */
+void coordinator_put_demand_syncs(struct node *node, struct request *request);
 
 /* --- coordinator_put_ask.c */
 /* Sends what was minted to all replicas, or to those that stand in for them. */

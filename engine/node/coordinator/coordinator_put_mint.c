@@ -22,6 +22,21 @@ const struct version_vector *coordinator_put_context(const struct request *reque
     return room;
 }
 
+static enum own_sync own_sync_for(const struct node *node, const struct request *request) {
+    bool counts = request->dw > 0 && !node->members[node->self].only_coordinates;
+    return counts ? OWN_SYNC_AWAITED : OWN_SYNC_NONE;
+}
+
+/* Replicas that were not asked to sync never say that they have, so their answers are void. */
+void coordinator_put_demand_syncs(struct node *node, struct request *request) {
+    if (request->phase != REQUEST_WRITING && request->phase != REQUEST_COLLECTING)
+        return;
+    if (request->phase == REQUEST_COLLECTING)
+        request_restart(node, request);
+    request->own_sync = own_sync_for(node, request);
+    replica_acknowledge_request(node, request->number, node->replica->last_sequence, true);
+}
+
 static void take_minted(struct node *node, struct request *request,
                         const struct replica_mint *mint) {
     request->dot = mint->dot;
@@ -32,8 +47,7 @@ static void take_minted(struct node *node, struct request *request,
     request->has_company = mint->has_company;
     request_expose(request);
     request_move(node, request, REQUEST_WRITING);
-    if (request->dw > 0 && !node->members[node->self].only_coordinates)
-        request->own_sync = OWN_SYNC_AWAITED;
+    request->own_sync = own_sync_for(node, request);
     if (!replica_await_written(node, request->number, mint->sequence))
         coordinator_put_written(node, request->number);
     replica_acknowledge_request(node, request->number, mint->sequence, request->dw > 0);
