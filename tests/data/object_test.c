@@ -286,6 +286,42 @@ static void a_tie_that_a_release_decided_by_dot_stays_decided(void **state) {
     assert_true(bytes_equal(object_winner(&object)->value, bytes_of_text("a")));
 }
 
+static void store_and_load(struct object *object, struct buffer *stored) {
+    object_settle(object);
+    object_encode(object, stored);
+    assert_true(object_decode(buffer_bytes(stored), object));
+}
+
+/* A release stored a@5 beside x@20 on one replica, and a@21 beside x@20 on another. If each dropped
+ * what it hides, their merge would be empty. */
+static void released_replicas_that_hide_different_siblings_agree_on_one(void **state) {
+    (void)state;
+    struct object_write a = {.value = bytes_of_text("a"), .at = {5}, .blind = true};
+    struct object_write x = {.value = bytes_of_text("x"), .at = {20}, .blind = true};
+    struct object here, there;
+    struct buffer stored[2] = {{0}, {0}};
+    struct dot raised, rival;
+    object_clear(&here);
+    object_clear(&there);
+    assert_int_equal(object_write(&here, 1, NULL, &a, &raised), OBJECT_OK);
+    assert_int_equal(object_write(&there, 2, NULL, &x, &rival), OBJECT_OK);
+    objects_merge(&here, &there);
+    there = here;
+    raise_as_released(&there, raised, 21);
+    store_and_load(&here, &stored[0]);
+    store_and_load(&there, &stored[1]);
+    assert_true(bytes_equal(object_winner(&here)->value, x.value));
+    for (uint32_t turn = 0; turn < 2; turn++) {
+        struct object merged = turn == 0 ? here : there;
+        objects_merge(&merged, turn == 0 ? &there : &here);
+        object_settle(&merged);
+        assert_int_equal(object_live_count(&merged), 1);
+        assert_true(bytes_equal(object_winner(&merged)->value, a.value));
+    }
+    buffer_deinit(&stored[0]);
+    buffer_deinit(&stored[1]);
+}
+
 static void a_write_with_a_context_need_not_pass_other_such_writes(void **state) {
     (void)state;
     struct object object;
@@ -332,6 +368,7 @@ int main(void) {
         cmocka_unit_test(digests_tell_clocks_and_keys_apart),
         cmocka_unit_test(no_rival_sorts_between_two_copies_of_a_write),
         cmocka_unit_test(a_tie_that_a_release_decided_by_dot_stays_decided),
+        cmocka_unit_test(released_replicas_that_hide_different_siblings_agree_on_one),
         cmocka_unit_test(a_write_with_a_context_need_not_pass_other_such_writes),
         cmocka_unit_test(a_write_that_two_owners_minted_is_not_newer_than_itself),
     };
