@@ -36,10 +36,10 @@ static void operate(struct telling *telling, const char *plain, const char *caus
 /* Together they exceed what one message of a repair, or the room of a read, holds. */
 static void write_large_values(struct telling *telling, const char *node) {
     uint32_t first = tree_count(telling->draft->tree, "operations");
+    uint64_t size = draft_span(telling->draft, 64 << 10, 1000 << 10);
     operate(telling, "set", "put", node);
     for (uint32_t i = 0; i < telling->key_count; i++)
-        draft_set(telling->draft, entry_at(telling->draft->tree, first + i), "size",
-                  "20KiB|70KiB|70KiB|300KiB");
+        tree_set_number(entry_at(telling->draft->tree, first + i), "size", size);
 }
 
 static void look(struct telling *telling, const char *node) {

@@ -81,7 +81,7 @@ const struct theme THEMES[] = {
                    "write|load " LOSS ":A end|- wait|- " LOSS ":B look end look",
                    "write [" AWAY ":A write|erase [" LOSS ":B ] look look ] look",
                    "load " LOSS ":A end write look wait look",
-                   "[" AWAY ":A bulk bulk|merge ] look|- " LOSS ":B look wait look"}},
+                   "write [" AWAY ":A bulk merge|- ] look|- wait|- " LOSS ":B look"}},
 
     /* Deletes and tombstone GC. */
     {.weight = 3, .faults = 2, .bursts = 12,
@@ -143,7 +143,8 @@ const struct theme THEMES[] = {
                   {"disk.sync_latency", "~|{low: 2ms..64ms}"},
                   {"disk.unsynced", "lost"},
                   {"network.link.latency", "{low: 100us, high: 2ms..64ms}|{low: 1ms..16ms}"}},
-     .kinds = "crash crash crash partition partition cut link pause disk disk_wipe reweigh keyspaces",
+     .kinds = "crash crash crash partition partition cut link pause disk disk_wipe reweigh "
+              "keyspaces",
      .marks = "paxos_accept_sent|paxos_map_|paxos_promise_made|paxos_vote_sent|paxos_|"
               "map_learnt|change_confirmed|next_phase_proposed",
      .histories = {"write " MOVE ":A +" MOVE ":B +crash|partition|cut +reweigh|keyspaces look",
@@ -175,7 +176,7 @@ const struct theme THEMES[] = {
                    "write +crash|cut|pause:A +look +datacentre_outage look end look",
                    "write [" AWAY ":A " MOVE ":B write look ] datacentre_outage|- look wait look"}},
 
-    /* A node forgets what it has minted or promised, or its clock goes back, and it writes again. */
+    /* A node forgets what it minted or promised, or its clock goes back, and it writes again. */
     {.weight = 3, .faults = 3, .bursts = 12,
      .settings = {{"cluster.anti_entropy_interval", "200ms..400ms|1s..4s"},
                   {"cluster.handoff_interval", "1s..4s"},
