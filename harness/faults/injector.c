@@ -217,6 +217,7 @@ void injector_note_phase(struct injector *injector, uint32_t node, bool serves) 
     if (serves) {
         injector_note_killed(injector, node, false);
         injector->nodes[node].durable_map = (*injector->nodes[node].running)->map_durable;
+        injector_watch_lost_map(injector, node);
     }
     if (!serves)
         injector->serves_since[node] = INSTANT_NEVER;

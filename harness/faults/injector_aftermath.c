@@ -35,6 +35,11 @@ static uint64_t removed_on_disk(const struct injector *injector, uint32_t node) 
     return removed;
 }
 
+static bool replaces_disk(const struct action *action) {
+    return action->kind == ACT_WIPE || action->kind == ACT_LOSE || action->kind == ACT_ROLLBACK ||
+           action->kind == ACT_RESTORE;
+}
+
 void injector_note_aftermath(struct injector *injector, const struct action *action) {
     if (action->kind == ACT_LINK_BACK)
         last_until(injector, world_last_arrival(injector->world).nanoseconds);
@@ -49,6 +54,8 @@ void injector_note_aftermath(struct injector *injector, const struct action *act
             injector->nodes[i].has_snapshot = true;
             injector->nodes[i].removed_at_snapshot = removed_on_disk(injector, i);
         }
+        if (replaces_disk(action) && injector->nodes[i].durable_map > injector->nodes[i].lost_map)
+            injector->nodes[i].lost_map = injector->nodes[i].durable_map;
         injector->nodes[i].has_yet_to_hear |= action->kind == ACT_ROLLBACK;
     }
 }
@@ -92,9 +99,11 @@ bool injector_first_repair_is_hindered(const struct injector *injector) {
     return false;
 }
 
-static bool reaches_a_peer(const struct injector *injector, uint32_t node) {
+/* One that goes by this version of the map, or a later one. */
+static bool reaches_a_peer(const struct injector *injector, uint32_t node, uint64_t map) {
     for (uint32_t i = 0; i < injector->scenario->cluster.node_count; i++) {
         if (i != node && world_host_is_up(injector->world, i) && !injector->paused[i] &&
+            node_map_version(*injector->nodes[i].running) >= map &&
             !world_link(injector->world, node, i)->blocked &&
             !world_link(injector->world, i, node)->blocked)
             return true;
@@ -110,7 +119,39 @@ void injector_watch_old_disks(struct injector *injector) {
             continue;
         if (instant_reached(now, instant_after(injector->started_at[i], duration_of_seconds(1))))
             injector->nodes[i].has_yet_to_hear = false;
-        else if (!reaches_a_peer(injector, i))
+        else if (!reaches_a_peer(injector, i, 0))
             history_note_unaware(injector->history, i);
     }
+}
+
+static bool may_acknowledge_alone(const struct injector *injector, uint32_t node) {
+    const struct history *history = injector->history;
+    for (uint32_t id = history->write_count - 1;
+         id > 0 && history->writes[id].begun >= injector->started_at[node].nanoseconds; id--) {
+        if (history->writes[id].copies == 1)
+            return true;
+    }
+    return false;
+}
+
+/* A node that has lost a map, and reaches nobody who has it, takes writes for partitions that have
+ * moved away, and drops them when the map comes (docs/guarantees.md). Until then its disk counts as
+ * one that may lose anything. */
+void injector_watch_lost_map(struct injector *injector, uint32_t node) {
+    struct history *history = injector->history;
+    uint64_t lost = injector->nodes[node].lost_map, bit = (uint64_t)1 << node;
+    bool *is_astray = &injector->nodes[node].is_astray;
+    if (lost <= 1)
+        return;
+    if (node_map_version(*injector->nodes[node].running) < lost) {
+        *is_astray = *is_astray || (!reaches_a_peer(injector, node, lost) &&
+                                    may_acknowledge_alone(injector, node));
+        history->harmful_disks |= *is_astray ? bit : 0;
+        return;
+    }
+    /* This notes the loss, and leaves the disk as harmful as its settings are. */
+    if (*is_astray)
+        injector_set_disk(injector, node, world_disk(injector->world, node));
+    *is_astray = false;
+    injector->nodes[node].lost_map = 0;
 }

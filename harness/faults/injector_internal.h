@@ -48,6 +48,8 @@ struct injector {
         bool has_snapshot;
         uint64_t durable_map;         /* its version, when the node last served */
         uint64_t removed_at_snapshot; /* bits: the nodes that were removed by that map then */
+        uint64_t lost_map;            /* the version that a fault took from its disk; 0: none */
+        bool is_astray;               /* it has taken writes by an older map, and nobody told it */
         bool has_yet_to_hear;         /* that its disk is an old copy */
         uint64_t first_refusal;       /* of its disk, plus one; 0: none yet */
         uint32_t secret_step;         /* injector_secrets.c */
@@ -93,6 +95,8 @@ bool injector_founding_is_stalled(const struct injector *injector);
 bool injector_first_repair_is_hindered(const struct injector *injector);
 /* Tells the history of nodes that cannot learn that their disk is an old copy. */
 void injector_watch_old_disks(struct injector *injector);
+/* After each step of a serving node: the same for a cluster map that it has lost. */
+void injector_watch_lost_map(struct injector *injector, uint32_t node);
 
 /* injector_actions.c: what one node lives through. */
 void injector_start(struct injector *injector, uint32_t node);
