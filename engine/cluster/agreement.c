@@ -266,6 +266,12 @@ void agreement_tell(struct agreement *agreement, uint64_t target) {
     agreement_send(agreement, target, PEER_MAP_KNOWN, 0, &known);
 }
 
+void agreement_ask_again(struct agreement *agreement, uint64_t target) {
+    struct agreement_message message = {.version = agreement_version(agreement)};
+    if (agreement->asked == target)
+        agreement_send(agreement, target, PEER_MAP_ASK, 0, &message);
+}
+
 /* Of all who know a newer map, one is asked at a time. It may be gone, and still be the first that
  * others tell of: so it is passed over once before it is asked again. */
 static void ask(struct agreement *agreement, uint64_t from) {

@@ -122,6 +122,8 @@ void agreement_hear(struct agreement *agreement, uint64_t from, uint64_t version
                     struct instant now);
 /* Tells the member which map this node knows. */
 void agreement_tell(struct agreement *agreement, uint64_t target);
+/* The link to the member has come up. If it was asked for its map before, that did not arrive. */
+void agreement_ask_again(struct agreement *agreement, uint64_t target);
 /* Gives it the map, though it has not asked. */
 void agreement_give(struct agreement *agreement, uint64_t target);
 void agreement_tick(struct agreement *agreement, struct instant now);

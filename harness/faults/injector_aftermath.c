@@ -144,9 +144,10 @@ void injector_watch_lost_map(struct injector *injector, uint32_t node) {
     if (lost <= 1)
         return;
     if (node_map_version(*injector->nodes[node].running) < lost) {
-        *is_astray = *is_astray || (!reaches_a_peer(injector, node, lost) &&
-                                    may_acknowledge_alone(injector, node));
-        history->harmful_disks |= *is_astray ? bit : 0;
+        *is_astray = *is_astray || !reaches_a_peer(injector, node, lost);
+        if (*is_astray && (history->harmful_disks & bit) == 0 &&
+            may_acknowledge_alone(injector, node))
+            history->harmful_disks |= bit;
         return;
     }
     /* This notes the loss, and leaves the disk as harmful as its settings are. */

@@ -49,7 +49,7 @@ struct injector {
         uint64_t durable_map;         /* its version, when the node last served */
         uint64_t removed_at_snapshot; /* bits: the nodes that were removed by that map then */
         uint64_t lost_map;            /* the version that a fault took from its disk; 0: none */
-        bool is_astray;               /* it has taken writes by an older map, and nobody told it */
+        bool is_astray;               /* since then it has been out of reach of all who have it */
         bool has_yet_to_hear;         /* that its disk is an old copy */
         uint64_t first_refusal;       /* of its disk, plus one; 0: none yet */
         uint32_t secret_step;         /* injector_secrets.c */

@@ -131,6 +131,8 @@ void shape_meets(struct node *node, uint32_t member, uint64_t remembered) {
     if (is_older && store_was_born(node->store) && shape->agreement == NULL)
         shape->has_lived_before = true;
     address_book_linked(node, member);
+    if (shape->agreement != NULL)
+        agreement_ask_again(shape->agreement, node->member_ids[member]);
     if (version_of(node) > 1)
         agreement_tell(shape->agreement, node->member_ids[member]);
 }
