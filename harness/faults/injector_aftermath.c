@@ -1,6 +1,8 @@
 /* What outlasts a fault, and so decides what the oracles may demand after it. */
 #include "harness/faults/injector_internal.h"
 
+#include "engine/node/core/core.h"
+#include "engine/node/peers/peers.h"
 #include "engine/store/live/trouble.h"
 #include "sim/world_traffic.h"
 
@@ -40,6 +42,12 @@ static bool replaces_disk(const struct action *action) {
            action->kind == ACT_RESTORE;
 }
 
+static void note_lost_map(struct injector *injector, const struct action *action, uint32_t node) {
+    if (injector->nodes[node].durable_map > injector->nodes[node].lost_map)
+        injector->nodes[node].lost_map = injector->nodes[node].durable_map;
+    injector->nodes[node].is_rolled_back = action->kind == ACT_ROLLBACK;
+}
+
 void injector_note_aftermath(struct injector *injector, const struct action *action) {
     if (action->kind == ACT_LINK_BACK)
         last_until(injector, world_last_arrival(injector->world).nanoseconds);
@@ -54,8 +62,8 @@ void injector_note_aftermath(struct injector *injector, const struct action *act
             injector->nodes[i].has_snapshot = true;
             injector->nodes[i].removed_at_snapshot = removed_on_disk(injector, i);
         }
-        if (replaces_disk(action) && injector->nodes[i].durable_map > injector->nodes[i].lost_map)
-            injector->nodes[i].lost_map = injector->nodes[i].durable_map;
+        if (replaces_disk(action))
+            note_lost_map(injector, action, i);
         injector->nodes[i].has_yet_to_hear |= action->kind == ACT_ROLLBACK;
     }
 }
@@ -99,11 +107,9 @@ bool injector_first_repair_is_hindered(const struct injector *injector) {
     return false;
 }
 
-/* One that goes by this version of the map, or a later one. */
-static bool reaches_a_peer(const struct injector *injector, uint32_t node, uint64_t map) {
+static bool reaches_a_peer(const struct injector *injector, uint32_t node) {
     for (uint32_t i = 0; i < injector->scenario->cluster.node_count; i++) {
         if (i != node && world_host_is_up(injector->world, i) && !injector->paused[i] &&
-            node_map_version(*injector->nodes[i].running) >= map &&
             !world_link(injector->world, node, i)->blocked &&
             !world_link(injector->world, i, node)->blocked)
             return true;
@@ -119,35 +125,49 @@ void injector_watch_old_disks(struct injector *injector) {
             continue;
         if (instant_reached(now, instant_after(injector->started_at[i], duration_of_seconds(1))))
             injector->nodes[i].has_yet_to_hear = false;
-        else if (!reaches_a_peer(injector, i, 0))
+        else if (!reaches_a_peer(injector, i))
             history_note_unaware(injector->history, i);
     }
 }
 
-static bool may_acknowledge_alone(const struct injector *injector, uint32_t node) {
-    const struct history *history = injector->history;
-    for (uint32_t id = history->write_count - 1;
-         id > 0 && history->writes[id].begun >= injector->started_at[node].nanoseconds; id--) {
-        if (history->writes[id].copies == 1)
+/* Whether a member has told it of a newer map than its own. */
+static bool is_warned(const struct node *node) {
+    for (uint32_t member = 0; members_next(node, &member); member++) {
+        if (!is_self(node, member) && node->peers->members[member]->floor_map > node->map)
             return true;
     }
     return false;
 }
 
-/* A node that has lost a map, and reaches nobody who has it, takes writes for partitions that have
- * moved away, and drops them when the map comes (docs/guarantees.md). Until then its disk counts as
- * one that may lose anything. */
+/* A node that knows of its loss refuses most writes, so only acknowledged ones count there. */
+static bool may_acknowledge_alone(const struct injector *injector, uint32_t node) {
+    const struct history *history = injector->history;
+    for (uint32_t id = history->write_count - 1;
+         id > 0 && history->writes[id].begun >= injector->started_at[node].nanoseconds; id--) {
+        const struct write_record *write = &history->writes[id];
+        if (write->copies == 1 && write->begun <= injector->nodes[node].unaware_until &&
+            (injector->nodes[node].is_rolled_back || write->outcome == WRITE_ACKNOWLEDGED))
+            return true;
+    }
+    return false;
+}
+
+/* A node that has lost a map takes writes for partitions that have moved away, and drops them when
+ * the map comes (docs/guarantees.md). Until then its disk counts as one that may lose anything. But
+ * a node that knows of its loss must refuse them once it is warned. */
 void injector_watch_lost_map(struct injector *injector, uint32_t node) {
     struct history *history = injector->history;
     uint64_t lost = injector->nodes[node].lost_map, bit = (uint64_t)1 << node;
     bool *is_astray = &injector->nodes[node].is_astray;
     if (lost <= 1)
         return;
-    if (node_map_version(*injector->nodes[node].running) < lost) {
-        *is_astray = *is_astray || !reaches_a_peer(injector, node, lost);
-        if (*is_astray && (history->harmful_disks & bit) == 0 &&
-            may_acknowledge_alone(injector, node))
-            history->harmful_disks |= bit;
+    const struct node *running = *injector->nodes[node].running;
+    if (node_map_version(running) < lost) {
+        if (injector->nodes[node].is_rolled_back || !is_warned(running))
+            injector->nodes[node].unaware_until = world_now(injector->world).nanoseconds;
+        *is_astray =
+            *is_astray || (running->takes_clients && may_acknowledge_alone(injector, node));
+        history->harmful_disks |= *is_astray ? bit : 0;
         return;
     }
     /* This notes the loss, and leaves the disk as harmful as its settings are. */

@@ -49,7 +49,9 @@ struct injector {
         uint64_t durable_map;         /* its version, when the node last served */
         uint64_t removed_at_snapshot; /* bits: the nodes that were removed by that map then */
         uint64_t lost_map;            /* the version that a fault took from its disk; 0: none */
-        bool is_astray;               /* since then it has been out of reach of all who have it */
+        uint64_t unaware_until;       /* that it lacks a map */
+        bool is_astray;               /* it may have taken writes by an older map since */
+        bool is_rolled_back;          /* by that fault, so it knows of no loss */
         bool has_yet_to_hear;         /* that its disk is an old copy */
         uint64_t first_refusal;       /* of its disk, plus one; 0: none yet */
         uint32_t secret_step;         /* injector_secrets.c */

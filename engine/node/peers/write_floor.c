@@ -79,11 +79,21 @@ void write_floor_look(struct node *node) {
         become_valid(node);
 }
 
-bool write_floor_allows(const struct node *node, const uint16_t *owners, uint32_t count) {
-    for (uint32_t i = 0; !node->identity.is_valid && i < count; i++) {
-        /* The map that it waited for may have come since the last heartbeat. */
-        if (is_awaited(node, owners[i]))
-            return has_heard_enough(node);
+static bool knows_of_a_newer_map(const struct node *node) {
+    for (uint32_t member = 0; members_next(node, &member); member++) {
+        if (is_awaited(node, member) && node->peers->members[member]->has_told_floor)
+            return true;
     }
-    return true;
+    return false;
+}
+
+bool write_floor_allows(const struct node *node, const uint16_t *owners, uint32_t count) {
+    /* A map that it waited for may have come since the last heartbeat. */
+    if (node->identity.is_valid || has_heard_enough(node))
+        return true;
+    for (uint32_t i = 0; i < count; i++) {
+        if (is_awaited(node, owners[i]))
+            return false;
+    }
+    return !knows_of_a_newer_map(node);
 }
