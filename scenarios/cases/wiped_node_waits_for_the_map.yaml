@@ -17,7 +17,7 @@ cluster:
   handoff_interval: 400ms
   restart_after_halt: 1s
   store: {sync: always, log_segment: 16KiB}
-clients: [{name: a, count: 1, retries: 1}]
+clients: [{name: a, count: 1}]
 operations:
   - {at: 200ms, client: a1, node: n1, put: k1}
   - {at: 4s, client: a1, node: n1, set: k2}
