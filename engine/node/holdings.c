@@ -1,44 +1,70 @@
 #include "engine/node/holdings.h"
 
-#include "engine/base/bits.h"
 #include "engine/base/mark.h"
-#include "engine/base/memory.h"
+#include "engine/data/entry_key.h"
 #include "engine/node/core/core.h"
+#include "engine/node/core/narration.h"
+#include "engine/node/node_start.h"
 #include "engine/node/repair/repair.h"
 #include "engine/node/replica/replica.h"
 
-struct holding {
-    uint8_t classes; /* a bit for each one that this node owns */
-    uint32_t moved;  /* how often the partition had got other owners */
-};
+/* --- dropping --------------------------------------------------------------------------------- */
 
-struct holdings {
-    struct holding *list; /* by partition */
-};
-
-static uint8_t classes_owned(const struct node *node, uint16_t partition) {
-    uint32_t classes = 0;
-    for (uint32_t i = 0; i < KEY_CLASSES; i++) {
-        bool owns = node->classes[i].before > 0 && member_owns(node, partition, i, node->self);
-        classes |= (uint32_t)owns << i;
+/* With the keys go the sums over them, one page for each class: a crash that left one
+ * without the other would make this node agree with others about keys that it lacks. */
+static void drop(struct node *node, uint16_t partition) {
+    struct buffer prefix = {0};
+    uint64_t sequence;
+    /* The map first: a restart with the former one would find this node an owner, in sync, and
+     * empty. */
+    enum store_status status = replica_save_records(node);
+    entry_key_partition_prefix(partition, &prefix);
+    for (uint32_t i = 0; i < KEY_CLASSES && status == STORE_OK; i++) {
+        uint32_t page = i * node->config.partition_count + partition;
+        if (node->classes[i].before > 0)
+            status =
+                store_remove_prefix(node->store, buffer_bytes(&prefix), page, node->now, &sequence);
     }
-    return (uint8_t)classes;
+    MARK_IF(node, status == STORE_OK, PARTITION_DROPPED, .partition = partition);
+    MARK_IF(node, status != STORE_OK, PARTITION_DROP_FAILED);
+    if (status == STORE_OK)
+        narrate_removed(node, buffer_bytes(&prefix));
+    else
+        narrate(node, NOTE_WARNING, "cannot drop a partition that has moved away");
+    buffer_deinit(&prefix);
+    recount_want(node, partition);
 }
 
-struct holdings *holdings_of(const struct node *node) {
-    uint32_t count = node->config.partition_count;
-    struct holdings *holdings = memory_allocate_zeroed(1, sizeof *holdings);
-    holdings->list = memory_allocate_zeroed(count, sizeof *holdings->list);
-    for (uint32_t i = 0; i < count; i++)
-        holdings->list[i] =
-            (struct holding){.classes = classes_owned(node, (uint16_t)i),
-                             .moved = node->history == NULL ? 0 : node->history[i].moved};
-    return holdings;
+static bool has_keys(const struct node *node, uint16_t partition) {
+    for (uint32_t i = 0; i < KEY_CLASSES; i++) {
+        if (merkle_root(tree_leaves(node, i << TREE_PARTITION_BITS | partition)) != 0)
+            return true;
+    }
+    return false;
 }
 
-void holdings_release(struct holdings *holdings) {
-    memory_release(holdings->list);
-    memory_release(holdings);
+/* With the keys this node forgets dots that it gave. They may come back, and no dot is given
+ * twice. */
+static void draw_new_actor(struct node *node) {
+    MARK(node, ACTOR_DRAWN_AFTER_DROP);
+    node_start_renew(node, NOTE_INFO,
+                     "has given partitions away and draws a new actor for its dots");
+    node_start_save(node);
+}
+
+void holdings_clean_up(struct node *node) {
+    bool drops = false;
+    for (uint16_t i = 0; node->map > 1 && i < node->config.partition_count; i++) {
+        if (member_owns(node, i, KEYS_ANY, node->self) || !has_keys(node, i))
+            continue;
+        drop(node, i);
+        drops = true;
+    }
+    if (!drops)
+        return;
+    MARK(node, LEFTOVERS_DROPPED);
+    draw_new_actor(node);
+    healing_kick(node);
 }
 
 /* --- owners ----------------------------------------------------------------------------------- */
@@ -63,86 +89,70 @@ static bool stayed_owner(const struct node *node, const struct map_contents *map
             (hands_over && is_among(node, map, &partition->next)));
 }
 
-/* --- keys ------------------------------------------------------------------------------------- */
-
-/* Whether some keys of the partition will be this node's that were not. */
-static bool gains_keys(const struct node *node, uint16_t partition) {
-    for (uint32_t i = 0; i < KEY_CLASSES; i++) {
-        const struct moving_list *list = moving_list_of(&node->moving, partition, i);
-        uint32_t place = list == NULL ? 0 : owner_place(node, partition, i, node->self);
-        if (list != NULL && place >= list->before && place < list->owners)
-            return true;
-    }
-    return false;
-}
-
-/* Whether owners that go may be the only ones that have acknowledged a write; or may be so in the
- * next change, because nobody takes their place and their copy. */
-static bool may_miss_writes(const struct node *node, uint16_t partition) {
-    for (uint32_t i = 0; i < node->keyspace_count; i++) {
-        const struct keyspace *keyspace = &node->keyspaces[i];
-        const struct moving_list *list =
-            moving_list_of(&node->moving, partition, keyspace->key_class);
-        uint32_t gone = list == NULL ? 0 : bits_count(list->was & ~(uint32_t)list->will);
-        if (gone > 0 && (gone >= keyspace->before.w || list->after < list->before))
-            return true;
-    }
-    return false;
-}
-
-/* What an owner holds of a partition says nothing of keys that it did not own, and of writes that
- * did not need it. */
-static void owe(struct node *node, const struct map_contents *map, uint16_t partition) {
-    if (node->moving.phase != MOVING_FILLING ||
-        !member_owns(node, partition, KEYS_ANY, node->self) ||
-        moving_list_of(&node->moving, partition, KEYS_ANY) == NULL)
+/* For the partitions whose streaming began after map `former`. Hints concern all partitions. */
+static void require_sessions(struct node *node, const struct map_contents *map, uint64_t former) {
+    struct trust *trust = &node->replica->trust;
+    if (node->moving.phase != MOVING_FILLING)
         return;
-    if (gains_keys(node, partition) || map->next_keyspace_count > 0 ||
-        may_miss_writes(node, partition) || leavers_may_have_more_of(node, partition))
-        held_owe(node, partition);
+    bool hints_may_leave = trust_hints_may_leave(trust);
+    MARK_IF(node, hints_may_leave, COMPARISON_OWED_FOR_HINTS);
+    for (uint16_t i = 0; i < map->partition_count; i++) {
+        enum trust_reason debt = trust_debt_of_move(trust, i, map->next_keyspace_count > 0);
+        if (debt != TRUST_OK && map->partitions[i].since > former)
+            trust_require_sync(trust, i, debt);
+        if (hints_may_leave && member_owns(node, i, KEYS_ANY, node->self))
+            trust_require_sync(trust, i, TRUST_HINTS_LEAVE);
+    }
 }
 
-/* Also of partitions that stay where they are. */
-static void owe_for_hints(struct node *node) {
-    if (node->moving.phase != MOVING_FILLING || !leavers_may_take_hints_along(node))
+struct changes {
+    bool has_any, loses_keys;
+    LIST_OF(uint16_t) given_away;
+};
+
+static void follow(struct node *node, const struct map_contents *map, uint64_t former,
+                   uint16_t partition, struct changes *changes) {
+    struct trust *trust = &node->replica->trust;
+    struct replica_set was = trust->partitions[partition].replicas;
+    struct replica_set set = replica_set_of(node, map, partition);
+    trust_set_replicas(trust, partition, &set);
+    if (map->partitions[partition].since <= former)
         return;
-    MARK(node, COMPARISON_OWED_FOR_HINTS);
-    for (uint32_t i = 0; i < node->config.partition_count; i++) {
-        if (member_owns(node, (uint16_t)i, KEYS_ANY, node->self))
-            held_owe_to_former(node, (uint16_t)i);
-    }
+    bool owned = was.owned != 0, loses_keys = (was.owned & ~set.owned) != 0;
+    bool stayed =
+        owned && stayed_owner(node, map, &map->partitions[partition], former, was.handovers);
+    MARK_IF(node, owned && !stayed, OWNERSHIP_INTERRUPTED);
+    trust_replicas_changed(trust, partition, stayed);
+    changes->has_any = true;
+    changes->loses_keys |= loses_keys;
+    if (owned && set.self == 0)
+        *LIST_ADD(&changes->given_away) = partition;
+    if (set.owned != 0 && loses_keys)
+        recount_want(node, partition);
 }
 
-bool holdings_follow(struct node *node, const struct holdings *before,
-                     const struct map_contents *map, uint64_t former) {
-    bool forgets_dots = false;
-    for (uint32_t i = 0; i < map->partition_count; i++) {
-        const struct holding *was = &before->list[i];
-        uint16_t partition = (uint16_t)i;
-        if (map->partitions[i].since <= former)
-            continue;
-        bool owned = was->classes != 0;
-        bool stayed = owned && stayed_owner(node, map, &map->partitions[i], former, was->moved);
-        MARK_IF(node, owned && !stayed, OWNERSHIP_INTERRUPTED);
-        held_owners_changed(node, partition, owned, stayed);
-        uint8_t classes = classes_owned(node, partition);
-        bool loses_keys = (was->classes & ~classes) != 0;
-        forgets_dots |= loses_keys;
-        if (classes != 0 && loses_keys)
-            recount_want(node, partition);
-        owe(node, map, partition);
-    }
-    owe_for_hints(node);
+/* Nothing is written until all partitions follow the map, so one batch has it with all it means. */
+bool holdings_follow(struct node *node, const struct map_contents *map, uint64_t former) {
+    struct changes changes = {0};
+    replica_follow_members(node);
+    for (uint16_t partition = 0; partition < map->partition_count; partition++)
+        follow(node, map, former, partition, &changes);
+    if (!changes.has_any)
+        return false;
+    require_sessions(node, map, former);
+    replica_placement_changed(node);
     MARK_IF(node, map->filed > former, KEYS_REFILED);
     if (map->filed > former)
         healing_recount_all(node);
-    held_count(node);
-    horizon_owners_changed(node);
-    return forgets_dots;
+    if (changes.loses_keys)
+        draw_new_actor(node);
+    for (uint32_t i = 0; i < changes.given_away.count; i++)
+        drop(node, changes.given_away.items[i]);
+    LIST_DEINIT(&changes.given_away);
+    return true;
 }
 
 void holdings_begin(struct node *node, const struct map_contents *map) {
-    for (uint32_t i = 0; i < map->partition_count; i++)
-        owe(node, map, (uint16_t)i);
-    owe_for_hints(node);
+    replica_begin_placement(node, map);
+    require_sessions(node, map, 0);
 }

@@ -8,10 +8,8 @@
  *     an owner no more        drops the partition
  *     to keep other promises  compares all that it holds: docs/map.md says why
  *
- *     struct holdings *before = holdings_of(node);
  *     ... the node goes by the newer map
- *     forgets_dots = holdings_follow(node, before, map, former_version);
- *     holdings_release(before);
+ *     has_changed = holdings_follow(node, map, former_version);
  */
 #ifndef DUNLIN_NODE_HOLDINGS_H
 #define DUNLIN_NODE_HOLDINGS_H
@@ -19,14 +17,13 @@
 #include "engine/cluster/cluster_map.h"
 
 struct node;
-struct holdings;
 
-struct holdings *holdings_of(const struct node *node);
-/* True when keys were cleared away: with them this node forgets dots that it gave. */
-MUST_USE bool holdings_follow(struct node *node, const struct holdings *before,
-                              const struct map_contents *map, uint64_t former);
-void holdings_release(struct holdings *holdings);
+/* False when no owners have changed: many maps only have another life of a disk, or a plan. */
+MUST_USE bool holdings_follow(struct node *node, const struct map_contents *map, uint64_t former);
 /* At the start: what has to be compared before the change under way goes on. */
 void holdings_begin(struct node *node, const struct map_contents *map);
+/* At the start: drops the partitions that the last process had given away and could not drop,
+ * because the store was full or busy. */
+void holdings_clean_up(struct node *node);
 
 #endif

@@ -23,7 +23,8 @@ void node_key_standing(const struct node *node, struct bytes key, struct key_sta
     }
     standing->before = &place.keyspace->before;
     standing->after = &place.keyspace->after;
-    standing->is_in_sync = place.self_is_owner && held_answers(node, place.partition, key_class);
+    standing->is_in_sync = place.self_is_owner &&
+                           trust_answers_reads(&node->replica->trust, place.partition, key_class);
     standing->known = horizon_known(node, &place);
 }
 

@@ -5,6 +5,7 @@
 #include "engine/node/coordinator/coordinator.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
+#include "engine/node/holdings.h"
 #include "engine/node/lifecycle.h"
 #include "engine/node/link_events.h"
 #include "engine/node/node_members.h"
@@ -25,11 +26,12 @@ static void serve(struct node *node) {
     if (!is_counted || node->replica->conversion.is_due)
         healing_recount_all(node);
     horizon_start(node);
+    (void)replica_save_records(node); /* a new layout, before any data is filed under it */
     write_floor_look(node);
     horizon_tell(node, node->map_durable);
     membership_start(node->membership, node->identity.incarnation, node->now);
     peers_start(node);
-    reshape_clean_up(node);
+    holdings_clean_up(node);
     opening_begin(node);
     link_events_take_waiting(node, LINK_PEER);
 }
@@ -94,6 +96,7 @@ static void note_change(struct node *node, uint32_t member) {
     if (is_self(node, member))
         return;
     bool answers = membership_is_usable(node->membership, member);
+    trust_note_status(&node->replica->trust, member, status == MEMBER_DEAD);
     if (narrates(node, NOTE_INFO)) {
         narrate_member(node, NOTE_INFO, member,
                        status == MEMBER_SUSPECT ? "is suspect"
@@ -189,15 +192,15 @@ static void follow_up(struct node *node, const struct event *event) {
             clients_serve(node);
     }
     if (node->phase == NODE_SERVING) {
-        held_save(node);
-        former_layout_save(node);
-        filing_save(node);
+        filing_stage(node);
         conversion_settle(node);
         shape_settle(node);
         reshape_settle(node);
         horizon_settle(node);
         clock_lead_settle(node);
     }
+    if (works(node))
+        (void)replica_save_records(node);
     if (node->lifecycle->is_removed && node->phase == NODE_SERVING) {
         narrate(node, NOTE_WARNING, "was removed from the cluster, and stops");
         stopping_begin(node);
@@ -235,7 +238,7 @@ static struct instant find_deadline(const struct node *node) {
 
 void node_lend_marks(struct node *node, struct mark_log *log) {
     CHECK(node->phase == NODE_NEW);
-    node->marks = log;
+    node->marks = node->replica->trust.marks = log;
     store_lend_marks(node->store, log);
 }
 

@@ -79,7 +79,7 @@ bool node_copy(const struct node *node, uint16_t partition, uint32_t key_class,
 struct node_neighbour {
     bool is_reached;            /* by requests */
     uint64_t hints, hint_bytes; /* that this node keeps for it */
-    bool may_have_more;         /* of what this node may have lost (replica/leavers.h) */
+    bool may_have_more;         /* of what this node may have lost (replica/trust.h) */
 };
 struct node_neighbour node_neighbour(struct node *node, uint32_t member);
 

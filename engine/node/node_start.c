@@ -58,7 +58,7 @@ static void count_hint(struct node *node, const struct store_entry *entry) {
     uint64_t size = hint_size(entry->key, entry->value);
     struct object object;
     if (object_decode(entry->value, &object))
-        horizon_note_hint(node, member, &object);
+        hints_note_age(node, member, &object);
     hints_count(node, member, 0, size);
     hints_came(node, member);
 }
@@ -167,9 +167,7 @@ static bool take_record(struct node *node, enum store_status status, struct node
         return true;
     case START_READ_HELD:
         if (status != STORE_CORRUPT)
-            held_load(node, found);
-        held_save(node);
-        former_layout_save(node);
+            replica_load_trust(node, found);
         start->phase = START_READ_HORIZON;
         return true;
     case START_READ_HORIZON:
@@ -202,12 +200,10 @@ static void accept_rollback(struct node *node) {
     store_accept_rollback(node->store);
 }
 
-/* The sync of the last one covers all. */
 static enum store_status save_first_records(struct node *node) {
-    enum store_status status = address_book_save(node);
-    if (status == STORE_OK)
-        status = cluster_id_save(node);
-    return status == STORE_OK ? node_start_save_life(node) : status;
+    address_book_stage(node);
+    cluster_id_stage(node);
+    return node_start_save_life(node);
 }
 
 /* One phase's work: STORE_OK when there is more to do now, STORE_NEED_BLOCK or STORE_BUSY when it
@@ -220,6 +216,7 @@ static enum store_status advance(struct node *node) {
     case START_RECOVERING:
         if (store_phase(node->store) != STORE_PHASE_SERVING)
             return STORE_NEED_BLOCK;
+        replica_note_recovery(node);
         start->phase = START_READ_INCARNATION;
         return STORE_OK;
     case START_READ_INCARNATION:

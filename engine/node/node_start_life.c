@@ -105,11 +105,10 @@ void node_start_lose_promise(struct node *node) {
 
 /* A copy may lack what was acknowledged since it was made, so it holds no partition. What it knows
  * stays true of its data, and keeps out the deleted values of older copies; not after a repair. */
-static void add_removals(const struct node *node, struct store_batch *batch) {
-    static const char *const KEYS[] = {"mheld", "mhorizon"}; /* encoded: 'm' and the name */
-    for (uint32_t i = 0; i < (store_was_repaired(node->store) ? 2u : 1u); i++)
-        batch->entries[batch->count++] =
-            (struct store_entry){.key = bytes_of_text(KEYS[i]), .removed = true};
+static void stage_removals(struct node *node) {
+    records_stage_removal(&node->replica->records, NODE_RECORD_HELD);
+    if (store_was_repaired(node->store))
+        records_stage_removal(&node->replica->records, NODE_RECORD_HORIZON);
 }
 
 enum store_status node_start_save_life(struct node *node) {
@@ -120,14 +119,14 @@ enum store_status node_start_save_life(struct node *node) {
     buffer_put_u64(&life, node->clock.floor.value);
     buffer_put_u8(&life, node->identity.is_valid);
     seals_encode(&node->seals, &life);
-    struct store_batch batch = {0};
-    if (store_was_rolled_back(node->store))
-        add_removals(node, &batch);
-    enum store_status status = record_save_with(node, NODE_RECORD_INCARNATION, buffer_bytes(&life),
-                                                &batch, &node->identity.sequence);
+    records_stage(&node->replica->records, NODE_RECORD_INCARNATION, buffer_bytes(&life));
+    records_want_sync(&node->replica->records);
     buffer_deinit(&life);
+    if (store_was_rolled_back(node->store))
+        stage_removals(node);
+    enum store_status status = replica_save_records(node);
     if (status == STORE_OK)
-        store_want_durable(node->store, node->identity.sequence);
+        node->identity.sequence = node->replica->last_sequence;
     return status;
 }
 
@@ -150,7 +149,7 @@ void node_start_renew(struct node *node, enum note_level level, const char *why)
 /* Reads count again once all other owners have been compared with. */
 static void compare_anew(struct node *node) {
     node->lifecycle->start.found = 0;
-    held_forget(node);
+    replica_data_lost(node, TRUST_ALL_PARTITIONS, TRUST_OLD_COPY);
     for (uint32_t member = 0; members_next(node, &member); member++) {
         if (!is_self(node, member))
             exchange_kick(node, member);

@@ -106,7 +106,7 @@ static void take_read(struct node *node, struct node_link *link,
 static void take_welcome(struct node *node, uint32_t member, const struct peer_message *message) {
     node_start_check(node, message->digest, horizon_recall(node, greeting_promise(message)));
     write_floor_tell(node, member);
-    horizon_exchange_answered(node, member, message->incarnation);
+    trust_session_answered(&node->replica->trust, member, message->incarnation);
     shape_meets(node, member, message->digest);
     handoff_kick(node, member);
     exchange_kick(node, member);

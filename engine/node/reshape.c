@@ -189,56 +189,25 @@ static void take_owners(struct node *node, const struct map_contents *map) {
     memory_release(indexes);
 }
 
-/* Many maps only have another life of a disk, or a plan. */
-static bool owners_changed(const struct map_contents *map, uint64_t former) {
-    for (uint32_t i = 0; i < map->partition_count; i++) {
-        if (map->partitions[i].since > former)
-            return true;
-    }
-    return false;
-}
-
-/* The partitions may come back, and no dot is given twice. */
-static void draw_new_actor(struct node *node) {
-    MARK(node, ACTOR_DRAWN_AFTER_DROP);
-    node_start_renew(node, NOTE_INFO,
-                     "has given partitions away and draws a new actor for its dots");
-    node_start_save(node);
-}
-
 static void take(struct node *node, const struct cluster_map *next) {
     const struct map_contents *map = cluster_map_contents(next);
     uint64_t former = node->map;
     map_log_change(node);
-    struct holdings *holdings = holdings_of(node);
     take_owners(node, map);
     MARK_IF(node, map->version > former + 1, MAP_SKIPPED);
     MARK_IF(node, node->moving.phase == MOVING_FILLING, STREAMING_BEGUN);
     MARK_IF(node, node->moving.phase == MOVING_JOINT, JOINT_PHASE_BEGUN);
     MARK_IF(node, map->next_keyspace_count > 0, KEYSPACES_CHANGING);
-    if (owners_changed(map, former)) {
-        if (holdings_follow(node, holdings, map, former))
-            draw_new_actor(node);
-        /* A node that missed the map before this one passed its hints on to others. */
+    /* A node that missed the map before this one passed its hints on to others. */
+    if (holdings_follow(node, map, former))
         repair_owners_changed(node, map->is_joint && map->version == former + 1);
-    }
     coordinator_owners_changed(node, former);
-    holdings_release(holdings);
     remember_removed(node, next);
     drop_members(node, map);
 }
 
-void reshape_clean_up(struct node *node) {
-    if (!held_drop_left_overs(node))
-        return;
-    MARK(node, LEFTOVERS_DROPPED);
-    draw_new_actor(node);
-    healing_kick(node);
-}
-
 void reshape_settle(struct node *node) {
     const struct cluster_map *map;
-    held_note_map(node, !shape_write_next_map(node));
     while ((map = shape_next_map(node)) != NULL)
         take(node, map);
 }
@@ -267,9 +236,7 @@ bool reshape_begin(struct node *node) {
     take_owners(node, cluster_map_contents(map));
     MARK_IF(node, node->moving.phase == MOVING_FILLING, STARTED_WHILE_STREAMING);
     MARK_IF(node, node->moving.phase == MOVING_JOINT, STARTED_IN_JOINT_PHASE);
-    held_begin(node);
     holdings_begin(node, cluster_map_contents(map));
-    horizon_owners_changed(node);
     remember_removed(node, map);
     drop_members(node, cluster_map_contents(map));
     return true;

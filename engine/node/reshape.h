@@ -16,8 +16,6 @@ struct node;
 /* At the start, before anything is known of what the store holds: goes by the saved map. False
  * when that does not fit the configuration: then the node has failed. */
 MUST_USE bool reshape_begin(struct node *node);
-/* When the node begins to serve: drops what an earlier process has left of moved partitions. */
-void reshape_clean_up(struct node *node);
 void reshape_settle(struct node *node);
 
 #endif

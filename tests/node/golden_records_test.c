@@ -33,7 +33,7 @@ static void save_map(struct node *node) {
 static void save_cluster(struct node *node) {
     node->cluster_id =
         (struct cluster_id){.value = 0xc1c2c3c4c5c6c7c8, .proposed = 0xd0, .is_restored = true};
-    assert_int_equal(cluster_id_save(node), STORE_OK);
+    cluster_id_stage(node);
 }
 
 static void save_addresses(struct node *node) {
@@ -42,37 +42,35 @@ static void save_addresses(struct node *node) {
     book->entries.items[0].corrected =
         (struct addresses){bytes_of_text("a:1"), bytes_of_text("b:2")};
     book->is_unsaved = true;
-    assert_int_equal(address_book_save(node), STORE_OK);
+    address_book_stage(node);
 }
 
 static void save_layout(struct node *node) {
     node->replica->former.unsaved = true;
-    former_layout_save(node);
 }
 
 static void save_filed(struct node *node) {
     node->map = node->map_filed = 7;
-    filing_save(node);
+    filing_stage(node);
 }
 
 static void save_held(struct node *node) {
-    node->replica->held.bits[0] = 0x5a;
-    node->replica->held.unsaved = true;
-    held_save(node);
+    for (uint32_t i = 0; i < 8; i++)
+        node->replica->trust.partitions[i].gap = (0x5a >> i & 1) != 0 ? TRUST_OK : TRUST_DAMAGED;
+    node->replica->trust.unsaved = true;
 }
 
 static void save_horizon(struct node *node) {
-    uint64_t sequence;
     node->replica->horizon.promising.value = 0x9000;
     for (uint32_t i = 0; i < node->config.partition_count; i++)
         node->replica->horizon.known[i].value = i < 3 ? 0x7000 : 0x8000;
-    assert_int_equal(horizon_save(node, &sequence), STORE_OK);
+    node->replica->horizon.unsaved = true;
 }
 
 static void save_clock(struct node *node) {
     node->wall.milliseconds = 0x1000;
     node->clock.last = timestamp_of(node->wall, 64);
-    node->replica->clock_lead = (struct clock_lead){0};
+    node->replica->clock_lead = (struct clock_lead){.has_forwarded = true};
     clock_lead_settle(node);
 }
 
@@ -102,6 +100,7 @@ static bool record_matches(enum node_record_kind kind) {
     struct bytes value;
     node->effects = &effects;
     SAVE[kind](node);
+    assert_int_equal(replica_save_records(node), STORE_OK);
     node_record_key(kind, &key);
     assert_int_equal(store_get(node->store, buffer_bytes(&key), 1, &value, &effects), STORE_OK);
     assert_int_equal(node_record_decode(value).version, node_record_version(kind));

@@ -41,7 +41,9 @@
     X("replica_wait.c", node->replica->to_release++)                                               \
     X("hints.c", node->replica->hints.count++)                                                     \
     X("hints.c", node->replica->hints.members[other].bytes++)                                      \
-    X("held.c", node->replica->held.missing++)                                                     \
+    X("trust.c", node->replica->trust.out_of_sync++)                                               \
+    X("trust.c", node->replica->trust.to_compare++)                                                \
+    X("trust_events.c", node->replica->trust.peer_count--)                                         \
     X("recount.c", node->replica->recount.left++)                                                  \
     X("horizon_saved.c", node->replica->horizon.promised.value = UINT64_MAX)                       \
     X("horizon_saved.c", node->replica->horizon.known_least.value = UINT64_MAX)                    \

@@ -8,6 +8,7 @@
 #include "engine/base/memory.h"
 #include "engine/node/client/command_internal.h"
 #include "engine/node/core/key_class.h"
+#include "engine/node/replica/replica.h"
 
 enum { PARTITIONS_PER_PAGE = 1024 };
 
@@ -30,7 +31,7 @@ static void put_members(struct session *session, struct buffer *out) {
         uint32_t i = members_at(node, place);
         const struct member_config *member = node_member(node, i);
         struct node_neighbour neighbour = node_neighbour(node, i);
-        resp_put_map(out, session->protocol, 10);
+        resp_put_map(out, session->protocol, 11);
         put_field(out, "name", member->name);
         put_field(out, "address", member_client_address(member));
         put_field(out, "host", member->host);
@@ -42,6 +43,9 @@ static void put_members(struct session *session, struct buffer *out) {
         put_figure(out, "hints", neighbour.hints);
         put_figure(out, "hint_bytes", neighbour.hint_bytes);
         put_figure(out, "may_have_more", neighbour.may_have_more);
+        buffer_clear(&session->scratch);
+        readiness_explain_need(node, i, &session->scratch);
+        put_field(out, "needed", buffer_bytes(&session->scratch));
     }
 }
 

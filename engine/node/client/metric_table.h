@@ -145,6 +145,8 @@
       "Corrupt ranges that no other replica has.")                                                 \
     X("partitions_not_held", "dunlin_partitions_not_in_sync", NODE(partitions_not_held),           \
       "Partitions for which this node's reads do not count yet.")                                  \
+    X("reads_wait_for", "", BY(read_obstacle),                                                     \
+      "With whom this node must compare before all its reads count, and why.")                     \
     X("partitions_to_compare", "dunlin_partitions_to_compare", NODE(partitions_to_compare),        \
       "Partitions that need anti-entropy before keyspaces can change.")                            \
     X("filled_percent", "", NUMBER(filling_progress(from->engine).percent),                        \
@@ -308,6 +310,8 @@
       "The version of the cluster map that this node uses.")                                       \
     X("move_waits_for", "", BY(move_obstacle),                                                     \
       "What this node has yet to do before moving partitions can go on.")                          \
+    X("move_phase_waits_for", "", BY(phase_obstacle),                                              \
+      "The first member that holds up the present phase of a move, by gossip, and why.")           \
     X("map_life", "", NODE(map_life),                                                              \
       "Tells this data directory from the member's earlier ones in votes on the map.")             \
     X("map_voters", "", NODE(map_voters),                                                          \

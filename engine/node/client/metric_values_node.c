@@ -4,6 +4,7 @@
 #include "engine/node/client/metric_values.h"
 #include "engine/node/peers/peers.h"
 #include "engine/node/replica/replica.h"
+#include "engine/node/shape/shape.h"
 
 static bool is_info(const struct metric_writer *out) {
     return out->form == METRICS_AS_INFO;
@@ -234,6 +235,16 @@ void metric_write_margins(struct metric_writer *out, struct metric_sources *from
         metric_label(out, "unit", bytes_of_text(margin->unit));
         metric_decimal(out, margin->may_fail, 0);
     }
+}
+
+void metric_write_read_obstacle(struct metric_writer *out, struct metric_sources *from) {
+    readiness_explain_duty(from->engine, TRUST_READS, empty_scratch(from));
+    metric_text(out, buffer_bytes(&from->scratch));
+}
+
+void metric_write_phase_obstacle(struct metric_writer *out, struct metric_sources *from) {
+    moves_explain(from->engine, empty_scratch(from));
+    metric_text(out, buffer_bytes(&from->scratch));
 }
 
 void metric_write_move_obstacle(struct metric_writer *out, struct metric_sources *from) {

@@ -16,7 +16,7 @@ uint64_t node_partition_root(const struct node *node, uint16_t partition) {
 }
 
 bool node_holds_partition(const struct node *node, uint16_t partition) {
-    return held_partition(node, partition);
+    return trust_is_in_sync(&node->replica->trust, partition);
 }
 
 bool node_owns(const struct node *node, struct bytes key) {
@@ -28,7 +28,7 @@ bool node_copy(const struct node *node, uint16_t partition, uint32_t key_class,
     uint32_t tree = key_class << TREE_PARTITION_BITS | partition;
     if (node->classes[key_class].before == 0 || !tree_has_owner(node, tree, node->self))
         return false;
-    *copy = (struct node_copy){.is_held = held_partition(node, partition),
+    *copy = (struct node_copy){.is_held = trust_is_in_sync(&node->replica->trust, partition),
                                .is_counted = !recount_is_due(node, partition),
                                .digest = merkle_root(tree_leaves(node, tree))};
     return true;
@@ -40,7 +40,7 @@ struct node_neighbour node_neighbour(struct node *node, uint32_t member) {
         .is_reached = is_self(node, member) || peer_is_usable(node, member),
         .hints = hints->count,
         .hint_bytes = hints->bytes,
-        .may_have_more = leavers_may_have_more(node, member) || leavers_may_keep_more(node, member),
+        .may_have_more = trust_may_have_more(&node->replica->trust, member),
     };
 }
 
@@ -71,8 +71,8 @@ void node_figures(const struct node *node, struct node_figures *figures) {
     figures->checkpoint_at = node->coordinator->checkpoint.completed_at;
     figures->checkpoint_is_made = node->coordinator->checkpoint.number != 0;
     figures->checkpoint_failed = node->coordinator->checkpoint.failed;
-    figures->partitions_not_held = node->replica->held.missing;
-    figures->partitions_to_compare = held_count_to_compare(node) - node->replica->held.missing;
+    figures->partitions_not_held = node->replica->trust.out_of_sync;
+    figures->partitions_to_compare = node->replica->trust.to_compare;
     figures->partitions_recounted = node->replica->recount.done;
     figures->partitions_to_convert = conversion_left(node);
     figures->objects_unreadable = node->replica->unreadable;

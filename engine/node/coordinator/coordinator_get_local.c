@@ -15,7 +15,7 @@ void coordinator_get_complete(struct node *node, struct link_id link, uint64_t t
 /* A new cluster of which one node never came up would otherwise not say what it waits for. */
 const char *coordinator_why_unavailable(const struct node *node, uint16_t partition,
                                         const char *otherwise) {
-    return held_misses(node, partition)
+    return trust_is_out_of_sync(&node->replica->trust, partition)
                ? "this node has yet to compare what it holds with all other owners of the key"
                : otherwise;
 }
@@ -62,7 +62,8 @@ static bool answer_locally(struct node *node, const struct operation *operation,
 
 /* Only an owner that holds the partition can say that a key is not there. */
 bool coordinator_local_counts(const struct node *node, const struct request *plan) {
-    return plan->self_is_reader && held_answers(node, plan->partition, plan->keyspace->key_class);
+    return plan->self_is_reader &&
+           trust_answers_reads(&node->replica->trust, plan->partition, plan->keyspace->key_class);
 }
 
 void coordinator_local_read(struct node *node, const struct operation *operation,

@@ -102,7 +102,7 @@ bool node_is_ready(struct node *node, struct buffer *why_not) {
     text_append(why_not, " of ");
     text_append_u64(why_not, members_count(node));
     text_append(why_not, " members");
-    if (!node->identity.is_valid || node->replica->held.missing > 0)
+    if (!node->identity.is_valid || node->replica->trust.out_of_sync > 0)
         text_append(why_not, ", and is not in sync yet");
     return false;
 }

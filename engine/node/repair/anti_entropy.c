@@ -16,13 +16,14 @@ struct exchange *exchange_at(struct node *node, uint32_t member) {
 }
 
 static bool must_compare_with(const struct node *node, uint16_t partition, uint32_t member) {
-    return held_must_compare(node, partition) && !recount_is_due(node, partition) &&
-           !held_is_compared(node, partition, member) && trees_are_shared(node, partition, member);
+    return trust_must_sync(&node->replica->trust, partition) && !recount_is_due(node, partition) &&
+           !trust_has_synced(&node->replica->trust, partition, member) &&
+           trees_are_shared(node, partition, member);
 }
 
 /* Whether this node has yet to learn from this peer what it should hold. */
 static bool is_eager(const struct node *node, uint32_t member) {
-    if (held_left(node) == 0)
+    if (trust_count_to_sync(&node->replica->trust) == 0)
         return false;
     for (uint32_t partition = 0; partition < node->config.partition_count; partition++) {
         if (must_compare_with(node, (uint16_t)partition, member))
@@ -91,7 +92,7 @@ static uint32_t partition_at(const struct node *node, bool is_reversed, uint32_t
     return is_reversed ? (count - 1 - place) ^ (group - 1) : place;
 }
 
-/* A peer refuses a whole question while it awaits a leaver for one of its trees (leavers.h). So the
+/* A peer refuses a whole question while it awaits a leaver for one of its trees (trust.h). So the
  * exchange after a failed one leaves such partitions out, and the others get their turn. */
 static void collect_trees(struct node *node, uint32_t member) {
     struct exchange *exchange = exchange_at(node, member);
@@ -100,11 +101,12 @@ static void collect_trees(struct node *node, uint32_t member) {
     exchange->trees.count = exchange->known.count = 0;
     for (uint32_t i = 0; i < node->config.partition_count; i++) {
         uint32_t partition = partition_at(node, is_reversed, i);
-        bool done = !held_must_compare(node, (uint16_t)partition) ||
-                    held_is_compared(node, (uint16_t)partition, member);
+        bool done = !trust_must_sync(&node->replica->trust, (uint16_t)partition) ||
+                    trust_has_synced(&node->replica->trust, (uint16_t)partition, member);
         if (recount_is_due(node, (uint16_t)partition) ||
             first_copy_comes_before(node, (uint16_t)partition, member) ||
-            (exchange->has_failed && leavers_share(node, (uint16_t)partition, member))) {
+            (exchange->has_failed &&
+             trust_has_leaver(&node->replica->trust, (uint16_t)partition, member))) {
             is_whole = false;
             continue;
         }
@@ -117,7 +119,8 @@ static void collect_trees(struct node *node, uint32_t member) {
         }
     }
     exchange->covers_all = is_whole;
-    horizon_exchange_begins(node, member, is_whole);
+    trust_session_begins(&node->replica->trust, member,
+                         is_whole ? horizon_least_promise(node) : (struct timestamp){0});
 }
 
 static void reset(struct exchange *exchange) {
@@ -156,24 +159,27 @@ void exchange_fail(struct node *node, uint32_t member) {
 
 static void complete(struct node *node, uint32_t member) {
     struct exchange *exchange = exchange_at(node, member);
-    MARK_IF(node, exchange->doubts != node->replica->held.doubts, SESSION_VOIDED);
-    /* What was lost meanwhile may have been compared before. */
-    if (exchange->doubts != node->replica->held.doubts)
+    struct trust *trust = &node->replica->trust;
+    MARK_IF(node, !trust_session_counts(trust, member), SESSION_VOIDED);
+    if (!trust_session_counts(trust, member))
         exchange->trees.count = 0;
     MARK(node, SESSION_COMPLETE, .member = member, .number = node->member_ids[member],
          .value = bytes_of(exchange->trees.items, exchange->trees.count * sizeof(uint32_t)));
     for (uint32_t i = 0; i < exchange->trees.count && i < exchange->known.count; i++)
         horizon_adopt(node, exchange->trees.items[i], exchange->known.items[i]);
-    horizon_settle(node); /* saves that first: a move waits for the disk only up to here */
+    bool any = false;
     for (uint32_t i = 0; i < exchange->trees.count; i++)
-        held_compared(node, partition_of_tree(exchange->trees.items[i]), member);
-    if (exchange->covers_all && exchange->trees.count > 0)
-        leavers_note_compared(node, member);
-    held_save(node);
+        any |= trust_note_synced(trust, partition_of_tree(exchange->trees.items[i]), member);
+    if (any)
+        replica_partitions_synced(node);
     exchange->has_failed = false;
     exchange->left_to_peer = 0;
     filling_note(node);
-    horizon_exchange_ends(node, member);
+    if (trust_session_ends(trust, member, exchange->covers_all && exchange->trees.count > 0)) {
+        MARK_IF(node, horizon_least_promise(node).value > trust->peers[member].synced_promise.value,
+                SESSION_OUTLASTED_PROMISE);
+        horizon_learn(node);
+    }
     MARK_IF(node, exchange->synced > 0, SESSION_REPAIRED);
     if (exchange->synced > 0)
         narrate_count(node, NOTE_INFO, "compared and synced", exchange->synced, "keys with",
@@ -229,7 +235,6 @@ void exchange_next_roots(struct node *node, uint32_t member) {
 static void begin(struct node *node, uint32_t member) {
     struct exchange *exchange = exchange_at(node, member);
     collect_trees(node, member);
-    exchange->doubts = node->replica->held.doubts;
     exchange->generation++;
     exchange->tree_next = exchange->tree_fetched = 0;
     exchange->trees_at_once = EXCHANGE_TREES_MAX;

@@ -106,7 +106,6 @@ struct exchange {
     bool has_failed;             /* the last one did */
     uint32_t postponed;          /* times in a row, for the peer's own exchange */
     uint32_t left_to_peer;       /* times in a row, because the peer fetches whole trees itself */
-    uint64_t doubts;             /* held.h, when it began */
 
     /* All trees that this exchange is about; those of the last ROOTS; and which of them differ. */
     LIST_OF(uint32_t) trees;

@@ -240,7 +240,7 @@ void exchange_on_sync_reply(struct node *node, uint32_t member,
     if (!is_current || !exchange->batches[place].in_use)
         return;
     struct exchange_batch *batch = &exchange->batches[place];
-    horizon_exchange_answered(node, member, message->incarnation);
+    trust_session_answered(&node->replica->trust, member, message->incarnation);
     if (message->status != PEER_OK || !take_returned(node, member, batch, message->payload)) {
         exchange_fail(node, member);
         return;

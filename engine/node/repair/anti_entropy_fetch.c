@@ -223,7 +223,7 @@ void exchange_on_entries(struct node *node, uint32_t member, const struct peer_m
         exchange_fail(node, member);
         return;
     }
-    horizon_exchange_answered(node, member, message->incarnation);
+    trust_session_answered(&node->replica->trust, member, message->incarnation);
     pace_answered(&exchange->pace, message->payload.size, exchange->asked_at[exchange->asked_first],
                   node->now);
     exchange->asked_first = (exchange->asked_first + 1) % EXCHANGE_PAGES;

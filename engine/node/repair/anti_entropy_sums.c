@@ -382,7 +382,7 @@ void exchange_on_sums(struct node *node, uint32_t member, const struct peer_mess
         exchange_fail(node, member);
         return;
     }
-    horizon_exchange_answered(node, member, message->incarnation);
+    trust_session_answered(&node->replica->trust, member, message->incarnation);
     exchange_touch(node, member);
     if (exchange->phase == EXCHANGE_ROOTS) {
         take_trees(node, member, message);

@@ -12,14 +12,12 @@ static bool is_current_owner(const struct node *node, uint16_t partition, uint32
 
 bool first_copy_is_missing(const struct node *node, uint16_t partition) {
     const struct moving_list *list = moving_list_of(&node->moving, partition, KEYS_ANY);
-    if (node->moving.phase != MOVING_FILLING || list == NULL || !held_misses(node, partition))
+    if (node->moving.phase != MOVING_FILLING || list == NULL ||
+        !trust_is_out_of_sync(&node->replica->trust, partition))
         return false;
-    uint32_t sources = leavers_to_compare_with(node, partition) & list->was;
-    for (uint32_t place = 0; place < list->owners; place++) {
-        if ((sources >> place & 1) != 0 && held_is_compared(node, partition, list->members[place]))
-            return false;
-    }
-    return sources != 0;
+    const struct trust *trust = &node->replica->trust;
+    uint32_t sources = trust_required(trust, partition) & list->was;
+    return sources != 0 && (sources & trust->partitions[partition].synced) == 0;
 }
 
 bool first_copy_comes_before(const struct node *node, uint16_t partition, uint32_t member) {

@@ -78,7 +78,7 @@ static void take_damage(struct node *node, const struct store_damage *damage) {
     for (uint32_t partition = 0; partition < node->config.partition_count; partition++) {
         bool meets = meets_partition(damage, partition);
         if (meets)
-            held_doubt(node, (uint16_t)partition);
+            replica_data_lost(node, (int32_t)partition, TRUST_DAMAGED);
         if (spoils_trees(damage) && (meets || all))
             recount_want(node, partition);
     }
@@ -90,7 +90,7 @@ static void take_damage(struct node *node, const struct store_damage *damage) {
     }
     if (meets_space(damage, ENTRY_HINT)) {
         MARK(node, HINTS_DAMAGED);
-        leavers_note_loss(node);
+        replica_data_lost(node, TRUST_NO_PARTITION, TRUST_HINTS_LOST);
         narrate(node, NOTE_WARNING, "may have lost hints that it kept for others");
     }
 }
@@ -164,15 +164,14 @@ static bool can_be_healed(struct node *node, const struct store_damage *damage) 
 /* True when everything is here again, if only in memory. */
 static bool is_complete(struct node *node, const struct store_damage *damage) {
     if (damage->id > node->repair->healing.last_taken || node->identity.is_unsaved ||
-        node->replica->held.unsaved || node->replica->horizon.unsaved ||
-        node->replica->former.unsaved || shape_is_unsaved(node))
+        replica_has_unsaved_records(node) || shape_is_unsaved(node))
         return false;
     bool all = meets_all_partitions(damage) && spoils_trees(damage);
     for (uint32_t partition = 0; partition < node->config.partition_count; partition++) {
         bool meets = meets_partition(damage, partition);
         if ((meets || all) && recount_is_due(node, (uint16_t)partition))
             return false;
-        if (meets && held_misses(node, (uint16_t)partition))
+        if (meets && trust_is_out_of_sync(&node->replica->trust, (uint16_t)partition))
             return false;
     }
     return true;
@@ -193,7 +192,7 @@ static void note_beyond_healing(struct node *node, const struct store_damage *da
 static bool is_durable(struct node *node) {
     struct healing *healing = &node->repair->healing;
     struct store_damage damage = {0};
-    uint64_t complete = node->replica->held.doubts;
+    uint64_t complete = node->replica->trust.generation;
     while (store_next_damage(node->store, damage.id, &damage)) {
         if (is_complete(node, &damage))
             complete = hash_mix(complete, damage.id);

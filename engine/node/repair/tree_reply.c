@@ -43,7 +43,8 @@ void tree_reply_answer(struct node *node, uint32_t member, struct peer_message *
 /* A leaver is always answered, or leavers would wait for each other. */
 static bool can_compare(const struct node *node, uint32_t member, uint16_t partition) {
     return !recount_is_due(node, partition) &&
-           (member_parting(node, member) != MEMBER_STAYS || !leavers_are_awaited(node, partition));
+           (member_parting(node, member) != MEMBER_STAYS ||
+            !trust_awaits_leaver(&node->replica->trust, partition));
 }
 
 /* Notes the trees of the question that differ, and writes their places in it. False when it makes

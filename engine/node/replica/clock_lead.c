@@ -26,8 +26,7 @@ static void save(struct node *node, struct clock_lead *lead) {
     struct buffer value = {0};
     buffer_put_u64(&value, node->clock.last.value);
     buffer_put_u64(&value, lead->milliseconds);
-    if (record_save(node, NODE_RECORD_CLOCK, buffer_bytes(&value), &lead->sequence) != STORE_OK)
-        lead->due = (struct instant){0};
+    records_stage(&node->replica->records, NODE_RECORD_CLOCK, buffer_bytes(&value));
     buffer_deinit(&value);
 }
 
@@ -38,7 +37,8 @@ void clock_lead_note_forwarded(struct node *node) {
 void clock_lead_settle(struct node *node) {
     struct clock_lead *lead = &node->replica->clock_lead;
     uint64_t now = timestamp_lead(node->clock.last, node->wall);
-    bool has_written = node->replica->last_sequence != lead->sequence || lead->has_forwarded;
+    uint64_t noted = node->replica->records.list[NODE_RECORD_CLOCK].sequence;
+    bool has_written = node->replica->last_sequence != noted || lead->has_forwarded;
     if (!has_written || (now <= lead->milliseconds && instant_before(node->now, lead->due)))
         return;
     lead->has_forwarded = false;

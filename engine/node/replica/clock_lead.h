@@ -22,7 +22,6 @@ struct node;
 struct clock_lead {
     uint64_t milliseconds; /* as noted: never less than it was since */
     struct instant due;    /* noted anew then, because it may have become less */
-    uint64_t sequence;     /* of the last write when it was noted: an idle node notes nothing */
     bool has_forwarded;    /* a write since then */
 };
 

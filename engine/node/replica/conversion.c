@@ -88,10 +88,9 @@ static void follow_recount(struct node *node) {
 void conversion_settle(struct node *node) {
     static const uint8_t BODY = OBJECT_VERSION;
     struct conversion *conversion = &node->replica->conversion;
-    uint64_t sequence;
     if (conversion->is_due)
         follow_recount(node);
-    if (conversion->unsaved &&
-        record_save(node, NODE_RECORD_CONVERTED, bytes_of(&BODY, 1), &sequence) == STORE_OK)
-        conversion->unsaved = false;
+    if (conversion->unsaved)
+        records_stage(&node->replica->records, NODE_RECORD_CONVERTED, bytes_of(&BODY, 1));
+    conversion->unsaved = false;
 }

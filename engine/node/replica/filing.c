@@ -25,13 +25,12 @@ bool filing_is_done(const struct node *node) {
     return node->replica->filed >= wanted;
 }
 
-void filing_save(struct node *node) {
+void filing_stage(struct node *node) {
     if (node->map == 1 || node->replica->recount.left > 0 || filing_is_done(node))
         return;
     struct buffer value = {0};
     buffer_put_u64(&value, node->map);
-    uint64_t sequence;
-    if (record_save(node, NODE_RECORD_FILED, buffer_bytes(&value), &sequence) == STORE_OK)
-        node->replica->filed = node->map;
+    records_stage(&node->replica->records, NODE_RECORD_FILED, buffer_bytes(&value));
+    node->replica->filed = node->map;
     buffer_deinit(&value);
 }

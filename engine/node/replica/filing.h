@@ -7,7 +7,7 @@
  *
  *     filing_load(node, saved);
  *     if (!filing_is_done(node)) ...       // all partitions are to be recounted
- *     filing_save(node);                   // in every step
+ *     filing_stage(node);                  // in every step
  */
 #ifndef DUNLIN_NODE_FILING_H
 #define DUNLIN_NODE_FILING_H
@@ -18,7 +18,7 @@ struct node;
 
 void filing_load(struct node *node, struct bytes saved);
 bool filing_is_done(const struct node *node);
-/* Notes it once it is true; when the store has no room, in a later call. */
-void filing_save(struct node *node);
+/* Notes it once it is true. */
+void filing_stage(struct node *node);
 
 #endif

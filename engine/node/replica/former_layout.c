@@ -152,10 +152,8 @@ bool former_layout_take(struct node *node, struct bytes saved, struct buffer *wh
         first_placement_use(node, former->layout.is_balanced, (enum placement_certainty)certainty);
     else
         first_placement_guess(node, store_count_total(node->store) != 0);
-    if (node->layout_digest != guessed) {
-        held_begin(node);
-        horizon_owners_changed(node);
-    }
+    if (node->layout_digest != guessed)
+        replica_begin_placement(node, NULL);
     if (!is_known) {
         /* It is not known under which layout the present data was filed. */
         former->is_counted = store_was_born(node->store);
@@ -177,17 +175,16 @@ void former_layout_changed(struct node *node) {
     node->replica->former.unsaved = true;
 }
 
-void former_layout_save(struct node *node) {
+void former_layout_stage(struct node *node) {
     struct former_layout *former = &node->replica->former;
-    if (!former->unsaved || node->replica->held.unsaved)
+    if (!former->unsaved)
         return;
     struct buffer value = {0};
     uint32_t certainty = node->peers->settings_match.first_placement.certainty;
     buffer_put_u8(&value, (uint8_t)(certainty << 1 | former->is_counted));
     layout_encode(&node->layout, &value);
-    uint64_t sequence;
-    if (record_save(node, NODE_RECORD_LAYOUT, buffer_bytes(&value), &sequence) == STORE_OK)
-        former->unsaved = false;
+    records_stage(&node->replica->records, NODE_RECORD_LAYOUT, buffer_bytes(&value));
+    former->unsaved = false;
     buffer_deinit(&value);
 }
 

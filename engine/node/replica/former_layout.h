@@ -9,9 +9,7 @@
  *
  * The layout lies in the store as the entry "layout": one byte that says whether all sums are filed
  * under it, and how certain its placement is (peers/first_placement.h), then its bytes. It is
- * saved before the node serves, after the bitmap of held partitions: whatever a crash leaves of the
- * two, the next start sees either the former layout with the former bitmap, or a bitmap that is
- * already the new one.
+ * saved before the node serves, in one batch with the bits of trust.h.
  *
  *     if (!former_layout_take(node, saved, &why)) ...     // the node says why, and ends
  *     former_layout_held(node, partition)                 // did it own all that it owns now?
@@ -44,8 +42,8 @@ bool former_layout_was_single(const struct node *node);
 void former_layout_counted(struct node *node);
 /* The placement, or its certainty, is to be saved again. */
 void former_layout_changed(struct node *node);
-/* Notes the present layout in the store; when that has no room, in a later call. */
-void former_layout_save(struct node *node);
+/* For replica_save_records(). */
+void former_layout_stage(struct node *node);
 void former_layout_deinit(struct former_layout *former);
 
 #endif

@@ -76,6 +76,14 @@ static void take_off(struct hints *hints, uint32_t member, uint64_t count, uint6
     hints->bytes -= bytes;
 }
 
+void hints_note_age(struct node *node, uint32_t member, const struct object *object) {
+    struct timestamp *oldest = &node->replica->hints.members[member].oldest;
+    if (!hints_are_kept(node, member))
+        *oldest = (struct timestamp){UINT64_MAX};
+    for (uint32_t i = 0; i < object->sibling_count; i++)
+        *oldest = timestamp_earlier(*oldest, object->siblings[i].at);
+}
+
 void hints_count(struct node *node, uint32_t member, uint64_t old_size, uint64_t size) {
     struct hints *hints = &node->replica->hints;
     struct hints_of_member *kept = &hints->members[member];

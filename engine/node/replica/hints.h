@@ -11,7 +11,7 @@
 
 #include "engine/base/bytes.h"
 #include "engine/base/list.h"
-#include "engine/base/units.h"
+#include "engine/data/object.h"
 
 struct node;
 
@@ -21,6 +21,7 @@ enum hints_backlog { BACKLOG_WAITS, BACKLOG_IS_SENT, BACKLOG_IS_DELIVERED };
 
 struct hints_of_member {
     uint64_t count, bytes;
+    struct timestamp oldest; /* the oldest write in them, or something older */
     enum hints_backlog backlog;
     bool is_passed_on; /* all that was kept before partitions got their present owners */
     bool is_fresh;     /* some came since hints_next_fresh() named the member */
@@ -43,6 +44,8 @@ void hints_init(struct node *node);
 void hints_deinit(struct hints *hints);
 void hints_add(struct node *node, uint32_t member);
 bool hints_have_room(const struct node *node, uint64_t size);
+/* Before hints_count(): a hint for the member was stored, or found at the start. */
+void hints_note_age(struct node *node, uint32_t member, const struct object *object);
 /* One more for the member, or one that has grown from `old_size`. */
 void hints_count(struct node *node, uint32_t member, uint64_t old_size, uint64_t size);
 /* One less. */

@@ -46,18 +46,6 @@ struct node;
 struct placement;
 struct object;
 
-/* What was compared with another member. A timestamp of 0 is none. */
-struct horizon_partner {
-    bool shares;                  /* some partition with this node */
-    bool was_seen;                /* since this node started, or found a damage */
-    bool is_caught_up;            /* all that they share was compared since this node started */
-    uint64_t incarnation;         /* that answered last; 0: none yet */
-    struct timestamp base;        /* the least promise when the exchange under way began */
-    struct timestamp met;         /* base of the last complete exchange since a member has lost
-                             * something */
-    struct timestamp hint_oldest; /* the oldest write in a hint for it, or something older */
-};
-
 /* Which keys the rows of `known` are about: the prefixes of keyspaces, the longest first. */
 struct known_keys {
     uint32_t count;
@@ -66,7 +54,6 @@ struct known_keys {
 
 struct horizon {
     struct deadline timer;
-    struct horizon_partner *partners; /* by member */
 
     /* Promises: noted, then written and kept, then durable and told. */
     struct timestamp noted; /* the slowest clock when the timer fired last */
@@ -79,7 +66,7 @@ struct horizon {
     struct known_keys keys;
     struct timestamp *known;      /* [keyspace][partition]; 0 for keys that are not this node's */
     struct timestamp known_least; /* over the keys that this node owns */
-    struct timestamp saved;       /* the same, as the store has it */
+    struct timestamp saved;       /* the same, as the store has it before any more data */
     bool knows_more_than_saved;
     /* something is known no more, or from others, and the store does not say so yet */
     bool unsaved;
@@ -93,16 +80,13 @@ void horizon_init(struct node *node);
 void horizon_deinit(struct horizon *horizon);
 /* After every new map: keyspaces may have come or gone, and keys may be this node's no more. */
 void horizon_follow_map(struct node *node);
-/* Partitions have other owners. */
-void horizon_owners_changed(struct node *node);
-void horizon_add(struct node *node, uint32_t member);
-/* The member holds up nothing any more. */
-void horizon_remove(struct node *node, uint32_t member);
+/* What sessions have shown, and is not durable yet, does not count. */
+void horizon_drop_learned(struct node *node);
 /* Takes over what an earlier life had saved. */
 void horizon_load(struct node *node, struct node_record saved);
-/* When the store has no room, horizon.unsaved stays as it is, and a later step saves. */
-enum store_status horizon_save(struct node *node, uint64_t *sequence);
-/* Something of the partition may be lost here. */
+/* For replica_save_records(). */
+void horizon_stage(struct node *node);
+/* For replica_data_lost(): nothing is known of the partition any more. */
 void horizon_doubt(struct node *node, uint16_t partition);
 /* This node has got all that another owner holds of the tree, and so knows what that one knew. From
  * then on it refuses values from before a delete, which a third owner may still hold. */
@@ -112,8 +96,6 @@ struct timestamp horizon_known_in_tree(const struct node *node, uint32_t tree);
 /* This node holds every write of such a key up to then, or what superseded it. */
 struct timestamp horizon_known(const struct node *node, const struct placement *place);
 
-/* A hint for this member was stored, or found at the start. */
-void horizon_note_hint(struct node *node, uint32_t member, const struct object *object);
 /* A write of this time is to be passed. */
 void horizon_want(struct node *node, struct timestamp at);
 /* None lies here, neither of this life nor of an earlier one. */

@@ -41,7 +41,25 @@ static void explain_promise(const struct node *node, uint32_t member, struct buf
         text_append(to, " keeps hints for others, or has not promised yet");
 }
 
-void horizon_explain(const struct node *node, struct buffer *to) {
+/* Of another member, only that member knows more. */
+static void explain_sessions(struct node *node, uint32_t member, struct buffer *to) {
+    text_append(to, " has yet to compare its data with other owners");
+    if (!is_self(node, member))
+        return;
+    uint32_t count;
+    const struct trust *trust = &node->replica->trust;
+    struct trust_obstacle obstacle = trust_first_obstacle(trust, TRUST_WATERMARK, &count);
+    if (obstacle.reason == TRUST_OK)
+        (void)trust_synced_promise(trust, &obstacle.member);
+    if (obstacle.member == MEMBER_NONE)
+        return;
+    text_append(to, ": with ");
+    buffer_append(to, node->members[obstacle.member].name);
+    text_append(to, obstacle.reason == TRUST_OK ? "" : " ");
+    text_append(to, trust_reason_text(obstacle.reason));
+}
+
+void horizon_explain(struct node *node, struct buffer *to) {
     struct timestamp wanted = horizon_most_wanted(node);
     if (node->config.anti_entropy_interval.nanoseconds == 0) {
         text_append(to, "anti_entropy_interval is 0");
@@ -53,7 +71,7 @@ void horizon_explain(const struct node *node, struct buffer *to) {
     uint32_t last = find_last(node, promised);
     buffer_append(to, node->members[last].name);
     if (promised)
-        text_append(to, " has yet to compare its data with other owners");
+        explain_sessions(node, last, to);
     else
         explain_promise(node, last, to);
 }

@@ -5,14 +5,6 @@
 
 /* --- what is stored --------------------------------------------------------------------------- */
 
-void horizon_note_hint(struct node *node, uint32_t member, const struct object *object) {
-    struct horizon_partner *partner = &node->replica->horizon.partners[member];
-    if (!hints_are_kept(node, member))
-        partner->hint_oldest = (struct timestamp){UINT64_MAX};
-    for (uint32_t i = 0; i < object->sibling_count; i++)
-        partner->hint_oldest = timestamp_earlier(partner->hint_oldest, object->siblings[i].at);
-}
-
 void horizon_want(struct node *node, struct timestamp at) {
     if (timestamp_is_later(at, node->replica->horizon.wanted))
         node->replica->horizon.wanted = at;

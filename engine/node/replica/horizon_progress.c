@@ -10,9 +10,10 @@
 
 void horizon_tell(struct node *node, uint64_t map) {
     struct horizon *horizon = &node->replica->horizon;
-    for (uint32_t member = 0; members_next(node, &member); member++)
-        horizon->partners[member].was_seen |=
-            !is_self(node, member) && peer_is_usable(node, member);
+    for (uint32_t member = 0; members_next(node, &member); member++) {
+        if (!is_self(node, member) && peer_is_usable(node, member))
+            trust_note_seen(&node->replica->trust, member);
+    }
     struct member_horizon told = {.clock = node->clock.last,
                                   .promised = horizon->promised,
                                   .known = horizon->known_least,
@@ -20,7 +21,7 @@ void horizon_tell(struct node *node, uint64_t map) {
                                   .map = map,
                                   .missing = readiness_count_left(node)};
     for (uint32_t member = 0; members_next(node, &member); member++) {
-        struct timestamp oldest = horizon->partners[member].hint_oldest;
+        struct timestamp oldest = node->replica->hints.members[member].oldest;
         MARK_IF(node, hints_are_kept(node, member) && oldest.value <= told.promised.value,
                 GC_HELD_BY_HINT);
         if (hints_are_kept(node, member) && oldest.value <= told.promised.value)
@@ -74,10 +75,13 @@ static void promise(struct node *node, struct timestamp promised) {
     horizon->promising = promised;
     MARK(node, GC_PROMISE_MADE, .number = promised.value);
     logical_clock_raise_floor(&node->clock, promised);
-    if (horizon_save(node, &horizon->promising_sequence) == STORE_OK)
-        store_want_durable(node->store, horizon->promising_sequence);
-    else
+    horizon->unsaved = true;
+    if (replica_save_records(node) != STORE_OK) {
         horizon->promising = horizon->promised;
+        return;
+    }
+    horizon->promising_sequence = node->replica->last_sequence;
+    store_want_durable(node->store, horizon->promising_sequence);
 }
 
 bool horizon_recall(struct node *node, struct timestamp promised) {
@@ -111,15 +115,9 @@ void horizon_start(struct node *node) {
 /* What all partners have given is here; it must be durable before others rely on it. */
 void horizon_learn(struct node *node) {
     struct horizon *horizon = &node->replica->horizon;
-    struct timestamp learned = {UINT64_MAX};
-    bool alone = true;
-    for (uint32_t member = 0; members_next(node, &member); member++) {
-        if (!horizon->partners[member].shares)
-            continue;
-        learned = timestamp_earlier(learned, horizon->partners[member].met);
-        alone = false;
-    }
-    if (alone)
+    uint32_t last;
+    struct timestamp learned = trust_synced_promise(&node->replica->trust, &last);
+    if (last == MEMBER_NONE)
         learned = horizon_least_promise(node);
     if (horizon->learned.value != 0 || !timestamp_is_later(learned, horizon->known_least))
         return;
@@ -129,15 +127,18 @@ void horizon_learn(struct node *node) {
     store_want_durable(node->store, horizon->learned_sequence);
 }
 
+void horizon_drop_learned(struct node *node) {
+    node->replica->horizon.learned = (struct timestamp){0};
+}
+
 static void know(struct node *node) {
     struct horizon *horizon = &node->replica->horizon;
     struct timestamp learned = horizon->learned;
     horizon->learned = (struct timestamp){0};
-    for (uint32_t partition = 0; partition < node->config.partition_count; partition++) {
-        if (held_partition(node, (uint16_t)partition) &&
-            !held_must_compare(node, (uint16_t)partition) &&
-            !recount_is_due(node, (uint16_t)partition))
-            horizon_know_partition(node, (uint16_t)partition, learned);
+    for (uint16_t partition = 0; partition < node->config.partition_count; partition++) {
+        if (trust_obstacle(&node->replica->trust, TRUST_WATERMARK, partition).reason == TRUST_OK &&
+            !recount_is_due(node, partition))
+            horizon_know_partition(node, partition, learned);
     }
     horizon->known_least = horizon_least_known(node, learned);
     MARK(node, GC_KNOWLEDGE_RAISED, .number = learned.value);
@@ -172,9 +173,6 @@ void horizon_on_timer(struct node *node) {
 void horizon_settle(struct node *node) {
     struct horizon *horizon = &node->replica->horizon;
     uint64_t durable = store_durable(node->store);
-    uint64_t sequence;
-    if (horizon->unsaved)
-        (void)horizon_save(node, &sequence);
     if (horizon->promising.value != horizon->promised.value &&
         durable >= horizon->promising_sequence) {
         MARK(node, GC_PROMISE_SYNCED);

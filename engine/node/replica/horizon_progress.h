@@ -1,9 +1,8 @@
 /* horizon_progress: how this node's promise and its knowledge grow, and the horizon with them
  * (horizon.h says what they are).
  *
- *     horizon_exchange_begins(node, member, is_whole);        // repair tells of its exchanges
- *     horizon_exchange_answered(node, member, incarnation);
- *     horizon_exchange_ends(node, member);
+ *     if (trust_session_ends(trust, member, has_caught_up))
+ *         horizon_learn(node);
  *     struct timestamp horizon = horizon_of(node);
  */
 #ifndef DUNLIN_NODE_HORIZON_PROGRESS_H
@@ -25,25 +24,16 @@ void horizon_tell(struct node *node, uint64_t map);
 /* At the end of every step: what has become durable counts from now on. */
 void horizon_settle(struct node *node);
 
-/* An exchange begins; it is whole when it is about all trees that both share. */
-void horizon_exchange_begins(struct node *node, uint32_t member, bool is_whole);
-/* Each answer tells which life of the member gave it. */
-void horizon_exchange_answered(struct node *node, uint32_t member, uint64_t incarnation);
-/* Both sides have the same now. */
-void horizon_exchange_ends(struct node *node, uint32_t member);
-
+struct timestamp horizon_least_promise(const struct node *node);
+/* Notes what all exchanges have given. */
+void horizon_learn(struct node *node);
 struct timestamp horizon_of(const struct node *node);
 /* Why the horizon does not reach the newest tombstone: "n3 is dead". Nothing when it does. */
-void horizon_explain(const struct node *node, struct buffer *to);
+void horizon_explain(struct node *node, struct buffer *to);
 
 /* --- shared by the files of this module */
 
-struct timestamp horizon_least_promise(const struct node *node);
 struct timestamp horizon_most_wanted(const struct node *node);
-/* Notes what all exchanges have given. */
-void horizon_learn(struct node *node);
-/* Exchanges so far count for nothing, except those with `but`. */
-void horizon_forget_exchanges(struct node *node, uint32_t but);
 struct timestamp horizon_least_known(const struct node *node, struct timestamp when_none_is_owned);
 /* Every write up to `known` is here or superseded, of the keys there that this node owns. */
 void horizon_know_partition(struct node *node, uint16_t partition, struct timestamp known);

@@ -12,46 +12,14 @@
  *         and for each run of partitions that are known equally far: count varint, known u64
  */
 
-/* --- members ---------------------------------------------------------------------------------- */
-
 void horizon_init(struct node *node) {
     struct horizon *horizon = &node->replica->horizon;
     horizon->timer.kind = TIMER_HORIZON;
-    horizon->partners = memory_allocate_zeroed(node->member_places, sizeof *horizon->partners);
     horizon->known = memory_allocate_zeroed(node->config.partition_count, sizeof *horizon->known);
     horizon_follow_map(node);
-    horizon_owners_changed(node);
-}
-
-/* Earlier exchanges say nothing of keys that this node did not own then. */
-void horizon_owners_changed(struct node *node) {
-    struct horizon *horizon = &node->replica->horizon;
-    horizon->learned = (struct timestamp){0};
-    horizon_forget_exchanges(node, node->self);
-    for (uint32_t member = 0; members_next(node, &member); member++)
-        horizon->partners[member].shares = false;
-    for (uint16_t partition = 0; partition < node->config.partition_count; partition++) {
-        struct preference preference = preference_of(node, partition, KEYS_ANY);
-        bool owns = member_owns(node, partition, KEYS_ANY, node->self);
-        for (uint32_t i = 0; owns && i < preference.owners; i++)
-            horizon->partners[preference.list[i]].shares = !is_self(node, preference.list[i]);
-    }
-}
-
-void horizon_add(struct node *node, uint32_t member) {
-    struct horizon *horizon = &node->replica->horizon;
-    bool is_new = node->phase == NODE_SERVING; /* else a saved map brings it */
-    horizon->partners = memory_resize(horizon->partners, (member + 1) * sizeof *horizon->partners);
-    horizon->partners[member] =
-        (struct horizon_partner){.was_seen = is_new, .is_caught_up = is_new};
-}
-
-void horizon_remove(struct node *node, uint32_t member) {
-    node->replica->horizon.partners[member] = (struct horizon_partner){0};
 }
 
 void horizon_deinit(struct horizon *horizon) {
-    memory_release(horizon->partners);
     memory_release(horizon->known);
     *horizon = (struct horizon){0};
 }
@@ -80,24 +48,24 @@ static void encode(const struct node *node, struct buffer *to) {
     }
 }
 
-enum store_status horizon_save(struct node *node, uint64_t *sequence) {
+void horizon_stage(struct node *node) {
+    struct horizon *horizon = &node->replica->horizon;
+    if (!horizon->unsaved)
+        return;
     struct buffer value = {0};
     encode(node, &value);
-    enum store_status status =
-        record_save(node, NODE_RECORD_HORIZON, buffer_bytes(&value), sequence);
-    if (status == STORE_OK) {
-        node->replica->horizon.unsaved = node->replica->horizon.knows_more_than_saved = false;
-        node->replica->horizon.saved = node->replica->horizon.known_least;
-    }
+    records_stage(&node->replica->records, NODE_RECORD_HORIZON, buffer_bytes(&value));
     buffer_deinit(&value);
-    return status;
+    horizon->unsaved = horizon->knows_more_than_saved = false;
+    horizon->saved = horizon->known_least;
 }
 
 enum store_status horizon_note_removal(struct node *node, struct timestamp removed) {
-    uint64_t sequence;
-    const struct horizon *horizon = &node->replica->horizon;
-    bool is_said = !timestamp_is_later(removed, horizon->saved) || !horizon->knows_more_than_saved;
-    return is_said ? STORE_OK : horizon_save(node, &sequence);
+    struct horizon *horizon = &node->replica->horizon;
+    if (!timestamp_is_later(removed, horizon->saved) || !horizon->knows_more_than_saved)
+        return STORE_OK;
+    horizon->unsaved = true;
+    return replica_save_records(node);
 }
 
 /* --- loading ---------------------------------------------------------------------------------- */

@@ -144,7 +144,7 @@ static bool hint_has_room(const struct node *node, const struct merge *merge) {
 
 static void count_hint(struct node *node, const struct merge *merge, uint64_t old_size) {
     uint32_t member = member_of_id(node, merge->write->target);
-    horizon_note_hint(node, member, merge->received);
+    hints_note_age(node, member, merge->received);
     hints_count(node, member, old_size, hint_size(merge->entry, merge->value));
     hints_came(node, member);
     MARK(node, HINT_STORED, .key = merge->write->key, .member = member);

@@ -35,21 +35,16 @@ static uint32_t find_awaited_hints(struct node *node) {
     return MEMBER_NONE;
 }
 
-/* Nobody waits for partitions that a leaving node lacks. It does compare those that it has: the
- * others may have skipped it while it was away. */
-static uint32_t count_partitions(const struct node *node) {
-    return leaves(node) ? held_count_to_compare(node) - node->replica->held.missing
-                        : held_left(node);
-}
-
 static bool awaits_disk(const struct node *node) {
-    return !leaves(node) && held_awaits_disk(node);
+    return !leaves(node) && replica_awaits_disk(node);
 }
 
 uint32_t readiness_count_left(struct node *node) {
-    return count_partitions(node) + awaits_disk(node) + (find_awaited_hints(node) != MEMBER_NONE) +
-           leavers_count_unseen(node);
+    return trust_count_move_obstacles(&node->replica->trust) + awaits_disk(node) +
+           (find_awaited_hints(node) != MEMBER_NONE);
 }
+
+/* --- in words --------------------------------------------------------------------------------- */
 
 static void append_count(struct buffer *to, uint64_t count, const char *noun) {
     text_append_u64(to, count);
@@ -57,38 +52,62 @@ static void append_count(struct buffer *to, uint64_t count, const char *noun) {
     text_append(to, count == 1 ? "" : "s");
 }
 
-static void explain_partitions(const struct node *node, struct buffer *to) {
-    text_append(to, "has yet to get or compare ");
-    append_count(to, leaves(node) ? count_partitions(node) : held_count_to_compare(node),
-                 " partition");
-    if (node->config.anti_entropy_interval.nanoseconds == 0)
-        text_append(to, " with anti_entropy_interval: 0");
+static void append_member(struct node *node, const char *word, uint32_t member, struct buffer *to) {
+    if (member == MEMBER_NONE)
+        return;
+    text_append(to, word);
+    text_append_quoted(to, node->members[member].name, NODE_NAME_MAX);
+    if (!peer_is_usable(node, member))
+        text_append(to, " (which it does not reach)");
 }
 
-static void explain_hints(struct node *node, uint32_t member, struct buffer *to) {
-    bool stays = member_parting(node, member) == MEMBER_STAYS;
-    text_append(to, stays ? "has yet to deliver " : "has yet to pass on ");
-    append_count(to, node->replica->hints.members[member].count, " hint");
-    text_append(to, " for ");
-    text_append_quoted(to, node->members[member].name, NODE_NAME_MAX);
-    if (stays && !peer_is_usable(node, member))
-        text_append(to, " (which it does not reach)");
+void readiness_explain_duty(struct node *node, enum trust_duty duty, struct buffer *to) {
+    uint32_t count;
+    struct trust_obstacle obstacle = trust_first_obstacle(&node->replica->trust, duty, &count);
+    if (obstacle.reason == TRUST_OK)
+        return;
+    if (obstacle.reason == TRUST_HINTS_LOST) {
+        append_member(node, "has yet to see ", obstacle.member, to);
+    } else {
+        text_append(to, "has yet to get or compare ");
+        append_count(to, count, " partition");
+        append_member(node, " with ", obstacle.member, to);
+    }
+    text_append(to, " ");
+    text_append(to, trust_reason_text(obstacle.reason));
+}
+
+/* In the joint phase a member that stays only has to know the map. */
+static bool is_excused(const struct node *node) {
+    return node->moving.phase == MOVING_JOINT && !leaves(node);
 }
 
 void readiness_explain(struct node *node, struct buffer *to) {
     if (node->moving.phase == MOVING_NOT)
         return;
     uint32_t member = find_awaited_hints(node);
-    if (node->map_durable < node->map)
+    if (node->map_durable < node->map) {
         text_append(to, "has yet to write the cluster map to its disk");
-    else if (node->moving.phase == MOVING_JOINT && !leaves(node))
-        return; /* it only has to know the map */
-    else if (count_partitions(node) > 0)
-        explain_partitions(node, to);
-    else if (member != MEMBER_NONE)
-        explain_hints(node, member, to);
-    else if (awaits_disk(node))
+    } else if (is_excused(node)) {
+        return;
+    } else if (trust_count_move_obstacles(&node->replica->trust) > 0) {
+        readiness_explain_duty(node, TRUST_MOVE, to);
+    } else if (member != MEMBER_NONE) {
+        bool stays = member_parting(node, member) == MEMBER_STAYS;
+        text_append(to, stays ? "has yet to deliver " : "has yet to pass on ");
+        append_count(to, node->replica->hints.members[member].count, " hint");
+        append_member(node, " for ", member, to);
+    } else if (awaits_disk(node)) {
         text_append(to, "has yet to sync what it got to its disk");
-    else if (leavers_count_unseen(node) > 0)
-        text_append(to, "has not seen a leaving node since its start");
+    }
+}
+
+void readiness_explain_need(struct node *node, uint32_t member, struct buffer *to) {
+    if (is_self(node, member) || peer_is_usable(node, member) || is_excused(node))
+        return;
+    enum trust_reason reason = trust_needs_member(&node->replica->trust, member);
+    if (reason == TRUST_OK)
+        return;
+    text_append(to, reason == TRUST_HINTS_LOST ? "must see it " : "must compare with it ");
+    text_append(to, trust_reason_text(reason));
 }

@@ -1,20 +1,22 @@
-/* readiness: what this node has yet to do before a move may enter its next phase.
+/* readiness: what this node has yet to do before a move may enter its next phase: sessions
+ * (trust.h), a sync of its disk, and hints. And the obstacles of trust.h in words.
  *
  * The node gossips the count, and the move goes on when it is 0 on all members (shape/moves.h).
- * Operators get the same in words.
  *
  *     told.missing = readiness_count_left(node);
- *     readiness_explain(node, &text);     // "has yet to deliver 12 hints to n2"
+ *     readiness_explain(node, &text);     // "has yet to deliver 12 hints for n2"
  */
 #ifndef DUNLIN_NODE_READINESS_H
 #define DUNLIN_NODE_READINESS_H
 
 #include "engine/base/bytes.h"
-
-struct node;
+#include "engine/node/replica/trust.h"
 
 uint32_t readiness_count_left(struct node *node);
-/* Appends the first reason, without a subject. Nothing when no move waits for this node. */
+/* These append a sentence without a subject, or nothing when there is no obstacle. */
 void readiness_explain(struct node *node, struct buffer *to);
+void readiness_explain_duty(struct node *node, enum trust_duty duty, struct buffer *to);
+/* Why this node would hold up the removal of a member that it does not reach. */
+void readiness_explain_need(struct node *node, uint32_t member, struct buffer *to);
 
 #endif

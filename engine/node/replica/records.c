@@ -1,23 +1,66 @@
 #include "engine/node/replica/records.h"
 
-#include "engine/node/replica/replica.h"
+_Static_assert((int)NODE_RECORD_COUNT <= (int)STORE_BATCH_MAX, "all records fit into one batch");
 
-enum store_status record_save(struct node *node, enum node_record_kind kind, struct bytes body,
-                              uint64_t *sequence) {
-    struct store_batch batch = {0};
-    return record_save_with(node, kind, body, &batch, sequence);
+static bool is_staged(const struct records *records, uint32_t kind) {
+    return (records->staged >> kind & 1) != 0;
 }
 
-enum store_status record_save_with(struct node *node, enum node_record_kind kind, struct bytes body,
-                                   struct store_batch *batch, uint64_t *sequence) {
-    struct buffer key = {0}, value = {0};
-    node_record_key(kind, &key);
-    node_record_encode(kind, body, &value);
-    batch->entries[batch->count++] =
-        (struct store_entry){.key = buffer_bytes(&key), .value = buffer_bytes(&value)};
-    enum store_status status = replica_store_write(node, batch, sequence);
-    batch->count--;
-    buffer_deinit(&key);
-    buffer_deinit(&value);
-    return status;
+void records_deinit(struct records *records) {
+    for (uint32_t kind = 0; kind < NODE_RECORD_COUNT; kind++) {
+        buffer_deinit(&records->list[kind].key);
+        buffer_deinit(&records->list[kind].value);
+    }
+}
+
+void records_stage_removal(struct records *records, enum node_record_kind kind) {
+    CHECK(kind < NODE_RECORD_COUNT);
+    struct staged_record *record = &records->list[kind];
+    if (record->key.size == 0)
+        node_record_key(kind, &record->key);
+    buffer_clear(&record->value);
+    records->staged |= 1u << kind;
+}
+
+void records_stage(struct records *records, enum node_record_kind kind, struct bytes body) {
+    records_stage_removal(records, kind);
+    node_record_encode(kind, body, &records->list[kind].value);
+    CHECK(records->list[kind].value.size > 0);
+}
+
+void records_want_sync(struct records *records) {
+    CHECK(records->staged != 0);
+    records->wants_sync = true;
+}
+
+void records_fill_batch(const struct records *records, struct store_batch *batch) {
+    *batch = (struct store_batch){0};
+    for (uint32_t kind = 0; kind < NODE_RECORD_COUNT; kind++) {
+        const struct staged_record *record = &records->list[kind];
+        if (is_staged(records, kind))
+            batch->entries[batch->count++] =
+                (struct store_entry){.key = buffer_bytes(&record->key),
+                                     .value = buffer_bytes(&record->value),
+                                     .removed = record->value.size == 0};
+    }
+}
+
+bool records_note_written(struct records *records, uint64_t sequence) {
+    CHECK(records->staged != 0);
+    for (uint32_t kind = 0; kind < NODE_RECORD_COUNT; kind++) {
+        CHECK(records->list[kind].sequence < sequence);
+        if (!is_staged(records, kind))
+            continue;
+        records->list[kind].sequence = sequence;
+        buffer_deinit(&records->list[kind].value);
+    }
+    bool wants_sync = records->wants_sync;
+    records->staged = 0;
+    records->wants_sync = false;
+    return wants_sync;
+}
+
+bool records_is_durable(const struct records *records, enum node_record_kind kind,
+                        uint64_t durable) {
+    return !is_staged(records, kind) && records->list[kind].sequence <= durable;
 }

@@ -76,8 +76,6 @@ static bool is_left_over(const struct node *node, struct bytes key) {
 }
 
 static enum store_status clear_away(struct node *node, struct bytes entry) {
-    if (node->replica->held.map_is_unsaved)
-        return STORE_FULL;
     struct store_batch batch = {.count = 1};
     batch.entries[0] = (struct store_entry){.key = entry, .removed = true};
     uint64_t sequence;

@@ -14,28 +14,23 @@ enum { JOB_KEPT_BYTES_MAX = 4096 /* a job's larger buffer is given back */ };
 
 void replica_init(struct node *node) {
     hints_init(node);
-    held_init(node);
+    trust_init(&node->replica->trust, node->config.partition_count, node->member_places,
+               node->self);
     recount_init(node);
     horizon_init(node);
     reaper_init(node);
+    replica_begin_placement(node, NULL);
 }
 
 void replica_add_member(struct node *node, uint32_t member) {
     hints_add(node, member);
-    horizon_add(node, member);
+    /* Before the node serves, a saved map brings it. */
+    trust_add_peer(&node->replica->trust, member, node->phase == NODE_SERVING);
 }
 
 void replica_remove_member(struct node *node, uint32_t member) {
     (void)hints_uncount_all(node, member);
-    horizon_remove(node, member);
-}
-
-void replica_save_again(struct node *node) {
-    node->replica->held.unsaved = true;
-    node->replica->horizon.unsaved = true;
-    node->replica->clock_lead.due = (struct instant){0};
-    node->replica->former.unsaved = true;
-    node->replica->conversion.unsaved = !node->replica->conversion.is_due;
+    trust_remove_peer(&node->replica->trust, member);
 }
 
 void replica_deinit(struct replica *replica) {
@@ -49,7 +44,8 @@ void replica_deinit(struct replica *replica) {
     buffer_deinit(&replica->entry);
     buffer_deinit(&replica->merged);
     hints_deinit(&replica->hints);
-    held_deinit(&replica->held);
+    records_deinit(&replica->records);
+    trust_deinit(&replica->trust);
     former_layout_deinit(&replica->former);
     recount_deinit(&replica->recount);
     horizon_deinit(&replica->horizon);
@@ -57,33 +53,6 @@ void replica_deinit(struct replica *replica) {
 }
 
 /* --- the store -------------------------------------------------------------------------------- */
-
-/* Deletes, their collection and the node's own records may use the disk's reserve. */
-static bool adds_data(const struct store_batch *batch) {
-    for (uint32_t i = 0; i < batch->count; i++) {
-        uint8_t space = batch->entries[i].key.data[0];
-        if ((space == ENTRY_DATA || space == ENTRY_HINT) && !batch->entries[i].removed)
-            return reaper_grave_in(batch) == NULL;
-    }
-    return false;
-}
-
-enum store_status replica_store_write(struct node *node, const struct store_batch *batch,
-                                      uint64_t *sequence) {
-    if (adds_data(batch) && !store_admits_data(node->store))
-        return STORE_FULL;
-    enum store_status status = store_write(node->store, batch, node->now, sequence);
-    if (status == STORE_OK) {
-        node->replica->last_sequence = *sequence;
-        recount_note_write(node, batch);
-        reaper_note_write(node, batch);
-        narrate_entries(node, batch);
-        for (uint32_t i = 0; node->marks != NULL && i < batch->count; i++)
-            MARK(node, ENTRY_STORED, .key = batch->entries[i].key, .value = batch->entries[i].value,
-                 .number = *sequence);
-    }
-    return status;
-}
 
 void replica_note_unreadable(struct node *node, struct bytes value) {
     if (node->replica->unreadable++ > 0)
@@ -134,7 +103,8 @@ enum store_status replica_find(struct node *node, const struct placement *place,
 }
 
 bool replica_has_all(const struct node *node, const struct placement *place) {
-    return place->n > 1 && held_answers(node, place->partition, place->keyspace->key_class);
+    return place->n > 1 &&
+           trust_answers_reads(&node->replica->trust, place->partition, place->keyspace->key_class);
 }
 
 /* --- answers ---------------------------------------------------------------------------------- */
@@ -253,7 +223,8 @@ static enum attempt attempt_read(struct node *node, const struct replica_read *r
     if (read->target == 0)
         known = horizon_known(node, &place);
     if (read->target == 0 &&
-        !(place.self_is_reader && held_answers(node, place.partition, place.keyspace->key_class))) {
+        !(place.self_is_reader &&
+          trust_answers_reads(&node->replica->trust, place.partition, place.keyspace->key_class))) {
         MARK(node, READ_OUT_OF_SYNC);
         refuse_read(node, read, PEER_NOT_HELD, answer);
         return ATTEMPT_ANSWERED;

@@ -28,16 +28,15 @@
 #include "engine/node/replica/empty_leaf.h"
 #include "engine/node/replica/filing.h"
 #include "engine/node/replica/former_layout.h"
-#include "engine/node/replica/held.h"
 #include "engine/node/replica/hints.h"
 #include "engine/node/replica/horizon.h"
 #include "engine/node/replica/horizon_progress.h"
-#include "engine/node/replica/leavers.h"
 #include "engine/node/replica/readiness.h"
 #include "engine/node/replica/reaper.h"
 #include "engine/node/replica/records.h"
 #include "engine/node/replica/recount.h"
 #include "engine/node/replica/trees.h"
+#include "engine/node/replica/trust_events.h"
 
 enum origin_kind {
     ORIGIN_NONE,
@@ -188,7 +187,9 @@ struct replica {
     struct buffer merged;            /* the last object that a merge has made */
     struct clock_lead clock_lead;
 
-    struct held held;
+    struct records records;
+    struct trust trust;
+    uint64_t streamed_sequence; /* of the store, when a partition of a move was last synced */
     struct former_layout former;
     struct horizon horizon;
     struct reaper reaper;
@@ -254,7 +255,7 @@ bool replica_next_for_room(struct node *node, uint64_t *waiter);
 bool replica_next_for_link(struct node *node, uint32_t member, uint64_t *waiter);
 /* Counts a stored object that cannot be decoded, and logs the first. */
 void replica_note_unreadable(struct node *node, struct bytes value);
-/* Writes a batch and notes its sequence number. */
+/* Writes a batch, after any records that are staged, and notes its sequence number. */
 MUST_USE enum store_status replica_store_write(struct node *node, const struct store_batch *batch,
                                                uint64_t *sequence);
 /* What a write is to be merged with: where the key may be lost, what older sources have, or
@@ -269,6 +270,9 @@ MUST_USE enum store_status replica_find(struct node *node, const struct placemen
  * of it. */
 bool replica_has_all(const struct node *node, const struct placement *place);
 
+/* Writes all of the node's records that are staged or have changed, in one batch. */
+enum store_status replica_save_records(struct node *node);
+bool replica_has_unsaved_records(const struct node *node);
 /* What the store says of this node itself may be lost: it is written anew. */
 void replica_save_again(struct node *node);
 /* Between two steps. */

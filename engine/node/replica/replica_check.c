@@ -20,7 +20,7 @@ void replica_check(const struct node *node) {
     check_jobs(node->replica);
     replica_queues_check(node);
     hints_check(node);
-    held_check(node);
+    replica_check_trust(node);
     recount_check(node);
     horizon_check(node);
 }

@@ -112,10 +112,10 @@ static void decode(struct node *node, struct bytes saved) {
     }
 }
 
-enum store_status address_book_save(struct node *node) {
+void address_book_stage(struct node *node) {
     struct address_book *book = &node->shape->addresses;
     if (!book->is_unsaved)
-        return STORE_OK;
+        return;
     struct buffer body = {0};
     for (uint32_t i = 0; i < book->entries.count; i++) {
         const struct address_entry *entry = &book->entries.items[i];
@@ -127,14 +127,10 @@ enum store_status address_book_save(struct node *node) {
             put_addresses(&body, entry->replaced);
         }
     }
-    uint64_t sequence;
-    enum store_status status =
-        record_save(node, NODE_RECORD_ADDRESSES, buffer_bytes(&body), &sequence);
+    records_stage(&node->replica->records, NODE_RECORD_ADDRESSES, buffer_bytes(&body));
+    records_want_sync(&node->replica->records);
     buffer_deinit(&body);
-    book->is_unsaved = status != STORE_OK;
-    if (status == STORE_OK)
-        store_want_durable(node->store, sequence);
-    return status;
+    book->is_unsaved = false;
 }
 
 /* --- corrections ------------------------------------------------------------------------------ */

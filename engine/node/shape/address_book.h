@@ -44,8 +44,8 @@ struct address_book {
 /* At the start, after the map. `has_saved_map`: that map comes from this node's store, so that
  * settings which differ from it are newer. */
 void address_book_load(struct node *node, struct bytes saved, bool has_saved_map);
-/* Writes what has changed. */
-enum store_status address_book_save(struct node *node);
+/* Stages what has changed. */
+void address_book_stage(struct node *node);
 /* `config` is the member as a new map has it: puts a correction in, or drops the correction. */
 void address_book_apply(struct node *node, uint64_t id, struct member_config *config);
 /* An operator's command. An empty address stays as it is. */

@@ -20,23 +20,19 @@ void cluster_id_load(struct node *node, struct bytes saved) {
     node->cluster_id = node->cluster_id_durable = id;
 }
 
-enum store_status cluster_id_save(struct node *node) {
+void cluster_id_stage(struct node *node) {
     struct cluster_id_protocol *protocol = &node->shape->cluster_id;
     struct cluster_id_record record = {.id = node->cluster_id, .member_count = members_count(node)};
     bool has_count = record.id.value == 0 || record.member_count == protocol->written.member_count;
     if (cluster_id_equal(&record.id, &protocol->written.id) && has_count && !protocol->is_lost)
-        return STORE_OK;
+        return;
     struct buffer body = {0};
     cluster_id_record_encode(&record, &body);
-    enum store_status status =
-        record_save(node, NODE_RECORD_CLUSTER, buffer_bytes(&body), &protocol->sequence);
+    records_stage(&node->replica->records, NODE_RECORD_CLUSTER, buffer_bytes(&body));
+    records_want_sync(&node->replica->records);
     buffer_deinit(&body);
-    if (status != STORE_OK)
-        return status;
     protocol->written = record;
     protocol->is_lost = false;
-    store_want_durable(node->store, protocol->sequence);
-    return STORE_OK;
 }
 
 /* --- agreeing --------------------------------------------------------------------------------- */
@@ -120,8 +116,9 @@ void cluster_id_settle(struct node *node) {
     const struct cluster_id_protocol *protocol = &node->shape->cluster_id;
     if (!cluster_id_is_settled(&node->cluster_id))
         agree(node);
-    if (cluster_id_save(node) == STORE_OK &&
-        !cluster_id_equal(&protocol->written.id, &node->cluster_id_durable) &&
-        store_durable(node->store) >= protocol->sequence)
+    cluster_id_stage(node);
+    if (!cluster_id_equal(&protocol->written.id, &node->cluster_id_durable) &&
+        records_is_durable(&node->replica->records, NODE_RECORD_CLUSTER,
+                           store_durable(node->store)))
         announce(node, &protocol->written.id);
 }

@@ -16,22 +16,20 @@
 #define DUNLIN_NODE_CLUSTER_ID_PROTOCOL_H
 
 #include "engine/node/core/cluster_id.h"
-#include "engine/store/store.h"
 
 struct node;
 
 struct cluster_id_protocol {
-    struct cluster_id_record written; /* last */
-    uint64_t sequence;                /* of that write */
+    struct cluster_id_record written; /* or staged, last */
     bool is_lost;                     /* the store may not have it */
     bool proposes;                    /* this node leads a round, and has kept all its links */
 };
 
 /* At the start, when the members are known. */
 void cluster_id_load(struct node *node, struct bytes saved);
-/* Writes what has changed. At the start this comes before the store forgets that it is a
+/* Stages what has changed. At the start this comes before the store forgets that it is a
  * checkpoint. */
-enum store_status cluster_id_save(struct node *node);
+void cluster_id_stage(struct node *node);
 /* At the end of every step. */
 void cluster_id_settle(struct node *node);
 

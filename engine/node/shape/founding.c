@@ -76,10 +76,7 @@ static void forget_former_owners(struct node *node) {
         peer_drop(node, member);
         settings_match_remove(node, member);
     }
-    for (uint32_t i = 0; i < node->config.partition_count; i++)
-        held_owners_changed(node, (uint16_t)i, false, false);
-    held_count(node);
-    horizon_owners_changed(node);
+    replica_correct_placement(node);
 }
 
 bool founding_settle_placement(struct node *node) {

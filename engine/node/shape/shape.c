@@ -9,7 +9,6 @@
 #include "engine/node/peers/peers.h"
 #include "engine/node/replica/replica.h"
 #include "engine/node/shape/founding.h"
-#include "engine/node/shape/moves.h"
 
 enum {
     ANSWER_WITHIN_MILLISECONDS = 500,
@@ -24,7 +23,6 @@ void shape_init(struct node *node) {
 
 void shape_deinit(struct node *node) {
     agreement_destroy(node->shape->agreement);
-    buffer_deinit(&node->shape->unsaved);
     LIST_DEINIT(&node->shape->addresses.entries);
     map_log_deinit(&node->shape->log);
 }
@@ -190,51 +188,42 @@ void shape_tell(struct node *node, uint32_t member) {
 
 /* --- what is durable -------------------------------------------------------------------------- */
 
-static void write(struct node *node) {
-    struct shape *shape = node->shape;
-    struct bytes body = buffer_bytes(&shape->unsaved);
-    if (record_save(node, NODE_RECORD_MAP, body, &shape->save_sequence) == STORE_OK) {
-        buffer_deinit(&shape->unsaved);
-        store_want_durable(node->store, shape->save_sequence);
-    }
+static bool map_is_durable(const struct node *node) {
+    return records_is_durable(&node->replica->records, NODE_RECORD_MAP, store_durable(node->store));
 }
 
-static void take_unsaved(struct node *node) {
+static void stage_map(struct node *node) {
     struct shape *shape = node->shape;
-    buffer_clear(&shape->unsaved);
-    shape->save_number = agreement_save(shape->agreement, &shape->unsaved);
+    struct buffer body = {0};
+    shape->save_number = agreement_save(shape->agreement, &body);
     shape->save_version = version_of(node);
+    shape->map_is_lost = false;
+    records_stage(&node->replica->records, NODE_RECORD_MAP, buffer_bytes(&body));
+    records_want_sync(&node->replica->records);
+    buffer_deinit(&body);
 }
 
 void shape_save_again(struct node *node) {
     node->shape->cluster_id.is_lost = node->shape->addresses.is_unsaved = true;
-    if (node->shape->agreement != NULL)
-        take_unsaved(node);
+    node->shape->map_is_lost = node->shape->agreement != NULL;
 }
 
 bool shape_is_unsaved(const struct node *node) {
     const struct shape *shape = node->shape;
-    return shape->unsaved.size > 0 || shape->cluster_id.is_lost || shape->addresses.is_unsaved;
-}
-
-static void write_changes(struct node *node) {
-    struct shape *shape = node->shape;
-    if (agreement_is_unsaved(shape->agreement))
-        take_unsaved(node);
-    if (shape->unsaved.size > 0)
-        write(node);
+    return shape->map_is_lost || shape->cluster_id.is_lost || shape->addresses.is_unsaved;
 }
 
 static void save(struct node *node) {
     struct shape *shape = node->shape;
-    write_changes(node);
-    if (shape->unsaved.size > 0 || shape->save_number == 0 ||
-        store_durable(node->store) < shape->save_sequence)
+    if (shape->map_is_lost || agreement_is_unsaved(shape->agreement))
+        stage_map(node);
+    if (shape->save_number == 0 || !map_is_durable(node))
         return;
     agreement_saved(shape->agreement, shape->save_number, node->now);
     shape->save_number = 0;
-    MARK_IF(node, shape->save_version > node->map_durable,
-            MAP_SYNCED, .number = shape->save_version);
+    MARK_IF(node, shape->save_version > node->map_durable, MAP_SYNCED,
+            .number = shape->save_version);
+    CHECK(shape->save_version <= version_of(node));
     node->map_durable = shape->save_version;
 }
 
@@ -291,8 +280,7 @@ static bool may_forget_map(const struct node *node) {
     const struct shape *shape = node->shape;
     if (version_of(node) <= 1 || version_of(node) <= node->map_durable)
         return false;
-    return agreement_is_unsaved(shape->agreement) || shape->unsaved.size > 0 ||
-           store_durable(node->store) < shape->save_sequence;
+    return agreement_is_unsaved(shape->agreement) || !map_is_durable(node);
 }
 
 /* Of a proposal of its own the node learns by the map itself. A client is answered only when the
@@ -319,7 +307,7 @@ bool shape_next_outcome(struct node *node, enum agreement_outcome *outcome) {
 void shape_on_timer(struct node *node) {
     struct shape *shape = node->shape;
     if (node->moving.phase != MOVING_NOT)
-        held_look_again(node);
+        replica_review_partitions(node);
     agreement_tick(shape->agreement, node->now);
     struct cluster_map *next = moves_next_map(node, agreement_map(shape->agreement));
     /* One that is under way goes first: this is tried again. */
@@ -350,7 +338,7 @@ void shape_settle(struct node *node) {
     if (founding_settle_placement(node))
         found_again(node);
     cluster_id_settle(node);
-    (void)address_book_save(node);
+    address_book_stage(node);
     if (shape->agreement == NULL)
         return;
     save(node);
@@ -362,16 +350,13 @@ void shape_settle(struct node *node) {
         deadlines_set(&node->deadlines, &shape->timer, due);
 }
 
-bool shape_write_next_map(struct node *node) {
-    if (version_of(node) > node->shape->taken)
-        write_changes(node);
-    return node->shape->unsaved.size == 0;
-}
-
 const struct cluster_map *shape_next_map(struct node *node) {
     struct shape *shape = node->shape;
+    CHECK(node->map <= shape->taken);
     if (version_of(node) <= shape->taken)
         return NULL;
     shape->taken = version_of(node);
+    if (agreement_is_unsaved(shape->agreement))
+        stage_map(node);
     return agreement_map(shape->agreement);
 }

@@ -26,6 +26,7 @@
 #include "engine/node/shape/address_book.h"
 #include "engine/node/shape/cluster_id_protocol.h"
 #include "engine/node/shape/map_log.h"
+#include "engine/node/shape/moves.h"
 
 struct node;
 
@@ -35,9 +36,8 @@ struct shape {
     struct deadline timer;
     bool has_lived_before; /* others remember an earlier life, and this disk does not */
 
-    struct buffer unsaved; /* what is to be written */
-    uint64_t save_number;  /* of what is to be written, or was written and is not durable yet */
-    uint64_t save_sequence;
+    bool map_is_lost;      /* the store may not have it */
+    uint64_t save_number;  /* of the state that was staged, until it is durable */
     uint64_t save_version; /* of the map in it */
 
     bool is_awaited; /* what becomes of a proposal that shape_propose() took */
@@ -58,9 +58,6 @@ void shape_refresh_first_map(struct node *node);
 /* The disk may have lost what was saved: it is written once more at the end of the step. */
 void shape_save_again(struct node *node);
 bool shape_is_unsaved(const struct node *node);
-/* Gives the store the map that shape_next_map() is about to return. False while the store refuses
- * a map. */
-bool shape_write_next_map(struct node *node);
 /* A member is linked. It remembers this incarnation of the node; 0: none. */
 void shape_meets(struct node *node, uint32_t member, uint64_t remembered);
 /* False when the message makes no sense. */
@@ -71,7 +68,8 @@ void shape_listen(struct node *node);
 void shape_tell(struct node *node, uint32_t member);
 void shape_on_timer(struct node *node);
 void shape_settle(struct node *node);
-/* A map that is newer than the last one that this gave. Valid until the next call. */
+/* A map that is newer than the last one that this gave. Valid until the next call. Its record is
+ * staged or written, so nothing that follows from it reaches the log before it. */
 const struct cluster_map *shape_next_map(struct node *node);
 
 /* With which life of its disk the node votes, or will when it is asked (agreement.h). */

@@ -5,8 +5,8 @@
 #include "engine/cluster/cluster_map_change.h"
 #include "server/subcommand.h"
 #include "server/text/quoting.h"
+#include "server/tools/cluster/change_blockers.h"
 #include "server/tools/cluster/change_keyspace.h"
-#include "server/tools/cluster/change_leavers.h"
 #include "server/tools/cluster/change_print.h"
 #include "server/tools/cluster/change_sizes.h"
 #include "server/tools/cluster/change_wait.h"
@@ -41,25 +41,14 @@ static void mark_down_nodes(struct change_client *client, struct change_plan *pl
         freeReplyObject(reply);
 }
 
-static void warn_of_down_nodes(struct change_client *client, struct change_plan *plan) {
-    mark_down_nodes(client, plan);
-    for (uint32_t i = 0; i < plan->member_count && plan->moving > 0; i++) {
-        const struct plan_member *row = &plan->members[i];
-        if (!row->is_down || row->leaves)
-            continue;
-        text_append_quoted(&plan->warnings, row->member->name, MAP_NAME_MAX);
-        text_append(&plan->warnings, " is down: the moves end only when it is there, or removed\n");
-    }
-    change_leavers_ask(client, cluster_map_contents(plan->then), &plan->warnings);
-}
-
 /* False when the plan has become impossible; then `problem` in the client says why. */
 static bool show(struct change_options *options, void (*print)(const struct change_plan *)) {
     struct change_plan plan;
     struct buffer problem = {0};
     bool is_sound = change_plan_make(&plan, options->client.map, &problem);
     if (is_sound) {
-        warn_of_down_nodes(&options->client, &plan);
+        mark_down_nodes(&options->client, &plan);
+        change_blockers_ask(&options->client, cluster_map_contents(plan.then), &plan.warnings);
         change_sizes_ask(&plan);
         for (uint32_t i = 0; i < plan.member_count; i++)
             change_sizes_warn(&plan, &plan.members[i], &plan.warnings);

@@ -2,7 +2,7 @@
 
 #include "engine/base/text.h"
 #include "server/tools/cluster/amounts.h"
-#include "server/tools/cluster/change_leavers.h"
+#include "server/tools/cluster/change_blockers.h"
 #include "server/tools/cluster/change_plan.h"
 #include "server/tools/cluster/node_answer.h"
 
@@ -18,12 +18,12 @@ enum { PAUSE_MILLISECONDS = 1000, TOLD_MAX = 6, REASON_SIZE = 512 };
 
 static void append_name(struct buffer *to, const char *name, size_t size) {
     if (to->size > 0)
-        text_append(to, ", ");
+        text_append(to, "; ");
     text_append_quoted(to, bytes_of(name, size), MAP_NAME_MAX);
 }
 
 /* "has yet to get or compare 300 partitions (40 %, about 9 s left)". Nothing when the moves do not
- * wait for the member. Of a leaving node that is down, change_leavers.h knows more. */
+ * wait for the member. Of one that is down, change_blockers.h knows more. */
 static void describe_member(const struct map_contents *map, const struct map_member *member,
                             const redisReply *info, struct buffer *to) {
     char reason[REASON_SIZE] = "";
@@ -51,12 +51,12 @@ static int compare_members(const void *left, const void *right) {
 }
 
 /* False when a node that stays does not answer. */
-static bool describe_progress(const struct change_client *client, bool leaver_is_awaited,
-                              struct buffer *to) {
+static bool describe_progress(const struct change_client *client, struct buffer *to) {
     const struct map_contents *map = cluster_map_contents(client->map);
     const struct map_member *members[MAP_MEMBERS_MAX];
     uint32_t count = 0, told = 0, others = 0;
     bool all_answer = true;
+    char phase[REASON_SIZE] = "";
     for (uint32_t i = 0; i < map->member_count; i++) {
         if (map->members[i].standing != STANDING_LOST && map->members[i].client_address.size > 0)
             members[count++] = &map->members[i];
@@ -66,6 +66,8 @@ static bool describe_progress(const struct change_client *client, bool leaver_is
         redisReply *info = change_member_info(members[i]);
         struct buffer reason = {0};
         describe_member(map, members[i], info, &reason);
+        if (phase[0] == 0)
+            (void)info_text(info, "move_phase_waits_for", phase, sizeof phase);
         all_answer &= info != NULL || map_member_leaves(members[i]);
         if (reason.size > 0 && told++ < TOLD_MAX) {
             append_name(to, (const char *)members[i]->name.data, members[i]->name.size);
@@ -78,13 +80,15 @@ static bool describe_progress(const struct change_client *client, bool leaver_is
         freeReplyObject(info);
     }
     if (others > 0) {
-        text_append(to, ", and ");
+        text_append(to, "; and ");
         text_append_u64(to, others);
         text_append(to, " more wait");
     }
-    if (to->size == 0)
-        text_append(to, leaver_is_awaited ? "the nodes wait for one that is down"
-                                          : "all copies are there, and the nodes hand over");
+    if (to->size == 0) {
+        text_append(to, "all copies are there, and the nodes ");
+        text_append(to, phase[0] == 0 ? "hand over" : "wait for ");
+        text_append(to, phase);
+    }
     return all_answer;
 }
 
@@ -94,8 +98,8 @@ void change_wait_explain(struct change_client *client, struct buffer *to) {
     if (moving == 0)
         return;
     struct buffer progress = {0};
-    change_leavers_ask(client, map, to);
-    (void)describe_progress(client, to->size > 0, &progress);
+    change_blockers_ask(client, map, to);
+    (void)describe_progress(client, &progress);
     text_append_u64(to, moving);
     text_append(to, moving == 1 ? " partition moves: " : " partitions move: ");
     buffer_append(to, buffer_bytes(&progress));
@@ -117,9 +121,9 @@ static void tell(uint32_t moving, const struct buffer *progress, struct buffer *
 }
 
 /* On lines of its own, and once for as long as it stays the same. */
-static void tell_of_leavers(struct change_client *client, bool ends_line, struct buffer *told) {
+static void tell_of_blockers(struct change_client *client, bool ends_line, struct buffer *told) {
     struct buffer text = {0};
-    change_leavers_ask(client, cluster_map_contents(client->map), &text);
+    change_blockers_ask(client, cluster_map_contents(client->map), &text);
     if (text.size > 0 && !bytes_equal(buffer_bytes(&text), buffer_bytes(told)))
         fprintf(stderr, "%s%.*s", ends_line && isatty(STDERR_FILENO) == 1 ? "\n" : "",
                 (int)text.size, (const char *)text.data);
@@ -129,11 +133,11 @@ static void tell_of_leavers(struct change_client *client, bool ends_line, struct
 
 /* What the operator reads last when the time is over. */
 static void conclude(struct change_client *client, uint32_t moving, bool all_answer,
-                     const struct buffer *leavers, const struct buffer *progress) {
+                     const struct buffer *blockers, const struct buffer *progress) {
     char *sentence = client->problem.sentence;
     size_t room = sizeof client->problem.sentence;
-    if (leavers->size > 0) {
-        fprintf(stderr, "%.*s", (int)leavers->size, (const char *)leavers->data);
+    if (blockers->size > 0) {
+        fprintf(stderr, "%.*s", (int)blockers->size, (const char *)blockers->data);
         snprintf(sentence, room, "%u partitions still move, and will not end before that", moving);
         return;
     }
@@ -144,14 +148,14 @@ static void conclude(struct change_client *client, uint32_t moving, bool all_ans
 
 bool change_wait(struct change_client *client, struct duration patience) {
     uint64_t until = change_milliseconds_now() + patience.nanoseconds / 1000000;
-    struct buffer told = {0}, progress = {0}, leavers = {0};
+    struct buffer told = {0}, progress = {0}, blockers = {0};
     bool answers = change_client_read(client), is_over = false, all_answer = true;
     uint32_t moving = 0;
     while (answers && !is_over &&
            (moving = change_partitions_moving(cluster_map_contents(client->map))) > 0) {
         buffer_clear(&progress);
-        tell_of_leavers(client, told.size > 0, &leavers);
-        all_answer = describe_progress(client, leavers.size > 0, &progress);
+        tell_of_blockers(client, told.size > 0, &blockers);
+        all_answer = describe_progress(client, &progress);
         tell(moving, &progress, &told);
         is_over = patience.nanoseconds > 0 && change_milliseconds_now() >= until;
         if (!is_over)
@@ -161,8 +165,8 @@ bool change_wait(struct change_client *client, struct duration patience) {
     if (told.size > 0 && isatty(STDERR_FILENO) == 1)
         fputs("\n", stderr);
     if (answers && moving > 0)
-        conclude(client, moving, all_answer, &leavers, &progress);
-    buffer_deinit(&leavers);
+        conclude(client, moving, all_answer, &blockers, &progress);
+    buffer_deinit(&blockers);
     buffer_deinit(&progress);
     buffer_deinit(&told);
     return answers && moving == 0;

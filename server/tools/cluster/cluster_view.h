@@ -76,7 +76,7 @@ struct cluster_view {
     uint32_t *by_name;       /* the numbers, in the order of the names: n2 before n10 */
     struct keyspace_view keyspaces[NODE_KEYSPACES_MAX];
     bool has_unit[FAILURE_UNITS]; /* there are several, and they are not the same as another unit */
-    struct buffer moves_wait;     /* lines of change_leavers.h; seeds_ask() fills them in */
+    struct buffer moves_wait;     /* lines of change_wait.h; seeds_ask() fills them in */
     struct copies copies;
     struct node_answer lists, *answers;
 };

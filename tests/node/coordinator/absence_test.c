@@ -106,7 +106,7 @@ static void a_node_that_comes_into_doubt_while_it_reads_does_not_answer(void **s
     small_cluster_send(cluster, 0, "GET", "k0", NULL);
     small_cluster_run(cluster, duration_of_milliseconds(1));
     for (uint32_t partition = 0; partition < node->config.partition_count; partition++)
-        held_doubt(node, (uint16_t)partition);
+        replica_data_lost(node, (uint16_t)partition, TRUST_DAMAGED);
     small_cluster_hold_disk(cluster, 0, false);
     assert_true(is_unavailable(small_cluster_reply(cluster, 0)));
     small_cluster_destroy(cluster);

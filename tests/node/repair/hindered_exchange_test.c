@@ -138,7 +138,7 @@ static bool hinder_at(enum hindrance hindrance, uint32_t step) {
         .nodes = {small_cluster_node(cluster, ASKS), small_cluster_node(cluster, ANSWERS)},
         .hindrance = hindrance,
         .hindered_step = step};
-    held_doubt(fixture.nodes[ASKS], 0);
+    replica_data_lost(fixture.nodes[ASKS], 0, TRUST_DAMAGED);
     small_cluster_watch(cluster, look, &fixture);
     small_cluster_join(cluster, ASKS, ANSWERS);
     small_cluster_run(cluster, duration_of_milliseconds(500));

@@ -254,7 +254,7 @@ static void a_promise_stays_below_every_write_in_a_hint(void **state) {
     small_cluster_run(cluster, duration_of_seconds(30));
     const struct node *keeper = small_cluster_node(cluster, 0);
     const struct node *owner = small_cluster_node(cluster, 2);
-    struct timestamp oldest = keeper->replica->horizon.partners[owner->self].hint_oldest;
+    struct timestamp oldest = keeper->replica->hints.members[owner->self].oldest;
     assert_int_equal(small_cluster_audit(cluster, 0).hints, 1);
     assert_true(timestamp_is_later(keeper->replica->horizon.promised, oldest));
     assert_true(
@@ -284,7 +284,7 @@ static void what_a_node_has_doubted_it_does_not_know_again_after_a_kill(void **s
     (void)state;
     for (uint16_t doubted = 0; doubted < 2; doubted++) {
         struct small_cluster *cluster = create_one_that_knows();
-        held_doubt(small_cluster_node(cluster, 0), doubted);
+        replica_data_lost(small_cluster_node(cluster, 0), doubted, TRUST_DAMAGED);
         small_cluster_run(cluster, duration_of_milliseconds(200));
         small_cluster_crash(cluster, 0, KEEP_WRITTEN);
         assert_int_equal(knows_after_start(cluster, 0), doubted != 0);

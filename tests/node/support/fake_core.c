@@ -9,6 +9,7 @@
 #include "engine/node/replica/horizon_progress.h"
 #include "engine/node/replica/readiness.h"
 #include "engine/node/shape/address_book.h"
+#include "engine/node/shape/moves.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -355,7 +356,22 @@ bool node_knows_seals(const struct node *node) {
     return true;
 }
 
-void horizon_explain(const struct node *node, struct buffer *to) {
+void readiness_explain_duty(struct node *node, enum trust_duty duty, struct buffer *to) {
+    (void)duty;
+    readiness_explain(node, to);
+}
+
+void readiness_explain_need(struct node *node, uint32_t member, struct buffer *to) {
+    (void)member;
+    readiness_explain(node, to);
+}
+
+void moves_explain(const struct node *node, struct buffer *to) {
+    (void)node;
+    (void)to;
+}
+
+void horizon_explain(struct node *node, struct buffer *to) {
     (void)node;
     (void)to;
 }

@@ -86,7 +86,7 @@ static void see_grave(struct audit *audit, const struct entry_key *grave, struct
 }
 
 static void see_hint(struct audit *audit, uint32_t member, const struct store_entry *entry) {
-    struct timestamp oldest = audit->node->replica->horizon.partners[member].hint_oldest;
+    struct timestamp oldest = audit->node->replica->hints.members[member].oldest;
     audit->stock.hints++;
     audit->hints[member].count++;
     audit->hints[member].bytes += entry->key.size + entry->value.size;

@@ -273,6 +273,7 @@ static void status_tells_what_each_node_has_yet_to_do_for_a_move(void **state) {
     const char *said = expect_said(&cluster, (char *[WORDS_MAX]){"status"}, 4,
                                    "partitions move: n1 has yet to get or compare");
     assert_non_null(strstr(said, "n4 does not answer"));
+    assert_non_null(strstr(said, "`dunlin cluster remove n4 --now`"));
     cluster_stop(&cluster);
 }
 
@@ -293,7 +294,11 @@ static void a_plan_tells_that_an_owner_without_its_copy_waits_for_a_dead_leaver(
     cluster_replace_disk(&cluster, 2);
     cluster_start_node(&cluster, 2);
     redisFree(cluster_connect(&cluster, 2));
-    expect_said(&cluster, (char *[WORDS_MAX]){"plan"}, 0, "n4, which is down: n3 has lost copies");
+    expect_said(&cluster, (char *[WORDS_MAX]){"plan"}, 0,
+                "n4, which is down: n3 must compare with it after a start with an empty");
+    expect_said(&cluster, (char *[WORDS_MAX]){"commit"}, 0, "committed");
+    expect_said(&cluster, (char *[WORDS_MAX]){"commit", "--wait", "5s"}, 3,
+                "with n4 (which it does not reach) after a start with an empty");
     cluster_stop(&cluster);
 }
 

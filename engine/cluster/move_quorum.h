@@ -1,0 +1,54 @@
+/* move_quorum: for which members a phase of a move must wait (docs/map.md).
+ *
+ *     streaming   all that stay have the map and are ready, and enough of the others have it that
+ *                 no write goes to the former replicas alone
+ *     joint       enough members have the map that no read can miss a later write
+ *     both        leaving nodes keep no hints, unless they are down and too few to hide a write
+ *
+ * The nodes apply this to what they hear by gossip, and `dunlin cluster plan` to a proposed map.
+ * Members go by their places in the map.
+ *
+ *     struct move_wait wait = move_quorum_check(map, members);
+ *     if (wait.reason != MOVE_GOES_ON)
+ *         move_quorum_explain(&wait, &text);       // of map->members[wait.member]
+ */
+#ifndef DUNLIN_CLUSTER_MOVE_QUORUM_H
+#define DUNLIN_CLUSTER_MOVE_QUORUM_H
+
+#include "engine/cluster/cluster_map.h"
+
+struct move_member {
+    bool is_down;
+    bool has_map;
+    bool is_ready; /* with that map: it has its partitions, and has delivered its hints */
+};
+
+enum move_reason {
+    MOVE_GOES_ON,
+    MOVE_NEEDS_MEMBER,   /* it stays, and streaming will need it */
+    MOVE_NEEDS_MAP,      /* the member is needed, and has not reported the map */
+    MOVE_NEEDS_READY,    /* it has the map, and is not ready */
+    MOVE_NEEDS_WRITES,   /* with others that are down, it may have all copies of a write */
+    MOVE_NEEDS_READS,    /* with others that are down, it may answer reads by the old map */
+    MOVE_NEEDS_REPLICAS, /* all replicas of a partition are down */
+};
+
+struct move_wait {
+    enum move_reason reason;
+    uint32_t member;
+    const struct map_keyspace *keyspace; /* whose quorum it is about; else null */
+};
+
+/* The first member for which the map's present phase waits. */
+struct move_wait move_quorum_check(const struct map_contents *map,
+                                   const struct move_member *members);
+/* Whether any remaining phase will wait for this member, which is down, once the joining nodes have
+ * come and all that are up have done their part. */
+struct move_wait move_quorum_forecast(const struct map_contents *map, const bool *is_down,
+                                      uint32_t member);
+/* So many replicas of the partition may be gone, and one that has each write is among the rest. */
+uint8_t move_quorum_spare(const struct map_contents *map, uint32_t partition);
+/* Appends a sentence in which "it" is the member. */
+void move_quorum_explain(const struct move_wait *wait, struct buffer *to);
+
+#endif

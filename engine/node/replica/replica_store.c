@@ -1,0 +1,72 @@
+/* The way into the store, for data and for the node's own records. */
+#include "engine/base/mark.h"
+#include "engine/data/entry_key.h"
+#include "engine/node/core/narration.h"
+#include "engine/node/replica/replica.h"
+
+/* Deletes, their collection and the node's own records may use the disk's reserve. */
+static bool adds_data(const struct store_batch *batch) {
+    for (uint32_t i = 0; i < batch->count; i++) {
+        uint8_t space = batch->entries[i].key.data[0];
+        if ((space == ENTRY_DATA || space == ENTRY_HINT) && !batch->entries[i].removed)
+            return reaper_grave_in(batch) == NULL;
+    }
+    return false;
+}
+
+static enum store_status write_batch(struct node *node, const struct store_batch *batch,
+                                     uint64_t *sequence) {
+    enum store_status status = store_write(node->store, batch, node->now, sequence);
+    if (status == STORE_OK) {
+        node->replica->last_sequence = *sequence;
+        recount_note_write(node, batch);
+        reaper_note_write(node, batch);
+        narrate_entries(node, batch);
+        for (uint32_t i = 0; node->marks != NULL && i < batch->count; i++)
+            MARK(node, ENTRY_STORED, .key = batch->entries[i].key, .value = batch->entries[i].value,
+                 .number = *sequence);
+    }
+    return status;
+}
+
+enum store_status replica_store_write(struct node *node, const struct store_batch *batch,
+                                      uint64_t *sequence) {
+    if (adds_data(batch) && !store_admits_data(node->store))
+        return STORE_FULL;
+    enum store_status status =
+        node->replica->records.staged == 0 ? STORE_OK : replica_save_records(node);
+    return status == STORE_OK ? write_batch(node, batch, sequence) : status;
+}
+
+void replica_save_again(struct node *node) {
+    node->replica->trust.unsaved = true;
+    node->replica->horizon.unsaved = true;
+    node->replica->clock_lead.due = (struct instant){0};
+    node->replica->former.unsaved = true;
+    node->replica->conversion.unsaved = !node->replica->conversion.is_due;
+}
+
+bool replica_has_unsaved_records(const struct node *node) {
+    const struct replica *replica = node->replica;
+    return replica->records.staged != 0 || replica->trust.unsaved || replica->horizon.unsaved ||
+           replica->former.unsaved;
+}
+
+enum store_status replica_save_records(struct node *node) {
+    struct records *records = &node->replica->records;
+    /* During the start these have not been read yet. */
+    if (node->phase != NODE_RECOVERING) {
+        replica_stage_trust(node);
+        former_layout_stage(node);
+        horizon_stage(node);
+    }
+    if (records->staged == 0)
+        return STORE_OK;
+    struct store_batch batch;
+    uint64_t sequence;
+    records_fill_batch(records, &batch);
+    enum store_status status = write_batch(node, &batch, &sequence);
+    if (status == STORE_OK && records_note_written(records, sequence))
+        store_want_durable(node->store, sequence);
+    return status;
+}

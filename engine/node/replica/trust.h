@@ -1,0 +1,205 @@
+/* trust: what this replica may do for a partition, and if it may not, why and whom it waits for.
+ *
+ *     it may                 when it has synced (completed an anti-entropy session)
+ *     answer reads           with the other replicas, since it was last empty, restored or damaged
+ *     let a move finish      also since the move began, if that could lose writes otherwise
+ *     advance the watermark  also with every peer, after all members made their promises
+ *
+ * A leaving replica that is dead is skipped while the others have every write without it:
+ *
+ *     a write with w = 2 is on    n1 (dead, leaves)   and   n2
+ *     the next replica gets it from                         n2, if n2 still has it
+ *
+ * So fewer than w replicas may be gone, and n2 must vouch for what it acknowledged. It does not
+ * when it is out of sync, or after a restart that may have cost it unsynced writes.
+ *
+ * This module knows no node, store or clock. trust_events.h tells it what happens.
+ *
+ *     trust_data_lost(&trust, partition, TRUST_DAMAGED);
+ *     struct trust_obstacle obstacle = trust_obstacle(&trust, TRUST_READS, partition);
+ *     if (obstacle.reason != TRUST_OK) ...                  // start a session with obstacle.member
+ */
+#ifndef DUNLIN_NODE_TRUST_H
+#define DUNLIN_NODE_TRUST_H
+
+#include "engine/data/causal.h"
+#include "engine/data/ring.h"
+#include "engine/node/core/members.h"
+
+enum trust_duty { TRUST_READS, TRUST_MOVE, TRUST_WATERMARK };
+
+/* Why a replica must sync. The text completes "it must compare the partition with n2 ...". */
+#define TRUST_REASONS(X)                                                                           \
+    X(OK, "")                                                                                      \
+    /* It is out of sync, and answers no reads: */                                                 \
+    X(INCOMPLETE, "after a start with an empty or incomplete store")                               \
+    X(NEW_REPLICA, "as a new replica")                                                             \
+    X(DAMAGED, "after disk damage")                                                                \
+    X(OLD_COPY, "after a start from an old copy of its disk")                                      \
+    /* A move needs one more session: */                                                           \
+    X(NEW_KEYS, "to get keys that it did not own")                                                 \
+    X(NEW_KEYSPACES, "before the keyspaces change")                                                \
+    X(REPLICAS_LEAVE, "before replicas leave that may have the only copies of a write")            \
+    X(RESTARTED, "after a restart that may have cost it writes")                                   \
+    X(HINTS_LEAVE, "before a leaving node takes its hints along")                                  \
+    /* About no partition: */                                                                      \
+    X(HINTS_LOST, "after a restart or disk damage, since either may have kept a write as a hint")
+
+#define AS_REASON(name, text) TRUST_##name,
+enum trust_reason { TRUST_REASONS(AS_REASON) };
+#undef AS_REASON
+
+struct trust_obstacle {
+    enum trust_reason reason;
+    uint32_t member; /* awaited, a dead one first; MEMBER_NONE: none is left */
+};
+
+/* The replicas of a partition; during a move, the current and the next ones. */
+struct replica_set {
+    uint16_t members[RING_LIST_MAX];
+    uint8_t count;
+    uint8_t spare; /* so many may be gone, and every write still has a copy */
+    /* A bit for each place in `members`: */
+    uint16_t self;    /* 0: this node is no replica */
+    uint16_t current; /* those that were replicas before the move, too */
+    uint16_t sharing; /* the others that own some of the same keys as this node */
+    /* A bit for each class of keys: */
+    uint8_t owned;       /* by this node, now or next */
+    uint8_t not_current; /* that move, and of which this node is no current replica */
+    bool moves;
+    bool loses_copies;  /* those that leave may have the only copies of a write */
+    uint32_t handovers; /* how often the partition has got other replicas */
+};
+
+struct trust_partition {
+    struct replica_set replicas;
+    enum trust_reason gap;  /* why it is out of sync. Durable, as one bit */
+    enum trust_reason debt; /* why a move needs one more session */
+    uint16_t synced;        /* places with which a session has completed since */
+};
+
+struct trust_peer {
+    enum member_parting parting;
+    bool is_dead;
+    bool shares;          /* some partition with this node */
+    bool was_seen;        /* since this node started, or lost data */
+    bool is_caught_up;    /* a session of all that they share has completed since the start */
+    uint64_t incarnation; /* that answered last; 0: none yet */
+    uint64_t generation;  /* when the session under way began */
+    /* The least promise when that session began, and when the last complete one did. 0: none. */
+    struct timestamp session_promise, synced_promise;
+};
+
+struct trust {
+    struct trust_partition *partitions;
+    struct trust_peer *peers; /* by member */
+    uint32_t partition_count, peer_count, self;
+    uint32_t out_of_sync, to_compare; /* own partitions with a gap; with only a debt */
+    uint64_t generation;              /* grows whenever earlier sessions cease to count */
+    bool unsaved;                     /* the durable bits have changed */
+
+    bool may_have_lost_writes; /* at the last stop, because not each write is synced to disk */
+    bool is_sloppy;            /* some keyspace is */
+    bool is_joining;
+    struct mark_log *marks;
+};
+
+void trust_init(struct trust *trust, uint32_t partitions, uint32_t members, uint32_t self);
+void trust_deinit(struct trust *trust);
+void trust_check(const struct trust *trust);
+
+/* --- what the replica may do (trust_rules.c) */
+
+/* Of a partition that this node owns; nothing stands in the way of any other. */
+struct trust_obstacle trust_obstacle(const struct trust *trust, enum trust_duty duty,
+                                     uint16_t partition);
+/* The same for all partitions, of which `count` have one. An obstacle with a dead member comes
+ * first. A move also waits for leaving nodes that may keep hints. */
+struct trust_obstacle trust_first_obstacle(const struct trust *trust, enum trust_duty duty,
+                                           uint32_t *count);
+/* How many obstacles a move has here, without a walk over the partitions. */
+uint32_t trust_count_move_obstacles(const struct trust *trust);
+/* How far the watermark may advance: the least promise with which all peers that share a partition
+ * have synced. `last` is the peer that holds it there; MEMBER_NONE when none shares any. */
+struct timestamp trust_synced_promise(const struct trust *trust, uint32_t *last);
+/* Why this node would not skip the member, if that left while it is dead. */
+enum trust_reason trust_needs_member(const struct trust *trust, uint32_t member);
+/* Whether the member may have any write that this node has lost by a restart, or as a hint. */
+bool trust_may_have_more(const struct trust *trust, uint32_t member);
+const char *trust_reason_text(enum trust_reason reason);
+
+static inline bool trust_is_out_of_sync(const struct trust *trust, uint16_t partition) {
+    const struct trust_partition *state = &trust->partitions[partition];
+    return state->replicas.self != 0 && state->gap != TRUST_OK;
+}
+static inline bool trust_is_in_sync(const struct trust *trust, uint16_t partition) {
+    const struct trust_partition *state = &trust->partitions[partition];
+    return state->replicas.self != 0 && state->gap == TRUST_OK;
+}
+/* TRUST_READS for one class of keys. A replica that gets more keys still answers for the rest. */
+static inline bool trust_answers_reads(const struct trust *trust, uint16_t partition,
+                                       uint32_t key_class) {
+    const struct trust_partition *state = &trust->partitions[partition];
+    return trust_is_in_sync(trust, partition) &&
+           (state->debt == TRUST_OK || (state->replicas.not_current >> key_class & 1) == 0);
+}
+
+/* --- which sessions are needed (trust_rules.c) */
+
+static inline bool trust_must_sync(const struct trust *trust, uint16_t partition) {
+    return trust_is_out_of_sync(trust, partition) || trust->partitions[partition].debt != TRUST_OK;
+}
+static inline uint32_t trust_count_to_sync(const struct trust *trust) {
+    return trust->out_of_sync + trust->to_compare;
+}
+/* The places with which the partition must sync, whether it has or not; and those still left. */
+uint32_t trust_required(const struct trust *trust, uint16_t partition);
+uint32_t trust_awaited(const struct trust *trust, uint16_t partition);
+/* Whether no further session with the member is needed for the partition. */
+bool trust_has_synced(const struct trust *trust, uint16_t partition, uint32_t member);
+/* This node has yet to sync with a leaving replica for which it does not vouch. Until then a
+ * session with this node must not count for others, because they may skip that replica. */
+bool trust_awaits_leaver(const struct trust *trust, uint16_t partition);
+/* Whether a leaving node other than this one and `but` is a replica. */
+bool trust_has_leaver(const struct trust *trust, uint16_t partition, uint32_t but);
+/* Why a partition that is streamed needs one more session. */
+enum trust_reason trust_debt_of_move(const struct trust *trust, uint16_t partition,
+                                     bool keyspaces_change);
+/* A member leaves, and its hints may be the second copies of writes in any partition. */
+bool trust_hints_may_leave(const struct trust *trust);
+
+/* --- what happens (trust.c) */
+
+enum { TRUST_ALL_PARTITIONS = -1, TRUST_NO_PARTITION = -2 };
+/* Data may be lost: of a partition, of all, or only hints. No earlier session makes up for that. */
+void trust_data_lost(struct trust *trust, int32_t partition, enum trust_reason why);
+
+/* `is_new`: it has joined while this node runs, so it has nothing that this node lost before. */
+void trust_add_peer(struct trust *trust, uint32_t member, bool is_new);
+void trust_remove_peer(struct trust *trust, uint32_t member);
+/* What the failure detector says; and that the member answers. */
+void trust_note_status(struct trust *trust, uint32_t member, bool is_dead);
+void trust_note_seen(struct trust *trust, uint32_t member);
+void trust_set_replicas(struct trust *trust, uint16_t partition, const struct replica_set *set);
+/* At the start. A partition without other replicas is in sync, whatever was saved. */
+void trust_begin(struct trust *trust, uint16_t partition, bool was_in_sync);
+/* The partition has other replicas or another phase. `stayed`: this node was one all the time. */
+void trust_replicas_changed(struct trust *trust, uint16_t partition, bool stayed);
+/* After these: earlier sessions say nothing of keys that this node did not own then. */
+void trust_placement_changed(struct trust *trust);
+void trust_require_sync(struct trust *trust, uint16_t partition, enum trust_reason why);
+
+/* `promise`: the least of all members, or 0 if the session leaves out some shared partition. */
+void trust_session_begins(struct trust *trust, uint32_t member, struct timestamp promise);
+/* Each answer tells which incarnation of the member gave it. */
+void trust_session_answered(struct trust *trust, uint32_t member, uint64_t incarnation);
+/* False when data was lost since the session began, so that it proves nothing of partitions. */
+bool trust_session_counts(const struct trust *trust, uint32_t member);
+/* For each partition of a complete session that counts. True when no other session is needed. */
+MUST_USE bool trust_note_synced(struct trust *trust, uint16_t partition, uint32_t member);
+/* After these. True when trust_synced_promise() may have grown. */
+MUST_USE bool trust_session_ends(struct trust *trust, uint32_t member, bool has_caught_up);
+/* True when the partition has just ceased to need sessions, as when a leaving replica has died. */
+MUST_USE bool trust_review(struct trust *trust, uint16_t partition);
+
+#endif

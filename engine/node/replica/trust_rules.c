@@ -1,0 +1,239 @@
+/* What follows from the state of trust.h. Nothing here changes it. */
+#include "engine/base/bits.h"
+#include "engine/base/mark.h"
+#include "engine/node/replica/trust.h"
+
+const char *trust_reason_text(enum trust_reason reason) {
+#define AS_TEXT(name, text) text,
+    static const char *const TEXTS[] = {TRUST_REASONS(AS_TEXT)};
+#undef AS_TEXT
+    return TEXTS[reason];
+}
+
+static bool has(uint32_t places, uint32_t place) {
+    return (places >> place & 1) != 0;
+}
+
+static uint32_t places_of_member(const struct replica_set *set, uint32_t member) {
+    for (uint32_t place = 0; place < set->count; place++) {
+        if (set->members[place] == member)
+            return 1u << place;
+    }
+    return 0;
+}
+
+static uint32_t places_of(const struct trust *trust, const struct replica_set *set,
+                          enum member_parting parting) {
+    uint32_t places = 0;
+    for (uint32_t place = 0; place < set->count; place++)
+        places |= (uint32_t)(trust->peers[set->members[place]].parting == parting) << place;
+    return places;
+}
+
+static bool is_dead(const struct trust *trust, uint32_t member) {
+    return member != MEMBER_NONE && trust->peers[member].is_dead;
+}
+
+/* --- for whom this node vouches --------------------------------------------------------------- */
+
+/* A restart may have cost this node writes that it shared with the member alone. */
+static bool may_have_unsynced(const struct trust *trust, uint32_t member) {
+    return member != trust->self && trust->may_have_lost_writes &&
+           !trust->peers[member].is_caught_up;
+}
+
+/* The member's hint may be the last copy of a write that this node has lost, as a replica or as a
+ * hint. A joining node has had neither. */
+static bool may_keep_hints(const struct trust *trust, uint32_t member) {
+    return member != trust->self && !trust->peers[member].was_seen && trust->is_sloppy &&
+           !trust->is_joining;
+}
+
+static bool is_unseen_leaver(const struct trust *trust, uint32_t member) {
+    return trust->peers[member].parting == MEMBER_LEAVES && may_keep_hints(trust, member);
+}
+
+/* A node that only gets the partition now has acknowledged nothing of it. */
+static enum trust_reason why_not_vouched(const struct trust *trust,
+                                         const struct trust_partition *state, uint32_t member) {
+    if ((state->replicas.self & state->replicas.current) == 0)
+        return TRUST_OK;
+    if (state->gap != TRUST_OK)
+        return state->gap;
+    return may_have_unsynced(trust, member) ? TRUST_RESTARTED : TRUST_OK;
+}
+
+/* The leaving replicas that this node must not skip. */
+static uint32_t unvouched_leavers(const struct trust *trust, const struct trust_partition *state) {
+    const struct replica_set *set = &state->replicas;
+    uint32_t leavers = places_of(trust, set, MEMBER_LEAVES) & set->sharing, places = 0;
+    for (uint32_t place = 0; place < set->count; place++) {
+        if (has(leavers, place) && why_not_vouched(trust, state, set->members[place]) != TRUST_OK)
+            places |= 1u << place;
+    }
+    return places;
+}
+
+bool trust_may_have_more(const struct trust *trust, uint32_t member) {
+    return may_have_unsynced(trust, member) || may_keep_hints(trust, member);
+}
+
+enum trust_reason trust_needs_member(const struct trust *trust, uint32_t member) {
+    for (uint32_t i = 0; i < trust->partition_count; i++) {
+        const struct trust_partition *state = &trust->partitions[i];
+        enum trust_reason reason = why_not_vouched(trust, state, member);
+        if (reason != TRUST_OK &&
+            (places_of_member(&state->replicas, member) & state->replicas.sharing) != 0)
+            return reason;
+    }
+    return may_keep_hints(trust, member) ? TRUST_HINTS_LOST : TRUST_OK;
+}
+
+/* --- which sessions are needed ---------------------------------------------------------------- */
+
+uint32_t trust_required(const struct trust *trust, uint16_t partition) {
+    const struct trust_partition *state = &trust->partitions[partition];
+    const struct replica_set *set = &state->replicas;
+    uint32_t lost = places_of(trust, set, MEMBER_IS_LOST), dead = 0;
+    for (uint32_t place = 0; place < set->count; place++)
+        dead |= (uint32_t)is_dead(trust, set->members[place]) << place;
+    dead &= places_of(trust, set, MEMBER_LEAVES) & set->sharing;
+    uint32_t skipped = dead & ~unvouched_leavers(trust, state);
+    bool may_skip = bits_count(lost | dead) <= set->spare;
+    MARK_IF(trust, skipped != 0 && may_skip, LEAVER_PASSED_OVER);
+    MARK_IF(trust, skipped != 0 && !may_skip, LEAVER_NOT_SPARED);
+    return set->sharing & ~lost & ~(may_skip ? skipped : 0);
+}
+
+/* For TRUST_HINTS_LEAVE the next replicas are left out. They fetch the partition themselves, and a
+ * session from here would push the same keys a second time. */
+static uint32_t places_done(const struct trust_partition *state) {
+    bool spares_next = state->debt == TRUST_HINTS_LEAVE && state->gap == TRUST_OK;
+    return state->synced | (spares_next ? ~(uint32_t)state->replicas.current : 0);
+}
+
+uint32_t trust_awaited(const struct trust *trust, uint16_t partition) {
+    return trust_required(trust, partition) & ~places_done(&trust->partitions[partition]);
+}
+
+bool trust_has_synced(const struct trust *trust, uint16_t partition, uint32_t member) {
+    const struct trust_partition *state = &trust->partitions[partition];
+    return (places_done(state) & places_of_member(&state->replicas, member)) != 0;
+}
+
+bool trust_awaits_leaver(const struct trust *trust, uint16_t partition) {
+    const struct trust_partition *state = &trust->partitions[partition];
+    return trust_must_sync(trust, partition) &&
+           (unvouched_leavers(trust, state) & ~places_done(state)) != 0;
+}
+
+bool trust_has_leaver(const struct trust *trust, uint16_t partition, uint32_t but) {
+    const struct replica_set *set = &trust->partitions[partition].replicas;
+    return (places_of(trust, set, MEMBER_LEAVES) & ~(set->self | places_of_member(set, but))) != 0;
+}
+
+/* Being in sync says nothing of keys that the replica did not own, nor of writes that did not need
+ * it: one that two of three acknowledged may be missing on the third. */
+enum trust_reason trust_debt_of_move(const struct trust *trust, uint16_t partition,
+                                     bool keyspaces_change) {
+    const struct replica_set *set = &trust->partitions[partition].replicas;
+    if (set->self == 0 || !set->moves)
+        return TRUST_OK;
+    if ((set->owned & set->not_current) != 0)
+        return TRUST_NEW_KEYS;
+    if (keyspaces_change)
+        return TRUST_NEW_KEYSPACES;
+    if (set->loses_copies)
+        return TRUST_REPLICAS_LEAVE;
+    uint32_t leavers = places_of(trust, set, MEMBER_LEAVES);
+    for (uint32_t place = 0; place < set->count; place++) {
+        if (has(leavers, place) && may_have_unsynced(trust, set->members[place]))
+            return TRUST_RESTARTED;
+    }
+    return TRUST_OK;
+}
+
+bool trust_hints_may_leave(const struct trust *trust) {
+    for (uint32_t member = 0; member < trust->peer_count; member++) {
+        if (trust->peers[member].parting == MEMBER_LEAVES)
+            return trust->is_sloppy;
+    }
+    return false;
+}
+
+/* --- what the replica may do ------------------------------------------------------------------ */
+
+static bool leaves(const struct trust *trust) {
+    return trust->peers[trust->self].parting != MEMBER_STAYS;
+}
+
+static enum trust_reason find_reason(const struct trust *trust, enum trust_duty duty,
+                                     const struct trust_partition *state) {
+    const struct replica_set *set = &state->replicas;
+    if (set->self == 0)
+        return TRUST_OK;
+    /* Nobody waits for partitions that a leaving node lacks. It does sync those that it has: the
+     * others may have skipped it while it was away. */
+    if (state->gap != TRUST_OK)
+        return duty == TRUST_MOVE && leaves(trust) ? TRUST_OK : state->gap;
+    return duty != TRUST_READS || (set->owned & set->not_current) != 0 ? state->debt : TRUST_OK;
+}
+
+struct trust_obstacle trust_obstacle(const struct trust *trust, enum trust_duty duty,
+                                     uint16_t partition) {
+    CHECK(partition < trust->partition_count);
+    const struct trust_partition *state = &trust->partitions[partition];
+    struct trust_obstacle obstacle = {find_reason(trust, duty, state), MEMBER_NONE};
+    uint32_t awaited = obstacle.reason == TRUST_OK ? 0 : trust_awaited(trust, partition);
+    for (uint32_t place = 0; awaited >> place != 0; place++) {
+        uint32_t member = state->replicas.members[place];
+        if (has(awaited, place) && (obstacle.member == MEMBER_NONE || is_dead(trust, member)))
+            obstacle.member = member;
+    }
+    return obstacle;
+}
+
+static struct trust_obstacle worse(const struct trust *trust, struct trust_obstacle first,
+                                   struct trust_obstacle next) {
+    bool is_stuck = is_dead(trust, next.member) && !is_dead(trust, first.member);
+    return first.reason == TRUST_OK || is_stuck ? next : first;
+}
+
+struct trust_obstacle trust_first_obstacle(const struct trust *trust, enum trust_duty duty,
+                                           uint32_t *count) {
+    struct trust_obstacle first = {TRUST_OK, MEMBER_NONE};
+    *count = 0;
+    for (uint32_t i = 0; trust_count_to_sync(trust) > 0 && i < trust->partition_count; i++) {
+        struct trust_obstacle next = trust_obstacle(trust, duty, (uint16_t)i);
+        *count += next.reason != TRUST_OK;
+        first = worse(trust, first, next);
+    }
+    for (uint32_t member = 0; duty == TRUST_MOVE && member < trust->peer_count; member++) {
+        if (is_unseen_leaver(trust, member))
+            first = worse(trust, first, (struct trust_obstacle){TRUST_HINTS_LOST, member});
+    }
+    CHECK(duty != TRUST_MOVE ||
+          (first.reason == TRUST_OK) == (trust_count_move_obstacles(trust) == 0));
+    return first;
+}
+
+uint32_t trust_count_move_obstacles(const struct trust *trust) {
+    uint32_t count = leaves(trust) ? trust->to_compare : trust_count_to_sync(trust);
+    for (uint32_t member = 0; member < trust->peer_count; member++)
+        count += is_unseen_leaver(trust, member);
+    return count;
+}
+
+/* A quorum would not do: a write with w = 1 may lie on the one peer that is left out. */
+struct timestamp trust_synced_promise(const struct trust *trust, uint32_t *last) {
+    struct timestamp least = {UINT64_MAX};
+    *last = MEMBER_NONE;
+    for (uint32_t member = 0; member < trust->peer_count; member++) {
+        const struct trust_peer *peer = &trust->peers[member];
+        if (peer->shares && (*last == MEMBER_NONE || peer->synced_promise.value < least.value)) {
+            least = peer->synced_promise;
+            *last = member;
+        }
+    }
+    return least;
+}

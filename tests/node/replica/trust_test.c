@@ -1,0 +1,189 @@
+/* What a replica may do, without a node. This is member 0, and the one partition is on 0, 1, 2. */
+#include "engine/node/replica/trust.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+
+#include <cmocka.h>
+
+static const struct replica_set THREE = {.members = {0, 1, 2},
+                                         .count = 3,
+                                         .spare = 1,
+                                         .self = 1,
+                                         .current = 7,
+                                         .sharing = 6,
+                                         .owned = 1};
+
+static struct trust trust;
+
+static void place(struct replica_set set, bool is_in_sync) {
+    trust_set_replicas(&trust, 0, &set);
+    trust_begin(&trust, 0, is_in_sync);
+    trust_placement_changed(&trust);
+}
+
+static int set_up(void **state) {
+    (void)state;
+    trust_init(&trust, 1, 4, 0);
+    place(THREE, true);
+    return 0;
+}
+
+static int tear_down(void **state) {
+    (void)state;
+    trust_check(&trust);
+    trust_deinit(&trust);
+    return 0;
+}
+
+static void end_session(uint32_t member) {
+    bool counts = trust_session_counts(&trust, member);
+    bool is_done = counts && trust_note_synced(&trust, 0, member);
+    assert_true(!is_done || !trust_must_sync(&trust, 0));
+    assert_true(trust_session_ends(&trust, member, counts));
+}
+
+static void sync_with(uint32_t member, uint64_t promise) {
+    trust_session_begins(&trust, member, (struct timestamp){promise});
+    end_session(member);
+}
+
+static void assert_obstacle(enum trust_duty duty, enum trust_reason reason, uint32_t member) {
+    uint32_t count;
+    struct trust_obstacle obstacle = trust_first_obstacle(&trust, duty, &count);
+    assert_int_equal(obstacle.reason, reason);
+    assert_int_equal(obstacle.member, member);
+    assert_true(duty != TRUST_READS || trust_answers_reads(&trust, 0, 0) == (reason == TRUST_OK));
+}
+
+static void dies_and_leaves(uint32_t member) {
+    trust.peers[member].parting = MEMBER_LEAVES;
+    trust_note_status(&trust, member, true);
+}
+
+static void a_damaged_replica_does_nothing_until_it_has_synced_with_all_others(void **state) {
+    (void)state;
+    trust_data_lost(&trust, 0, TRUST_DAMAGED);
+    sync_with(1, 5);
+    for (enum trust_duty duty = TRUST_READS; duty <= TRUST_WATERMARK; duty++)
+        assert_obstacle(duty, TRUST_DAMAGED, 2);
+    sync_with(2, 5);
+    for (enum trust_duty duty = TRUST_READS; duty <= TRUST_WATERMARK; duty++)
+        assert_obstacle(duty, TRUST_OK, MEMBER_NONE);
+}
+
+static void a_session_that_began_before_a_loss_proves_nothing(void **state) {
+    (void)state;
+    place(THREE, false);
+    sync_with(1, 5);
+    trust_session_begins(&trust, 2, (struct timestamp){5});
+    trust_data_lost(&trust, TRUST_ALL_PARTITIONS, TRUST_OLD_COPY);
+    end_session(2);
+    assert_int_equal(trust_awaited(&trust, 0), 6);
+}
+
+static void a_dead_member_is_named_before_a_living_one(void **state) {
+    (void)state;
+    place(THREE, false);
+    assert_obstacle(TRUST_READS, TRUST_INCOMPLETE, 1);
+    trust_note_status(&trust, 2, true);
+    assert_obstacle(TRUST_READS, TRUST_INCOMPLETE, 2);
+}
+
+static void a_restart_holds_up_the_removal_of_a_dead_replica_but_no_read(void **state) {
+    (void)state;
+    struct replica_set moving = THREE;
+    moving.moves = trust.may_have_lost_writes = true;
+    place(moving, true);
+    assert_int_equal(trust_needs_member(&trust, 1), TRUST_RESTARTED);
+    assert_int_equal(trust_needs_member(&trust, 3), TRUST_OK);
+    dies_and_leaves(1);
+    trust_require_sync(&trust, 0, trust_debt_of_move(&trust, 0, false));
+    sync_with(2, 5);
+    assert_obstacle(TRUST_READS, TRUST_OK, MEMBER_NONE);
+    assert_obstacle(TRUST_MOVE, TRUST_RESTARTED, 1);
+    assert_true(trust_awaits_leaver(&trust, 0));
+}
+
+static void dead_leavers_are_skipped_only_while_every_write_has_another_copy(void **state) {
+    (void)state;
+    trust_require_sync(&trust, 0, TRUST_NEW_KEYSPACES);
+    dies_and_leaves(1);
+    assert_int_equal(trust_required(&trust, 0), 4);
+    trust.peers[2].parting = MEMBER_IS_LOST;
+    assert_int_equal(trust_required(&trust, 0), 2);
+    trust.peers[1].parting = MEMBER_IS_LOST;
+    assert_true(trust_review(&trust, 0));
+}
+
+static void a_replica_that_lost_its_copy_skips_no_leaver(void **state) {
+    (void)state;
+    dies_and_leaves(1);
+    trust_data_lost(&trust, 0, TRUST_DAMAGED);
+    sync_with(2, 5);
+    assert_obstacle(TRUST_MOVE, TRUST_DAMAGED, 1);
+    assert_int_equal(trust_needs_member(&trust, 1), TRUST_DAMAGED);
+}
+
+static void lost_hints_make_a_move_wait_until_the_leaver_is_seen(void **state) {
+    (void)state;
+    trust.is_sloppy = true;
+    trust_note_seen(&trust, 3);
+    dies_and_leaves(3);
+    assert_obstacle(TRUST_MOVE, TRUST_OK, MEMBER_NONE);
+    trust_data_lost(&trust, TRUST_NO_PARTITION, TRUST_HINTS_LOST);
+    assert_obstacle(TRUST_MOVE, TRUST_HINTS_LOST, 3);
+    assert_obstacle(TRUST_READS, TRUST_OK, MEMBER_NONE);
+}
+
+static void a_replica_that_gets_more_keys_answers_for_the_others(void **state) {
+    (void)state;
+    struct replica_set gains = THREE;
+    gains.moves = true;
+    gains.owned = 3;
+    gains.not_current = 2;
+    place(gains, true);
+    trust_require_sync(&trust, 0, trust_debt_of_move(&trust, 0, false));
+    assert_true(trust_answers_reads(&trust, 0, 0));
+    assert_false(trust_answers_reads(&trust, 0, 1));
+    assert_int_equal(trust_obstacle(&trust, TRUST_READS, 0).reason, TRUST_NEW_KEYS);
+}
+
+static void the_watermark_needs_every_peer_and_a_restart_of_one_voids_the_others(void **state) {
+    (void)state;
+    uint32_t last;
+    sync_with(1, 9);
+    assert_int_equal(trust_synced_promise(&trust, &last).value, 0);
+    assert_int_equal(last, 2);
+    sync_with(2, 7);
+    assert_int_equal(trust_synced_promise(&trust, &last).value, 7);
+    trust_session_answered(&trust, 2, 100);
+    assert_int_equal(trust_synced_promise(&trust, &last).value, 0);
+    assert_int_equal(last, 1);
+}
+
+static void the_only_replica_is_always_in_sync(void **state) {
+    (void)state;
+    place((struct replica_set){.count = 1, .self = 1, .current = 1, .owned = 1}, false);
+    trust_data_lost(&trust, 0, TRUST_DAMAGED);
+    assert_obstacle(TRUST_READS, TRUST_OK, MEMBER_NONE);
+}
+
+#define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
+
+int main(void) {
+    const struct CMUnitTest tests[] = {
+        TEST(a_damaged_replica_does_nothing_until_it_has_synced_with_all_others),
+        TEST(a_session_that_began_before_a_loss_proves_nothing),
+        TEST(a_dead_member_is_named_before_a_living_one),
+        TEST(a_restart_holds_up_the_removal_of_a_dead_replica_but_no_read),
+        TEST(dead_leavers_are_skipped_only_while_every_write_has_another_copy),
+        TEST(a_replica_that_lost_its_copy_skips_no_leaver),
+        TEST(lost_hints_make_a_move_wait_until_the_leaver_is_seen),
+        TEST(a_replica_that_gets_more_keys_answers_for_the_others),
+        TEST(the_watermark_needs_every_peer_and_a_restart_of_one_voids_the_others),
+        TEST(the_only_replica_is_always_in_sync),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
