@@ -157,6 +157,7 @@ static bool works(const struct node *node) {
     return open && !node->close_began;
 }
 
+/* The new incarnation also voids the sessions of peers with this node (replica/trust.h). */
 static void look_for_damage(struct node *node) {
     enum healing_find find;
     while ((find = healing_look(node)) != HEALING_FINDS_NOTHING) {

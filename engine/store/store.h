@@ -215,7 +215,8 @@ MUST_USE enum store_status store_get(struct store *store, struct bytes key, uint
                                      struct bytes *value, struct effects *effects);
 /* The first live entry whose key is >= `from` (> `from` when `after`) and begins with `prefix`, in
  * key order; STORE_ABSENT at the end. Key and value are borrowed as in store_get(). Where keys on
- * the way may be lost the answer is STORE_CORRUPT; a store that salvages passes over them. */
+ * the way may be lost the answer is STORE_CORRUPT; a store that salvages passes over them, once
+ * store_next_damage() lists the loss. */
 MUST_USE enum store_status store_scan(struct store *store, struct bytes prefix, struct bytes from,
                                       bool after, uint64_t waiter, struct store_entry *entry,
                                       struct effects *effects);

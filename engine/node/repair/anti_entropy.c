@@ -157,12 +157,10 @@ void exchange_fail(struct node *node, uint32_t member) {
     schedule_next(node, member, true);
 }
 
-static void complete(struct node *node, uint32_t member) {
-    struct exchange *exchange = exchange_at(node, member);
+/* All that a session proves follows from here. */
+static void take_proof(struct node *node, uint32_t member) {
+    const struct exchange *exchange = exchange_at(node, member);
     struct trust *trust = &node->replica->trust;
-    MARK_IF(node, !trust_session_counts(trust, member), SESSION_VOIDED);
-    if (!trust_session_counts(trust, member))
-        exchange->trees.count = 0;
     MARK(node, SESSION_COMPLETE, .member = member, .number = node->member_ids[member],
          .value = bytes_of(exchange->trees.items, exchange->trees.count * sizeof(uint32_t)));
     for (uint32_t i = 0; i < exchange->trees.count && i < exchange->known.count; i++)
@@ -172,14 +170,22 @@ static void complete(struct node *node, uint32_t member) {
         any |= trust_note_synced(trust, partition_of_tree(exchange->trees.items[i]), member);
     if (any)
         replica_partitions_synced(node);
-    exchange->has_failed = false;
-    exchange->left_to_peer = 0;
-    filling_note(node);
     if (trust_session_ends(trust, member, exchange->covers_all && exchange->trees.count > 0)) {
         MARK_IF(node, horizon_least_promise(node).value > trust->peers[member].synced_promise.value,
                 SESSION_OUTLASTED_PROMISE);
         horizon_learn(node);
     }
+}
+
+static void complete(struct node *node, uint32_t member) {
+    struct exchange *exchange = exchange_at(node, member);
+    if (trust_session_counts(&node->replica->trust, member))
+        take_proof(node, member);
+    else
+        MARK(node, SESSION_VOIDED);
+    exchange->has_failed = false;
+    exchange->left_to_peer = 0;
+    filling_note(node);
     MARK_IF(node, exchange->synced > 0, SESSION_REPAIRED);
     if (exchange->synced > 0)
         narrate_count(node, NOTE_INFO, "compared and synced", exchange->synced, "keys with",

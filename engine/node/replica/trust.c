@@ -4,6 +4,9 @@
 #include "engine/base/mark.h"
 #include "engine/base/memory.h"
 
+/* No session that has this generation counts. */
+static const uint64_t GENERATION_VOID = UINT64_MAX;
+
 void trust_init(struct trust *trust, uint32_t partitions, uint32_t members, uint32_t self) {
     CHECK(self < members);
     *trust = (struct trust){
@@ -92,11 +95,10 @@ void trust_data_lost(struct trust *trust, int32_t partition, enum trust_reason w
 
 /* A session from before a replica lost something proves nothing: since then a write may have been
  * copied to a replica that was synced with already, and its source be gone. */
-static void forget_promises(struct trust *trust, uint32_t but) {
+static void forget_promises(struct trust *trust) {
     for (uint32_t member = 0; member < trust->peer_count; member++) {
         struct trust_peer *peer = &trust->peers[member];
-        if (member != but)
-            peer->session_promise = peer->synced_promise = (struct timestamp){0};
+        peer->session_promise = peer->synced_promise = (struct timestamp){0};
     }
 }
 
@@ -160,7 +162,7 @@ void trust_replicas_changed(struct trust *trust, uint16_t partition, bool stayed
 }
 
 void trust_placement_changed(struct trust *trust) {
-    forget_promises(trust, trust->self);
+    forget_promises(trust);
     for (uint32_t member = 0; member < trust->peer_count; member++)
         trust->peers[member].shares = false;
     for (uint32_t i = 0; i < trust->partition_count; i++) {
@@ -191,6 +193,8 @@ void trust_session_begins(struct trust *trust, uint32_t member, struct timestamp
     peer_of(trust, member)->session_promise = promise;
 }
 
+/* A member that loses data begins a new incarnation. What it said before, such as what it knows,
+ * does not hold for what it sends afterwards. */
 void trust_session_answered(struct trust *trust, uint32_t member, uint64_t incarnation) {
     struct trust_peer *peer = peer_of(trust, member);
     peer->was_seen = true;
@@ -198,7 +202,8 @@ void trust_session_answered(struct trust *trust, uint32_t member, uint64_t incar
         return;
     MARK_IF(trust, peer->incarnation != 0, PEER_RESTART_VOIDS_SESSIONS);
     peer->incarnation = incarnation;
-    forget_promises(trust, member);
+    peer->generation = GENERATION_VOID;
+    forget_promises(trust);
 }
 
 bool trust_session_counts(const struct trust *trust, uint32_t member) {
@@ -217,11 +222,11 @@ bool trust_note_synced(struct trust *trust, uint16_t partition, uint32_t member)
     return false;
 }
 
-/* The promise counts even after a loss. The watermark then waits for the partition itself, and by
+/* The promise outlasts a later loss here. The watermark then waits for the partition itself, and by
  * the time that is in sync, every other replica has given back what it has. */
 bool trust_session_ends(struct trust *trust, uint32_t member, bool has_caught_up) {
     struct trust_peer *peer = peer_of(trust, member);
-    CHECK(!has_caught_up || trust_session_counts(trust, member));
+    CHECK(trust_session_counts(trust, member));
     peer->is_caught_up |= has_caught_up;
     if (peer->session_promise.value == 0)
         return false;

@@ -193,7 +193,7 @@ void trust_require_sync(struct trust *trust, uint16_t partition, enum trust_reas
 void trust_session_begins(struct trust *trust, uint32_t member, struct timestamp promise);
 /* Each answer tells which incarnation of the member gave it. */
 void trust_session_answered(struct trust *trust, uint32_t member, uint64_t incarnation);
-/* False when data was lost since the session began, so that it proves nothing of partitions. */
+/* False when either side may have lost data since the session began: then it proves nothing. */
 bool trust_session_counts(const struct trust *trust, uint32_t member);
 /* For each partition of a complete session that counts. True when no other session is needed. */
 MUST_USE bool trust_note_synced(struct trust *trust, uint16_t partition, uint32_t member);

@@ -39,6 +39,15 @@ bool quarantine_meets(const struct quarantine *quarantine, struct bytes from, st
     return false;
 }
 
+bool quarantine_hides(const struct quarantine *quarantine, struct bytes from, struct bytes to) {
+    for (uint32_t i = 0; i < quarantine->damages.count; i++) {
+        const struct damage *damage = &quarantine->damages.items[i];
+        if (damage->change > quarantine->durable && damage_meets(damage, from, to))
+            return true;
+    }
+    return false;
+}
+
 bool quarantine_meets_prefix(const struct quarantine *quarantine, struct bytes from,
                              struct bytes prefix) {
     for (uint32_t i = 0; i < quarantine->damages.count; i++) {

@@ -50,7 +50,9 @@ void quarantine_adopt(struct quarantine *quarantine, struct damage_list *damages
 
 /* True when some key from `from` to `to` is concerned; an empty `to` is the end of all keys. */
 bool quarantine_meets(const struct quarantine *quarantine, struct bytes from, struct bytes to);
-/* The same of the keys from `from` on that begin with `prefix`. */
+/* The same of damages that the manifest lacks yet, which store_next_damage() does not list. */
+bool quarantine_hides(const struct quarantine *quarantine, struct bytes from, struct bytes to);
+/* Like quarantine_meets(), of the keys from `from` on that begin with `prefix`. */
 bool quarantine_meets_prefix(const struct quarantine *quarantine, struct bytes from,
                              struct bytes prefix);
 

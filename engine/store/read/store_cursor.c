@@ -245,6 +245,15 @@ static void note_damage(struct store_cursor *cursor, enum store_status status) {
     cursor->passed_damage = cursor->passed_damage || meets;
 }
 
+/* A store that salvages passes over lost keys, but not before its user can learn of the loss. Until
+ * then the user would take what it finds for complete. */
+static bool awaits_manifest(const struct store_cursor *cursor, uint64_t waiter) {
+    const struct quarantine *quarantine = &cursor->store->live->quarantine;
+    return !quarantine_is_noted(quarantine) && cursor->store->config.salvages &&
+           waiter != BLOCK_WAITER_OWN &&
+           quarantine_hides(quarantine, buffer_bytes(&cursor->lower), buffer_bytes(&cursor->upper));
+}
+
 enum store_status store_cursor_next(struct store_cursor *cursor, uint64_t waiter,
                                     struct store_entry *entry, struct effects *effects) {
     const struct store *store = cursor->store;
@@ -253,6 +262,10 @@ enum store_status store_cursor_next(struct store_cursor *cursor, uint64_t waiter
         return store->live->phase == STORE_PHASE_FAILED ? STORE_FAILED : STORE_BUSY;
     if (cursor->ended)
         return STORE_ABSENT;
+    if (awaits_manifest(cursor, waiter)) {
+        quarantine_wait(cursor->store, waiter);
+        return STORE_NEED_BLOCK;
+    }
     /* It knows only the memtables that were there when it began. */
     if (cursor->snapshot == NULL && cursor->changes != store->memtables->changes)
         detach(cursor);

@@ -38,10 +38,11 @@ static int tear_down(void **state) {
 }
 
 static void end_session(uint32_t member) {
-    bool counts = trust_session_counts(&trust, member);
-    bool is_done = counts && trust_note_synced(&trust, 0, member);
+    if (!trust_session_counts(&trust, member))
+        return;
+    bool is_done = trust_note_synced(&trust, 0, member);
     assert_true(!is_done || !trust_must_sync(&trust, 0));
-    assert_true(trust_session_ends(&trust, member, counts));
+    assert_true(trust_session_ends(&trust, member, true));
 }
 
 static void sync_with(uint32_t member, uint64_t promise) {
@@ -81,6 +82,23 @@ static void a_session_that_began_before_a_loss_proves_nothing(void **state) {
     trust_data_lost(&trust, TRUST_ALL_PARTITIONS, TRUST_OLD_COPY);
     end_session(2);
     assert_int_equal(trust_awaited(&trust, 0), 6);
+}
+
+static void a_session_during_which_the_peer_lost_data_proves_nothing(void **state) {
+    (void)state;
+    uint32_t last;
+    place(THREE, false);
+    trust_session_answered(&trust, 2, 100);
+    trust_session_begins(&trust, 2, (struct timestamp){5});
+    trust_session_answered(&trust, 2, 100);
+    assert_true(trust_session_counts(&trust, 2));
+    trust_session_answered(&trust, 2, 101);
+    end_session(2);
+    sync_with(1, 5);
+    assert_obstacle(TRUST_READS, TRUST_INCOMPLETE, 2);
+    assert_int_equal(trust_synced_promise(&trust, &last).value, 0);
+    sync_with(2, 5);
+    assert_obstacle(TRUST_READS, TRUST_OK, MEMBER_NONE);
 }
 
 static void a_dead_member_is_named_before_a_living_one(void **state) {
@@ -176,6 +194,7 @@ int main(void) {
     const struct CMUnitTest tests[] = {
         TEST(a_damaged_replica_does_nothing_until_it_has_synced_with_all_others),
         TEST(a_session_that_began_before_a_loss_proves_nothing),
+        TEST(a_session_during_which_the_peer_lost_data_proves_nothing),
         TEST(a_dead_member_is_named_before_a_living_one),
         TEST(a_restart_holds_up_the_removal_of_a_dead_replica_but_no_read),
         TEST(dead_leavers_are_skipped_only_while_every_write_has_another_copy),

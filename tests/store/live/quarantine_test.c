@@ -114,6 +114,34 @@ static void a_scan_does_not_pass_over_lost_keys_unseen(void **state) {
     }
 }
 
+/* Another reader has found the damage, and the manifest does not have it yet. */
+static void a_scan_passes_over_lost_keys_only_once_the_damage_is_listed(void **state) {
+    (void)state;
+    lossy_host_write_all();
+    lossy_host_reopen();
+    lost_block_of(7);
+    struct store *store = lossy_host.store;
+    struct buffer key = {0};
+    struct bytes value;
+    store_host_key(7, &key);
+    for (uint32_t steps = 0; store->live->quarantine.found == 0; steps++) {
+        assert_true(steps < 100);
+        (void)store_host_step(&lossy_host);
+        assert_int_equal(store_get(store, buffer_bytes(&key), 1, &value, &lossy_host.effects),
+                         STORE_NEED_BLOCK);
+        memory_disk_take(&lossy_disk, &lossy_host.effects);
+        effects_clear(&lossy_host.effects);
+    }
+    struct store_entry entry;
+    struct store_damage damage;
+    assert_false(store_next_damage(store, 0, &damage));
+    enum store_status status =
+        store_host_scan(&lossy_host, (struct bytes){0}, buffer_bytes(&key), false, &entry);
+    assert_int_equal(status, STORE_OK);
+    buffer_deinit(&key);
+    assert_true(store_next_damage(store, 0, &damage));
+}
+
 /* How many entries a cursor meets before it ends or meets lost keys. */
 static uint32_t count_walked(bool reverse, enum store_status *last) {
     const struct store_range range = {.reverse = reverse};
@@ -260,6 +288,9 @@ int main(void) {
                                         lossy_host_close),
         cmocka_unit_test_prestate_setup_teardown(a_scan_does_not_pass_over_lost_keys_unseen,
                                                  lossy_host_open, lossy_host_close, salvage),
+        cmocka_unit_test_prestate_setup_teardown(
+            a_scan_passes_over_lost_keys_only_once_the_damage_is_listed, lossy_host_open,
+            lossy_host_close, salvage),
         cmocka_unit_test_setup_teardown(a_cursor_does_not_pass_over_lost_keys_unseen_either_way,
                                         lossy_host_open, lossy_host_close),
         cmocka_unit_test_prestate_setup_teardown(

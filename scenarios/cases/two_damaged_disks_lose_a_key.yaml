@@ -1,11 +1,10 @@
-# Fails replica_monotone. A defect of the engine: n1 loses its manifest, and n2 has a bad sector. n1
-# then claims to know all writes up to a time although it lacks one, discards that one as already
-# deleted, and the removal spreads to n3, whose disk is intact. The likely cause: n1 takes
-# over what n2 knew when their session began, and n2 finds its damage during that session.
+# n1 loses its manifest, and n2 finds a bad sector while n1 fetches its keys. That session must not
+# count: n1 would take over what n2 knew at its start, without the keys that n2 has lost since. It
+# would then discard those as deleted, and the removal would spread to n3, whose disk is intact.
 name: two_damaged_disks_lose_a_key
 duration: 2655570us
 converge_within: 190800ms
-seed_offset: 580119
+seed_offset: 580194
 cluster:
   nodes: 3
   keyspace: {n: 2, r: 1, w: 2, dw: 0, pr: 0, pw: 0, sloppy: false, strict: true}
