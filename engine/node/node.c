@@ -239,7 +239,8 @@ static struct instant find_deadline(const struct node *node) {
 
 void node_lend_marks(struct node *node, struct mark_log *log) {
     CHECK(node->phase == NODE_NEW);
-    node->marks = node->replica->trust.marks = log;
+    node->marks = log;
+    trust_lend_marks(&node->replica->trust, log);
     store_lend_marks(node->store, log);
 }
 

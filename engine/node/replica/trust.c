@@ -24,6 +24,10 @@ void trust_deinit(struct trust *trust) {
     *trust = (struct trust){0};
 }
 
+void trust_lend_marks(struct trust *trust, struct mark_log *log) {
+    trust->marks = log;
+}
+
 /* No other node could tell better what the partition has. */
 static bool is_alone(const struct trust_partition *state) {
     return state->replicas.count == 1;
@@ -97,8 +101,8 @@ void trust_data_lost(struct trust *trust, int32_t partition, enum trust_reason w
  * copied to a replica that was synced with already, and its source be gone. */
 static void forget_promises(struct trust *trust) {
     for (uint32_t member = 0; member < trust->peer_count; member++) {
-        struct trust_peer *peer = &trust->peers[member];
-        peer->session_promise = peer->synced_promise = (struct timestamp){0};
+        trust->peers[member].session_promise = (struct timestamp){0};
+        trust->peers[member].synced_promise = (struct timestamp){0};
     }
 }
 

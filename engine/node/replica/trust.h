@@ -106,6 +106,7 @@ struct trust {
 
 void trust_init(struct trust *trust, uint32_t partitions, uint32_t members, uint32_t self);
 void trust_deinit(struct trust *trust);
+void trust_lend_marks(struct trust *trust, struct mark_log *log);
 void trust_check(const struct trust *trust);
 
 /* --- what the replica may do (trust_rules.c) */

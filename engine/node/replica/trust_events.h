@@ -28,8 +28,8 @@ void replica_begin_placement(struct node *node, const struct map_contents *map);
 /* The node has guessed the first placement wrongly, and now has the right one. */
 void replica_correct_placement(struct node *node);
 
-/* Some partitions need no more sessions. What they brought must be durable before a move goes on: else
- * a power failure would leave this node owning keys that it lacks. */
+/* Some partitions need no more sessions. What they brought must be durable before a move goes on:
+ * else a power failure would leave this node owning keys that it lacks. */
 void replica_partitions_synced(struct node *node);
 bool replica_awaits_disk(const struct node *node);
 /* A leaving replica may have died, so that the sessions so far are enough. */

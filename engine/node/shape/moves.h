@@ -1,6 +1,6 @@
 /* moves: when the partitions that move go one phase further (core/moving.h).
  *
- * All members apply the rules of cluster/move_quorum.h to what others say with their heartbeats.
+ * All members apply the rules of move_quorum.h to what others say with their heartbeats.
  * The first of those that live proposes; should two do so, one of them is too late, and nothing is
  * lost.
  *
