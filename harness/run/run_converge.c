@@ -223,12 +223,12 @@ bool run_converge(struct run *run, struct instant until) {
 /* --- serving again ---------------------------------------------------------------------------- */
 
 /* A partition of which data was lost counts towards reads only when it has been compared with all
- * its owners, and one with a single owner may never be whole again. */
+ * its owners, and one with a single owner may never be whole again. Members may have left. */
 static bool may_be_asked(const struct run *run) {
     const struct scenario_cluster *cluster = run->cluster;
     bool heals = cluster->node.anti_entropy_interval.nanoseconds > 0;
     for (uint32_t i = 0; i < cluster->node.keyspace_count; i++)
-        heals &= cluster->keyspaces[i].n > 1 && cluster->node_count > 1;
+        heals &= cluster->keyspaces[i].n > 1 && run->history->serving_machines > 1;
     return run->history->expects_answers && (heals || !run->history->data_was_lost);
 }
 
