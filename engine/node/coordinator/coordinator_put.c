@@ -274,6 +274,10 @@ void coordinator_put_hedge(struct node *node, struct request *request) {
         replica_stop_awaiting_log(node);
         return;
     }
+    if (request->phase == REQUEST_QUERYING && request_asked_count(request) == 0) {
+        write_query_ask(node, request);
+        return;
+    }
     if (request->phase == REQUEST_QUERYING || request->phase == REQUEST_MINTING)
         return;
     for (uint8_t i = 0; i < request->n; i++) {

@@ -12,6 +12,8 @@
 #include "engine/base/mark.h"
 #include "engine/node/coordinator/coordinator_internal.h"
 
+enum { PAUSES = 64 }; /* in one request_timeout */
+
 /* A client that asks for fewer copies than a majority wants its write taken without one. */
 bool write_query_is_needed(const struct request *plan) {
     const struct keyspace_config *keyspace = &plan->keyspace->config;
@@ -65,6 +67,19 @@ void write_query_finish(struct node *node, struct request *request) {
     coordinator_put_resume(node, request);
 }
 
+/* The replicas of a new cluster are in sync a few round trips after they take clients. So a node
+ * that has just started asks again after a pause, instead of refusing its first writes. */
+static bool waits_for_first_sync(struct node *node, struct request *request) {
+    struct duration timeout = node->config.request_timeout;
+    struct instant due = instant_after(node->now, (struct duration){timeout.nanoseconds / PAUSES});
+    if (!instant_before(due, instant_after(node->started_at, timeout)) ||
+        !instant_before(due, request->expires) ||
+        !coordinator_put_reaches_enough(node, request, NULL))
+        return false;
+    deadlines_set(&node->deadlines, &request->timer, due);
+    return true;
+}
+
 static void judge(struct node *node, struct request *request) {
     CHECK(request->phase == REQUEST_QUERYING && request->stage == STAGE_UNORDERED);
     if (has_quorum(request)) {
@@ -72,7 +87,8 @@ static void judge(struct node *node, struct request *request) {
     } else if (request_asked_count(request) > 0) {
         return;
     } else if (request->from_peer || request->self_is_owner) {
-        write_query_fail(node, request);
+        if (!waits_for_first_sync(node, request))
+            write_query_fail(node, request);
     } else {
         MARK(node, QUERY_FORWARDED);
         request_restart(node, request);
