@@ -68,6 +68,14 @@ static void greater_quorums_take_longer(void **state) {
     }
 }
 
+static void linearizable_writes_take_longer(void **state) {
+    (void)state;
+    const struct tradeoff_row *rows = measured->rows;
+    assert_true(rows[DEFAULT].linearizable[A_WRITE][AT_500].low >
+                rows[DEFAULT].writes[AT_500].high);
+    assert_int_equal(rows[FAST].linearizable_times[A_WRITE].values.count, 0);
+}
+
 static void quorums_that_overlap_are_fresh_at_once(void **state) {
     (void)state;
     assert_true(measured->rows[DEFAULT].fresh_after.value == 0);
@@ -318,6 +326,7 @@ static void each_column_has_what_its_name_says(void **state) {
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(greater_quorums_take_longer),
+        cmocka_unit_test(linearizable_writes_take_longer),
         cmocka_unit_test(quorums_that_overlap_are_fresh_at_once),
         cmocka_unit_test(sloppy_quorums_answer_more_during_faults),
         cmocka_unit_test(only_a_setting_that_is_worse_in_something_and_better_in_nothing_is_beaten),
