@@ -204,7 +204,7 @@ const char *coordinator_doubt(struct node *node, const struct request *request);
 
 /* --- coordinator_hand.c: a put that another replica must coordinate */
 /* Whether an owner that answers reads can take the put, from this place of the list on. While a
- * partition moves, the other owners may lose it with the next map, and could not finish the put. */
+ * partition moves, the other owners may lack the key, so a put is more often repeated there. */
 bool coordinator_hand_finds_reader(struct node *node, const struct request *plan, uint32_t first);
 void coordinator_hand(struct node *node, struct request *request);
 /* This owner's disk has no space, and nothing is done yet: another one is asked. The request may be
