@@ -107,6 +107,17 @@
     X(GC_LIMITED_BY_KNOWLEDGE, "the watermark is beyond what the node itself knows")               \
     X(VECTOR_PRUNED, "a version vector is so long that old actors may be left out")                \
     X(VECTOR_TRUNCATED, "a version vector is so long that its oldest actors must go")              \
+    /* Expiry */                                                                                   \
+    X(EXPIRY_WAITS_FOR_CLOCK, "a key has expired by a node's clock, but not by the slowest")       \
+    X(EXPIRY_CUTOFF_PASSED, "a node has all updates that were made before a time of day")          \
+    X(EXPIRY_CUTOFF_SET_BACK, "a clock shows an earlier time than all clocks had shown")           \
+    X(EXPIRED_REMOVED, "an expired value is removed; the removal is not synced yet")               \
+    X(EXPIRED_REMOVED_BESIDE_VALUE, "an expired value is removed from a key that keeps others")    \
+    X(EXPIRED_REMOVED_BY_MERGE, "a replica learns that another has removed an expired value")      \
+    X(EXPIRED_CHANGED_SINCE_CUTOFF, "an expired value stays, because its last change is recent")   \
+    X(EXPIRY_ENTRY_STALE, "the index of deadlines names a key that has moved or was lost")         \
+    X(BODIES_JOINED, "two copies of a value each have updates that the other lacks")               \
+    X(UPDATES_REACH_TWIN, "a SET that two replicas minted has been updated")                       \
     /* Replicas */                                                                                 \
     X(ENTRY_STORED, "a node gives an entry to its store; it is in no log yet")                     \
     X(VALUE_DISCARDED_AS_DELETED, "a replica discards a version as already deleted")               \

@@ -22,7 +22,12 @@ bool backup_knowledge_decode(struct bytes from, struct timestamp *known, uint32_
     return reader_finished(&reader);
 }
 
+void backup_merge_deinit(struct backup_merge *merge) {
+    arena_deinit(&merge->bodies);
+}
+
 void backup_merge_begin(struct backup_merge *merge) {
+    arena_clear(&merge->bodies);
     object_clear(&merge->object);
     merge->known = (struct timestamp){0};
 }
@@ -35,7 +40,8 @@ bool backup_merge_add(struct backup_merge *merge, struct bytes copy, struct time
     object_drop_superseded(&merge->object, &merge->received, known);
     if (timestamp_is_later(known, merge->known))
         merge->known = known;
-    return copy.size == 0 || object_merge(&merge->object, &merge->received) == OBJECT_OK;
+    return copy.size == 0 ||
+           object_merge(&merge->object, &merge->received, &merge->bodies) == OBJECT_OK;
 }
 
 void backup_merge_end(struct backup_merge *merge) {

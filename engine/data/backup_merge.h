@@ -20,11 +20,14 @@ void backup_knowledge_encode(const struct timestamp *known, uint32_t trees, stru
 /* False unless the bytes are about exactly this many trees. */
 MUST_USE bool backup_knowledge_decode(struct bytes from, struct timestamp *known, uint32_t trees);
 
+/* The zero value is ready for backup_merge_begin(). */
 struct backup_merge {
     struct object object, received;
     struct timestamp known;
+    struct arena bodies; /* of `object` */
 };
 
+void backup_merge_deinit(struct backup_merge *merge);
 void backup_merge_begin(struct backup_merge *merge);
 /* Values are borrowed from `copy`. False when it is no object, or there are too many actors. */
 MUST_USE bool backup_merge_add(struct backup_merge *merge, struct bytes copy,

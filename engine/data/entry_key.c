@@ -24,8 +24,9 @@ void entry_key_encode(const struct entry_key *entry, struct buffer *to) {
         put_big_endian(to, entry->partition, 2);
         buffer_put_u8(to, entry->leaf);
         break;
+    case ENTRY_DEADLINE:
     case ENTRY_GRAVE:
-        buffer_put_u8(to, ENTRY_GRAVE);
+        buffer_put_u8(to, (uint8_t)entry->space);
         put_big_endian(to, entry->at, 8);
         put_big_endian(to, entry->partition, 2);
         buffer_put_u8(to, entry->leaf);
@@ -48,8 +49,9 @@ bool entry_key_decode(struct bytes from, struct entry_key *entry) {
         decoded.space = ENTRY_HINT;
         decoded.target = take_big_endian(&reader, 8);
         break;
+    case ENTRY_DEADLINE:
     case ENTRY_GRAVE:
-        decoded.space = ENTRY_GRAVE;
+        decoded.space = (enum entry_space)from.data[0];
         decoded.at = take_big_endian(&reader, 8);
         break;
     case ENTRY_META:

@@ -3,6 +3,7 @@
  *     data   'd' partition(2, big-endian) leaf(1) key
  *     hint   'h' target member id(8, big-endian) partition(2) leaf(1) key
  *     grave  'g' timestamp(8, big-endian) partition(2) leaf(1) key    (reaper.h)
+ *     due    'e' deadline(8, big-endian) partition(2) leaf(1) key     (expiry.h)
  *     meta   'm' name
  *
  * By this order each of these is one contiguous range: a partition, a Merkle leaf of it, all hints
@@ -14,13 +15,19 @@
 
 #include "engine/base/bytes.h"
 
-enum entry_space { ENTRY_DATA = 'd', ENTRY_GRAVE = 'g', ENTRY_HINT = 'h', ENTRY_META = 'm' };
+enum entry_space {
+    ENTRY_DATA = 'd',
+    ENTRY_DEADLINE = 'e',
+    ENTRY_GRAVE = 'g',
+    ENTRY_HINT = 'h',
+    ENTRY_META = 'm',
+};
 enum { ENTRY_LEAF_PREFIX_SIZE = 4 };
 
 struct entry_key {
     enum entry_space space;
     uint64_t target;    /* of a hint */
-    uint64_t at;        /* of a grave: the tombstone's timestamp */
+    uint64_t at;        /* of a grave: the tombstone's timestamp; of a deadline: when it is due */
     uint16_t partition; /* of all but meta entries */
     uint8_t leaf;       /* the same */
     struct bytes key;   /* the client's key, or a meta entry's name; borrowed */

@@ -13,6 +13,12 @@ static int tie_rank(const struct sibling *sibling) {
     return (sibling->flags & SIBLING_TOMBSTONE) != 0 ? 1 : 2;
 }
 
+static int compare_contents(const struct sibling *left, const struct sibling *right) {
+    int order = bytes_compare(left->value, right->value);
+    uint64_t ours = left->expires_at_milliseconds, theirs = right->expires_at_milliseconds;
+    return order != 0 ? order : (ours > theirs) - (ours < theirs);
+}
+
 /* The total order in which blind writes supersede and winners win. A blind write that two owners
  * have minted has two dots. Values are compared first, so that no rival sorts between them. */
 static bool is_older(const struct sibling *left, const struct sibling *right) {
@@ -20,8 +26,12 @@ static bool is_older(const struct sibling *left, const struct sibling *right) {
         return left->at.value < right->at.value;
     int order = tie_rank(left) - tie_rank(right);
     if (order == 0 && (left->flags & (SIBLING_BLIND | SIBLING_OVERTAKEN)) == SIBLING_BLIND)
-        order = bytes_compare(left->value, right->value);
+        order = compare_contents(left, right);
     return (order != 0 ? order : dot_compare(left->dot, right->dot)) < 0;
+}
+
+bool sibling_is_older(const struct sibling *left, const struct sibling *right) {
+    return is_older(left, right);
 }
 
 void object_clear(struct object *object) {
@@ -38,6 +48,7 @@ static struct sibling sibling_of(const struct object_write *write, struct dot do
                             .at = write->at,
                             .flags = (uint8_t)((write->tombstone ? SIBLING_TOMBSTONE : 0) |
                                                (write->blind ? SIBLING_BLIND : 0)),
+                            .expires_at_milliseconds = write->tombstone ? 0 : write->deadline,
                             .value = write->tombstone ? (struct bytes){0} : write->value};
 }
 
@@ -111,9 +122,12 @@ enum object_status object_write(struct object *object, uint64_t actor,
         return OBJECT_FULL;
     bool keeps_overtaken = leaves_few(object, write, minted, context, true);
     struct timestamp reach = context == NULL ? (struct timestamp){0} : context->reach;
+    struct sibling written = sibling_of(write, minted);
     uint32_t kept = 0;
     for (uint32_t i = 0; i < object->sibling_count; i++) {
         const struct sibling *sibling = &object->siblings[i];
+        if (sibling->body.size > 0 && siblings_are_twins(sibling, &written))
+            written.body = sibling->body;
         bool may_stay = keeps_overtaken || (sibling->flags & SIBLING_OVERTAKEN) == 0;
         if (may_stay && !write_supersedes(write, minted, context, sibling))
             object->siblings[kept++] = *sibling;
@@ -122,7 +136,6 @@ enum object_status object_write(struct object *object, uint64_t actor,
     }
     object->sibling_count = kept;
     vector_copy(&object->vector, &next);
-    struct sibling written = sibling_of(write, minted);
     written.reach = limit_reach(reach, write);
     insert_sibling(object, &written);
     *dot = minted;
@@ -183,11 +196,25 @@ static uint32_t drop_surplus(struct sibling merged[MERGED_MAX], uint32_t count) 
     return count;
 }
 
-enum object_status object_merge(struct object *object, const struct object *other) {
+static bool has_bodies(const struct object *object) {
+    for (uint32_t i = 0; i < object->sibling_count; i++) {
+        if (object->siblings[i].body.size > 0)
+            return true;
+    }
+    return false;
+}
+
+enum object_status object_merge(struct object *object, const struct object *other,
+                                struct arena *arena) {
     struct sibling merged[MERGED_MAX];
     uint32_t count = drop_surplus(merged, merge_siblings(object, other, merged));
     if (!vector_join(&object->vector, &other->vector))
         return OBJECT_FULL;
+    /* Superseded siblings give theirs too: one twin may have superseded the other. */
+    if (has_bodies(object))
+        object_give_bodies(object, merged, count, arena);
+    if (has_bodies(other))
+        object_give_bodies(other, merged, count, arena);
     memcpy(object->siblings, merged, count * sizeof merged[0]);
     object->sibling_count = count;
     return OBJECT_OK;
@@ -240,7 +267,8 @@ static bool is_copy(const struct sibling *sibling, const struct object_write *wr
     return sibling->at.value == write->at.value &&
            ((sibling->flags & SIBLING_BLIND) != 0) == write->blind &&
            ((sibling->flags & SIBLING_TOMBSTONE) != 0) == write->tombstone &&
-           (write->tombstone || bytes_equal(sibling->value, write->value));
+           (write->tombstone || (bytes_equal(sibling->value, write->value) &&
+                                 sibling->expires_at_milliseconds == write->deadline));
 }
 
 struct timestamp object_latest(const struct object *object) {
@@ -327,7 +355,8 @@ void object_drop_superseded(struct object *object, const struct object *other,
     uint32_t kept = 0;
     for (uint32_t i = 0; i < object->sibling_count; i++) {
         const struct sibling *sibling = &object->siblings[i];
-        if (sibling->at.value > known.value || object_sibling(other, sibling->dot) != NULL)
+        if (sibling->at.value > known.value || object_sibling(other, sibling->dot) != NULL ||
+            (sibling->body.size > 0 && object_twin(other, sibling) != NULL))
             object->siblings[kept++] = *sibling;
     }
     object->sibling_count = kept;
@@ -354,6 +383,8 @@ uint64_t object_digest(const struct object *object, struct bytes key) {
                                    .at = object->siblings[i].at,
                                    .overtaken = object->siblings[i].flags & SIBLING_OVERTAKEN};
     digest = hash64_seeded(bytes_of(stamps, object->sibling_count * sizeof stamps[0]), digest);
+    if (has_bodies(object))
+        digest = object_digest_bodies(object, digest);
     return digest == 0 ? 1 : digest;
 }
 

@@ -5,8 +5,8 @@
  *     | version u8 | vector (causal.h)                | siblings: n, sibling* |
  *     +------------+----------------------------------+-----------------------+
  *     sibling = actor's place in the vector, counter, timestamp u64, flags u8
- *               [, timestamp - reach  if flags & 0x40] [, expiry  if flags & 0x80]
- *               [, length, value      if not a tombstone]
+ *               [, timestamp - reach  if flags & 0x40] [, deadline  if flags & 0x80]
+ *               [, length, value      if not a tombstone] [, length, body  if flags & 0x20]
  *
  * Numbers without a width are varints. An object has only one encoding in each format. Format 1,
  * of release 0.1, is read and never written (docs/formats/objects.md).
@@ -20,12 +20,13 @@
  *     struct object object;
  *     object_clear(&object);
  *     object_write(&object, actor, &context, &write, &dot);  // by a client that had seen `context`
- *     object_merge(&object, &received);
+ *     object_merge(&object, &received, &arena);
  *     object_encode(&object, &buffer);
  */
 #ifndef DUNLIN_DATA_OBJECT_H
 #define DUNLIN_DATA_OBJECT_H
 
+#include "engine/base/arena.h"
 #include "engine/data/causal.h"
 
 enum { OBJECT_VERSION = 3, OBJECT_VERSION_OF_0_1 = 1 };
@@ -58,9 +59,15 @@ struct sibling {
     struct timestamp at;
     struct timestamp reach;           /* of a write with a context: earlier than `at`; 0: none */
     uint8_t flags;                    /* SIBLING_... */
-    uint64_t expires_at_milliseconds; /* wall time; 0: never (reserved for expiry) */
+    uint64_t expires_at_milliseconds; /* as it was written; 0: never. See sibling_deadline() */
     struct bytes value;               /* borrowed; empty for a tombstone */
+    struct bytes body;                /* borrowed; empty until it is updated (body.h) */
 };
+
+/* It has no deadline, and nobody has updated it. */
+static inline bool sibling_is_plain(const struct sibling *sibling) {
+    return (sibling->expires_at_milliseconds | sibling->body.size) == 0;
+}
 
 /* Values are borrowed from what the object was decoded from or written with. */
 struct object {
@@ -78,6 +85,7 @@ struct object_write {
     uint64_t counter;   /* the least counter that the dot may have */
     struct bytes value; /* ignored for a tombstone */
     struct timestamp at;
+    uint64_t deadline; /* wall time in milliseconds; 0: none. Ignored for a tombstone */
     bool tombstone;
     bool blind; /* the writer gave no context: the write supersedes what is older */
 };
@@ -94,14 +102,17 @@ MUST_USE enum object_status object_write(struct object *object, uint64_t actor,
 /* object := the join of both. A sibling survives when both have it, or when the side without it
  * does not know its dot. Siblings beyond OBJECT_SIBLINGS_MAX or OBJECT_VALUES_MAX are superseded,
  * the oldest first: a merge may not refuse them, because replicas must agree. On OBJECT_FULL the
- * object is unchanged. */
-MUST_USE enum object_status object_merge(struct object *object, const struct object *other);
+ * object is unchanged. Copies of one generation join their bodies, which may take `arena`. */
+MUST_USE enum object_status object_merge(struct object *object, const struct object *other,
+                                         struct arena *arena);
 /* The sibling with this dot. Null when it has been superseded, or was never here. */
 const struct sibling *object_sibling(const struct object *object, struct dot dot);
 /* Every replica calls this after a write or a merge. It marks siblings as overtaken that are older
  * than the newest blind one (by timestamp, value and dot), or within the reach of another, as if
  * the blind writer had seen them. It never hides the newest sibling of all. */
 void object_settle(struct object *object);
+/* By timestamp, value, deadline and dot: the order in which last write wins. */
+bool sibling_is_older(const struct sibling *left, const struct sibling *right);
 /* A blind sibling's reach is its own timestamp. */
 struct timestamp sibling_reach(const struct sibling *sibling);
 /* Prepares an object for a reader: removes overtaken siblings, and their dots from the vector,
@@ -148,15 +159,35 @@ static inline bool object_format_is_known(uint8_t format) {
     return format == OBJECT_VERSION || format == OBJECT_VERSION_OF_0_1;
 }
 
-/* A digest of key, vector, and the siblings' dots and timestamps: two objects have the same when
- * these are equal. It is 0 only for an object without siblings, which is never kept. A Merkle leaf
- * is the XOR of digests, and digest reads compare them. */
+/* A digest of key, vector, and the siblings' dots, timestamps and bodies: two objects have the same
+ * when these are equal. It is 0 only for an object without siblings, which is never kept. A Merkle
+ * leaf is the XOR of digests, and digest reads compare them. */
 uint64_t object_digest(const struct object *object, struct bytes key);
 
 /* The winner, for clients that want one value: the newest sibling that is no tombstone. Null when
  * there is none. So a value that no client has deleted is shown, whatever was deleted beside it. */
 const struct sibling *object_winner(const struct object *object);
-/* Siblings that are neither tombstones nor overtaken. */
+/* Siblings that are neither tombstones nor overtaken. Like object_winner(), it knows no clock and
+ * no sums: readers use generation.h. */
 uint32_t object_live_count(const struct object *object);
+
+/* The timestamp of the write, or of its last update. */
+struct timestamp sibling_last_change(const struct sibling *sibling);
+struct timestamp object_last_change(const struct object *object);
+/* The timestamp of the write with this dot, or of the update with this actor and timestamp. False
+ * when the object has neither. */
+MUST_USE bool object_time_of(const struct object *object, struct dot dot, struct timestamp *at);
+/* It has a deadline or a body, which programs before protocol 7 do not understand. */
+bool object_needs_types(struct bytes encoded);
+
+/* --- shared by the files of this module */
+
+/* Whether both are one SET, which two owners may have minted: one generation with two dots. */
+bool siblings_are_twins(const struct sibling *left, const struct sibling *right);
+const struct sibling *object_twin(const struct object *object, const struct sibling *sibling);
+/* Joins each of the object's bodies into those of `siblings` that are the same generation. */
+void object_give_bodies(const struct object *object, struct sibling *siblings, uint32_t count,
+                        struct arena *arena);
+uint64_t object_digest_bodies(const struct object *object, uint64_t digest);
 
 #endif

@@ -1,12 +1,14 @@
 /* The bytes of an object. object.h draws them. */
 #include "engine/data/object.h"
 
+#include "engine/data/body.h"
 #include "engine/data/dot_order.h"
 
 enum {
     SIBLING_FLAGS_KNOWN = SIBLING_TOMBSTONE | SIBLING_BLIND | SIBLING_OVERTAKEN,
     SIBLING_EXPIRES = 0x80, /* in encoded flags: an expiry follows */
     SIBLING_REACHES = 0x40, /* likewise: its reach */
+    SIBLING_UPDATED = 0x20, /* likewise: its body */
     SIBLING_SIZE_MAX = 2 + 10 + 8 + 1 + 10 + 10 + 10,
 };
 
@@ -19,13 +21,16 @@ static void encode_sibling(const struct sibling *sibling, uint32_t actor_positio
     buffer_put_varint(to, sibling->dot.counter);
     buffer_put_u64(to, sibling->at.value);
     buffer_put_u8(to, (uint8_t)(sibling->flags | (expires ? SIBLING_EXPIRES : 0) |
-                                (reaches ? SIBLING_REACHES : 0)));
+                                (reaches ? SIBLING_REACHES : 0) |
+                                (sibling->body.size > 0 ? SIBLING_UPDATED : 0)));
     if (reaches)
         buffer_put_varint(to, sibling->at.value - sibling->reach.value);
     if (expires)
         buffer_put_varint(to, sibling->expires_at_milliseconds);
     if ((sibling->flags & SIBLING_TOMBSTONE) == 0)
         buffer_put_bytes(to, sibling->value);
+    if (sibling->body.size > 0)
+        buffer_put_bytes(to, sibling->body);
 }
 
 void object_encode(const struct object *object, struct buffer *to) {
@@ -44,6 +49,15 @@ void object_encode(const struct object *object, struct buffer *to) {
     }
 }
 
+/* A tombstone is never updated, and a counter is founded by no SET. */
+static bool decode_body(struct reader *from, struct sibling *sibling) {
+    sibling->body = reader_bytes(from);
+    if ((sibling->flags & SIBLING_TOMBSTONE) != 0 || !body_is_valid(sibling->body))
+        return false;
+    return body_of(sibling->body).type != BODY_COUNTER ||
+           ((sibling->flags & SIBLING_BLIND) == 0 && sibling->value.size == 0);
+}
+
 static bool decode_sibling(struct reader *from, const struct version_vector *vector,
                            struct sibling *sibling) {
     uint64_t actor_position = reader_varint(from);
@@ -55,7 +69,7 @@ static bool decode_sibling(struct reader *from, const struct version_vector *vec
     uint8_t flags = reader_u8(from);
     bool expires = (flags & SIBLING_EXPIRES) != 0;
     bool reaches = (flags & SIBLING_REACHES) != 0;
-    sibling->flags = (uint8_t)(flags & ~(SIBLING_EXPIRES | SIBLING_REACHES));
+    sibling->flags = (uint8_t)(flags & ~(SIBLING_EXPIRES | SIBLING_REACHES | SIBLING_UPDATED));
     uint64_t before = reaches ? reader_varint(from) : 0;
     sibling->reach.value = reaches ? sibling->at.value - before : 0;
     bool reach_valid = !reaches || (before > 0 && before < sibling->at.value &&
@@ -63,6 +77,9 @@ static bool decode_sibling(struct reader *from, const struct version_vector *vec
     sibling->expires_at_milliseconds = expires ? reader_varint(from) : 0;
     bool tombstone = (sibling->flags & SIBLING_TOMBSTONE) != 0;
     sibling->value = tombstone ? (struct bytes){0} : reader_bytes(from);
+    sibling->body = (struct bytes){0};
+    if ((flags & SIBLING_UPDATED) != 0 && !decode_body(from, sibling))
+        return false;
     bool covered = sibling->dot.counter > 0 && sibling->dot.counter <= last.counter &&
                    (vector->gap_count == 0 || !vector_has_gap(vector, sibling->dot));
     bool flags_known = (sibling->flags & ~SIBLING_FLAGS_KNOWN) == 0;
@@ -79,7 +96,8 @@ static bool decode_vector(struct reader *from, uint8_t format, struct version_ve
 
 static bool fits_format(const struct sibling *sibling, uint8_t format) {
     return format != OBJECT_VERSION_OF_0_1 ||
-           ((sibling->flags & SIBLING_OVERTAKEN) == 0 && sibling->reach.value == 0);
+           ((sibling->flags & SIBLING_OVERTAKEN) == 0 && sibling->reach.value == 0 &&
+            sibling->body.size == 0);
 }
 
 static bool decode_all(struct reader *from, struct object *object) {

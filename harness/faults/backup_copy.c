@@ -195,6 +195,7 @@ bool backup_copy_judge(const struct backup_copy *copy, struct history *history,
         memory_release(judging->opened[i].known);
     }
     arena_deinit(&judging->values);
+    backup_merge_deinit(&judging->merge);
     buffer_deinit(&judging->key);
     buffer_deinit(&judging->entry);
     memory_release(judging->opened);

@@ -41,7 +41,8 @@ void claims_entry(struct claims *claims, uint32_t node, struct bytes name, struc
     struct stored stored = {.node = node, .target = AS_DATA, .sequence = sequence};
     if (sequence == 0 && claims->nodes[node].has_lost_disk)
         claims->old_disks |= node_bit(node);
-    if (!entry_key_decode(name, &entry) || entry.space == ENTRY_GRAVE)
+    if (!entry_key_decode(name, &entry) || entry.space == ENTRY_GRAVE ||
+        entry.space == ENTRY_DEADLINE)
         return;
     if (entry.space == ENTRY_META) {
         if (bytes_equal(entry.key, bytes_of_text(node_record_name(NODE_RECORD_MAP))))

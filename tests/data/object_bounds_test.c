@@ -62,7 +62,7 @@ static void too_many_actors_are_refused(void **state) {
     struct object other;
     object_clear(&other);
     (void)objects_put(&other, 9999, &NOTHING, "w", 1);
-    assert_int_equal(object_merge(&object, &other), OBJECT_FULL);
+    assert_int_equal(object_merge(&object, &other, &objects_arena), OBJECT_FULL);
     objects_assert_same(&object, &before);
 }
 

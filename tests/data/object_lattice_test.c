@@ -2,6 +2,7 @@
  * had seen. */
 #include "engine/base/prng.h"
 #include "engine/data/object.h"
+#include "tests/data/support/objects.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -69,7 +70,7 @@ static void write_at(struct history *history, uint32_t replica, bool blind) {
 }
 
 static void deliver(struct history *history, uint32_t from, uint32_t to) {
-    assert_int_equal(object_merge(&history->replicas[to], &history->replicas[from]), OBJECT_OK);
+    objects_merge(&history->replicas[to], &history->replicas[from]);
     history->known[to] |= history->known[from];
 }
 
@@ -122,7 +123,7 @@ static void assert_same(const struct object *left, const struct object *right) {
 static void join(struct object *result, const struct object *left, const struct object *right) {
     if (result != left)
         *result = *left;
-    assert_int_equal(object_merge(result, right), OBJECT_OK);
+    objects_merge(result, right);
 }
 
 static void check_laws(const struct object *a, const struct object *b, const struct object *c) {
@@ -194,7 +195,7 @@ static void deliver_in_any_order(struct history *history, const struct object *m
         if (lose_some && prng_chance(&history->prng, 1, 3))
             continue;
         struct object *to = &history->replicas[next % REPLICAS];
-        assert_int_equal(object_merge(to, &messages[next / REPLICAS]), OBJECT_OK);
+        objects_merge(to, &messages[next / REPLICAS]);
         object_settle(to);
     }
 }

@@ -2,9 +2,11 @@
  *
  * The input is two objects: a length byte pair, the first, the second.
  */
-#include "engine/data/object.h"
+#include "engine/data/generation.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
+
+static struct arena arena;
 
 static void check_same(const struct object *left, const struct object *right) {
     struct buffer left_bytes = {0};
@@ -47,25 +49,48 @@ static bool agree(const struct object *left, const struct object *right) {
     return true;
 }
 
+/* What a reader is shown is what the view says, and an increment that succeeds is shown. */
+static void check_updates(struct object *object, struct object *scratch) {
+    struct wall_time now = {100};
+    struct key_view view, shown;
+    object_view(object, now, &view);
+    *scratch = *object;
+    object_present(scratch, now, &arena);
+    object_view(scratch, now, &shown);
+    CHECK(object_live_count(scratch) == view.value_count && shown.deadline == view.deadline);
+    CHECK(view.value_count == 0 || bytes_equal(object_winner(scratch)->value, view.value));
+    struct updater updater = {.object = object, .arena = &arena, .actor = 7, .now = now};
+    updater.at.value = object_last_change(object).value + 1;
+    int64_t sum, read;
+    if (updater_increment(&updater, -3, &sum) != UPDATE_DONE)
+        return;
+    object_view(object, now, &view);
+    CHECK(counter_parse(view.value, &read) && read == sum);
+    if (updater_set_deadline(&updater, 99) == UPDATE_DONE)
+        CHECK(!object_exists(object, now));
+}
+
 static void check_merge(const struct object *first, const struct object *second) {
     static struct object left;
     static struct object right;
     left = *first;
     right = *second;
-    enum object_status status = object_merge(&left, second);
-    CHECK(status == object_merge(&right, first));
+    enum object_status status = object_merge(&left, second, &arena);
+    CHECK(status == object_merge(&right, first, &arena));
     if (status == OBJECT_FULL) {
         check_same(&left, first);
         check_same(&right, second);
         return;
     }
     check_same(&left, &right);
-    CHECK(object_merge(&left, second) == OBJECT_OK);
+    CHECK(object_digest(&left, (struct bytes){0}) == object_digest(&right, (struct bytes){0}));
+    CHECK(object_merge(&left, second, &arena) == OBJECT_OK);
     check_same(&left, &right);
     if (left.sibling_count > 0) {
         object_settle(&left);
         CHECK(left.sibling_count > 0);
     }
+    check_updates(&left, &right);
     struct object_write write = {.value = bytes_of_text("v")};
     struct dot dot;
     if (object_write(&left, 7, &second->vector, &write, &dot) == OBJECT_OK)
@@ -89,5 +114,6 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     bool second_valid = decode(bytes_slice(rest, split, rest.size - split), &second);
     if (first_valid && second_valid && agree(&first, &second))
         check_merge(&first, &second);
+    arena_clear(&arena);
     return 0;
 }

@@ -1,16 +1,20 @@
 /* Causal commands: DGET DSET DDEL DLOCAL.
  *
  *     DGET key [R n] [PR n]               -> [context, value...]
+ *     DGET key [R n] [PR n] EXPIRY        -> [what PEXPIRETIME says, [context, value...]]
  *     DSET key context value [options]    -> the new context
  *     DDEL key context [options]          -> the new context
- *     DLOCAL key                          -> [[actor, counter, timestamp, kind, value]...]
+ *     DLOCAL key                          -> [[actor, counter, timestamp, kind, value]...],
+ *                                            each with deadline and sum if it may have either
  *
  *     options: W n, DW n, PW n, and SIBLINGS, with which the answer is [the new context, 1 when
  *     other values stand beside it]
  *
  * The context is opaque to clients. An empty one says "I have seen nothing".
  */
+#include "engine/data/body.h"
 #include "engine/data/context.h"
+#include "engine/data/generation.h"
 #include "engine/node/client/command_internal.h"
 
 /* Reads one option and its number into `quorum`. `least` is the smallest number that makes
@@ -59,7 +63,7 @@ static bool take_options(struct session *session, const struct call *call, uint3
     return true;
 }
 
-enum { WANTS_SIBLINGS = 1 << 8 }; /* in a slot's detail, beside the copies */
+enum { WANTS_SIBLINGS = 1 << 8, WANTS_EXPIRY = 1 << 9 }; /* in a slot's detail, beside the copies */
 
 void command_causal_write(struct session *session, const struct call *original) {
     struct call without_last = *original;
@@ -97,8 +101,12 @@ void command_causal_write(struct session *session, const struct call *original) 
 
 void command_causal_read(struct session *session, const struct call *call) {
     struct operation get = session_operation(OPERATION_GET, call->words[1]);
-    if (!take_options(session, call, 2, &get))
+    bool wants_expiry = call->count > 2 && command_word_is(call->words[call->count - 1], "EXPIRY");
+    struct call without_last = *call;
+    without_last.count -= wants_expiry;
+    if (!take_options(session, &without_last, 2, &get))
         return;
+    call->slot->detail = wants_expiry ? WANTS_EXPIRY : 0;
     buffer_append(&call->slot->key, call->words[1]);
     session_submit(session, call->sequence, 0, &get);
 }
@@ -123,6 +131,14 @@ static void put_context(struct session *session, struct buffer *out,
 void command_put_siblings(struct session *session, const struct call *call,
                           const struct operation_result *result, struct buffer *out) {
     const struct object *object = result->object;
+    if ((call->slot->detail & WANTS_EXPIRY) != 0) {
+        struct key_view view;
+        object_view(object, (struct wall_time){0}, &view); /* what has expired is left out */
+        resp_put_array(out, 2);
+        resp_put_integer(out, view.value_count == 0            ? -2
+                              : view.deadline == DEADLINE_NONE ? -1
+                                                               : (int64_t)view.deadline);
+    }
     resp_put_array(out, 1 + object_live_count(object));
     put_context(session, out, &object->vector, buffer_bytes(&call->slot->key));
     for (uint32_t i = 0; i < object->sibling_count; i++) {
@@ -139,7 +155,7 @@ void command_put_held(struct session *session, const struct call *call,
     for (uint32_t i = 0; i < result->object->sibling_count; i++) {
         const struct sibling *sibling = &result->object->siblings[i];
         bool is_tombstone = (sibling->flags & SIBLING_TOMBSTONE) != 0;
-        resp_put_array(out, 5);
+        resp_put_array(out, sibling_is_plain(sibling) ? 5 : 7);
         buffer_clear(actor);
         text_append_hex64(actor, sibling->dot.actor);
         resp_put_bulk(out, buffer_bytes(actor));
@@ -147,6 +163,11 @@ void command_put_held(struct session *session, const struct call *call,
         resp_put_integer(out, (int64_t)sibling->at.value);
         resp_put_text(out, is_tombstone ? "tombstone" : "value");
         resp_put_bulk(out, is_tombstone ? (struct bytes){0} : sibling->value);
+        if (sibling_is_plain(sibling))
+            continue;
+        struct body body = body_of(sibling->body);
+        resp_put_integer(out, (int64_t)sibling_deadline(sibling));
+        resp_put_integer(out, (int64_t)body_sum(&body));
     }
 }
 

@@ -1,7 +1,8 @@
 #include "engine/node/coordinator/coordinator_internal.h"
 
-void coordinator_get_complete(struct node *node, struct link_id link, uint64_t tag,
-                              struct bytes encoded) {
+/* DLOCAL shows what is stored, whatever the clock says. */
+static void complete_read(struct node *node, struct link_id link, uint64_t tag,
+                          struct bytes encoded, bool as_stored) {
     struct object object;
     struct operation_result result = {.status = OPERATION_OK, .object = &object};
     object_clear(&object);
@@ -9,7 +10,16 @@ void coordinator_get_complete(struct node *node, struct link_id link, uint64_t t
         result = (struct operation_result){.status = OPERATION_FAILED,
                                            .reason = "what is held cannot be read"};
     object_leave_out_overtaken(&object);
+    struct arena digits = {0};
+    if (!as_stored)
+        object_present(&object, node->wall, &digits);
     node->complete(node, link, tag, &result);
+    arena_deinit(&digits);
+}
+
+void coordinator_get_complete(struct node *node, struct link_id link, uint64_t tag,
+                              struct bytes encoded) {
+    complete_read(node, link, tag, encoded, false);
 }
 
 /* A new cluster of which one node never came up would otherwise not say what it waits for. */
@@ -50,8 +60,8 @@ static bool answer_locally(struct node *node, const struct operation *operation,
         return true;
     }
     if (known) {
-        coordinator_get_complete(node, operation->link, operation->tag,
-                                 status == STORE_ABSENT ? (struct bytes){0} : value);
+        complete_read(node, operation->link, operation->tag,
+                      status == STORE_ABSENT ? (struct bytes){0} : value, !request->must_hold);
         return true;
     }
     coordinator_fail_operation(node, operation,

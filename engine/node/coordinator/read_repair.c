@@ -64,11 +64,13 @@ bool read_merge(struct request *request, struct request_slot *slot, struct bytes
     CHECK(decoded);
     object_drop_superseded(&received, &held, known_before);
     object_drop_superseded(&held, &received, known);
-    if (object_merge(&received, &held) != OBJECT_OK)
+    struct arena bodies = {0}; /* a merge that fails takes none of it */
+    if (object_merge(&received, &held, &bodies) != OBJECT_OK)
         return false;
     object_settle(&received);
     struct buffer encoded = {0};
     object_encode(&received, &encoded);
+    arena_deinit(&bodies);
     bool is_taken = take_merged(request, slot, payload, buffer_bytes(&encoded));
     buffer_deinit(&encoded);
     return is_taken;

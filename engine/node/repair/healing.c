@@ -48,9 +48,10 @@ static bool meets_own_keys(const struct store_damage *damage) {
     return meets_prefix(damage, bytes_of(PREFIX, sizeof PREFIX));
 }
 
-/* Tallies and graves of any partition may be lost: all are counted anew, and their graves dug. */
+/* Tallies and index entries of any partition may be lost: all are counted and indexed anew. */
 static bool meets_all_partitions(const struct store_damage *damage) {
-    return meets_own_keys(damage) || meets_space(damage, ENTRY_GRAVE);
+    return meets_own_keys(damage) || meets_space(damage, ENTRY_GRAVE) ||
+           meets_space(damage, ENTRY_DEADLINE);
 }
 
 /* The log's tallies end where the log does, and an empty store has none: there the trees say what

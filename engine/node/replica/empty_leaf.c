@@ -35,10 +35,11 @@ static bool comes_next(const struct node *node, const struct empty_leaf *leaf, s
            (!leaf->has_last || bytes_compare(key, leaf->last) > 0);
 }
 
-/* One value. A delete needs a grave, and what is older than all that is known here was deleted. */
+/* One value. A delete and a deadline need an index entry, and what is older than all that is known
+ * here was deleted. */
 static bool is_plain(const struct empty_leaf *leaf, const struct object *object) {
     return object->sibling_count == 1 && object_live_count(object) == 1 &&
-           timestamp_is_later(object->siblings[0].at, leaf->known);
+           expiry_due(object) == 0 && timestamp_is_later(object->siblings[0].at, leaf->known);
 }
 
 bool empty_leaf_add(struct node *node, struct empty_leaf *leaf, struct bytes key,

@@ -19,7 +19,8 @@ void horizon_want_nothing(struct node *node) {
 bool horizon_has_passed(const struct node *node, const struct object *object) {
     struct timestamp reached = node->replica->horizon.reached;
     for (uint32_t i = 0; i < object->sibling_count; i++) {
-        if (!object_is_forgettable(&object->siblings[i], reached))
+        const struct sibling *sibling = &object->siblings[i];
+        if (!object_is_forgettable(sibling, reached) && !expiry_has_passed(node, sibling))
             return false;
     }
     return true;

@@ -98,6 +98,7 @@ bool horizon_recall(struct node *node, struct timestamp promised) {
 
 void horizon_start(struct node *node) {
     struct horizon *horizon = &node->replica->horizon;
+    expiry_start(node);
     if (node->config.anti_entropy_interval.nanoseconds == 0)
         return;
     /* Tombstones of an earlier life. */
@@ -166,6 +167,7 @@ void horizon_on_timer(struct node *node) {
         horizon->reached = reached;
         reaper_kick(node);
     }
+    expiry_on_watermark(node);
     deadlines_set(&node->deadlines, &horizon->timer,
                   instant_after(node->now, pause_between_promises(node)));
 }

@@ -21,6 +21,8 @@ struct merge {
     struct bytes value;
     struct tally_change tally;
     struct timestamp old_tombstone;
+    uint64_t old_due;            /* expiry_due() */
+    struct timestamp old_latest; /* object_latest(), if it was due */
     uint64_t old_digest;
     bool changed;
     bool existed;           /* see struct origin */
@@ -29,13 +31,13 @@ struct merge {
 };
 
 /* Whether a delete meets a value here that its sender did not know. Then the key did exist. */
-static bool meets_unknown_value(const struct object *received, const struct object *local) {
+static bool meets_unknown_value(const struct object *received, const struct object *local,
+                                struct wall_time now) {
     if (object_live_count(received) > 0)
         return false;
     for (uint32_t i = 0; i < local->sibling_count; i++) {
         const struct sibling *sibling = &local->siblings[i];
-        if ((sibling->flags & (SIBLING_TOMBSTONE | SIBLING_OVERTAKEN)) == 0 &&
-            !vector_covers(&received->vector, sibling->dot))
+        if (sibling_lives(sibling, now) && !vector_covers(&received->vector, sibling->dot))
             return true;
     }
     return false;
@@ -50,6 +52,7 @@ static struct timestamp find_newer(const struct object *received, const struct o
         return (struct timestamp){0};
     struct object_write write = {.value = written->value,
                                  .at = written->at,
+                                 .deadline = written->expires_at_milliseconds,
                                  .tombstone = (written->flags & SIBLING_TOMBSTONE) != 0,
                                  .blind = (written->flags & SIBLING_BLIND) != 0};
     return object_newer_than(local, &write);
@@ -57,8 +60,8 @@ static struct timestamp find_newer(const struct object *received, const struct o
 
 /* This node has told others that it takes nothing so old from clients any more. */
 static bool is_too_late(const struct node *node, const struct object *received, struct dot dot) {
-    const struct sibling *written = dot.counter == 0 ? NULL : object_sibling(received, dot);
-    return written != NULL && horizon_is_closed(node, written->at);
+    struct timestamp at;
+    return dot.counter != 0 && object_time_of(received, dot, &at) && horizon_is_closed(node, at);
 }
 
 /* What this node has never heard of, and takes for superseded only because it is so old. */
@@ -74,6 +77,16 @@ static void mark_discarded(struct node *node, const struct merge *merge,
     }
 }
 
+static bool has_updated_twins(const struct object *object) {
+    for (uint32_t i = 0; i < object->sibling_count; i++) {
+        const struct sibling *sibling = &object->siblings[i];
+        const struct sibling *twin = object_twin(object, sibling);
+        if (sibling->body.size > 0 && twin != NULL && twin != sibling)
+            return true;
+    }
+    return false;
+}
+
 /* Merges what came with what was found. The common case, where the new object supersedes the
  * old one, keeps the bytes that came. */
 static enum peer_status merge_objects(struct node *node, struct merge *merge) {
@@ -83,9 +96,12 @@ static enum peer_status merge_objects(struct node *node, struct merge *merge) {
     object_clear(local);
     if (merge->found && !object_decode(merge->old, local))
         return PEER_FAILED;
+    merge->old_due = expiry_due(local);
+    if (merge->old_due != 0)
+        merge->old_latest = object_latest(local);
     uint64_t old_digest = merge->old_digest = object_digest(local, merge->write->key);
     int64_t old_live = object_live_count(local) > 0;
-    merge->existed = old_live && meets_unknown_value(received, local);
+    merge->existed = old_live && meets_unknown_value(received, local, node->wall);
     MARK_IF(node, merge->existed, DELETE_MEETS_UNKNOWN_VALUE);
     uint64_t received_digest = object_digest(received, merge->write->key);
     merge->newer = find_newer(received, local, merge->write->dot);
@@ -102,7 +118,8 @@ static enum peer_status merge_objects(struct node *node, struct merge *merge) {
     if (merge->found && old_digest != received_digest) {
         horizon_make_room(node, local, received);
         horizon_make_room(node, received, local);
-        if (object_merge(received, local) != OBJECT_OK)
+        arena_clear(&node->replica->bodies);
+        if (object_merge(received, local, &node->replica->bodies) != OBJECT_OK)
             return PEER_FULL;
     }
     object_settle(received);
@@ -112,6 +129,9 @@ static enum peer_status merge_objects(struct node *node, struct merge *merge) {
     merge->changed = digest != old_digest;
     merge->is_gone = received->sibling_count == 0;
     MARK_IF(node, merge->changed && received->sibling_count > 1, SIBLINGS_MERGED);
+    MARK_IF(node, merge->changed && digest != received_digest && node->replica->bodies.used > 0,
+            BODIES_JOINED);
+    MARK_IF(node, merge->changed && has_updated_twins(received), UPDATES_REACH_TWIN);
     merge->value = merge->old;
     if (!merge->changed && !merge->is_gone)
         return PEER_OK;
@@ -158,17 +178,21 @@ static void count_hint(struct node *node, const struct merge *merge, uint64_t ol
         narrate_about_key(node, NOTE_DETAIL, "takes a hint for", member, merge->write->key);
 }
 
-/* Another replica has forgotten this delete already. From now on only what this node knows keeps
- * older values out. */
+/* Another replica has forgotten this delete, or removed this expired value, already. From now on
+ * only what this node knows keeps older values out. */
 static bool forgets_delete(const struct merge *merge) {
-    return merge->is_gone && merge->write->target == 0 && merge->old_tombstone.value != 0;
+    return merge->is_gone && merge->write->target == 0 &&
+           (merge->old_tombstone.value != 0 || merge->old_due != 0);
 }
 
 static enum store_status store_merged(struct node *node, struct merge *merge, uint64_t *sequence) {
     bool is_hint = merge->write->target != 0;
     if (forgets_delete(merge)) {
-        MARK(node, DELETE_FORGOTTEN_BY_MERGE, .key = merge->write->key);
-        enum store_status noted = horizon_note_removal(node, merge->old_tombstone);
+        MARK_IF(node, merge->old_tombstone.value != 0, DELETE_FORGOTTEN_BY_MERGE,
+                .key = merge->write->key);
+        MARK_IF(node, merge->old_due != 0, EXPIRED_REMOVED_BY_MERGE, .key = merge->write->key);
+        enum store_status noted =
+            horizon_note_removal(node, timestamp_later(merge->old_tombstone, merge->old_latest));
         if (noted != STORE_OK)
             return noted;
     }
@@ -182,6 +206,8 @@ static enum store_status store_merged(struct node *node, struct merge *merge, ui
         batch.tally.tally = tally_of(node, &merge->place);
         reaper_add_grave(node, &merge->place, merge->write->key, merge->received,
                          merge->old_tombstone, &batch, &grave);
+        expiry_index(node, &merge->place, merge->write->key, merge->old_due, merge->received,
+                     &batch);
     }
     enum store_status status = replica_store_write(node, &batch, sequence);
     if (status == STORE_OK && grave.size > 0 && merge->old.size > merge->value.size)

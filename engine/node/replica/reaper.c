@@ -102,6 +102,7 @@ enum store_status reaper_dig_again(struct node *node, struct bytes key,
     struct store_batch batch = {0};
     struct buffer grave = {0};
     reaper_add_grave(node, &place, key, object, (struct timestamp){0}, &batch, &grave);
+    expiry_index(node, &place, key, 0, object, &batch);
     uint64_t sequence;
     enum store_status status =
         batch.count == 0 ? STORE_OK : replica_store_write(node, &batch, &sequence);
@@ -263,10 +264,8 @@ static enum store_status reap(struct node *node) {
     return status;
 }
 
-void reaper_on_timer(struct node *node) {
+static enum store_status walk_graves(struct node *node) {
     struct reaper *reaper = &node->replica->reaper;
-    if (node->phase != NODE_SERVING)
-        return;
     enum store_status status = reaper->is_counted ? reap(node) : count_graves(node);
     if (status == STORE_ABSENT && !reaper->is_counted) {
         reaper->is_counted = true;
@@ -275,8 +274,20 @@ void reaper_on_timer(struct node *node) {
         begin_anew(reaper);
         status = STORE_OK;
     }
-    if (status == STORE_OK)
+    return status;
+}
+
+static bool has_failed(enum store_status status) {
+    return status != STORE_OK && status != STORE_ABSENT && status != STORE_NEED_BLOCK;
+}
+
+void reaper_on_timer(struct node *node) {
+    if (node->phase != NODE_SERVING)
+        return;
+    enum store_status graves = walk_graves(node);
+    enum store_status deadlines = expiry_walk(node);
+    if (graves == STORE_OK || deadlines == STORE_OK)
         schedule(node, duration_of_microseconds(REAPER_PAUSE_MICROSECONDS));
-    else if (status != STORE_ABSENT && status != STORE_NEED_BLOCK)
+    else if (has_failed(graves) || has_failed(deadlines))
         schedule(node, duration_of_milliseconds(RETRY_MILLISECONDS));
 }

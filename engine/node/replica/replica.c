@@ -43,6 +43,7 @@ void replica_deinit(struct replica *replica) {
     replica_queues_deinit(replica);
     buffer_deinit(&replica->entry);
     buffer_deinit(&replica->merged);
+    arena_deinit(&replica->bodies);
     hints_deinit(&replica->hints);
     records_deinit(&replica->records);
     trust_deinit(&replica->trust);
@@ -50,6 +51,7 @@ void replica_deinit(struct replica *replica) {
     recount_deinit(&replica->recount);
     horizon_deinit(&replica->horizon);
     reaper_deinit(&replica->reaper);
+    expiry_deinit(&replica->expiry);
 }
 
 /* --- the store -------------------------------------------------------------------------------- */

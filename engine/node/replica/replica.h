@@ -26,6 +26,7 @@
 #include "engine/node/replica/clock_lead.h"
 #include "engine/node/replica/conversion.h"
 #include "engine/node/replica/empty_leaf.h"
+#include "engine/node/replica/expiry.h"
 #include "engine/node/replica/filing.h"
 #include "engine/node/replica/former_layout.h"
 #include "engine/node/replica/hints.h"
@@ -185,6 +186,7 @@ struct replica {
     bool log_is_late;                /* nothing waits for it until it has caught up */
     struct buffer entry;             /* the last that replica_entry() has made */
     struct buffer merged;            /* the last object that a merge has made */
+    struct arena bodies;             /* of the object at hand; whoever uses it clears it first */
     struct clock_lead clock_lead;
 
     struct records records;
@@ -193,6 +195,7 @@ struct replica {
     struct former_layout former;
     struct horizon horizon;
     struct reaper reaper;
+    struct expiry expiry;
     struct recount recount;
     struct conversion conversion;
     uint64_t unreadable; /* how often this process has met a stored object that it cannot decode */
@@ -258,6 +261,9 @@ void replica_note_unreadable(struct node *node, struct bytes value);
 /* Writes a batch, after any records that are staged, and notes its sequence number. */
 MUST_USE enum store_status replica_store_write(struct node *node, const struct store_batch *batch,
                                                uint64_t *sequence);
+/* The same for a batch that frees space: it may use the disk's reserve. */
+MUST_USE enum store_status replica_store_collect(struct node *node, const struct store_batch *batch,
+                                                 uint64_t *sequence);
 /* What a write is to be merged with: where the key may be lost, what older sources have, or
  * nothing. Never STORE_CORRUPT. */
 MUST_USE enum store_status replica_get(struct node *node, struct bytes entry, uint64_t waiter,

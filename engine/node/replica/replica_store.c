@@ -33,6 +33,11 @@ enum store_status replica_store_write(struct node *node, const struct store_batc
                                       uint64_t *sequence) {
     if (adds_data(batch) && !store_admits_data(node->store))
         return STORE_FULL;
+    return replica_store_collect(node, batch, sequence);
+}
+
+enum store_status replica_store_collect(struct node *node, const struct store_batch *batch,
+                                        uint64_t *sequence) {
     enum store_status status =
         node->replica->records.staged == 0 ? STORE_OK : replica_save_records(node);
     return status == STORE_OK ? write_batch(node, batch, sequence) : status;

@@ -144,6 +144,7 @@ void backup_reader_close(struct backup_reader *reader) {
         memory_release(source->known);
     }
     LIST_DEINIT(&reader->streams);
+    backup_merge_deinit(&reader->merge);
     memory_release(reader->sources);
     memory_release(reader);
 }

@@ -43,6 +43,9 @@ void store_print_key(struct bytes key, const struct store_options *options) {
     case ENTRY_HINT:
         printf("hint for %016" PRIx64 " %u/%u ", decoded.target, decoded.partition, decoded.leaf);
         break;
+    case ENTRY_DEADLINE:
+        printf("deadline %" PRIu64 " %u/%u ", decoded.at, decoded.partition, decoded.leaf);
+        break;
     case ENTRY_GRAVE:
         printf("grave %" PRIu64 " %u/%u ", decoded.at, decoded.partition, decoded.leaf);
         break;
@@ -68,9 +71,11 @@ static void print_json_key(struct bytes key) {
         printf("{\"space\":\"hint\",\"target\":\"%016" PRIx64 "\",\"partition\":%u,\"leaf\":%u",
                decoded.target, decoded.partition, decoded.leaf);
         break;
+    case ENTRY_DEADLINE:
     case ENTRY_GRAVE:
-        printf("{\"space\":\"grave\",\"at\":%" PRIu64 ",\"partition\":%u,\"leaf\":%u", decoded.at,
-               decoded.partition, decoded.leaf);
+        printf("{\"space\":\"%s\",\"at\":%" PRIu64 ",\"partition\":%u,\"leaf\":%u",
+               decoded.space == ENTRY_GRAVE ? "grave" : "deadline", decoded.at, decoded.partition,
+               decoded.leaf);
         break;
     case ENTRY_META:
         fputs("{\"space\":\"meta\"", stdout);

@@ -6,6 +6,8 @@
 
 #include <cmocka.h>
 
+struct arena objects_arena;
+
 struct dot objects_put(struct object *object, uint64_t actor, const struct version_vector *seen,
                        const char *value, uint64_t at) {
     struct object_write write = {.value = bytes_of_text(value), .at = {at}};
@@ -15,7 +17,7 @@ struct dot objects_put(struct object *object, uint64_t actor, const struct versi
 }
 
 void objects_merge(struct object *object, const struct object *other) {
-    assert_int_equal(object_merge(object, other), OBJECT_OK);
+    assert_int_equal(object_merge(object, other, &objects_arena), OBJECT_OK);
 }
 
 bool objects_hold(const struct object *object, const char *value) {

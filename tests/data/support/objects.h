@@ -10,6 +10,9 @@
 
 static const struct version_vector NOTHING = {0};
 
+/* Holds the bodies that merges have joined, until a test clears it. */
+extern struct arena objects_arena;
+
 /* A put of a text with what the client had seen; gives back the dot. */
 struct dot objects_put(struct object *object, uint64_t actor, const struct version_vector *seen,
                        const char *value, uint64_t at);

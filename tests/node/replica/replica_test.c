@@ -149,7 +149,7 @@ static void draw_write(struct fixture *fixture, struct cell *cell, struct peer_m
             !vector_covers(&sent.vector, held.siblings[i].dot))
             cell->wanted.flags |= PEER_FLAG_EXISTED;
     }
-    assert_int_equal(object_merge(&held, &sent), OBJECT_OK);
+    assert_int_equal(object_merge(&held, &sent, &(struct arena){0}), OBJECT_OK);
     object_settle(&held);
     buffer_clear(&cell->next);
     object_encode(&held, &cell->next);

@@ -59,6 +59,7 @@ struct audit {
     LIST_OF(struct tombstone) tombstones;
     uint64_t graves_behind;  /* the reaper, which does not look back */
     uint64_t writes_unnoted; /* in hints, and older than the node believes the oldest to be */
+    uint64_t unindexed;      /* cancels out if objects and the index of deadlines agree */
     struct object object;
 };
 
@@ -69,6 +70,8 @@ static void see_object(struct audit *audit, struct bytes key) {
     tally->digest ^= object_digest(&audit->object, key);
     tally->count += object_live_count(&audit->object) > 0;
     audit->stock.keys += object_live_count(&audit->object) > 0;
+    if (expiry_due(&audit->object) != 0)
+        audit->unindexed ^= hash64_seeded(key, expiry_due(&audit->object));
     if (deleted.value != 0)
         *LIST_ADD(&audit->tombstones) = (struct tombstone){.key = hash64(key), .at = deleted};
 }
@@ -99,6 +102,11 @@ static void see_entry(void *context, const struct store_entry *entry) {
     struct entry_key key;
     if (!entry_key_decode(entry->key, &key) || key.space == ENTRY_META)
         return;
+    if (key.space == ENTRY_DEADLINE) {
+        audit->unindexed ^= hash64_seeded(key.key, key.at);
+        assert_true(key.at >= audit->node->replica->expiry.first_due);
+        return;
+    }
     if (key.space == ENTRY_GRAVE) {
         see_grave(audit, &key, entry->key);
         return;
@@ -131,6 +139,7 @@ static void compare_hints_and_graves(const struct audit *audit) {
         assert_int_equal(replica->hints.members[member].bytes, audit->hints[member].bytes);
     }
     assert_int_equal(audit->writes_unnoted, 0);
+    assert_int_equal(audit->unindexed, 0);
     for (uint32_t i = 0; i < audit->tombstones.count; i++)
         assert_true(audit->tombstones.items[i].has_grave);
     if (replica->reaper.is_counted) {

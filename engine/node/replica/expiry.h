@@ -1,0 +1,77 @@
+/* expiry: removes expired generations, so that their space comes back without a read.
+ *
+ *     SET cart x EX 60    writes  'd' ... cart            the object
+ *                         and     'e' 12:01:07 ... cart   its entry in the index of deadlines
+ *
+ * A node must not go by its own clock. Another owner, whose clock is slower, may still extend the
+ * deadline, or may have done so behind a partition. So members gossip their wall clocks, and
+ * removal takes three steps:
+ *
+ *     1. When an entry is due by the slowest of them, the node notes a cutoff: that time of day,
+ *        and a new timestamp of its own. It asks for the GC watermark to pass the timestamp.
+ *     2. The watermark passes it. That takes anti-entropy sessions which began after step 1, so
+ *        the node now holds every update that any member made before that time of day.
+ *     3. It walks the index, and removes what had expired by then and has not changed since.
+ *
+ * The index has one entry for each object with a deadline, written in the object's batch. Entries
+ * of partitions that have moved away stay until they are due.
+ *
+ *     uint64_t due = expiry_due(&object);                       // before the object changes
+ *     expiry_index(node, &place, key, due, &object, &batch);    // after, into its batch
+ */
+#ifndef DUNLIN_NODE_EXPIRY_H
+#define DUNLIN_NODE_EXPIRY_H
+
+#include "engine/data/generation.h"
+#include "engine/store/store.h"
+
+struct node;
+struct placement;
+
+struct expiry_cutoff {
+    struct wall_time wall; /* every member's clock has shown this; 0: there is no cutoff */
+    struct timestamp noted_at;
+};
+
+struct expiry {
+    struct expiry_cutoff pending; /* waits for the watermark */
+    struct expiry_cutoff passed;
+    bool has_new_cutoff; /* no walk has removed up to `passed` yet */
+
+    uint64_t first_due; /* no entry is earlier; 0: unknown; UINT64_MAX: there is none */
+
+    bool is_walking, is_removing;
+    uint64_t walks;
+    uint64_t first_left;  /* the earliest entry that this walk has left, or that came meanwhile */
+    struct buffer cursor; /* the entry that it has dealt with last */
+
+    struct buffer entry, old_name, new_name; /* keys in the store, for the batch at hand */
+    uint64_t removed;                        /* keys, since the start */
+};
+
+void expiry_deinit(struct expiry *expiry);
+
+/* The time of the object's entry in the index: not before the first deadline of a generation that
+ * is not hidden. 0 when it needs none. */
+uint64_t expiry_due(const struct object *object);
+/* Moves the entry of `object` from `due_before`, in the batch that stores the object. The batch
+ * must be written before the next call. */
+void expiry_index(struct node *node, const struct placement *place, struct bytes key,
+                  uint64_t due_before, const struct object *object, struct store_batch *batch);
+
+/* Whether every owner may remove this generation, and none can hold a later update of it. */
+bool expiry_has_passed(const struct node *node, const struct sibling *sibling);
+
+/* The node begins to serve. */
+void expiry_start(struct node *node);
+/* Steps 1 and 2, whenever the watermark may have moved. */
+void expiry_on_watermark(struct node *node);
+/* A slice of step 3, on the reaper's timer. STORE_OK when there is more, STORE_ABSENT when not. */
+MUST_USE enum store_status expiry_walk(struct node *node);
+
+/* For how long the oldest key that is still stored has been expired, by this node's clock. */
+uint64_t expiry_lag_milliseconds(const struct node *node);
+/* What keeps expired keys from being removed: "n3 is away". Nothing while none waits. */
+void expiry_explain(struct node *node, struct buffer *to);
+
+#endif
