@@ -47,7 +47,6 @@ struct member_horizon {
     struct timestamp wanted;   /* the newest deletion that waits to be forgotten */
     uint64_t map;              /* version of the cluster's map that it has durably; 0: none */
     uint64_t missing;          /* partitions that it owns and does not hold in full */
-    struct wall_time wall;     /* its clock has shown this; 0 before protocol 7 (expiry.h) */
 };
 
 struct membership_options {

@@ -47,6 +47,7 @@ void clock_skew_hear(struct node *node, uint32_t member, struct wall_time told) 
     struct clock_skew *skew = &node->peers->members[member]->skew;
     enum clock_skew_finding before = skew->finding;
     uint64_t own = node->wall.milliseconds;
+    skew->told = told;
     skew->is_ahead = told.milliseconds > own;
     skew->milliseconds = skew->is_ahead ? told.milliseconds - own : own - told.milliseconds;
     skew->finding = judge(node, skew);

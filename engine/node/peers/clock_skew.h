@@ -1,7 +1,8 @@
 /* clock_skew: how far the time of day of other members is from this node's, for operators.
  *
  * Gossip carries the sender's time of day. No write depends on it (write_floor.h), but of two
- * concurrent writes the one from the faster clock wins, and tombstones wait for the slowest.
+ * concurrent writes the one from the faster clock wins, and tombstones and expired keys wait for
+ * the slowest.
  *
  * A message that was held up looks like one from a clock that is behind. So that finding counts
  * only when it has lasted; no delay makes a clock look ahead.
@@ -23,6 +24,7 @@ enum clock_skew_finding { SKEW_UNKNOWN, SKEW_SMALL, SKEW_SUSPECTED, SKEW_LARGE }
 
 /* Of one member. */
 struct clock_skew {
+    struct wall_time told; /* last; 0: it has not been heard in this life */
     enum clock_skew_finding finding;
     bool is_ahead; /* of this node */
     uint64_t milliseconds;

@@ -4,6 +4,7 @@
 #include "engine/base/text.h"
 #include "engine/data/entry_key.h"
 #include "engine/node/core/core.h"
+#include "engine/node/peers/peers.h"
 #include "engine/node/replica/replica.h"
 
 void expiry_deinit(struct expiry *expiry) {
@@ -77,7 +78,7 @@ void expiry_index(struct node *node, const struct placement *place, struct bytes
 /* --- the cutoff ------------------------------------------------------------------------------- */
 
 static struct wall_time wall_of(const struct node *node, uint32_t member) {
-    return is_self(node, member) ? node->wall : membership_horizon(node->membership, member)->wall;
+    return is_self(node, member) ? node->wall : node->peers->members[member]->skew.told;
 }
 
 /* The clock of a member that is away stands still. That of one never heard of is 0. */
@@ -299,15 +300,21 @@ enum store_status expiry_walk(struct node *node) {
 
 /* --- for operators ---------------------------------------------------------------------------- */
 
+uint64_t expiry_removed(const struct node *node) {
+    return node->replica->expiry.removed;
+}
+
 uint64_t expiry_lag_milliseconds(const struct node *node) {
     uint64_t first = node->replica->expiry.first_due;
     return first == 0 || first >= node->wall.milliseconds ? 0 : node->wall.milliseconds - first;
 }
 
+/* With default settings a healthy cluster stays well below this. */
+enum { LAG_USUAL_MILLISECONDS = 10 * 60 * 1000 };
+
 void expiry_explain(struct node *node, struct buffer *to) {
     if (expiry_lag_milliseconds(node) == 0)
         return;
-    uint32_t slowest = slowest_member(node);
     for (uint32_t member = 0; members_next(node, &member); member++) {
         enum member_status status = membership_status(node->membership, member);
         if (is_self(node, member) || status == MEMBER_ALIVE)
@@ -316,10 +323,13 @@ void expiry_explain(struct node *node, struct buffer *to) {
         text_append(to, status == MEMBER_UNKNOWN ? " was never met" : " is away");
         return;
     }
+    if (expiry_lag_milliseconds(node) < LAG_USUAL_MILLISECONDS)
+        return;
+    uint32_t slowest = slowest_member(node);
     if (wall_of(node, slowest).milliseconds > node->replica->expiry.first_due) {
         horizon_explain(node, to);
         return;
     }
     buffer_append(to, node->members[slowest].name);
-    text_append(to, " has not told a time of day past the deadline yet");
+    text_append(to, " has a clock that is behind, or does not reach this node");
 }

@@ -4,7 +4,7 @@
  *                         and     'e' 12:01:07 ... cart   its entry in the index of deadlines
  *
  * A node must not go by its own clock. Another owner, whose clock is slower, may still extend the
- * deadline, or may have done so behind a partition. So members gossip their wall clocks, and
+ * deadline, or may have done so behind a partition. Gossip carries its sender's wall clock, and
  * removal takes three steps:
  *
  *     1. When an entry is due by the slowest of them, the node notes a cutoff: that time of day,
@@ -46,7 +46,7 @@ struct expiry {
     struct buffer cursor; /* the entry that it has dealt with last */
 
     struct buffer entry, old_name, new_name; /* keys in the store, for the batch at hand */
-    uint64_t removed;                        /* keys, since the start */
+    uint64_t removed;
 };
 
 void expiry_deinit(struct expiry *expiry);
@@ -69,9 +69,12 @@ void expiry_on_watermark(struct node *node);
 /* A slice of step 3, on the reaper's timer. STORE_OK when there is more, STORE_ABSENT when not. */
 MUST_USE enum store_status expiry_walk(struct node *node);
 
+/* Keys, since the node started. */
+uint64_t expiry_removed(const struct node *node);
 /* For how long the oldest key that is still stored has been expired, by this node's clock. */
 uint64_t expiry_lag_milliseconds(const struct node *node);
-/* What keeps expired keys from being removed: "n3 is away". Nothing while none waits. */
+/* What keeps expired keys from being removed: "n3 is away". Nothing while none waits, or for no
+ * longer than is usual. */
 void expiry_explain(struct node *node, struct buffer *to);
 
 #endif
