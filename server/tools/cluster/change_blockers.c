@@ -52,7 +52,8 @@ static void ask_who_needs(const struct map_contents *map, const bool *is_down, u
 static void tell(const struct map_contents *map, const struct map_member *member, struct bytes why,
                  struct buffer *to) {
     char name[MAP_NAME_MAX + 1];
-    snprintf(name, sizeof name, "%.*s", (int)member->name.size, (const char *)member->name.data);
+    (void)snprintf(name, sizeof name, "%.*s", (int)member->name.size,
+                   (const char *)member->name.data);
     append_format(to,
                   "the moves wait for %s, which is down: %.*s\n"
                   "start %s again, or if it is lost for good: `dunlin cluster %s ",
