@@ -69,24 +69,11 @@ void holdings_clean_up(struct node *node) {
 
 /* --- owners ----------------------------------------------------------------------------------- */
 
-static bool is_among(const struct node *node, const struct map_contents *map,
-                     const struct map_owners *owners) {
-    for (uint32_t i = 0; i < owners->count; i++) {
-        if (map->members[owners->members[i]].id == node->member_ids[node->self])
-            return true;
-    }
-    return false;
-}
-
-/* Whether this node has been an owner of the partition all the time. It may have missed maps. When
- * the hand-over begins, a next owner keeps what it got: reads go to it now. */
-static bool stayed_owner(const struct node *node, const struct map_contents *map,
-                         const struct map_partition *partition, uint64_t former,
-                         uint32_t moved_before) {
-    bool hands_over = map->is_joint && map->version == former + 1;
-    return partition->moved - moved_before <= 1 &&
-           (is_among(node, map, &partition->owners) ||
-            (hands_over && is_among(node, map, &partition->next)));
+/* Streaming cannot end without the replicas that stay. One that has not seen it was skipped, or has
+ * lost its map since, and the writes of that time with it. */
+static bool has_missed_move(const struct replica_set *was, const struct replica_set *set,
+                            bool is_joint) {
+    return set->handovers + (is_joint && set->moves) - was->handovers > (uint32_t)was->moves;
 }
 
 /* For the partitions whose streaming began after map `former`. Hints concern all partitions. */
@@ -119,10 +106,14 @@ static void follow(struct node *node, const struct map_contents *map, uint64_t f
     if (map->partitions[partition].since <= former)
         return;
     bool owned = was.owned != 0, loses_keys = (was.owned & ~set.owned) != 0;
-    bool stayed =
-        owned && stayed_owner(node, map, &map->partitions[partition], former, was.handovers);
-    MARK_IF(node, owned && !stayed, OWNERSHIP_INTERRUPTED);
+    /* When the joint phase begins, a next replica keeps what it got: reads go to it now. */
+    bool hands_over = map->is_joint && map->version == former + 1;
+    bool stayed = owned && ((set.self & set.current) != 0 || hands_over);
+    bool missed = owned && has_missed_move(&was, &set, map->is_joint);
+    MARK_IF(node, missed || (owned && !stayed), OWNERSHIP_INTERRUPTED);
     trust_replicas_changed(trust, partition, stayed);
+    if (missed)
+        replica_data_lost(node, partition, TRUST_MISSED_MOVE);
     changes->has_any = true;
     changes->loses_keys |= loses_keys;
     if (owned && set.self == 0)

@@ -5,6 +5,7 @@
  *     time
  *     an owner of more keys   compares it, too; of its other keys, its reads go on to count
  *     an owner of fewer keys  clears away the others
+ *     unaware of a past move  takes the partition for lost, with what it knew of it
  *     an owner no more        drops the partition
  *     to keep other promises  compares all that it holds: docs/map.md says why
  *

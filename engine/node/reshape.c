@@ -180,8 +180,7 @@ static void take_owners(struct node *node, const struct map_contents *map) {
     if (node->history == NULL)
         node->history = memory_allocate_zeroed(map->partition_count, sizeof *node->history);
     for (uint32_t i = 0; i < map->partition_count; i++)
-        node->history[i] =
-            (struct partition_history){map->partitions[i].since, map->partitions[i].moved};
+        node->history[i].since = map->partitions[i].since;
     node->map = map->version;
     node->map_filed = map->filed;
     node->layout_digest = map->birth;

@@ -104,7 +104,6 @@ struct node {
     struct moving moving;
     struct partition_history {
         uint64_t since;   /* the map with which its owners, or their phase, began */
-        uint32_t moved;   /* how often it has got other owners */
     } * history;          /* by partition; null: all as at the cluster's birth */
     uint64_t map;         /* version of the map that this node goes by */
     uint64_t map_durable; /* of the one that no loss of power takes away */

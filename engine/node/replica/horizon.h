@@ -80,8 +80,6 @@ void horizon_init(struct node *node);
 void horizon_deinit(struct horizon *horizon);
 /* After every new map: keyspaces may have come or gone, and keys may be this node's no more. */
 void horizon_follow_map(struct node *node);
-/* What sessions have shown, and is not durable yet, does not count. */
-void horizon_drop_learned(struct node *node);
 /* Takes over what an earlier life had saved. */
 void horizon_load(struct node *node, struct node_record saved);
 /* For replica_save_records(). */

@@ -31,10 +31,14 @@ void horizon_tell(struct node *node, uint64_t map) {
     membership_tell_horizon(node->membership, &told);
 }
 
+/* Under a newer map, writes may lie on replicas that this node does not know of. */
 struct timestamp horizon_least_promise(const struct node *node) {
     struct timestamp least = {UINT64_MAX};
-    for (uint32_t member = 0; members_next(node, &member); member++)
-        least = timestamp_earlier(least, membership_horizon(node->membership, member)->promised);
+    for (uint32_t member = 0; members_next(node, &member); member++) {
+        const struct member_horizon *told = membership_horizon(node->membership, member);
+        least = told->map > node->map ? (struct timestamp){0}
+                                      : timestamp_earlier(least, told->promised);
+    }
     return least;
 }
 
@@ -125,10 +129,6 @@ void horizon_learn(struct node *node) {
     horizon->learned = learned;
     horizon->learned_sequence = node->replica->last_sequence;
     store_want_durable(node->store, horizon->learned_sequence);
-}
-
-void horizon_drop_learned(struct node *node) {
-    node->replica->horizon.learned = (struct timestamp){0};
 }
 
 static void know(struct node *node) {

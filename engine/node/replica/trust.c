@@ -81,7 +81,7 @@ static void lose_partition(struct trust *trust, uint16_t partition, enum trust_r
 
 void trust_data_lost(struct trust *trust, int32_t partition, enum trust_reason why) {
     CHECK(partition == TRUST_NO_PARTITION ? why == TRUST_HINTS_LOST
-                                          : why == TRUST_DAMAGED || why == TRUST_OLD_COPY);
+                                          : why >= TRUST_DAMAGED && why <= TRUST_MISSED_MOVE);
     for (uint32_t member = 0; member < trust->peer_count; member++)
         trust->peers[member].was_seen = false;
     if (partition == TRUST_NO_PARTITION)
@@ -217,13 +217,9 @@ bool trust_session_counts(const struct trust *trust, uint32_t member) {
 bool trust_note_synced(struct trust *trust, uint16_t partition, uint32_t member) {
     CHECK(trust_session_counts(trust, member));
     struct trust_partition *state = &trust->partitions[partition];
-    for (uint32_t place = 0; place < state->replicas.count; place++) {
-        if (state->replicas.members[place] == member && trust_must_sync(trust, partition)) {
-            state->synced = (uint16_t)(state->synced | 1u << place);
-            return trust_review(trust, partition);
-        }
-    }
-    return false;
+    if (trust_must_sync(trust, partition))
+        state->synced |= (uint16_t)replica_set_place_bit(&state->replicas, member);
+    return trust_review(trust, partition);
 }
 
 /* The promise outlasts a later loss here. The watermark then waits for the partition itself, and by

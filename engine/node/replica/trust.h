@@ -36,6 +36,7 @@ enum trust_duty { TRUST_READS, TRUST_MOVE, TRUST_WATERMARK };
     X(NEW_REPLICA, "as a new replica")                                                             \
     X(DAMAGED, "after disk damage")                                                                \
     X(OLD_COPY, "after a start from an old copy of its disk")                                      \
+    X(MISSED_MOVE, "after it has missed a topology change")                                        \
     /* A move needs one more session: */                                                           \
     X(NEW_KEYS, "to get keys that it did not own")                                                 \
     X(NEW_KEYSPACES, "before the keyspaces change")                                                \
@@ -68,8 +69,11 @@ struct replica_set {
     uint8_t not_current; /* that move, and of which this node is no current replica */
     bool moves;
     bool loses_copies;  /* those that leave may have the only copies of a write */
-    uint32_t handovers; /* how often the partition has got other replicas */
+    uint32_t handovers; /* how often the partition has got replicas: 1 at birth */
 };
+
+/* The bit of the member's place; 0 when it is no replica. */
+uint32_t replica_set_place_bit(const struct replica_set *set, uint32_t member);
 
 struct trust_partition {
     struct replica_set replicas;

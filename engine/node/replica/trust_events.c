@@ -9,10 +9,11 @@
 
 enum { HELD_VERSION = 2, HELD_VERSION_OF_0_1 = 1 };
 
-/* What an old copy of a disk knows (horizon.h) is still true of that copy. */
+/* What an old copy of a disk knows (horizon.h) is still true of that copy, unless it went on
+ * learning by a map that lacked some replica. */
 void replica_data_lost(struct node *node, int32_t partition, enum trust_reason why) {
-    CHECK(why != TRUST_DAMAGED || partition >= 0);
-    if (why == TRUST_DAMAGED)
+    CHECK((why == TRUST_DAMAGED || why == TRUST_MISSED_MOVE) == (partition >= 0));
+    if (partition >= 0)
         horizon_doubt(node, (uint16_t)partition);
     trust_data_lost(&node->replica->trust, partition, why);
 }
@@ -60,7 +61,7 @@ struct replica_set replica_set_of(const struct node *node, const struct map_cont
         .current = list != NULL ? list->was : (uint16_t)((1u << preference.owners) - 1),
         .moves = list != NULL,
         .loses_copies = loses_copies(node, partition),
-        .handovers = map == NULL ? 0 : map->partitions[partition].moved,
+        .handovers = map == NULL ? 1 : map->partitions[partition].moved,
     };
     for (uint32_t place = 0; place < set.count; place++) {
         set.members[place] = preference.list[place];
@@ -85,12 +86,13 @@ void replica_follow_members(struct node *node) {
 
 void replica_placement_changed(struct node *node) {
     trust_placement_changed(&node->replica->trust);
-    horizon_drop_learned(node);
+    node->replica->horizon.learned = (struct timestamp){0};
 }
 
 void replica_begin_placement(struct node *node, const struct map_contents *map) {
     replica_follow_members(node);
-    for (uint16_t partition = 0; partition < node->config.partition_count; partition++) {
+    for (uint32_t i = 0; i < node->config.partition_count; i++) {
+        uint16_t partition = (uint16_t)i;
         struct replica_set set = replica_set_of(node, map, partition);
         trust_set_replicas(&node->replica->trust, partition, &set);
         trust_begin(&node->replica->trust, partition, false);
@@ -99,7 +101,8 @@ void replica_begin_placement(struct node *node, const struct map_contents *map) 
 }
 
 void replica_correct_placement(struct node *node) {
-    for (uint16_t partition = 0; partition < node->config.partition_count; partition++) {
+    for (uint32_t i = 0; i < node->config.partition_count; i++) {
+        uint16_t partition = (uint16_t)i;
         struct replica_set set = replica_set_of(node, NULL, partition);
         trust_set_replicas(&node->replica->trust, partition, &set);
         trust_replicas_changed(&node->replica->trust, partition, false);
@@ -176,9 +179,11 @@ void replica_load_trust(struct node *node, struct bytes saved) {
     if (!fits && !is_former)
         return;
     trust->unsaved |= is_of_0_1 || !fits;
-    for (uint16_t i = 0; i < trust->partition_count; i++) {
+    for (uint32_t i = 0; i < trust->partition_count; i++) {
+        uint16_t partition = (uint16_t)i;
         bool was_in_sync = saved.size == 0 || (bits.data[i / 8] >> i % 8 & 1) != 0;
-        trust_begin(trust, i, was_in_sync && (fits || former_layout_owned(node, i)));
+        trust_begin(trust, partition,
+                    was_in_sync && (fits || former_layout_owned(node, partition)));
     }
 }
 

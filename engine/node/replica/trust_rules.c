@@ -14,7 +14,7 @@ static bool has(uint32_t places, uint32_t place) {
     return (places >> place & 1) != 0;
 }
 
-static uint32_t places_of_member(const struct replica_set *set, uint32_t member) {
+uint32_t replica_set_place_bit(const struct replica_set *set, uint32_t member) {
     for (uint32_t place = 0; place < set->count; place++) {
         if (set->members[place] == member)
             return 1u << place;
@@ -83,7 +83,7 @@ enum trust_reason trust_needs_member(const struct trust *trust, uint32_t member)
         const struct trust_partition *state = &trust->partitions[i];
         enum trust_reason reason = why_not_vouched(trust, state, member);
         if (reason != TRUST_OK &&
-            (places_of_member(&state->replicas, member) & state->replicas.sharing) != 0)
+            (replica_set_place_bit(&state->replicas, member) & state->replicas.sharing) != 0)
             return reason;
     }
     return may_keep_hints(trust, member) ? TRUST_HINTS_LOST : TRUST_OK;
@@ -118,7 +118,7 @@ uint32_t trust_awaited(const struct trust *trust, uint16_t partition) {
 
 bool trust_has_synced(const struct trust *trust, uint16_t partition, uint32_t member) {
     const struct trust_partition *state = &trust->partitions[partition];
-    return (places_done(state) & places_of_member(&state->replicas, member)) != 0;
+    return (places_done(state) & replica_set_place_bit(&state->replicas, member)) != 0;
 }
 
 bool trust_awaits_leaver(const struct trust *trust, uint16_t partition) {
@@ -129,7 +129,8 @@ bool trust_awaits_leaver(const struct trust *trust, uint16_t partition) {
 
 bool trust_has_leaver(const struct trust *trust, uint16_t partition, uint32_t but) {
     const struct replica_set *set = &trust->partitions[partition].replicas;
-    return (places_of(trust, set, MEMBER_LEAVES) & ~(set->self | places_of_member(set, but))) != 0;
+    return (places_of(trust, set, MEMBER_LEAVES) &
+            ~(set->self | replica_set_place_bit(set, but))) != 0;
 }
 
 /* Being in sync says nothing of keys that the replica did not own, nor of writes that did not need

@@ -1,0 +1,48 @@
+# n1 is put back to a disk from before n2 joined. By that map it is the only replica, so its copy
+# counts and it knows all writes. It must give that up when it learns of the move that it has
+# missed, or it discards as deleted what n2 has.
+name: rolled_back_sole_owner_discards
+duration: 8233025839ns
+converge_within: 222s
+seed_offset: 493439
+cluster:
+  nodes: 2
+  founders: 1
+  keyspace: {n: 2, r: 1, w: 2}
+  partitions: 4
+  gossip_interval: 150ms
+  suspect_after: 300ms
+  dead_after: 600ms
+  request_timeout: 300ms
+  anti_entropy_interval: 700ms
+  handoff_interval: 400ms
+  restart_after_halt: 1s
+  store:
+    sync: interval
+    sync_interval: 550ms
+    log_segment: 64KiB
+    table: 1KiB
+    memtable: 1024
+    block: 64
+    cache: 256
+clients:
+  - {name: a, count: 2}
+operations:
+  - {at: 4857872398ns, client: a1, node: n2, delete: k96}
+  - {at: 4860175839ns, client: a1, node: n2, put: k3, size: 30}
+faults:
+  - {at: 475000016ns, kind: disk_snapshot, nodes: n1, for: 50us}
+  - {at: 3675050016ns, kind: join, nodes: n2}
+  - {at: 6627325839ns, kind: disk_rollback, nodes: n1, for: 5700us}
+expect: {activity: off}
+network: {link: {latency: {low: 520us}}}
+disk:
+  sync_latency: {low: 6656us}
+  read_latency: {low: 100us}
+  write_latency: {low: 50us}
+  unsynced: lost
+reaches:
+  - {figure: writes, at_least: 1}
+  - {figure: reads, at_least: 1}
+  - {figure: flushes, at_least: 1}
+  - {figure: restarts, at_least: 1}
