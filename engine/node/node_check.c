@@ -6,6 +6,7 @@
 #include "engine/node/peers/peers.h"
 #include "engine/node/repair/repair.h"
 #include "engine/node/replica/replica.h"
+#include "engine/node/shape/shape.h"
 
 void node_check(const struct node *node) {
     if (node->phase == NODE_HALTED)
@@ -15,6 +16,7 @@ void node_check(const struct node *node) {
     core_check(node);
     peers_check(node);
     replica_check(node);
+    shape_check(node);
     repair_check(node);
     coordinator_check(node);
     clients_check(node);

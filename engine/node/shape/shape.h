@@ -50,6 +50,7 @@ struct shape {
 
 void shape_init(struct node *node);
 void shape_deinit(struct node *node);
+void shape_check(const struct node *node);
 void shape_load(struct node *node, struct bytes saved);
 /* The same for a node that has saved none: with the map that it was started with, if any. */
 void shape_join(struct node *node);
