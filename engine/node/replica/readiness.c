@@ -110,4 +110,6 @@ void readiness_explain_need(struct node *node, uint32_t member, struct buffer *t
         return;
     text_append(to, reason == TRUST_HINTS_LOST ? "must see it " : "must compare with it ");
     text_append(to, trust_reason_text(reason));
+    if (reason == TRUST_RESTARTED && node->config.anti_entropy_interval.nanoseconds == 0)
+        text_append(to, " (with anti_entropy_interval: 0, nodes do not compare after a restart)");
 }

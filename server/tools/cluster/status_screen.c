@@ -159,6 +159,17 @@ static void print_warnings(FILE *file, const char *name, const struct node_answe
             name);
 }
 
+/* In a move the lines about that give the same reason. */
+static void print_read_obstacle(FILE *file, const char *name, const struct node_answer *answer) {
+    char reads[512] = "", move[512] = "";
+    if (answer->kind != NODE_ANSWERED)
+        return;
+    (void)info_text(answer->info, "reads_wait_for", reads, sizeof reads);
+    (void)info_text(answer->info, "move_waits_for", move, sizeof move);
+    if (reads[0] != 0 && strcmp(reads, move) != 0)
+        fprintf(file, "%s: %s\n", name, reads);
+}
+
 /* What a node says of itself, or why it does not answer. */
 static void print_problems(const struct screen *screen, const struct cluster_view *view) {
     for (uint32_t i = 0; i < view->node_count; i++) {
@@ -166,6 +177,7 @@ static void print_problems(const struct screen *screen, const struct cluster_vie
         if (node->problem[0] != 0 && node->state != STATE_DOWN && !is_repeated(view, i))
             fprintf(screen->file, "%s: %s\n", node->name, node->problem);
         print_warnings(screen->file, node->name, &view->answers[view->by_name[i]]);
+        print_read_obstacle(screen->file, node->name, &view->answers[view->by_name[i]]);
         if (node->damages_lost > 0)
             fprintf(screen->file, "%s: no other node has all that its disk has lost\n", node->name);
     }
