@@ -81,6 +81,9 @@ uint32_t small_cluster_damage(struct small_cluster *cluster, uint32_t node, enum
                               size_t from, size_t distance);
 /* Flips one bit, so many bytes into all its tables together. False when they are shorter. */
 bool small_cluster_damage_at(struct small_cluster *cluster, uint32_t node, size_t at);
+/* Where the node's newest log file has only zeros left; and puts zeros there from an offset on. */
+size_t small_cluster_log_size(struct small_cluster *cluster, uint32_t node);
+void small_cluster_cut_log(struct small_cluster *cluster, uint32_t node, size_t size);
 /* Whether the node's host has used up what memory it had in reserve. */
 void small_cluster_short_of_memory(struct small_cluster *cluster, uint32_t node, bool is_short);
 /* What the disk answers to every write from now on. DISK_FULL: to those that need space. */

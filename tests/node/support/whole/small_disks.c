@@ -229,6 +229,34 @@ uint32_t small_cluster_damage(struct small_cluster *cluster, uint32_t node, enum
     return count;
 }
 
+static struct memory_file *newest_log(struct small_node *small) {
+    struct memory_file *newest = NULL;
+    for (uint32_t i = 0; i < FILES_MAX; i++) {
+        struct memory_file *file = &small->files[i];
+        if (file->exists && file->file.kind == FILE_LOG && file->bytes.size > 0 &&
+            (newest == NULL || file->file.number > newest->file.number))
+            newest = file;
+    }
+    assert_non_null(newest);
+    return newest;
+}
+
+size_t small_cluster_log_size(struct small_cluster *cluster, uint32_t node) {
+    const struct buffer *log = &newest_log(&cluster->nodes[node])->bytes;
+    size_t size = log->size;
+    while (size > 0 && log->data[size - 1] == 0)
+        size--;
+    return size;
+}
+
+void small_cluster_cut_log(struct small_cluster *cluster, uint32_t node, size_t size) {
+    struct memory_file *log = newest_log(&cluster->nodes[node]);
+    for (size_t i = size; i < log->bytes.size; i++)
+        log->bytes.data[i] = 0;
+    for (size_t i = size; i < log->durable.size; i++)
+        log->durable.data[i] = 0;
+}
+
 void small_cluster_fail_writes(struct small_cluster *cluster, uint32_t node,
                                enum disk_status status) {
     cluster->nodes[node].status_of_writes = status;
