@@ -103,14 +103,6 @@ void node_start_lose_promise(struct node *node) {
     node->identity.is_unsaved = true;
 }
 
-/* A copy may lack what was acknowledged since it was made, so it holds no partition. What it knows
- * stays true of its data, and keeps out the deleted values of older copies; not after a repair. */
-static void stage_removals(struct node *node) {
-    records_stage_removal(&node->replica->records, NODE_RECORD_HELD);
-    if (store_was_repaired(node->store))
-        records_stage_removal(&node->replica->records, NODE_RECORD_HORIZON);
-}
-
 enum store_status node_start_save_life(struct node *node) {
     struct buffer life = {0};
     buffer_put_u64(&life, node->identity.incarnation);
@@ -123,7 +115,8 @@ enum store_status node_start_save_life(struct node *node) {
     records_want_sync(&node->replica->records);
     buffer_deinit(&life);
     if (store_was_rolled_back(node->store))
-        stage_removals(node);
+        replica_data_lost(node, TRUST_ALL_PARTITIONS,
+                          store_was_repaired(node->store) ? TRUST_DAMAGED : TRUST_OLD_COPY);
     enum store_status status = replica_save_records(node);
     if (status == STORE_OK)
         node->identity.sequence = node->replica->last_sequence;

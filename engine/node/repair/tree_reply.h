@@ -85,6 +85,5 @@ void tree_reply_refuse(struct node *node, struct link_id link, enum peer_message
 void tree_reply_answer(struct node *node, uint32_t member, struct peer_message *answer);
 void tree_reply_pause(struct node *node, uint32_t member);
 uint64_t tree_reply_waiter(struct node *node, uint32_t member);
-void tree_reply_read(struct node *node, uint32_t member);
 
 #endif

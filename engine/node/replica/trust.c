@@ -81,7 +81,7 @@ static void lose_partition(struct trust *trust, uint16_t partition, enum trust_r
 
 void trust_data_lost(struct trust *trust, int32_t partition, enum trust_reason why) {
     CHECK(partition == TRUST_NO_PARTITION ? why == TRUST_HINTS_LOST
-                                          : why >= TRUST_DAMAGED && why <= TRUST_MISSED_MOVE);
+                                          : why != TRUST_OK && why <= TRUST_MISSED_MOVE);
     for (uint32_t member = 0; member < trust->peer_count; member++)
         trust->peers[member].was_seen = false;
     if (partition == TRUST_NO_PARTITION)
@@ -91,7 +91,7 @@ void trust_data_lost(struct trust *trust, int32_t partition, enum trust_reason w
         lose_partition(trust, (uint16_t)partition, why);
         return;
     }
-    MARK(trust, ALL_PARTITIONS_DOUBTED);
+    MARK_IF(trust, why == TRUST_OLD_COPY, ALL_PARTITIONS_DOUBTED);
     trust->unsaved = true;
     for (uint32_t i = 0; i < trust->partition_count; i++)
         lose_partition(trust, (uint16_t)i, why);

@@ -9,11 +9,19 @@
 
 enum { HELD_VERSION = 2, HELD_VERSION_OF_0_1 = 1 };
 
-/* What an old copy of a disk knows (horizon.h) is still true of that copy, unless it went on
- * learning by a map that lacked some replica. */
+/* What an old copy of a disk knows (horizon.h) is still true of that copy, and keeps out the
+ * deleted values of older ones. Damage ends that, and so does a map that lacked some replica. */
 void replica_data_lost(struct node *node, int32_t partition, enum trust_reason why) {
-    CHECK((why == TRUST_DAMAGED || why == TRUST_MISSED_MOVE) == (partition >= 0));
-    if (partition >= 0)
+    bool loses_known = why == TRUST_DAMAGED || why == TRUST_MISSED_MOVE;
+    if (node->phase == NODE_RECOVERING && partition == TRUST_ALL_PARTITIONS) {
+        /* The start has yet to read these records. */
+        records_stage_removal(&node->replica->records, NODE_RECORD_HELD);
+        if (loses_known)
+            records_stage_removal(&node->replica->records, NODE_RECORD_HORIZON);
+        return;
+    }
+    CHECK(loses_known == (partition >= 0));
+    if (loses_known)
         horizon_doubt(node, (uint16_t)partition);
     trust_data_lost(&node->replica->trust, partition, why);
 }
@@ -101,13 +109,8 @@ void replica_begin_placement(struct node *node, const struct map_contents *map) 
 }
 
 void replica_correct_placement(struct node *node) {
-    for (uint32_t i = 0; i < node->config.partition_count; i++) {
-        uint16_t partition = (uint16_t)i;
-        struct replica_set set = replica_set_of(node, NULL, partition);
-        trust_set_replicas(&node->replica->trust, partition, &set);
-        trust_replicas_changed(&node->replica->trust, partition, false);
-    }
-    replica_placement_changed(node);
+    replica_data_lost(node, TRUST_ALL_PARTITIONS, TRUST_INCOMPLETE);
+    replica_begin_placement(node, NULL);
 }
 
 /* Computing all partitions anew after every step would cost too much, so the time picks one. */
