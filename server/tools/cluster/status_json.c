@@ -7,10 +7,15 @@ static void print_text(const char *name, const char *text) {
     client_print_json(text, strlen(text));
 }
 
-static void print_node(const struct node_view *node, const struct node_answer *answer) {
-    char clock_warning[256] = "";
+/* A field of the node's INFO; empty when it does not answer. */
+static void print_info(const char *name, const struct node_answer *answer) {
+    char text[512] = "";
     if (answer->kind == NODE_ANSWERED)
-        (void)info_text(answer->info, "clock_warning", clock_warning, sizeof clock_warning);
+        (void)info_text(answer->info, name, text, sizeof text);
+    print_text(name, text);
+}
+
+static void print_node(const struct node_view *node, const struct node_answer *answer) {
     putchar('{');
     print_text("name", node->name);
     putchar(',');
@@ -24,7 +29,7 @@ static void print_node(const struct node_view *node, const struct node_answer *a
     putchar(',');
     print_text("problem", node->problem);
     putchar(',');
-    print_text("clock_warning", clock_warning);
+    print_info("clock_warning", answer);
     printf(",\"share\":%.4f", node->share / 10000.0);
     client_print_json_figure("bytes", node->answers, node->bytes);
     client_print_json_figure("keys", node->answers, node->keys);
@@ -38,6 +43,8 @@ static void print_node(const struct node_view *node, const struct node_answer *a
     client_print_json_figure("filled_in_seconds", node->seconds_left > 0, node->seconds_left);
     client_print_json_figure("damages", node->answers, node->damages);
     client_print_json_figure("damages_beyond_healing", node->answers, node->damages_lost);
+    putchar(',');
+    print_info("reads_wait_for", answer);
     putchar('}');
 }
 

@@ -159,14 +159,14 @@ static void print_warnings(FILE *file, const char *name, const struct node_answe
             name);
 }
 
-/* In a move the lines about that give the same reason. */
+/* A node that holds up a move has its reason in the lines about the moves. */
 static void print_read_obstacle(FILE *file, const char *name, const struct node_answer *answer) {
     char reads[512] = "", move[512] = "";
     if (answer->kind != NODE_ANSWERED)
         return;
     (void)info_text(answer->info, "reads_wait_for", reads, sizeof reads);
     (void)info_text(answer->info, "move_waits_for", move, sizeof move);
-    if (reads[0] != 0 && strcmp(reads, move) != 0)
+    if (reads[0] != 0 && move[0] == 0)
         fprintf(file, "%s: %s\n", name, reads);
 }
 

@@ -294,6 +294,9 @@ static void a_plan_tells_that_an_owner_without_its_copy_waits_for_a_dead_leaver(
     cluster_replace_disk(&cluster, 2);
     cluster_start_node(&cluster, 2);
     redisFree(cluster_connect(&cluster, 2));
+    expect_said(&cluster, (char *[WORDS_MAX]){"status"}, 4, "\nn3: has yet to get or compare");
+    expect_said(&cluster, (char *[WORDS_MAX]){"status", "--json"}, 4,
+                "\"reads_wait_for\":\"has yet to get or compare");
     expect_said(&cluster, (char *[WORDS_MAX]){"plan"}, 0,
                 "n4, which is down: n3 must compare with it after a start with an empty");
     expect_said(&cluster, (char *[WORDS_MAX]){"commit"}, 0, "committed");
