@@ -94,12 +94,13 @@ add_dependencies(run_command_test dunlin-sim)
 add_dependencies(cluster_probe_test dunlin-sim)
 
 # Programs on real processes that are run by hand: scripts/torture, scripts/move-benchmark,
-# scripts/probe-benchmark.
+# scripts/probe-benchmark, scripts/benchmark.
 file(GLOB torture CONFIGURE_DEPENDS server/torture/*.c)
 set(paced_load server/bench/paced_load.c ../harness/judge/histogram.c)
 set(move_bench server/bench/move_bench.c server/bench/distance.c ${paced_load})
 set(probe_bench server/bench/probe_bench.c ${paced_load})
-foreach(name torture move_bench probe_bench)
+set(latency_bench server/bench/latency_bench.c ${paced_load})
+foreach(name torture move_bench probe_bench latency_bench)
     add_executable(${name} ${${name}})
     target_compile_definitions(${name} PRIVATE _GNU_SOURCE)
     target_link_libraries(${name} PRIVATE dunlin_server_test_helpers dunlin_server
