@@ -1,6 +1,6 @@
 # n1 is put back to a disk from before n2 joined. By that map it is the only replica, so its copy
 # counts and it knows all writes. It must give that up when it learns of the move that it has
-# missed, or it discards as deleted what n2 has.
+# missed, or it reads k3 as absent, and may discard as deleted what n2 has.
 name: rolled_back_sole_owner_discards
 duration: 8233025839ns
 converge_within: 222s
@@ -8,7 +8,7 @@ seed_offset: 493439
 cluster:
   nodes: 2
   founders: 1
-  keyspace: {n: 2, r: 1, w: 2}
+  keyspace: {n: 2, r: 1, w: 2, sloppy: false}
   partitions: 4
   gossip_interval: 150ms
   suspect_after: 300ms
@@ -30,11 +30,14 @@ clients:
 operations:
   - {at: 4857872398ns, client: a1, node: n2, delete: k96}
   - {at: 4860175839ns, client: a1, node: n2, put: k3, size: 30}
+  - {at: 6900ms, client: a2, node: n1, get: k3}
 faults:
   - {at: 475000016ns, kind: disk_snapshot, nodes: n1, for: 50us}
   - {at: 3675050016ns, kind: join, nodes: n2}
   - {at: 6627325839ns, kind: disk_rollback, nodes: n1, for: 5700us}
-expect: {activity: off}
+expect:
+  activity: off
+  figures: [{figure: stale_reads_excused, at_most: 0}]
 network: {link: {latency: {low: 520us}}}
 disk:
   sync_latency: {low: 6656us}

@@ -18,6 +18,19 @@ static void change_records(struct node *node) {
     node->replica->horizon.unsaved = true;
 }
 
+/* The log may put several batches under one checksum, so cutting it does not show this. */
+static void the_records_of_a_step_are_one_write_of_the_store(void **state) {
+    (void)state;
+    struct small_cluster *cluster = small_cluster_running(2, 2, 1, 1, false);
+    struct node *node = small_cluster_node(cluster, 0);
+    uint64_t sequence = store_next_sequence(node->store);
+    change_records(node);
+    assert_int_equal(replica_save_records(node), STORE_OK);
+    assert_false(replica_has_unsaved_records(node));
+    assert_int_equal(store_next_sequence(node->store), sequence + 1);
+    small_cluster_destroy(cluster);
+}
+
 /* How many of the two changes node 0 finds when it starts with so much of its log. */
 static uint32_t count_changes_after_cut(struct small_cluster *cluster, size_t size) {
     small_cluster_restore_disk(cluster, 0);
@@ -56,6 +69,7 @@ static void a_log_that_is_cut_anywhere_has_all_records_of_a_step_or_none(void **
 
 int main(void) {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(the_records_of_a_step_are_one_write_of_the_store),
         cmocka_unit_test(a_log_that_is_cut_anywhere_has_all_records_of_a_step_or_none),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
