@@ -134,11 +134,16 @@ bool settings_match_was_removed(const struct node *node, uint64_t id) {
 void settings_match_meets_unknown(struct node *node) {
     static const char WHY[] = "this node has lost the map of its cluster, and would find nothing: "
                               "start it with --join and the address of another node";
+    /* A saved map wins over --join. */
+    static const char OLD[] = "this node has an old map of its cluster, and would find nothing: "
+                              "start it with an empty directory, --join and the address of another "
+                              "node";
     struct settings_match *match = &node->peers->settings_match;
     if (members_count(node) > 1 || match->refusal.size > 0)
         return;
-    set_sentence(&match->refusal, WHY, (struct bytes){0});
-    narrate(node, NOTE_ERROR, WHY);
+    const char *why = node->map > 1 ? OLD : WHY;
+    set_sentence(&match->refusal, why, (struct bytes){0});
+    narrate(node, NOTE_ERROR, why);
 }
 
 void settings_match_add(struct node *node, uint32_t member) {
