@@ -205,6 +205,15 @@ struct cluster_map *cluster_map_commit(const struct cluster_map *map, struct buf
     return make(&draft, problem);
 }
 
+static bool number_of_owners_changes(const struct map_contents *map) {
+    const struct map_partition *first = &map->partitions[0];
+    for (uint32_t i = 0; i < map->partition_count; i++) {
+        if (map->partitions[i].owners.count != first->owners.count)
+            return false; /* release 0.2 has begun so, and some partitions have no move left */
+    }
+    return map_partition_target(first)->count != first->owners.count;
+}
+
 struct cluster_map *cluster_map_join(const struct cluster_map *map, struct buffer *problem) {
     struct map_contents draft = map_draft_of(map);
     uint32_t moving = 0;
@@ -223,6 +232,11 @@ struct cluster_map *cluster_map_join(const struct cluster_map *map, struct buffe
     if (draft.next_keyspace_count > 0 && moving < draft.partition_count) {
         map_draft_deinit(&draft);
         return refuse(problem, "keyspaces change when all newcomers have come");
+    }
+    /* Nodes have one number of replicas for all partitions. */
+    if (number_of_owners_changes(&draft) && moving < draft.partition_count) {
+        map_draft_deinit(&draft);
+        return refuse(problem, "the number of replicas changes when all newcomers have come");
     }
     draft.is_joint = true;
     return make(&draft, problem);

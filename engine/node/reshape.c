@@ -111,6 +111,16 @@ static uint16_t *indexes_of(const struct node *node, const struct map_contents *
     return indexes;
 }
 
+/* All partitions have the same number, except in a map of release 0.2 while newcomers arrive. */
+static uint32_t fewest_owners(const struct map_contents *map) {
+    uint32_t fewest = MAP_OWNERS_MAX;
+    for (uint32_t i = 0; i < map->partition_count; i++) {
+        uint32_t count = map->partitions[i].owners.count;
+        fewest = count < fewest ? count : fewest;
+    }
+    return fewest;
+}
+
 static void build_ring(struct node *node, const struct map_contents *map, const uint16_t *indexes) {
     struct ring_member *members = memory_allocate(map->member_count * sizeof *members);
     for (uint32_t i = 0; i < map->member_count; i++)
@@ -118,7 +128,7 @@ static void build_ring(struct node *node, const struct map_contents *map, const 
     struct owners owners = {.members = members,
                             .member_count = map->member_count,
                             .partition_count = map->partition_count,
-                            .copies = map->partitions[0].owners.count};
+                            .copies = fewest_owners(map)};
     owners.lists =
         memory_allocate((size_t)owners.partition_count * owners.copies * sizeof(uint16_t));
     for (uint32_t i = 0; i < map->partition_count; i++)

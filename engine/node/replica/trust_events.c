@@ -63,9 +63,10 @@ struct replica_set replica_set_of(const struct node *node, const struct map_cont
                                   uint16_t partition) {
     struct preference preference = preference_of(node, partition, KEYS_ANY);
     const struct moving_list *list = moving_list_of(&node->moving, partition, KEYS_ANY);
+    uint8_t spare = map == NULL ? 0 : move_quorum_spare(map, partition);
     struct replica_set set = {
         .count = (uint8_t)preference.owners,
-        .spare = map == NULL ? 0 : move_quorum_spare(map, partition),
+        .spare = spare < preference.owners ? spare : (uint8_t)(preference.owners - 1),
         .current = list != NULL ? list->was : (uint16_t)((1u << preference.owners) - 1),
         .moves = list != NULL,
         .loses_copies = loses_copies(node, partition),
