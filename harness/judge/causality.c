@@ -30,8 +30,9 @@ static bool forgot_its_clock(const struct history *history, const struct write_r
 }
 
 /* How far the timestamps of two writes may be apart against the order in which they were made. One
- * node gives them in order. Several do when the later write hears of the earlier one: some owner
- * has acknowledged both, and has lost neither. */
+ * node gives them in order, if its clock follows all that it meets: up to a day ahead. Several do
+ * when the later write hears of the earlier one: some owner has acknowledged both, and has lost
+ * neither. */
 static uint64_t disorder(const struct history *history, uint32_t earlier_id, uint32_t later_id) {
     const struct write_record *earlier = &history->writes[earlier_id];
     const struct write_record *later = &history->writes[later_id];
@@ -40,7 +41,9 @@ static uint64_t disorder(const struct history *history, uint32_t earlier_id, uin
         earlier->copies + later->copies > later->owners + history_copies_lost(history, earlier_id);
     bool is_told = earlier->outcome == WRITE_ACKNOWLEDGED && later->outcome == WRITE_ACKNOWLEDGED &&
                    later->blind && owners_overlap;
-    bool is_one_clock = earlier->node == later->node && !forgot_its_clock(history, earlier, later);
+    uint64_t day = duration_of_seconds((uint64_t)24 * 60 * 60).nanoseconds;
+    bool is_one_clock = earlier->node == later->node && history->clock_error <= day &&
+                        !forgot_its_clock(history, earlier, later);
     return is_one_clock || is_told ? 0 : history->clock_error;
 }
 
