@@ -157,6 +157,7 @@ void simulated_disk_submit(struct simulated_disk *disk, const struct effect *eff
         done = instant_later(done, operation->entry->busy_until);
         operation->entry->busy_until = done;
     }
+    operation->done = done;
     fix_extent(disk, operation);
     event_queue_push(&disk->timeline->queue, done, HAPPENING_DISK, operation, generation);
 }

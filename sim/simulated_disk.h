@@ -33,6 +33,7 @@ struct disk_operation {
     uint64_t offset, size;
     uint64_t sequence; /* of a sync: what it covers */
     uint64_t length;
+    struct instant done;
 };
 
 struct disk_snapshot_file {

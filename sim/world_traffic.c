@@ -14,3 +14,11 @@ struct instant world_last_arrival(const struct world *world) {
     }
     return last;
 }
+
+struct instant world_last_completion(const struct world *world, uint32_t host) {
+    struct instant last = world_now(world);
+    for (const struct disk_operation *operation = world->hosts[host]->disk.first;
+         operation != NULL; operation = operation->next)
+        last = instant_later(last, operation->done);
+    return last;
+}

@@ -10,5 +10,7 @@
 
 /* When all that is in flight will have arrived; now, if nothing is. */
 struct instant world_last_arrival(const struct world *world);
+/* The same for the operations that the host's disk has under way. */
+struct instant world_last_completion(const struct world *world, uint32_t host);
 
 #endif

@@ -217,6 +217,7 @@ void injector_note_phase(struct injector *injector, uint32_t node, bool serves) 
     if (serves) {
         injector_note_killed(injector, node, false);
         injector->nodes[node].durable_map = (*injector->nodes[node].running)->map_durable;
+        injector->nodes[node].last_map = node_map_version(*injector->nodes[node].running);
         injector_watch_lost_map(injector, node);
     }
     if (!serves)

@@ -46,6 +46,8 @@ static void note_lost_map(struct injector *injector, const struct action *action
     if (injector->nodes[node].durable_map > injector->nodes[node].lost_map)
         injector->nodes[node].lost_map = injector->nodes[node].durable_map;
     injector->nodes[node].is_rolled_back = action->kind == ACT_ROLLBACK;
+    injector->nodes[node].last_map =
+        action->kind == ACT_ROLLBACK ? injector->nodes[node].map_at_snapshot : 0;
 }
 
 void injector_note_aftermath(struct injector *injector, const struct action *action) {
@@ -56,10 +58,13 @@ void injector_note_aftermath(struct injector *injector, const struct action *act
             continue;
         if (action->kind == ACT_DISK || action->kind == ACT_DISK_BACK)
             note_retry(injector, action, i);
+        if (action->kind == ACT_DISK_BACK)
+            last_until(injector, world_last_completion(injector->world, i).nanoseconds);
         if (action->kind == ACT_POWER || action->kind == ACT_LOSE)
             injector->history->power_lost_at[i] = world_now(injector->world).nanoseconds;
         if (action->kind == ACT_SNAPSHOT) {
             injector->nodes[i].has_snapshot = true;
+            injector->nodes[i].map_at_snapshot = injector->nodes[i].last_map;
             injector->nodes[i].removed_at_snapshot = removed_on_disk(injector, i);
         }
         if (replaces_disk(action))
@@ -139,6 +144,19 @@ static bool is_warned(const struct node *node) {
     return false;
 }
 
+/* By an old map a key may have fewer replicas, and an acknowledgement stands for no more. */
+static void limit_copies(struct injector *injector, uint32_t node, uint8_t replicas) {
+    struct history *history = injector->history;
+    for (uint32_t id = history->write_count - 1;
+         id > 0 && history->writes[id].begun >= injector->started_at[node].nanoseconds; id--) {
+        struct write_record *write = &history->writes[id];
+        if (write->node != node || write->outcome != WRITE_UNDER_WAY)
+            continue;
+        write->copies = write->copies < replicas ? write->copies : replicas;
+        write->durable_copies = write->durable_copies < replicas ? write->durable_copies : replicas;
+    }
+}
+
 /* A node that knows of its loss refuses most writes, so only acknowledged ones count there. */
 static bool may_acknowledge_alone(const struct injector *injector, uint32_t node) {
     const struct history *history = injector->history;
@@ -163,8 +181,10 @@ void injector_watch_lost_map(struct injector *injector, uint32_t node) {
         return;
     const struct node *running = *injector->nodes[node].running;
     if (node_map_version(running) < lost) {
-        if (injector->nodes[node].is_rolled_back || !is_warned(running))
+        if (injector->nodes[node].is_rolled_back || !is_warned(running)) {
             injector->nodes[node].unaware_until = world_now(injector->world).nanoseconds;
+            limit_copies(injector, node, (uint8_t)node_ring(running)->owners);
+        }
         *is_astray =
             *is_astray || (running->takes_clients && may_acknowledge_alone(injector, node));
         history->harmful_disks |= *is_astray ? bit : 0;

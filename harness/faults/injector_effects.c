@@ -81,10 +81,25 @@ static bool forgets_a_removal(const struct injector *injector, const struct acti
     return injector->roll != NULL;
 }
 
+/* If every member has an older map on its disk, the present one is gone: a saved map wins over the
+ * one that a node is given at its start. */
+static bool destroys_the_map(const struct injector *injector, const struct action *action) {
+    for (uint32_t i = 0; injector->roll != NULL && i < injector->scenario->cluster.node_count;
+         i++) {
+        uint64_t saved = host_set_has(&action->from, i) ? injector->nodes[i].map_at_snapshot
+                                                        : injector->nodes[i].last_map;
+        if (roll_needs(injector->roll, i) && (saved <= 1 || saved >= roll_version(injector->roll)))
+            return false;
+    }
+    return injector->roll != NULL;
+}
+
 /* What no cluster could recover from is left out. */
 static const char *why_impossible(const struct injector *injector, const struct action *action) {
     if (action->kind == ACT_ROLLBACK && forgets_a_removal(injector, action))
         return "impossible to survive: no member would know that a node was removed";
+    if (action->kind == ACT_ROLLBACK && destroys_the_map(injector, action))
+        return "impossible to survive: no member would have the present map";
     if (action->kind == ACT_RESTORE && !injector_restore_keeps_map(injector, action))
         return "impossible to survive: not every checkpoint has the present map";
     return NULL;

@@ -48,6 +48,8 @@ struct injector {
         bool has_snapshot;
         uint64_t durable_map;         /* its version, when the node last served */
         uint64_t removed_at_snapshot; /* bits: the nodes that were removed by that map then */
+        uint64_t last_map;            /* the newest version that its disk may have */
+        uint64_t map_at_snapshot;     /* the same of the copy of its disk */
         uint64_t lost_map;            /* the version that a fault took from its disk; 0: none */
         uint64_t unaware_until;       /* that it lacks a map */
         bool is_astray;               /* it may have taken writes by an older map since */
