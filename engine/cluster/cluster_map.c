@@ -5,6 +5,7 @@
 #include "engine/base/text.h"
 #include "engine/cluster/cluster_map_codec.h"
 #include "engine/cluster/cluster_map_rules.h"
+#include "engine/cluster/peer_message.h"
 
 struct cluster_map {
     struct buffer bytes; /* the texts of the contents lie here */
@@ -27,6 +28,24 @@ struct cluster_map *cluster_map_decode(struct bytes bytes, struct buffer *proble
     }
     map->digest = hash64(buffer_bytes(&map->bytes));
     return map;
+}
+
+uint32_t cluster_map_protocol(const struct cluster_map *map) {
+    return map->contents.protocol > PROTOCOL_FIRST ? map->contents.protocol : PROTOCOL_FIRST;
+}
+
+bool cluster_map_is_too_new(struct bytes bytes, const char *what, struct buffer *why) {
+    if (bytes.size > 0 && bytes.data[0] > MAP_FORMAT_VERSION) {
+        text_append(why, what);
+        text_append(why, " has a map of a later format. Nothing is lost: use the newer program");
+        return true;
+    }
+    struct map_contents contents;
+    uint32_t protocol = map_contents_decode(bytes, &contents) ? contents.protocol : 0;
+    map_contents_deinit(&contents);
+    if (protocol > PEER_PROTOCOL_VERSION)
+        stored_formats_explain_too_new(what, protocol, PEER_PROTOCOL_VERSION, why);
+    return protocol > PEER_PROTOCOL_VERSION;
 }
 
 struct cluster_map *cluster_map_make(const struct map_contents *contents, struct buffer *problem) {

@@ -167,6 +167,10 @@ const struct map_contents *cluster_map_contents(const struct cluster_map *map);
 struct bytes cluster_map_bytes(const struct cluster_map *map);
 /* hash64() of the bytes. */
 uint64_t cluster_map_digest(const struct cluster_map *map);
+/* The cluster's version. Maps of release 0.2 name a lower one than they count as. */
+uint32_t cluster_map_protocol(const struct cluster_map *map);
+/* True, with a sentence about `what`, when sound bytes are a map that needs a newer program. */
+MUST_USE bool cluster_map_is_too_new(struct bytes bytes, const char *what, struct buffer *why);
 /* Whether it is the map with this digest, or has that one in its lineage. */
 bool cluster_map_stems_from(const struct cluster_map *map, uint64_t digest);
 

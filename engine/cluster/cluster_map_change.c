@@ -328,6 +328,15 @@ struct cluster_map *cluster_map_readdress(const struct cluster_map *map, uint64_
     return make(&draft, problem);
 }
 
+struct cluster_map *cluster_map_upgrade(const struct cluster_map *map, uint32_t protocol,
+                                        struct buffer *problem) {
+    if (protocol <= cluster_map_contents(map)->protocol)
+        return refuse(problem, "the cluster's version can only rise");
+    struct map_contents draft = map_draft_of(map);
+    draft.protocol = protocol;
+    return make(&draft, problem);
+}
+
 /* A forced map cannot wait for the end of the joint phase. All writes of that phase are on the
  * former owners too, so reads may go back to them. */
 static void stream_again(struct map_contents *draft) {

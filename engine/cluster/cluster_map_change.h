@@ -70,6 +70,10 @@ MUST_USE struct cluster_map *cluster_map_readdress(const struct cluster_map *map
                                                    struct bytes client_address,
                                                    struct buffer *problem);
 
+/* Raises the cluster's version. Nothing moves, so this needs no plan. */
+MUST_USE struct cluster_map *cluster_map_upgrade(const struct cluster_map *map, uint32_t protocol,
+                                                 struct buffer *problem);
+
 /* What an operator has found of a member. */
 struct map_fate {
     bool is_lost;  /* for good */

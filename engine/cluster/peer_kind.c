@@ -97,7 +97,7 @@ uint64_t peer_kind_frame_max(uint32_t kind) {
     if (kind == PEER_WELCOME)
         return PEER_WELCOME_FRAME_MAX;
     bool is_greeting = kind == PEER_HELLO || kind == PEER_INTRODUCTION || kind == PEER_PROOF;
-    if (!is_greeting && (fields & (KEY | CONTEXT | ITEMS | PAYLOAD)) != 0)
+    if (fields == 0 || (!is_greeting && (fields & (KEY | CONTEXT | ITEMS | PAYLOAD)) != 0))
         return PEER_FRAME_MAX;
     return PEER_SMALL_FRAME_MAX;
 }

@@ -36,7 +36,16 @@ enum peer_field {
     PEER_FIELD_MAP = 1 << 16,        /* varint: a version, before `cluster` and after the seal */
 };
 
+/* Fields that any kind may carry. One is sent unless it is 0 or empty, and a reader that does not
+ * know its tag skips it. A tag is 1 to 255, and is never used again.
+ * tag, NUMBER (uint64_t) or BYTES, the member of struct peer_message, the version that added it */
+#define PEER_OPTIONAL_FIELDS(X)                                                                    \
+    X(30, NUMBER, version_oldest, PROTOCOL_FIRST)                                                  \
+    X(31, NUMBER, version_in_use, PROTOCOL_FIRST)
+
 enum {
+    PEER_KIND_HAS_OPTIONAL = 0x80, /* in the kind's byte: optional fields follow the header */
+    PEER_KIND_MASK = 0x7f,
     PEER_PREFIX_SIZE = 4 + 4 + 4, /* size, the same inverted, check */
     PEER_HEADER_SIZE = 1 + 8 + 8, /* kind, request, clock */
     PEER_TREE_POSITION_SIZE = 3,
@@ -48,7 +57,7 @@ enum {
 
 /* 0 when there is no such kind. */
 uint32_t peer_kind_fields(uint32_t kind);
-/* The largest whole frame of a kind that exists, in bytes. */
+/* The largest whole frame of a kind, known or not, in bytes. */
 uint64_t peer_kind_frame_max(uint32_t kind);
 
 #endif

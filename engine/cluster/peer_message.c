@@ -100,22 +100,60 @@ static void append_context(const struct version_vector *context, size_t size, st
     CHECK(to->size - before == size);
 }
 
+/* An optional field is its tag, and its value as bytes. A number is little-endian, without the zero
+ * bytes at its end. */
+static struct bytes bytes_of_number(const uint64_t *number) {
+    size_t size = 0;
+    while (size < sizeof *number && *number >> 8 * size != 0)
+        size++;
+    return bytes_of(number, size);
+}
+
+#define VALUE_OF_NUMBER(member) bytes_of_number(&message->member)
+#define VALUE_OF_BYTES(member) message->member
+
+/* At least as many bytes as put_optional() needs; 0 when there is no such field. */
+static size_t optional_room(const struct peer_message *message) {
+    size_t size = 0, count = 0;
+#define AS_SIZE(tag, type, member, since)                                                          \
+    size += VALUE_OF_##type(member).size;                                                          \
+    count++;
+    PEER_OPTIONAL_FIELDS(AS_SIZE)
+#undef AS_SIZE
+    return size == 0 ? 0 : size + count * (1 + PEER_VARINT_SIZE_MAX) + 1;
+}
+
+static uint8_t *put_optional_field(uint8_t *to, uint8_t tag, struct bytes value) {
+    return value.size == 0 ? to : put_bytes(put_u8(to, tag), value);
+}
+
+static uint8_t *put_optional(const struct peer_message *message, uint8_t *to) {
+#define AS_PUT(tag, type, member, since)                                                           \
+    to = put_optional_field(to, tag, VALUE_OF_##type(member));
+    PEER_OPTIONAL_FIELDS(AS_PUT)
+#undef AS_PUT
+    return put_u8(to, 0);
+}
+
 size_t peer_message_begin(const struct peer_message *message, struct buffer *to) {
     uint32_t fields = peer_kind_fields((uint32_t)message->kind);
     CHECK(fields != 0 && message->item_count <= PEER_TREE_ITEMS_MAX);
     size_t context_size = 0;
     if ((fields & PEER_FIELD_CONTEXT) != 0 && message->context != NULL)
         context_size = vector_size(message->context);
-    size_t room = OVERHEAD_MAX + context_size + PEER_VARINT_SIZE_MAX + message->cluster.size +
-                  message->secret.size + message->key.size +
+    size_t optional = optional_room(message);
+    size_t room = OVERHEAD_MAX + optional + context_size + PEER_VARINT_SIZE_MAX +
+                  message->cluster.size + message->secret.size + message->key.size +
                   (size_t)message->item_count * PEER_TREE_ITEM_SIZE;
     uint8_t *begin = buffer_reserve(to, room);
     size_t begun = to->size;
     /* The prefix is filled in at the end. */
     uint8_t *at = begin + PEER_PREFIX_SIZE;
-    at = put_u8(at, (uint8_t)message->kind);
+    at = put_u8(at, (uint8_t)(message->kind | (optional > 0 ? PEER_KIND_HAS_OPTIONAL : 0)));
     at = put_u64(at, message->request);
     at = put_u64(at, message->clock.value);
+    if (optional > 0)
+        at = put_optional(message, at);
     at = put_numbers(message, fields, at);
     if (fields & PEER_FIELD_CLUSTER)
         at = put_bytes(at, message->cluster);
@@ -135,7 +173,7 @@ void peer_message_finish(struct buffer *to, size_t begun) {
     CHECK(begun <= to->size && to->size - begun >= PEER_PREFIX_SIZE + PEER_HEADER_SIZE);
     size_t whole = to->size - begun;
     uint8_t *frame = to->data + begun;
-    CHECK(whole <= peer_kind_frame_max(frame[PEER_PREFIX_SIZE]));
+    CHECK(whole <= peer_kind_frame_max(frame[PEER_PREFIX_SIZE] & PEER_KIND_MASK));
     struct bytes body = bytes_of(frame + PEER_PREFIX_SIZE, whole - PEER_PREFIX_SIZE);
     uint32_t size = (uint32_t)body.size;
     (void)put_u32(put_u32(put_u32(frame, size), ~size), checksum32(body));

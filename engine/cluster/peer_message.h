@@ -13,7 +13,8 @@
  * the sender chose. Decoded bytes are borrowed from the frame.
  *
  * A frame carries only the fields of its kind (peer_kind.h has the table). Decoding leaves all
- * others zero. docs/formats/peer_protocol.md describes the bytes.
+ * others zero. A later version may add kinds, and optional fields to any kind: a reader skips those
+ * that it does not know. docs/formats/peer_protocol.md describes the bytes.
  *
  *     struct peer_message message = {.kind = PEER_READ, .request = 7, .key = key};
  *     peer_message_encode(&message, &link->output);
@@ -31,9 +32,12 @@
 
 #include "engine/base/siphash.h"
 #include "engine/data/causal.h"
+#include "engine/data/stored_formats.h"
 
 enum {
+    /* The program speaks these two, and those between. */
     PEER_PROTOCOL_VERSION = 6,
+    PEER_PROTOCOL_OLDEST = 6,
     /* Bytes. An object of many large siblings must fit. */
     PEER_FRAME_MAX = 80 << 20,
     /* Bytes, of kinds without key, context, items and payload, and of HELLO. */
@@ -51,8 +55,8 @@ enum {
 enum peer_message_kind {
     /* "Let me in." dot = the sender's actor; digest = of its layout, which decides where keys
      * live. The fields of HELLO and WELCOME are the same in every version, so that a refusal can
-     * name the version. What a version adds goes into the payload. secret = a nonce that begins
-     * the proof of the peers' secret, or nothing. */
+     * name the version: the newest that the sender speaks. secret = a nonce that begins the proof
+     * of the peers' secret, or nothing. */
     PEER_HELLO = 1,
     /* "You are in", or with another status than PEER_OK a refusal, after which the link is closed.
      * digest = the last incarnation of the dialling member that was known here, 0: none;
@@ -175,6 +179,7 @@ struct peer_message {
     enum peer_status status;
     uint32_t flags; /* enum peer_flag */
     uint32_t version;
+    uint64_t version_oldest, version_in_use; /* engine/node/peers/protocol_range.h */
     uint64_t map; /* version of the cluster's map that the sender goes by */
     struct bytes cluster, secret;
     uint64_t member; /* an id; 0: none */
@@ -196,7 +201,8 @@ struct peer_message {
 enum peer_frame_status {
     PEER_FRAME_OK,
     PEER_FRAME_PARTIAL, /* more bytes are needed */
-    PEER_FRAME_CORRUPT, /* wrong checksum, unknown kind, fields that do not fit: close the link */
+    PEER_FRAME_CORRUPT, /* wrong checksum, or fields that do not fit: close the link */
+    PEER_FRAME_UNKNOWN, /* a sound frame of a later version's kind: skip it */
 };
 
 /* Appends one frame. The message must fit: a value that a frame of its kind cannot hold is a
@@ -207,9 +213,9 @@ void peer_message_encode(const struct peer_message *message, struct buffer *to);
 MUST_USE size_t peer_message_begin(const struct peer_message *message, struct buffer *to);
 void peer_message_finish(struct buffer *to, size_t begun);
 
-/* On PEER_FRAME_OK, *used is the frame's size. It returns PEER_FRAME_PARTIAL only while the frame
- * may still be a good one: a size that its kind cannot have is corrupt at once. It does not decode
- * the context, which vector_decode() may refuse later. */
+/* On PEER_FRAME_OK and PEER_FRAME_UNKNOWN, *used is the frame's size. It returns PEER_FRAME_PARTIAL
+ * only while the frame may still be a good one: a size that its kind cannot have is corrupt at
+ * once. It does not decode the context, which vector_decode() may refuse later. */
 MUST_USE enum peer_frame_status peer_message_decode(struct bytes from, size_t *used,
                                                     struct peer_message *message);
 /* False when the frame that begins here is of another kind. True also while the kind has not come

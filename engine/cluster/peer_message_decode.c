@@ -47,9 +47,39 @@ static void take_items(struct reader *body, struct peer_message *message) {
     message->item_count = body->failed ? 0 : (uint32_t)count;
 }
 
+static uint64_t number_of(struct reader *body, struct bytes value) {
+    uint64_t number = 0;
+    body->failed |= value.size > sizeof number || value.data[value.size - 1] == 0;
+    if (!body->failed)
+        memcpy(&number, value.data, value.size);
+    return number;
+}
+
+#define TAKE_NUMBER number_of(body, value)
+#define TAKE_BYTES value
+
+/* Ends: each round takes bytes, and a reader that has none left gives the tag 0. */
+static void take_optional(struct reader *body, struct peer_message *message) {
+    uint8_t tag;
+    while ((tag = reader_u8(body)) != 0) {
+        struct bytes value = reader_bytes(body);
+        body->failed |= value.size == 0;
+        if (body->failed)
+            return;
+#define AS_TAKE(own_tag, type, member, since)                                                      \
+    if (tag == (own_tag))                                                                          \
+        message->member = TAKE_##type;
+        PEER_OPTIONAL_FIELDS(AS_TAKE)
+#undef AS_TAKE
+    }
+}
+
 static bool take_fields(struct reader *body, uint32_t fields, struct peer_message *message) {
+    bool has_optional = (reader_u8(body) & PEER_KIND_HAS_OPTIONAL) != 0;
     message->request = reader_u64(body);
     message->clock.value = reader_u64(body);
+    if (has_optional)
+        take_optional(body, message);
     take_numbers(body, fields, message);
     if (fields & PEER_FIELD_CLUSTER)
         message->cluster = reader_bytes(body);
@@ -82,16 +112,20 @@ enum peer_frame_status peer_message_decode(struct bytes from, size_t *used,
     if (from.size <= KIND_AT)
         return PEER_FRAME_PARTIAL;
     /* Looked at before the check can be: a link must not wait for megabytes that no peer sends. */
-    uint8_t kind = from.data[KIND_AT];
+    uint8_t kind = from.data[KIND_AT] & PEER_KIND_MASK;
     uint32_t fields = peer_kind_fields(kind);
-    if (fields == 0 || whole > peer_kind_frame_max(kind))
+    if (kind == 0 || whole > peer_kind_frame_max(kind))
         return PEER_FRAME_CORRUPT;
     if (from.size < whole)
         return PEER_FRAME_PARTIAL;
     struct bytes checked = bytes_slice(from, PEER_PREFIX_SIZE, (size_t)size);
     if (checksum32(checked) != load_u32(from.data + CHECK_AT))
         return PEER_FRAME_CORRUPT;
-    struct reader body = reader_of(bytes_slice(checked, 1, checked.size - 1));
+    if (fields == 0) {
+        *used = (size_t)whole;
+        return PEER_FRAME_UNKNOWN;
+    }
+    struct reader body = reader_of(checked);
     *message = (struct peer_message){.kind = (enum peer_message_kind)kind};
     if (!take_fields(&body, fields, message))
         return PEER_FRAME_CORRUPT;
@@ -100,7 +134,7 @@ enum peer_frame_status peer_message_decode(struct bytes from, size_t *used,
 }
 
 bool peer_message_may_be(struct bytes from, enum peer_message_kind kind) {
-    return from.size <= KIND_AT || from.data[KIND_AT] == (uint8_t)kind;
+    return from.size <= KIND_AT || (from.data[KIND_AT] & PEER_KIND_MASK) == (uint8_t)kind;
 }
 
 struct peer_tree_item peer_tree_item_at(const struct peer_message *message, uint32_t index) {

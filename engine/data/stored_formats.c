@@ -6,6 +6,8 @@
 
 enum { FORMAT_COUNT = NODE_RECORD_COUNT + 1, NAME_SHOWN_MAX = 64 };
 
+static const char CLUSTER_VERSION[] = "cluster_version";
+
 struct format {
     struct bytes name;
     uint64_t version;
@@ -18,11 +20,35 @@ static struct format format_at(uint32_t index) {
     return (struct format){bytes_of_text(node_record_name(kind)), node_record_version(kind)};
 }
 
-void stored_formats_encode(struct buffer *to) {
+void stored_formats_encode(uint32_t cluster_version, struct buffer *to) {
+    buffer_put_bytes(to, bytes_of_text(CLUSTER_VERSION));
+    buffer_put_varint(to, cluster_version);
     for (uint32_t i = 0; i < FORMAT_COUNT; i++) {
         buffer_put_bytes(to, format_at(i).name);
         buffer_put_varint(to, format_at(i).version);
     }
+}
+
+uint32_t stored_formats_cluster_version(struct bytes list) {
+    struct reader reader = reader_of(list);
+    if (!bytes_equal(reader_bytes(&reader), bytes_of_text(CLUSTER_VERSION)))
+        return PROTOCOL_FIRST;
+    uint64_t version = reader_varint(&reader);
+    return version > UINT32_MAX ? UINT32_MAX : (uint32_t)version;
+}
+
+void stored_formats_renew(struct bytes found, bool is_new_store, struct buffer *to) {
+    stored_formats_encode(is_new_store ? 0 : stored_formats_cluster_version(found), to);
+}
+
+void stored_formats_explain_too_new(const char *what, uint32_t version, uint32_t newest,
+                                    struct buffer *to) {
+    text_append(to, what);
+    text_append(to, " is at version ");
+    text_append_u64(to, version);
+    text_append(to, ", and this program speaks only up to ");
+    text_append_u64(to, newest);
+    text_append(to, ". Nothing is lost: use the newer program");
 }
 
 static bool is_readable(struct format found, struct buffer *why) {
@@ -44,12 +70,17 @@ static bool is_readable(struct format found, struct buffer *why) {
     return false;
 }
 
-bool stored_formats_are_readable(struct bytes list, struct buffer *why) {
+bool stored_formats_are_readable(struct bytes list, uint32_t newest, struct buffer *why) {
+    uint32_t version = stored_formats_cluster_version(list);
+    if (version > newest) {
+        stored_formats_explain_too_new("the directory's cluster", version, newest, why);
+        return false;
+    }
     struct reader reader = reader_of(list);
     while (reader.left > 0) {
         struct format found = {.name = reader_bytes(&reader)};
         found.version = reader_varint(&reader);
-        if (!is_readable(found, why))
+        if (!bytes_equal(found.name, bytes_of_text(CLUSTER_VERSION)) && !is_readable(found, why))
             return false;
     }
     return true;

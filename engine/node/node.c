@@ -264,6 +264,7 @@ void node_step(struct node *node, const struct event *event, struct effects *eff
     }
     if (node->phase != NODE_HALTED)
         follow_up(node, event);
+    (void)node_start_fail_if_outdated(node);
     if (node->phase == NODE_STOPPING)
         stopping_go_on(node);
     store_give_way(node->store, restraint_ends(node));

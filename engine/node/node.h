@@ -49,6 +49,8 @@ enum node_phase node_phase(const struct node *node);
 const struct ring *node_ring(const struct node *node);
 /* Of the cluster's map that the node goes by; 1 until it is changed for the first time. */
 uint64_t node_map_version(const struct node *node);
+/* The version that limits what the node sends and stores; 0 until a new node has found it out. */
+uint32_t node_cluster_version(const struct node *node);
 /* What it knows of the agreement on that map; null: nobody has asked for a map yet. */
 const struct agreement *node_agreement(const struct node *node);
 /* Whether some partition is changing its owners. */

@@ -63,6 +63,8 @@ struct node *node_create(const struct node_config *config) {
     node->config.cluster = copy(node, config->cluster);
     node->config.name = copy(node, config->name);
     node->config.release = copy(node, config->release);
+    if (config->protocol_newest == 0)
+        node->config.protocol_newest = PEER_PROTOCOL_VERSION;
     members_init(node, config);
     layout_of_config(&node->config, &node->layout);
     layout_build_ring(&node->layout, &node->ring);
@@ -77,7 +79,10 @@ struct node *node_create(const struct node_config *config) {
     /* What is damaged comes back from the other owners. */
     node->config.store.salvages = true;
     node->store = store_create(&node->config.store);
-    store_set_formats(node->store, stored_formats_encode, stored_formats_are_readable);
+    store_set_formats(node->store,
+                      &(struct store_formats){.are_readable = stored_formats_are_readable,
+                                              .renew = stored_formats_renew,
+                                              .newest = node->config.protocol_newest});
     create_membership(node);
     budget_init(&node->budget, config->memory_bytes_max);
     peers_init(node);

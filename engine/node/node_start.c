@@ -98,6 +98,7 @@ static enum store_status begin_unsaved(struct node *node) {
 
 /* The records that are read, in the phases that read them. */
 static const enum node_record_kind RECORDS[START_DONE + 1] = {
+    [START_READ_PROTOCOL] = NODE_RECORD_PROTOCOL,
     [START_READ_INCARNATION] = NODE_RECORD_INCARNATION,
     [START_READ_MAP] = NODE_RECORD_MAP,
     [START_READ_CLUSTER] = NODE_RECORD_CLUSTER,
@@ -131,6 +132,10 @@ static bool take_record(struct node *node, enum store_status status, struct node
     struct bytes value = record.body;
     struct bytes found = status == STORE_OK ? value : (struct bytes){0};
     switch (start->phase) {
+    case START_READ_PROTOCOL:
+        cluster_version_load(node, value);
+        start->phase = START_READ_INCARNATION;
+        return true;
     case START_READ_INCARNATION:
         /* Of what is lost, an older value is better than none. */
         if (!node_start_owns_directory(node, record))
@@ -217,8 +222,9 @@ static enum store_status advance(struct node *node) {
         if (store_phase(node->store) != STORE_PHASE_SERVING)
             return STORE_NEED_BLOCK;
         replica_note_recovery(node);
-        start->phase = START_READ_INCARNATION;
+        start->phase = START_READ_PROTOCOL;
         return STORE_OK;
+    case START_READ_PROTOCOL:
     case START_READ_INCARNATION:
     case START_READ_MAP:
     case START_READ_CLUSTER:
@@ -260,6 +266,15 @@ static enum store_status advance(struct node *node) {
     return status;
 }
 
+bool node_start_fail_if_outdated(struct node *node) {
+    struct buffer why = {0};
+    if (!cluster_version_is_too_new(node, &why))
+        return false;
+    node_fail(node, buffer_bytes(&why));
+    buffer_deinit(&why);
+    return true;
+}
+
 bool node_start_advance(struct node *node) {
     while (node->lifecycle->start.phase != START_DONE) {
         enum start_phase before = node->lifecycle->start.phase;
@@ -268,7 +283,7 @@ bool node_start_advance(struct node *node) {
             node_fail(node, bytes_of_text("what the node must know to start cannot be read"));
             return false;
         }
-        if (status != STORE_OK)
+        if (status != STORE_OK || node_start_fail_if_outdated(node))
             return false;
         /* More hints than one step should count: the next event goes on. */
         if (node->lifecycle->start.phase == before) {

@@ -1,7 +1,7 @@
 /* node_start: from an empty or recovered store to a node that serves.
  *
- *     RECOVERING --> READ_INCARNATION --> READ_MAP --> READ_CLUSTER --> READ_ADDRESSES
- *         --> READ_LAYOUT, or READ_FILED where the map was changed --> READ_CONVERTED
+ *     RECOVERING --> READ_PROTOCOL --> READ_INCARNATION --> READ_MAP --> READ_CLUSTER
+ *         --> READ_ADDRESSES --> READ_LAYOUT, or READ_FILED after a change --> READ_CONVERTED
  *         --> CHECK_PARTITIONS --> SAVE_INCARNATION --> READ_HELD --> READ_HORIZON
  *         --> COUNT_HINTS --> DONE
  *
@@ -23,6 +23,7 @@ struct node;
 
 enum start_phase {
     START_RECOVERING,
+    START_READ_PROTOCOL,
     START_READ_INCARNATION,
     START_READ_MAP,
     START_READ_CLUSTER,
@@ -54,6 +55,8 @@ struct node_start {
 
 /* Goes as far as it can; true when the node may serve now. */
 bool node_start_advance(struct node *node);
+/* Stops the node, and returns true, if it has found that its cluster needs a newer program. */
+bool node_start_fail_if_outdated(struct node *node);
 /* A peer remembers this incarnation of ours, and perhaps a later promise than the disk does. When
  * others know of what came after the disk's last life, then the disk is an old copy. */
 void node_start_check(struct node *node, uint64_t remembered, bool has_promised_more);

@@ -137,9 +137,12 @@ static bool take(struct node *node, struct node_link *link, const struct peer_me
     case PEER_WELCOME:
         if (!link->greeted)
             return take_farewell_map(node, member, message);
+        cluster_version_hear(node, link);
         take_welcome(node, member, message);
         return true;
     case PEER_INTRODUCTION:
+        cluster_version_hear(node, link);
+        return node->peers->protocol.too_new == 0;
     case PEER_PROOF:
         return true; /* the peers have taken it */
     case PEER_FLOOR:

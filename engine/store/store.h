@@ -104,12 +104,20 @@ void store_destroy(struct store *store);
  * frees the rest. No call may follow. */
 void store_abandon(struct store *store);
 
-/* Before the start, by an owner whose values have formats. `encode` appends a list of them, which
- * the store keeps in its manifests and checkpoints. When `are_readable` refuses the list that an
- * earlier owner left, recovery fails with its sentence and has changed nothing. A store without
- * this call keeps the list that it finds. */
-void store_set_formats(struct store *store, void (*encode)(struct buffer *to),
-                       bool (*are_readable)(struct bytes list, struct buffer *why));
+/* For an owner whose values have formats. The store keeps a list of them in its manifests and
+ * checkpoints. When `are_readable` refuses the list that an earlier owner left, recovery fails with
+ * its sentence and has changed nothing. Otherwise `renew` appends the list for this life. */
+struct store_formats {
+    bool (*are_readable)(struct bytes found, uint32_t newest, struct buffer *why);
+    void (*renew)(struct bytes found, bool is_new_store, struct buffer *to);
+    uint32_t newest; /* for are_readable */
+};
+/* Before the start. A store without this call keeps the list that it finds. */
+void store_set_formats(struct store *store, const struct store_formats *formats);
+/* The list, once the store serves. Valid until it is changed. */
+struct bytes store_formats(const struct store *store);
+/* Checkpoints have the new list at once, and the manifest soon. */
+void store_change_formats(struct store *store, struct bytes list);
 /* Begins recovery in an existing directory, or births an empty store in an empty one. */
 void store_start(struct store *store, struct instant now, struct effects *effects);
 enum store_phase store_phase(const struct store *store);

@@ -189,7 +189,7 @@ static void on_sent(struct wire *wire, struct side *side, struct instant at, str
             peer_message_decode(buffer_bytes(&side->pending), &used, &message);
         if (status == PEER_FRAME_PARTIAL)
             break;
-        side->is_garbled = status == PEER_FRAME_CORRUPT;
+        side->is_garbled = status != PEER_FRAME_OK;
         if (side->is_garbled)
             break;
         side->sent += used;

@@ -98,7 +98,11 @@ static bool await_membership(struct change_client *client, const struct server_c
             was_told = true;
         }
         sleep(1);
-        (void)change_client_read(client);
+        if (!change_client_read(client) && client->is_outdated) {
+            text_append(problem, "cannot join: ");
+            text_append(problem, client->problem.sentence);
+            return false;
+        }
     }
     return true;
 }

@@ -141,11 +141,54 @@ static void a_size_that_no_frame_has_is_corrupt_before_the_bytes_come(void **sta
                      PEER_FRAME_PARTIAL);
 }
 
-static void unknown_kinds_and_statuses_and_too_many_items_are_corrupt(void **state) {
+static void a_kind_of_a_later_version_is_skipped_whole(void **state) {
+    (void)state;
+    struct peer_message message = sample_message(PEER_WRITE);
+    struct buffer frame = {0};
+    size_t used = 0;
+    peer_message_encode(&message, &frame);
+    frame.data[PEER_PREFIX_SIZE] = PEER_KIND_MASK;
+    assert_int_equal(decode_exactly(buffer_bytes(&frame)), PEER_FRAME_CORRUPT);
+    seal(&frame);
+    assert_int_equal(peer_message_decode(buffer_bytes(&frame), &used, &message),
+                     PEER_FRAME_UNKNOWN);
+    assert_int_equal(used, frame.size);
+    buffer_deinit(&frame);
+}
+
+/* A write with these bytes as its optional fields. */
+static enum peer_frame_status decode_with(const char *optional, size_t size, uint64_t *in_use) {
+    enum { FIELDS_AT = PEER_PREFIX_SIZE + PEER_HEADER_SIZE };
+    struct peer_message message = {.kind = PEER_WRITE, .payload = bytes_of_text("object")};
+    struct buffer plain = {0}, frame = {0};
+    size_t used;
+    peer_message_encode(&message, &plain);
+    buffer_append(&frame, bytes_of(plain.data, FIELDS_AT));
+    buffer_append(&frame, bytes_of(optional, size));
+    buffer_append(&frame, bytes_of(plain.data + FIELDS_AT, plain.size - FIELDS_AT));
+    frame.data[PEER_PREFIX_SIZE] |= PEER_KIND_HAS_OPTIONAL;
+    seal(&frame);
+    enum peer_frame_status status = peer_message_decode(buffer_bytes(&frame), &used, &message);
+    assert_true(status != PEER_FRAME_OK || bytes_equal(message.payload, bytes_of_text("object")));
+    *in_use = message.version_in_use;
+    buffer_deinit(&plain);
+    buffer_deinit(&frame);
+    return status;
+}
+
+static void an_optional_field_of_a_later_version_is_skipped(void **state) {
+    (void)state;
+    uint64_t in_use;
+    assert_int_equal(decode_with("\310\3new\37\2\1\1\311\1x", 13, &in_use), PEER_FRAME_OK);
+    assert_int_equal(in_use, 257);
+    assert_int_equal(decode_with("\310\177new", 6, &in_use), PEER_FRAME_CORRUPT);
+    assert_int_equal(decode_with("\37\0", 3, &in_use), PEER_FRAME_CORRUPT);
+    assert_int_equal(decode_with("\37\11abcdefghi", 12, &in_use), PEER_FRAME_CORRUPT);
+}
+
+static void kind_zero_unknown_statuses_and_too_many_items_are_corrupt(void **state) {
     (void)state;
     assert_int_equal(decode_beginning(100, 0), PEER_FRAME_CORRUPT);
-    assert_int_equal(decode_beginning(100, PEER_KIND_COUNT), PEER_FRAME_CORRUPT);
-    assert_int_equal(decode_beginning(100, 255), PEER_FRAME_CORRUPT);
     struct peer_message message = {.kind = PEER_WRITE_REPLY};
     struct buffer frame = {0};
     peer_message_encode(&message, &frame);
@@ -170,7 +213,9 @@ int main(void) {
         cmocka_unit_test(bytes_left_over_are_corrupt),
         cmocka_unit_test(bodies_flipped_under_a_right_checksum_never_read_too_far),
         cmocka_unit_test(a_size_that_no_frame_has_is_corrupt_before_the_bytes_come),
-        cmocka_unit_test(unknown_kinds_and_statuses_and_too_many_items_are_corrupt),
+        cmocka_unit_test(a_kind_of_a_later_version_is_skipped_whole),
+        cmocka_unit_test(an_optional_field_of_a_later_version_is_skipped),
+        cmocka_unit_test(kind_zero_unknown_statuses_and_too_many_items_are_corrupt),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

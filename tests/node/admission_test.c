@@ -123,12 +123,11 @@ static void a_peer_is_let_in_only_when_all_of_its_greeting_is_right(void **state
         hello.cluster = guess(CLUSTER, i);
         assert_int_equal(is_let_in(&puppet, &hello), i + 1 == guess_count(CLUSTER));
     }
-    struct peer_message wrong[] = {right, right, right, right, right};
-    wrong[0].version--;
-    wrong[1].version++;
-    wrong[2].member = hash64(bytes_of_text("n0"));
-    wrong[3].member = hash64(bytes_of_text("nobody"));
-    wrong[4].digest++;
+    struct peer_message wrong[] = {right, right, right, right};
+    wrong[0].version = PEER_PROTOCOL_OLDEST - 1;
+    wrong[1].member = hash64(bytes_of_text("n0"));
+    wrong[2].member = hash64(bytes_of_text("nobody"));
+    wrong[3].digest++;
     for (size_t i = 0; i < sizeof wrong / sizeof wrong[0]; i++)
         assert_false(is_let_in(&puppet, &wrong[i]));
     destroy(cluster, &puppet);
@@ -142,7 +141,7 @@ static bool welcome_wrongly(struct puppet *puppet, const struct peer_message *as
     if (asked->kind != PEER_HELLO)
         return true;
     answer->member += mistake == OTHER_MEMBER;
-    answer->version -= mistake == OLDER_VERSION;
+    answer->version = mistake == OLDER_VERSION ? PEER_PROTOCOL_OLDEST - 1 : answer->version;
     answer->version += mistake == NEWER_VERSION;
     answer->status = mistake == REFUSAL ? PEER_REFUSED : PEER_OK;
     return true;
@@ -155,7 +154,8 @@ static void a_node_speaks_only_to_the_member_that_it_meant_to_dial(void **state)
         struct puppet puppet = {.twist = welcome_wrongly, .context = &mistake};
         struct small_cluster *cluster = create(&puppet, NULL);
         assert_true(puppet.heard[PEER_HELLO] > 0);
-        assert_int_equal(puppet.heard[PEER_GOSSIP] > 0, mistake == NO_MISTAKE);
+        assert_int_equal(puppet.heard[PEER_GOSSIP] > 0,
+                         mistake == NO_MISTAKE || mistake == NEWER_VERSION);
         destroy(cluster, &puppet);
     }
 }

@@ -1,8 +1,10 @@
 /* A node's own records do not change unless their versions do. Each record has a function here
  * that gives the node fixed values and has it saved. */
+#include "engine/cluster/peer_releases.h"
 #include "engine/data/node_record.h"
 #include "engine/node/core/core.h"
 #include "engine/node/lifecycle.h"
+#include "engine/node/peers/peers.h"
 #include "engine/node/replica/replica.h"
 #include "engine/node/shape/shape.h"
 #include "tests/node/support/whole/small_cluster.h"
@@ -25,7 +27,11 @@ static void save_incarnation(struct node *node) {
 static void save_map(struct node *node) {
     struct buffer problem = {0};
     node->members[0].client_address = node->members[0].address;
-    assert_non_null(shape_map(node, &problem));
+    struct map_contents first = *cluster_map_contents(shape_map(node, &problem));
+    first.protocol = PEER_PROTOCOL_OF_0_2;
+    struct cluster_map *map = cluster_map_make(&first, &problem);
+    agreement_replace_first(node->shape->agreement, map);
+    cluster_map_destroy(map);
     shape_save_again(node);
     shape_settle(node);
 }
@@ -79,6 +85,12 @@ static void save_converted(struct node *node) {
     conversion_settle(node);
 }
 
+static void save_protocol(struct node *node) {
+    struct node_link link = {.greeted = true, .closing = true, .protocol.heard = PROTOCOL_FIRST};
+    cluster_version_forget(node);
+    cluster_version_hear(node, &link);
+}
+
 static void (*const SAVE[NODE_RECORD_COUNT])(struct node *) = {
     [NODE_RECORD_INCARNATION] = save_incarnation,
     [NODE_RECORD_MAP] = save_map,
@@ -90,6 +102,7 @@ static void (*const SAVE[NODE_RECORD_COUNT])(struct node *) = {
     [NODE_RECORD_HORIZON] = save_horizon,
     [NODE_RECORD_CONVERTED] = save_converted,
     [NODE_RECORD_CLOCK] = save_clock,
+    [NODE_RECORD_PROTOCOL] = save_protocol,
 };
 
 static bool record_matches(enum node_record_kind kind) {

@@ -283,6 +283,10 @@
 #define CLUSTER_METRICS(X)                                                                         \
     X("cluster_enabled", "", NUMBER(1), "Always 1.")                                               \
     X("cluster_id", "", BY(cluster_id), "The cluster's identity; empty while it has none.")        \
+    X("cluster_version", "dunlin_cluster_version", NUMBER(node_cluster_version(from->engine)),     \
+      "The version that the cluster uses; 0 until a new node has found it out.")                   \
+    X("cluster_version_supported", "dunlin_cluster_version_supported", CONFIG(protocol_newest),    \
+      "The newest that this node's program speaks.")                                               \
     READY_METRIC(X)                                                                                \
     X("not_ready_reason", "", BYTES(buffer_bytes(&from->why_not_ready)),                           \
       "Why it cannot, as /ready says it.")                                                         \

@@ -166,6 +166,9 @@ struct node_config {
     struct bytes name;     /* which of the members this node is */
     struct bytes map;      /* of a node that joins a cluster: what a member gave; else empty */
     struct bytes release;  /* the lines of INFO about the program; empty in the simulator */
+    /* The newest version of the peer protocol that the node speaks. 0: the program's. With a lower
+     * one it behaves as the older program, for simulations of upgrades. */
+    uint32_t protocol_newest;
     /* An empty secret is not set. The node's own copy of the configuration has none of these:
      * client/users.h and peers/peer_proof.h keep their digests. */
     struct bytes password, second_password; /* of the user default; of peers without their own */

@@ -15,4 +15,9 @@ struct instant node_now(const struct node *node);
 struct wall_time node_wall(const struct node *node);
 struct instant node_started_at(const struct node *node);
 
+/* Whether the node may originate what this version has added. Once true, it stays so. */
+static inline bool cluster_allows(const struct node *node, uint32_t version) {
+    return node_cluster_version(node) >= version;
+}
+
 #endif

@@ -13,7 +13,7 @@ void greeting_say(struct node *node, struct node_link *link) {
     struct peer_message hello = {
         .kind = PEER_HELLO,
         .clock = node->clock.last,
-        .version = PEER_PROTOCOL_VERSION,
+        .version = protocol_newest(node),
         .cluster = node->config.cluster,
         .member = node->member_ids[node->self],
         .incarnation = node->identity.incarnation,
@@ -32,7 +32,7 @@ static void welcome(struct node *node, struct node_link *link, enum peer_status 
         .kind = PEER_WELCOME,
         .clock = node->clock.last,
         .status = status,
-        .version = PEER_PROTOCOL_VERSION,
+        .version = protocol_newest(node),
         .member = node->member_ids[node->self],
         .incarnation = node->identity.incarnation,
         .seal = status == PEER_OK ? node->seals.known[0] : (struct siphash_key){{0}},
@@ -108,6 +108,7 @@ static void let_in(struct node *node, struct node_link *link, uint32_t member,
         link_close(node, peer->accepted);
     peer->accepted = link;
     link->member = member;
+    link->protocol.offered = hello->version;
     link->greeted = true;
     welcome(node, link, PEER_OK);
     peer->actor = hello->dot.actor;
@@ -120,8 +121,8 @@ static bool take_hello(struct node *node, struct node_link *link,
     if (message->kind != PEER_HELLO)
         return false;
     uint32_t member = member_of_id(node, message->member);
-    bool ours = message->version == PEER_PROTOCOL_VERSION &&
-                bytes_equal(message->cluster, node->config.cluster);
+    bool ours =
+        message->version >= PROTOCOL_FIRST && bytes_equal(message->cluster, node->config.cluster);
     if (!ours || is_self(node, member)) {
         greeting_refuse(node, link);
         if (unknown_peers_may_be_told(node))
@@ -132,6 +133,11 @@ static bool take_hello(struct node *node, struct node_link *link,
     struct reader payload = reader_of(message->payload);
     struct introduction introduction = introduction_decode(&payload);
     introduction_send(node, link);
+    /* The introduction has told it why. */
+    if (message->version < protocol_least(node)) {
+        greeting_refuse(node, link);
+        return false;
+    }
     if (member == MEMBER_NONE) {
         turn_away(node, link, message, &introduction.cluster);
         return false;
@@ -170,7 +176,7 @@ static bool take_welcome(struct node *node, struct node_link *link,
         return false;
     }
     bool accepted = message->kind == PEER_WELCOME && message->status == PEER_OK &&
-                    message->version == PEER_PROTOCOL_VERSION &&
+                    message->version >= protocol_least(node) &&
                     message->member == node->member_ids[link->member];
     if (message->kind == PEER_WELCOME && message->status == PEER_OTHER_LAYOUT) {
         settings_match_is_told(node, link->member, message->payload);
@@ -188,6 +194,8 @@ static bool take_welcome(struct node *node, struct node_link *link,
     member_announces(node, link->member, buffer_bytes(&peer->acquaintance.client_address));
     peer_hear_seal(node, message);
     link->greeted = true;
+    link->protocol.offered = message->version;
+    link->protocol.told = PROTOCOL_FIRST; /* goes without saying */
     peer->phase = PEER_READY;
     deadlines_cancel(&node->deadlines, &peer->timer);
     membership_answered(node->membership, link->member, node->now);

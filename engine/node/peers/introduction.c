@@ -32,9 +32,12 @@ void introduction_send(struct node *node, struct node_link *link) {
     introduction_encode(node, &payload);
     struct peer_message message = {.kind = PEER_INTRODUCTION,
                                    .clock = node->clock.last,
+                                   .version_oldest = PEER_PROTOCOL_OLDEST,
+                                   .version_in_use = node_cluster_version(node),
                                    .member = node->member_ids[node->self],
                                    .payload = buffer_bytes(&payload)};
     peer_message_encode(&message, link_output(node, link));
+    link->protocol.told = node_cluster_version(node);
     buffer_deinit(&payload);
 }
 
@@ -89,8 +92,21 @@ static void remember(struct node *node, uint32_t member, const struct introducti
     buffer_append(&known->client_address, introduction->client_address);
 }
 
+/* False when the other program no longer speaks any version of this one. */
+static bool shares_version(struct node *node, const struct node_link *link,
+                           const struct peer_message *message) {
+    if (message->version_oldest <= protocol_newest(node))
+        return true;
+    if (unknown_peers_may_be_told(node))
+        narrate_member(node, NOTE_WARNING, link->member,
+                       "runs a program too new for this one: upgrade one version at a time");
+    return false;
+}
+
 bool introduction_take(struct node *node, struct node_link *link,
                        const struct peer_message *message) {
+    link->protocol.heard =
+        message->version_in_use > UINT32_MAX ? UINT32_MAX : (uint32_t)message->version_in_use;
     if (!link->dialled) {
         introduction_send(node, link);
         return true;
@@ -107,6 +123,8 @@ bool introduction_take(struct node *node, struct node_link *link,
                            "is not at its address: another member answers there");
         return false;
     }
+    if (link->protocol.heard <= protocol_newest(node) && !shares_version(node, link, message))
+        return false;
     remember(node, link->member, &introduction);
     peer_on_introduced(node, link->member);
     return true;

@@ -1,5 +1,5 @@
 /* introduction: what a process says about itself: a random token, its cluster's identity, and the
- * addresses in its own settings.
+ * addresses in its own settings. The message also has its versions (protocol_range.h).
  *
  * HELLO carries the dialler's introduction. The other side answers with PEER_INTRODUCTION before it
  * decides on the link, again when it is asked, and whenever its identity changes. A node keeps only

@@ -14,6 +14,7 @@
 #include "engine/base/id_map.h"
 #include "engine/node/peers/dial_back.h"
 #include "engine/node/peers/peer_proof.h"
+#include "engine/node/peers/protocol_range.h"
 
 struct node;
 struct session;
@@ -50,6 +51,7 @@ struct node_link {
     uint64_t counted; /* of a peer link: what the budget has for it */
     struct dial_back dial_back;
     struct peer_proof proof;
+    struct link_protocol protocol;
     struct buffer certified;     /* the names in the TLS certificate of a peer */
     struct deadline login_timer; /* of a client whose login waits: client/logins.h */
 

@@ -45,7 +45,7 @@ static uint32_t sender_of(const struct node *node, const struct node_link *link,
 
 void other_version_log(struct node *node, const struct node_link *link, struct bytes frame) {
     struct peer_message message;
-    if (!decode_handshake(frame, &message) || message.version == PEER_PROTOCOL_VERSION ||
+    if (!decode_handshake(frame, &message) || message.version >= protocol_least(node) ||
         !unknown_peers_may_be_told(node))
         return;
     uint32_t member = sender_of(node, link, &message);
@@ -55,8 +55,11 @@ void other_version_log(struct node *node, const struct node_link *link, struct b
     text_append(&line, " is refused: it speaks peer protocol ");
     text_append_u64(&line, message.version);
     text_append(&line, peer_protocol_release(message.version));
-    text_append(&line, ", and this node speaks ");
-    text_append_u64(&line, PEER_PROTOCOL_VERSION);
+    bool was_outrun = message.version >= PEER_PROTOCOL_OLDEST;
+    text_append(&line, was_outrun ? ", and the cluster is at version " : ", and this node speaks ");
+    text_append_u64(&line, was_outrun ? protocol_least(node) : protocol_newest(node));
+    if (was_outrun)
+        text_append(&line, ": start it with the newer program");
     buffer_put_u8(&line, 0);
     narrate(node, NOTE_WARNING, (const char *)line.data);
     buffer_deinit(&line);

@@ -111,7 +111,7 @@ static bool take(struct node *node, struct node_link *link, const struct peer_me
     return message->kind != PEER_HELLO && message->kind != PEER_WELCOME;
 }
 
-/* The next frame that is no step of the proof. */
+/* The next frame that is no step of the proof, and of a kind that this program knows. */
 static enum peer_frame_status decode_next(struct node *node, struct peer_input *input, size_t *used,
                                           struct peer_message *message) {
     struct node_link *link = input->link;
@@ -123,6 +123,8 @@ static enum peer_frame_status decode_next(struct node *node, struct peer_input *
             other_version_log(node, link, rest);
         enum peer_frame_status status =
             may_go_on(link, rest) ? peer_message_decode(rest, used, message) : PEER_FRAME_CORRUPT;
+        if (status == PEER_FRAME_UNKNOWN)
+            continue;
         if (status != PEER_FRAME_OK)
             return status;
         if (!certified_allows(node, link, message))

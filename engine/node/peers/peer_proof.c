@@ -96,7 +96,7 @@ void peer_proof_begin(struct node *node, struct node_link *link) {
                                       .other = node->member_ids[link->member],
                                       .own_nonce = draw_nonce(node)};
     struct peer_message hello = {.kind = PEER_HELLO,
-                                 .version = PEER_PROTOCOL_VERSION,
+                                 .version = protocol_newest(node),
                                  .cluster = node->config.cluster,
                                  .secret = bytes_of(&link->proof.own_nonce, SHA256_BYTES),
                                  .member = node->member_ids[node->self]};
@@ -107,7 +107,7 @@ static enum proof_verdict take_first_hello(struct node *node, struct node_link *
                                            const struct peer_message *hello) {
     if (keys_of(node)->count == 0)
         return refuse(node, link, "has a `peer_secret` or `password`, and this node has none");
-    if (hello->version != PEER_PROTOCOL_VERSION || hello->secret.size != SHA256_BYTES)
+    if (hello->version < PROTOCOL_FIRST || hello->secret.size != SHA256_BYTES)
         return refuse(node, link, "has no `peer_secret` or `password`, or another version");
     link->proof = (struct peer_proof){
         .phase = PROOF_AWAITS_HMACS, .other = hello->member, .own_nonce = draw_nonce(node)};
@@ -168,7 +168,7 @@ enum proof_verdict peer_proof_take(struct node *node, struct node_link *link,
                                            : take_hmacs(node, link, message->payload);
     if (phase == PROOF_DONE)
         return PROOF_PASSES;
-    if (message->kind == PEER_WELCOME && message->version == PEER_PROTOCOL_VERSION)
+    if (message->kind == PEER_WELCOME && message->version >= PROTOCOL_FIRST)
         return refuse(node, link, NO_SECRET_SHARED);
     return PROOF_REFUSED;
 }

@@ -6,6 +6,7 @@
  *     peer.h            one other member: dialling, sending
  *     peer_proof.h      whether the other end knows the peers' secret
  *     greeting.h        the first words on a link
+ *     protocol_range.h  which versions of the protocol the two ends speak
  *     introduction.h    which process of which cluster is at the other end
  *     dial_back.h       whether it is the one at the member's address
  *     peer_input.h      the messages that a peer's link brings
@@ -29,6 +30,7 @@ struct peers {
     struct link_table links;
     struct unknown_peers unknown;
     struct peer_secrets secrets;
+    struct protocol_range protocol;
     struct settings_match settings_match;
     struct peer **members; /* by index; the one at self is unused */
     LIST_OF(struct peer_change) changes;

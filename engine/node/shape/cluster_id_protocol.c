@@ -15,6 +15,8 @@ void cluster_id_load(struct node *node, struct bytes saved) {
     bool has_more_members = members_count(node) > record.member_count;
     if (has_more_members && trees_are_empty(node))
         id = (struct cluster_id){0};
+    if (id.value != record.id.value)
+        cluster_version_forget(node);
     id.is_restored |= store_was_rolled_back(node->store) && !store_was_repaired(node->store);
     node->shape->cluster_id.written = record;
     node->cluster_id = node->cluster_id_durable = id;

@@ -7,10 +7,6 @@
 #include "engine/node/peers/peers.h"
 #include "engine/node/replica/replica.h"
 
-/* Every member computes the first map by itself, and some may have stored it under an earlier
- * release. So its bytes never change: it names the first protocol that had maps. */
-enum { FOUNDING_PROTOCOL = 5 };
-
 static struct map_member member_of(const struct node *node, uint32_t member) {
     const struct member_config *config = &node->members[member];
     return (struct map_member){.id = node->member_ids[member],
@@ -48,7 +44,7 @@ struct cluster_map *founding_map(const struct node *node, struct buffer *problem
     struct map_contents contents = {.version = 1,
                                     .birth = node->layout_digest,
                                     .cluster = node->config.cluster,
-                                    .protocol = FOUNDING_PROTOCOL,
+                                    .protocol = protocol_least(node),
                                     .member_count = node->config.member_count,
                                     .partition_count = node->config.partition_count,
                                     .keyspace_count = node->keyspace_count};

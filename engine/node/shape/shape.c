@@ -251,8 +251,10 @@ bool shape_propose(struct node *node, struct bytes bytes, struct buffer *problem
     if (shape_map(node, problem) == NULL)
         return false;
     struct cluster_map *next = cluster_map_decode(bytes, problem);
-    if (next == NULL)
+    if (next == NULL || !cluster_version_may_propose(node, next, problem)) {
+        cluster_map_destroy(next);
         return false;
+    }
     /* The node's own proposals would stand in the way of a forced map for ever. */
     struct agreement *agreement = node->shape->agreement;
     bool is_forced = cluster_map_is_forced(agreement_map(agreement), next);
@@ -338,6 +340,7 @@ void shape_settle(struct node *node) {
     if (founding_settle_placement(node))
         found_again(node);
     cluster_id_settle(node);
+    cluster_version_settle(node);
     address_book_stage(node);
     if (shape->agreement == NULL)
         return;
@@ -353,7 +356,8 @@ void shape_settle(struct node *node) {
 const struct cluster_map *shape_next_map(struct node *node) {
     struct shape *shape = node->shape;
     CHECK(node->map <= shape->taken);
-    if (version_of(node) <= shape->taken)
+    if (version_of(node) <= shape->taken ||
+        !cluster_version_follow(node, agreement_map(shape->agreement)))
         return NULL;
     shape->taken = version_of(node);
     if (agreement_is_unsaved(shape->agreement))

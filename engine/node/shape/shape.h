@@ -25,6 +25,7 @@
 #include "engine/cluster/agreement.h"
 #include "engine/node/shape/address_book.h"
 #include "engine/node/shape/cluster_id_protocol.h"
+#include "engine/node/shape/cluster_version.h"
 #include "engine/node/shape/map_log.h"
 #include "engine/node/shape/moves.h"
 

@@ -121,16 +121,28 @@ void live_begin(struct store *store, bool born, bool closed_cleanly) {
     store->live->born = born;
     store->live->closed_cleanly = closed_cleanly;
     store->live->facts.closed = false;
-    if (store->live->encode_formats != NULL) {
-        buffer_clear(&store->live->facts.formats);
-        store->live->encode_formats(&store->live->facts.formats);
+    if (store->live->formats.renew != NULL) {
+        struct buffer found = store->live->facts.formats;
+        store->live->facts.formats = (struct buffer){0};
+        store->live->formats.renew(buffer_bytes(&found), born, &store->live->facts.formats);
+        buffer_deinit(&found);
     }
 }
 
-void store_set_formats(struct store *store, void (*encode)(struct buffer *to),
-                       bool (*are_readable)(struct bytes list, struct buffer *why)) {
-    store->live->encode_formats = encode;
-    store->live->formats_are_readable = are_readable;
+void store_set_formats(struct store *store, const struct store_formats *formats) {
+    store->live->formats = *formats;
+}
+
+struct bytes store_formats(const struct store *store) {
+    return buffer_bytes(&store->live->facts.formats);
+}
+
+void store_change_formats(struct store *store, struct bytes list) {
+    if (bytes_equal(list, store_formats(store)))
+        return;
+    buffer_clear(&store->live->facts.formats);
+    buffer_append(&store->live->facts.formats, list);
+    store->live->formats_changed = true;
 }
 
 void live_enter(struct store *store, enum store_phase phase) {
@@ -247,6 +259,10 @@ struct buffer *live_begin_record(struct store *store, const struct manifest_purp
         return NULL;
     struct buffer *payload = manifest_writer_begin(&live->manifest, purpose, 0);
     manifest_put_facts(payload, facts, false);
+    /* If this record fails, the snapshot of the next manifest has them. */
+    if (live->formats_changed)
+        manifest_put_formats(payload, store_formats(store));
+    live->formats_changed = false;
     quarantine_put_pending(&live->quarantine, payload);
     return payload;
 }
@@ -279,9 +295,12 @@ static void remove_older(struct store *store, struct effects *effects) {
 }
 
 void live_pump_manifest(struct store *store, struct effects *effects) {
-    static const struct manifest_purpose PURPOSE = {.noted = remove_older};
-    const struct live *live = store->live;
-    const struct manifest_writer *manifest = &live->manifest;
+    static const struct manifest_purpose PURPOSE = {.noted = remove_older}, FORMATS = {0};
+    struct live *live = store->live;
+    struct manifest_writer *manifest = &live->manifest;
+    if (live->formats_changed && live->closing == CLOSE_NOT_ASKED &&
+        live_begin_record(store, &FORMATS, &live->facts) != NULL)
+        manifest_writer_send(manifest, effects);
     bool is_long = live->closing == CLOSE_NOT_ASKED &&
                    manifest->offset - manifest->snapshot_end > store->config.manifest_bytes;
     if (manifest_writer_is_idle(manifest) && !trouble_waits(&live->troubles, TROUBLE_MANIFEST) &&

@@ -54,9 +54,8 @@ struct live {
     uint32_t removal_count, removal_capacity;
     struct disk_wait remove_wait;
     live_listener *on_change;
-    /* Of store_set_formats(); null without it. */
-    void (*encode_formats)(struct buffer *to);
-    bool (*formats_are_readable)(struct bytes list, struct buffer *why);
+    struct store_formats formats; /* of store_set_formats(); zero without it */
+    bool formats_changed;         /* since they were last given to the manifest */
 };
 
 struct live *live_create(struct store *store, live_listener *on_change);
@@ -105,7 +104,7 @@ void live_put_snapshot(const struct store *store, struct buffer *to,
 /* Writes a whole new manifest. The writer is idle. */
 void live_begin_manifest(struct store *store, const struct manifest_purpose *purpose,
                          struct effects *effects);
-/* Does so when the present one has become long or takes no more records. */
+/* Does so when the present one has become long or takes no more records. Notes new formats. */
 void live_pump_manifest(struct store *store, struct effects *effects);
 
 /* Tables, manifest and log agree on what lives. */

@@ -43,6 +43,11 @@ static void put_fact(struct buffer *to, enum manifest_tag tag, uint64_t value) {
     buffer_put_varint(to, value);
 }
 
+void manifest_put_formats(struct buffer *to, struct bytes list) {
+    buffer_put_u8(to, TAG_FORMATS);
+    buffer_put_bytes(to, list);
+}
+
 void manifest_put_facts(struct buffer *to, const struct manifest_facts *facts, bool is_snapshot) {
     put_fact(to, TAG_NEXT_FILE, facts->next_file);
     put_fact(to, TAG_FLUSHED, facts->flushed_sequence);
@@ -54,10 +59,8 @@ void manifest_put_facts(struct buffer *to, const struct manifest_facts *facts, b
         buffer_put_u8(to, TAG_ROLLED_BACK);
     if (facts->rolled_back && facts->repaired)
         buffer_put_u8(to, TAG_REPAIRED);
-    if (is_snapshot && facts->formats.size > 0) {
-        buffer_put_u8(to, TAG_FORMATS);
-        buffer_put_bytes(to, buffer_bytes(&facts->formats));
-    }
+    if (is_snapshot && facts->formats.size > 0)
+        manifest_put_formats(to, buffer_bytes(&facts->formats));
     for (uint32_t i = 0; is_snapshot && i < facts->sealed_count; i++) {
         put_fact(to, TAG_SEALED, facts->sealed[i].number);
         buffer_put_varint(to, facts->sealed[i].end);

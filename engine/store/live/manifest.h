@@ -55,6 +55,7 @@ void manifest_facts_unseal(struct manifest_facts *facts, uint64_t sequence);
 
 /* The facts but the tables. The formats and the sealed segments only in a snapshot. */
 void manifest_put_facts(struct buffer *to, const struct manifest_facts *facts, bool is_snapshot);
+void manifest_put_formats(struct buffer *to, struct bytes list);
 void manifest_put_added(struct buffer *to, uint32_t level, const struct table_file *file);
 void manifest_put_removed(struct buffer *to, const struct table_file *file);
 void manifest_put_version(struct buffer *to, const struct version *version);

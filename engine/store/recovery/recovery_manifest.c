@@ -59,8 +59,9 @@ static void build_version(struct store *store) {
 static bool formats_are_readable(struct store *store) {
     const struct live *live = store->live;
     struct buffer why = {0};
-    bool are_readable = live->formats_are_readable == NULL ||
-                        live->formats_are_readable(buffer_bytes(&live->facts.formats), &why);
+    bool are_readable =
+        live->formats.are_readable == NULL ||
+        live->formats.are_readable(store_formats(store), live->formats.newest, &why);
     if (!are_readable)
         live_fail(store, buffer_bytes(&why));
     buffer_deinit(&why);

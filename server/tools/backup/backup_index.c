@@ -219,12 +219,15 @@ static bool parse(struct backup_index *index, struct buffer *text, uint64_t *map
 
 static bool read_map(struct backup_index *index, uint64_t digest) {
     struct backup_path path = backup_path_of(index->path.text, "map");
-    struct buffer bytes = {0}, ignored = {0};
+    struct buffer bytes = {0}, why = {0};
     bool is_read = backup_read_whole(path.text, &bytes);
-    if (is_read && hash64(buffer_bytes(&bytes)) == digest)
-        index->map = cluster_map_decode(buffer_bytes(&bytes), &ignored);
+    bool is_sound = is_read && hash64(buffer_bytes(&bytes)) == digest;
+    if (is_sound && cluster_map_is_too_new(buffer_bytes(&bytes), "the backup's cluster", &why))
+        is_read = transfer_say("%s: %.*s", index->path.text, (int)why.size, (const char *)why.data);
+    else if (is_sound)
+        index->map = cluster_map_decode(buffer_bytes(&bytes), &why);
     buffer_deinit(&bytes);
-    buffer_deinit(&ignored);
+    buffer_deinit(&why);
     return is_read && (index->map != NULL || transfer_say("%s is damaged", path.text));
 }
 

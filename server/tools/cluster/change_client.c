@@ -62,7 +62,9 @@ static bool take_map(struct change_client *client) {
     if (reply == NULL)
         return false;
     struct buffer problem = {0};
-    struct cluster_map *map = cluster_map_decode(bytes_of(reply->str, reply->len), &problem);
+    struct bytes bytes = bytes_of(reply->str, reply->len);
+    client->is_outdated |= cluster_map_is_too_new(bytes, "the cluster", &problem);
+    struct cluster_map *map = problem.size > 0 ? NULL : cluster_map_decode(bytes, &problem);
     freeReplyObject(reply);
     if (map == NULL) {
         take_sentence(client, &problem);
@@ -90,7 +92,7 @@ static bool ask_at(struct change_client *client, const char *address, const char
 
 static bool ask_members(struct change_client *client) {
     const struct map_contents *map = cluster_map_contents(client->map);
-    for (uint32_t i = 0; i < map->member_count; i++) {
+    for (uint32_t i = 0; i < map->member_count && !client->is_outdated; i++) {
         char address[MAP_TEXT_MAX + 1];
         snprintf(address, sizeof address, "%.*s", (int)map->members[i].client_address.size,
                  (const char *)map->members[i].client_address.data);
@@ -103,8 +105,8 @@ static bool ask_members(struct change_client *client) {
 bool change_client_read(struct change_client *client) {
     if (client->connection != NULL && take_map(client))
         return true;
-    for (int round = 0; round < ROUNDS; round++) {
-        for (uint32_t i = 0; i < client->access->count; i++) {
+    for (int round = 0; round < ROUNDS && !client->is_outdated; round++) {
+        for (uint32_t i = 0; i < client->access->count && !client->is_outdated; i++) {
             if (ask_at(client, client->access->addresses[i], client->access->server_name))
                 return true;
         }

@@ -22,6 +22,7 @@ struct change_client {
     redisContext *connection;
     struct cluster_map *map; /* the newest that a node gave; null: none yet */
     struct client_problem problem;
+    bool is_outdated; /* the cluster needs a newer program: asking again does not help */
 };
 
 /* Makes the next map from the one that it gets. Null: there is nothing to do, or it cannot be done

@@ -1,3 +1,4 @@
+#include "server/tools/cluster/cluster_versions.h"
 #include "server/tools/cluster/status_screen.h"
 
 #include <string.h>
@@ -45,6 +46,8 @@ static void print_node(const struct node_view *node, const struct node_answer *a
     client_print_json_figure("damages_beyond_healing", node->answers, node->damages_lost);
     putchar(',');
     print_info("reads_wait_for", answer);
+    uint32_t spoken = cluster_versions_spoken(answer);
+    client_print_json_figure("cluster_version_supported", spoken != 0, spoken);
     putchar('}');
 }
 
@@ -106,6 +109,8 @@ void status_json_print(const struct cluster_view *view) {
     print_text("problem", view->problem);
     putchar(',');
     print_text("cluster_id", view->cluster_id);
+    uint32_t version = cluster_versions_in_use(view);
+    client_print_json_figure("cluster_version", version != 0, version);
     fputs(",\"moves_wait\":", stdout);
     client_print_json((const char *)view->moves_wait.data, view->moves_wait.size);
     printf(",\"map_is_stuck\":%s", view->map_is_stuck ? "true" : "false");

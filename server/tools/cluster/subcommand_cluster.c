@@ -7,6 +7,7 @@
 #include "server/tools/cluster/probe_command.h"
 #include "server/tools/cluster/status_screen.h"
 #include "server/tools/cluster/status_watch.h"
+#include "server/tools/cluster/upgrade_command.h"
 
 #include <getopt.h>
 #include <poll.h>
@@ -17,6 +18,7 @@ static const char USAGE[] =
     "       dunlin cluster health [--wait [TIME]] [OPTIONS]\n"
     "       dunlin cluster probe FILE [OPTIONS]\n"
     "       dunlin cluster address [NAME=PEERS[,CLIENTS] ...] [OPTIONS]\n"
+    "       dunlin cluster upgrade [--check] [OPTIONS]\n"
     "       dunlin cluster add | remove | give-up | replace | weight | place | plan | commit | "
     "cancel ...\n"
     "\n"
@@ -110,6 +112,8 @@ int subcommand_cluster(int argc, char **argv) {
         return run_cluster_probe(argc - 1, argv + 1);
     if (argc > 1 && strcmp(argv[1], "address") == 0)
         return run_cluster_address(argc - 1, argv + 1);
+    if (argc > 1 && strcmp(argv[1], "upgrade") == 0)
+        return run_cluster_upgrade(argc - 1, argv + 1);
     struct cluster_options options = {0};
     bool watches = false;
     int option;

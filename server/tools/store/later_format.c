@@ -1,6 +1,7 @@
 #include "server/tools/store/later_format.h"
 
 #include "engine/base/text.h"
+#include "engine/cluster/peer_message.h"
 #include "engine/data/stored_formats.h"
 #include "engine/store/log/log_record.h"
 #include "engine/store/table/table_format.h"
@@ -34,7 +35,8 @@ bool later_format_find(const struct stopped_store *stopped, struct buffer *why) 
     }
     struct found_manifest found;
     stopped_store_manifest(stopped, &found);
-    bool later = !stored_formats_are_readable(buffer_bytes(&found.state.facts.formats), why);
+    bool later = !stored_formats_are_readable(buffer_bytes(&found.state.facts.formats),
+                                              PEER_PROTOCOL_VERSION, why);
     manifest_state_deinit(&found.state);
     return later;
 }

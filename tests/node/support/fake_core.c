@@ -1,6 +1,7 @@
 #include "tests/node/support/fake_core_parts.h"
 
 #include "engine/base/hash.h"
+#include "engine/cluster/peer_message.h"
 #include "engine/data/slot.h"
 #include "engine/node/client/session_node.h"
 #include "engine/node/coordinator/reach.h"
@@ -339,6 +340,11 @@ bool clock_skew_offset(struct node *node, uint32_t member, int64_t *milliseconds
 void clock_skew_explain(struct node *node, struct buffer *to) {
     (void)node;
     (void)to;
+}
+
+uint32_t node_cluster_version(const struct node *node) {
+    (void)node;
+    return PEER_PROTOCOL_VERSION;
 }
 
 uint64_t node_map_version(const struct node *node) {

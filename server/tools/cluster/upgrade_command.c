@@ -1,0 +1,251 @@
+#include "server/tools/cluster/upgrade_command.h"
+
+#include "engine/base/hash.h"
+#include "engine/cluster/cluster_map_change.h"
+#include "engine/cluster/peer_message.h"
+#include "server/subcommand.h"
+#include "server/tools/cluster/change_client.h"
+#include "server/tools/cluster/cluster_options.h"
+#include "server/tools/cluster/cluster_versions.h"
+
+#include <getopt.h>
+#include <poll.h>
+#include <stdio.h>
+#include <string.h>
+
+static const char USAGE[] =
+    "usage: dunlin cluster upgrade [--check] [--wait [TIME]] [OPTIONS]\n"
+    "\n"
+    "Raises the cluster's version, once every member runs a program that speaks a newer one. That\n"
+    "switches the new features on. Until then any node can go back to the older program;\n"
+    "afterwards none can. All members must be up.\n"
+    "\n"
+    "  --address HOST:PORT  of any node's client port (default " CLIENT_DEFAULT_ADDRESS ");\n"
+    "                       may be given several times: the first that answers is "
+    "taken\n" CONNECT_USAGE "  --check              only tells whether it could be raised\n"
+    "  --wait [TIME]        until all members are ready, but no longer than TIME, such as 5m\n"
+    "  --json               one JSON object on standard output\n"
+    "\n"
+    "exit code:\n"
+    "  0  it is raised, could be (--check), or is the newest already\n"
+    "  1  no node answers, or the members have not agreed\n"
+    "  2  wrong usage\n"
+    "  3  some members are down or run an older program: nothing has changed\n"
+    "\n"
+    "examples:\n"
+    "  dunlin cluster upgrade --check\n"
+    "  dunlin cluster upgrade --address 10.0.0.1:7000 --wait 5m\n";
+
+enum { EXIT_NOT_READY = 3, PAUSE_MILLISECONDS = 200, SPREAD_MILLISECONDS = 10000 };
+
+enum outcome { OUTCOME_NEWEST, OUTCOME_READY, OUTCOME_RAISED, OUTCOME_NOT_READY, OUTCOME_FAILED };
+static const char *const OUTCOME_NAMES[] = {"newest", "ready", "raised", "not ready", "failed"};
+
+struct upgrade {
+    struct change_client client;
+    struct cluster_view view;
+    uint32_t before; /* the version that the map had */
+    uint32_t target; /* the newest that this program and some member speak */
+    bool went_by_files;
+    enum outcome outcome;
+};
+
+/* Members that are given up, and newcomers that never came, are not waited for. */
+static bool is_obstacle(const struct upgrade *upgrade, uint32_t node) {
+    const struct cluster_map *map = upgrade->client.map;
+    uint32_t spoken = cluster_versions_spoken(&upgrade->view.answers[node]);
+    uint16_t place = cluster_map_find(map, hash64(bytes_of_text(upgrade->view.nodes[node].name)));
+    if (place == MAP_MEMBER_NONE)
+        return false;
+    const struct map_member *member = &cluster_map_contents(map)->members[place];
+    bool is_away = member->standing == STANDING_LOST || map_member_is_absent(member);
+    return spoken < upgrade->target && !(spoken == 0 && is_away);
+}
+
+static enum outcome fail(struct upgrade *upgrade, const char *sentence) {
+    struct client_problem *problem = &upgrade->client.problem;
+    (void)snprintf(problem->sentence, sizeof problem->sentence, "%.*s",
+                   (int)sizeof problem->sentence - 1, sentence);
+    return OUTCOME_FAILED;
+}
+
+static void ask_all(struct upgrade *upgrade) {
+    const struct cluster_access *access = upgrade->client.access;
+    cluster_view_free(&upgrade->view);
+    cluster_view_take(&upgrade->view, access->addresses, access->count);
+}
+
+static enum outcome check(struct upgrade *upgrade) {
+    if (!change_client_read(&upgrade->client))
+        return OUTCOME_FAILED;
+    upgrade->before = upgrade->target = cluster_map_protocol(upgrade->client.map);
+    upgrade->went_by_files = cluster_map_contents(upgrade->client.map)->version == 1;
+    ask_all(upgrade);
+    if (upgrade->view.state == CLUSTER_UNREACHABLE)
+        return fail(upgrade, upgrade->view.problem);
+    for (uint32_t i = 0; i < upgrade->view.node_count; i++) {
+        uint32_t spoken = cluster_versions_spoken(&upgrade->view.answers[i]);
+        upgrade->target = spoken > upgrade->target ? spoken : upgrade->target;
+    }
+    if (upgrade->target > PEER_PROTOCOL_VERSION)
+        return fail(upgrade, "some members run a newer program than this one: use that program");
+    if (upgrade->target == upgrade->before)
+        return OUTCOME_NEWEST;
+    for (uint32_t i = 0; i < upgrade->view.node_count; i++) {
+        if (is_obstacle(upgrade, i))
+            return OUTCOME_NOT_READY;
+    }
+    return OUTCOME_READY;
+}
+
+static enum outcome await_members(struct upgrade *upgrade, const struct cluster_options *options) {
+    uint64_t until = change_milliseconds_now() + options->patience.nanoseconds / 1000000;
+    bool is_timed = options->patience.nanoseconds > 0;
+    enum outcome outcome = check(upgrade);
+    while (options->waits && outcome == OUTCOME_NOT_READY &&
+           !(is_timed && change_milliseconds_now() >= until)) {
+        (void)poll(NULL, 0, PAUSE_MILLISECONDS);
+        outcome = check(upgrade);
+    }
+    return outcome;
+}
+
+static struct cluster_map *raise_map(const struct cluster_map *map, const void *wanted,
+                                     struct buffer *problem) {
+    uint32_t target = *(const uint32_t *)wanted;
+    return cluster_map_protocol(map) >= target ? NULL : cluster_map_upgrade(map, target, problem);
+}
+
+static bool has_spread(const struct upgrade *upgrade) {
+    for (uint32_t i = 0; i < upgrade->view.node_count; i++) {
+        const struct node_answer *answer = &upgrade->view.answers[i];
+        if (answer->kind == NODE_ANSWERED &&
+            info_number(answer->info, "cluster_version") < upgrade->target)
+            return false;
+    }
+    return true;
+}
+
+/* Whoever runs next may use the new features through any node. */
+static enum outcome raise_version(struct upgrade *upgrade) {
+    if (!change_client_edit(&upgrade->client, raise_map, &upgrade->target))
+        return OUTCOME_FAILED;
+    uint64_t until = change_milliseconds_now() + SPREAD_MILLISECONDS;
+    for (ask_all(upgrade); !has_spread(upgrade) && change_milliseconds_now() < until;
+         ask_all(upgrade))
+        (void)poll(NULL, 0, PAUSE_MILLISECONDS);
+    return OUTCOME_RAISED;
+}
+
+/* --- output ----------------------------------------------------------------------------------- */
+
+static void print_obstacles(const struct upgrade *upgrade) {
+    for (uint32_t place = 0; place < upgrade->view.node_count; place++) {
+        uint32_t i = upgrade->view.by_name[place];
+        const struct node_view *node = &upgrade->view.nodes[i];
+        uint32_t spoken = cluster_versions_spoken(&upgrade->view.answers[i]);
+        if (!is_obstacle(upgrade, i))
+            continue;
+        if (spoken == 0)
+            printf("%s does not answer (%s): start it with the new program, or remove it\n",
+                   node->name, node_state_name(node->state));
+        else
+            printf("%s runs a program that speaks only %u: restart it with the new one\n",
+                   node->name, spoken);
+    }
+}
+
+static void print_text(const struct upgrade *upgrade) {
+    switch (upgrade->outcome) {
+    case OUTCOME_NEWEST:
+        printf("The cluster is at version %u, the newest that its running nodes speak.\n",
+               upgrade->before);
+        return;
+    case OUTCOME_READY:
+        printf("The cluster is at version %u, and can be raised to %u.\n", upgrade->before,
+               upgrade->target);
+        break;
+    case OUTCOME_RAISED:
+        printf("The cluster is at version %u now. No node can go back to an older program.\n",
+               upgrade->target);
+        print_obstacles(upgrade);
+        break;
+    case OUTCOME_NOT_READY:
+        printf("The cluster stays at version %u: not every member is ready for %u.\n",
+               upgrade->before, upgrade->target);
+        print_obstacles(upgrade);
+        return;
+    case OUTCOME_FAILED:
+        (void)fprintf(stderr, "dunlin: %s\n", upgrade->client.problem.sentence);
+        return;
+    }
+    if (upgrade->went_by_files)
+        puts("This is the first change of its map: afterwards members and keyspaces are changed "
+             "with\n`dunlin cluster`, and no longer in the nodes' files.");
+}
+
+static void print_json(const struct upgrade *upgrade) {
+    const char *problem =
+        upgrade->outcome == OUTCOME_FAILED ? upgrade->client.problem.sentence : "";
+    printf("{\"state\":\"%s\",\"problem\":", OUTCOME_NAMES[upgrade->outcome]);
+    client_print_json(problem, strlen(problem));
+    client_print_json_figure("cluster_version", upgrade->before != 0,
+                             upgrade->outcome == OUTCOME_RAISED ? upgrade->target
+                                                                : upgrade->before);
+    client_print_json_figure("target_version", upgrade->target != 0, upgrade->target);
+    (void)fputs(",\"nodes\":[", stdout);
+    for (uint32_t place = 0; place < upgrade->view.node_count; place++) {
+        uint32_t i = upgrade->view.by_name[place];
+        const char *name = upgrade->view.nodes[i].name;
+        uint32_t spoken = cluster_versions_spoken(&upgrade->view.answers[i]);
+        (void)fputs(place > 0 ? ",{\"name\":" : "{\"name\":", stdout);
+        client_print_json(name, strlen(name));
+        client_print_json_figure("cluster_version_supported", spoken != 0, spoken);
+        printf(",\"ready\":%s}", is_obstacle(upgrade, i) ? "false" : "true");
+    }
+    puts("]}");
+}
+
+/* --- the command line ------------------------------------------------------------------------- */
+
+static int run(const struct cluster_options *options, bool only_checks) {
+    struct upgrade upgrade = {.client = {.access = &options->access}};
+    upgrade.outcome = await_members(&upgrade, options);
+    if (upgrade.outcome == OUTCOME_READY && !only_checks)
+        upgrade.outcome = raise_version(&upgrade);
+    (options->json ? print_json : print_text)(&upgrade);
+    cluster_view_free(&upgrade.view);
+    change_client_close(&upgrade.client);
+    if (upgrade.outcome == OUTCOME_NOT_READY)
+        return EXIT_NOT_READY;
+    return upgrade.outcome == OUTCOME_FAILED ? EXIT_FAILED : EXIT_DONE;
+}
+
+enum { OPTION_CHECK = CLUSTER_OPTIONS_END };
+
+static const struct option OPTIONS[] = {
+    CLUSTER_OPTIONS,
+    {"check", no_argument, NULL, OPTION_CHECK},
+    {NULL, 0, NULL, 0},
+};
+
+int run_cluster_upgrade(int argc, char **argv) {
+    struct cluster_options options = {0};
+    bool only_checks = false, is_understood = true;
+    int option;
+    while (is_understood && (option = getopt_long(argc, argv, "", OPTIONS, NULL)) != -1) {
+        if (option == OPTION_HELP) {
+            (void)fputs(USAGE, stdout);
+            return EXIT_DONE;
+        }
+        only_checks |= option == OPTION_CHECK;
+        is_understood =
+            option == OPTION_CHECK || cluster_options_take(&options, option, argc, argv);
+    }
+    if (!is_understood || optind < argc) {
+        (void)fputs("dunlin: `dunlin cluster upgrade --help` tells the options\n", stderr);
+        return EXIT_USAGE;
+    }
+    cluster_options_settle(&options);
+    return run(&options, only_checks);
+}
