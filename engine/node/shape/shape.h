@@ -25,6 +25,7 @@
 #include "engine/cluster/agreement.h"
 #include "engine/node/shape/address_book.h"
 #include "engine/node/shape/cluster_id_protocol.h"
+#include "engine/node/shape/cluster_version.h"
 #include "engine/node/shape/map_log.h"
 #include "engine/node/shape/moves.h"
 
@@ -50,6 +51,7 @@ struct shape {
 
 void shape_init(struct node *node);
 void shape_deinit(struct node *node);
+void shape_check(const struct node *node);
 void shape_load(struct node *node, struct bytes saved);
 /* The same for a node that has saved none: with the map that it was started with, if any. */
 void shape_join(struct node *node);

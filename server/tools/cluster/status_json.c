@@ -1,3 +1,4 @@
+#include "server/tools/cluster/cluster_versions.h"
 #include "server/tools/cluster/status_screen.h"
 
 #include <string.h>
@@ -7,10 +8,15 @@ static void print_text(const char *name, const char *text) {
     client_print_json(text, strlen(text));
 }
 
-static void print_node(const struct node_view *node, const struct node_answer *answer) {
-    char clock_warning[256] = "";
+/* A field of the node's INFO; empty when it does not answer. */
+static void print_info(const char *name, const struct node_answer *answer) {
+    char text[512] = "";
     if (answer->kind == NODE_ANSWERED)
-        (void)info_text(answer->info, "clock_warning", clock_warning, sizeof clock_warning);
+        (void)info_text(answer->info, name, text, sizeof text);
+    print_text(name, text);
+}
+
+static void print_node(const struct node_view *node, const struct node_answer *answer) {
     putchar('{');
     print_text("name", node->name);
     putchar(',');
@@ -24,7 +30,7 @@ static void print_node(const struct node_view *node, const struct node_answer *a
     putchar(',');
     print_text("problem", node->problem);
     putchar(',');
-    print_text("clock_warning", clock_warning);
+    print_info("clock_warning", answer);
     printf(",\"share\":%.4f", node->share / 10000.0);
     client_print_json_figure("bytes", node->answers, node->bytes);
     client_print_json_figure("keys", node->answers, node->keys);
@@ -38,6 +44,10 @@ static void print_node(const struct node_view *node, const struct node_answer *a
     client_print_json_figure("filled_in_seconds", node->seconds_left > 0, node->seconds_left);
     client_print_json_figure("damages", node->answers, node->damages);
     client_print_json_figure("damages_beyond_healing", node->answers, node->damages_lost);
+    putchar(',');
+    print_info("reads_wait_for", answer);
+    uint32_t spoken = cluster_versions_spoken(answer);
+    client_print_json_figure("cluster_version_supported", spoken != 0, spoken);
     putchar('}');
 }
 
@@ -99,6 +109,8 @@ void status_json_print(const struct cluster_view *view) {
     print_text("problem", view->problem);
     putchar(',');
     print_text("cluster_id", view->cluster_id);
+    uint32_t version = cluster_versions_in_use(view);
+    client_print_json_figure("cluster_version", version != 0, version);
     fputs(",\"moves_wait\":", stdout);
     client_print_json((const char *)view->moves_wait.data, view->moves_wait.size);
     printf(",\"map_is_stuck\":%s", view->map_is_stuck ? "true" : "false");

@@ -1,6 +1,7 @@
 #include "server/tools/cluster/status_screen.h"
 
 #include "server/tools/cluster/amounts.h"
+#include "server/tools/cluster/cluster_versions.h"
 
 #include <string.h>
 
@@ -159,6 +160,17 @@ static void print_warnings(FILE *file, const char *name, const struct node_answe
             name);
 }
 
+/* A node that holds up a move has its reason in the lines about the moves. */
+static void print_read_obstacle(FILE *file, const char *name, const struct node_answer *answer) {
+    char reads[512] = "", move[512] = "";
+    if (answer->kind != NODE_ANSWERED)
+        return;
+    (void)info_text(answer->info, "reads_wait_for", reads, sizeof reads);
+    (void)info_text(answer->info, "move_waits_for", move, sizeof move);
+    if (reads[0] != 0 && move[0] == 0)
+        fprintf(file, "%s: %s\n", name, reads);
+}
+
 /* What a node says of itself, or why it does not answer. */
 static void print_problems(const struct screen *screen, const struct cluster_view *view) {
     for (uint32_t i = 0; i < view->node_count; i++) {
@@ -166,6 +178,7 @@ static void print_problems(const struct screen *screen, const struct cluster_vie
         if (node->problem[0] != 0 && node->state != STATE_DOWN && !is_repeated(view, i))
             fprintf(screen->file, "%s: %s\n", node->name, node->problem);
         print_warnings(screen->file, node->name, &view->answers[view->by_name[i]]);
+        print_read_obstacle(screen->file, node->name, &view->answers[view->by_name[i]]);
         if (node->damages_lost > 0)
             fprintf(screen->file, "%s: no other node has all that its disk has lost\n", node->name);
     }
@@ -177,9 +190,10 @@ void status_screen_print(const struct screen *screen, const struct cluster_view 
         return;
     if (view->cluster_id[0] != 0)
         fprintf(screen->file, "Cluster identity: %s\n", view->cluster_id);
+    cluster_versions_print(screen->file, view);
     fprintf(screen->file, "\n%-*s%-16s%-16s%s\n", NAME_WIDTH_MAX + 2, "may still fail before",
             "reads stop", "writes stop", "data is lost");
-    uint32_t used = ROWS_AROUND_NODES + 4;
+    uint32_t used = ROWS_AROUND_NODES + 5;
     for (uint32_t i = 0; i < view->keyspace_count; i++) {
         print_keyspace(screen, view, &view->keyspaces[i]);
         for (uint32_t unit = 0; unit < FAILURE_UNITS; unit++)
