@@ -102,6 +102,33 @@ uint64_t peer_kind_frame_max(uint32_t kind) {
     return PEER_SMALL_FRAME_MAX;
 }
 
+/* Kinds are numbered in the order in which versions have added them. */
+static uint32_t version_of_kind(enum peer_message_kind kind) {
+    return kind <= PEER_PROOF ? PROTOCOL_FIRST : PROTOCOL_TYPES;
+}
+
+#define IS_SET_NUMBER(value) ((value) != 0)
+#define IS_SET_BYTES(value) ((value).size != 0)
+
+uint32_t peer_message_version(const struct peer_message *message) {
+    uint32_t version = version_of_kind(message->kind);
+#define AS_RAISE(tag, type, member, since)                                                         \
+    if (IS_SET_##type(message->member) && (since) > version)                                       \
+        version = (since);
+    PEER_OPTIONAL_FIELDS(AS_RAISE)
+#undef AS_RAISE
+    return version;
+}
+
+bool peer_message_limit(struct peer_message *message, uint32_t version) {
+#define AS_CLEAR(tag, type, member, since)                                                         \
+    if ((since) > version)                                                                         \
+        memset(&message->member, 0, sizeof message->member);
+    PEER_OPTIONAL_FIELDS(AS_CLEAR)
+#undef AS_CLEAR
+    return version_of_kind(message->kind) <= version;
+}
+
 bool peer_message_is_answer(enum peer_message_kind kind) {
     return (KINDS[kind].speaker & ANSWERS) != 0;
 }

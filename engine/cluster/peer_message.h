@@ -36,8 +36,8 @@
 
 enum {
     /* The program speaks these two, and those between. */
-    PEER_PROTOCOL_VERSION = 6,
-    PEER_PROTOCOL_OLDEST = 6,
+    PEER_PROTOCOL_VERSION = PROTOCOL_TYPES,
+    PEER_PROTOCOL_OLDEST = PROTOCOL_FIRST,
     /* Bytes. An object of many large siblings must fit. */
     PEER_FRAME_MAX = 80 << 20,
     /* Bytes, of kinds without key, context, items and payload, and of HELLO. */
@@ -222,6 +222,10 @@ MUST_USE enum peer_frame_status peer_message_decode(struct bytes from, size_t *u
  * yet. */
 bool peer_message_may_be(struct bytes from, enum peer_message_kind kind);
 struct peer_tree_item peer_tree_item_at(const struct peer_message *message, uint32_t index);
+/* The oldest version of the protocol that has the message's kind, and its optional fields. */
+uint32_t peer_message_version(const struct peer_message *message);
+/* Leaves what a program of that version reads of it. False: it would skip the whole message. */
+MUST_USE bool peer_message_limit(struct peer_message *message, uint32_t version);
 /* For narration: "read", "write reply" ... */
 /* The side that dialled a link asks on it, and the other side answers. One kind is both. */
 bool peer_message_is_question(enum peer_message_kind kind);

@@ -19,6 +19,7 @@
 /* Versions of a cluster, and of the peer protocol. */
 enum {
     PROTOCOL_FIRST = 6, /* that can share a cluster with another. Older data counts as this */
+    PROTOCOL_TYPES = 7, /* adds expiry, counters and the other updates */
 };
 
 /* Appends the list of what this program writes. The version is 0 while it is not known. */

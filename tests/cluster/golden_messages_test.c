@@ -17,7 +17,7 @@ static void every_message_has_the_bytes_of_its_version(void **state) {
         char name[32];
         (void)snprintf(name, sizeof name, "message.%u", kind);
         peer_message_encode(&message, &frame);
-        all_match &= golden_matches(name, PEER_PROTOCOL_VERSION, buffer_bytes(&frame));
+        all_match &= golden_matches(name, peer_message_version(&message), buffer_bytes(&frame));
         buffer_deinit(&frame);
     }
     assert_true(all_match);

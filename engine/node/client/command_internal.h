@@ -53,6 +53,10 @@ void command_log_administration(struct session *session, const struct call *call
 /* The error for a status that is not OPERATION_OK. */
 void command_put_failure(struct buffer *out, enum operation_status status, const char *reason,
                          bool writes);
+/* The error for a command that needs a version which the cluster does not use yet. */
+void command_put_upgrade(const struct session *session, uint32_t version, struct buffer *out);
+/* False, after that error has been given as the call's reply, unless the cluster allows it. */
+bool command_needs_version(struct session *session, const struct call *call, uint32_t version);
 void command_put_siblings_error(struct buffer *out, uint32_t count);
 /* "wrong number of arguments for 'get' command" */
 void command_put_arity_error(struct buffer *out, const struct call *call);

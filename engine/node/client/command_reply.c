@@ -100,3 +100,25 @@ void command_note_write(struct session *session, uint8_t copies) {
         session->write_copies = copies;
     session->was_waited_for = false;
 }
+
+void command_put_upgrade(const struct session *session, uint32_t version, struct buffer *out) {
+    uint32_t in_use = node_cluster_version(session->node);
+    resp_open_error(out, "UPGRADE nothing was done: this needs cluster version ");
+    text_append_u64(out, version);
+    if (in_use == 0) {
+        text_append(out, ", and this new node has yet to meet its cluster: start all members");
+    } else {
+        text_append(out, ", and the cluster is at ");
+        text_append_u64(out, in_use);
+        text_append(out, ". Run the new program on every node, then `dunlin cluster upgrade`");
+    }
+    resp_close_error(out);
+}
+
+bool command_needs_version(struct session *session, const struct call *call, uint32_t version) {
+    if (cluster_allows(session->node, version))
+        return true;
+    command_put_upgrade(session, version, session_open_reply(session, call->slot));
+    session_close_reply(session, call->slot);
+    return false;
+}

@@ -123,7 +123,8 @@ static enum peer_frame_status decode_next(struct node *node, struct peer_input *
             other_version_log(node, link, rest);
         enum peer_frame_status status =
             may_go_on(link, rest) ? peer_message_decode(rest, used, message) : PEER_FRAME_CORRUPT;
-        if (status == PEER_FRAME_UNKNOWN)
+        if (status == PEER_FRAME_UNKNOWN ||
+            (status == PEER_FRAME_OK && !peer_message_limit(message, protocol_newest(node))))
             continue;
         if (status != PEER_FRAME_OK)
             return status;

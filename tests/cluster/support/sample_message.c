@@ -20,7 +20,7 @@ struct peer_message sample_message(uint32_t kind) {
         .clock = {0xfedcba9876543210},
         .status = PEER_FULL,
         .flags = PEER_FLAG_DURABLE | PEER_FLAG_EXISTED,
-        .version = PEER_PROTOCOL_VERSION,
+        .version = PROTOCOL_FIRST,
         .cluster = bytes_of_text("flock"),
         .secret = bytes_of_text("tide"),
         .member = 0xfeedfacecafebeef,
