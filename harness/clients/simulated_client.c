@@ -2,6 +2,7 @@
 
 #include "engine/base/text.h"
 #include "harness/clients/reply_reader.h"
+#include "harness/scenario/expected_reply.h"
 
 #include <stdlib.h>
 
@@ -105,6 +106,17 @@ static void attempt(struct client *client, struct instant now, struct effects *e
         connect_to_node(client, effects);
 }
 
+static void check_answer(struct client *client) {
+    const struct scenario_operation *written = client->written;
+    if (written == NULL || written->reply == NULL ||
+        expected_reply_matches(written->reply, client->answer))
+        return;
+    history_fail(client->history, ORACLE_REPLIES, world_now(client->setup->world),
+                 "operations[%td] on %s%u must be answered %s, and its answer is %s",
+                 written - client->history->scenario->operations, client->group->key_prefix,
+                 written->key, written->reply, client->answer);
+}
+
 /* After a failure: again while retries are left, elsewhere when that is allowed. A retried write is
  * a new one, with an id of its own: the first may still come to pass. */
 static void finish(struct client *client, bool failed, struct instant now,
@@ -122,6 +134,7 @@ static void finish(struct client *client, bool failed, struct instant now,
         attempt(client, now, effects);
         return;
     }
+    check_answer(client);
     client->reads_after = client->group->reads_after && !failed && client->phase == CLIENT_WRITING;
     wait_for_next(client, now);
 }

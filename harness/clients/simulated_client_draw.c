@@ -1,6 +1,6 @@
 #include "harness/clients/simulated_client_internal.h"
 
-enum { THOUSAND_SECONDS = 1000 };
+enum { THOUSAND_SECONDS = 1000, EXPIRE_MILLISECONDS = 1000 };
 
 /* --- operations that the scenario writes out -------------------------------------------------- */
 
@@ -17,6 +17,7 @@ static void take_operation(struct client *client) {
     const struct scenario_operation *next = next_operation(client);
     const struct client_setup *setup = client->setup;
     client->operation++;
+    client->written = next;
     client->action = next->action;
     client->key = client->history->group_key_first[setup->group_index] + next->key;
     client->value_size = next->value_size;
@@ -87,7 +88,7 @@ static uint32_t draw_key(struct client *client) {
 }
 
 static enum client_action reading(enum client_action write) {
-    return write == ACTION_SET || write == ACTION_REMOVE ? ACTION_GET : ACTION_READ;
+    return action_is(write, ACTION_BLIND | ACTION_ADDS | ACTION_DATES) ? ACTION_GET : ACTION_READ;
 }
 
 void client_draw_operation(struct client *client) {
@@ -139,6 +140,24 @@ void client_change_node(struct client *client) {
     uint32_t count = client->setup->node_count;
     if (count > 1)
         client->node = (client->node + 1 + prng_below(&client->prng, count - 1)) % count;
+}
+
+uint64_t client_draw_ttl(struct client *client, enum client_action action) {
+    const struct value_range *ttl = &client->group->ttl;
+    if (!action_is(action, ACTION_TTL))
+        return 0;
+    if (client->written != NULL && client->written->ttl != 0)
+        return client->written->ttl;
+    if (ttl->high == 0)
+        return action_is(action, ACTION_DATES) ? EXPIRE_MILLISECONDS : 0;
+    return prng_between(&client->prng, ttl->low, ttl->high);
+}
+
+int64_t client_draw_amount(const struct client *client, enum client_action action) {
+    int64_t by = 1 + (client->history->write_count - 1) % SCENARIO_BY_MAX;
+    if (client->written != NULL)
+        by = client->written->by != 0 ? client->written->by : 1;
+    return !action_is(action, ACTION_ADDS) ? 0 : action == ACTION_DECR ? -by : by;
 }
 
 uint32_t client_draw_value_size(struct client *client) {

@@ -3,6 +3,7 @@
 *     simulated_client.c            links, timers, the order of things
  *     simulated_client_draw.c       what to do next: action, key, node, size
  *     simulated_client_requests.c   commands out, replies in, and what the history is told
+ *     simulated_client_updates.c    the same for expiry, counters, conditional writes and MULTI
  */
 #ifndef DUNLIN_HARNESS_SIMULATED_CLIENT_INTERNAL_H
 #define DUNLIN_HARNESS_SIMULATED_CLIENT_INTERNAL_H
@@ -52,7 +53,12 @@ struct client {
     uint32_t value_size; /* of this one; 0: drawn */
     uint32_t logged;     /* where this attempt stands in the log */
     struct read_record read;
-    uint32_t write; /* id of the write under way */
+    uint32_t write;        /* id of the write under way */
+    uint32_t second_write; /* of a batch; 0: there is none */
+    uint32_t replies_due;  /* of a transaction, only the last one counts */
+    const struct scenario_operation *written; /* null: this operation was drawn */
+    char answer[24];                          /* the last one, as expected_reply.h sums it up */
+    struct shown shown;                       /* by the last read */
     struct id_set seen;
     struct buffer context; /* that the write will carry */
     uint64_t context_at;   /* when it was given; 0: it is empty */
@@ -68,6 +74,10 @@ void client_draw_operation(struct client *client);
 struct instant client_draw_due(struct client *client, struct instant now);
 void client_change_node(struct client *client);
 uint32_t client_draw_value_size(struct client *client);
+/* Milliseconds; 0: the action sets no deadline. */
+uint64_t client_draw_ttl(struct client *client, enum client_action action);
+/* What the action adds. Drawn increments all differ, so that a sum tells which ones it holds. */
+int64_t client_draw_amount(const struct client *client, enum client_action action);
 
 /* --- simulated_client_requests.c -------------------------------------------------------------- */
 
@@ -80,5 +90,23 @@ bool client_take_reply(struct client *client, struct bytes reply, struct effects
 /* The link broke or the time is over. */
 void client_give_up(struct client *client);
 struct known_context *client_known(struct client *client, uint32_t key);
+/* Tells the history, and returns the write's id. */
+uint32_t client_begin_write(struct client *client, enum client_action action, uint32_t key);
+/* Appends the text of client->write to client->scratch. */
+void client_append_value(struct client *client);
+/* Sends client->command. */
+void client_send_command(struct client *client, struct effects *effects);
+/* `error` begins with its minus sign, and has no end of line. */
+void client_fail_write(struct client *client, uint32_t id, struct bytes error);
+
+/* --- simulated_client_updates.c --------------------------------------------------------------- */
+
+/* For the writing actions from ACTION_FIRST_OF_TYPES on. */
+void client_send_update(struct client *client, struct effects *effects);
+/* As client_take_reply(). */
+bool client_take_update(struct client *client, struct bytes reply, bool *failed);
+void client_take_ttl(struct client *client, struct bytes reply);
+/* Sets client->answer. */
+void client_sum_up(struct client *client, const struct shown *shown);
 
 #endif

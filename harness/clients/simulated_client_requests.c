@@ -4,6 +4,10 @@
 #include "harness/clients/reply_reader.h"
 #include "harness/clients/written_value.h"
 #include "harness/judge/oracle.h"
+#include "harness/judge/oracle_updates.h"
+
+#include <inttypes.h>
+#include <stdio.h>
 
 enum { WORDS_MAX = 12 };
 
@@ -45,11 +49,8 @@ static void add_option(struct words *words, const char *name, uint8_t number) {
     add_word(words, digits);
 }
 
-static void send_words(struct client *client, const struct words *words, struct effects *effects) {
-    buffer_clear(&client->command);
-    reply_put_command(&client->command, words->words, words->count);
-    bool is_last = client->phase == CLIENT_WRITING || client->action == ACTION_GET ||
-                   client->action == ACTION_READ;
+void client_send_command(struct client *client, struct effects *effects) {
+    bool is_last = client->phase == CLIENT_WRITING || !action_is(client->action, ACTION_WRITES);
     if (client->group->half_closes && is_last)
         world_half_close_after_send(client->setup->world,
                                     client->history->scenario->cluster.node_count +
@@ -59,10 +60,21 @@ static void send_words(struct client *client, const struct words *words, struct 
                  arena_copy(&effects->arena, buffer_bytes(&client->command)));
 }
 
-static struct keyspace_config keyspace_of(struct client *client) {
+static void send_words(struct client *client, const struct words *words, struct effects *effects) {
+    buffer_clear(&client->command);
+    reply_put_command(&client->command, words->words, words->count);
+    client_send_command(client, effects);
+}
+
+static struct keyspace_config keyspace_of(struct client *client, uint32_t key) {
     buffer_clear(&client->scratch);
-    history_key_text(client->history, client->key, &client->scratch);
+    history_key_text(client->history, key, &client->scratch);
     return scenario_least_keyspace(client->history->scenario, buffer_bytes(&client->scratch));
+}
+
+/* Whether the read shows one value at most, and takes no options. */
+static bool reads_plainly(const struct client *client) {
+    return client->action == ACTION_GET || client->action == ACTION_PTTL;
 }
 
 /* As many as the group asks for, or as there can be. */
@@ -79,10 +91,9 @@ static uint8_t copies_written(const struct client *client, uint8_t asked) {
 
 /* How many owners of the key may be missing from the answer to a read. */
 static uint8_t owners_unasked(struct client *client) {
-    struct keyspace_config keyspace = keyspace_of(client);
+    struct keyspace_config keyspace = keyspace_of(client, client->key);
     uint8_t n = copies_of(client, keyspace.n);
-    uint32_t r =
-        client->action != ACTION_GET && client->group->r != 0 ? client->group->r : keyspace.r;
+    uint32_t r = !reads_plainly(client) && client->group->r != 0 ? client->group->r : keyspace.r;
     return (uint8_t)(r < n ? n - r : 0);
 }
 
@@ -91,7 +102,8 @@ static void begin_read(struct client *client) {
                                    .key = client->key,
                                    .node = client->setup->nodes[client->node],
                                    .unasked = owners_unasked(client),
-                                   .one_winner = client->action == ACTION_GET};
+                                   .one_winner = reads_plainly(client),
+                                   .asks_ttl = client->action == ACTION_PTTL};
     history_begin_read(client->history, &client->read, &request, now_of(client));
 }
 
@@ -101,70 +113,79 @@ static void send_read(struct client *client, struct effects *effects) {
     begin_read(client);
     buffer_clear(&client->scratch);
     history_key_text(client->history, client->key, &client->scratch);
-    add_word(&words, client->action == ACTION_GET ? "GET" : "DGET");
+    add_word(&words, reads_plainly(client) ? action_command(client->action) : "DGET");
     words.words[words.count++] = buffer_bytes(&client->scratch);
-    if (client->action != ACTION_GET) {
+    if (!reads_plainly(client)) {
         add_option(&words, "R", client->group->r);
         add_option(&words, "PR", client->group->pr);
     }
     send_words(client, &words, effects);
 }
 
-static bool action_is_blind(enum client_action action) {
-    return action == ACTION_SET || action == ACTION_REMOVE;
+static bool action_is_causal(enum client_action action) {
+    return action == ACTION_PUT || action == ACTION_DELETE || action == ACTION_MERGE;
 }
 
-static bool action_deletes(enum client_action action) {
-    return action == ACTION_DELETE || action == ACTION_REMOVE;
-}
-
-static void begin_write(struct client *client) {
-    struct keyspace_config keyspace = keyspace_of(client);
+uint32_t client_begin_write(struct client *client, enum client_action action, uint32_t key) {
+    struct keyspace_config keyspace = keyspace_of(client, key);
     const struct client_group *group = client->group;
-    bool blind = action_is_blind(client->action);
-    uint8_t w = group->w != 0 && !blind ? group->w : keyspace.w;
-    uint8_t dw = group->dw != 0 && !blind ? group->dw : keyspace.dw;
+    bool causal = action_is_causal(action);
+    uint8_t w = group->w != 0 && causal ? group->w : keyspace.w;
+    uint8_t dw = group->dw != 0 && causal ? group->dw : keyspace.dw;
     struct write_request request = {.client = client->setup->client,
-                                    .key = client->key,
-                                    .context_at = blind ? 0 : client->context_at,
-                                    .deletes = action_deletes(client->action),
-                                    .blind = blind,
+                                    .key = key,
+                                    .context_at = causal ? client->context_at : 0,
+                                    .action = action,
+                                    .amount = client_draw_amount(client, action),
+                                    .ttl = client_draw_ttl(client, action),
+                                    .deletes = action_is(action, ACTION_DELETES),
+                                    .blind = action_is(action, ACTION_BLIND),
                                     .copies = copies_written(client, w),
                                     .owners = keyspace.sloppy ? 0 : copies_of(client, keyspace.n),
                                     .node = (uint8_t)client->setup->nodes[client->node],
                                     .durable_copies = copies_written(client, dw)};
-    client->write = history_begin_write(client->history, &request, &client->seen, now_of(client));
+    if (client->setup->log != NULL) {
+        struct scenario_operation *logged = &client->setup->log->operations[client->logged];
+        logged->ttl = request.ttl != 0 ? request.ttl : logged->ttl;
+        logged->by = (uint32_t)(request.amount < 0 ? -request.amount : request.amount);
+    }
     client->phase = CLIENT_WRITING;
+    return history_begin_write(client->history, &request, &client->seen, now_of(client));
+}
+
+void client_append_value(struct client *client) {
+    uint32_t size = client_draw_value_size(client);
+    written_value_encode(client->write, client->key, size, &client->scratch);
+    if (client->setup->log != NULL)
+        client->setup->log->operations[client->logged].value_size = size;
 }
 
 static void send_write(struct client *client, struct effects *effects) {
-    static const char *const COMMANDS[ACTION_COUNT] = {[ACTION_PUT] = "DSET",
-                                                       [ACTION_MERGE] = "DSET",
-                                                       [ACTION_DELETE] = "DDEL",
-                                                       [ACTION_SET] = "SET",
-                                                       [ACTION_REMOVE] = "DEL"};
     struct words words = {0};
-    begin_write(client);
+    char ttl[24];
+    bool has_value = action_is(client->action, ACTION_TEXT);
+    client->write = client_begin_write(client, client->action, client->key);
     buffer_clear(&client->scratch);
     history_key_text(client->history, client->key, &client->scratch);
     size_t key_size = client->scratch.size;
-    if (!action_deletes(client->action)) {
-        uint32_t size = client_draw_value_size(client);
-        written_value_encode(client->write, client->key, size, &client->scratch);
-        if (client->setup->log != NULL)
-            client->setup->log->operations[client->logged].value_size = size;
-    }
-    add_word(&words, COMMANDS[client->action]);
+    if (has_value)
+        client_append_value(client);
+    add_word(&words, action_command(client->action));
     words.words[words.count++] = bytes_of(client->scratch.data, key_size);
-    if (!action_is_blind(client->action))
+    if (action_is_causal(client->action))
         words.words[words.count++] = buffer_bytes(&client->context);
-    if (!action_deletes(client->action))
+    if (has_value)
         words.words[words.count++] =
             bytes_of(client->scratch.data + key_size, client->scratch.size - key_size);
-    if (!action_is_blind(client->action)) {
+    if (action_is_causal(client->action)) {
         add_option(&words, "W", client->group->w);
         add_option(&words, "DW", client->group->dw);
         add_option(&words, "PW", client->group->pw);
+    }
+    if (client->history->writes[client->write].ttl != 0) {
+        snprintf(ttl, sizeof ttl, "%" PRIu64, client->history->writes[client->write].ttl);
+        add_word(&words, "PX");
+        add_word(&words, ttl);
     }
     send_words(client, &words, effects);
 }
@@ -172,6 +193,7 @@ static void send_write(struct client *client, struct effects *effects) {
 void client_send_first(struct client *client, struct effects *effects) {
     client->seen.count = 0;
     client->context_at = 0;
+    client->second_write = 0;
     buffer_clear(&client->context);
     bool causal = client->action == ACTION_PUT || client->action == ACTION_DELETE;
     if (causal && client->group->context == CONTEXT_LAST) {
@@ -180,11 +202,12 @@ void client_send_first(struct client *client, struct effects *effects) {
         buffer_append(&client->context, buffer_bytes(&known->context));
         client->context_at = known->given_at;
     }
-    bool reads = client->action == ACTION_GET || client->action == ACTION_READ ||
-                 client->action == ACTION_MERGE ||
+    bool reads = !action_is(client->action, ACTION_WRITES) || client->action == ACTION_MERGE ||
                  (causal && client->group->context == CONTEXT_FRESH);
     if (reads)
         send_read(client, effects);
+    else if (client->action >= ACTION_FIRST_OF_TYPES)
+        client_send_update(client, effects);
     else
         send_write(client, effects);
 }
@@ -192,12 +215,12 @@ void client_send_first(struct client *client, struct effects *effects) {
 /* --- replies ---------------------------------------------------------------------------------- */
 
 static bool add_value(struct client *client, struct bytes value) {
-    uint32_t id;
-    if (!written_value_decode(value, client->key, &id)) {
+    if (!shown_of_value(client->history, client->key, value, &client->shown)) {
         history_saw_phantom(client->history, client->key, value, now_of(client));
         return false;
     }
-    return id_set_add(&client->ids, id);
+    oracle_check_shown(client->history, &client->read, &client->shown, now_of(client));
+    return client->shown.write == 0 || id_set_add(&client->ids, client->shown.write);
 }
 
 /* DGET: [context, value...]; GET: a value or nothing. False when the reply is none of these. */
@@ -205,6 +228,7 @@ static bool decode_read(struct client *client, struct bytes bytes, struct bytes 
     struct reply_reader reader = {.bytes = bytes};
     struct reply reply;
     client->ids.count = 0;
+    client->shown = (struct shown){0};
     if (reply_next(&reader, &reply) != REPLY_WHOLE)
         return false;
     if (reply.kind == REPLY_NULL)
@@ -250,7 +274,7 @@ static bool wishes_too_much(struct bytes reply) {
 
 /* The command itself is at fault: no cluster would carry it out. */
 static bool is_refusal(struct bytes reply) {
-    return reply_begins_with(reply, "-REFUSED") || wishes_too_much(reply);
+    return reply_begins_with(reply, "-REFUSED") || reply_begins_with(reply, "-EXECABORT");
 }
 
 /* Without the end of the line. */
@@ -258,22 +282,38 @@ static struct bytes sentence_of(struct bytes reply) {
     return bytes_slice(reply, 0, reply.size < 2 ? reply.size : reply.size - 2);
 }
 
-/* Tells the oracle of availability about a request that failed. A connection from before a fault
- * may have been dead since, and nobody knows before a request goes unanswered on it. */
-static void note_failure(const struct client *client, uint64_t begun, bool writes,
-                         struct bytes why) {
+/* The code of an error; `error` where no answer came. */
+static void sum_up_failure(struct client *client, struct bytes why) {
+    int size = 0;
+    while ((size_t)size + 1 < why.size && why.data[size + 1] != ' ')
+        size++;
+    if (why.data[0] == '-')
+        snprintf(client->answer, sizeof client->answer, "%.*s", size, (const char *)why.data + 1);
+    else
+        snprintf(client->answer, sizeof client->answer, "error");
+}
+
+/* Tells the oracle of availability about a request that failed: a write, or with id 0 a read. A
+ * connection from before a fault may have been dead since, and nobody knows before a request goes
+ * unanswered on it. */
+static void note_failure(struct client *client, uint64_t begun, uint32_t id, struct bytes why) {
+    const struct write_record *write = &client->history->writes[id];
+    bool writes = id != 0;
     bool was_answered = why.data[0] == '-';
     operation_log_explain(client->history->log, client->setup->client, why);
-    if (wishes_too_much(why) || (writes && is_refusal(why)))
+    sum_up_failure(client, why);
+    if (wishes_too_much(why) || reply_begins_with(why, "-UPGRADE") || (writes && is_refusal(why)))
         return;
     if (!was_answered && client->phase != CLIENT_CONNECTING &&
         client->links[client->node].connected.nanoseconds < client->history->calm_since)
         return;
     struct failed_request failed = {.begun = begun,
                                     .client = client->setup->client,
-                                    .key = client->key,
+                                    .key = writes ? write->key : client->key,
                                     .node = client->setup->nodes[client->node],
                                     .writes = writes,
+                                    .is_update = write->is_update,
+                                    .is_conditional = action_is(write->action, ACTION_CONDITIONAL),
                                     .is_unanswered =
                                         !was_answered && client->phase != CLIENT_CONNECTING,
                                     .why = why};
@@ -286,12 +326,17 @@ static bool take_read(struct client *client, struct bytes reply, struct effects 
     if (says_siblings(reply)) {
         history_end_read_unseen(client->history, &client->read, now_of(client));
         operation_log_explain(client->history->log, client->setup->client, sentence_of(reply));
+        sum_up_failure(client, sentence_of(reply));
         return true;
     }
     if (reply.data[0] == '-') {
         history_read_failed(client->history, &client->read, now_of(client));
-        note_failure(client, client->read.begun, false, sentence_of(reply));
+        note_failure(client, client->read.begun, 0, sentence_of(reply));
         *failed = true;
+        return true;
+    }
+    if (client->action == ACTION_PTTL) {
+        client_take_ttl(client, reply);
         return true;
     }
     if (!decode_read(client, reply, &context)) {
@@ -303,7 +348,12 @@ static bool take_read(struct client *client, struct bytes reply, struct effects 
         return true;
     }
     history_end_read(client->history, &client->read, &client->ids, now_of(client));
-    if (client->action != ACTION_GET)
+    client_sum_up(client, &client->shown);
+    if (client->shown.is_number)
+        operation_log_note_reply(client->history->log, client->setup->client, client->answer);
+    if (client->action == ACTION_GET)
+        oracle_model_read(client->history, &client->read, &client->shown, now_of(client));
+    else
         remember(client, context, &client->ids);
     bool merges = client->action == ACTION_MERGE && client->ids.count > 1;
     if (!merges && client->action != ACTION_PUT && client->action != ACTION_DELETE)
@@ -318,9 +368,8 @@ static bool take_read(struct client *client, struct bytes reply, struct effects 
 
 static enum write_outcome outcome_of(struct bytes reply) {
     static const char *const NOTHING_WRITTEN[] = {"-REFUSED", "-UNAVAILABLE", "-BUSY",
-                                                  "-FULL",    "-BADCONTEXT",  "-SIBLINGS"};
-    if (reply.data[0] != '-')
-        return WRITE_ACKNOWLEDGED;
+                                                  "-FULL",    "-BADCONTEXT",  "-SIBLINGS",
+                                                  "-UPGRADE", "-EXECABORT"};
     for (size_t i = 0; i < sizeof NOTHING_WRITTEN / sizeof NOTHING_WRITTEN[0]; i++) {
         if (reply_begins_with(reply, NOTHING_WRITTEN[i]))
             return WRITE_NOT_WRITTEN;
@@ -328,23 +377,28 @@ static enum write_outcome outcome_of(struct bytes reply) {
     return WRITE_IN_DOUBT;
 }
 
+void client_fail_write(struct client *client, uint32_t id, struct bytes error) {
+    history_end_write(client->history, id, outcome_of(error), now_of(client));
+    note_failure(client, client->history->writes[id].begun, id, error);
+}
+
 static void take_write(struct client *client, struct bytes reply, bool *failed) {
-    enum write_outcome outcome = outcome_of(reply);
-    history_end_write(client->history, client->write, outcome, now_of(client));
-    *failed = outcome != WRITE_ACKNOWLEDGED;
+    *failed = reply.data[0] == '-';
+    snprintf(client->answer, sizeof client->answer, "ok");
     if (*failed)
-        note_failure(client, client->history->writes[client->write].begun, true,
-                     sentence_of(reply));
+        client_fail_write(client, client->write, sentence_of(reply));
+    else
+        history_end_write(client->history, client->write, WRITE_ACKNOWLEDGED, now_of(client));
     struct reply_reader reader = {.bytes = reply};
     struct reply parsed;
-    if (*failed || action_is_blind(client->action) || reply_next(&reader, &parsed) != REPLY_WHOLE ||
-        parsed.kind != REPLY_BULK)
+    if (*failed || !action_is_causal(client->action) ||
+        reply_next(&reader, &parsed) != REPLY_WHOLE || parsed.kind != REPLY_BULK)
         return;
     /* The new context covers the write too, unless no context could say that without claiming what
      * the client has not seen: then it comes back as it was. */
     bool covers_write = !bytes_equal(parsed.text, buffer_bytes(&client->context));
     /* The history knows what the write itself had seen. */
-    bool shows = covers_write && !action_deletes(client->action);
+    bool shows = covers_write && !action_is(client->action, ACTION_DELETES);
     if (parsed.text.size == 0 || shows)
         client->seen.count = 0;
     if (parsed.text.size > 0 && shows)
@@ -357,16 +411,18 @@ bool client_take_reply(struct client *client, struct bytes reply, struct effects
     *failed = false;
     if (client->phase == CLIENT_READING)
         return take_read(client, reply, effects, failed);
+    if (client->action >= ACTION_FIRST_OF_TYPES)
+        return client_take_update(client, reply, failed);
     take_write(client, reply, failed);
     return true;
 }
 
 /* Until the node hears that its client has gone, it treats the write as one whose client waits. */
-static void note_departure(struct client *client) {
+static void note_departure(struct client *client, uint32_t id) {
     uint32_t node = client->setup->nodes[client->node];
     struct link_id link = client->links[client->node].beyond;
     if (world_knows_link(client->setup->world, node, link))
-        history_note_departure(client->history, client->write, node, link);
+        history_note_departure(client->history, id, node, link);
 }
 
 /* A machine that loses its power closes nothing, so its clients learn of that only by their next
@@ -379,6 +435,15 @@ static struct bytes explain_silence(struct client *client, uint64_t begun) {
     return bytes_of_text("its connection had died when the node lost power");
 }
 
+/* An update in doubt stays adrift: its owner may apply it whatever the client's node has heard. */
+static void give_up_write(struct client *client, uint32_t id) {
+    const struct write_record *write = &client->history->writes[id];
+    history_end_write(client->history, id, WRITE_IN_DOUBT, now_of(client));
+    if (!write->is_update)
+        note_departure(client, id);
+    note_failure(client, write->begun, id, explain_silence(client, write->begun));
+}
+
 void client_give_up(struct client *client) {
     struct instant now = now_of(client);
     struct history *history = client->history;
@@ -388,18 +453,16 @@ void client_give_up(struct client *client) {
     case CLIENT_CONNECTING:
         begin_read(client);
         history_read_failed(history, &client->read, now);
-        note_failure(client, now.nanoseconds, false, bytes_of_text("no connection was made"));
+        note_failure(client, now.nanoseconds, 0, bytes_of_text("no connection was made"));
         return;
     case CLIENT_READING:
         history_read_failed(history, &client->read, now);
-        note_failure(client, client->read.begun, false,
-                     explain_silence(client, client->read.begun));
+        note_failure(client, client->read.begun, 0, explain_silence(client, client->read.begun));
         return;
     case CLIENT_WRITING:
-        history_end_write(history, client->write, WRITE_IN_DOUBT, now);
-        note_departure(client);
-        note_failure(client, history->writes[client->write].begun, true,
-                     explain_silence(client, history->writes[client->write].begun));
+        if (client->second_write != 0)
+            give_up_write(client, client->second_write);
+        give_up_write(client, client->write);
         return;
     }
 }

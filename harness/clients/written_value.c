@@ -1,6 +1,7 @@
 #include "harness/clients/written_value.h"
 
 #include "engine/base/hash.h"
+#include "engine/base/text.h"
 
 enum { HEX_DIGITS = 8, LETTERS = 26 };
 
@@ -41,13 +42,35 @@ void written_value_encode(uint32_t id, uint32_t key, size_t size, struct buffer 
     to->size += size;
 }
 
+void written_number_encode(uint32_t id, struct buffer *to) {
+    CHECK(id < INT64_MAX / WRITTEN_NUMBER_UNIT);
+    text_append_i64(to, id * WRITTEN_NUMBER_UNIT);
+}
+
+uint32_t written_number_split(int64_t number, int64_t *sum) {
+    int64_t id = number < 0 ? 0 : (number / (WRITTEN_NUMBER_UNIT / 2) + 1) / 2;
+    *sum = number - id * WRITTEN_NUMBER_UNIT;
+    return (uint32_t)id;
+}
+
+static uint32_t id_of_number(struct bytes value) {
+    int64_t number, sum;
+    bool is_number = value.size > 0 && value.data[0] != '0' && text_parse_i64(value, &number);
+    return is_number ? written_number_split(number, &sum) : 0;
+}
+
 uint32_t written_value_claimed_id(struct bytes value) {
-    uint32_t id;
+    uint32_t id = id_of_number(value);
+    if (id != 0)
+        return id;
     return value.size >= WRITTEN_VALUE_MIN && take_hex(value.data, &id) ? id : 0;
 }
 
 bool written_value_decode(struct bytes value, uint32_t key, uint32_t *id) {
     uint32_t sealed;
+    *id = id_of_number(value);
+    if (*id != 0)
+        return true;
     if (value.size < WRITTEN_VALUE_MIN || !take_hex(value.data, id) ||
         !take_hex(value.data + HEX_DIGITS, &sealed) || sealed != seal(*id, key, value.size))
         return false;

@@ -2,6 +2,7 @@
 
 #include "engine/base/text.h"
 #include "engine/data/entry_key.h"
+#include "harness/judge/generations.h"
 #include "server/text/quoting.h"
 
 /* --- recording -------------------------------------------------------------------------------- */
@@ -26,6 +27,25 @@ static void add_note(struct claim_watch *watch, struct note *note, enum claim_ki
     buffer_deinit(&note->text);
 }
 
+/* Its sum and its deadline, if it has either. */
+static void note_body(struct claim_watch *watch, struct note note, const struct copy *copy,
+                      const struct version *version) {
+    const struct history *history = claims_ledger(watch->claims)->history;
+    const struct holding *held =
+        version->generation == NULL ? NULL : generation_held_by(version->generation, copy);
+    if (held == NULL || (held->tips.count == 0 && held->dating.deadline == 0))
+        return;
+    uint64_t sum = 0;
+    for (uint32_t i = 0; i < held->tips.count; i++)
+        sum += held->tips.items[i]->sum;
+    text_append(&note.text, "stores ");
+    generation_append(history, version->generation, &note.text);
+    append_format(&note.text, " with sum %lld and ", (long long)sum);
+    deadline_append(history, held->dating.deadline, &note.text);
+    note.version = version;
+    add_note(watch, &note, CLAIM_BODY);
+}
+
 static void note_stamps(struct claim_watch *watch, struct note *note, struct bytes name) {
     const struct ledger *ledger = claims_ledger(watch->claims);
     struct entry_key entry;
@@ -36,6 +56,7 @@ static void note_stamps(struct claim_watch *watch, struct note *note, struct byt
     const struct copy *copy = ledger_copy(ledger, key, note->fact.host, AS_DATA);
     for (uint32_t i = 0; copy != NULL && i < copy->siblings.count; i++) {
         struct held_sibling sibling = copy->siblings.items[i];
+        note_body(watch, *note, copy, sibling.version);
         uint64_t id = (uint64_t)key << 32 | sibling.version->number;
         struct timestamp *told = id_map_get(&watch->stamps, id);
         if (told != NULL && !timestamp_is_later(sibling.at, *told))
@@ -98,6 +119,11 @@ void claim_watch_hit(void *context, struct instant at, uint32_t host, const stru
                   hit->number);
     } else if (hit->mark == MARK_WATERMARK_ADVANCED) {
         note_time(watch, &note, CLAIM_WATERMARK, "moves the GC watermark to ", hit->number);
+    } else if (hit->mark == MARK_EXPIRED_REMOVED &&
+               ledger_find_key(ledger, hit->key, &note.fact.key)) {
+        text_append(&note.text, "removes what has expired before ");
+        deadline_append(ledger->history, hit->number, &note.text);
+        add_note(watch, &note, CLAIM_BODY);
     } else if (hit->mark == MARK_TOMBSTONE_COLLECTED &&
                ledger_find_key(ledger, hit->key, &note.fact.key)) {
         note_time(watch, &note, CLAIM_COLLECTED, "removes a tombstone below the GC watermark ",
@@ -178,6 +204,8 @@ bool claim_choice_takes(struct claim_choice *choice, const struct fact *fact) {
     switch (fact->claim) {
     case CLAIM_FALSE:
         return true;
+    case CLAIM_BODY:
+        return choice->key != KEY_NONE && fact->key == choice->key;
     case CLAIM_QUORUM:
     case CLAIM_DISCARD:
         return is_about(choice, fact);

@@ -48,7 +48,8 @@ static void append_hosts(const struct recording *recording, struct buffer *to) {
     text_append(to, "]");
 }
 
-/* What is true of a write beside its fact: [deletes, outcome]. */
+/* What is true of a write beside its fact: [deletes, outcome], and for those that came with
+ * expiry and counters [deletes, outcome, command, whether it makes a value]. */
 static void append_writes(const struct recording *recording, struct buffer *to) {
     static const char *const OUTCOMES[] = {[WRITE_UNDER_WAY] = "under way",
                                            [WRITE_ACKNOWLEDGED] = "acknowledged",
@@ -57,7 +58,14 @@ static void append_writes(const struct recording *recording, struct buffer *to) 
     text_append(to, ",\"writes\":[[0,\"\"]");
     for (uint32_t i = 1; i < recording->history->write_count; i++) {
         const struct write_record *write = &recording->history->writes[i];
-        append_format(to, ",[%d,\"%s\"]", write->deletes, OUTCOMES[write->outcome]);
+        append_format(to, ",[%d,\"%s\"", write->deletes,
+                      write->is_declined ? "declined" : OUTCOMES[write->outcome]);
+        if (write->action >= ACTION_FIRST_OF_TYPES || write->ttl != 0) {
+            text_append(to, ",\"");
+            history_append_terms(recording->history, i, to);
+            append_format(to, "\",%d", action_is(write->action, ACTION_VALUE));
+        }
+        text_append(to, "]");
     }
     text_append(to, "]");
 }

@@ -192,7 +192,8 @@ static void add_operations(struct recorder *recorder) {
                             .host = nodes + operation->client,
                             .other = operation->node,
                             .key = operation->key,
-                            .text = writes ? NULL : operation->why,
+                            .text = writes || operation->why == NULL ? operation->reply
+                                                                     : operation->why,
                             .has_failed = !writes && operation->end == OPERATION_FAILED};
         recording_add_about(&recorder->recording, &fact,
                             writes ? &operation->write : log->ids + operation->ids_from,

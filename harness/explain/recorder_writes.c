@@ -103,10 +103,12 @@ static void read_answer(struct recorder *recorder, uint32_t key, struct bytes sa
     struct reply reply;
     while (reply_next(&reader, &reply) == REPLY_WHOLE) {
         uint32_t id;
-        if (reply.kind == REPLY_STATUS || reply.kind == REPLY_ERROR)
+        if (reply.kind == REPLY_STATUS || reply.kind == REPLY_ERROR) {
+            text_append(text, text->size == 0 ? "" : " ");
             buffer_append(text, reply.text);
-        else if (reply.kind == REPLY_BULK && written_value_decode(reply.text, key, &id))
+        } else if (reply.kind == REPLY_BULK && written_value_decode(reply.text, key, &id)) {
             (void)id_set_add(&recorder->ids, id);
+        }
     }
     if (text->size == 0)
         text_append(text, "answer");

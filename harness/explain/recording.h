@@ -36,6 +36,7 @@ enum fact_kind {
 enum claim_kind {
     CLAIM_NONE,
     CLAIM_STAMP,
+    CLAIM_BODY,
     CLAIM_QUORUM,
     CLAIM_DISCARD,
     CLAIM_COLLECTED,

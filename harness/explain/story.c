@@ -100,11 +100,14 @@ static void tell_write_end(struct teller *teller, const struct fact *fact, uint3
         append_format(&teller->lines.texts, " is in doubt after %.1f ms", milliseconds(fact));
         break;
     case WRITE_NOT_WRITTEN:
-        text_append(&teller->lines.texts, " is refused: nothing was written");
+        text_append(&teller->lines.texts,
+                    write->is_declined ? " changes nothing" : " is refused: nothing was written");
         break;
     case WRITE_UNDER_WAY:
         break;
     }
+    if (fact->text != NULL)
+        append_format(&teller->lines.texts, "; the reply: %s", fact->text);
     end_line(teller, fact->until, fact);
 }
 
@@ -113,10 +116,15 @@ static void tell_write(struct teller *teller, const struct fact *fact) {
     uint32_t id = teller->recording->ids[fact->ids_from];
     const struct write_record *write = &history->writes[id];
     begin_line(teller, fact->at, fact);
-    text_append(&teller->lines.texts, write->deletes ? "deletes " : "sets ");
+    bool has_value = action_is(write->action, ACTION_VALUE);
+    text_append(&teller->lines.texts,
+                write->deletes ? "deletes " : has_value ? "sets " : "updates ");
     append_key(teller, fact->key);
-    append_format(&teller->lines.texts, write->deletes ? " (#%u) at " : " to #%u at ", id);
+    append_format(&teller->lines.texts, has_value ? " to #%u at " : " (#%u) at ", id);
     append_host(teller, fact->other);
+    if (write->action >= ACTION_FIRST_OF_TYPES || write->ttl != 0)
+        text_append(&teller->lines.texts, " by ");
+    history_append_terms(history, id, &teller->lines.texts);
     if (write->seen_count > 0) {
         text_append(&teller->lines.texts, ", having seen ");
         append_ids(teller,
@@ -135,10 +143,10 @@ static void tell_read(struct teller *teller, const struct fact *fact) {
     text_append(&teller->lines.texts, " at ");
     append_host(teller, fact->other);
     text_append(&teller->lines.texts, ": ");
-    if (fact->has_failed)
-        text_append(&teller->lines.texts, fact->text);
-    else
+    if (fact->text == NULL || ids.count > 0)
         append_ids(teller, &ids);
+    if (fact->text != NULL)
+        append_format(&teller->lines.texts, "%s%s", ids.count > 0 ? " plus " : "", fact->text);
     append_format(&teller->lines.texts, ", asked %.1f ms before", milliseconds(fact));
     end_line(teller, fact->until, fact);
 }

@@ -17,6 +17,9 @@ static bool is_about_subject(const struct teller *teller, const struct fact *fac
     const struct recording *recording = teller->recording;
     if (subject == NULL || subject->id_count == 0 || subject_meets(subject, recording, fact))
         return true;
+    /* Updates make no values, so nothing links them to the write whose value they change. */
+    if (fact->key != KEY_NONE && recording->history->keys[fact->key].has_updates)
+        return true;
     if (fact->kind == FACT_HOLDS && teller->holds[fact->host] != NULL)
         return subject_meets(subject, recording, teller->holds[fact->host]);
     return fact->kind == FACT_READ && fact->until == recording->result.violated_at;

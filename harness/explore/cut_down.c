@@ -27,6 +27,7 @@ static const char *const HARDSHIPS[] = {"capacity",
                                         "client_idle_timeout",
                                         "client_patience",
                                         "expect",
+                                        "reply",
                                         "read_after",
                                         "stall_chance",
                                         "stall"};
@@ -86,8 +87,8 @@ static void draw_operations(struct draft *draft, const struct scenario *scenario
     for (uint32_t left = 24 + draft_below(draft, 48); left > 0; left--) {
         const struct client_group *group = &scenario->groups[draft_below(draft, clients->count)];
         uint32_t action = draft_below(draft, ACTION_COUNT);
-        for (uint32_t i = 0; i < ACTION_COUNT && group->mix[action] == 0; i++)
-            action = (action + 1) % ACTION_COUNT;
+        while (group->mix[action] == 0)
+            action = draft_below(draft, ACTION_COUNT);
         draft_add_operation(draft, draft_moment_within(draft, end),
                             (struct operation_wish){.action = ACTION_WORDS[action]});
     }
@@ -98,6 +99,7 @@ struct draft draft_of_scenario(struct prng *prng, const struct scenario *scenari
     struct written_operations none = {0};
     struct draft draft = draft_begin(prng, written_run(scenario, seed, &none, INSTANT_NEVER));
     tree_set_number(draft.tree, "seed_offset", scenario->seed_offset + seed - 1);
+    draft.has_updates = scenario_has_updates(scenario);
     timeline_mend(draft.tree);
     cut_faults(draft_list(draft.tree, "faults"));
     if (scenario->operation_count > 0 && scenario->operation_count <= DRAFT_OPERATIONS_MAX) {

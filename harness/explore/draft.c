@@ -195,6 +195,8 @@ struct draft draft_begin(struct prng *prng, struct tree *tree) {
                           .tree = tree != NULL ? tree : tree_new(TREE_MAPPING, NULL, NULL)};
     draft.focus = draft_node(&draft);
     draft.theme = draft_theme(&draft);
+    draft.has_updates = tree != NULL ? draft_has_updates(tree)
+                                     : draft.theme->has_updates || draft_one_in(&draft, 8);
     draft_choose_kinds(&draft);
     return draft;
 }

@@ -32,6 +32,7 @@ struct draft {
     uint32_t kind_weights[FAULT_KINDS]; /* swarm testing: each draft leaves many kinds out */
     const struct sighting *sightings;   /* marks that the run of the parent reached */
     uint32_t sighting_count;
+    bool has_updates; /* its clients use expiry, counters and the like */
 };
 
 /* Takes the tree; null: an empty one. */
@@ -109,6 +110,14 @@ enum fault_kind draft_kind(const struct draft *draft);
 struct tree *draft_add_fault(struct draft *draft, uint64_t at, enum fault_kind kind, uint32_t node);
 /* A node that is no founder, which is added if there is none. */
 uint32_t draft_spare_node(struct draft *draft);
+
+/* --- expiry and counters (draft_updates.c) ---------------------------------------------------- */
+
+bool draft_has_updates(const struct tree *tree);
+/* An action that takes the place of set, remove or get on the key with this number. */
+const char *draft_update_for(const struct draft *draft, const char *action, uint64_t key);
+/* Draws `ttl` and `by`, if the operation takes them. */
+void draft_add_terms(const struct draft *draft, struct tree *operation);
 
 /* --- waiting for marks (draft_waits.c) -------------------------------------------------------- */
 

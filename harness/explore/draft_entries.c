@@ -24,12 +24,14 @@ static bool number_in(const struct tree *group, const char *key, uint64_t *numbe
 }
 
 bool draft_is_plain(const struct tree *operation) {
-    return shrink_says("set get remove", shrink_key_of(operation)->key);
+    return !shrink_says("read put delete merge", shrink_key_of(operation)->key);
 }
 
-/* Only keys without causal writes are checked for linearizability. */
+/* Only keys without causal writes are checked for linearizability, or against the model. */
 static bool prefers_plain(const struct draft *draft) {
     const char *strict = tree_text(draft->tree, "cluster.keyspace.strict");
+    if (draft->has_updates)
+        return !draft_one_in(draft, 8);
     return strict != NULL && strcmp(strict, "true") == 0 && !draft_one_in(draft, 4);
 }
 
@@ -41,7 +43,7 @@ static const char *draw_action(const struct draft *draft, const struct tree *mod
     if (model == NULL && prefers_plain(draft))
         return "set";
     if (model == NULL || draft_one_in(draft, 12))
-        return ACTION_WORDS[draft_below(draft, ACTION_COUNT)];
+        return ACTION_WORDS[draft_below(draft, ACTION_FIRST_OF_TYPES)];
     return (draft_is_plain(model) ? PLAIN
                                   : CAUSAL)[draft_below(draft, sizeof PLAIN / sizeof PLAIN[0])];
 }
@@ -63,7 +65,10 @@ struct tree *draft_add_operation(struct draft *draft, uint64_t at, struct operat
     struct node_name node = shrink_node_name(draft->tree, draft_node(draft));
     tree_set(operation, "node", wish.node != NULL ? wish.node : node.text);
     (void)snprintf(text, sizeof text, "%s%llu", prefix_of(group), (unsigned long long)key);
-    tree_set(operation, wish.action != NULL ? wish.action : draw_action(draft, model), text);
+    const char *action = wish.action != NULL ? wish.action : draw_action(draft, model);
+    tree_set(operation, draft->has_updates ? draft_update_for(draft, action, key) : action, text);
+    if (draft->has_updates)
+        draft_add_terms(draft, operation);
     if (shrink_has_value(operation) && draft_one_in(draft, 16))
         draft_set(draft, operation, "size", "16|1KiB|4KiB|9KiB");
     tree_append(draft_list(draft->tree, "operations"), operation);

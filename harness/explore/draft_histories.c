@@ -24,7 +24,9 @@ static void operate(struct telling *telling, const char *plain, const char *caus
                     const char *node) {
     for (uint32_t i = 0; i < telling->key_count; i++) {
         const struct tree *known = telling->keys[i];
-        bool is_plain = known == NULL ? draft_one_in(telling->draft, 2) : draft_is_plain(known);
+        bool is_plain = known != NULL
+                            ? draft_is_plain(known)
+                            : telling->draft->has_updates || draft_one_in(telling->draft, 2);
         struct operation_wish wish = {.action = is_plain ? plain : causal,
                                       .key_of = known,
                                       .wants_any_key = known == NULL,

@@ -202,6 +202,35 @@ const struct theme THEMES[] = {
                    "write [" AWAY ":A write|erase backup:B ] +backup +write|erase look",
                    "write checkpoint:A write|erase [" AWAY ":B restore:A end write:A ] look"}},
 
+    /* Updates that race with each other, and with the loss of their owner. */
+    {.weight = 3, .faults = 5, .bursts = 40, .gap_milliseconds_max = 400, .has_updates = true,
+     .quorums = QUORUMS_OVERLAP,
+     .settings = {{"cluster.anti_entropy_interval", "200ms..400ms|1s..4s"},
+                  {"cluster.read_repair", "false|true"},
+                  {"cluster.hedge_after", "~|1ms..16ms"},
+                  {"cluster.request_timeout", "100ms..400ms"}},
+     .kinds = "partition partition cut crash crash pause pause link disk clock_step leave join",
+     .marks = WRITE_MARKS "|forward_hedged|write_repeated",
+     .histories = {"write +write +write +look +any|- +write +look",
+                   "write [partition:A write:A write:B write:A write|erase:B ] look write look",
+                   "[pause|link:A write:B write:B write ] +write +look wait|- look",
+                   "write +write +crash|cut:A +write end write look"}},
+
+    /* Deadlines that pass, and removal, while clocks differ and replicas are away. */
+    {.weight = 3, .faults = 2, .bursts = 12, .has_updates = true,
+     .settings = {{"cluster.request_timeout", "100ms..200ms|200ms"},
+                  {"cluster.anti_entropy_interval", "100ms..400ms"},
+                  {"cluster.handoff_interval", "100ms..400ms|2s..8s"},
+                  {"cluster.gossip_interval", "50ms..100ms"}},
+     .kinds = "clock_step clock_step clock_step clock_freeze clock_drift suspend partition "
+              "partition crash disk_wipe disk_rollback leave join",
+     .marks = "expired_|gc_promise_made|watermark_advanced",
+     .histories = {"write write clock_step:A wait write:A look wait clock_step|-:A write look",
+                   "write [" AWAY ":A write write:A wait ] look wait write look",
+                   "write [" AWAY ":A write|erase ] wait wait write look",
+                   "write write wait " LOSS ":A end write wait look",
+                   "write write " MOVE ":A write wait write wait look"}},
+
     /* Stores that flush and compact after every few writes. */
     {.weight = 2, .faults = 3, .bursts = 16, .gap_milliseconds_max = 400,
      .settings = {{"cluster.store.memtable", "1KiB|2KiB|4KiB"},

@@ -22,6 +22,7 @@
 #ifndef DUNLIN_HARNESS_THEMES_H
 #define DUNLIN_HARNESS_THEMES_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
 enum { THEME_SETTINGS_MAX = 12, THEME_HISTORIES_MAX = 12 };
@@ -38,6 +39,7 @@ struct theme {
     /* At most so many beside those of the histories. */
     uint32_t faults, bursts;
     uint32_t gap_milliseconds_max; /* 0: no limit */
+    bool has_updates;              /* always; other themes have them now and then */
     enum theme_quorums { QUORUMS_ANY, QUORUMS_OVERLAP, QUORUMS_SLOPPY, QUORUMS_DURABLE } quorums;
     enum theme_layout { LAYOUT_ANY, LAYOUT_DATACENTRES, LAYOUT_TWO_KEYSPACES } layout;
 };

@@ -7,11 +7,15 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
+/* A process has one operation at a time, so the second parts of batches have their own. */
+enum { SECOND_PARTS = 1000000000 };
+
 struct writer {
     const struct history *history;
     enum history_format format;
     uint32_t clients, index;
-    uint32_t processes[SCENARIO_CLIENTS_MAX]; /* what each client is called at present */
+    /* What each client is called at present, and in the second part of a batch. */
+    uint32_t processes[2][SCENARIO_CLIENTS_MAX];
     struct buffer key, line;
 };
 
@@ -82,7 +86,7 @@ static void add_values(struct writer *writer, const struct logged_operation *ope
     uint32_t count = begins ? 0 : operation->id_count;
     if (operation->write != 0) {
         ids = &operation->write;
-        count = writer->history->writes[operation->write].deletes ? 0 : 1;
+        count = action_is(writer->history->writes[operation->write].action, ACTION_VALUE);
     }
     if (writer->format == HISTORY_EDN) {
         add_edn_value(writer, ids, count);
@@ -101,7 +105,8 @@ static void add_request(struct writer *writer, const struct logged_operation *op
     const struct keyspace_config *keyspace = scenario_keyspace_of(
         &history->scenario->cluster, bytes_of(writer->key.data, writer->key.size - 1));
     const struct write_record *write = &history->writes[operation->write];
-    bool writes = operation->write != 0, is_plain = writes ? write->blind : operation->one_winner;
+    bool writes = operation->write != 0;
+    bool is_plain = writes ? write->blind || write->is_update : operation->one_winner;
     char client[2 * SCENARIO_NAME_MAX];
     scenario_host_name(history->scenario, history->scenario->cluster.node_count + operation->client,
                        client);
@@ -117,11 +122,24 @@ static void add_request(struct writer *writer, const struct logged_operation *op
         add_number(writer, "r", is_plain || group->r == 0 ? keyspace->r : group->r);
     if (writes && !is_plain)
         add_ids(writer, "seen", history->seen + write->seen_from, write->seen_count);
+    if (write->amount != 0) {
+        begin_field(writer, "by");
+        text_append_i64(&writer->line, write->amount);
+    }
+    if (write->ttl != 0)
+        add_number(writer, "ttl", write->ttl);
+}
+
+static const char *function_of(const struct history *history,
+                               const struct logged_operation *operation) {
+    if (operation->write == 0)
+        return operation->asks_ttl ? "ttl" : "read";
+    return history->writes[operation->write].is_update ? "update" : "write";
 }
 
 static void write_operation(struct writer *writer, const struct logged_operation *operation,
                             bool begins, FILE *to) {
-    uint32_t *process = &writer->processes[operation->client];
+    uint32_t *process = &writer->processes[operation->is_second][operation->client];
     buffer_clear(&writer->key);
     history_key_text(writer->history, operation->key, &writer->key);
     buffer_put_u8(&writer->key, 0);
@@ -131,12 +149,14 @@ static void write_operation(struct writer *writer, const struct logged_operation
     add_number(writer, "time", begins ? operation->begun : operation->ended);
     add_number(writer, "process", *process);
     add_word(writer, "type", type_of(operation, begins));
-    add_word(writer, "f", operation->write == 0 ? "read" : "write");
+    add_word(writer, "f", function_of(writer->history, operation));
     add_values(writer, operation, begins);
     if (begins)
         add_request(writer, operation);
     else if (operation->why != NULL)
         add_text(writer, "error", operation->why + (operation->why[0] == '-'));
+    else if (operation->reply != NULL)
+        add_text(writer, "reply", operation->reply);
     text_append(&writer->line, "}\n");
     fwrite(writer->line.data, 1, writer->line.size, to);
     if (!begins && operation->end == OPERATION_IN_DOUBT)
@@ -155,8 +175,10 @@ void history_file_write(const struct history *history, const struct story_option
     const struct operation_log *log = history->log;
     struct writer writer = {
         .history = history, .format = format, .clients = scenario_client_count(history->scenario)};
-    for (uint32_t i = 0; i < writer.clients; i++)
-        writer.processes[i] = i;
+    for (uint32_t i = 0; i < writer.clients; i++) {
+        writer.processes[0][i] = i;
+        writer.processes[1][i] = SECOND_PARTS + i;
+    }
     for (uint32_t moment = 0; moment < log->moment_count; moment++) {
         const struct logged_operation *operation = &log->operations[log->moments[moment]];
         if (is_chosen(options, operation))

@@ -1,6 +1,7 @@
 #include "harness/faults/backup_copy.h"
 
 #include "engine/data/backup_merge.h"
+#include "engine/data/body.h"
 #include "engine/data/entry_key.h"
 #include "engine/data/merkle.h"
 #include "engine/data/slot.h"
@@ -148,7 +149,8 @@ static void take_live(struct judging *judging, struct history *history, uint32_t
     for (uint32_t i = 0; i < object->sibling_count; i++) {
         const struct sibling *sibling = &object->siblings[i];
         uint32_t id;
-        if ((sibling->flags & SIBLING_TOMBSTONE) != 0)
+        if ((sibling->flags & SIBLING_TOMBSTONE) != 0 ||
+            body_of(sibling->body).type == BODY_COUNTER)
             continue;
         if (written_value_decode(sibling->value, key, &id) && id < history->write_count &&
             history->writes[id].outcome != WRITE_NOT_WRITTEN)

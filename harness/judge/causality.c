@@ -32,7 +32,7 @@ static bool forgot_its_clock(const struct history *history, const struct write_r
 /* How far the timestamps of two writes may be apart against the order in which they were made. One
  * node gives them in order, if its clock follows all that it meets: up to a day ahead. Several do
  * when the later write hears of the earlier one: some owner has acknowledged both, and has lost
- * neither. */
+ * neither. An update has its timestamp from an owner. */
 static uint64_t disorder(const struct history *history, uint32_t earlier_id, uint32_t later_id) {
     const struct write_record *earlier = &history->writes[earlier_id];
     const struct write_record *later = &history->writes[later_id];
@@ -43,6 +43,7 @@ static uint64_t disorder(const struct history *history, uint32_t earlier_id, uin
                    later->blind && owners_overlap;
     uint64_t day = duration_of_seconds((uint64_t)24 * 60 * 60).nanoseconds;
     bool is_one_clock = earlier->node == later->node && history->clock_error <= day &&
+                        !earlier->is_update && !later->is_update &&
                         !forgot_its_clock(history, earlier, later);
     return is_one_clock || is_told ? 0 : history->clock_error;
 }
@@ -121,15 +122,15 @@ bool history_may_cover(struct history *history, uint32_t later, uint32_t earlier
 }
 
 /* A delete leaves no value that names it. So every delete that was not refused may have taken the
- * write away. */
+ * write away, and so may its own expiry. */
 static bool delete_may_cover(struct history *history, uint32_t id, struct instant now) {
     uint32_t other = history->keys[history->writes[id].key].last_delete;
     for (uint32_t steps = 0; other != 0; steps++) {
         const struct write_record *write = &history->writes[other];
         if (steps > SEARCH_STEPS_MAX)
             return give_up(history);
-        if (other != id && write->outcome != WRITE_NOT_WRITTEN && write->begun <= now.nanoseconds &&
-            history_may_cover(history, other, id))
+        if (write->outcome != WRITE_NOT_WRITTEN && write->begun <= now.nanoseconds &&
+            (other == id ? write->has_expired : history_may_cover(history, other, id)))
             return true;
         other = write->previous_delete;
     }
@@ -154,7 +155,8 @@ uint32_t history_guess_delete(const struct history *history, uint32_t key, uint3
     for (uint32_t id = history->keys[key].last_delete; id != 0;
          id = history->writes[id].previous_delete) {
         const struct write_record *write = &history->writes[id];
-        if (write->outcome != WRITE_UNDER_WAY && write->outcome != WRITE_IN_DOUBT)
+        if (!write->deletes ||
+            (write->outcome != WRITE_UNDER_WAY && write->outcome != WRITE_IN_DOUBT))
             continue;
         found = id;
         candidates++;

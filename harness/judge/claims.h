@@ -6,6 +6,7 @@
  *     claims_copies.c     follows the stores; what a start finds     acknowledgements
  *     claims_sync.c       "I am in sync", "I have compared"          in_sync, compared
  *     claims_watermark.c  "I know all writes up to T", and its uses  watermark
+ *     claims_expiry.c     "this has expired everywhere"              expiry
  *     claims_quorum.c     "it is written", "others have it now"      acknowledgements, handover
  *     claims_map.c        "I will not forget this vote, or map"      durable_map
  *
@@ -62,6 +63,9 @@ void claims_tell_quorum(const struct claims *claims, uint32_t node, const struct
                         struct buffer *to);
 void claims_tell_discard(const struct claims *claims, uint32_t node, const struct version *version,
                          struct buffer *to);
+
+/* Appends what some owner stores with a deadline up to `due`. False when there is nothing. */
+bool claims_tell_expired(const struct claims *claims, uint64_t due, struct buffer *to);
 
 /* --- what happens to stores */
 

@@ -31,6 +31,9 @@ static void store_copy(struct claims *claims, const struct stored *stored) {
         claims_check_collected(claims, stored->key, copy, &claims->object);
     struct version *minted =
         ledger_store(ledger, stored, &claims->object, (struct instant){claims_now(claims)});
+    if (claims->history->updates != NULL)
+        generations_store(claims->history, ledger, stored, &claims->object,
+                          (struct instant){claims_now(claims)});
     if (minted != NULL && !is_found)
         claims_check_minted(claims, minted);
 }

@@ -3,6 +3,7 @@
 #define DUNLIN_HARNESS_CLAIMS_INTERNAL_H
 
 #include "harness/judge/claims.h"
+#include "harness/judge/generations.h"
 
 /* A key_standing, with a bit for each node in place of its owners. */
 struct roles {
@@ -61,6 +62,11 @@ static inline bool claims_trust(const struct claims *claims, uint32_t node) {
     return (claims->ledger.untrusted & node_bit(node)) == 0;
 }
 
+/* A value that has expired by some node's clock counts as a delete. */
+static inline bool version_has_ended(const struct version *version) {
+    return version->deletes || (version->generation != NULL && version->generation->has_expired);
+}
+
 /* --- claims.c */
 
 /* SCENARIO_NODES_MAX when no node has this id. */
@@ -88,9 +94,14 @@ void claims_fail(struct claims *claims, enum oracle oracle);
 /* --- what claims_copies.c asks before a copy changes, and after */
 
 void claims_check_minted(struct claims *claims, struct version *version);
+/* Whether `next` has no sibling that the copy lacks: then nothing takes the place of what goes. */
+bool claims_only_shrinks(const struct claims *claims, uint32_t key, const struct copy *copy,
+                         const struct object *next);
 /* `next` is null when the entry is removed. */
 void claims_check_collected(struct claims *claims, uint32_t key, const struct copy *copy,
                             const struct object *next);
+void claims_check_expired(struct claims *claims, uint32_t key, const struct copy *copy,
+                          const struct object *next);
 void claims_check_given_away(struct claims *claims, uint32_t key, const struct copy *copy);
 void claims_check_known(struct claims *claims, uint32_t node, uint32_t key);
 void claims_check_handover(struct claims *claims, uint32_t node, uint32_t key);

@@ -103,7 +103,7 @@ static struct asked_quorums as_the_client_asked(const struct history *history,
                                                 const struct version *version,
                                                 struct asked_quorums asked) {
     const struct write_record *write = &history->writes[version->write];
-    if (version->write == 0 || version->deletes || write->blind)
+    if (version->write == 0 || version->deletes || write->action != ACTION_PUT)
         return asked;
     const struct client_group *group =
         &history->scenario->groups[history->client_group[write->client]];
@@ -240,7 +240,7 @@ void claims_check_given_away(struct claims *claims, uint32_t key, const struct c
         const struct version *version = copy->siblings.items[i].version;
         /* What a receiver discards below its `known` is the concern of the watermark's oracle. */
         if (!ledger_is_current(&claims->ledger, version) || version->is_excused ||
-            version->is_discarded || (version->deletes && copy->target == AS_DATA))
+            version->is_discarded || (version_has_ended(version) && copy->target == AS_DATA))
             continue;
         if (copy->target == AS_DATA ? !may_be_dropped(claims, copy, version, &roles)
                                     : !is_delivered(claims, copy, version, &roles))
@@ -266,7 +266,7 @@ static uint32_t copies_to_hand_over(const struct claims *claims, uint32_t node,
     uint64_t holders = version->data.stored | version->hints.stored;
     if (!version->has_full_quorum || version->is_excused ||
         !ledger_is_current(&claims->ledger, version) ||
-        (version->deletes && !timestamp_is_later(version->at, claims->most_watermark)) ||
+        (version_has_ended(version) && !timestamp_is_later(version->at, claims->most_watermark)) ||
         (holders & (claims->ledger.untrusted | claims->old_disks)) != 0 ||
         !is_held_by_a_sound_disk(claims, version) || is_hinted(claims, node, version, roles, NULL))
         return 0;

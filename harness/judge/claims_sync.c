@@ -14,7 +14,7 @@
 static bool may_be_collected(const struct claims *claims, const struct held_sibling *sibling) {
     const struct version *version = sibling->version;
     return !timestamp_is_later(sibling->at, claims->most_known) &&
-           (version->deletes || version->is_excused ||
+           (version_has_ended(version) || version->is_excused ||
             !ledger_is_current(&claims->ledger, version));
 }
 

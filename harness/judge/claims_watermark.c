@@ -49,7 +49,7 @@ static void check_known_against(struct claims *claims, uint32_t node, uint32_t k
             !can_reach_owners(claims, node, holder, &roles))
             continue;
         /* A node that is filled after the watermark has passed a delete is not sent it. */
-        if (version->deletes && !timestamp_is_later(version->at, claims->most_watermark))
+        if (version_has_ended(version) && !timestamp_is_later(version->at, claims->most_watermark))
             continue;
         struct falsehood *falsehood = claims_refute(claims, ORACLE_WATERMARK, node, version);
         if (falsehood == NULL)
@@ -98,7 +98,7 @@ void claims_discarded(struct claims *claims, uint32_t node, struct bytes name, s
     if (version == NULL)
         return;
     version->is_discarded = true;
-    if (!claims_trust(claims, node) || version->deletes ||
+    if (!claims_trust(claims, node) || version_has_ended(version) ||
         !ledger_is_current(&claims->ledger, version) || !claims_roles(claims, node, key, &roles) ||
         !claims_must_keep(claims, version, &roles))
         return;
@@ -227,8 +227,7 @@ void claims_watermark(struct claims *claims, uint32_t node, struct timestamp wat
     }
 }
 
-/* Whether `next` has no sibling that the copy lacks: then nothing takes the place of what goes. */
-static bool only_shrinks(const struct claims *claims, uint32_t key, const struct copy *copy,
+bool claims_only_shrinks(const struct claims *claims, uint32_t key, const struct copy *copy,
                          const struct object *next) {
     for (uint32_t i = 0; next != NULL && i < next->sibling_count; i++) {
         if (copy_sibling(copy, ledger_version(&claims->ledger, key, next->siblings[i].dot)) == NULL)
@@ -239,12 +238,13 @@ static bool only_shrinks(const struct claims *claims, uint32_t key, const struct
 
 void claims_check_collected(struct claims *claims, uint32_t key, const struct copy *copy,
                             const struct object *next) {
+    claims_check_expired(claims, key, copy, next);
     for (uint32_t i = 0; copy->target == AS_DATA && i < copy->siblings.count; i++) {
         const struct held_sibling *sibling = &copy->siblings.items[i];
         struct roles roles;
         if (sibling->version->deletes &&
             (next == NULL || object_sibling(next, sibling->version->dot) == NULL) &&
-            only_shrinks(claims, key, copy, next) &&
+            claims_only_shrinks(claims, key, copy, next) &&
             claims_roles(claims, copy->node, key, &roles) &&
             (roles.owners & node_bit(copy->node)) != 0)
             check_all_know(claims, copy, sibling, (struct timestamp){0});

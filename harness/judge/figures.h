@@ -19,6 +19,7 @@
     X(READS_FAILED, reads_failed)                                                                  \
     X(WRITES_REFUSED, writes_refused)                                                              \
     X(WRITES_IN_DOUBT, writes_in_doubt)                                                            \
+    X(WRITES_DECLINED, writes_declined)                                                            \
     X(AVAILABILITY_PERMILLE, availability_permille)                                                \
     X(AVAILABILITY_IN_FAULTS_PERMILLE, availability_in_faults_permille)                            \
     X(FAILURES_WHEN_CALM, failures_when_calm)                                                      \
@@ -38,6 +39,9 @@
     X(SIBLINGS_AT_END_MAX, siblings_at_end_max)                                                    \
     X(KEYS_LINEARIZABLE, keys_linearizable)                                                        \
     X(KEYS_NOT_LINEARIZABLE, keys_not_linearizable)                                                \
+    X(REPLIES_MODELLED, replies_modelled)                                                          \
+    X(UPDATES_APPLIED, updates_applied)                                                            \
+    X(EXPIRED_REMOVED, expired_removed)                                                            \
     X(WRITES_LOST, writes_lost)                                                                    \
     X(WRITES_LOST_EXCUSED, writes_lost_excused)                                                    \
     X(WRITES_LOST_UNSYNCED, writes_lost_unsynced)                                                  \

@@ -2,6 +2,7 @@
 
 #include "engine/base/text.h"
 #include "harness/judge/oracle.h"
+#include "harness/judge/oracle_updates.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -75,6 +76,7 @@ struct history *history_create(const struct scenario *scenario) {
     CHECK(history->keys != NULL && history->sessions != NULL && history->losses != NULL &&
           history->writes != NULL && history->seen != NULL && history->stack != NULL);
     history->clock_error = configured_clock_error(scenario);
+    history->updates = scenario_has_updates(scenario) ? updates_create(history) : NULL;
     history->reads_stay = scenario->expect.modes[ORACLE_REGULAR_READS] == ORACLE_CHECKED;
     history->expects_answers = oracle_expects_answers(scenario);
     history->keys_stay = scenario_keys_stay(scenario);
@@ -99,6 +101,7 @@ struct history *history_create(const struct scenario *scenario) {
 void history_destroy(struct history *history) {
     if (history == NULL)
         return;
+    updates_destroy(history);
     free(history->keys);
     free(history->sessions);
     free(history->losses);
@@ -121,12 +124,9 @@ void history_keep_log(struct history *history) {
 
 const char *history_command(const struct history *history,
                             const struct logged_operation *operation) {
-    const struct write_record *write = &history->writes[operation->write];
-    if (operation->write == 0)
-        return operation->one_winner ? "GET" : "DGET";
-    if (write->blind)
-        return write->deletes ? "DEL" : "SET";
-    return write->deletes ? "DDEL" : "DSET";
+    if (operation->write != 0)
+        return action_command(history->writes[operation->write].action);
+    return operation->asks_ttl ? "PTTL" : operation->one_winner ? "GET" : "DGET";
 }
 
 void history_key_text(const struct history *history, uint32_t key, struct buffer *to) {
@@ -190,8 +190,16 @@ static uint32_t keep_seen(struct history *history, const struct id_set *seen) {
     return from;
 }
 
-uint32_t history_begin_write(struct history *history, const struct write_request *request,
-                             const struct id_set *seen, struct instant now) {
+static enum client_action action_of(const struct write_request *request) {
+    if (request->action >= ACTION_FIRST_OF_TYPES)
+        return request->action;
+    if (request->blind)
+        return request->deletes ? ACTION_REMOVE : ACTION_SET;
+    return request->deletes ? ACTION_DELETE : ACTION_PUT;
+}
+
+static uint32_t add_write(struct history *history, const struct write_request *request,
+                          const struct id_set *seen, struct instant now) {
     CHECK(request->key < history->key_count);
     if (history->write_count == history->write_capacity) {
         history->write_capacity *= 2;
@@ -201,35 +209,50 @@ uint32_t history_begin_write(struct history *history, const struct write_request
     }
     uint32_t id = history->write_count++;
     struct key_record *key = &history->keys[request->key];
+    enum client_action action = action_of(request);
+    uint32_t *last = action_is(action, ACTION_MINTS) ? &key->last_write : &key->last_update;
+    bool is_update = action_is(action, ACTION_ADDS | ACTION_DATES | ACTION_CONDITIONAL);
     history->writes[id] = (struct write_record){.begun = now.nanoseconds,
                                                 .completed = UINT64_MAX,
                                                 .ended = UINT64_MAX,
                                                 .visible = UINT64_MAX,
+                                                .amount = request->amount,
+                                                .ttl = request->ttl,
                                                 .key = request->key,
                                                 .seen_from = keep_seen(history, seen),
                                                 .seen_count = (uint16_t)seen->count,
-                                                .previous = key->last_write,
+                                                .previous = *last,
                                                 .previous_delete = key->last_delete,
                                                 .context_at = request->context_at,
                                                 .client = (uint16_t)request->client,
                                                 .outcome = WRITE_UNDER_WAY,
+                                                .action = (uint8_t)action,
                                                 .copies = request->copies,
                                                 .durable_copies = request->durable_copies,
                                                 .owners = request->owners,
                                                 .node = request->node,
                                                 .deletes = request->deletes,
-                                                .blind = request->blind};
+                                                .blind = request->blind,
+                                                .is_update = is_update};
+    history->figures[FIGURE_KEYS] += !history_was_written(history, request->key);
+    *last = id;
+    key->write_count++;
+    key->has_blind_write |= request->blind;
+    key->has_updates |= action >= ACTION_FIRST_OF_TYPES || request->ttl != 0;
+    if (request->deletes)
+        key->last_delete = id;
+    return id;
+}
+
+uint32_t history_begin_write(struct history *history, const struct write_request *request,
+                             const struct id_set *seen, struct instant now) {
+    uint32_t id = add_write(history, request, seen, now);
     operation_log_begin(history->log, &(struct logged_operation){.begun = now.nanoseconds,
                                                                  .client = request->client,
                                                                  .key = request->key,
                                                                  .node = request->node,
                                                                  .write = id});
-    history->figures[FIGURE_KEYS] += key->last_write == 0;
-    key->last_write = id;
-    key->write_count++;
-    key->has_blind_write |= request->blind;
-    if (request->deletes)
-        key->last_delete = id;
+    updates_begin_write(history, id);
     return id;
 }
 
@@ -272,12 +295,16 @@ static enum operation_end end_of(enum write_outcome outcome) {
                                           : OPERATION_IN_DOUBT;
 }
 
-void history_end_write(struct history *history, uint32_t id, enum write_outcome outcome,
-                       struct instant now) {
+static void end_write(struct history *history, uint32_t id, enum write_outcome outcome,
+                      const struct write_answer *answer, struct instant now) {
     CHECK(id > 0 && id < history->write_count && outcome != WRITE_UNDER_WAY);
     struct write_record *write = &history->writes[id];
     CHECK(write->outcome == WRITE_UNDER_WAY);
-    write->outcome = (uint8_t)outcome;
+    write->outcome = (uint8_t)(answer->is_declined ? WRITE_NOT_WRITTEN : outcome);
+    write->is_declined = answer->is_declined;
+    write->met_text = action_is(write->action, ACTION_ADDS) && answer->tells &&
+                      !answer->shown.is_number;
+    write->adrift = write->is_update && outcome == WRITE_IN_DOUBT;
     write->ended = now.nanoseconds;
     operation_log_end(history->log, write->client, end_of(outcome), NULL, now);
     count_attempt(history, write->client, true, outcome != WRITE_ACKNOWLEDGED);
@@ -285,20 +312,38 @@ void history_end_write(struct history *history, uint32_t id, enum write_outcome 
         history_count(history, write->client, FIGURE_WRITES_REFUSED, 1);
     if (outcome == WRITE_IN_DOUBT)
         history_count(history, write->client, FIGURE_WRITES_IN_DOUBT, 1);
-    if (outcome == WRITE_NOT_WRITTEN && write->visible != UINT64_MAX)
+    if (write->outcome == WRITE_NOT_WRITTEN && write->visible != UINT64_MAX)
         history_fail(history, ORACLE_PHANTOM_VALUES, now,
                      "write #%u was seen by a reader, and then its own client was told that "
                      "nothing had been written",
                      id);
+    updates_end_write(history, id, answer, now);
     if (outcome != WRITE_ACKNOWLEDGED)
         return;
-    write->completed = now.nanoseconds;
     history_count(history, write->client, FIGURE_WRITES, 1);
+    history_count(history, write->client, FIGURE_WRITES_DECLINED, answer->is_declined);
     histogram_add(&history->write_latency[history->client_group[write->client]],
                   now.nanoseconds - write->begun);
+    if (answer->is_declined)
+        return;
+    write->completed = now.nanoseconds;
+    if (!action_is(write->action, ACTION_MINTS))
+        return;
     struct session_record *session = claim_session(history, write->client, write->key);
     session->last_write = id;
     join_frontier(history, id);
+}
+
+void history_end_write(struct history *history, uint32_t id, enum write_outcome outcome,
+                       struct instant now) {
+    end_write(history, id, outcome, &(struct write_answer){0}, now);
+}
+
+void history_answer_write(struct history *history, uint32_t id, const struct write_answer *answer,
+                          struct instant now) {
+    struct id_set shown = {.count = answer->shown.write != 0, .ids = {answer->shown.write}};
+    (void)history_admit(history, history->writes[id].key, &shown, now);
+    end_write(history, id, WRITE_ACKNOWLEDGED, answer, now);
 }
 
 /* --- reads ------------------------------------------------------------------------------------ */
@@ -324,7 +369,8 @@ void history_begin_read(const struct history *history, struct read_record *read,
                                                    .client = request->client,
                                                    .key = request->key,
                                                    .node = request->node,
-                                                   .one_winner = request->one_winner});
+                                                   .one_winner = request->one_winner,
+                                                   .asks_ttl = request->asks_ttl});
 }
 
 void history_read_failed(struct history *history, const struct read_record *read,
@@ -339,6 +385,16 @@ void history_end_read_unseen(struct history *history, const struct read_record *
     operation_log_end(history->log, read->client, OPERATION_FAILED, NULL, now);
     count_attempt(history, read->client, false, false);
     history_count(history, read->client, FIGURE_READS, 1);
+}
+
+void history_end_ttl_read(struct history *history, const struct read_record *read, int64_t ttl,
+                          struct instant now) {
+    operation_log_end(history->log, read->client, OPERATION_DONE, NULL, now);
+    count_attempt(history, read->client, false, false);
+    history_count(history, read->client, FIGURE_READS, 1);
+    histogram_add(&history->read_latency[history->client_group[read->client]],
+                  now.nanoseconds - read->begun);
+    oracle_model_ttl(history, read, ttl, now);
 }
 
 static void remember_read(struct history *history, const struct read_record *read,
@@ -386,7 +442,8 @@ bool history_admit(struct history *history, uint32_t key, const struct id_set *i
     for (uint32_t i = 0; i < ids->count; i++) {
         uint32_t id = ids->ids[i];
         struct write_record *write = id < history->write_count ? &history->writes[id] : NULL;
-        if (id == 0 || write == NULL || write->key != key || write->deletes) {
+        if (id == 0 || write == NULL || write->key != key ||
+            !action_is(write->action, ACTION_VALUE)) {
             history_fail(history, ORACLE_PHANTOM_VALUES, now,
                          "write #%u came back for key %u, and no such write was ever issued", id,
                          key);

@@ -8,6 +8,10 @@
  * came first is known from their clients: one began when the other had ended (history_came_before).
  * The oracles (oracle_*.c) are questions to this record.
  *
+ * An increment or a change of a deadline has a record like a write's, but makes no value. So it is
+ * in a chain of its own, from `last_update`. A value that has expired by some node's clock joins
+ * the chain of deletes, as if its writer had deleted it (history_updates.c).
+ *
  *     uint32_t id = history_begin_write(history, &write, &seen, now);
  *     history_end_write(history, id, WRITE_ACKNOWLEDGED, now);
  *     struct read_record read;
@@ -60,6 +64,8 @@ struct write_record {
     /* Bits: the nodes that had it after the last destructive fault, and those that were to get it
      * as a hint. */
     uint64_t kept_by, hinted_for;
+    int64_t amount; /* that it adds */
+    uint64_t ttl;   /* milliseconds; 0: it sets no deadline, or removes it */
     uint32_t key;
     uint32_t seen_from; /* into history->seen */
     uint32_t previous;  /* the key's write before this one; 0 none */
@@ -68,6 +74,7 @@ struct write_record {
     uint16_t client;
     uint16_t seen_count;
     uint8_t outcome, fate;
+    uint8_t action;         /* enum client_action */
     uint8_t copies;         /* how many replicas an acknowledgement stands for */
     uint8_t durable_copies; /* how many of them must have it on disk */
     uint8_t owners;         /* of the key, when only they may acknowledge; 0: others may stand in */
@@ -75,10 +82,30 @@ struct write_record {
     bool deletes, blind;
     bool is_repeated; /* a context that has seen it may not cover its second copy */
     bool adrift;      /* its client gave up, and the node has not heard of it yet */
+    bool is_update;   /* an owner reads first, and then draws the timestamp */
+    bool has_expired; /* by some node's clock */
+    bool is_declined; /* it was answered, and its condition did not hold: WRITE_NOT_WRITTEN */
+    bool met_text;    /* its increment was declined */
+};
+
+/* What a reply says that a key holds. */
+struct shown {
+    bool exists, is_number;
+    uint32_t write; /* that made the value; 0: it is absent, or began with an increment */
+    int64_t sum;    /* of the increments since */
+};
+
+/* A reply to a write that is no failure. */
+struct write_answer {
+    bool is_declined;
+    bool tells; /* what the key holds: after an increment, or before another write */
+    struct shown shown;
 };
 
 struct write_request {
-    uint64_t context_at;
+    uint64_t context_at, ttl;
+    int64_t amount;
+    enum client_action action; /* may be left out for SET, DEL, DSET and DDEL */
     uint32_t client, key;
     bool deletes, blind;
     uint8_t copies, durable_copies, owners, node;
@@ -89,16 +116,18 @@ struct read_request {
     uint32_t node;   /* the one that is asked */
     uint8_t unasked; /* owners that may be missing from its answer: n - r */
     bool one_winner; /* GET: other siblings do not show */
+    bool asks_ttl;
 };
 
 /* The key's acknowledged writes that no other acknowledged write supersedes, as far as the harness
  * can tell. */
 struct key_record {
-    uint32_t last_write, last_delete;
+    uint32_t last_write, last_delete, last_update;
     uint32_t write_count;
     uint32_t frontier_count;
     uint32_t frontier[FRONTIER_MAX];
     bool has_blind_write;
+    bool has_updates; /* or deadlines */
 };
 
 /* What one client last did to one key; a direct-mapped table, so an entry may have made room for
@@ -165,11 +194,13 @@ struct verdict {
 };
 
 struct replica_samples;
+struct updates;
 
 struct history {
     const struct scenario *scenario;
     struct replica_samples *samples; /* borrowed; null: nobody looks into replicas */
     struct operation_log *log;       /* null: nobody wants it; see history_keep_log() */
+    struct updates *updates;         /* oracle_updates.h; null: the scenario has none */
     struct write_record *writes;     /* [0] is not a write */
     uint32_t write_count, write_capacity;
     uint32_t *seen;
@@ -233,17 +264,26 @@ void history_destroy(struct history *history);
 /* Writes down every operation from now on. Before the first one. */
 void history_keep_log(struct history *history);
 
-/* The command that the client sent: GET, DGET, SET, DSET, DEL or DDEL. */
+/* The command that the client sent, such as GET, DSET or SET NX. */
 const char *history_command(const struct history *history,
                             const struct logged_operation *operation);
+/* "INCRBY +12", "SET NX for 900 ms"; nothing for a SET, DEL, DSET or DDEL without a ttl. */
+void history_append_terms(const struct history *history, uint32_t id, struct buffer *to);
 /* The key's bytes: the prefix of its group and a number. */
 void history_key_text(const struct history *history, uint32_t key, struct buffer *to);
+
+static inline bool history_was_written(const struct history *history, uint32_t key) {
+    return history->keys[key].last_write != 0 || history->keys[key].last_update != 0;
+}
 
 /* Returns the write's id, from 1. */
 uint32_t history_begin_write(struct history *history, const struct write_request *request,
                              const struct id_set *seen, struct instant now);
 void history_end_write(struct history *history, uint32_t id, enum write_outcome outcome,
                        struct instant now);
+/* In place of history_end_write(), where the reply says more than that it was done. */
+void history_answer_write(struct history *history, uint32_t id, const struct write_answer *answer,
+                          struct instant now);
 void history_begin_read(const struct history *history, struct read_record *read,
                         const struct read_request *request, struct instant now);
 /* `ids` are the values of the reply. */
@@ -254,6 +294,9 @@ void history_read_failed(struct history *history, const struct read_record *read
 /* The answer gives no values: it only says that there are siblings, or is no reply to a read. */
 void history_end_read_unseen(struct history *history, const struct read_record *read,
                              struct instant now);
+/* `ttl` is the reply to PTTL. */
+void history_end_ttl_read(struct history *history, const struct read_record *read, int64_t ttl,
+                          struct instant now);
 /* A value came back that no write to this key made. */
 void history_saw_phantom(struct history *history, uint32_t key, struct bytes value,
                          struct instant now);
@@ -288,6 +331,8 @@ void history_note_node_ended(struct history *history, uint32_t node, struct inst
 bool history_is_on_disk(const struct history *history, uint32_t host, uint64_t since, uint64_t at);
 /* Bits: the nodes that own the key; none, while that is not known. */
 uint64_t history_owners_of(const struct history *history, uint32_t key);
+/* The same without those that only coordinate. */
+uint64_t history_replicas_of(const struct history *history, uint32_t key);
 /* How many nodes may have taken the write and lost it since. */
 uint32_t history_copies_lost(const struct history *history, uint32_t id);
 /* True when disks may have lost so many of the write's copies that a read of all owners but

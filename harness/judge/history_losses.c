@@ -123,6 +123,13 @@ uint64_t history_owners_of(const struct history *history, uint32_t key) {
     return bits;
 }
 
+uint64_t history_replicas_of(const struct history *history, uint32_t key) {
+    uint64_t owners = history_owners_of(history, key);
+    for (uint32_t i = 0; i < history->scenario->cluster.node_count; i++)
+        owners &= ~((uint64_t)history->scenario->cluster.nodes[i].only_coordinates << i);
+    return owners;
+}
+
 /* The nodes whose copies can count towards an acknowledgement. */
 static uint64_t holders(const struct history *history, const struct write_record *write) {
     if (history->owners == NULL || !history->keys_stay || write->owners == 0)

@@ -104,7 +104,7 @@ static struct version *add_version(struct ledger *ledger, const struct stored *s
 
 bool ledger_is_current(const struct ledger *ledger, const struct version *version) {
     const struct ledger_key *key = &ledger->keys[version->key];
-    return !version->is_superseded &&
+    return !version->is_superseded && !version->is_removed &&
            (timestamp_is_later(version->at, key->reach) || version == key->reach_of);
 }
 

@@ -40,11 +40,14 @@ struct reached {
     uint64_t synced;
 };
 
+struct generation;
+
 struct version {
     struct dot dot;
     struct timestamp at;
     uint64_t minted_at, acknowledged_at;
-    struct version *older; /* of the same key */
+    struct version *older;         /* of the same key */
+    struct generation *generation; /* generations.h; null: a tombstone, or nobody follows them */
     struct reached data, hints;
     uint64_t lost_by; /* bits: a fault has destroyed their copies */
     uint32_t key;
@@ -57,6 +60,7 @@ struct version {
     bool deletes;
     bool is_superseded; /* on some node */
     bool is_discarded;  /* by some node, as already deleted */
+    bool is_removed;    /* by some node, as expired */
     bool is_excused;    /* faults have destroyed all its copies, or let it be minted too early */
 };
 

@@ -26,6 +26,8 @@ void operation_log_begin(struct operation_log *log, const struct logged_operatio
     log->operations = grow(log->operations, sizeof *log->operations, log->count, 1, &log->capacity);
     struct logged_operation *logged = &log->operations[log->count];
     *logged = *operation;
+    logged->is_second = log->count > 0 && logged[-1].client == operation->client &&
+                        logged[-1].end == OPERATION_UNDER_WAY;
     logged->end = OPERATION_UNDER_WAY;
     logged->ended = UINT64_MAX;
     logged->from = add_moment(log, log->count);
@@ -40,6 +42,8 @@ void operation_log_end(struct operation_log *log, uint32_t client, enum operatio
         return;
     uint32_t latest = log->latest[client], count = ids == NULL ? 0 : ids->count;
     CHECK(latest < log->count && log->operations[latest].client == client);
+    if (log->operations[latest].is_second && log->operations[latest].end != OPERATION_UNDER_WAY)
+        latest = --log->latest[client];
     struct logged_operation *logged = &log->operations[latest];
     CHECK(logged->end == OPERATION_UNDER_WAY && end != OPERATION_UNDER_WAY);
     log->ids = grow(log->ids, sizeof *log->ids, log->id_count, count, &log->id_capacity);
@@ -65,13 +69,21 @@ void operation_log_note_retry(struct operation_log *log, uint32_t client) {
         log->operations[log->latest[client]].is_retried = true;
 }
 
+static const char *keep_text(struct operation_log *log, struct bytes bytes) {
+    char *text = arena_allocate(&log->texts, bytes.size + 1);
+    memcpy(text, bytes.data, bytes.size);
+    text[bytes.size] = 0;
+    return text;
+}
+
 void operation_log_explain(struct operation_log *log, uint32_t client, struct bytes why) {
-    if (log == NULL)
-        return;
-    char *text = arena_allocate(&log->texts, why.size + 1);
-    memcpy(text, why.data, why.size);
-    text[why.size] = 0;
-    log->operations[log->latest[client]].why = text;
+    if (log != NULL)
+        log->operations[log->latest[client]].why = keep_text(log, why);
+}
+
+void operation_log_note_reply(struct operation_log *log, uint32_t client, const char *reply) {
+    if (log != NULL)
+        log->operations[log->latest[client]].reply = keep_text(log, bytes_of_text(reply));
 }
 
 void operation_log_deinit(struct operation_log *log) {

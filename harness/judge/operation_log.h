@@ -5,7 +5,8 @@
  *     client 1        |------- SET #13, in doubt ----------|
  *     moments    0    1        0     2              2      1        (numbers of operations)
  *
- * A client has one operation at a time. Without a log, null, nothing is written down.
+ * A client has one operation at a time, but the two parts of a batch count as two. They begin
+ * together, and the second ends first. Without a log, null, nothing is written down.
  *
  *     operation_log_begin(log, &(struct logged_operation){.client = 0, .key = 3, .begun = now});
  *     operation_log_end(log, 0, OPERATION_DONE, &ids, now);
@@ -31,11 +32,14 @@ struct logged_operation {
     uint32_t ids_from, id_count; /* into the log's ids: the writes whose values a read gave */
     uint32_t from, until;        /* its moments; UINT32_MAX: it has not ended */
     const char *why;             /* what its client was told instead of an answer; or null */
+    const char *reply;           /* expected_reply.h, where the ids do not say all; or null */
     /* Of a read: how old the newest acknowledged write of the key was when it began. UINT64_MAX:
      * there was none. */
     uint64_t since_write;
     uint8_t end;
     bool one_winner; /* GET: other siblings do not show */
+    bool asks_ttl;   /* PTTL: no value shows */
+    bool is_second;  /* part of a batch */
     bool is_stale;   /* it missed an acknowledged write */
     bool is_retried; /* it failed, and its client's next operation is the same request again */
 };
@@ -62,6 +66,7 @@ void operation_log_judge(struct operation_log *log, uint32_t client, uint64_t si
 void operation_log_note_retry(struct operation_log *log, uint32_t client);
 /* Why the client's latest operation was not done. */
 void operation_log_explain(struct operation_log *log, uint32_t client, struct bytes why);
+void operation_log_note_reply(struct operation_log *log, uint32_t client, const char *reply);
 void operation_log_deinit(struct operation_log *log);
 
 #endif

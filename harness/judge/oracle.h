@@ -8,6 +8,7 @@
  *     oracle_members.c    who is a member
  *     oracle_availability.c   each failure: whether anything was wrong at all
  *     oracle_linearizability.c   after the run: whether there is an order that explains all of it
+ *     oracle_updates.h    expiry, counters, conditional writes and transactions
  *
  * Each question that a scenario checks ends in history_fail(), the first of which is the run's
  * verdict; each measurement ends in a figure.
@@ -25,6 +26,7 @@ void oracle_check_read(struct history *history, const struct read_record *read,
 struct key_end {
     struct id_set somewhere;  /* what at least one owner holds */
     struct id_set everywhere; /* what each of them holds */
+    bool has_counter;         /* each holds one that an increment has founded */
 };
 
 void oracle_check_end(struct history *history, uint32_t key, const struct key_end *end,
@@ -39,7 +41,7 @@ void oracle_check_backup(struct history *history, uint32_t key, const struct id_
 struct failed_request {
     uint64_t begun;
     uint32_t client, key, node;
-    bool writes;
+    bool writes, is_update, is_conditional;
     bool is_unanswered; /* the client gave up */
     struct bytes why;
 };
@@ -76,6 +78,7 @@ void oracle_check_map(struct history *history, const struct cluster_map *map, st
 struct replica_state {
     uint64_t digest; /* over the whole answer: equal for replicas that hold the same */
     uint32_t tombstones;
+    bool has_counter; /* that an increment has founded: no write made it, so it has no id */
     struct id_set live;
 };
 

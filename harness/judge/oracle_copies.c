@@ -28,6 +28,8 @@ void oracle_note_disks_after(struct history *history, const struct census *censu
 /* Such a write may rightly be missing from a disk. Its successor is judged in its place. */
 static bool may_be_superseded(struct history *history, uint32_t id) {
     uint32_t other = history->keys[history->writes[id].key].last_write;
+    if (history->writes[id].has_expired)
+        return true;
     for (; other != 0; other = history->writes[other].previous) {
         if (other != id && history->writes[other].outcome != WRITE_NOT_WRITTEN &&
             history_may_cover(history, other, id))
@@ -75,13 +77,6 @@ static uint64_t refilling_nodes(const struct history *history) {
     return nodes;
 }
 
-static uint64_t replicas_of(const struct history *history, uint32_t key) {
-    uint64_t owners = history_owners_of(history, key);
-    for (uint32_t i = 0; i < history->scenario->cluster.node_count; i++)
-        owners &= ~((uint64_t)history->scenario->cluster.nodes[i].only_coordinates << i);
-    return owners;
-}
-
 static void report_missing(struct history *history, uint32_t id, uint64_t missing, uint64_t stored,
                            uint64_t quiet_for, struct instant now) {
     struct buffer key = {0};
@@ -106,7 +101,7 @@ void oracle_check_repair(struct history *history, const struct census *census, u
         uint64_t since = write->completed > quiet_since ? write->completed : quiet_since;
         if (write->outcome != WRITE_ACKNOWLEDGED || now.nanoseconds - since < refill)
             continue;
-        uint64_t replicas = replicas_of(history, write->key) & ~census->untrusted;
+        uint64_t replicas = history_replicas_of(history, write->key) & ~census->untrusted;
         uint64_t stored = census->of[id].stored & replicas, missing = replicas & ~stored;
         /* A refill brings only what the other owners had when it began. */
         if (now.nanoseconds - since - refill < time_for_sessions(history))

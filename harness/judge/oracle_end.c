@@ -200,8 +200,9 @@ static void check_resurrected(struct history *history, uint32_t key, const struc
             if (history_supersedes(history, id, live->ids[i]))
                 history_fail(
                     history, ORACLE_RESURRECTED_DELETES, now,
-                    "#%u is back under %s although delete #%u, acknowledged at %.6f s, had seen it",
-                    live->ids[i], name, id, (double)write->completed / 1e9);
+                    "#%u is back under %s although %s #%u, acknowledged at %.6f s, had seen it",
+                    live->ids[i], name, write->deletes ? "delete" : "the expired value", id,
+                    (double)write->completed / 1e9);
         }
     }
 }

@@ -72,7 +72,8 @@ static bool write_is_plain(const struct history *history, const struct logged_op
                            const struct keyspace_config *keyspace) {
     const struct client_group *group =
         &history->scenario->groups[history->client_group[operation->client]];
-    if (group->r != 0 || group->w != 0)
+    if (group->r != 0 || group->w != 0 || history->keys[operation->key].has_updates ||
+        operation->asks_ttl)
         return false;
     if (operation->write == 0 || operation->end == OPERATION_FAILED)
         return true;

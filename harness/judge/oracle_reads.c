@@ -42,8 +42,8 @@ static bool is_older(struct history *history, uint32_t shown, uint32_t id) {
 static bool shows(struct history *history, const struct read_record *read, uint32_t id,
                   const struct id_set *ids, struct instant now) {
     const struct write_record *write = &history->writes[id];
-    if (write->deletes) {
-        /* The delete shows by the absence of what it deleted. */
+    if (write->deletes || (write->has_expired && !id_set_has(ids, id))) {
+        /* The delete shows by the absence of what it deleted, and so does an expired value. */
         for (uint32_t i = 0; i < ids->count; i++) {
             if (history_supersedes(history, id, ids->ids[i]) ||
                 (write->blind && history_came_before(history, ids->ids[i], id)))

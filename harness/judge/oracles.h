@@ -33,6 +33,12 @@
     X(GRACEFUL_STOP, graceful_stop, CHECKED) /* a node that is asked to stop does so in time */    \
     X(ACTIVITY, activity, CHECKED)           /* something was asked, and something answered */     \
     X(AGREEMENT, agreement, CHECKED)         /* owners that differ at the end have an excuse */    \
+    X(REDIS_MODEL, redis_model, CHECKED)     /* replies equal those of one Redis server */         \
+    X(SERIAL_UPDATES, serial_updates, CHECKED) /* distinct increments, one winner of NX */         \
+    X(UPDATES, updates, CHECKED)             /* each takes effect once, and as a whole */          \
+    X(DEADLINES, deadlines, CHECKED)         /* stored as they were asked for */                   \
+    X(EXPIRY, expiry, CHECKED)               /* not shown late, not removed early */               \
+    X(REPLIES, replies, CHECKED)             /* as the scenario's operations say */                \
     CLAIM_ORACLES(X)
 
 /* These check what a node says of its data (claims.h), and so speak before any harm is done. */

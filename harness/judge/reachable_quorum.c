@@ -94,24 +94,55 @@ static bool can_forward(const struct need *need, uint32_t node, uint64_t owners)
     return is_local && (owners & centre) == 0 ? able == count_of(takers) : able > 0;
 }
 
+/* An update goes to the first owner that the node reaches, whose place in the ring is not known
+ * here. That owner reads, and then writes. */
+static bool can_update(const struct need *need, const struct failed_request *request,
+                       uint64_t owners) {
+    uint64_t takers = owners & reached_by(need->history, request->node);
+    bool is_local = need->keyspace->w_place == QUORUM_LOCAL;
+    uint64_t centre = centre_of(need->history, request->node);
+    if (is_local && ((owners & centre) == 0 ? takers != owners : (takers & centre) == 0))
+        return false;
+    for (uint64_t left = takers; left != 0; left &= left - 1) {
+        uint32_t owner = (uint32_t)__builtin_ctzll(left);
+        uint64_t reached = reached_by(need->history, owner);
+        bool has_most = is_local ? centres_have_most(need, QUORUM_LOCAL, owner, reached)
+                                 : count_of(reached & need->replicas) >= most_of(count_of(owners));
+        if (!can_read(need, owner) || (request->is_conditional && !has_most) ||
+            !can_write(need, owner, !request->is_conditional && all_may_stand_in(need)))
+            return false;
+    }
+    return takers != 0;
+}
+
 static bool is_met_in(struct need *need, const struct scenario_cluster *cluster, struct bytes key,
                       const struct failed_request *request) {
     uint64_t owners = history_owners_of(need->history, request->key);
     need->keyspace = scenario_keyspace_of(cluster, key);
     if (!request->writes)
         return can_read(need, request->node);
+    if (request->is_update)
+        return can_update(need, request, owners);
     if ((owners >> request->node & 1) != 0)
         return can_write(need, request->node, all_may_stand_in(need));
     return can_forward(need, request->node, owners);
+}
+
+bool majority_is_on_side_of(const struct history *history, uint32_t key, uint32_t node) {
+    uint64_t side = (uint64_t)1 << node, replicas = history_replicas_of(history, key);
+    for (uint64_t before = 0; side != before;) {
+        before = side;
+        for (uint64_t left = before; left != 0; left &= left - 1)
+            side |= reached_by(history, (uint32_t)__builtin_ctzll(left));
+    }
+    return count_of(side & replicas) >= most_of(count_of(replicas));
 }
 
 bool quorum_is_reachable(const struct history *history, const struct failed_request *request) {
     const struct scenario *scenario = history->scenario;
     struct need need = {.history = history,
                         .group = &scenario->groups[history->client_group[request->client]],
-                        .replicas = history_owners_of(history, request->key)};
-    for (uint32_t i = 0; i < scenario->cluster.node_count; i++)
-        need.replicas &= ~((uint64_t)scenario->cluster.nodes[i].only_coordinates << i);
+                        .replicas = history_replicas_of(history, request->key)};
     struct buffer key = {0};
     history_key_text(history, request->key, &key);
     bool is_met = is_met_in(&need, &scenario->cluster, buffer_bytes(&key), request);

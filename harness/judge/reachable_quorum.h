@@ -13,5 +13,7 @@
 
 /* The key's owners must be known, and stay the same. */
 bool quorum_is_reachable(const struct history *history, const struct failed_request *request);
+/* Whether the node reaches more than half of the key's replicas, be it through other nodes. */
+bool majority_is_on_side_of(const struct history *history, uint32_t key, uint32_t node);
 
 #endif

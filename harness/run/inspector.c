@@ -116,33 +116,40 @@ static void ask_sample(struct inspector *inspector, struct effects *effects) {
 
 /* --- answers ---------------------------------------------------------------------------------- */
 
-/* [[actor, counter, timestamp, "value" or "tombstone", value]...] */
+/* [[actor, counter, timestamp, "value" or "tombstone", value]...]; deadline and sum may follow. */
 static bool decode_state(struct inspector *inspector, struct bytes bytes, uint32_t key) {
     struct reply_reader reader = {.bytes = bytes};
     struct reply reply;
     struct replica_state *state = &inspector->state;
     state->live.count = 0;
     state->tombstones = 0;
+    state->has_counter = false;
     state->digest = hash64(bytes) | 1;
     if (reply_next(&reader, &reply) != REPLY_WHOLE || reply.kind != REPLY_ARRAY)
         return false;
     for (int64_t i = 0, count = reply.integer; i < count; i++) {
         bool tombstone = false;
+        struct bytes value = {0};
         if (reply_next(&reader, &reply) != REPLY_WHOLE || reply.kind != REPLY_ARRAY ||
-            reply.integer != DLOCAL_FIELDS)
+            reply.integer < DLOCAL_FIELDS)
             return false;
-        for (int field = 0; field < DLOCAL_FIELDS; field++) {
+        for (int64_t field = 0, fields = reply.integer; field < fields; field++) {
             if (reply_next(&reader, &reply) != REPLY_WHOLE)
                 return false;
             if (field == DLOCAL_FIELDS - 2)
                 tombstone = bytes_equal(reply.text, bytes_of_text("tombstone"));
+            if (field == DLOCAL_FIELDS - 1)
+                value = reply.text;
         }
         uint32_t id = 0;
         state->tombstones += tombstone;
-        if (tombstone)
+        bool is_counter =
+            !tombstone && value.size == 0 && inspector->setup.history->keys[key].last_update != 0;
+        state->has_counter |= is_counter;
+        if (tombstone || is_counter)
             continue;
-        if (!written_value_decode(reply.text, key, &id)) {
-            history_saw_phantom(inspector->setup.history, key, reply.text,
+        if (!written_value_decode(value, key, &id)) {
+            history_saw_phantom(inspector->setup.history, key, value,
                                 world_now(inspector->setup.world));
             return false;
         }

@@ -8,6 +8,7 @@ enum { NO_OWNER = 0xff };
 
 /* The values that one owner of a key holds at the end. */
 struct final_answer {
+    bool has_counter;
     uint32_t count;
     uint32_t ids[];
 };
@@ -17,7 +18,7 @@ uint32_t inspector_owner_of(const struct inspector *inspector, uint32_t key, uin
 }
 
 bool inspector_was_written(const struct inspector *inspector, uint32_t key) {
-    return inspector->setup.history->keys[key].last_write != 0;
+    return history_was_written(inspector->setup.history, key);
 }
 
 uint32_t inspector_owner_count(const struct inspector *inspector, uint32_t key) {
@@ -42,6 +43,7 @@ void inspector_keep_final(struct inspector *inspector, const struct question *qu
     struct final_answer *answer =
         realloc(inspector->answers[place], sizeof *answer + live->count * sizeof answer->ids[0]);
     CHECK(answer != NULL);
+    answer->has_counter = inspector->state.has_counter;
     answer->count = live->count;
     memcpy(answer->ids, live->ids, live->count * sizeof answer->ids[0]);
     inspector->answers[place] = answer;
@@ -108,12 +110,14 @@ bool inspector_agrees(const struct inspector *inspector, uint32_t *key) {
 bool inspector_tell_end(const struct inspector *inspector, uint32_t key, struct key_end *end) {
     uint32_t owners = 0, holders[ID_SET_MAX] = {0};
     end->somewhere.count = end->everywhere.count = 0;
+    end->has_counter = true;
     for (; owners < NODE_REPLICAS_MAX && inspector_owner_of(inspector, key, owners) != NO_OWNER;
          owners++) {
         size_t place = (size_t)key * NODE_REPLICAS_MAX + owners;
         const struct final_answer *answer = inspector->answers[place];
         if (inspector->digests[place] == 0 || answer == NULL)
             return false;
+        end->has_counter &= answer->has_counter;
         for (uint32_t i = 0; i < answer->count; i++) {
             if (!id_set_add(&end->somewhere, answer->ids[i]))
                 continue;

@@ -1,6 +1,7 @@
 #include "harness/run/run_claims.h"
 
 #include "engine/cluster/peer_message.h"
+#include "harness/judge/oracle_updates.h"
 #include "harness/run/run_internal.h"
 #include "harness/run/survey.h"
 
@@ -39,7 +40,7 @@ static struct instant ask_time(void *context) {
 void run_begin_claims(struct run *run) {
     const enum oracle_mode *modes = run->scenario->expect.modes;
 #define OR_IS_CHECKED(enumerator, name, mode) || modes[ORACLE_##enumerator] == ORACLE_CHECKED
-    if (!(run->setup.tells_entries CLAIM_ORACLES(OR_IS_CHECKED)))
+    if (run->history->updates == NULL && !(run->setup.tells_entries CLAIM_ORACLES(OR_IS_CHECKED)))
         return;
 #undef OR_IS_CHECKED
     struct beliefs beliefs = {
@@ -169,7 +170,12 @@ static void take_claim(struct claims *claims, uint32_t host, const struct mark_l
 void run_check_claims(struct run *run, uint32_t host, const struct mark_log *log) {
     struct run_claims *state = run->claims;
     const struct node *node = run->nodes[host].node;
-    if (state == NULL || (state->has_met_liar |= injector_node_lies(run->injector, host)))
+    if (state == NULL)
+        return;
+    state->has_met_liar |= injector_node_lies(run->injector, host);
+    if (run->history->updates != NULL)
+        run->history->updates->is_blind = state->has_met_liar;
+    if (state->has_met_liar)
         return;
     note_faults(run);
     bool begins_to_serve = (state->serving & node_bit(host)) == 0 && has_read_its_records(node);

@@ -191,7 +191,8 @@ bool run_converge(struct run *run, struct instant until) {
             !run_map_rests(run))
             continue;
         run->map_is_changing = false;
-        if (!run_holds_nothing(run) || !run_keeps_no_moved_keys(run) || !trees_agree(run))
+        if (!run_holds_nothing(run) || !run_keeps_no_moved_keys(run) || !trees_agree(run) ||
+            !run_keeps_nothing_expired(run))
             continue;
         uint64_t agreed_at = world_now(run->world).nanoseconds;
         if (!inspect(run, until))

@@ -10,6 +10,7 @@
  *     run_map.c        who owns which key, and whether the map has come to rest
  *     run_converge.c   after healing: do all owners agree?
  *     run_rest.c       what must be true when the cluster rests
+ *     run_expired.c    expired values leave the stores
  *     run_left_hints.c the hints that are still undelivered at the end
  *     run_judge.c      at the end: what every owner holds, and whether anything happened at all
  *     run_figures.c    what the run measured, and its limits
@@ -86,6 +87,7 @@ struct run {
     struct written_operations *log; /* null: nobody wants one */
     uint8_t *owners; /* [key][NODE_REPLICAS_MAX] */
     uint64_t converged_at;
+    uint64_t expired_by; /* deadlines up to this wall time are waited for; 0: not yet */
     uint64_t happenings; /* so far: what run_on() counts */
     bool map_is_changing; /* at the last look: `owners` may be out of date */
     bool counts_wrongly; /* the owners agree, but see run_counts_keys() */
@@ -145,6 +147,8 @@ bool run_converge(struct run *run, struct instant until);
 bool run_holds_nothing(struct run *run);
 /* The same while a node has keys of which the map gives it no copy. */
 bool run_keeps_no_moved_keys(struct run *run);
+/* The same while an owner stores a value that has expired, or is about to. */
+bool run_keeps_nothing_expired(struct run *run);
 /* After an inspection: false while the nodes together count other keys than there are. */
 bool run_counts_keys(struct run *run);
 /* Before each inspection, so that a hint which is delivered meanwhile is not missed. */

@@ -3,6 +3,8 @@
 
 #include "engine/base/hash.h"
 #include "engine/cluster/agreement.h"
+#include "harness/judge/oracle_updates.h"
+#include "harness/run/run_claims.h"
 
 enum { EXCHANGES_ENOUGH = 10, EXCHANGES_PER_NODE = 4 };
 
@@ -37,6 +39,14 @@ static bool had_exchanges_enough(const struct run *run) {
            run->history->last_loss == 0;
 }
 
+static bool has_failed_write(const struct history *history, uint32_t last) {
+    for (uint32_t id = last; id != 0; id = history->writes[id].previous) {
+        if (history->writes[id].outcome != WRITE_ACKNOWLEDGED && !history->writes[id].is_declined)
+            return true;
+    }
+    return false;
+}
+
 /* Whether an owner may lack a write of the key for good: the write failed, or some fault went on in
  * the cluster. */
 static bool may_have_missed(const struct run *run, uint32_t key) {
@@ -47,11 +57,8 @@ static bool may_have_missed(const struct run *run, uint32_t key) {
         if (history->figures[TROUBLES[i]] > 0)
             return true;
     }
-    for (uint32_t id = history->keys[key].last_write; id != 0; id = history->writes[id].previous) {
-        if (history->writes[id].outcome != WRITE_ACKNOWLEDGED)
-            return true;
-    }
-    return false;
+    return has_failed_write(history, history->keys[key].last_write) ||
+           has_failed_write(history, history->keys[key].last_update);
 }
 
 static void judge_agreement(struct run *run, uint32_t key) {
@@ -102,10 +109,13 @@ void run_judge(struct run *run) {
     oracle_check_linearizability(history, world_now(run->world));
     /* Also after a failure, so that all lost writes are counted. */
     for (uint32_t key = 0; key < history->key_count; key++) {
-        if (history->keys[key].last_write == 0 || !inspector_tell_end(run->inspector, key, &end))
+        if (!history_was_written(history, key) || !inspector_tell_end(run->inspector, key, &end))
             continue;
         run_add_left_hints(run, key, &end);
         oracle_check_end(history, key, &end, world_now(run->world));
+        if (history->updates != NULL)
+            oracle_check_updates(history, claims_ledger(run_claims(run)), key,
+                                 world_now(run->world));
         judge_agreement(run, key);
         /* With `convergence: off` the map may not have come to rest. */
         if (!run->map_is_changing)

@@ -2,6 +2,7 @@
 #include "harness/run/run_internal.h"
 
 #include "engine/cluster/agreement.h"
+#include "harness/judge/oracle_updates.h"
 #include "harness/run/run_claims.h"
 
 #include <stdio.h>
@@ -108,6 +109,8 @@ static void node_host_step(void *instance, const struct event *event, struct eff
         reload(node_host, *event, effects);
     else
         node_step(node_host->node, event, effects);
+    updates_note_step(node_host->run->history, host, event->wall,
+                      world_now(node_host->run->world));
     run_take_marks(node_host->run, host);
     note_departures(node_host->run, host, event, effects);
     if (node_map_version(node_host->node) != map)

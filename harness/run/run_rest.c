@@ -64,12 +64,12 @@ bool run_counts_keys(struct run *run) {
         told += run->nodes[i].node != NULL ? node_listed_keys(run->nodes[i].node) : 0;
     struct key_end end;
     for (uint32_t key = 0; key < run->history->key_count; key++) {
-        if (run->history->keys[key].last_write == 0)
+        if (!history_was_written(run->history, key))
             continue;
         /* Whether a key that cannot be read is counted is not known. */
         if (!inspector_tell_end(run->inspector, key, &end))
             return true;
-        there += end.everywhere.count > 0;
+        there += end.everywhere.count > 0 || end.has_counter;
     }
     if (told == there)
         return true;

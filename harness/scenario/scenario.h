@@ -15,6 +15,7 @@
 #include "engine/node/node.h"
 #include "harness/faults/faults.h"
 #include "harness/judge/oracles.h"
+#include "harness/scenario/actions.h"
 #include "server/yaml/config_problem.h"
 #include "sim/world.h"
 
@@ -25,6 +26,7 @@ enum {
     SCENARIO_FAULTS_MAX = 4096,
     SCENARIO_MEBIBYTES_MAX = 128, /* of a file: a case may have a million operations */
     SCENARIO_KEYS_MAX = 1000000,
+    SCENARIO_BY_MAX = 1000000, /* of one increment */
     SCENARIO_LIMITS_MAX = 64,
     SCENARIO_TRADEOFF_MAX = 8,
     SCENARIO_PARTITION_GROUPS_MAX = 16,
@@ -102,17 +104,6 @@ struct scenario_trigger {
 
 /* --- clients ---------------------------------------------------------------------------------- */
 
-enum client_action {
-    ACTION_GET,    /* GET: one winner */
-    ACTION_READ,   /* DGET: siblings and context */
-    ACTION_PUT,    /* DSET with a context as `context` says */
-    ACTION_DELETE, /* DDEL with a context */
-    ACTION_SET,    /* SET: blind */
-    ACTION_REMOVE, /* DEL: blind */
-    ACTION_MERGE,  /* DGET, and when there were siblings, DSET of one value over all of them */
-    ACTION_COUNT,
-};
-
 enum context_policy {
     CONTEXT_FRESH, /* read right before the write */
     CONTEXT_LAST,  /* the one of the client's last reply about this key, if any */
@@ -144,6 +135,7 @@ struct client_group {
     enum key_distribution distribution;
     uint32_t mix[ACTION_COUNT]; /* weights */
     struct value_range value_size;
+    struct value_range ttl; /* milliseconds; 0: values do not expire */
     enum context_policy context;
     uint8_t r, w, dw, pr, pw; /* 0: as the keyspace has it */
 };
@@ -155,6 +147,9 @@ struct scenario_operation {
     uint32_t node; /* SCENARIO_OWN_NODE: the one that the client speaks to when nothing is said */
     uint32_t key;  /* the number behind its group's prefix */
     uint32_t value_size; /* bytes; 0: as the group has it */
+    uint64_t ttl;        /* milliseconds; 0: as the group has it */
+    uint32_t by;         /* of an increment or decrement; 0: 1 */
+    const char *reply;   /* expected_reply.h; null: any */
     enum client_action action;
     struct scenario_trigger when;
 };
@@ -268,6 +263,8 @@ struct scenario *scenario_read_on(struct bytes text, const char *path, const cha
 /* As scenario_read(), with the problem as one line "path:line: key: why". */
 struct scenario *scenario_load_bytes(struct bytes text, const char *path, struct buffer *problem);
 void scenario_destroy(struct scenario *scenario);
+/* Whether any client uses expiry, counters, conditional writes or transactions. */
+bool scenario_has_updates(const struct scenario *scenario);
 /* Clients are numbered through all groups, from 0. */
 const struct client_group *scenario_group_of(const struct scenario *scenario, uint32_t client);
 

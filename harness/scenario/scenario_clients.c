@@ -31,15 +31,15 @@ static void load_rate(struct loader *loader, const char *text, struct client_gro
 
 static void load_mix(struct loader *loader, const struct mix_file *file,
                      struct client_group *group) {
-    static const char *const NAMES[ACTION_COUNT] = {
-        "mix.get", "mix.read", "mix.put", "mix.delete", "mix.set", "mix.remove", "mix.merge"};
+#define MIX_NAME(enumerator, word, ...) "mix." #word,
+    static const char *const NAMES[ACTION_COUNT] = {CLIENT_ACTIONS(MIX_NAME)};
     if (file == NULL) {
         group->mix[ACTION_READ] = 1;
         group->mix[ACTION_PUT] = 1;
         return;
     }
-    const char *weights[ACTION_COUNT] = {file->get, file->read,   file->put,  file->delete,
-                                         file->set, file->remove, file->merge};
+    const char *weights[ACTION_COUNT];
+    memcpy(weights, file->weights, sizeof weights);
     uint32_t sum = 0, wrong;
     const char *why = shares_parse_weights(weights, ACTION_COUNT, group->mix, &wrong);
     if (why != NULL)
@@ -101,8 +101,9 @@ static void load_read_after(struct loader *loader, const struct client_file *fil
                             struct client_group *group) {
     group->reads_after = file->read_after != NULL;
     loader_distribution(loader, "read_after", file->read_after, &group->read_after);
-    uint32_t writes = group->mix[ACTION_PUT] + group->mix[ACTION_DELETE] + group->mix[ACTION_SET] +
-                      group->mix[ACTION_REMOVE] + group->mix[ACTION_MERGE];
+    uint32_t writes = 0;
+    for (enum client_action action = 0; action < ACTION_COUNT; action++)
+        writes += action_is(action, ACTION_WRITES) ? group->mix[action] : 0;
     if (group->reads_after && writes == 0)
         loader_refuse(loader, "read_after", "follows a write, and the mix has none");
 }
@@ -138,6 +139,7 @@ static void load_group(struct loader *loader, const struct client_file *file,
                                                         CONTEXT_WORDS, CONTEXT_FRESH);
     load_when(loader, file, group);
     load_sizes(loader, file, group);
+    loader_ttl(loader, file->ttl, &group->ttl);
     load_mix(loader, file->mix, group);
     load_read_after(loader, file, group);
     load_request(loader, file->request, group);

@@ -139,9 +139,9 @@ static const cyaml_schema_field_t MEASURED[] = {PART(measured_file, step_cost, D
                                                 LIST(measured_file, disks, MEASURED_DISK_ENTRY),
                                                 CYAML_FIELD_END};
 
-static const cyaml_schema_field_t MIX[] = {
-    TEXT(mix_file, get), TEXT(mix_file, read),   TEXT(mix_file, put),   TEXT(mix_file, delete),
-    TEXT(mix_file, set), TEXT(mix_file, remove), TEXT(mix_file, merge), CYAML_FIELD_END};
+#define MIX_FIELD(enumerator, word, ...)                                                           \
+    CONFIG_TEXT_AT(mix_file, #word, weights[ACTION_##enumerator]),
+static const cyaml_schema_field_t MIX[] = {CLIENT_ACTIONS(MIX_FIELD) CYAML_FIELD_END};
 
 static const cyaml_schema_field_t REQUEST[] = {NUMBER(request_file, r),  NUMBER(request_file, w),
                                                NUMBER(request_file, dw), NUMBER(request_file, pr),
@@ -157,6 +157,7 @@ static const cyaml_schema_field_t CLIENT[] = {TEXT(client_file, name),
                                               TEXT(client_file, key_prefix),
                                               TEXT(client_file, distribution),
                                               TEXT(client_file, value_size),
+                                              TEXT(client_file, ttl),
                                               TEXT(client_file, context),
                                               NUMBER(client_file, count),
                                               NUMBER(client_file, keys),
@@ -175,12 +176,18 @@ static const cyaml_schema_field_t TRIGGER[] = {TEXT(trigger_file, mark), TEXT(tr
                                                NUMBER(trigger_file, occurrence),
                                                TEXT(trigger_file, delay), CYAML_FIELD_END};
 
-static const cyaml_schema_field_t OPERATION[] = {
-    TEXT(operation_file, at),    TEXT(operation_file, client), TEXT(operation_file, node),
-    TEXT(operation_file, get),   TEXT(operation_file, read),   TEXT(operation_file, put),
-    TEXT(operation_file, set),   TEXT(operation_file, delete), TEXT(operation_file, remove),
-    TEXT(operation_file, merge), TEXT(operation_file, size),   PART(operation_file, when, TRIGGER),
-    CYAML_FIELD_END};
+#define KEY_FIELD(enumerator, word, ...)                                                           \
+    CONFIG_TEXT_AT(operation_file, #word, keys[ACTION_##enumerator]),
+static const cyaml_schema_field_t OPERATION[] = {TEXT(operation_file, at),
+                                                 TEXT(operation_file, client),
+                                                 TEXT(operation_file, node),
+                                                 CLIENT_ACTIONS(KEY_FIELD) /* a row each */
+                                                 TEXT(operation_file, size),
+                                                 TEXT(operation_file, ttl),
+                                                 NUMBER(operation_file, by),
+                                                 TEXT(operation_file, reply),
+                                                 PART(operation_file, when, TRIGGER),
+                                                 CYAML_FIELD_END};
 static const cyaml_schema_value_t OPERATION_ENTRY = ENTRY(operation_file, OPERATION);
 
 static const cyaml_schema_field_t FAULT[] = {TEXT(fault_file, kind),

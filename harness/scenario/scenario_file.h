@@ -8,6 +8,7 @@
 
 #include "engine/node/node.h"
 #include "harness/judge/oracles.h"
+#include "harness/scenario/actions.h"
 #include "server/yaml/config_problem.h"
 
 struct distribution_file {
@@ -107,7 +108,7 @@ struct measured_file {
 };
 
 struct mix_file {
-    char *get, *read, *put, *delete, *set, *remove, *merge;
+    char *weights[ACTION_COUNT];
 };
 
 struct request_file {
@@ -116,7 +117,7 @@ struct request_file {
 
 struct client_file {
     char *name, *nodes, *node, *rate, *start, *stop, *timeout, *key_prefix, *distribution,
-        *value_size, *context, *gaps;
+        *value_size, *context, *gaps, *ttl;
     uint32_t *count, *keys, *retries;
     bool *failover, *half_close;
     struct distribution_file *think_time, *read_after;
@@ -130,7 +131,8 @@ struct trigger_file {
 };
 
 struct operation_file {
-    char *at, *client, *node, *get, *read, *put, *delete, *set, *remove, *merge, *size;
+    char *at, *client, *node, *keys[ACTION_COUNT], *size, *ttl, *reply;
+    uint32_t *by;
     struct trigger_file *when;
 };
 

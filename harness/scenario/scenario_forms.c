@@ -44,7 +44,12 @@ static const char A_DURATION[] = OR_ZERO ONE(DURATION) HINT("for instance 250us,
                   A_WHOLE[] = OR_NUMBER ONE(WHOLE) HINT("a whole number"),
                   A_NAME[] = "\"type\": \"string\", " ONE("[a-z0-9_-]+")
                       HINT("lower-case letters, digits, _ and -"),
+                  /* An editor may take `no` for false. */
+                  A_REPLY[] = "\"type\": [\"string\", \"integer\", \"boolean\"], " ONE(
+                      "ok|no|nil|value|error|[A-Z]+|-?[0-9]+(\\\\.\\\\.-?[0-9]+)?"),
                   ANY_TEXT[] = "\"type\": [\"string\", \"number\"]";
+
+#define KEY_OF_ACTION(enumerator, word, ...) {"operations.entry", #word, ANY_TEXT, NULL},
 
 /* What the loader makes of a text. The mapping's name tells apart keys that stand in two places. */
 static const struct {
@@ -91,17 +96,14 @@ static const struct {
     {"clients.entry", "key_prefix", ANY_TEXT, NULL},
     {"clients.entry", "distribution", NULL, KEY_DISTRIBUTION_WORDS},
     {"clients.entry", "value_size", SIZES, NULL},
+    {"clients.entry", "ttl", DURATIONS, NULL},
     {"clients.entry", "context", NULL, CONTEXT_WORDS},
     {"operations.entry", "at", A_DURATION, NULL},
     {"operations.entry", "client", ANY_TEXT, NULL},
     {"operations.entry", "node", ANY_TEXT, NULL},
-    {"operations.entry", "get", ANY_TEXT, NULL},
-    {"operations.entry", "read", ANY_TEXT, NULL},
-    {"operations.entry", "put", ANY_TEXT, NULL},
-    {"operations.entry", "delete", ANY_TEXT, NULL},
-    {"operations.entry", "set", ANY_TEXT, NULL},
-    {"operations.entry", "remove", ANY_TEXT, NULL},
-    {"operations.entry", "merge", ANY_TEXT, NULL},
+    CLIENT_ACTIONS(KEY_OF_ACTION) /* a row each */
+    {"operations.entry", "ttl", A_DURATION, NULL},
+    {"operations.entry", "reply", A_REPLY, NULL},
     {"operations.entry", "size", A_SIZE, NULL},
     {"when", "node", ANY_TEXT, NULL},
     {"when", "delay", A_DURATION, NULL},

@@ -1,13 +1,14 @@
 /* Operations that are written out, and what a run must reach for its verdict to mean anything. */
 #include "engine/base/text.h"
 #include "harness/judge/figures.h"
+#include "harness/scenario/expected_reply.h"
 #include "harness/scenario/name_set.h"
 #include "harness/scenario/scenario_units.h"
 #include "harness/scenario/scenario_words.h"
 
 #include <stdlib.h>
 
-enum { VALUE_MIN = 16 };
+enum { VALUE_MIN = 16, MILLISECOND = 1000000 };
 
 /* The one host that a text names; UINT32_MAX, and a problem, when it is not one of these. */
 static uint32_t find_host(struct loader *loader, const char *key, const char *text, uint32_t first,
@@ -35,10 +36,12 @@ const struct client_group *scenario_group_of(const struct scenario *scenario, ui
     return group;
 }
 
+#define LISTED_ACTION(enumerator, word, ...) ", " #word
+static const char LISTED_ACTIONS[] = CLIENT_ACTIONS(LISTED_ACTION);
+
 static void load_key(struct loader *loader, const struct operation_file *file,
                      struct scenario_operation *to) {
-    const char *const keys[ACTION_COUNT] = {file->get, file->read,   file->put,  file->delete,
-                                            file->set, file->remove, file->merge};
+    char *const *keys = file->keys;
     const struct client_group *group = scenario_group_of(loader->scenario, to->client);
     size_t prefix = strlen(group->key_prefix);
     uint32_t given = 0;
@@ -57,7 +60,49 @@ static void load_key(struct loader *loader, const struct operation_file *file,
             to->key = (uint32_t)number;
     }
     if (given != 1)
-        loader_refuse(loader, "", "needs one of get, read, put, delete, set, remove, merge");
+        loader_refuse(loader, "", "needs one of%s", LISTED_ACTIONS + 1);
+}
+
+void loader_ttl(struct loader *loader, const char *text, struct value_range *milliseconds) {
+    struct value_range range = {0};
+    loader_duration_range(loader, "ttl", text, &range);
+    if (text != NULL && range.low < MILLISECOND)
+        loader_refuse(loader, "ttl", "is below 1ms; leave it out for values that do not expire");
+    *milliseconds = (struct value_range){range.low / MILLISECOND, range.high / MILLISECOND};
+}
+
+/* After the action is known. */
+static void load_terms(struct loader *loader, const struct operation_file *file,
+                       struct scenario_operation *to) {
+    struct value_range ttl;
+    loader_ttl(loader, file->ttl, &ttl);
+    to->ttl = ttl.low;
+    if (ttl.low != ttl.high)
+        loader_refuse(loader, "ttl", "is a range; an operation takes one duration");
+    if (file->ttl != NULL && !action_is(to->action, ACTION_TTL))
+        loader_refuse(loader, "ttl", "does not go with %s", ACTION_WORDS[to->action]);
+    loader_number(loader, "by", file->by, 1, SCENARIO_BY_MAX, &to->by);
+    if (file->by != NULL && !action_is(to->action, ACTION_ADDS))
+        loader_refuse(loader, "by", "does not go with %s", ACTION_WORDS[to->action]);
+    to->reply = file->reply;
+    if (file->reply != NULL && !expected_reply_is_valid(file->reply))
+        loader_refuse(loader, "reply",
+                      "'%.80s' is none of ok, no, nil, value, error, a code such as UNAVAILABLE, "
+                      "a number, or a range such as 3..5",
+                      file->reply);
+}
+
+bool scenario_has_updates(const struct scenario *scenario) {
+    bool has = false;
+    for (uint32_t i = 0; i < scenario->group_count; i++) {
+        has |= scenario->groups[i].ttl.high != 0;
+        for (uint32_t action = ACTION_FIRST_OF_TYPES; action < ACTION_COUNT; action++)
+            has |= scenario->groups[i].mix[action] != 0;
+    }
+    for (uint32_t i = 0; i < scenario->operation_count && !has; i++)
+        has = scenario->operations[i].action >= ACTION_FIRST_OF_TYPES ||
+              scenario->operations[i].ttl != 0;
+    return has;
 }
 
 static void load_operation(struct loader *loader, const struct operation_file *file,
@@ -86,6 +131,7 @@ static void load_operation(struct loader *loader, const struct operation_file *f
     to->client = host - nodes;
     to->value_size = (uint32_t)size;
     load_key(loader, file, to);
+    load_terms(loader, file, to);
 }
 
 static void load_reaches(struct loader *loader, const struct scenario_file *file) {

@@ -78,6 +78,9 @@ void loader_trigger(struct loader *loader, const struct trigger_file *file,
                     struct scenario_trigger *to);
 void loader_expected_marks(struct loader *loader, const struct expect_file *file);
 
+/* A duration or a range of them, as milliseconds (scenario_operations.c). */
+void loader_ttl(struct loader *loader, const char *text, struct value_range *milliseconds);
+
 /* The parts of a file, each in its own source. */
 void scenario_load_cluster(struct loader *loader, const struct scenario_file *file);
 /* The scenario's cluster with these changes, to be freed by the caller. The path names the

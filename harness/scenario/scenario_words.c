@@ -1,6 +1,7 @@
 #include "harness/scenario/scenario_words.h"
 
 #include "harness/faults/faults.h"
+#include "harness/scenario/actions.h"
 
 #include <stddef.h>
 
@@ -11,7 +12,8 @@ const char *const MANNER_WORDS[] = {"kill", "power", "network", NULL};
 const char *const FILE_WORDS[] = {"log", "table", "manifest", NULL};
 const char *const AFTERMATH_WORDS[] = {"forgets", "shows", NULL};
 const char *const UNSYNCED_WORDS[] = {"drawn", "lost", NULL};
-const char *const ACTION_WORDS[] = {"get", "read", "put", "delete", "set", "remove", "merge", NULL};
+#define ACTION_WORD(enumerator, word, ...) #word,
+const char *const ACTION_WORDS[ACTION_COUNT + 1] = {CLIENT_ACTIONS(ACTION_WORD)};
 const char *const DISTRIBUTION_WORDS[] = {"constant", "uniform", "exponential", "pareto",
                                           "mixture",  "samples", NULL};
 const char *const KEY_DISTRIBUTION_WORDS[] = {"uniform", "zipf", "sequential", NULL};

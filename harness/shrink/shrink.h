@@ -170,5 +170,7 @@ bool shrink_says(const char *text, const char *word);
 /* The part of an operation that says what it does, and to which key. */
 const struct tree *shrink_key_of(const struct tree *operation);
 bool shrink_has_value(const struct tree *operation);
+/* action_is() of its action. */
+bool shrink_action_is(const struct tree *operation, unsigned traits);
 
 #endif

@@ -76,8 +76,12 @@ const struct tree *shrink_key_of(const struct tree *operation) {
     CHECK_UNREACHABLE("each operation has a key");
 }
 
+bool shrink_action_is(const struct tree *operation, unsigned traits) {
+    return action_is(action_of_word(shrink_key_of(operation)->key), traits);
+}
+
 bool shrink_has_value(const struct tree *operation) {
-    return shrink_says("put set", shrink_key_of(operation)->key);
+    return shrink_action_is(operation, ACTION_TEXT) && tree_find(operation, "merge") == NULL;
 }
 
 static const char *key_of(const struct tree *operation) {

@@ -107,6 +107,8 @@ static void change_action(const struct variation *variation, struct tree *operat
     tree_rename(key, shrink_key_of(model)->key);
     if (!shrink_has_value(operation))
         tree_set(operation, "size", NULL);
+    tree_set(operation, "ttl", tree_text(model, "ttl"));
+    tree_set(operation, "by", tree_text(model, "by"));
 }
 
 typedef void operation_change(const struct variation *variation, struct tree *operation);

@@ -66,6 +66,10 @@ static struct tree *write_operation(const struct scenario *scenario,
     tree_set(tree, ACTION_WORDS[operation->action], key);
     if (operation->value_size > 0)
         tree_set_number(tree, "size", operation->value_size);
+    if (operation->ttl > 0)
+        tree_set_nanoseconds(tree, "ttl", duration_of_milliseconds(operation->ttl).nanoseconds);
+    if (operation->by > 1)
+        tree_set_number(tree, "by", operation->by);
     return tree;
 }
 

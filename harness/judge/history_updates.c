@@ -1,0 +1,169 @@
+/* What the oracles of updates remember of a run, and the check of each value that a read shows. */
+#include "harness/judge/oracle_updates.h"
+
+#include "engine/base/text.h"
+#include "harness/clients/written_value.h"
+#include "server/text/quoting.h"
+
+#include <inttypes.h>
+
+struct updates *updates_create(const struct history *history) {
+    struct updates *updates = memory_allocate_zeroed(1, sizeof *updates);
+    generations_init(&updates->generations, history->key_count);
+    updates->models = memory_allocate_zeroed(history->key_count + 1, sizeof *updates->models);
+    updates->series = memory_allocate_zeroed(history->key_count + 1, sizeof *updates->series);
+    return updates;
+}
+
+void updates_destroy(struct history *history) {
+    struct updates *updates = history->updates;
+    if (updates == NULL)
+        return;
+    for (uint32_t key = 0; key < history->key_count; key++)
+        memory_release(updates->series[key].recent);
+    generations_deinit(&updates->generations, history->key_count);
+    wall_clocks_deinit(&updates->clocks);
+    memory_release(updates->models);
+    memory_release(updates->series);
+    memory_release(updates);
+}
+
+void updates_note_step(struct history *history, uint32_t node, struct wall_time wall,
+                       struct instant now) {
+    if (history->updates == NULL)
+        return;
+    wall_clocks_note(&history->updates->clocks, node, now.nanoseconds, wall.milliseconds);
+    generations_note_clock(history, wall.milliseconds, now);
+}
+
+void updates_begin_write(struct history *history, uint32_t id) {
+    if (history->updates == NULL)
+        return;
+    history->updates->models[history->writes[id].key].under_way++;
+    oracle_serial_begin(history, id);
+}
+
+void updates_end_write(struct history *history, uint32_t id, const struct write_answer *answer,
+                       struct instant now) {
+    if (history->updates == NULL)
+        return;
+    struct key_model *model = &history->updates->models[history->writes[id].key];
+    oracle_model_write(history, id, answer, now);
+    oracle_serial_end(history, id, answer, now);
+    model->under_way--;
+    model->last_end = now.nanoseconds;
+}
+
+struct keyspace_config updates_keyspace_of(const struct history *history, uint32_t key) {
+    struct buffer name = {0};
+    history_key_text(history, key, &name);
+    struct keyspace_config keyspace =
+        scenario_least_keyspace(history->scenario, buffer_bytes(&name));
+    buffer_deinit(&name);
+    return keyspace;
+}
+
+void history_append_terms(const struct history *history, uint32_t id, struct buffer *to) {
+    const struct write_record *write = &history->writes[id];
+    if (write->action < ACTION_FIRST_OF_TYPES && write->ttl == 0)
+        return;
+    text_append(to, action_command(write->action));
+    if (write->amount != 0)
+        append_format(to, " %" PRId64, write->amount < 0 ? -write->amount : write->amount);
+    if (write->ttl != 0)
+        append_format(to, " for %" PRIu64 " ms", write->ttl);
+}
+
+/* --- deadlines -------------------------------------------------------------------------------- */
+
+struct wall_range updates_deadline_of(const struct history *history,
+                                      const struct write_record *write, uint64_t until) {
+    if (write->ttl == 0)
+        return (struct wall_range){0};
+    struct wall_range shown =
+        wall_clocks_range(&history->updates->clocks, write->node, write->begun, until);
+    if (shown.least > shown.most)
+        return shown;
+    return (struct wall_range){shown.least + write->ttl, shown.most + write->ttl};
+}
+
+bool updates_deadline_fits(const struct history *history, const struct write_record *write,
+                           uint64_t deadline, uint64_t until) {
+    struct wall_range range = updates_deadline_of(history, write, until);
+    return range.least <= deadline && deadline <= range.most;
+}
+
+void history_note_expired(struct history *history, uint32_t id) {
+    struct write_record *write = &history->writes[id];
+    if (write->has_expired)
+        return;
+    uint32_t *link = &history->keys[write->key].last_delete;
+    while (*link > id)
+        link = &history->writes[*link].previous_delete;
+    write->has_expired = true;
+    write->previous_delete = *link;
+    *link = id;
+}
+
+/* --- values ----------------------------------------------------------------------------------- */
+
+struct shown shown_of_number(int64_t number) {
+    struct shown shown = {.exists = true, .is_number = true};
+    shown.write = written_number_split(number, &shown.sum);
+    return shown;
+}
+
+bool shown_of_value(const struct history *history, uint32_t key, struct bytes value,
+                    struct shown *shown) {
+    int64_t number;
+    bool is_text = value.size > 1 && value.data[0] == '0';
+    if (is_text || !history->keys[key].has_updates || !text_parse_i64(value, &number)) {
+        *shown = (struct shown){.exists = true};
+        return is_text && written_value_decode(value, key, &shown->write);
+    }
+    *shown = shown_of_number(number);
+    return true;
+}
+
+/* Of the generations that the value can have come from, the one with the latest deadline. */
+static const struct generation *find_source(const struct generations *generations, uint32_t key,
+                                            uint32_t write) {
+    const struct key_generations *of_key = &generations->keys[key];
+    const struct generation *found = NULL;
+    const struct generation *next = write == 0 ? NULL : id_map_get(&generations->by_write, write);
+    for (; next != NULL; next = next->repeat)
+        found = found == NULL || next->latest_deadline > found->latest_deadline ? next : found;
+    for (uint32_t i = 0; write == 0 && i < of_key->all.count; i++) {
+        next = of_key->all.items[i];
+        if (next->write == 0 && (found == NULL || next->latest_deadline > found->latest_deadline))
+            found = next;
+    }
+    return found;
+}
+
+/* Which of its deadlines the node has read is not known, so the latest one counts. */
+void oracle_check_shown(struct history *history, const struct read_record *read,
+                        const struct shown *shown, struct instant now) {
+    const struct updates *updates = history->updates;
+    if (updates == NULL || updates->is_blind)
+        return;
+    const struct generation *source = find_source(&updates->generations, read->key, shown->write);
+    uint64_t clock =
+        wall_clocks_range(&updates->clocks, read->node, read->begun, now.nanoseconds).least;
+    if (source == NULL ? shown->write != 0 : clock <= source->latest_deadline)
+        return;
+    struct buffer text = {0};
+    if (source == NULL) {
+        history_key_text(history, read->key, &text);
+        history_fail(history, ORACLE_PHANTOM_VALUES, now, "%.*s shows a counter that none founded",
+                     (int)text.size, (const char *)text.data);
+    } else {
+        generation_append(history, source, &text);
+        text_append(&text, ", which had ");
+        deadline_append(history, source->latest_deadline, &text);
+        history_fail(history, ORACLE_EXPIRY, now, "%s shows %.*s, when its clock is %.3f s past it",
+                     history->scenario->cluster.nodes[read->node].name, (int)text.size,
+                     (const char *)text.data, (double)(clock - source->latest_deadline) / 1e3);
+    }
+    buffer_deinit(&text);
+}

@@ -1,0 +1,237 @@
+/* At the end of a run: the commands that clients sent against the effects that owners stored.
+ *
+ *     commands   INCR +5 ok    INCR +6 in doubt    MULTI +7, 900 ms ok    INCR +8 refused
+ *                   |                                    |
+ *     effects      +5                              +7, deadline 2.9 s
+ *
+ * Each effect needs a command of its own that asked for just that, and was not refused. So nothing
+ * counts twice, and no transaction is done by halves. Each acknowledged command needs an effect of
+ * its own that has lasted, unless disks have lost it or its generation has ended. */
+#include "harness/judge/oracle_updates.h"
+
+#include "engine/base/text.h"
+#include "harness/judge/matching.h"
+#include "server/text/quoting.h"
+
+#include <inttypes.h>
+
+struct audit {
+    struct history *history;
+    const struct ledger *ledger;
+    uint32_t key;
+    struct instant now;
+    const struct key_generations *generations;
+    LIST_OF(uint32_t) commands; /* that were not refused, by their beginning */
+    struct matching causes;     /* effects seek commands */
+    struct matching results;    /* commands seek effects that have lasted */
+};
+
+/* --- what has lasted -------------------------------------------------------------------------- */
+
+static bool may_replace(const struct history *history, uint32_t id,
+                        const struct generation *generation) {
+    const struct write_record *write = &history->writes[id];
+    if (write->outcome == WRITE_NOT_WRITTEN)
+        return false;
+    if (id == generation->write)
+        return generation->repeat != NULL ||
+               id_map_get(&history->updates->generations.by_write, id) != generation;
+    if (!write->blind)
+        return write->context_at >= generation->born;
+    return generation->write != 0 ? !history_came_before(history, id, generation->write)
+                                  : history_reach(history, id) >= generation->born;
+}
+
+static bool may_have_ended(const struct history *history, const struct generation *generation) {
+    uint32_t id = history->keys[generation->key].last_write;
+    while (id != 0 && !may_replace(history, id, generation))
+        id = history->writes[id].previous;
+    return id != 0 || generation->has_expired;
+}
+
+static bool is_shown_by_all(const struct audit *audit, const struct generation *generation) {
+    uint64_t owners = history_owners_of(audit->history, audit->key);
+    for (uint64_t left = owners; left != 0; left &= left - 1) {
+        uint32_t node = (uint32_t)__builtin_ctzll(left);
+        const struct copy *copy = ledger_copy(audit->ledger, audit->key, node, AS_DATA);
+        if (generation_held_by(generation, copy) == NULL)
+            return false;
+    }
+    return owners != 0 && (owners & audit->ledger->untrusted) == 0;
+}
+
+/* One owner suffices, or a hint that is still to be delivered. */
+static bool step_has_lasted(const struct audit *audit, const struct step *step) {
+    const struct ledger_key *key = &audit->ledger->keys[audit->key];
+    uint64_t owners = history_owners_of(audit->history, audit->key);
+    for (uint32_t i = 0; i < key->copies.count; i++) {
+        const struct copy *copy = &key->copies.items[i];
+        const struct holding *holding = generation_held_by(step->generation, copy);
+        if (holding != NULL && (copy->target != AS_DATA || (owners & node_bit(copy->node)) != 0) &&
+            holding_includes(holding, step))
+            return true;
+    }
+    return !is_shown_by_all(audit, step->generation) &&
+           may_have_ended(audit->history, step->generation);
+}
+
+static bool has_lasted(const struct audit *audit, const struct effect_record *effect) {
+    for (const struct step *step = effect->steps; step != NULL; step = step->beside) {
+        if (!step_has_lasted(audit, step))
+            return false;
+    }
+    return true;
+}
+
+/* --- which command can have had which effect -------------------------------------------------- */
+
+static bool asks_for(const struct history *history, const struct write_record *command,
+                     const struct effect_record *effect) {
+    bool may_meet_text = command->action == ACTION_MULTI && effect->meets_text &&
+                         command->outcome != WRITE_ACKNOWLEDGED;
+    bool adds_the_same = effect->amount == (command->met_text ? 0 : command->amount) ||
+                         (effect->amount == 0 && may_meet_text);
+    return adds_the_same && effect->sets_deadline == action_is(command->action, ACTION_DATES) &&
+           (!effect->sets_deadline ||
+            updates_deadline_fits(history, command, effect->deadline, effect->at));
+}
+
+static void list_commands(struct audit *audit) {
+    const struct history *history = audit->history;
+    for (uint32_t id = history->keys[audit->key].last_update; id != 0;
+         id = history->writes[id].previous) {
+        if (history->writes[id].outcome != WRITE_NOT_WRITTEN)
+            *LIST_ADD(&audit->commands) = id;
+    }
+    for (uint32_t i = 0, *ids = audit->commands.items; i < audit->commands.count / 2; i++) {
+        uint32_t id = ids[i];
+        ids[i] = ids[audit->commands.count - 1 - i];
+        ids[audit->commands.count - 1 - i] = id;
+    }
+}
+
+/* A command takes effect between its beginning and its acknowledgement, which may never come. */
+static void pair_up(struct audit *audit) {
+    const struct write_record *writes = audit->history->writes;
+    const uint32_t *ids = audit->commands.items;
+    LIST_OF(uint32_t) open = {0};
+    for (uint32_t i = 0, next = 0; i < audit->generations->effects.count; i++) {
+        const struct effect_record *effect = &audit->generations->effects.items[i];
+        bool lasts = has_lasted(audit, effect);
+        while (next < audit->commands.count && writes[ids[next]].begun <= effect->at)
+            *LIST_ADD(&open) = next++;
+        uint32_t kept = 0;
+        for (uint32_t j = 0; j < open.count; j++) {
+            uint32_t place = open.items[j];
+            if (writes[ids[place]].completed < effect->at)
+                continue;
+            open.items[kept++] = place;
+            if (!asks_for(audit->history, &writes[ids[place]], effect))
+                continue;
+            matching_allow(&audit->causes, i, place);
+            if (lasts)
+                matching_allow(&audit->results, place, i);
+        }
+        open.count = kept;
+    }
+    LIST_DEINIT(&open);
+}
+
+/* --- verdicts --------------------------------------------------------------------------------- */
+
+static void fail(struct audit *audit, enum oracle oracle, struct buffer *text) {
+    history_fail(audit->history, oracle, audit->now, "%.*s", (int)text->size,
+                 (const char *)text->data);
+    buffer_deinit(text);
+}
+
+static void report_uncaused(struct audit *audit, uint32_t place) {
+    const struct effect_record *effect = &audit->generations->effects.items[place];
+    const struct seeker *seeker = &audit->causes.seekers[place];
+    struct buffer text = {0};
+    append_format(&text, "%s updated ", audit->history->scenario->cluster.nodes[effect->node].name);
+    generation_append(audit->history, effect->steps->generation, &text);
+    append_format(&text, " at %.6f s by %+" PRId64, (double)effect->at / 1e9, effect->amount);
+    if (effect->sets_deadline) {
+        text_append(&text, " and to ");
+        deadline_append(audit->history, effect->deadline, &text);
+    }
+    if (seeker->fits.count > 0)
+        append_format(&text, ", and #%u, which asked for that, has taken effect already",
+                      audit->commands.items[seeker->fits.items[0] - 1]);
+    else
+        text_append(&text, ", and no command that was open then asked for just that");
+    bool is_misdated = seeker->fits.count == 0 && effect->amount == 0;
+    fail(audit, is_misdated ? ORACLE_DEADLINES : ORACLE_UPDATES, &text);
+}
+
+static void report_lost(struct audit *audit, uint32_t id) {
+    struct history *history = audit->history;
+    const struct write_record *write = &history->writes[id];
+    bool is_excused = history_is_excused(history, id);
+    history->figures[FIGURE_WRITES_LOST]++;
+    history->figures[FIGURE_WRITES_LOST_EXCUSED] += is_excused;
+    history->figures[FIGURE_WRITES_LOST_UNSYNCED] +=
+        is_excused && history_was_lost_unsynced(history, id);
+    struct buffer text = {0};
+    append_format(&text, "%s #%u of ", action_command(write->action), id);
+    history_key_text(history, audit->key, &text);
+    append_format(&text, " was acknowledged at %.6f s and is gone: %s",
+                  (double)write->completed / 1e9,
+                  is_excused ? "faults destroyed its copies" : "its generation has not ended");
+    fail(audit, is_excused ? ORACLE_DURABILITY : ORACLE_UPDATES, &text);
+}
+
+/* For generations that began with a write, oracle_end.c asks the same. */
+static void check_replaced(struct audit *audit, const struct generation *generation) {
+    const struct history *history = audit->history;
+    if (generation->write != 0 || !is_shown_by_all(audit, generation))
+        return;
+    for (uint32_t id = history->keys[audit->key].last_write; id != 0;
+         id = history->writes[id].previous) {
+        const struct write_record *write = &history->writes[id];
+        if (!write->blind || write->outcome != WRITE_ACKNOWLEDGED ||
+            write->begun <= generation->born + history->clock_error ||
+            history_is_excused(history, id))
+            continue;
+        struct buffer text = {0};
+        generation_append(history, generation, &text);
+        append_format(&text, " is there, although %s #%u came after it",
+                      action_command(write->action), id);
+        fail(audit, ORACLE_WRITE_ORDER, &text);
+    }
+}
+
+void oracle_check_updates(struct history *history, const struct ledger *ledger, uint32_t key,
+                          struct instant now) {
+    if (history->updates == NULL || history->updates->is_blind)
+        return;
+    struct audit audit = {.history = history,
+                          .ledger = ledger,
+                          .key = key,
+                          .now = now,
+                          .generations = &history->updates->generations.keys[key]};
+    uint32_t effects = audit.generations->effects.count;
+    list_commands(&audit);
+    matching_init(&audit.causes, effects, audit.commands.count);
+    matching_init(&audit.results, audit.commands.count, effects);
+    pair_up(&audit);
+    for (uint32_t i = 0; i < effects; i++) {
+        if (!matching_serve(&audit.causes, i))
+            report_uncaused(&audit, i);
+    }
+    /* Those without an excuse choose first. */
+    for (int excused = 0; excused < 2; excused++) {
+        for (uint32_t i = 0; i < audit.commands.count; i++) {
+            uint32_t id = audit.commands.items[i];
+            if (history->writes[id].outcome == WRITE_ACKNOWLEDGED &&
+                history_is_excused(history, id) == excused && !matching_serve(&audit.results, i))
+                report_lost(&audit, id);
+        }
+    }
+    for (uint32_t i = 0; i < audit.generations->all.count; i++)
+        check_replaced(&audit, audit.generations->all.items[i]);
+    matching_deinit(&audit.causes);
+    matching_deinit(&audit.results);
+    LIST_DEINIT(&audit.commands);
+}
