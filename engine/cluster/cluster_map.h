@@ -23,7 +23,7 @@
 #include "engine/data/ring.h"
 
 enum {
-    MAP_FORMAT_VERSION = 1,
+    MAP_FORMAT_VERSION = 2, /* only of a map that needs it: docs/formats/cluster_map.md */
     MAP_MEMBERS_MAX = 1024,
     MAP_PARTITIONS_MAX = 16384,
     MAP_OWNERS_MAX = 8,
@@ -92,6 +92,8 @@ struct map_partition {
     uint32_t moved;         /* how often it has got other owners */
 };
 
+enum map_atomicity { MAP_ATOMICITY_AUTO, MAP_BEST_EFFORT, MAP_REFUSES_BEST_EFFORT };
+
 /* A keyspace has the keys that begin with its prefix. The settings of the same names explain the
  * rest (docs/settings.md). */
 struct map_keyspace {
@@ -101,6 +103,7 @@ struct map_keyspace {
     enum quorum_place r_place, w_place; /* where those must be that r and w count */
     bool sloppy, strict;
     bool siblings_are_errors;
+    enum map_atomicity atomicity;
     uint8_t key_class; /* keyspaces with one class have the same owners: cluster_map_keyspaces.h */
 };
 

@@ -3,7 +3,7 @@
 #include "engine/base/hash.h"
 #include "engine/base/memory.h"
 
-enum { CHECK_SIZE = 4, OWNER_COUNT_BITS = 4 };
+enum { FORMAT_FIRST = 1, CHECK_SIZE = 4, OWNER_COUNT_BITS = 4 };
 
 enum keyspace_flag {
     FLAG_SLOPPY = 1,
@@ -26,6 +26,30 @@ static const uint8_t CHANGE_PARTS[] = {
 uint32_t map_lineage_size(uint64_t version) {
     CHECK(version > 0);
     return version - 1 < MAP_LINEAGE_MAX ? (uint32_t)(version - 1) : MAP_LINEAGE_MAX;
+}
+
+static uint32_t count_keyspace_places(const struct map_contents *contents) {
+    return contents->keyspace_count + contents->next_keyspace_count + contents->staged_count;
+}
+
+/* The keyspaces in force, the next ones, the staged changes. Null for a change of another kind. */
+static struct map_keyspace *keyspace_at(const struct map_contents *contents, uint32_t place) {
+    if (place < contents->keyspace_count)
+        return &contents->keyspaces[place];
+    place -= contents->keyspace_count;
+    if (place < contents->next_keyspace_count)
+        return &contents->next_keyspaces[place];
+    struct map_change *change = &contents->staged[place - contents->next_keyspace_count];
+    return change->kind == MAP_KEYSPACE ? &change->keyspace : NULL;
+}
+
+bool map_sets_atomicity(const struct map_contents *contents) {
+    for (uint32_t i = 0; i < count_keyspace_places(contents); i++) {
+        const struct map_keyspace *keyspace = keyspace_at(contents, i);
+        if (keyspace != NULL && keyspace->atomicity != MAP_ATOMICITY_AUTO)
+            return true;
+    }
+    return false;
 }
 
 /* --- encoding --------------------------------------------------------------------------------- */
@@ -97,9 +121,18 @@ static void put_change(const struct map_change *change, struct buffer *to) {
         put_keyspace(&change->keyspace, to);
 }
 
+static void put_atomicities(const struct map_contents *contents, struct buffer *to) {
+    for (uint32_t i = 0; i < count_keyspace_places(contents); i++) {
+        const struct map_keyspace *keyspace = keyspace_at(contents, i);
+        if (keyspace != NULL)
+            buffer_put_u8(to, (uint8_t)keyspace->atomicity);
+    }
+}
+
 void map_contents_encode(const struct map_contents *contents, struct buffer *to) {
     size_t begun = to->size;
-    buffer_put_u8(to, MAP_FORMAT_VERSION);
+    bool sets_atomicity = map_sets_atomicity(contents);
+    buffer_put_u8(to, sets_atomicity ? MAP_FORMAT_VERSION : FORMAT_FIRST);
     buffer_put_varint(to, contents->version);
     buffer_put_u64(to, contents->birth);
     for (uint32_t i = 0; i < map_lineage_size(contents->version); i++)
@@ -122,6 +155,8 @@ void map_contents_encode(const struct map_contents *contents, struct buffer *to)
     buffer_put_varint(to, contents->banned_count);
     for (uint32_t i = 0; i < contents->banned_count; i++)
         buffer_put_u64(to, contents->banned[i]);
+    if (sets_atomicity)
+        put_atomicities(contents, to);
     buffer_put_u32(to, checksum32(bytes_of(to->data + begun, to->size - begun)));
 }
 
@@ -230,8 +265,17 @@ static void take_change(struct reader *from, struct map_change *change) {
         take_keyspace(from, &change->keyspace);
 }
 
+/* A map has only one encoding, so format 2 must be needed. */
+static void take_atomicities(struct reader *from, struct map_contents *contents) {
+    for (uint32_t i = 0; i < count_keyspace_places(contents); i++) {
+        struct map_keyspace *keyspace = keyspace_at(contents, i);
+        if (keyspace != NULL)
+            keyspace->atomicity = (enum map_atomicity)take_number(from, MAP_REFUSES_BEST_EFFORT);
+    }
+    from->failed |= !map_sets_atomicity(contents);
+}
+
 static void take_head(struct reader *from, struct map_contents *contents) {
-    from->failed |= reader_u8(from) != MAP_FORMAT_VERSION;
     contents->version = reader_varint(from);
     from->failed |= contents->version == 0;
     contents->birth = reader_u64(from);
@@ -252,6 +296,8 @@ bool map_contents_decode(struct bytes bytes, struct map_contents *contents) {
     if (checksum32(checked) != load_u32(bytes.data + checked.size))
         return false;
     struct reader from = reader_of(checked);
+    uint8_t format = reader_u8(&from);
+    from.failed |= format < FORMAT_FIRST || format > MAP_FORMAT_VERSION;
     take_head(&from, contents);
     contents->members =
         take_list(&from, MAP_MEMBERS_MAX, sizeof *contents->members, &contents->member_count);
@@ -272,6 +318,8 @@ bool map_contents_decode(struct bytes bytes, struct map_contents *contents) {
         take_list(&from, MAP_BANNED_MAX, sizeof *contents->banned, &contents->banned_count);
     for (uint32_t i = 0; i < contents->banned_count; i++)
         contents->banned[i] = reader_u64(&from);
+    if (format > FORMAT_FIRST)
+        take_atomicities(&from, contents);
     return reader_finished(&from);
 }
 

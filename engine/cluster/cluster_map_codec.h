@@ -18,6 +18,8 @@
 #include "engine/cluster/cluster_map.h"
 
 /* The lengths of texts and the counts must keep their bounds. */
+/* Whether a keyspace, in force, next or staged, sets its atomicity. That needs format 2. */
+bool map_sets_atomicity(const struct map_contents *contents);
 void map_contents_encode(const struct map_contents *contents, struct buffer *to);
 /* False when the bytes are damaged, or of another format. Says nothing of whether the contents make
  * sense. */

@@ -82,7 +82,7 @@ static bool promises_are_equal(const struct map_keyspace *left, const struct map
 bool map_keyspaces_are_equal(const struct map_keyspace *left, const struct map_keyspace *right) {
     return bytes_equal(left->prefix, right->prefix) && bytes_equal(left->name, right->name) &&
            left->siblings_are_errors == right->siblings_are_errors &&
-           promises_are_equal(left, right);
+           left->atomicity == right->atomicity && promises_are_equal(left, right);
 }
 
 static bool any_promise_changes(const struct map_contents *draft) {

@@ -3,6 +3,8 @@
 #include "engine/base/hash.h"
 #include "engine/base/memory.h"
 #include "engine/base/text.h"
+#include "engine/cluster/cluster_map_codec.h"
+#include "engine/data/stored_formats.h"
 
 static bool complain(struct buffer *problem, const char *sentence) {
     text_append(problem, sentence);
@@ -294,6 +296,9 @@ static uint64_t *hosts_of(const struct map_contents *contents) {
 bool map_terms_are_valid(const struct map_contents *contents, struct buffer *problem) {
     if (contents->version == 0 || contents->protocol == 0)
         return complain(problem, "the versions of map and protocol begin with 1");
+    if (contents->protocol < PROTOCOL_TYPES && map_sets_atomicity(contents))
+        return complain(problem, "the setting atomicity needs the cluster's version 7: run `dunlin "
+                                 "cluster upgrade` first");
     if (!banned_are_valid(contents, problem) || !members_are_valid(contents, problem) ||
         !keyspaces_are_valid(contents->keyspaces, contents->keyspace_count, problem) ||
         !staged_are_valid(contents, problem))

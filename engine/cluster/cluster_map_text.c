@@ -34,6 +34,8 @@ void map_describe_keyspace(const struct map_keyspace *keyspace, struct buffer *t
     text_append(to, keyspace->sloppy ? "" : ", not sloppy");
     text_append(to, keyspace->strict ? ", strict" : "");
     text_append(to, keyspace->siblings_are_errors ? ", siblings are errors" : "");
+    text_append(to, keyspace->atomicity == MAP_BEST_EFFORT ? ", atomicity best_effort" : "");
+    text_append(to, keyspace->atomicity == MAP_REFUSES_BEST_EFFORT ? ", atomicity refuse" : "");
 }
 
 static void append_part(struct buffer *to, const char *what, struct bytes value) {

@@ -2,6 +2,7 @@
 
 #include "engine/base/hash.h"
 #include "engine/base/text.h"
+#include "engine/data/stored_formats.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -46,6 +47,29 @@ static void a_map_comes_back_from_its_bytes(void **state) {
     assert_true(contents->members[cluster_map_find(map, hash64(bytes_of_text("n5")))].life ==
                 0x123456789abcdef);
     cluster_map_destroy(again);
+    cluster_map_destroy(map);
+}
+
+static void only_a_map_that_sets_an_atomicity_has_format_2_and_needs_version_7(void **state) {
+    (void)state;
+    struct cluster_map *map = sample_full_map();
+    struct map_contents contents = *cluster_map_contents(map);
+    struct map_change change = {.kind = MAP_KEYSPACE, .keyspace = contents.keyspaces[0]};
+    struct buffer problem = {0};
+    assert_int_equal(cluster_map_bytes(map).data[0], 1);
+    change.keyspace.atomicity = MAP_REFUSES_BEST_EFFORT;
+    contents.staged = &change;
+    contents.staged_count = 1;
+    assert_null(cluster_map_make(&contents, &problem));
+    buffer_put_u8(&problem, 0);
+    assert_non_null(strstr((const char *)problem.data, "dunlin cluster upgrade"));
+    contents.protocol = PROTOCOL_TYPES;
+    struct cluster_map *raised = cluster_map_make(&contents, &problem);
+    assert_int_equal(cluster_map_bytes(raised).data[0], 2);
+    assert_int_equal(cluster_map_contents(raised)->staged[0].keyspace.atomicity,
+                     MAP_REFUSES_BEST_EFFORT);
+    buffer_deinit(&problem);
+    cluster_map_destroy(raised);
     cluster_map_destroy(map);
 }
 
@@ -284,6 +308,7 @@ static void voters_are_spread_over_data_centres(void **state) {
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_map_comes_back_from_its_bytes),
+        cmocka_unit_test(only_a_map_that_sets_an_atomicity_has_format_2_and_needs_version_7),
         cmocka_unit_test(a_map_that_is_cut_or_flipped_anywhere_is_refused),
         cmocka_unit_test(a_flipped_map_with_a_right_checksum_does_no_harm),
         cmocka_unit_test(each_fault_is_told_in_a_sentence),

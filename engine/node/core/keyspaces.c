@@ -38,6 +38,7 @@ static struct keyspace_config terms_of_reads(const struct keyspace_config *befor
     config.sloppy = before->sloppy && after->sloppy;
     config.strict = before->strict || after->strict;
     config.siblings = after->siblings;
+    config.atomicity = after->atomicity;
     return config;
 }
 

@@ -1,5 +1,10 @@
 #include "engine/node/core/map_promises.h"
 
+_Static_assert((int)ATOMICITY_AUTO == (int)MAP_ATOMICITY_AUTO &&
+                   (int)ATOMICITY_BEST_EFFORT == (int)MAP_BEST_EFFORT &&
+                   (int)ATOMICITY_REFUSE == (int)MAP_REFUSES_BEST_EFFORT,
+               "the setting and the map have the same numbers");
+
 struct map_keyspace promises_for_map(const struct keyspace_config *config) {
     return (struct map_keyspace){.name = config->name,
                                  .prefix = config->prefix,
@@ -14,6 +19,7 @@ struct map_keyspace promises_for_map(const struct keyspace_config *config) {
                                  .w_place = config->w_place,
                                  .sloppy = config->sloppy,
                                  .strict = config->strict,
+                                 .atomicity = (enum map_atomicity)config->atomicity,
                                  .siblings_are_errors = config->siblings == KEYSPACE_ERROR};
 }
 
@@ -31,6 +37,7 @@ struct keyspace_config promises_from_map(const struct map_keyspace *keyspace) {
                                     .w_place = keyspace->w_place,
                                     .sloppy = keyspace->sloppy,
                                     .strict = keyspace->strict,
+                                    .atomicity = (enum keyspace_atomicity)keyspace->atomicity,
                                     .siblings = keyspace->siblings_are_errors ? KEYSPACE_ERROR
                                                                               : KEYSPACE_WINNER};
 }

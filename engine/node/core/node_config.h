@@ -118,7 +118,12 @@ enum { NODE_NAME_MAX = 63, NODE_KEYSPACES_MAX = 32, NODE_REPLICAS_MAX = 8 };
       "where r + w > n, a read repairs differing replicas before it answers, so that [later "      \
       "reads do not go back](causality.md#reads-that-must-not-go-back)")                           \
     X(keyspace, siblings, SETTING_CHOICE(keyspace_siblings, "winner, error"), siblings, "winner",  \
-      "what `GET` does with concurrent values: `winner` shows one, `error` answers `-SIBLINGS`")
+      "what `GET` does with concurrent values: `winner` shows one, `error` answers `-SIBLINGS`")   \
+    X(keyspace, atomicity, SETTING_CHOICE(keyspace_atomicity, "auto, best_effort, refuse"),        \
+      atomicity, "auto",                                                                           \
+      "conditional writes, and transactions on several keys, are only [best "                      \
+      "effort](guarantees.md#updates): whether to run them. `auto` refuses them in a strict "      \
+      "keyspace")
 
 struct general_texts {
     GENERAL_SETTINGS(SETTING_AS_TEXT)
@@ -137,6 +142,7 @@ extern const struct setting_table GENERAL_TABLE, TIMING_TABLE, LIMITS_TABLE, KEY
 
 enum founding_rule { FOUNDING_AUTO, FOUNDING_RING, FOUNDING_BALANCED };
 enum keyspace_siblings { KEYSPACE_WINNER, KEYSPACE_ERROR };
+enum keyspace_atomicity { ATOMICITY_AUTO, ATOMICITY_BEST_EFFORT, ATOMICITY_REFUSE };
 
 /* A keyspace has the keys that begin with its prefix. One has the empty prefix: the default. */
 struct keyspace_config {
@@ -146,6 +152,11 @@ struct keyspace_config {
      * replicas that they can mean, so that r + w > n still says that reads meet writes. */
     enum quorum_place r_place, w_place;
 };
+
+static inline bool keyspace_allows_best_effort(const struct keyspace_config *keyspace) {
+    return keyspace->atomicity == ATOMICITY_AUTO ? !keyspace->strict
+                                                 : keyspace->atomicity == ATOMICITY_BEST_EFFORT;
+}
 
 struct member_config {
     struct bytes name;                   /* unique; the member id is hash64(name) */
@@ -162,10 +173,10 @@ struct member_config {
 };
 
 struct node_config {
-    struct bytes cluster;  /* peers of another cluster are refused */
-    struct bytes name;     /* which of the members this node is */
-    struct bytes map;      /* of a node that joins a cluster: what a member gave; else empty */
-    struct bytes release;  /* the lines of INFO about the program; empty in the simulator */
+    struct bytes cluster; /* peers of another cluster are refused */
+    struct bytes name;    /* which of the members this node is */
+    struct bytes map;     /* of a node that joins a cluster: what a member gave; else empty */
+    struct bytes release; /* the lines of INFO about the program; empty in the simulator */
     /* The newest version of the peer protocol that the node speaks. 0: the program's. With a lower
      * one it behaves as the older program, for simulations of upgrades. */
     uint32_t protocol_newest;

@@ -21,10 +21,14 @@ static struct map_member member_of(const struct node *node, uint32_t member) {
 }
 
 /* By ascending prefix. */
-static void take_keyspaces(const struct node *node, struct map_keyspace *keyspaces) {
+static void take_keyspaces(const struct node *node, uint32_t protocol,
+                           struct map_keyspace *keyspaces) {
     for (uint32_t i = 0; i < node->keyspace_count; i++) {
         struct map_keyspace keyspace = promises_for_map(&node->keyspaces[i].config);
         keyspace.key_class = node->keyspaces[i].key_class;
+        /* An older program must be able to read the map. */
+        if (protocol < PROTOCOL_TYPES)
+            keyspace.atomicity = MAP_ATOMICITY_AUTO;
         uint32_t at = i;
         for (; at > 0 && bytes_compare(keyspaces[at - 1].prefix, keyspace.prefix) > 0; at--)
             keyspaces[at] = keyspaces[at - 1];
@@ -55,7 +59,7 @@ struct cluster_map *founding_map(const struct node *node, struct buffer *problem
     for (uint32_t i = 0; i < contents.partition_count; i++)
         contents.partitions[i] = partition_of(node, (uint16_t)i);
     contents.keyspaces = memory_allocate(contents.keyspace_count * sizeof *contents.keyspaces);
-    take_keyspaces(node, contents.keyspaces);
+    take_keyspaces(node, contents.protocol, contents.keyspaces);
     struct cluster_map *map = cluster_map_make(&contents, problem);
     memory_release(contents.members);
     memory_release(contents.partitions);
