@@ -183,6 +183,16 @@
     X(RELAY_BYPASSED, "a write goes straight to a replica whose relay is silent")                  \
     X(WRITE_MEETS_FULL_DISK, "a replica has no space to mint a write")                             \
     X(WRITE_RELAYED, "a replica passes a write on in its data centre")                             \
+    X(UPDATE_FORWARDED, "a node forwards an update to the first owner")                            \
+    X(UPDATE_PASSED_ON, "an owner cannot apply an update, and has done nothing")                   \
+    X(UPDATE_UNAVAILABLE, "no owner is left that could apply an update")                           \
+    X(UPDATE_OWNER_LOST, "the link to the owner that has an update closes")                        \
+    X(UPDATE_MEETS_OTHER_MAP, "an owner with another map refuses an update")                       \
+    X(UPDATE_REPLANNED, "a key gets other replicas before its update is applied")                  \
+    X(UPDATE_MERGES_READ, "an update has read something else than its owner stores")               \
+    X(UPDATE_WAITS_FOR_STORE, "an update has read, and waits for a block or for room")             \
+    X(UPDATE_APPLIED, "an update is in its owner's store, and in no log yet")                      \
+    X(UPDATE_CHANGES_NOTHING, "an update leaves its key as it is")                                 \
     X(WRITE_FORWARDED, "a node forwards a write to a replica")                                     \
     X(FORWARD_REPEATED, "a forwarded write has met a newer one")                                   \
     X(FORWARD_BELOW_FLOOR, "a forwarded write comes back, because it is too old")                  \

@@ -57,7 +57,9 @@ enum speaker { ASKS = 1, ANSWERS = 2, EITHER = ASKS | ANSWERS };
     X(MAP_ACCEPTED, ANSWERS, "map accepted", PAYLOAD)                                              \
     X(INTRODUCTION, EITHER, "introduction", MEMBER | PAYLOAD)                                      \
     X(FLOOR, EITHER, "floor", STATUS | AT | MAP | PAYLOAD)                                         \
-    X(PROOF, EITHER, "proof", MEMBER | PAYLOAD)
+    X(PROOF, EITHER, "proof", MEMBER | PAYLOAD)                                                    \
+    X(UPDATE, ASKS, "update", QUORUM | DIGEST | MAP | KEY | PAYLOAD)                               \
+    X(UPDATE_REPLY, ANSWERS, "update reply", STATUS | DIGEST | PAYLOAD)
 
 struct peer_kind {
     enum speaker speaker;

@@ -114,6 +114,12 @@ enum peer_message_kind {
     PEER_FLOOR,
     /* member = the sender; payload = a nonce, or HMACs (engine/node/peers/peer_proof.h) */
     PEER_PROOF,
+    /* "Apply this update": to the first owner of the key. payload = its steps (update.h); digest =
+     * how many bytes the key's object may have */
+    PEER_UPDATE,
+    /* payload = the key's state from before, or after a failure the reason for people; digest =
+     * with PEER_LARGE, the object's bytes */
+    PEER_UPDATE_REPLY,
     PEER_KIND_COUNT,
 };
 
@@ -190,6 +196,7 @@ struct peer_message {
     struct timestamp at;     /* 0: none */
     struct siphash_key seal; /* what contexts are sealed with */
     uint64_t digest;
+    uint64_t deadline; /* of a put: wall time in milliseconds; 0: none */
     struct peer_quorum quorum;
     const struct version_vector *context; /* to encode; null means none */
     struct bytes context_bytes;           /* decoded: vector_decode() reads it; empty means none */

@@ -31,7 +31,8 @@ static bool knows_other_owners(struct node *node, const struct node_link *link,
         return is_outdated(node, link, message);
     MARK(node, SENDER_HAS_NEWER_MAP);
     struct placement place = placement_of(node, message->key);
-    return message->kind == PEER_READ ? !place.self_is_reader : !place.self_is_owner;
+    bool reads = message->kind == PEER_READ || message->kind == PEER_UPDATE;
+    return reads ? !place.self_is_reader : !place.self_is_owner;
 }
 
 static void refuse(struct node *node, const struct node_link *link,
@@ -163,6 +164,12 @@ static bool take(struct node *node, struct node_link *link, const struct peer_me
         else
             coordinator_put_for_peer(node, link->id, message);
         return true;
+    case PEER_UPDATE:
+        if (knows_other_owners(node, link, message))
+            refuse(node, link, message, PEER_UPDATE_REPLY, PEER_OTHER_MAP);
+        else
+            coordinator_update_for_peer(node, link->id, message);
+        return true;
     case PEER_WRITE:
         take_write(node, link, message);
         return true;
@@ -176,6 +183,7 @@ static bool take(struct node *node, struct node_link *link, const struct peer_me
             coordinator_on_reply(node, member, message);
         return true;
     case PEER_PUT_REPLY:
+    case PEER_UPDATE_REPLY:
     case PEER_READ_REPLY:
         coordinator_on_reply(node, member, message);
         return true;

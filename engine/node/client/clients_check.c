@@ -6,7 +6,7 @@
 
 /* What sessions have taken of the budget, added up. */
 struct taken {
-    uint64_t rooms[BUDGET_ROOMS], pieces, slack, replies;
+    uint64_t rooms[BUDGET_ROOMS], pieces, slack, queued, replies;
 };
 
 static bool stands_in_line(const struct budget *budget, enum budget_room_kind kind,
@@ -36,6 +36,7 @@ static void check_queue(const struct session *session) {
     for (uint64_t i = queue->head; i < queue->tail; i++) {
         const struct reply_slot *slot = reply_queue_slot(queue, i);
         CHECK(i > queue->head || !slot->is_done);
+        CHECK(slot->transaction == NULL || !slot->is_done);
         stored += slot->reply.size;
         gathered += slot->gather == NULL || slot->is_done ? 0 : slot->gather->values.size;
         claimed[slot->claim.kind] += slot->claim.bytes;
@@ -56,6 +57,7 @@ static void add(struct taken *taken, const struct session *session) {
     taken->rooms[BUDGET_INPUT] += session->input_room;
     taken->pieces += session->counted_pieces;
     taken->slack += session->counted_slack;
+    taken->queued += session->counted_queued;
     taken->replies += session->counted_replies;
 }
 
@@ -78,7 +80,7 @@ static void check_sessions(const struct node *node) {
     for (uint32_t kind = 0; kind < BUDGET_ROOMS; kind++)
         CHECK(taken.rooms[kind] == budget->rooms[kind].taken);
     CHECK(taken.pieces == budget->pieces && taken.slack == budget->slack &&
-          taken.replies == budget->replies);
+          taken.queued == budget->queued && taken.replies == budget->replies);
 }
 
 /* Linked both ways, the oldest first. */

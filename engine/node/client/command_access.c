@@ -22,8 +22,18 @@ static bool subcommand_is_in(const struct call *call, const char *list) {
     }
 }
 
+static bool is_set_with_get(const struct call *call) {
+    for (uint32_t i = 3; call->command->parse == command_set && i < call->count; i++) {
+        if (command_word_is(call->words[i], "GET"))
+            return true;
+    }
+    return false;
+}
+
 static uint32_t rights_needed(const struct call *call) {
     const struct command_class *class = &call->command->class;
+    if (is_set_with_get(call))
+        return class->rights | RIGHT_READ;
     return subcommand_is_in(call, class->for_all) ? 0 : class->rights;
 }
 

@@ -27,13 +27,18 @@ static void put_flags(struct session *session, struct buffer *out, const struct 
 static void put_categories(struct session *session, struct buffer *out,
                            const struct command *command) {
     const struct command_class *class = &command->class;
-    resp_put_set(out, session->protocol, 1);
+    bool needs_both = class->rights == (RIGHT_READ | RIGHT_WRITE);
+    resp_put_set(out, session->protocol, 1 + (uint64_t)needs_both);
+    if (needs_both)
+        resp_put_status(out, "@read");
     if ((class->rights & RIGHT_ADMIN) != 0 && class->for_all == NULL)
         resp_put_status(out, "@admin");
     else if ((class->rights & RIGHT_WRITE) != 0)
         resp_put_status(out, "@write");
     else if ((class->rights & RIGHT_READ) != 0)
         resp_put_status(out, "@read");
+    else if (command_word_is(bytes_of_text(command->group), "transactions"))
+        resp_put_status(out, "@transaction");
     else
         resp_put_status(out, "@connection");
 }

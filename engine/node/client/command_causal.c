@@ -8,12 +8,13 @@
  *                                            each with deadline and sum if it may have either
  *
  *     options: W n, DW n, PW n, and SIBLINGS, with which the answer is [the new context, 1 when
- *     other values stand beside it]
+ *     other values stand beside it]. DSET also takes one of EX, PX, EXAT and PXAT, as SET does.
  *
  * The context is opaque to clients. An empty one says "I have seen nothing".
  */
 #include "engine/data/body.h"
 #include "engine/data/context.h"
+#include "engine/data/stored_formats.h"
 #include "engine/data/generation.h"
 #include "engine/node/client/command_internal.h"
 
@@ -40,6 +41,18 @@ static void put_option_error(struct buffer *out, struct bytes name, uint8_t n) {
     resp_close_error(out);
 }
 
+/* False after an error has been put. */
+static bool take_deadline(struct session *session, const struct call *call, enum time_form form,
+                          struct bytes number, uint64_t *deadline) {
+    enum time_problem problem =
+        command_read_deadline(number, form, node_wall(session->node), deadline);
+    if (problem == TIME_GOOD)
+        return command_needs_version(session, call, PROTOCOL_TYPES);
+    command_put_time_error(session_open_reply(session, call->slot), call->command->name, problem);
+    session_close_reply(session, call->slot);
+    return false;
+}
+
 /* The options from word `from` on. False after an error has been put. */
 static bool take_options(struct session *session, const struct call *call, uint32_t from,
                          struct operation *operation) {
@@ -48,6 +61,12 @@ static bool take_options(struct session *session, const struct call *call, uint3
     for (uint32_t i = from; i < call->count; i += 2) {
         struct bytes name = call->words[i];
         struct bytes number = i + 1 < call->count ? call->words[i + 1] : (struct bytes){0};
+        enum time_form form = command_time_form(name);
+        if (form != TIME_NONE && operation->kind == OPERATION_PUT && operation->deadline == 0) {
+            if (!take_deadline(session, call, form, number, &operation->deadline))
+                return false;
+            continue;
+        }
         bool is_good = false;
         bool known = reads ? take_quorum(name, number, "R", 1, n, &operation->r, &is_good) ||
                                  take_quorum(name, number, "PR", 0, n, &operation->pr, &is_good)

@@ -178,7 +178,7 @@ void command_reset(struct session *session, const struct call *call, struct buff
     if (session->replies_off)
         call->slot->is_silent = false;
     session->replies_off = false;
-    session->refuses_until_exec = false;
+    command_end_transaction(session);
     buffer_clear(&session->name);
     resp_put_status(out, "RESET");
 }

@@ -2,10 +2,11 @@
  *
  *     command_may_run --> command_footprint --> command_run --> command_complete (0 or more times)
  *
- * Each file has one kind of command: command_string.c single keys, command_multi.c many keys,
- * command_causal.c contexts, command_scan.c, command_checkpoint.c, command_transaction.c what is
- * refused as a whole, and for those that answer at once command_connection.c, command_client.c,
- * command_cluster.c, metrics.c, slowlog.c, command_server.c, command_catalogue.c.
+ * Each file has one kind of command: command_string.c, command_expiry.c and command_counter.c steps
+ * on single keys, command_multi.c many keys, command_causal.c contexts, command_scan.c,
+ * command_checkpoint.c, command_transaction.c and command_exec.c, and for those that answer at once
+ * command_connection.c, command_client.c, command_cluster.c, metrics.c, slowlog.c,
+ * command_server.c, command_catalogue.c.
  */
 #ifndef DUNLIN_NODE_COMMAND_INTERNAL_H
 #define DUNLIN_NODE_COMMAND_INTERNAL_H
@@ -23,10 +24,6 @@ bool command_may_run(const struct session *session, const struct call *call,
 /* A web page speaks to this port: its lines would be unknown commands, and what it posts would
  * run. */
 bool command_is_http(const struct call *call);
-/* command_transaction.c: true for MULTI and for what follows it up to EXEC or DISCARD; `reply` is
- * then the whole reply. */
-bool command_transaction_refuses(struct session *session, const struct call *call,
-                                 struct buffer *reply);
 void command_footprint(const struct call *call, struct footprint *footprint);
 void command_run(struct session *session, const struct call *call);
 void command_complete(struct session *session, uint64_t sequence, uint32_t index,
@@ -37,6 +34,50 @@ void command_put_refusal(struct buffer *out, const struct session *session,
 
 /* command_connection.c: whether the call has a password to check. */
 bool command_logs_in(const struct call *call);
+
+/* --- command_transaction.c, command_exec.c, command_exec_reply.c ------------------------------ */
+
+bool command_is_queued(const struct session *session, const struct command *command);
+/* False, with the whole reply in `problem`, when the call is refused. */
+MUST_USE bool command_queue(struct session *session, const struct call *call,
+                            struct buffer *problem);
+/* The reply to a request that was refused with this error, which aborts an open transaction.
+ * `command` may be null. */
+void command_put_rejection(struct session *session, const struct command *command,
+                           struct bytes error, struct buffer *out);
+/* Turns a whole error reply into that of EXEC. */
+void command_put_abort(struct buffer *out, struct bytes error);
+/* Forgets what is queued, if anything. */
+void command_end_transaction(struct session *session);
+void command_exec_take(struct session *session, const struct call *call,
+                       const struct operation_result *result);
+/* All operations of the slot's transaction have ended. */
+void command_put_transaction(struct session *session, struct reply_slot *slot, struct buffer *out);
+
+/* --- command_step.c --------------------------------------------------------------------------- */
+
+void command_step(struct session *session, const struct call *call);
+void command_put_step(struct session *session, const struct call *call,
+                      const struct operation_result *result, struct buffer *out);
+/* Runs the step, and writes the command's reply. */
+void command_show_step(const struct session *session, const struct command *command,
+                       struct update_run *run, const struct update_step *step, struct wall_time now,
+                       struct buffer *out);
+
+/* --- command_expiry.c: times ------------------------------------------------------------------ */
+
+enum time_form { TIME_NONE, TIME_EX, TIME_PX, TIME_EXAT, TIME_PXAT, TIME_FORMS };
+enum time_problem { TIME_GOOD, TIME_NOT_INTEGER, TIME_INVALID };
+
+enum time_form command_time_form(struct bytes option);
+/* The number after such an option. It must be positive. */
+enum time_problem command_read_deadline(struct bytes word, enum time_form form,
+                                        struct wall_time now, uint64_t *deadline);
+void command_put_time_error(struct buffer *out, const char *command, enum time_problem problem);
+/* Both together. */
+MUST_USE bool command_take_deadline(const struct call *call, struct bytes word, enum time_form form,
+                                    struct wall_time now, uint64_t *deadline,
+                                    struct buffer *problem);
 
 /* --- command_access.c: rights, and the log of administration ---------------------------------- */
 
@@ -50,6 +91,19 @@ void command_log_administration(struct session *session, const struct call *call
 
 /* --- command_reply.c: replies that several commands share ------------------------------------- */
 
+#define COMMAND_NOT_INTEGER "ERR value is not an integer or out of range"
+
+/* Appends the error, and returns false. */
+static inline bool command_reject(struct buffer *problem, const char *sentence) {
+    resp_put_error(problem, sentence);
+    return false;
+}
+void command_append_lower(struct buffer *to, struct bytes name);
+/* "2 of 3 keys were written, the others were not: " */
+void command_append_share_written(struct buffer *to, uint32_t written, uint32_t total,
+                                  bool in_doubt);
+/* Of the values in one reply. */
+uint64_t command_reply_bytes_max(const struct session *session);
 /* The error for a status that is not OPERATION_OK. */
 void command_put_failure(struct buffer *out, enum operation_status status, const char *reason,
                          bool writes);
@@ -62,10 +116,6 @@ void command_put_siblings_error(struct buffer *out, uint32_t count);
 void command_put_arity_error(struct buffer *out, const struct call *call);
 void command_put_unknown_subcommand(struct buffer *out, const struct call *call);
 
-enum command_visible { COMMAND_SEES_NOTHING, COMMAND_SEES_VALUE, COMMAND_SEES_SIBLINGS };
-/* What a client that knows nothing of siblings sees of an object. */
-enum command_visible command_visible_value(const struct object *object,
-                                           enum keyspace_siblings siblings, struct bytes *value);
 static inline bool command_word_is(struct bytes word, const char *name) {
     return word.size > 0 && word.size == strlen(name) && text_equal_ignoring_case(word, name);
 }
@@ -79,6 +129,10 @@ void command_put_checkpoint_failure(struct buffer *out, const struct operation_r
 
 /* --- command_multi.c: an operation for each key ----------------------------------------------- */
 
+/* False for an MSET whose last key has no value. */
+bool command_gather_is_whole(const struct call *call);
+/* What the command does to the key that is this word, for a transaction. */
+struct update_step command_gather_step(const struct call *call, uint32_t word);
 void command_gather(struct session *session, const struct call *call);
 void command_gather_take(struct session *session, const struct call *call,
                          const struct operation_result *result);
@@ -93,7 +147,11 @@ void command_gather_take(struct session *session, const struct call *call,
 #define DECLARE_ASK(NAME, ASK, PUT, ...)                                                           \
     void ASK(struct session *session, const struct call *call);                                    \
     DECLARE_PUT(NAME, PUT, 0)
-COMMANDS(DECLARE_ANSWER, DECLARE_ASK, DECLARE_PUT)
+#define DECLARE_STEP(NAME, PARSE, SHOW, ...)                                                       \
+    bool PARSE(const struct call *call, struct wall_time now, struct update_step *step,            \
+               struct buffer *problem);                                                            \
+    void SHOW(const struct session *session, const struct step_result *result, struct buffer *out);
+COMMANDS(DECLARE_ANSWER, DECLARE_ASK, DECLARE_PUT, DECLARE_STEP)
 
 /* --- other helpers ---------------------------------------------------------------------------- */
 

@@ -17,6 +17,20 @@ static enum operation_kind kind_of(const struct command *command) {
     return (command->flags & COMMAND_WRITES) != 0 ? OPERATION_DELETE : OPERATION_GET;
 }
 
+bool command_gather_is_whole(const struct call *call) {
+    return (call->count - 1) % call->command->key_step == 0;
+}
+
+struct update_step command_gather_step(const struct call *call, uint32_t word) {
+    enum operation_kind kind = kind_of(call->command);
+    if (kind == OPERATION_PUT)
+        return (struct update_step){.verb = STEP_SET, .value = call->words[word + 1]};
+    if (kind == OPERATION_DELETE)
+        return (struct update_step){.verb = STEP_DELETE};
+    bool shows = call->command->put == command_put_values;
+    return (struct update_step){.verb = STEP_READ, .flags = shows ? STEP_SHOWS_VALUE : 0};
+}
+
 /* --- the keys, each once ---------------------------------------------------------------------- */
 
 static bool is_named_again(const struct call *call, uint32_t index, uint32_t step) {
@@ -73,11 +87,7 @@ static uint32_t distinct_words(const struct call *call, struct bytes *words) {
 /* Some keys were written and some were not, or may have been. */
 static void put_partial_failure(struct buffer *out, struct gather *gather) {
     resp_open_error(out, "INDOUBT ");
-    text_append_u64(out, gather->succeeded);
-    text_append(out, " of ");
-    text_append_u64(out, gather->total);
-    text_append(out, gather->in_doubt ? " keys were written, others may have been: "
-                                      : " keys were written, the others were not: ");
+    command_append_share_written(out, gather->succeeded, gather->total, gather->in_doubt);
     resp_append_clean(out, buffer_bytes(&gather->reason), REASON_SHOWN_BYTES);
     resp_close_error(out);
 }
@@ -153,16 +163,12 @@ static void submit_one(struct session *session, uint64_t sequence, struct gather
     session_submit(session, sequence, index, &operation);
 }
 
-static bool is_at_bound(const struct gather *gather) {
-    return gather->submitted - gather->finished >= GATHER_UNDER_WAY_MAX;
-}
-
 /* Submits from what was copied, as far as the bound lets it. */
 static void submit_rest(struct session *session, uint64_t sequence, struct reply_slot *slot) {
     struct gather *gather = slot->gather;
     uint32_t step = slot->command->key_step;
     gather->is_submitting = true;
-    while (gather->submitted < gather->total && !is_at_bound(gather)) {
+    while (gather->submitted < gather->total && !gather_is_at_bound(gather)) {
         struct reader rest = reader_of(bytes_slice(buffer_bytes(&gather->rest), gather->rest_from,
                                                    gather->rest.size - gather->rest_from));
         struct bytes words[2] = {reader_bytes(&rest), {0}};
@@ -188,7 +194,7 @@ static void run_words(struct session *session, const struct call *call, const st
         gather_reserve_parts(gather, gather->total);
     gather->is_submitting = true;
     uint32_t i = 0;
-    for (; i < count && !is_at_bound(gather); i += step)
+    for (; i < count && !gather_is_at_bound(gather); i += step)
         submit_one(session, call->sequence, gather, words + i);
     gather->is_submitting = false;
     for (; i < count; i++)
@@ -198,7 +204,7 @@ static void run_words(struct session *session, const struct call *call, const st
 }
 
 void command_gather(struct session *session, const struct call *call) {
-    if (call->command->key_step == 2 && call->count % 2 == 0) {
+    if (!command_gather_is_whole(call)) {
         command_put_arity_error(session_open_reply(session, call->slot), call);
         session_close_reply(session, call->slot);
         return;
@@ -217,21 +223,16 @@ static void take_value(struct session *session, struct reply_slot *slot, uint32_
                        const struct object *object) {
     struct gather *gather = slot->gather;
     struct gather_part *part = &gather->parts[index];
-    struct bytes value = {0};
-    enum command_visible visible = command_visible_value(object, part->siblings, &value);
-    part->is_present = visible != COMMAND_SEES_NOTHING;
+    struct key_state state =
+        key_state_of(object, node_wall(session->node), part->siblings == KEYSPACE_ERROR);
+    struct bytes value = state.siblings > 0 ? (struct bytes){0} : key_state_value(&state);
+    part->is_present = state.exists;
     gather->counted += part->is_present;
     if (slot->command->put != command_put_values)
         return;
-    uint32_t live = visible == COMMAND_SEES_SIBLINGS ? object_live_count(object) : 0;
-    if (live > gather->siblings_most)
-        gather->siblings_most = live;
-    uint64_t bytes_max = session->config->client_output_bytes_max;
-    if (bytes_max < SESSION_OUTPUT_MIN)
-        bytes_max = SESSION_OUTPUT_MIN;
-    if (bytes_max < session->config->value_bytes_max)
-        bytes_max = session->config->value_bytes_max;
-    if (value.size > bytes_max - gather->values.size) {
+    if (state.siblings > gather->siblings_most)
+        gather->siblings_most = state.siblings;
+    if (value.size > command_reply_bytes_max(session) - gather->values.size) {
         gather->is_too_large = true;
         return;
     }

@@ -44,7 +44,7 @@ void command_put_siblings_error(struct buffer *out, uint32_t count) {
     resp_close_error(out);
 }
 
-static void append_lower(struct buffer *to, struct bytes name) {
+void command_append_lower(struct buffer *to, struct bytes name) {
     size_t from = to->size;
     resp_append_clean(to, name, SHOWN_WORD_BYTES);
     for (size_t i = from; i < to->size; i++) {
@@ -55,7 +55,7 @@ static void append_lower(struct buffer *to, struct bytes name) {
 
 void command_put_arity_error(struct buffer *out, const struct call *call) {
     resp_open_error(out, "ERR wrong number of arguments for '");
-    append_lower(out, bytes_of_text(call->command->name));
+    command_append_lower(out, bytes_of_text(call->command->name));
     text_append(out, "' command");
     resp_close_error(out);
 }
@@ -68,25 +68,21 @@ void command_put_unknown_subcommand(struct buffer *out, const struct call *call)
     resp_close_error(out);
 }
 
-enum command_visible command_visible_value(const struct object *object,
-                                           enum keyspace_siblings siblings, struct bytes *value) {
-    if (siblings == KEYSPACE_ERROR) {
-        uint32_t live = object_live_count(object);
-        if (live > 1)
-            return COMMAND_SEES_SIBLINGS;
-        for (uint32_t i = 0; i < object->sibling_count; i++) {
-            if ((object->siblings[i].flags & SIBLING_TOMBSTONE) == 0) {
-                *value = object->siblings[i].value;
-                return COMMAND_SEES_VALUE;
-            }
-        }
-        return COMMAND_SEES_NOTHING;
-    }
-    const struct sibling *winner = object_winner(object);
-    if (winner == NULL)
-        return COMMAND_SEES_NOTHING;
-    *value = winner->value;
-    return COMMAND_SEES_VALUE;
+void command_append_share_written(struct buffer *to, uint32_t written, uint32_t total,
+                                  bool in_doubt) {
+    text_append_u64(to, written);
+    text_append(to, " of ");
+    text_append_u64(to, total);
+    text_append(to, in_doubt ? " keys were written, others may have been: "
+                             : " keys were written, the others were not: ");
+}
+
+uint64_t command_reply_bytes_max(const struct session *session) {
+    uint64_t bytes_max = session->config->client_output_bytes_max;
+    if (bytes_max < SESSION_OUTPUT_MIN)
+        bytes_max = SESSION_OUTPUT_MIN;
+    return bytes_max < session->config->value_bytes_max ? session->config->value_bytes_max
+                                                        : bytes_max;
 }
 
 uint8_t command_copies_of_write(const struct session *session, struct bytes key) {

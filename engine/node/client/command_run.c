@@ -119,6 +119,10 @@ bool command_is_http(const struct call *call) {
 
 void command_footprint(const struct call *call, struct footprint *footprint) {
     const struct command *command = call->command;
+    if (call->transaction != NULL) {
+        *footprint = call->transaction->footprint;
+        return;
+    }
     uint32_t keys = command_key_count(command, call->count);
     footprint->writes = (command->flags & COMMAND_WRITES) != 0;
     /* SCAN names none and reads all. */
@@ -167,6 +171,8 @@ void command_complete(struct session *session, uint64_t sequence, uint32_t index
     CHECK(!slot->is_done);
     if (slot->command->ask == command_gather)
         command_gather_take(session, &call, result);
+    else if (slot->transaction != NULL)
+        command_exec_take(session, &call, result);
     else
         reply(session, &call, result);
 }

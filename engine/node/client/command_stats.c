@@ -43,17 +43,21 @@ static void count_kind(struct error_counts *errors, const struct error_count *on
     *LIST_ADD(errors) = *one;
 }
 
-void command_stats_count_error(struct command_stats *stats, const struct reply_slot *slot,
-                               struct bytes reply) {
+static void count_error(struct command_stats *stats, struct command_stat *stat, bool has_run,
+                        struct bytes reply) {
     struct error_count one = {.count = 1};
     for (size_t i = 1; i < reply.size && i <= ERROR_KIND_MAX && reply.data[i] > ' '; i++)
         one.kind[i - 1] = (char)reply.data[i];
-    bool has_run = slot->command != NULL;
-    struct command_stat *stat = stat_of(stats, has_run ? slot->command : slot->rejected);
     stat->failed += has_run;
     stat->rejected += !has_run;
     count_kind(&stat->errors, &one);
     count_kind(&stats->errors, &one);
+}
+
+void command_stats_count_error(struct command_stats *stats, const struct reply_slot *slot,
+                               struct bytes reply) {
+    bool has_run = slot->command != NULL;
+    count_error(stats, stat_of(stats, has_run ? slot->command : slot->rejected), has_run, reply);
 }
 
 /* --- latency ---------------------------------------------------------------------------------- */
@@ -72,6 +76,14 @@ void command_stats_answered(struct session *session, struct reply_slot *slot) {
     struct buffer spare = answered->excerpt;
     *answered = (struct answered_command){session, slot->command, slot->parsed_at, slot->excerpt};
     slot->excerpt = spare;
+}
+
+void command_stats_count_queued(struct session *session, const struct command *command,
+                                struct instant since, struct bytes reply) {
+    struct command_stat *stat = stat_of(session->stats, command);
+    latency_histogram_add(&stat->latency, duration_between(since, node_now(session->node)));
+    if (reply.data[0] == '-')
+        count_error(session->stats, stat, true, reply);
 }
 
 void command_stats_settle(struct command_stats *stats, struct instant ended) {

@@ -62,6 +62,9 @@ void command_stats_count_error(struct command_stats *stats, const struct reply_s
                                struct bytes reply);
 /* The client no longer waits for this slot's command. Settle before the session is destroyed. */
 void command_stats_answered(struct session *session, struct reply_slot *slot);
+/* A command of a transaction has this reply. It has taken as long as its EXEC. */
+void command_stats_count_queued(struct session *session, const struct command *command,
+                                struct instant since, struct bytes reply);
 /* Counts the answered commands as having ended then. */
 void command_stats_settle(struct command_stats *stats, struct instant ended);
 /* Null when it was never used. `index` is at most command_count(). */

@@ -9,12 +9,14 @@ enum {
     WAITS = COMMAND_WAITS,
     OPEN = COMMAND_BEFORE_AUTH,
     SECRET = COMMAND_SECRET,
+    NEVER_QUEUED = COMMAND_NEVER_QUEUED,
 };
 
 /* clang-format off */
 #define ANY {.rights = 0}
 #define READ {.rights = RIGHT_READ}
 #define WRITE {.rights = RIGHT_WRITE}
+#define READ_WRITE {.rights = RIGHT_READ | RIGHT_WRITE}
 #define ADMIN {.rights = RIGHT_ADMIN}
 #define ADMIN_BUT(open) {.rights = RIGHT_ADMIN, .for_all = (open)}
 #define ADMIN_POLLED(which) {.rights = RIGHT_ADMIN, .polled = (which)}
@@ -29,28 +31,25 @@ enum {
 #define KEY 1, 1, 1, 0
 #define KEYS 1, -1, 1, 0
 #define KEY_VALUE 1, 1, 1, 2
-#define KEY_CONTEXT_VALUE 1, 1, 1, 3
+#define KEY_WORD_VALUE 1, 1, 1, 3
 #define KEYS_AND_VALUES 1, -1, 2, 2
 
-#define ANSWERS(NAME, ANSWER, ...) {#NAME, ANSWER, NULL, NULL, __VA_ARGS__},
-#define ASKS(NAME, ASK, PUT, ...) {#NAME, NULL, ASK, PUT, __VA_ARGS__},
-#define GATHERS(NAME, PUT, ...) {#NAME, NULL, command_gather, PUT, __VA_ARGS__},
+#define ANSWERS(NAME, ANSWER, ...) {#NAME, ANSWER, NULL, NULL, NULL, NULL, __VA_ARGS__},
+#define ASKS(NAME, ASK, PUT, ...) {#NAME, NULL, ASK, PUT, NULL, NULL, __VA_ARGS__},
+#define GATHERS(NAME, PUT, ...) {#NAME, NULL, command_gather, PUT, NULL, NULL, __VA_ARGS__},
+#define STEPS(NAME, PARSE, SHOW, ...)                                                              \
+    {#NAME, NULL, command_step, command_put_step, PARSE, SHOW, __VA_ARGS__},
 
 /* Sorted by name: command_find() halves its way through. */
-static const struct command TABLE[] = {COMMANDS(ANSWERS, ASKS, GATHERS)};
+static const struct command TABLE[] = {COMMANDS(ANSWERS, ASKS, GATHERS, STEPS)};
 
 #define PLACE(NAME, ...) PLACE_OF_##NAME,
-enum { COMMANDS(PLACE, PLACE, PLACE) COMMAND_COUNT };
+enum { COMMANDS(PLACE, PLACE, PLACE, PLACE) COMMAND_COUNT };
 
 #define REFUSED(name, why)                                                                         \
-    { name, NULL, NULL, NULL, 0, ANY, -1, NO_KEYS, "", "", why }
-#define NO_TRANSACTIONS                                                                            \
-    "Dunlin has no transactions: each key is written by itself, and DSET with a context tells "    \
-    "concurrent writers apart"
-#define NO_EXPIRY "Dunlin has no expiry yet: a key lives until it is deleted"
+    { name, NULL, NULL, NULL, NULL, NULL, 0, ANY, -1, NO_KEYS, "", "", why }
 #define NO_CONDITIONS                                                                              \
-    "with no node in charge, reading and writing cannot be one step: use DGET, then DSET with "    \
-    "its context"
+    "concurrent changes of this kind could not be merged: use DGET, then DSET with its context"
 #define STRINGS_ONLY "Dunlin keeps strings only"
 #define NO_CHANNELS "Dunlin has no channels"
 #define NO_SCRIPTS "Dunlin runs no scripts"
@@ -72,25 +71,15 @@ static const struct command REFUSALS[] = {
     REFUSED("BZPOPMAX", STRINGS_ONLY),
     REFUSED("BZPOPMIN", STRINGS_ONLY),
     REFUSED("COPY", NO_CONDITIONS),
-    REFUSED("DECR", NO_CONDITIONS),
-    REFUSED("DECRBY", NO_CONDITIONS),
-    REFUSED("DISCARD", NO_TRANSACTIONS),
     REFUSED("DUMP", "a value has no serialized form here: use DGET"),
     REFUSED("EVAL", NO_SCRIPTS),
     REFUSED("EVALSHA", NO_SCRIPTS),
-    REFUSED("EXEC", NO_TRANSACTIONS),
-    REFUSED("EXPIRE", NO_EXPIRY),
-    REFUSED("EXPIREAT", NO_EXPIRY),
-    REFUSED("EXPIRETIME", NO_EXPIRY),
     REFUSED("FAILOVER", "no node is in charge, so there is nothing to fail over"),
     REFUSED("FCALL", NO_SCRIPTS),
     REFUSED("FLUSHALL", NO_FLUSH),
     REFUSED("FLUSHDB", NO_FLUSH),
     REFUSED("FUNCTION", NO_SCRIPTS),
     REFUSED("GEOADD", STRINGS_ONLY),
-    REFUSED("GETDEL", NO_CONDITIONS),
-    REFUSED("GETEX", NO_EXPIRY),
-    REFUSED("GETSET", NO_CONDITIONS),
     REFUSED("HDEL", STRINGS_ONLY),
     REFUSED("HEXISTS", STRINGS_ONLY),
     REFUSED("HGET", STRINGS_ONLY),
@@ -99,8 +88,6 @@ static const struct command REFUSALS[] = {
     REFUSED("HMGET", STRINGS_ONLY),
     REFUSED("HMSET", STRINGS_ONLY),
     REFUSED("HSET", STRINGS_ONLY),
-    REFUSED("INCR", NO_CONDITIONS),
-    REFUSED("INCRBY", NO_CONDITIONS),
     REFUSED("INCRBYFLOAT", NO_CONDITIONS),
     REFUSED("KEYS", NO_WALK),
     REFUSED("LLEN", STRINGS_ONLY),
@@ -111,13 +98,7 @@ static const struct command REFUSALS[] = {
     REFUSED("MONITOR", "Dunlin does not show one client what others do"),
     REFUSED("MOVE", "there is one database only"),
     REFUSED("MSETNX", NO_CONDITIONS),
-    REFUSED("MULTI", NO_TRANSACTIONS),
-    REFUSED("PERSIST", NO_EXPIRY),
-    REFUSED("PEXPIRE", NO_EXPIRY),
-    REFUSED("PEXPIREAT", NO_EXPIRY),
-    REFUSED("PEXPIRETIME", NO_EXPIRY),
     REFUSED("PFADD", STRINGS_ONLY),
-    REFUSED("PSETEX", NO_EXPIRY),
     REFUSED("PSUBSCRIBE", NO_CHANNELS),
     REFUSED("PUBLISH", NO_CHANNELS),
     REFUSED("PUBSUB", NO_CHANNELS),
@@ -133,8 +114,6 @@ static const struct command REFUSALS[] = {
     REFUSED("SCARD", STRINGS_ONLY),
     REFUSED("SCRIPT", NO_SCRIPTS),
     REFUSED("SETBIT", NO_CONDITIONS),
-    REFUSED("SETEX", NO_EXPIRY),
-    REFUSED("SETNX", NO_CONDITIONS),
     REFUSED("SETRANGE", NO_CONDITIONS),
     REFUSED("SHUTDOWN", "stop the process of the node instead (SIGTERM)"),
     REFUSED("SISMEMBER", STRINGS_ONLY),
@@ -149,7 +128,8 @@ static const struct command REFUSALS[] = {
     REFUSED("SUNSUBSCRIBE", NO_CHANNELS),
     REFUSED("SWAPDB", "there is one database only"),
     REFUSED("UNSUBSCRIBE", NO_CHANNELS),
-    REFUSED("WATCH", NO_TRANSACTIONS),
+    REFUSED("WATCH", "no node sees every write of a key in time: use DGET, then DSET with its "
+                     "context"),
     REFUSED("XADD", STRINGS_ONLY),
     REFUSED("XRANGE", STRINGS_ONLY),
     REFUSED("XREAD", STRINGS_ONLY),

@@ -14,17 +14,21 @@
 #define DUNLIN_NODE_COMMAND_TABLE_H
 
 #include "engine/base/bytes.h"
+#include "engine/base/units.h"
 
 struct session;
 struct call;
 struct operation_result;
+struct step_result;
+struct update_step;
 
 enum {
-    COMMAND_READS = 1,       /* asks the coordinator, changes nothing */
-    COMMAND_WRITES = 2,      /* may change its keys */
-    COMMAND_WAITS = 4,       /* runs only when every earlier command of its session is done */
-    COMMAND_BEFORE_AUTH = 8, /* needs no password */
-    COMMAND_SECRET = 16,     /* its arguments may hold a password */
+    COMMAND_READS = 1,         /* asks the coordinator, changes nothing */
+    COMMAND_WRITES = 2,        /* may change its keys */
+    COMMAND_WAITS = 4,         /* runs only when every earlier command of its session is done */
+    COMMAND_BEFORE_AUTH = 8,   /* needs no password */
+    COMMAND_SECRET = 16,       /* its arguments may hold a password */
+    COMMAND_NEVER_QUEUED = 32, /* runs at once between MULTI and EXEC too */
 };
 
 /* Who may run a command. The lists have names of subcommands with spaces between them. */
@@ -45,6 +49,11 @@ struct command {
     void (*ask)(struct session *session, const struct call *call);
     void (*put)(struct session *session, const struct call *call,
                 const struct operation_result *result, struct buffer *out);
+    /* Of a step on one key, else null. The first returns false after it has appended an error. */
+    bool (*parse)(const struct call *call, struct wall_time now, struct update_step *step,
+                  struct buffer *problem);
+    void (*show)(const struct session *session, const struct step_result *result,
+                 struct buffer *out);
 
     uint8_t flags;
     struct command_class class;

@@ -1,53 +1,109 @@
-/* MULTI ... EXEC: refused as a whole.
+/* MULTI and DISCARD, and the commands that are queued until EXEC (command_exec.c).
  *
- *     MULTI        -ERR MULTI is not offered: ...
- *     SET a 1      -ERR nothing was done: ...         every command, until
- *     EXEC         -EXECABORT nothing was done: ...   or DISCARD: +OK
- *
- * Client libraries send all of it at once, without waiting for the answer to MULTI. If the commands
- * in between ran, a transaction would be reported as failed and be half done. So nothing runs
- * before the client has ended what it began; EXEC gives the error that libraries take for an
- * aborted transaction.
- */
+ * As in Redis, a command that is refused while it is queued aborts the transaction: an unknown one,
+ * the wrong number of words, a missing right. A bad option or number is found only by EXEC, and
+ * fails that command alone. */
 #include "engine/node/client/command_internal.h"
 
-#define ADVICE                                                                                     \
-    "send a pipeline without MULTI (redis-py: pipeline(transaction=False), ioredis: pipeline())"
-
-static bool is_one_of(struct bytes word, const char *first, const char *second) {
-    return command_word_is(word, first) || command_word_is(word, second);
+void command_multi(struct session *session, const struct call *call, struct buffer *out) {
+    (void)call;
+    if (session->transaction != NULL) {
+        resp_put_error(out, "ERR MULTI calls can not be nested");
+        return;
+    }
+    session->transaction = transaction_create();
+    resp_put_status(out, "OK");
 }
 
-static void end(struct session *session, const struct call *call, struct buffer *reply) {
-    bool executes = command_word_is(call->words[0], "EXEC");
-    if (!session->refuses_until_exec)
-        resp_put_error(reply, executes ? "ERR EXEC without MULTI" : "ERR DISCARD without MULTI");
-    else if (executes)
-        resp_put_error(reply, "EXECABORT nothing was done: Dunlin has no transactions; " ADVICE);
+void command_end_transaction(struct session *session) {
+    transaction_destroy(session->transaction);
+    session->transaction = NULL;
+}
+
+void command_discard(struct session *session, const struct call *call, struct buffer *out) {
+    (void)call;
+    if (session->transaction == NULL)
+        resp_put_error(out, "ERR DISCARD without MULTI");
     else
-        resp_put_status(reply, "OK");
-    session->refuses_until_exec = false;
+        resp_put_status(out, "OK");
+    command_end_transaction(session);
 }
 
-bool command_transaction_refuses(struct session *session, const struct call *call,
-                                 struct buffer *reply) {
-    struct bytes name = call->words[0];
-    bool could_be_one = call->command != NULL && !command_is_offered(call->command);
-    if (session->user == NULL || (!could_be_one && !session->refuses_until_exec))
-        return false;
-    if (is_one_of(name, "EXEC", "DISCARD")) {
-        end(session, call, reply);
-        return true;
+void command_put_abort(struct buffer *out, struct bytes error) {
+    struct bytes plain = bytes_of_text("-ERR ");
+    size_t from = bytes_start_with(error, plain) ? plain.size : 1;
+    resp_open_error(out, "EXECABORT Transaction discarded because of: ");
+    buffer_append(out, bytes_slice(error, from, error.size - from));
+}
+
+void command_put_rejection(struct session *session, const struct command *command,
+                           struct bytes error, struct buffer *out) {
+    if (command != NULL && command->ask == command_exec && session->user != NULL) {
+        command_end_transaction(session);
+        command_put_abort(out, error);
+        return;
     }
-    if (command_word_is(name, "MULTI")) {
-        session->refuses_until_exec = true;
-        resp_put_error(reply, "ERR MULTI is not offered: Dunlin has no transactions, and nothing "
-                              "is done until EXEC or DISCARD; " ADVICE);
+    if (session->transaction != NULL)
+        transaction_abort(session->transaction);
+    buffer_append(out, error);
+}
+
+/* --- queueing --------------------------------------------------------------------------------- */
+
+bool command_is_queued(const struct session *session, const struct command *command) {
+    return session->transaction != NULL && (command->flags & COMMAND_NEVER_QUEUED) == 0;
+}
+
+/* Steps on keys, and what is answered at once and changes neither connection nor node. */
+static bool may_be_queued(const struct command *command) {
+    if (command->answer == NULL)
+        return command->ask == command_step || command->ask == command_gather;
+    return (command->flags & COMMAND_BEFORE_AUTH) == 0 &&
+           (command->class.rights & RIGHT_ADMIN) == 0;
+}
+
+static uint64_t bytes_with(const struct transaction *transaction, const struct call *call) {
+    uint64_t bytes = transaction->queued.size;
+    for (uint32_t i = 0; i < call->count; i++)
+        bytes += call->words[i].size;
+    return bytes;
+}
+
+/* Clients that wait for room while they hold some could wait for each other for ever, so they are
+ * refused. A small transaction always fits, and so does one that is alone. */
+static bool node_has_room(struct session *session, uint64_t bytes) {
+    const struct budget *budget = node_budget(session->node);
+    uint64_t of_others = budget->queued - session->counted_queued;
+    return bytes <= BUDGET_CLIENT_BYTES || of_others == 0 ||
+           of_others + bytes <= budget->queued_most;
+}
+
+static void put_too_large(const struct session *session, struct buffer *problem) {
+    resp_open_error(problem, "REFUSED nothing was done: the transaction has more than ");
+    text_append_u64(problem, SESSION_ARGUMENTS_MAX);
+    text_append(problem, " words or ");
+    text_append_u64(problem, session->limits.request_bytes_max);
+    text_append(problem, " bytes");
+    resp_close_error(problem);
+}
+
+bool command_queue(struct session *session, const struct call *call, struct buffer *problem) {
+    struct transaction *transaction = session->transaction;
+    if (!may_be_queued(call->command))
+        return command_reject(problem, "ERR Command not allowed inside a transaction");
+    if (transaction->is_aborted)
         return true;
-    }
-    if (!session->refuses_until_exec || is_one_of(name, "QUIT", "RESET"))
+    uint64_t bytes = bytes_with(transaction, call);
+    if (bytes > session->limits.request_bytes_max ||
+        transaction->word_count + call->count > SESSION_ARGUMENTS_MAX) {
+        put_too_large(session, problem);
         return false;
-    resp_put_error(reply, "ERR nothing was done: MULTI was refused, and everything behind it is "
-                          "until EXEC or DISCARD");
+    }
+    if (!node_has_room(session, bytes))
+        return command_reject(problem, "BUSY nothing was done, ask again later: other "
+                                       "transactions take all memory that this node has for them");
+    struct footprint footprint;
+    command_footprint(call, &footprint);
+    transaction_queue(transaction, call, &footprint);
     return true;
 }

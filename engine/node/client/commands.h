@@ -1,27 +1,30 @@
 /* commands: everything that clients may ask for, a row each, sorted by name.
  *
  *     ANSWERS(PING, command_ping, ...)                   writes its reply at once
- *     ASKS(GET, command_read, command_put_value, ...)    submits an operation to the coordinator;
+ *     ASKS(DMAP, command_map, command_put_map, ...)      submits an operation to the coordinator;
  *                                                        writes the reply when it has ended well
  *     GATHERS(MGET, command_put_values, ...)             the same with an operation for each key
+ *     STEPS(TTL, command_look, command_show_ttl, ...)    is one step on one key (update.h): makes
+ *                                                        the step, and the reply from its result
  *
  * A new command is a row here and a function in the command_*.c of its kind. The row declares the
  * function; what it has to look like stands in command_table.h. Behind the functions come
  *
  *     when       READS or WRITES its keys; WAITS until all earlier commands of its connection have
- *                their answer; is OPEN to clients that have not logged in; has SECRET arguments
+ *                their answer; is OPEN to clients that have not logged in; has SECRET arguments;
+ *                is NEVER_QUEUED after MULTI
  *     class      the right that it needs, beside the keys that it names: READ, WRITE, ADMIN, or
  *                none for ANY user. ADMIN_BUT lists subcommands for any user, so that a new one is
  *                for administrators. ADMIN_POLLED lists those that are logged only now and then
  *     arity      words, the name included; -n: at least n
- *     words      what they are: NO_KEYS, KEY, KEYS, KEY_VALUE, KEY_CONTEXT_VALUE, KEYS_AND_VALUES
+ *     words      what they are: NO_KEYS, KEY, KEYS, KEY_VALUE, KEY_WORD_VALUE, KEYS_AND_VALUES
  *     group, since, summary      for the command COMMAND; since: the version of Redis, or of Dunlin
  *                                for its own commands
  */
 #ifndef DUNLIN_NODE_COMMANDS_H
 #define DUNLIN_NODE_COMMANDS_H
 
-#define COMMANDS(ANSWERS, ASKS, GATHERS)                                                           \
+#define COMMANDS(ANSWERS, ASKS, GATHERS, STEPS)                                                    \
     ANSWERS(ACL, command_acl, WAITS | SECRET, ADMIN_BUT("WHOAMI"), -2, NO_KEYS, "server", "6.0.0", \
             "Shows the users.")                                                                    \
     ANSWERS(AUTH, command_auth, WAITS | OPEN | SECRET, ANY, -2, NO_KEYS, "connection", "1.0.0",    \
@@ -49,25 +52,49 @@
          "server", "0.1.0", "Makes, lists and removes checkpoints of this node's store.")          \
     ASKS(DDEL, command_causal_write, command_put_context, WRITES, WRITE, -3, KEY, "causal",        \
          "0.1.0", "Deletes what the context covers and returns the new context.")                  \
+    STEPS(DECR, command_decrement, command_show_sum, WRITES, READ_WRITE, 2, KEY, "string",         \
+          "1.0.0", "Subtracts one from a counter.")                                                \
+    STEPS(DECRBY, command_decrement, command_show_sum, WRITES, READ_WRITE, 3, KEY, "string",       \
+          "1.0.0", "Subtracts a number from a counter.")                                           \
     GATHERS(DEL, command_put_count, WRITES, WRITE, -2, KEYS, "generic", "1.0.0", "Deletes keys.")  \
     ASKS(DGET, command_causal_read, command_put_siblings, READS, READ, -2, KEY, "causal", "0.1.0", \
          "Returns a context and every concurrent value of a key.")                                 \
+    ANSWERS(DISCARD, command_discard, NEVER_QUEUED, ANY, 1, NO_KEYS, "transactions", "2.0.0",      \
+            "Forgets the queued commands.")                                                        \
     ASKS(DLOCAL, command_local, command_put_held, READS, READ, 2, KEY, "causal", "0.1.0",          \
          "Returns what this node's own replica holds under a key.")                                \
     ASKS(DMAP, command_map, command_put_map, WAITS, ADMIN_POLLED(""), -1, NO_KEYS, "cluster",      \
          "0.1.0", "Returns the cluster's map, or asks the members to agree on the next one.")      \
     ASKS(DPROBE, command_probe, command_put_times, WAITS, ADMIN_POLLED("PEERS DISK"), 2, NO_KEYS,  \
          "server", "0.1.0", "Measures how long other members or this node's disk take.")           \
-    ASKS(DSET, command_causal_write, command_put_context, WRITES, WRITE, -4, KEY_CONTEXT_VALUE,    \
+    ASKS(DSET, command_causal_write, command_put_context, WRITES, WRITE, -4, KEY_WORD_VALUE,       \
          "causal", "0.1.0", "Replaces what the context covers and returns the new context.")       \
     ANSWERS(ECHO, command_echo, 0, ANY, 2, NO_KEYS, "connection", "1.0.0",                         \
             "Returns its argument.")                                                               \
+    ASKS(EXEC, command_exec, command_put_ok, NEVER_QUEUED, ANY, 1, NO_KEYS, "transactions",        \
+         "1.2.0", "Runs the queued commands, as one step for each key.")                           \
     GATHERS(EXISTS, command_put_count, READS, READ, -2, KEYS, "generic", "1.0.0",                  \
             "Counts how many of the keys exist.")                                                  \
-    ASKS(GET, command_read, command_put_value, READS, READ, 2, KEY, "string", "1.0.0",             \
-         "Returns the value of a key.")                                                            \
+    STEPS(EXPIRE, command_expire, command_show_done, WRITES, WRITE, -3, KEY, "generic", "1.0.0",   \
+          "Lets a key expire in so many seconds.")                                                 \
+    STEPS(EXPIREAT, command_expireat, command_show_done, WRITES, WRITE, -3, KEY, "generic",        \
+          "1.2.0", "Lets a key expire at a time in seconds since 1970.")                           \
+    STEPS(EXPIRETIME, command_look, command_show_expiretime, READS, READ, 2, KEY, "generic",       \
+          "7.0.0", "Returns when a key expires, in seconds since 1970.")                           \
+    STEPS(GET, command_get, command_show_value, READS, READ, 2, KEY, "string", "1.0.0",            \
+          "Returns the value of a key.")                                                           \
+    STEPS(GETDEL, command_getdel, command_show_value, WRITES, READ_WRITE, 2, KEY, "string",        \
+          "6.2.0", "Returns the value of a key, and deletes it.")                                  \
+    STEPS(GETEX, command_getex, command_show_getex, WRITES, READ_WRITE, -2, KEY, "string",         \
+          "6.2.0", "Returns the value of a key, and changes its deadline.")                        \
+    STEPS(GETSET, command_getset, command_show_value, WRITES, READ_WRITE, 3, KEY_VALUE, "string",  \
+          "1.0.0", "Returns the value of a key, and sets another.")                                \
     ANSWERS(HELLO, command_hello, WAITS | OPEN | SECRET, ANY, -1, NO_KEYS, "connection", "6.0.0",  \
             "Chooses the protocol version and describes the server.")                              \
+    STEPS(INCR, command_increment, command_show_sum, WRITES, READ_WRITE, 2, KEY, "string",         \
+          "1.0.0", "Adds one to a counter.")                                                       \
+    STEPS(INCRBY, command_increment, command_show_sum, WRITES, READ_WRITE, 3, KEY, "string",       \
+          "1.0.0", "Adds a number to a counter.")                                                  \
     ANSWERS(INFO, command_info, WAITS, ANY, -1, NO_KEYS, "server", "1.0.0",                        \
             "Returns figures about this node.")                                                    \
     ANSWERS(LASTSAVE, command_lastsave, WAITS, ADMIN, 1, NO_KEYS, "server", "1.0.0",               \
@@ -76,35 +103,51 @@
             "Returns the values of several keys.")                                                 \
     GATHERS(MSET, command_put_ok, WRITES, WRITE, -3, KEYS_AND_VALUES, "string", "1.0.1",           \
             "Sets several keys, each by itself.")                                                  \
+    ANSWERS(MULTI, command_multi, NEVER_QUEUED, ANY, 1, NO_KEYS, "transactions", "1.2.0",          \
+            "Queues the following commands until EXEC.")                                           \
+    STEPS(PERSIST, command_persist, command_show_done, WRITES, WRITE, 2, KEY, "generic", "2.2.0",  \
+          "Removes the deadline of a key.")                                                        \
+    STEPS(PEXPIRE, command_pexpire, command_show_done, WRITES, WRITE, -3, KEY, "generic", "2.6.0", \
+          "Lets a key expire in so many milliseconds.")                                            \
+    STEPS(PEXPIREAT, command_pexpireat, command_show_done, WRITES, WRITE, -3, KEY, "generic",      \
+          "2.6.0", "Lets a key expire at a time in milliseconds since 1970.")                      \
+    STEPS(PEXPIRETIME, command_look, command_show_pexpiretime, READS, READ, 2, KEY, "generic",     \
+          "7.0.0", "Returns when a key expires, in milliseconds since 1970.")                      \
     ANSWERS(PING, command_ping, 0, ANY, -1, NO_KEYS, "connection", "1.0.0", "Returns PONG.")       \
-    ASKS(PTTL, command_read, command_put_ttl, READS, READ, 2, KEY, "generic", "2.6.0",             \
-         "Returns -1 for a key that exists, -2 for one that does not.")                            \
-    ANSWERS(QUIT, command_quit, WAITS | OPEN, ANY, -1, NO_KEYS, "connection", "1.0.0",             \
-            "Closes the connection.")                                                              \
+    STEPS(PSETEX, command_psetex, command_show_set, WRITES, WRITE, 4, KEY_WORD_VALUE, "string",    \
+          "2.6.0", "Sets a value that expires in so many milliseconds.")                           \
+    STEPS(PTTL, command_look, command_show_pttl, READS, READ, 2, KEY, "generic", "2.6.0",          \
+          "Returns the milliseconds until a key expires.")                                         \
+    ANSWERS(QUIT, command_quit, WAITS | OPEN | NEVER_QUEUED, ANY, -1, NO_KEYS, "connection",       \
+            "1.0.0", "Closes the connection.")                                                     \
     ANSWERS(READONLY, command_nothing, 0, ANY, 1, NO_KEYS, "cluster", "3.0.0",                     \
             "Does nothing: every node answers reads of every key.")                                \
     ANSWERS(READWRITE, command_nothing, 0, ANY, 1, NO_KEYS, "cluster", "3.0.0",                    \
             "Does nothing: every node answers reads of every key.")                                \
-    ANSWERS(RESET, command_reset, WAITS | OPEN, ANY, 1, NO_KEYS, "connection", "6.2.0",            \
-            "Makes the connection as it was when it was new.")                                     \
+    ANSWERS(RESET, command_reset, WAITS | OPEN | NEVER_QUEUED, ANY, 1, NO_KEYS, "connection",      \
+            "6.2.0", "Makes the connection as it was when it was new.")                            \
     ASKS(SAVE, command_save, command_put_ok, WAITS, ADMIN, 1, NO_KEYS, "server", "1.0.0",          \
          "Makes a checkpoint of this node's store and answers when it is complete.")               \
     ASKS(SCAN, command_scan, command_put_keys, WAITS | READS, READ, -2, NO_KEYS, "generic",        \
          "2.8.0", "Walks over the keys that this node lists.")                                     \
     ANSWERS(SELECT, command_select, 0, ANY, 2, NO_KEYS, "connection", "1.0.0",                     \
             "Accepts database 0, the only one.")                                                   \
-    ASKS(SET, command_set, command_put_ok, WRITES, WRITE, -3, KEY_VALUE, "string", "1.0.0",        \
-         "Sets the value of a key.")                                                               \
+    STEPS(SET, command_set, command_show_set, WRITES, WRITE, -3, KEY_VALUE, "string", "1.0.0",     \
+          "Sets the value of a key.")                                                              \
+    STEPS(SETEX, command_setex, command_show_set, WRITES, WRITE, 4, KEY_WORD_VALUE, "string",      \
+          "2.0.0", "Sets a value that expires in so many seconds.")                                \
+    STEPS(SETNX, command_setnx, command_show_done, WRITES, WRITE, 3, KEY_VALUE, "string", "1.0.0", \
+          "Sets the value of a key that does not exist.")                                          \
     ANSWERS(SLOWLOG, command_slowlog, WAITS, ADMIN_POLLED("GET LEN"), -2, NO_KEYS, "server",       \
             "2.2.12", "Shows the latest slow commands.")                                           \
-    ASKS(STRLEN, command_read, command_put_length, READS, READ, 2, KEY, "string", "2.2.0",         \
-         "Returns the length of a value.")                                                         \
+    STEPS(STRLEN, command_get, command_show_length, READS, READ, 2, KEY, "string", "2.2.0",        \
+          "Returns the length of a value.")                                                        \
     ANSWERS(TIME, command_time, 0, ANY, 1, NO_KEYS, "server", "2.6.0",                             \
             "Returns this node's time of day.")                                                    \
-    ASKS(TTL, command_read, command_put_ttl, READS, READ, 2, KEY, "generic", "1.0.0",              \
-         "Returns -1 for a key that exists, -2 for one that does not.")                            \
-    ASKS(TYPE, command_read, command_put_type, READS, READ, 2, KEY, "generic", "1.0.0",            \
-         "Returns string for a key that exists, none for one that does not.")                      \
+    STEPS(TTL, command_look, command_show_ttl, READS, READ, 2, KEY, "generic", "1.0.0",            \
+          "Returns the seconds until a key expires.")                                              \
+    STEPS(TYPE, command_look, command_show_type, READS, READ, 2, KEY, "generic", "1.0.0",          \
+          "Returns string for a key that exists, none for one that does not.")                     \
     GATHERS(UNLINK, command_put_count, WRITES, WRITE, -2, KEYS, "generic", "4.0.0",                \
             "Deletes keys, as DEL.")                                                               \
     ANSWERS(UNWATCH, command_nothing, 0, ANY, 1, NO_KEYS, "transactions", "2.2.0",                 \

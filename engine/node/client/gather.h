@@ -8,7 +8,7 @@
  * The first words are submitted straight from the client's bytes. Only when the bound is reached
  * are the others copied, because those bytes are gone when the call returns.
  *
- * The struct is plain: command_multi.c, which gives it its meaning, fills and reads it.
+ * The struct is plain: command_multi.c and command_exec.c fill and read it.
  */
 #ifndef DUNLIN_NODE_GATHER_H
 #define DUNLIN_NODE_GATHER_H
@@ -45,6 +45,10 @@ struct gather {
     uint32_t part_capacity;
     struct buffer values;
 };
+
+static inline bool gather_is_at_bound(const struct gather *gather) {
+    return gather->submitted - gather->finished >= GATHER_UNDER_WAY_MAX;
+}
 
 struct gather *gather_create(void);
 /* Null is fine. */

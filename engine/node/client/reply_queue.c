@@ -2,6 +2,7 @@
 
 #include "engine/base/memory.h"
 #include "engine/node/client/gather.h"
+#include "engine/node/client/transaction.h"
 
 void reply_queue_init(struct reply_queue *queue, uint32_t slots_max) {
     CHECK(slots_max > 0);
@@ -14,6 +15,7 @@ void reply_queue_deinit(struct reply_queue *queue) {
         buffer_deinit(&queue->slots[i].key);
         buffer_deinit(&queue->slots[i].excerpt);
         gather_destroy(queue->slots[i].gather);
+        transaction_destroy(queue->slots[i].transaction);
     }
     memory_release(queue->slots);
     *queue = (struct reply_queue){0};

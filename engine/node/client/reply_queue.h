@@ -26,7 +26,7 @@
 #ifndef DUNLIN_NODE_REPLY_QUEUE_H
 #define DUNLIN_NODE_REPLY_QUEUE_H
 
-#include "engine/base/bytes.h"
+#include "engine/data/update.h"
 #include "engine/node/client/command_table.h"
 #include "engine/node/core/budget.h"
 
@@ -47,6 +47,7 @@ struct footprint {
 };
 
 struct gather;
+struct transaction;
 
 /* Of the node's memory, until the reply is known. */
 struct reply_claim {
@@ -65,9 +66,13 @@ struct reply_slot {
     struct reply_claim claim;
     bool reads_large; /* a large answer is under way */
     struct buffer reply;
-    struct buffer key;     /* of a causal command; of a scan its pattern */
-    uint64_t detail;       /* what else the command must remember until it completes */
-    struct gather *gather; /* of a command with many operations; kept for the next one */
+    struct buffer key;               /* of a causal command; of a scan its pattern */
+    uint64_t detail;                 /* what else the command must remember until it completes */
+    struct gather *gather;           /* of a command with many operations; kept for the next one */
+    struct transaction *transaction; /* of an EXEC, until its reply is known */
+    /* Of a step on one key: the step without its value, and when it was made. */
+    struct update_step step;
+    struct wall_time now;
 };
 
 /* Begins as the zero value, then reply_queue_init(). */

@@ -40,6 +40,7 @@ static void count_unanswered(struct session *session) {
 void session_destroy(struct session *session) {
     count_unanswered(session);
     session_release_room(session);
+    transaction_destroy(session->transaction);
     resp_parser_deinit(&session->parser);
     reply_queue_deinit(&session->queue);
     buffer_deinit(&session->input);

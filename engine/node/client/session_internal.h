@@ -16,6 +16,7 @@
 #include "engine/node/client/resp_parser.h"
 #include "engine/node/client/session.h"
 #include "engine/node/client/session_node.h"
+#include "engine/node/client/transaction.h"
 #include "engine/node/core/budget.h"
 
 enum {
@@ -44,10 +45,10 @@ enum {
     SESSION_SLOWEST_INPUT_SECOND = 32 << 10,
 };
 
-/* A read whose answer has more bytes than it had room for. */
+/* A read or an update whose object has more bytes than it had room for. */
 struct large_read {
-    struct operation operation; /* its key is the one here */
-    struct buffer key;
+    struct operation operation; /* its key and its value are the ones here */
+    struct buffer key;          /* and behind it the steps of an update */
     uint64_t bytes;
 };
 
@@ -83,11 +84,11 @@ struct session {
     enum resp_version protocol;
     const struct user_config *user; /* null: not logged in */
     bool login_has_waited;
-    bool is_running;         /* commands are being read or completed: do not begin again */
-    bool replies_off;        /* CLIENT REPLY OFF */
-    bool skips_next;         /* CLIENT REPLY SKIP */
-    bool input_has_ended;    /* the client has closed its sending side */
-    bool refuses_until_exec; /* a MULTI was refused, and so is what belongs to it */
+    bool is_running;                 /* commands are being read or completed: do not begin again */
+    bool replies_off;                /* CLIENT REPLY OFF */
+    bool skips_next;                 /* CLIENT REPLY SKIP */
+    bool input_has_ended;            /* the client has closed its sending side */
+    struct transaction *transaction; /* between MULTI and EXEC; else null */
 
     struct resp_parser parser;
     struct resp_limits limits;
@@ -109,7 +110,7 @@ struct session {
     /* session_room.c: what it takes of the node's budget */
     uint64_t claimed[BUDGET_ROOMS];
     uint64_t gathered; /* values of an MGET that is not complete */
-    uint64_t counted_pieces, counted_slack, counted_replies;
+    uint64_t counted_pieces, counted_slack, counted_queued, counted_replies;
     uint64_t input_room; /* bytes that the present request may have; 0: little */
     bool is_served, waits_for_input, input_is_served;
     bool is_partial; /* the request at hand has not arrived in full */
@@ -133,7 +134,8 @@ struct call {
     uint32_t count;
     struct reply_slot *slot;
     uint64_t sequence;
-    uint32_t ended; /* which of its operations */
+    uint32_t ended;                        /* which of its operations */
+    const struct transaction *transaction; /* of an EXEC that has not begun */
 };
 
 /* --- session_room.c --- */

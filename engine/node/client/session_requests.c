@@ -24,11 +24,29 @@ static void reply_to_malformed(struct session *session) {
     session_close_reply(session, slot);
 }
 
-static void reply_to_refused(struct session *session) {
+/* The error is in the session's scratch buffer. `command` may be null. */
+static void reject(struct session *session, const struct command *command) {
     struct reply_slot *slot = open_plain_slot(session);
-    struct buffer *out = session_open_reply(session, slot);
-    command_put_refusal(out, session,
+    slot->rejected = command;
+    command_put_rejection(session, command, buffer_bytes(&session->scratch),
+                          session_open_reply(session, slot));
+    session_close_reply(session, slot);
+}
+
+static void reply_to_refused(struct session *session) {
+    buffer_clear(&session->scratch);
+    command_put_refusal(&session->scratch, session,
                         session->user != NULL ? session->parser.refusal : RESP_NOT_ALLOWED_YET);
+    reject(session, NULL);
+}
+
+static void queue_command(struct session *session, const struct call *call) {
+    if (!command_queue(session, call, &session->scratch)) {
+        reject(session, call->command);
+        return;
+    }
+    struct reply_slot *slot = open_plain_slot(session);
+    resp_put_status(session_open_reply(session, slot), "QUEUED");
     session_close_reply(session, slot);
 }
 
@@ -70,6 +88,8 @@ static bool login_has_to_wait(struct session *session, const struct call *call) 
 /* Begins a command unless it has to wait for an earlier one. */
 static bool begin_command(struct session *session, struct call *call) {
     struct footprint footprint;
+    if (call->command->ask == command_exec)
+        call->transaction = session->transaction;
     command_footprint(call, &footprint);
     struct reply_queue *queue = &session->queue;
     if ((call->command->flags & COMMAND_WAITS) != 0 && reply_queue_count(queue) > 0) {
@@ -110,17 +130,15 @@ static bool begin_request(struct session *session) {
     call.command = command_find(call.words[0]);
     struct buffer *problem = &session->scratch;
     buffer_clear(problem);
-    if (!command_transaction_refuses(session, &call, problem) &&
-        command_may_run(session, &call, problem))
+    bool may_run = command_may_run(session, &call, problem);
+    if (may_run && !command_is_queued(session, call.command))
         return begin_command(session, &call);
-    if (command_is_http(&call)) {
+    if (may_run)
+        queue_command(session, &call);
+    else if (command_is_http(&call))
         end_web_page(session);
-        return true;
-    }
-    struct reply_slot *slot = open_plain_slot(session);
-    slot->rejected = call.command;
-    buffer_append(session_open_reply(session, slot), buffer_bytes(problem));
-    session_close_reply(session, slot);
+    else
+        reject(session, call.command);
     return true;
 }
 

@@ -16,6 +16,8 @@ static struct budget *budget_of(const struct session *session) {
 static uint64_t room_of(const struct call *call) {
     if (call->command->answer != NULL)
         return 0;
+    if (call->transaction != NULL)
+        return transaction_room(call->transaction);
     if ((call->command->flags & COMMAND_WRITES) != 0) {
         uint64_t bytes = 0;
         for (uint32_t i = 1; i < call->count; i++)
@@ -33,6 +35,8 @@ static uint64_t room_of(const struct call *call) {
 
 static enum budget_room_kind kind_of(const struct call *call, uint64_t bytes) {
     bool writes = (call->command->flags & COMMAND_WRITES) != 0;
+    if (call->transaction != NULL)
+        return call->transaction->queued.size > OPERATION_ROOM_SMALL ? BUDGET_WRITES : BUDGET_SMALL;
     return writes && bytes > OPERATION_ROOM_SMALL ? BUDGET_WRITES : BUDGET_SMALL;
 }
 
@@ -73,6 +77,7 @@ void session_keep_large(struct session *session, uint64_t tag,
     struct large_read read = {.operation = *result->again, .bytes = result->bytes};
     read.operation.tag = tag;
     buffer_append(&read.key, result->again->key);
+    buffer_append(&read.key, result->again->value);
     size_t place = larges->count++;
     for (; place > larges->first && larges->waiting[place - 1].operation.tag > tag; place--)
         larges->waiting[place] = larges->waiting[place - 1];
@@ -128,7 +133,9 @@ static void begin_large(struct session *session) {
     larges->running_bytes += read.bytes;
     reply_queue_slot(&session->queue, read.operation.tag >> SESSION_TAG_BITS)->reads_large = true;
     session->claimed[BUDGET_LARGE] += read.bytes;
-    read.operation.key = buffer_bytes(&read.key);
+    size_t key_size = read.operation.key.size;
+    read.operation.key = bytes_slice(buffer_bytes(&read.key), 0, key_size);
+    read.operation.value = bytes_slice(buffer_bytes(&read.key), key_size, read.key.size - key_size);
     read.operation.link = session->link;
     /* It may have grown meanwhile. */
     read.operation.room = read.bytes + read.bytes / 4 + OPERATION_ROOM_SMALL;
@@ -196,6 +203,8 @@ void session_count(struct session *session) {
         session->owes_since = node_now(session->node);
     budget_recount(&budget->pieces, &session->counted_pieces, pieces);
     budget_recount(&budget->slack, &session->counted_slack, reply_queue_slack(&session->queue));
+    budget_recount(&budget->queued, &session->counted_queued,
+                   session->transaction == NULL ? 0 : session->transaction->queued.capacity);
     budget_recount(&budget->replies, &session->counted_replies, replies_held(session));
 }
 
@@ -209,6 +218,7 @@ void session_release_room(struct session *session) {
     budget_give(budget, BUDGET_INPUT, session->input_room);
     budget_recount(&budget->pieces, &session->counted_pieces, 0);
     budget_recount(&budget->slack, &session->counted_slack, 0);
+    budget_recount(&budget->queued, &session->counted_queued, 0);
     budget_recount(&budget->replies, &session->counted_replies, 0);
     for (size_t i = session->larges.first; i < session->larges.count; i++)
         buffer_deinit(&session->larges.waiting[i].key);

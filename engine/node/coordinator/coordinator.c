@@ -64,7 +64,8 @@ static enum peer_status peer_status_of(enum operation_status status) {
 
 static void count_failure(struct node *node, const struct request *request,
                           enum operation_status status) {
-    bool is_put = request->kind == REQUEST_PUT || request->kind == REQUEST_HANDED_PUT;
+    bool is_put = request->kind == REQUEST_PUT || request->kind == REQUEST_HANDED_PUT ||
+                  request_is_update(request);
     if (!is_put)
         node->figures.reads_failed++;
     else if (status == OPERATION_IN_DOUBT)
@@ -75,7 +76,15 @@ static void count_failure(struct node *node, const struct request *request,
 
 void coordinator_fail(struct node *node, struct request *request, enum operation_status status,
                       const char *reason) {
+    if (request->stage == STAGE_UNCHANGED && status == OPERATION_IN_DOUBT)
+        status = OPERATION_UNAVAILABLE;
     count_failure(node, request, status);
+    if (request->from_peer && request_is_update(request)) {
+        update_reply(node, request,
+                     &(struct peer_message){.status = peer_status_of(status),
+                                            .payload = bytes_of_text(reason)});
+        return;
+    }
     if (request->from_peer) {
         struct peer_message reply = {
             .kind = PEER_PUT_REPLY, .request = request->tag, .status = peer_status_of(status)};
@@ -143,6 +152,8 @@ struct request *coordinator_acquire(struct node *node, const struct request *pla
     request->centres = plan->centres;
     memcpy(request->sides, plan->sides, sizeof request->sides);
     request->must_hold = plan->must_hold;
+    request->needs_majority = plan->needs_majority;
+    request->deadline = operation->deadline;
     request->n = plan->n;
     request->r = plan->r;
     request->w = plan->w;
@@ -161,6 +172,8 @@ struct request *coordinator_acquire(struct node *node, const struct request *pla
 }
 
 static bool fallback_is_usable(struct node *node, const struct request *request, uint32_t member) {
+    if (request->needs_majority)
+        return false;
     /* A read may be coordinated by a node that is itself a fallback. */
     if (is_self(node, member))
         return request->kind == REQUEST_GET;
@@ -215,7 +228,8 @@ void node_submit(struct node *node, const struct operation *operation) {
     }
     const char *refusal = settings_match_refusal(node);
     bool is_local = operation->kind != OPERATION_GET && operation->kind != OPERATION_PUT &&
-                    operation->kind != OPERATION_DELETE && operation->kind != OPERATION_SCAN;
+                    operation->kind != OPERATION_DELETE && operation->kind != OPERATION_UPDATE &&
+                    operation->kind != OPERATION_SCAN;
     if (refusal != NULL && !is_local) {
         coordinator_fail_operation(node, operation, OPERATION_UNAVAILABLE, refusal);
         return;
@@ -227,6 +241,9 @@ void node_submit(struct node *node, const struct operation *operation) {
     case OPERATION_PUT:
     case OPERATION_DELETE:
         coordinator_put(node, operation);
+        return;
+    case OPERATION_UPDATE:
+        coordinator_update(node, operation);
         return;
     case OPERATION_LOCAL:
         coordinator_local(node, operation);

@@ -7,6 +7,7 @@
  *           mint here (no space: hand over) --> own log --> write to the other n - 1
  *                --> w acknowledgements --> answer --> hints
  *           not strict, and one of them held something newer: once more, as a later write
+ *     update:  to the first owner --> read as a get --> apply --> replicate as a put
  *
  * Where one of the first n cannot be reached, or has no space, and the keyspace is sloppy, the next
  * usable host of the preference list stands in for it.
@@ -55,14 +56,16 @@ void coordinator_add_member(struct node *node, uint32_t member);
 /* Between two steps. */
 void coordinator_check(const struct node *node);
 
-/* Clients' sessions ask by node_submit(), see operation.h. This is a put that another node hands
- * over. */
+/* Clients' sessions ask by node_submit(), see operation.h. These are a put and an update that
+ * another node hands over. */
 void coordinator_put_for_peer(struct node *node, struct link_id link,
                               const struct peer_message *message);
+void coordinator_update_for_peer(struct node *node, struct link_id link,
+                                 const struct peer_message *message);
 
 /* --- what a request waits for. One that is gone is not missed. */
 
-/* PEER_PUT_REPLY, PEER_WRITE_REPLY or PEER_READ_REPLY. */
+/* PEER_PUT_REPLY, PEER_UPDATE_REPLY, PEER_WRITE_REPLY or PEER_READ_REPLY. */
 void coordinator_on_reply(struct node *node, uint32_t member, const struct peer_message *message);
 /* This node's own replica has answered. Without an origin, it has not yet. */
 void coordinator_answered(struct node *node, const struct replica_answer *answer);

@@ -53,12 +53,16 @@ void coordinator_owners_changed(struct node *node, uint64_t former) {
                           request->kind != REQUEST_SCAN && request->phase != REQUEST_ANSWERED;
         if (!has_owners || node->history[request->partition].since <= former)
             continue;
-        if (request->kind == REQUEST_GET) {
+        if (request->kind == REQUEST_GET && !request_is_update(request)) {
             read_anew(node, request);
             continue;
         }
         bool was_durable = request->dw > 0;
         replan(node, request);
+        if (request->stage == STAGE_UNAPPLIED) {
+            update_anew(node, request);
+            continue;
+        }
         if (!was_durable && request->dw > 0)
             coordinator_put_demand_syncs(node, request);
         if (request->kind == REQUEST_PUT)

@@ -31,6 +31,20 @@ static void check_slots(const struct request *request) {
         check_answers(request);
 }
 
+/* An update is applied at most once, by a node that has read first and has given it to no other. */
+static void check_update(const struct request *request) {
+    bool is_own_phase = request->phase == REQUEST_ROUTING || request->phase == REQUEST_DELEGATED ||
+                        request->phase == REQUEST_APPLYING;
+    CHECK(is_own_phase == (request->kind == REQUEST_UPDATE));
+    CHECK((request->kind == REQUEST_PUT) == (request->stage != STAGE_UNAPPLIED));
+    CHECK(request->kind != REQUEST_GET || request->phase == REQUEST_COLLECTING);
+    CHECK((request->stage == STAGE_APPLIED) == (request->dot.counter != 0));
+    CHECK(request->phase != REQUEST_DELEGATED ||
+          (!request->from_peer && request->slot_count == 1 && request_asked_count(request) == 1));
+    CHECK(request->phase != REQUEST_APPLYING || request->self_is_reader);
+    CHECK(!request->needs_majority || request->slot_count <= request->n);
+}
+
 /* A client is told that nothing was written only while no copy can exist. */
 static void check_stage(const struct request *request) {
     bool is_handed = request->phase == REQUEST_HANDED || request->phase == REQUEST_AWAITING_MAP;
@@ -57,7 +71,10 @@ static void check_request(const struct request *request, struct counted *counted
     counted->tails += request->phase == REQUEST_ANSWERED;
     counted->under_way += request->phase != REQUEST_ANSWERED;
     check_slots(request);
-    check_stage(request);
+    if (request_is_update(request))
+        check_update(request);
+    else
+        check_stage(request);
 }
 
 static const struct request *place(const struct request_pool *pool, uint32_t reference) {

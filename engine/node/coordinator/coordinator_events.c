@@ -43,6 +43,8 @@ void coordinator_on_reply(struct node *node, uint32_t member, const struct peer_
         write_query_take(node, request, member, message->status, message->at);
     else if (message->kind == PEER_PUT_REPLY && request->kind == REQUEST_HANDED_PUT)
         coordinator_hand_reply(node, request, member, message);
+    else if (message->kind == PEER_UPDATE_REPLY)
+        update_take_reply(node, request, member, message);
 }
 
 void coordinator_answered(struct node *node, const struct replica_answer *answer) {
@@ -85,6 +87,9 @@ void coordinator_member_lost(struct node *node, uint32_t member) {
         case REQUEST_HANDED_PUT:
             coordinator_hand_lost(node, request, member);
             break;
+        case REQUEST_UPDATE:
+            update_lost(node, request, member);
+            break;
         case REQUEST_LOCAL:
         case REQUEST_SCAN:
             break;
@@ -114,6 +119,9 @@ static void expire(struct node *node, struct request *request) {
     case REQUEST_HANDED_PUT:
         coordinator_hand_expire(node, request);
         break;
+    case REQUEST_UPDATE:
+        update_expire(node, request);
+        break;
     case REQUEST_LOCAL:
     case REQUEST_SCAN:
         coordinator_fail(node, request, OPERATION_UNAVAILABLE, "the disk did not answer in time");
@@ -138,6 +146,10 @@ void coordinator_wake(struct node *node, uint64_t number) {
     switch (request->kind) {
     case REQUEST_PUT:
         coordinator_put_wake(node, request);
+        break;
+    case REQUEST_UPDATE:
+        if (request->phase == REQUEST_APPLYING)
+            update_apply(node, request);
         break;
     case REQUEST_LOCAL:
         coordinator_local_wake(node, request);

@@ -22,7 +22,7 @@ static void append_nodes(const struct node *node, const struct request *request,
 }
 
 /* Lives as long as the effects of this step. */
-static const char *keep(struct node *node, struct buffer *text) {
+const char *coordinator_keep_text(struct node *node, struct buffer *text) {
     buffer_put_u8(text, 0);
     struct bytes kept = arena_copy(&node->effects->arena, buffer_bytes(text));
     buffer_deinit(text);
@@ -35,13 +35,13 @@ const char *coordinator_too_few(struct node *node, struct bytes centre) {
         return "";
     text_append(&reason, "too few in data centre ");
     text_append_quoted(&reason, centre, NODE_NAME_MAX);
-    return keep(node, &reason);
+    return coordinator_keep_text(node, &reason);
 }
 
 const char *coordinator_full_nodes(struct node *node, const struct request *request) {
     struct buffer nodes = {0};
     append_nodes(node, request, &nodes);
-    return keep(node, &nodes);
+    return coordinator_keep_text(node, &nodes);
 }
 
 const char *coordinator_doubt(struct node *node, const struct request *request) {
@@ -51,5 +51,5 @@ const char *coordinator_doubt(struct node *node, const struct request *request) 
         text_append(&reason, ": no space is left on the disk ");
         append_nodes(node, request, &reason);
     }
-    return keep(node, &reason);
+    return coordinator_keep_text(node, &reason);
 }

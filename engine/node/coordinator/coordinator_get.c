@@ -98,22 +98,22 @@ static void finish(struct node *node, struct request *request) {
 }
 
 /* Whether a client who is answered now is given a value. */
-static bool has_live_value(const struct request *request) {
+static bool has_live_value(const struct node *node, const struct request *request) {
     struct object object;
     return request->object.size > 0 && object_decode(buffer_bytes(&request->object), &object) &&
-           object_live_count(&object) > 0;
+           object_exists(&object, node->wall);
 }
 
 /* A stand-in counts only when no owner is waited for, or the hedge has passed, because an owner may
  * know better. */
-static bool has_quorum(const struct request *request) {
+static bool has_quorum(const struct node *node, const struct request *request) {
     if (quorum_of_read_is_met(request, false))
         return true;
     bool waits_for_owner = false;
     for (uint32_t i = 0; i < request->n; i++)
         waits_for_owner = waits_for_owner || request->slots[i].state == SLOT_ASKED;
     return (!waits_for_owner || request_is_hedged(request)) &&
-           quorum_of_read_is_met(request, true) && has_live_value(request);
+           quorum_of_read_is_met(request, true) && has_live_value(node, request);
 }
 
 static bool awaits_repairs(const struct request *request) {
@@ -134,10 +134,27 @@ static void repair(struct node *node, struct request *request) {
         answer(node, request);
 }
 
+/* The owner's own answer must be part of what an update has read: the merge of answers is what
+ * finds a value in its store that the others have deleted and forgotten. */
+static void judge_update(struct node *node, struct request *request) {
+    bool has_own = false;
+    for (uint32_t i = 0; i < request->n; i++)
+        has_own |= is_self(node, request->list[i]) && request->slots[i].state == SLOT_ANSWERED;
+    if (has_own && has_quorum(node, request))
+        update_has_read(node, request);
+    else if (request_asked_count(request) == 0)
+        update_pass_on(node, request, node->self, OPERATION_UNAVAILABLE,
+                       "too few owners of the key answered the read");
+}
+
 /* Looks at what has come in and does what follows from it. The request may be gone afterwards. */
 static void judge(struct node *node, struct request *request) {
     uint64_t number = request->number;
-    if (request->phase == REQUEST_COLLECTING && has_quorum(request)) {
+    if (request_is_update(request)) {
+        judge_update(node, request);
+        return;
+    }
+    if (request->phase == REQUEST_COLLECTING && has_quorum(node, request)) {
         if (must_repair_first(request) && request->object.size > 0)
             request_move(node, request, REQUEST_REPAIRING);
         else
@@ -276,7 +293,8 @@ static uint32_t usable_owners(struct node *node, const struct request *plan) {
     return places;
 }
 
-static bool enough_are_usable(struct node *node, const struct request *plan, struct bytes *centre) {
+bool coordinator_get_reaches_enough(struct node *node, const struct request *plan,
+                                    struct bytes *centre) {
     uint32_t owners = usable_owners(node, plan);
     uint32_t all = owners | coordinator_usable_fallbacks(node, plan);
     return quorum_of_read_is_near(node, plan, all, centre) && quorum_count(owners) >= plan->pr &&
@@ -293,6 +311,9 @@ static uint32_t count_replicas(const struct request *request) {
 /* With read repair, all of the first n are asked, so that each is seen and can be repaired;
  * without, only as many as are needed, unless the fastest of all are to answer. */
 static uint32_t how_many_to_ask(const struct node *node, const struct request *request) {
+    /* Its own answer is enough, and its write repairs the others. */
+    if (request_is_update(request) && request->r == 1 && request->pr <= 1)
+        return 1;
     if (node->config.read_repair || node->config.ask_all || must_repair_first(request))
         return count_replicas(request);
     return request->r > request->pr ? request->r : request->pr;
@@ -344,6 +365,16 @@ static void begin(struct node *node, struct request *request) {
     }
 }
 
+void coordinator_get_begin(struct node *node, struct request *request) {
+    request->kind = REQUEST_GET;
+    request_move(node, request, REQUEST_COLLECTING);
+    uint64_t number = request->number;
+    begin(node, request);
+    ask_self(node, request);
+    if (request->number == number)
+        judge(node, request);
+}
+
 /* One answer is enough and this node can give it: nothing need wait. */
 static bool is_answered_here(struct node *node, const struct request *plan) {
     bool single = plan->r == 1 && plan->pr <= 1 && !(must_repair_first(plan) && plan->w > 1);
@@ -362,7 +393,7 @@ void coordinator_get(struct node *node, const struct operation *operation) {
         return;
     }
     struct bytes centre = {0};
-    if (!enough_are_usable(node, &plan, &centre)) {
+    if (!coordinator_get_reaches_enough(node, &plan, &centre)) {
         MARK(node, READ_UNAVAILABLE);
         node->figures.reads_failed++;
         coordinator_fail_operation(
@@ -373,13 +404,8 @@ void coordinator_get(struct node *node, const struct operation *operation) {
     struct request *request = coordinator_acquire(node, &plan, REQUEST_GET, operation);
     if (request == NULL)
         return;
-    request_move(node, request, REQUEST_COLLECTING);
     request_start_timer(node, request, node->config.request_timeout);
-    uint64_t number = request->number;
-    begin(node, request);
-    ask_self(node, request);
-    if (request->number == number)
-        judge(node, request);
+    coordinator_get_begin(node, request);
 }
 
 /* A stand-in counts only for what it keeps, so a key that none keeps needs the owners. A read that

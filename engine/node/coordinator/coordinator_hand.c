@@ -10,11 +10,6 @@ enum { HAND_TRIES_MAX = 16 };
  * one timestamp count as one write. A put with a context would be its own sibling, so it is in
  * doubt. An owner whose own disk is full hands on what it was asked to coordinate. */
 
-static uint32_t milliseconds_left(const struct node *node, const struct request *request) {
-    uint64_t left = duration_between(node->now, request->expires).nanoseconds / 1000000;
-    return left == 0 ? 1 : left > UINT32_MAX ? UINT32_MAX : (uint32_t)left;
-}
-
 /* The owner plans a write by itself where numbers do not say all: for data centres, and while the
  * partition moves, when one number is to be met among the owners before and among the next ones. */
 static bool plans_by_itself(const struct node *node, const struct request *request) {
@@ -36,8 +31,9 @@ static bool send_put(struct node *node, struct request *request, uint32_t member
         .quorum = {.w = wishes ? request->wished.w : request->w,
                    .dw = wishes ? request->wished.dw : request->dw,
                    .pw = wishes ? request->wished.pw : request->pw,
-                   .timeout_milliseconds = milliseconds_left(node, request)},
+                   .timeout_milliseconds = request_milliseconds_left(node, request)},
         .at = request->at,
+        .deadline = request->deadline,
         .context = coordinator_put_context(request, &context),
     };
     if (request->stage == STAGE_UNORDERED) {

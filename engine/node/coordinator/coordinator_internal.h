@@ -13,6 +13,8 @@
  *     write_query.c              the first round trip of a strict write
  *     coordinator_hand.c         a write that another replica coordinates
  *     coordinator_hand_hedge.c   the same, when that replica falls silent
+ *     update_route.c             which owner applies an update
+ *     update_apply.c             what that owner does
  *     relay.c                    a write that crosses the distance once
  *     scan.c                     the keys of this node
  */
@@ -66,6 +68,11 @@ const char *coordinator_why_unavailable(const struct node *node, uint16_t partit
 
 /* --- coordinator_get.c */
 void coordinator_get(struct node *node, const struct operation *operation);
+/* Asks the replicas. The request may be gone afterwards. */
+void coordinator_get_begin(struct node *node, struct request *request);
+/* Whether a read can begin. `centre` as for coordinator_put_reaches_enough(). */
+bool coordinator_get_reaches_enough(struct node *node, const struct request *plan,
+                                    struct bytes *centre);
 /* Whether this one of the first n can be asked. */
 bool coordinator_can_read(struct node *node, const struct request *request, uint32_t place);
 /* Whether enough replicas can be reached for a get as planned, whatever its key. */
@@ -129,6 +136,10 @@ void write_query_fail(struct node *node, struct request *request);
 
 /* --- coordinator_put_begin.c, coordinator_put.c */
 void coordinator_put(struct node *node, const struct operation *operation);
+/* False when no write may begin for this client now; then it has its answer. */
+MUST_USE bool coordinator_put_is_welcome(struct node *node, const struct operation *operation);
+struct duration coordinator_timeout_for_peer(const struct node *node,
+                                             const struct peer_message *message);
 /* Whether an owner's put can begin. If not, and one data centre is the reason, `centre` is its
  * name; it may be null. */
 bool coordinator_put_reaches_enough(struct node *node, const struct request *plan,
@@ -165,6 +176,9 @@ const struct version_vector *coordinator_put_context(const struct request *reque
                                                      struct version_vector *room);
 void coordinator_put_mint(struct node *node, struct request *request, struct bytes value,
                           const struct version_vector *context);
+/* Sends the request's object once this node's log has `sequence`. The request may be gone
+ * afterwards. */
+void coordinator_put_replicate(struct node *node, struct request *request, uint64_t sequence);
 void coordinator_put_wake(struct node *node, struct request *request);
 /* A new map has raised the write's DW from 0. coordinator_put_anew() then asks all replicas. */
 void coordinator_put_demand_syncs(struct node *node, struct request *request);
@@ -195,6 +209,8 @@ bool coordinator_awaits_map(const struct request_slot *slot);
 
 /* --- coordinator_full.c: sentences about those that are missing, or have no space, borrowed for
  * this step */
+/* Takes the text over. */
+const char *coordinator_keep_text(struct node *node, struct buffer *text);
 /* "of node n1", "of nodes n1, n2", or nothing. */
 const char *coordinator_full_nodes(struct node *node, const struct request *request);
 /* In which data centre; nothing when it is none, because the error says the rest. */
@@ -224,6 +240,31 @@ bool coordinator_hand_on(struct node *node, struct request *request);
 /* Sets the timer to when the replica that was asked last is overdue. */
 void coordinator_hand_watch(struct node *node, struct request *request);
 void coordinator_hand_hedge(struct node *node, struct request *request);
+
+/* --- update_route.c. After each of these the request may be gone. */
+void update_route(struct node *node, struct request *request);
+/* The member has done nothing, and cannot. The failure is the answer if no other owner is left. */
+void update_pass_on(struct node *node, struct request *request, uint32_t member,
+                    enum operation_status status, const char *reason);
+void update_take_reply(struct node *node, struct request *request, uint32_t member,
+                       const struct peer_message *message);
+void update_lost(struct node *node, struct request *request, uint32_t member);
+void update_expire(struct node *node, struct request *request);
+/* Its key has other owners now, and this node has not applied it. */
+void update_anew(struct node *node, struct request *request);
+
+/* --- update_apply.c */
+void coordinator_update(struct node *node, const struct operation *operation);
+/* Whether this node could read, apply and replicate it now. If not, it sets `reason`. */
+bool update_can_begin(struct node *node, const struct request *request, const char **reason);
+/* A quorum and this node have answered the read. The request may be gone afterwards. */
+void update_has_read(struct node *node, struct request *request);
+/* Again, after a block has come or there is room. The request may be gone afterwards. */
+void update_apply(struct node *node, struct request *request);
+/* Answers with an encoded key_state. */
+void update_complete(struct node *node, const struct request *request, struct bytes before);
+/* Sets kind and number of the reply, and sends it to the node that has asked. */
+void update_reply(struct node *node, const struct request *request, struct peer_message *reply);
 
 /* --- scan.c */
 void scan_begin(struct node *node, const struct operation *operation);

@@ -6,7 +6,8 @@
  *     session --get, with room--> coordinator --READ, any size--> replica --object-->
  *
  * So no more large objects are under way than this node has room for, whatever its clients ask for.
- * Small ones, nearly all in most stores, come at once.
+ * Small ones, nearly all in most stores, come at once. An update that meets a large object goes the
+ * same way, through the node of its client.
  */
 #include "engine/node/coordinator/coordinator_internal.h"
 
@@ -21,7 +22,10 @@ void coordinator_postpone(struct node *node, const struct operation *again, uint
 void coordinator_get_postpone(struct node *node, struct request *request, uint64_t bytes) {
     struct operation again = request_operation(request);
     uint64_t number = request->number;
-    coordinator_postpone(node, &again, bytes);
+    if (request->from_peer)
+        update_reply(node, request, &(struct peer_message){.status = PEER_LARGE, .digest = bytes});
+    else
+        coordinator_postpone(node, &again, bytes);
     CHECK(request->number == number);
     request_release(node, request);
 }

@@ -31,17 +31,20 @@ void coordinator_put_complete(struct node *node, struct request *request) {
 }
 
 static void answer(struct node *node, struct request *request) {
-    MARK(node, WRITE_ACKNOWLEDGED, .key = buffer_bytes(&request->key), .number = request->dot.actor,
-         .other = request->dot.counter,
-         .value =
-             bytes_of((uint8_t[]){request->wished.w, request->wished.dw, request->wished.pw}, 3));
+    MARK_IF(
+        node, request_is_exposed(request), WRITE_ACKNOWLEDGED, .key = buffer_bytes(&request->key),
+        .number = request->dot.actor, .other = request->dot.counter,
+        .value =
+            bytes_of((uint8_t[]){request->wished.w, request->wished.dw, request->wished.pw}, 3));
     MARK_IF(node, request->primary_answers < request->answers, WRITE_ACKNOWLEDGED_BY_HINTS);
     MARK_IF(node, node->moving.phase != MOVING_NOT, WRITE_ACKNOWLEDGED_IN_MOVE);
     MARK_IF(node, request->keyspace->config.w_place == QUORUM_LOCAL, WRITE_QUORUM_LOCAL);
     MARK_IF(node, request->keyspace->config.w_place == QUORUM_EACH, WRITE_QUORUM_EACH);
     node->figures.writes++;
     request_move(node, request, REQUEST_ANSWERED);
-    if (request->from_peer)
+    if (request_is_update(request))
+        update_complete(node, request, buffer_bytes(&request->context));
+    else if (request->from_peer)
         answer_peer(node, request);
     else
         coordinator_put_complete(node, request);
@@ -314,6 +317,9 @@ void coordinator_put_expire(struct node *node, struct request *request) {
     case REQUEST_READING:
     case REQUEST_HANDED:
     case REQUEST_AWAITING_MAP:
+    case REQUEST_ROUTING:
+    case REQUEST_DELEGATED:
+    case REQUEST_APPLYING:
     case REQUEST_REPAIRING:
     case REQUEST_PHASES:
         CHECK_UNREACHABLE("a put is never in this phase");

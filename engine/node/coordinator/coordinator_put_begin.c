@@ -65,16 +65,20 @@ static const char *reason_to_come_back(const struct node *node, const struct ope
     return node->memory_is_short ? "this node is short of memory" : NULL;
 }
 
-void coordinator_put(struct node *node, const struct operation *operation) {
-    struct request plan = {0};
-    if (!coordinator_prepare(node, operation, &plan))
-        return;
+bool coordinator_put_is_welcome(struct node *node, const struct operation *operation) {
     const char *reason = reason_to_come_back(node, operation);
     if (reason != NULL) {
         MARK(node, WRITE_TURNED_AWAY);
         coordinator_fail_operation(node, operation, OPERATION_BUSY, reason);
-        return;
     }
+    return reason == NULL;
+}
+
+void coordinator_put(struct node *node, const struct operation *operation) {
+    struct request plan = {0};
+    if (!coordinator_prepare(node, operation, &plan) ||
+        !coordinator_put_is_welcome(node, operation))
+        return;
     struct request *request = coordinator_acquire(node, &plan, REQUEST_PUT, operation);
     if (request == NULL)
         return;
@@ -109,6 +113,7 @@ static bool operation_of_message(const struct peer_message *message, struct oper
         .tag = message->request,
         .key = message->key,
         .value = deletes ? (struct bytes){0} : message->payload,
+        .deadline = deletes ? 0 : message->deadline,
         .r = QUORUM_DEFAULT,
         .w = message->quorum.w,
         .dw = message->quorum.dw,
@@ -124,6 +129,13 @@ static bool operation_of_message(const struct peer_message *message, struct oper
         return false;
     operation->context = context;
     return true;
+}
+
+struct duration coordinator_timeout_for_peer(const struct node *node,
+                                             const struct peer_message *message) {
+    struct duration left = duration_of_milliseconds(message->quorum.timeout_milliseconds);
+    struct duration own = node->config.request_timeout;
+    return left.nanoseconds == 0 || left.nanoseconds > own.nanoseconds ? own : left;
 }
 
 void coordinator_put_for_peer(struct node *node, struct link_id link,
@@ -152,10 +164,7 @@ void coordinator_put_for_peer(struct node *node, struct link_id link,
     request->at = message->at;
     request->blind = operation.context == NULL;
     request->link = link;
-    struct duration timeout = duration_of_milliseconds(message->quorum.timeout_milliseconds);
-    if (timeout.nanoseconds == 0 || timeout.nanoseconds > node->config.request_timeout.nanoseconds)
-        timeout = node->config.request_timeout;
-    request_start_timer(node, request, timeout);
+    request_start_timer(node, request, coordinator_timeout_for_peer(node, message));
     if ((message->flags & PEER_FLAG_TIMESTAMP) != 0)
         write_query_begin(node, request);
     else

@@ -37,6 +37,14 @@ void coordinator_put_demand_syncs(struct node *node, struct request *request) {
     replica_acknowledge_request(node, request->number, node->replica->last_sequence, true);
 }
 
+void coordinator_put_replicate(struct node *node, struct request *request, uint64_t sequence) {
+    request_move(node, request, REQUEST_WRITING);
+    request->own_sync = own_sync_for(node, request);
+    if (!replica_await_written(node, request->number, sequence))
+        coordinator_put_written(node, request->number);
+    replica_acknowledge_request(node, request->number, sequence, request->dw > 0);
+}
+
 static void take_minted(struct node *node, struct request *request,
                         const struct replica_mint *mint) {
     request->dot = mint->dot;
@@ -46,11 +54,7 @@ static void take_minted(struct node *node, struct request *request,
     request->existed = request->existed || mint->existed;
     request->has_company = mint->has_company;
     request_expose(request);
-    request_move(node, request, REQUEST_WRITING);
-    request->own_sync = own_sync_for(node, request);
-    if (!replica_await_written(node, request->number, mint->sequence))
-        coordinator_put_written(node, request->number);
-    replica_acknowledge_request(node, request->number, mint->sequence, request->dw > 0);
+    coordinator_put_replicate(node, request, mint->sequence);
 }
 
 /* Another owner may have space, and asks a fallback to stand in for this one. */
@@ -78,6 +82,7 @@ void coordinator_put_mint(struct node *node, struct request *request, struct byt
     struct replica_mint mint = {
         .key = buffer_bytes(&request->key),
         .value = value,
+        .deadline = request->deadline,
         .context = context,
         .tombstone = request->asked == OPERATION_DELETE,
         .blind = request->blind,

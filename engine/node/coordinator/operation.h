@@ -11,7 +11,7 @@
 #ifndef DUNLIN_NODE_OPERATION_H
 #define DUNLIN_NODE_OPERATION_H
 
-#include "engine/data/object.h"
+#include "engine/data/update.h"
 #include "engine/node/coordinator/reach.h"
 #include "engine/node/core/budget.h"
 #include "engine/node/core/view.h"
@@ -20,6 +20,7 @@ enum operation_kind {
     OPERATION_GET,
     OPERATION_PUT,
     OPERATION_DELETE,
+    OPERATION_UPDATE,           /* its steps are in `value`: update.h */
     OPERATION_LOCAL,            /* what this node's own replica holds, without asking another
                                  * node */
     OPERATION_SCAN,             /* keys that this node lists, from a cursor on */
@@ -53,11 +54,12 @@ struct operation {
     uint64_t tag;        /* the session's own number for it */
     struct bytes key;
     struct bytes value;
+    uint64_t deadline;                    /* of a put: wall time in milliseconds; 0: none */
     const struct version_vector *context; /* of a causal put or delete; null: blind */
     const struct operation_asker *asker;  /* of a proposed map; may be null */
     struct instant heard;                 /* when the bytes that ask for it were read */
     uint8_t r, w, dw, pr, pw;             /* or QUORUM_DEFAULT */
-    uint64_t room;                        /* of a read: bytes that the answer may have */
+    uint64_t room;                        /* of a read or update: bytes that the object may have */
     uint64_t cursor;                      /* of a scan; 0 begins. Of a checkpoint: its number */
     uint32_t count;                       /* of a scan: about how many keys */
     bool held;                            /* of a scan: all that is here, listed or not */
@@ -72,7 +74,7 @@ enum operation_status {
     OPERATION_BUSY,        /* nothing was written: overloaded, ask again later */
     OPERATION_FULL,        /* nothing was written: no space is left on a disk */
     OPERATION_FAILED,      /* this node's store failed */
-    OPERATION_LARGE,       /* of a read: the answer has more bytes than there was room for */
+    OPERATION_LARGE,       /* nothing was done: the object has more bytes than there was room for */
     OPERATION_STATUSES,
 };
 
@@ -89,11 +91,12 @@ struct operation_result {
     const struct object
         *object; /* of get and local: merged siblings, never null when OK (may be empty) */
     const struct version_vector
-        *context;             /* of a causal put or delete: covers it and what it superseded */
-    bool existed;             /* of put and delete: the key had a live value */
-    bool has_company;         /* of put and delete: other values stand beside it */
-    uint64_t cursor;          /* of a scan: where to go on; 0 at the end */
-    const struct bytes *keys; /* of a scan */
+        *context; /* of a causal put or delete: covers it and what it superseded */
+    const struct key_state *before; /* of an update */
+    bool existed;                   /* of put and delete: the key had a live value */
+    bool has_company;               /* of put and delete: other values stand beside it */
+    uint64_t cursor;                /* of a scan: where to go on; 0 at the end */
+    const struct bytes *keys;       /* of a scan */
     uint32_t key_count;
     const struct operation *again;      /* of OPERATION_LARGE: what to submit when there is room */
     uint64_t bytes;                     /* for so many bytes */

@@ -145,9 +145,24 @@ static void choose_for_write(const struct placement *place, enum quorum_place be
 
 /* --- all of it -------------------------------------------------------------------------------- */
 
-/* A word of the keyspace stands for its number, unless a client wishes another one. */
-static uint8_t number_of(uint8_t quorum, enum quorum_place where) {
-    return where == QUORUM_ANYWHERE ? quorum : 0;
+/* The keyspace's w among so many replicas. A word leaves it to the data centres. */
+static uint8_t number_of(const struct request *plan, const struct keyspace_config *config,
+                         uint8_t replicas) {
+    if (config->w_place != QUORUM_ANYWHERE)
+        return 0;
+    return plan->needs_majority && config->w < most_of(replicas) ? most_of(replicas) : config->w;
+}
+
+static void read_from_majority(const struct keyspace_config *config, uint8_t readers,
+                               struct request *plan) {
+    struct centre_quorums *centres = &plan->centres;
+    uint8_t most = most_of(readers);
+    if (centres->count > 0 && config->w_place == QUORUM_LOCAL)
+        most = centres->r[centres->own] =
+            most_there(plan, QUORUM_LOCAL, plan->readers, centres->own);
+    else
+        centres->reads_own = false;
+    plan->r = plan->r > most ? plan->r : most;
 }
 
 /* Where they are the same owners, `w` says it all. */
@@ -160,9 +175,9 @@ static void choose_sides(const struct placement *place, const struct wished_quor
         return;
     plan->sides[0].owners = place->was;
     plan->sides[1].owners = place->will;
-    (void)choose_quorum(wished->w, number_of(before->w, before->w_place),
+    (void)choose_quorum(wished->w, number_of(plan, before, without(place->before, left_out)),
                         without(place->before, left_out), &plan->sides[0].w);
-    (void)choose_quorum(wished->w, number_of(after->w, after->w_place),
+    (void)choose_quorum(wished->w, number_of(plan, after, without(place->after, left_out)),
                         without(place->after, left_out), &plan->sides[1].w);
 }
 
@@ -179,19 +194,22 @@ bool quorum_plan(const struct node *node, const struct placement *planned,
     bool fits =
         choose_quorum(wished->r, config->r, readers, &plan->r) &&
         choose_quorum(wished->pr, config->pr, readers, &plan->pr) &&
-        choose_write_quorum(wished->w, number_of(before->w, before->w_place),
-                            number_of(after->w, after->w_place), &place, left_out, &plan->w) &&
+        choose_write_quorum(wished->w, number_of(plan, before, without(place.before, left_out)),
+                            number_of(plan, after, without(place.after, left_out)), &place,
+                            left_out, &plan->w) &&
         choose_write_quorum(wished->dw, before->dw, after->dw, &place, left_out, &plan->dw) &&
         choose_write_quorum(wished->pw, before->pw, after->pw, &place, left_out, &plan->pw);
     choose_sides(&place, wished, left_out, plan);
     plan->centres = (struct centre_quorums){0};
-    if (before->centres.count == 0 && after->centres.count == 0)
-        return fits;
-    number_centres(node, plan);
-    if (wished->r == QUORUM_DEFAULT)
-        choose_for_read(config->r_place, plan);
-    if (wished->w == QUORUM_DEFAULT)
-        choose_for_write(&place, before->w_place, after->w_place, plan);
+    if (before->centres.count > 0 || after->centres.count > 0) {
+        number_centres(node, plan);
+        if (wished->r == QUORUM_DEFAULT)
+            choose_for_read(config->r_place, plan);
+        if (wished->w == QUORUM_DEFAULT)
+            choose_for_write(&place, before->w_place, after->w_place, plan);
+    }
+    if (plan->needs_majority)
+        read_from_majority(config, readers, plan);
     return fits;
 }
 

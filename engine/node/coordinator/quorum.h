@@ -13,6 +13,9 @@
  * would stop writes. Only in single data centres it is such a number: so many that enough are among
  * both, whoever answers.
  *
+ * An update that may replace a value needs most of the owners, whatever r and w are: most of the
+ * local ones where w is `local`. So only one side of a partition can grant it.
+ *
  * A node in a data centre without replicas of the key takes `local` for that of the first owner.
  *
  *     if (!quorum_plan(node, &place, &wished, plan)) ...      // more are wished than there are

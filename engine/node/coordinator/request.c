@@ -8,24 +8,30 @@
 /* Which phases may follow each one. */
 static const uint32_t ALLOWED[REQUEST_PHASES] = {
     [REQUEST_FREE] = PHASE(REQUEST_READING) | PHASE(REQUEST_QUERYING) | PHASE(REQUEST_MINTING) |
-                     PHASE(REQUEST_HANDED) | PHASE(REQUEST_WRITING) | PHASE(REQUEST_COLLECTING),
+                     PHASE(REQUEST_HANDED) | PHASE(REQUEST_WRITING) | PHASE(REQUEST_COLLECTING) |
+                     PHASE(REQUEST_ROUTING),
     [REQUEST_READING] = PHASE(REQUEST_FREE),
     [REQUEST_QUERYING] = PHASE(REQUEST_MINTING) | PHASE(REQUEST_HANDED) | PHASE(REQUEST_FREE),
     [REQUEST_MINTING] = PHASE(REQUEST_WRITING) | PHASE(REQUEST_HANDED) | PHASE(REQUEST_FREE),
     [REQUEST_WRITING] = PHASE(REQUEST_COLLECTING) | PHASE(REQUEST_ANSWERED) | PHASE(REQUEST_FREE),
     [REQUEST_HANDED] = PHASE(REQUEST_AWAITING_MAP) | PHASE(REQUEST_MINTING) | PHASE(REQUEST_FREE),
     [REQUEST_AWAITING_MAP] = PHASE(REQUEST_HANDED) | PHASE(REQUEST_FREE),
+    [REQUEST_ROUTING] = PHASE(REQUEST_DELEGATED) | PHASE(REQUEST_COLLECTING) | PHASE(REQUEST_FREE),
+    [REQUEST_DELEGATED] = PHASE(REQUEST_ROUTING) | PHASE(REQUEST_FREE),
+    [REQUEST_APPLYING] = PHASE(REQUEST_WRITING) | PHASE(REQUEST_ROUTING) | PHASE(REQUEST_FREE),
     [REQUEST_COLLECTING] = PHASE(REQUEST_REPAIRING) | PHASE(REQUEST_MINTING) |
+                           PHASE(REQUEST_APPLYING) | PHASE(REQUEST_ROUTING) |
                            PHASE(REQUEST_ANSWERED) | PHASE(REQUEST_FREE),
     [REQUEST_REPAIRING] = PHASE(REQUEST_ANSWERED) | PHASE(REQUEST_FREE),
     [REQUEST_ANSWERED] = PHASE(REQUEST_FREE),
 };
 
 static const uint32_t ALLOWED_STAGES[WRITE_STAGES] = {
-    [STAGE_TENTATIVE] = PHASE(STAGE_EXPOSED) | PHASE(STAGE_UNORDERED),
+    [STAGE_TENTATIVE] = PHASE(STAGE_EXPOSED) | PHASE(STAGE_UNORDERED) | PHASE(STAGE_UNAPPLIED),
     [STAGE_EXPOSED] = PHASE(STAGE_FINAL),
     [STAGE_UNORDERED] = PHASE(STAGE_ORDERED),
     [STAGE_ORDERED] = PHASE(STAGE_FINAL),
+    [STAGE_UNAPPLIED] = PHASE(STAGE_UNCHANGED) | PHASE(STAGE_APPLIED),
 };
 
 static void add_chunk(struct request_pool *pool) {
@@ -222,12 +228,19 @@ void request_hedge_in_any_case(struct node *node, struct request *request) {
     deadlines_set(&node->deadlines, &request->timer, instant_after(node->now, half));
 }
 
+uint32_t request_milliseconds_left(const struct node *node, const struct request *request) {
+    uint64_t left = duration_between(node->now, request->expires).nanoseconds / 1000000;
+    return left == 0 ? 1 : left > UINT32_MAX ? UINT32_MAX : (uint32_t)left;
+}
+
 struct operation request_operation(const struct request *request) {
     return (struct operation){
         .kind = request->asked,
         .link = request->link,
         .tag = request->tag,
         .key = buffer_bytes(&request->key),
+        .value = buffer_bytes(&request->value),
+        .heard = request->began,
         .r = request->wished.r,
         .w = request->wished.w,
         .dw = request->wished.dw,

@@ -5,6 +5,10 @@
  *                                          |    ^                      |
  *                                          v    +------ repeated ------+
  *                     AWAITING_MAP <--> HANDED --> FREE, or repeated
+ *     an update  FREE --> ROUTING --> COLLECTING --> APPLYING --> WRITING --> as a write
+ *                          |   ^      (as a read)       |
+ *                          v   +---- the next owner ----+
+ *                         DELEGATED --> FREE
  *
  * Requests are numbered (kind, generation, index in the pool), so a reply finds its request without
  * a search, and a reply to a request that is gone finds nothing. A request that has answered its
@@ -23,7 +27,15 @@
 #include "engine/node/coordinator/operation.h"
 #include "engine/node/coordinator/quorum.h"
 
-enum request_kind { REQUEST_GET, REQUEST_PUT, REQUEST_HANDED_PUT, REQUEST_LOCAL, REQUEST_SCAN };
+/* An update is a REQUEST_GET while it reads, and a REQUEST_PUT once it was applied. */
+enum request_kind {
+    REQUEST_GET,
+    REQUEST_PUT,
+    REQUEST_HANDED_PUT,
+    REQUEST_UPDATE,
+    REQUEST_LOCAL,
+    REQUEST_SCAN,
+};
 
 enum request_phase {
     REQUEST_FREE,
@@ -33,6 +45,9 @@ enum request_phase {
     REQUEST_WRITING, /* minted, and not yet in this node's log: no other node knows of it */
     REQUEST_HANDED,  /* a replica coordinates; its answer is awaited */
     REQUEST_AWAITING_MAP, /* all replicas refused it, because they have a newer map */
+    REQUEST_ROUTING,      /* an update has no owner; it stays so only to wait for a newer map */
+    REQUEST_DELEGATED,    /* another owner has the update; its answer is awaited */
+    REQUEST_APPLYING,     /* an update has read, and waits for a block or for room in the store */
     REQUEST_COLLECTING,   /* replicas were asked, too few have answered */
     REQUEST_REPAIRING,    /* a strict read: enough have answered, too few hold the result */
     REQUEST_ANSWERED,     /* the client has its answer, some replicas still owe theirs */
@@ -45,6 +60,8 @@ enum request_phase {
  *                  TENTATIVE ----------------------> EXPOSED
  *                      |                                | repeated
  *     strict:      UNORDERED --- query --> ORDERED --> FINAL
+ *     an update:   UNAPPLIED ----------------------> APPLIED
+ *                      '--> UNCHANGED
  */
 enum write_stage {
     STAGE_TENTATIVE,
@@ -52,6 +69,9 @@ enum write_stage {
     STAGE_UNORDERED,
     STAGE_ORDERED,
     STAGE_FINAL,
+    STAGE_UNAPPLIED,
+    STAGE_UNCHANGED,
+    STAGE_APPLIED,
     WRITE_STAGES,
 };
 
@@ -123,7 +143,9 @@ struct request {
     bool self_is_reader;         /* an own answer counts, where the partition is held */
     uint8_t left_out;            /* bits: those of the first n that count as no replicas */
     bool self_is_owner;
-    bool must_hold; /* of a local read: it answers for all owners */
+    bool needs_majority;  /* of the owners, for reading and for writing; no stand-in counts */
+    uint16_t passed_over; /* of an update, bits: owners that cannot apply it */
+    bool must_hold;       /* of a local read: it answers for all owners */
 
     uint8_t slot_count;
     uint8_t next_fallback; /* the place in the preference list to look at next */
@@ -148,15 +170,17 @@ struct request {
     uint16_t asked_before[REQUEST_SLOTS_MAX];
     uint8_t asked_before_count;
     struct dot dot;
+    uint64_t deadline;
     struct timestamp at;
     struct timestamp latest; /* the greatest that it has met */
     struct timestamp newer;  /* it has its full effect only if it is later than this; 0: it has */
 
     struct buffer key;
-    struct buffer value;   /* of a put that waits, or was handed over */
-    struct buffer context; /* encoded: of a put that waits, then of its result */
-    struct buffer object;  /* encoded: what is written, or what was merged so far */
-    uint64_t cursor;       /* of a scan */
+    struct buffer value; /* of a put that waits, or was handed over; an update's steps */
+    struct buffer
+        context;          /* encoded: of a put that waits, then its result; an update's key_state */
+    struct buffer object; /* encoded: what is written, or what was merged so far */
+    uint64_t cursor;      /* of a scan */
     uint32_t wanted, found;
     uint64_t room;             /* of a read: bytes that the answer may have */
     enum operation_kind asked; /* what it began as */
@@ -187,8 +211,14 @@ void request_set_stage(struct request *request, enum write_stage stage);
 /* A replica may have done what it was asked to: unless that was a query, a copy may be stored. */
 void request_expose(struct request *request);
 static inline bool request_is_exposed(const struct request *request) {
-    return request->stage == STAGE_EXPOSED || request->stage == STAGE_FINAL;
+    return request->stage == STAGE_EXPOSED || request->stage == STAGE_FINAL ||
+           request->stage == STAGE_APPLIED;
 }
+static inline bool request_is_update(const struct request *request) {
+    return request->asked == OPERATION_UPDATE;
+}
+/* For a node that the request is handed to; at least 1. */
+uint32_t request_milliseconds_left(const struct node *node, const struct request *request);
 /* So many bytes are awaited by a read whose client has room for a large answer. */
 void request_count_asked(struct node *node, struct request *request, uint64_t bytes);
 /* Forgets whom it has asked, and what they answered. Their later replies will find nothing. */
@@ -209,7 +239,7 @@ static inline bool request_is_hedged(const struct request *request) {
     return !instant_before(request->timer.due, request->expires);
 }
 
-/* What a read that waits would be submitted as again. Its key is borrowed. */
+/* What a read or an update that waits would be submitted as again. Key and steps are borrowed. */
 struct operation request_operation(const struct request *request);
 /* The slot in which this member was asked and has not answered; null when there is none. */
 struct request_slot *request_asked_slot(struct request *request, uint32_t member);

@@ -37,7 +37,7 @@ bool write_order_pass(struct node *node, struct request *request, struct timesta
 
 /* Of a forwarded write, the node that forwarded it decides. */
 bool write_order_needs_repeat(const struct request *request) {
-    CHECK(request_is_exposed(request));
+    CHECK(request_is_exposed(request) || request->stage == STAGE_UNCHANGED);
     return request->newer.value != 0 && request->stage == STAGE_EXPOSED && !request->from_peer;
 }
 

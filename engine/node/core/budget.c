@@ -10,6 +10,7 @@ void budget_init(struct budget *budget, uint64_t bytes_max) {
     uint64_t large = part / 2 < BUDGET_LARGE_MOST ? part / 2 : BUDGET_LARGE_MOST;
     budget->rooms[BUDGET_INPUT].most = part / 2;
     budget->pieces_most = part / 4;
+    budget->queued_most = part / 4;
     budget->tails_most = part / 4;
     budget->rooms[BUDGET_WRITES].most = large / 2;
     budget->rooms[BUDGET_LARGE].most = large - large / 2;
@@ -88,7 +89,7 @@ uint64_t budget_replies_share(const struct budget *budget) {
 }
 
 uint64_t budget_used(const struct budget *budget) {
-    return budget->pieces + budget->slack + budget->replies + budget->peers +
+    return budget->pieces + budget->queued + budget->slack + budget->replies + budget->peers +
            budget_operations(budget);
 }
 

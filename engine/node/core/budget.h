@@ -3,7 +3,7 @@
  *     limits.memory   |  input  |  small  writes  large  | replies |  peers  |    beside it: the
  *                        1/4              1/4               1/4       1/4        store
  *
- *     input     requests that have not arrived in full, or wait for an earlier one
+ *     input     requests that have not arrived in full, or wait for an earlier one, or for EXEC
  *     small     operations under way, OPERATION_ROOM_SMALL each: one with a larger answer is begun
  *               again as a large one
  *     writes    those with more bytes than that. They have a line of their own, because their
@@ -55,6 +55,7 @@ struct budget {
     uint64_t bytes_max;
     struct budget_room rooms[BUDGET_ROOMS];
     uint64_t pieces, pieces_most; /* of requests that have taken no room */
+    uint64_t queued, queued_most; /* of commands between MULTI and EXEC */
     uint64_t slack; /* kept by clients for their next commands, given back when they rest */
     /* What large reads were asked with and have not been answered, also for clients that are gone:
      * their room is free, but the objects are still on their way. */

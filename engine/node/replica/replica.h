@@ -22,6 +22,7 @@
 #include "engine/base/list.h"
 #include "engine/cluster/peer_message.h"
 #include "engine/data/merkle.h"
+#include "engine/data/update.h"
 #include "engine/node/core/core.h"
 #include "engine/node/replica/clock_lead.h"
 #include "engine/node/replica/conversion.h"
@@ -99,6 +100,9 @@ struct replica_mint {
     struct bytes key;
     struct bytes value;
     const struct version_vector *context; /* null exactly when blind */
+    uint64_t deadline;
+    /* Not null: it makes no sibling, but adds to the key or sets its deadline, as this run has. */
+    const struct update_run *amendment;
     bool tombstone, blind;
     /* It may still get a later timestamp, and then comes after all that is held here. */
     bool may_restamp;
@@ -115,6 +119,16 @@ struct replica_mint {
     struct buffer *object; /* appended to: the object as it is now */
     /* replaced when it is done, unless it is blind: what the client may claim to have seen */
     struct buffer *context_after;
+};
+
+/* An update by a client. */
+struct replica_update {
+    struct bytes steps;     /* update.h */
+    struct timestamp known; /* of the read before it */
+    struct buffer *before;  /* replaced: the encoded key_state that the steps have found */
+    /* The caller sets key, waiter and object. That holds what was read, and is replaced by what is
+     * stored. The dot stays 0 when nothing has changed. */
+    struct replica_mint mint;
 };
 
 enum mint_outcome {
@@ -212,6 +226,7 @@ void replica_remove_member(struct node *node, uint32_t member);
 struct replica_answer replica_write(struct node *node, const struct replica_write *write);
 struct replica_answer replica_read(struct node *node, const struct replica_read *read);
 MUST_USE enum mint_outcome replica_mint(struct node *node, struct replica_mint *mint);
+MUST_USE enum mint_outcome replica_update(struct node *node, struct replica_update *update);
 
 /* Answers the origin of a write when this sequence number is safe: durable where it asks for that
  * or the sync policy has it so, else written. */
@@ -289,6 +304,12 @@ void replica_check(const struct node *node);
 /* The key's name in the store, valid until the next call. */
 struct bytes replica_entry(struct replica *replica, const struct placement *place, uint64_t target,
                            struct bytes key);
+/* The two halves of replica_mint(). `stored` is borrowed from the store; empty: there is none. */
+MUST_USE enum mint_outcome replica_mint_load(struct node *node, const struct replica_mint *mint,
+                                             const struct placement *place, struct bytes *stored);
+MUST_USE enum mint_outcome replica_mint_over(struct node *node, struct replica_mint *mint,
+                                             const struct placement *place, struct object *object,
+                                             size_t old_size);
 /* Tells the origin that nothing was written. */
 void replica_refuse_write(struct node *node, const struct origin *origin, enum peer_status status,
                           struct replica_answer *answer);

@@ -49,11 +49,34 @@ static bool settle_timestamp(struct node *node, struct replica_mint *mint,
     return mint->may_restamp || !is_below_floor;
 }
 
+/* The steps have run on what the object shows, so only its bounds can refuse their effect. */
+static enum mint_outcome amend_object(struct node *node, struct replica_mint *mint,
+                                      struct object *object) {
+    const struct update_run *run = mint->amendment;
+    arena_clear(&node->replica->bodies);
+    struct updater updater = {.object = object,
+                              .arena = &node->replica->bodies,
+                              .actor = node->identity.actor,
+                              .counter = store_next_sequence(node->store),
+                              .at = mint->at,
+                              .now = node->wall};
+    int64_t sum = 0;
+    if ((run->adds && updater_increment(&updater, run->sum, &sum) != UPDATE_DONE) ||
+        (run->sets_deadline && updater_set_deadline(&updater, run->state.deadline) != UPDATE_DONE))
+        return MINT_FULL;
+    logical_clock_observe(&node->clock, updater.at, node->wall);
+    mint->dot = updater.last;
+    return MINT_DONE;
+}
+
 static enum mint_outcome change_object(struct node *node, struct replica_mint *mint,
                                        struct object *object) {
+    if (mint->amendment != NULL)
+        return amend_object(node, mint, object);
     struct object_write write = {.counter = store_next_sequence(node->store),
                                  .value = mint->value,
                                  .at = mint->at,
+                                 .deadline = mint->deadline,
                                  .tombstone = mint->tombstone,
                                  .blind = mint->blind};
     if (!settle_timestamp(node, mint, object, &write))
@@ -65,7 +88,8 @@ static enum mint_outcome change_object(struct node *node, struct replica_mint *m
 
 static enum store_status store_minted(struct node *node, struct replica_mint *mint,
                                       const struct placement *place, const struct object *object,
-                                      struct tally_change tally, struct timestamp old_tombstone) {
+                                      struct tally_change tally, struct timestamp old_tombstone,
+                                      uint64_t old_due) {
     struct buffer grave = {0};
     tally.tally = tally_of(node, place);
     struct store_batch batch = {.count = 1, .has_tally = true, .tally = tally};
@@ -73,6 +97,7 @@ static enum store_status store_minted(struct node *node, struct replica_mint *mi
         (struct store_entry){.key = replica_entry(node->replica, place, 0, mint->key),
                              .value = buffer_bytes(mint->object)};
     reaper_add_grave(node, place, mint->key, object, old_tombstone, &batch, &grave);
+    expiry_index(node, place, mint->key, old_due, object, &batch);
     enum store_status status = replica_store_write(node, &batch, &mint->sequence);
     buffer_deinit(&grave);
     return status;
@@ -84,12 +109,23 @@ static enum mint_outcome outcome_of(enum store_status status) {
     return status == STORE_BUSY ? MINT_BUSY : MINT_FAILED;
 }
 
+static bool has_company(const struct object *object, struct dot own, struct wall_time now) {
+    const struct sibling *written = object_sibling(object, own);
+    for (uint32_t i = 0; i < object->sibling_count; i++) {
+        if (&object->siblings[i] != written && sibling_lives(&object->siblings[i], now))
+            return true;
+    }
+    return false;
+}
+
 static enum mint_outcome write_and_store(struct node *node, struct replica_mint *mint,
                                          const struct placement *place, struct object *object) {
     uint64_t old_digest = object_digest(object, mint->key);
     struct timestamp old_tombstone = reaper_newest_tombstone(object);
     uint64_t last = vector_counter(&object->vector, node->identity.actor);
-    mint->existed = object_live_count(object) > 0;
+    uint64_t old_due = expiry_due(object);
+    bool was_counted = object_live_count(object) > 0;
+    mint->existed = object_exists(object, node->wall);
     horizon_fold(node, object);
     horizon_make_room(node, object, NULL);
     enum mint_outcome outcome = change_object(node, mint, object);
@@ -99,21 +135,22 @@ static enum mint_outcome write_and_store(struct node *node, struct replica_mint 
     horizon_prepare_fold(node, object);
     struct tally_change tally = {
         .digest = old_digest ^ object_digest(object, mint->key),
-        .count = (int64_t)(object_live_count(object) > 0) - (int64_t)mint->existed,
+        .count = (int64_t)(object_live_count(object) > 0) - (int64_t)was_counted,
     };
-    mint->has_company = object_live_count(object) > (mint->tombstone ? 0u : 1u);
+    mint->has_company = !mint->blind && has_company(object, mint->dot, node->wall);
     object_encode(object, mint->object);
     if (mint->object->size > STORE_VALUE_MAX) {
         buffer_deinit(mint->object);
         return MINT_FULL;
     }
-    enum store_status status = store_minted(node, mint, place, object, tally, old_tombstone);
+    enum store_status status =
+        store_minted(node, mint, place, object, tally, old_tombstone, old_due);
     if (status != STORE_OK) {
         buffer_clear(mint->object);
         return outcome_of(status);
     }
     node->replica->minted[place->leaf] = mint->sequence;
-    MARK(node, WRITE_MINTED);
+    MARK_IF(node, mint->amendment == NULL, WRITE_MINTED);
     MARK_IF(node, mint->tombstone, DELETE_MINTED);
     replica_note_change(node, place, mint->sequence);
     if (!mint->blind)
@@ -122,33 +159,28 @@ static enum mint_outcome write_and_store(struct node *node, struct replica_mint 
     return MINT_DONE;
 }
 
-static enum mint_outcome replace(struct node *node, struct replica_mint *mint,
-                                 const struct placement *place, struct object *object,
-                                 size_t old_size) {
+enum mint_outcome replica_mint_over(struct node *node, struct replica_mint *mint,
+                                    const struct placement *place, struct object *object,
+                                    size_t old_size) {
     enum mint_outcome outcome = write_and_store(node, mint, place, object);
     if (outcome == MINT_DONE && mint->tombstone && old_size > mint->object->size)
         store_note_deleted(node->store, old_size - mint->object->size);
     return outcome;
 }
 
-enum mint_outcome replica_mint(struct node *node, struct replica_mint *mint) {
-    struct placement place = placement_of(node, mint->key);
-    CHECK(place.self_is_owner && node->identity.actor != 0);
-    CHECK(mint->blind == (mint->context == NULL));
-    if (replica_gives_way(node, place.leaf, mint->waiter))
+enum mint_outcome replica_mint_load(struct node *node, const struct replica_mint *mint,
+                                    const struct placement *place, struct bytes *stored) {
+    CHECK(place->self_is_owner && node->identity.actor != 0);
+    if (replica_gives_way(node, place->leaf, mint->waiter))
         return MINT_NEEDS_BLOCK;
-    store_tally_prefetch(node->store, tally_of(node, &place));
-    struct bytes entry = replica_entry(node->replica, &place, 0, mint->key);
-    struct bytes old = {0};
-    enum store_status status = replica_get(node, entry, mint->waiter, &old);
-    struct object object;
-    object_clear(&object);
-    switch (status) {
+    store_tally_prefetch(node->store, tally_of(node, place));
+    struct bytes entry = replica_entry(node->replica, place, 0, mint->key);
+    switch (replica_get(node, entry, mint->waiter, stored)) {
     case STORE_OK:
-        return object_decode(old, &object) ? replace(node, mint, &place, &object, old.size)
-                                           : MINT_CORRUPT;
+        return stored->size > 0 ? MINT_DONE : MINT_CORRUPT;
     case STORE_ABSENT:
-        return write_and_store(node, mint, &place, &object);
+        *stored = (struct bytes){0};
+        return MINT_DONE;
     case STORE_NEED_BLOCK:
         return MINT_NEEDS_BLOCK;
     case STORE_BUSY:
@@ -160,4 +192,18 @@ enum mint_outcome replica_mint(struct node *node, struct replica_mint *mint) {
         break;
     }
     return MINT_FAILED;
+}
+
+enum mint_outcome replica_mint(struct node *node, struct replica_mint *mint) {
+    struct placement place = placement_of(node, mint->key);
+    CHECK(mint->blind == (mint->context == NULL));
+    struct bytes stored = {0};
+    enum mint_outcome outcome = replica_mint_load(node, mint, &place, &stored);
+    if (outcome != MINT_DONE)
+        return outcome;
+    struct object object;
+    object_clear(&object);
+    if (stored.size > 0 && !object_decode(stored, &object))
+        return MINT_CORRUPT;
+    return replica_mint_over(node, mint, &place, &object, stored.size);
 }

@@ -229,16 +229,16 @@ static void info_has_sections(void **state) {
 static void commands_describe_themselves(void **state) {
     (void)state;
     struct transcript client = transcript_open(&USUAL);
-    transcript_says(&client, "COMMAND COUNT\r\n", ":44\r\n");
+    transcript_says(&client, "COMMAND COUNT\r\n", ":64\r\n");
     transcript_says(&client, "COMMAND INFO get nosuch\r\n",
                     "*2\r\n*10\r\n$3\r\nget\r\n:2\r\n*1\r\n+readonly\r\n:1\r\n:1\r\n:1\r\n*1\r\n"
                     "+@read\r\n*0\r\n*0\r\n*0\r\n$-1\r\n");
     transcript_says(&client, "COMMAND DOCS ping nosuch\r\n",
                     "*2\r\n$4\r\nping\r\n*6\r\n$7\r\nsummary\r\n$13\r\nReturns PONG.\r\n"
                     "$5\r\nsince\r\n$5\r\n1.0.0\r\n$5\r\ngroup\r\n$10\r\nconnection\r\n");
-    transcript_says_begin(&client, "COMMAND\r\n", "*44\r\n*10\r\n$3\r\nacl\r\n");
+    transcript_says_begin(&client, "COMMAND\r\n", "*64\r\n*10\r\n$3\r\nacl\r\n");
     transcript_says_begin(&client, "COMMAND DOCS\r\n", "*88\r\n$3\r\nacl\r\n");
-    transcript_says_begin(&client, "COMMAND LIST\r\n", "*44\r\n$3\r\nacl\r\n$4\r\nauth\r\n");
+    transcript_says_begin(&client, "COMMAND LIST\r\n", "*64\r\n$3\r\nacl\r\n$4\r\nauth\r\n");
     transcript_close(&client);
 }
 
@@ -334,13 +334,13 @@ static void programs_are_told_where_copies_lie_and_which_are_complete(void **sta
     (void)state;
     struct transcript client = transcript_open(&(struct fake_options){.member_count = 2});
     const char *members = transcript_reply(&client, "CLUSTER MEMBERS\r\n");
-    assert_non_null(strstr(members, "*2\r\n*20\r\n$4\r\nname\r\n"));
+    assert_non_null(strstr(members, "*2\r\n*22\r\n$4\r\nname\r\n"));
     assert_int_equal(number_after(members, "$7\r\nreached\r\n:") +
                          number_after(strstr(members, "reached") + 8, "$7\r\nreached\r\n:"),
                      1);
     assert_non_null(strstr(members, "$5\r\nhints\r\n:1\r\n"));
     const char *keyspaces = transcript_reply(&client, "CLUSTER KEYSPACES\r\n");
-    assert_non_null(strstr(keyspaces, "*1\r\n*24\r\n"));
+    assert_non_null(strstr(keyspaces, "*1\r\n*26\r\n"));
     assert_non_null(strstr(keyspaces, "$1\r\nn\r\n:3\r\n$1\r\nr\r\n:2\r\n$1\r\nw\r\n:2\r\n"));
     transcript_says_begin(&client, "CLUSTER PREFERENCES 60\r\n", "*4\r\n*2\r\n:");
     transcript_says_begin(&client, "CLUSTER COPIES 0\r\n",

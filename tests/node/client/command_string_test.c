@@ -121,12 +121,8 @@ static void an_mget_that_is_too_large_is_an_error_and_not_memory(void **state) {
 static void what_cannot_be_offered_says_so(void **state) {
     (void)state;
     struct transcript client = transcript_open(&USUAL);
-    transcript_says_begin(&client, "SET k v EX 10\r\n", "-ERR SET does not offer the option 'EX'");
-    transcript_says_begin(&client, "SET k v NX\r\n", "-ERR SET does not offer the option 'NX'");
-    transcript_says_begin(&client, "MULTI\r\n", "-ERR MULTI is not offered: ");
-    transcript_says(&client, "DISCARD\r\n", "+OK\r\n");
     transcript_says_begin(&client, "watch k\r\n", "-ERR WATCH is not offered: ");
-    transcript_says_begin(&client, "EXPIRE k 1\r\n", "-ERR EXPIRE is not offered: ");
+    transcript_says_begin(&client, "APPEND k 1\r\n", "-ERR APPEND is not offered: ");
     transcript_says(&client, "FOO a \"b\\r\\nc\"\r\n",
                     "-ERR unknown command 'FOO', with args beginning with: 'a' 'b??c' \r\n");
     transcript_says(&client, "GET\r\nGET a b\r\nMSET a\r\nMSET a 1 b\r\n",

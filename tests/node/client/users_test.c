@@ -134,6 +134,34 @@ static void every_key_of_every_command_is_checked(void **state) {
     assert_string_equal(ASK("GET", "cart:new"), "(nil)");
 }
 
+static void a_write_that_shows_the_value_needs_the_right_to_read(void **state) {
+    (void)state;
+    users[SHOP].rights = RIGHT_WRITE;
+    small_cluster_reload(cluster, 0, with_users);
+    log_in("shop");
+    assert_string_equal(ASK("SET", "cart:1", "1", "NX"), "+OK");
+    assert_string_equal(ASK("EXPIRE", "cart:1", "9"), ":1");
+    assert_true(is_denied(ASK("SET", "cart:1", "1", "EX", "9", "get")));
+    assert_true(is_denied(ASK("GETSET", "cart:1", "1")));
+    assert_true(is_denied(ASK("GETEX", "cart:1")));
+    assert_true(is_denied(ASK("GETDEL", "cart:1")));
+    assert_true(is_denied(ASK("INCRBY", "cart:1", "0")));
+}
+
+static void a_transaction_is_checked_when_it_is_queued_and_when_it_runs(void **state) {
+    (void)state;
+    log_in("shop");
+    assert_string_equal(ASK("MULTI"), "+OK");
+    assert_true(is_denied(ASK("SET", "bank:1", "1")));
+    assert_true(begins_with(ASK("EXEC"), "-EXECABORT "));
+    assert_string_equal(ASK("MULTI"), "+OK");
+    assert_string_equal(ASK("SET", "cart:1", "1"), "+QUEUED");
+    users[SHOP].rights = RIGHT_READ;
+    small_cluster_reload(cluster, 0, with_users);
+    assert_non_null(strstr(ASK("EXEC"), "discarded because of: NOPERM "));
+    assert_string_equal(ASK("GET", "cart:1"), "(nil)");
+}
+
 static void administration_needs_its_right(void **state) {
     (void)state;
     static const char *const ADMINISTRATIVE[][3] = {{"ACL", "LIST"},
@@ -280,6 +308,8 @@ int main(void) {
     const struct CMUnitTest tests[] = {
         TEST(without_password_there_is_no_default_user),
         TEST(every_key_of_every_command_is_checked),
+        TEST(a_write_that_shows_the_value_needs_the_right_to_read),
+        TEST(a_transaction_is_checked_when_it_is_queued_and_when_it_runs),
         TEST(administration_needs_its_right),
         TEST(a_scan_shows_each_own_key_and_nothing_of_others),
         TEST(guessing_is_slow_on_new_connections_too_and_locks_nobody_out),

@@ -35,6 +35,7 @@ static void write_object(struct node *node, const struct operation *operation,
     result->existed = object_live_count(object) > 0;
     struct object_write write = {
         .value = operation->value,
+        .deadline = operation->deadline,
         .at = logical_clock_tick(&node->clock, node->wall),
         .tombstone = operation->kind == OPERATION_DELETE,
         .blind = operation->context == NULL,
@@ -49,6 +50,22 @@ static void write_object(struct node *node, const struct operation *operation,
     buffer_deinit(&entry->object);
     entry->object = encoded;
     result->context = &object->vector;
+}
+
+/* With one replica, every update may as well be a write of its outcome. */
+static void update(struct node *node, const struct operation *operation, struct object *object,
+                   struct buffer *before) {
+    load(entry_of(node, operation->key), object);
+    bool siblings_are_errors = node_keyspace_of(node, operation->key)->siblings == KEYSPACE_ERROR;
+    struct update_run run = {.state = key_state_of(object, node->wall, siblings_are_errors)};
+    key_state_encode(&run.state, true, before);
+    update_run_all(&run, operation->value);
+    struct operation write = {.kind = run.state.exists ? OPERATION_PUT : OPERATION_DELETE,
+                              .key = operation->key,
+                              .value = key_state_value(&run.state),
+                              .deadline = run.state.deadline};
+    if (run.replaces || run.adds || run.sets_deadline)
+        write_object(node, &write, object, &(struct operation_result){0});
 }
 
 static void scan(struct node *node, const struct operation *operation,
@@ -71,6 +88,8 @@ static void carry_out(struct node *node, const struct operation *operation,
     CHECK(object != NULL);
     struct operation_result result = {.status = status, .reason = reason};
     bool happens = status == OPERATION_OK || status == OPERATION_IN_DOUBT;
+    struct buffer before = {0};
+    struct key_state state;
     switch (operation->kind) {
     case OPERATION_GET:
     case OPERATION_LOCAL:
@@ -85,6 +104,11 @@ static void carry_out(struct node *node, const struct operation *operation,
     case OPERATION_DELETE:
         if (happens)
             write_object(node, operation, object, &result);
+        break;
+    case OPERATION_UPDATE:
+        if (happens)
+            update(node, operation, object, &before);
+        result.before = key_state_decode(buffer_bytes(&before), &state) ? &state : NULL;
         break;
     case OPERATION_SCAN:
         scan(node, operation, &result, object);
@@ -106,6 +130,7 @@ static void carry_out(struct node *node, const struct operation *operation,
         CHECK_UNREACHABLE("an operation has a kind");
     }
     complete(node, operation, &result);
+    buffer_deinit(&before);
     free(object);
 }
 

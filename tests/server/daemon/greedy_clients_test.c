@@ -89,8 +89,8 @@ static void many_large_writes_at_once_succeed(const struct test_cluster *cluster
 }
 
 static void a_refused_transaction_writes_nothing(const struct test_cluster *cluster) {
-    static const char *const COMMANDS[] = {"MULTI", "SET m 1", "EXEC", "GET m"};
-    static const int TYPES[] = {REDIS_REPLY_ERROR, REDIS_REPLY_ERROR, REDIS_REPLY_ERROR,
+    static const char *const COMMANDS[] = {"MULTI", "MSET m", "EXEC", "GET m"};
+    static const int TYPES[] = {REDIS_REPLY_STATUS, REDIS_REPLY_ERROR, REDIS_REPLY_ERROR,
                                 REDIS_REPLY_NIL};
     redisContext *connection = cluster_connect(cluster, 0);
     for (int i = 0; i < 4; i++)

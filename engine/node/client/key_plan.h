@@ -1,0 +1,61 @@
+/* key_plan: the steps that a command or a transaction has for one key, and the operation that
+ * carries them out.
+ *
+ *     only reads                       GET k; TTL k             a read
+ *     begins with a plain SET or DEL   SET k 1; EXPIRE k 60     a blind write of the outcome
+ *     anything else                    INCR k; EXPIRE k 60      an update
+ *
+ * Each gives the key's state from before, as far as the steps need it. The replies come from
+ * running the steps on that state.
+ *
+ *     struct key_plan plan = key_plan_of(key, now);
+ *     key_plan_add(&plan, &step);
+ *     if (key_plan_is_allowed(session, &plan, &problem))
+ *         key_plan_submit(session, &plan, sequence, 0);
+ *     key_plan_deinit(&plan);
+ */
+#ifndef DUNLIN_NODE_KEY_PLAN_H
+#define DUNLIN_NODE_KEY_PLAN_H
+
+#include "engine/data/update.h"
+#include "engine/node/coordinator/operation.h"
+
+struct session;
+
+struct key_plan {
+    struct bytes key; /* borrowed, as are the values of steps */
+    struct wall_time now;
+    bool is_blind, writes, is_conditional, shows_value;
+    struct update_run outcome; /* if it is blind */
+    struct buffer update;      /* if it is not: encoded */
+};
+
+/* What the reply to one command is made of. */
+struct step_result {
+    enum step_outcome outcome;
+    const struct update_step *step;
+    struct key_state before, after;
+    struct wall_time now;
+};
+
+static inline struct key_plan key_plan_of(struct bytes key, struct wall_time now) {
+    return (struct key_plan){.key = key, .now = now};
+}
+void key_plan_deinit(struct key_plan *plan);
+void key_plan_add(struct key_plan *plan, const struct update_step *step);
+/* False, with the whole reply in `problem`, when the cluster's version or the keyspace rules it
+ * out. */
+bool key_plan_is_allowed(struct session *session, const struct key_plan *plan,
+                         struct buffer *problem);
+/* The operation may complete before this returns. */
+void key_plan_submit(struct session *session, const struct key_plan *plan, uint64_t sequence,
+                     uint32_t index);
+/* Of an operation that has ended well. The value is borrowed from the result. */
+struct key_state key_plan_state(const struct session *session,
+                                const struct operation_result *result, bool siblings_are_errors);
+/* False, with the whole reply in `problem`, when the key's keyspace refuses `what`, which is only
+ * best effort. */
+bool key_allows_best_effort(const struct session *session, struct bytes key, const char *what,
+                            struct buffer *problem);
+
+#endif

@@ -1,0 +1,76 @@
+/* Applies an update to this node's replica: merge what was read, run the steps, store their net
+ * effect. Nothing else happens to the key in between. */
+#include "engine/base/mark.h"
+#include "engine/node/replica/merge.h"
+
+/* MINT_DONE when it is loaded. `stored` is borrowed until the store is called again. */
+static enum mint_outcome merge_and_load(struct node *node, struct replica_mint *mint,
+                                        const struct placement *place, struct bytes *stored) {
+    struct bytes read = buffer_bytes(mint->object);
+    enum mint_outcome outcome = replica_mint_load(node, mint, place, stored);
+    if (outcome != MINT_DONE || read.size == 0 || bytes_equal(read, *stored))
+        return outcome;
+    MARK(node, UPDATE_MERGES_READ);
+    struct replica_write write = {.key = mint->key, .object = read};
+    struct replica_answer answer = {0};
+    enum attempt attempt = merge_write(node, &write, mint->waiter, &answer);
+    if (attempt != ATTEMPT_ANSWERED)
+        return attempt == ATTEMPT_NEEDS_BLOCK ? MINT_NEEDS_BLOCK : MINT_BUSY;
+    if (answer.status == PEER_NO_SPACE)
+        return MINT_NO_SPACE;
+    if (answer.status != PEER_OK)
+        return answer.status == PEER_FULL ? MINT_FULL : MINT_FAILED;
+    return replica_mint_load(node, mint, place, stored);
+}
+
+static void describe_effect(const struct update_run *run, struct replica_mint *mint) {
+    mint->blind = true;
+    mint->may_restamp = true;
+    mint->amendment = run->replaces ? NULL : run;
+    mint->tombstone = !run->state.exists;
+    mint->value = key_state_value(&run->state);
+    mint->deadline = run->state.deadline;
+}
+
+static enum mint_outcome store_effect(struct node *node, struct replica_update *update,
+                                      const struct placement *place, struct object *object,
+                                      size_t old_size) {
+    struct replica_mint *mint = &update->mint;
+    struct timestamp latest = timestamp_later(object_last_change(object), update->known);
+    mint->at = logical_clock_tick_behind(&node->clock, timestamp_later(latest, node->clock.floor),
+                                         node->wall);
+    /* The store has taken in what was read, so another attempt needs it no more. */
+    buffer_clear(mint->object);
+    return replica_mint_over(node, mint, place, object, old_size);
+}
+
+enum mint_outcome replica_update(struct node *node, struct replica_update *update) {
+    struct replica_mint *mint = &update->mint;
+    struct placement place = placement_of(node, mint->key);
+    struct update_summary summary;
+    bool is_valid = update_summarize(update->steps, &summary);
+    CHECK(is_valid && place.self_is_owner);
+    struct bytes stored = {0};
+    enum mint_outcome outcome = merge_and_load(node, mint, &place, &stored);
+    if (outcome != MINT_DONE)
+        return outcome;
+    struct object object;
+    object_clear(&object);
+    if (stored.size > 0 && !object_decode(stored, &object))
+        return MINT_CORRUPT;
+    object_settle(&object);
+    struct update_run run = {
+        .state =
+            key_state_of(&object, node->wall, place.keyspace->config.siblings == KEYSPACE_ERROR)};
+    buffer_clear(update->before);
+    key_state_encode(&run.state, summary.shows_value, update->before);
+    update_run_all(&run, update->steps);
+    if (run.replaces || run.adds || run.sets_deadline) {
+        describe_effect(&run, mint);
+        return store_effect(node, update, &place, &object, stored.size);
+    }
+    buffer_clear(mint->object);
+    buffer_append(mint->object, stored);
+    mint->sequence = node->replica->last_sequence;
+    return MINT_DONE;
+}
