@@ -2,7 +2,9 @@
 
 #include "engine/data/backup_merge.h"
 #include "engine/data/entry_key.h"
+#include "engine/data/generation.h"
 #include "server/tools/store/store_view.h"
+#include "server/tools/store/subcommand_store.h"
 
 struct source {
     struct backup_path path;
@@ -28,6 +30,7 @@ struct backup_reader {
     LIST_OF(struct stream) streams;
     struct backup_merge merge;
     struct bytes values[OBJECT_SIBLINGS_MAX];
+    uint64_t deadlines[OBJECT_SIBLINGS_MAX];
 };
 
 enum { PLACE_KEY_AT = ENTRY_LEAF_PREFIX_SIZE - 1 };
@@ -194,17 +197,19 @@ static bool merge_copies(struct backup_reader *reader, struct bytes place, struc
 /* In the order in which GET would show them, from last to first. */
 static uint32_t take_values(struct backup_reader *reader) {
     struct object *object = &reader->merge.object;
+    object_present(object, store_wall(), &reader->merge.bodies);
     uint32_t count = object_live_count(object);
     for (uint32_t i = count; i-- > 0;) {
         const struct sibling *winner = object_winner(object);
         reader->values[i] = winner->value;
+        reader->deadlines[i] = winner->expires_at_milliseconds;
         object->siblings[winner - object->siblings].flags |= SIBLING_TOMBSTONE;
     }
     return count;
 }
 
 enum backup_step backup_reader_next(struct backup_reader *reader, struct backup_key *key) {
-    *key = (struct backup_key){.values = reader->values};
+    *key = (struct backup_key){.values = reader->values, .deadlines = reader->deadlines};
     while (key->value_count == 0) {
         struct bytes least = {0};
         for (uint32_t i = 0; i < reader->streams.count; i++) {

@@ -1,5 +1,6 @@
 /* backup_reader: the keys of a backup, each once, with the values that a read of all its replicas
- * would give. Deleted keys are left out.
+ * would give. Deleted keys are left out, and so are those that have expired by this machine's
+ * clock. A counter is its value in digits.
  *
  * Data and hints of every checkpoint are sorted alike, so one pass merges them. Memory grows with
  * the number of members, and with the tables' indexes.
@@ -20,6 +21,7 @@ struct backup_reader;
 struct backup_key {
     struct bytes key;
     const struct bytes *values; /* siblings, oldest first: GET shows the last */
+    const uint64_t *deadlines;  /* of each; 0: none */
     uint32_t value_count;
 };
 

@@ -30,6 +30,7 @@ struct export {
     FILE *stream;
     const char *name;
     struct transfer *progress;
+    bool asks_expiry;         /* programs before protocol 7 do not know the option */
     struct listing *listings; /* by member */
     struct buffer keys, text;
     LIST_OF(struct wanted) batch;
@@ -38,25 +39,28 @@ struct export {
 /* --- writing ---------------------------------------------------------------------------------- */
 
 static bool write_command(struct export *export, const char *name, const struct bytes *words,
-                          uint32_t count) {
+                          uint32_t count, uint64_t deadline) {
     struct buffer *text = &export->text;
     buffer_clear(text);
-    resp_put_array(text, 1 + count);
+    resp_put_array(text, 1 + count + (deadline != 0 ? 2u : 0u));
     resp_put_text(text, name);
     for (uint32_t i = 0; i < count; i++)
         resp_put_bulk(text, words[i]);
+    if (deadline != 0)
+        transfer_put_deadline(text, deadline);
     return fwrite(text->data, 1, text->size, export->stream) == text->size ||
            transfer_say_errno(export->name);
 }
 
 static bool write_echo(struct export *export, const char *text) {
     struct bytes word = bytes_of_text(text);
-    return write_command(export, "ECHO", &word, 1);
+    return write_command(export, "ECHO", &word, 1, 0);
 }
 
-static bool write_key(struct export *export, struct bytes key, struct bytes value) {
+static bool write_key(struct export *export, struct bytes key, struct bytes value,
+                      uint64_t deadline) {
     transfer_advance(export->progress, 1);
-    return write_command(export, "SET", (struct bytes[]){key, value}, 2);
+    return write_command(export, "SET", (struct bytes[]){key, value}, 2, deadline);
 }
 
 /* --- values ----------------------------------------------------------------------------------- */
@@ -77,7 +81,7 @@ static redisReply *ask_patiently(struct export *export, struct member_link *link
 
 /* Redis has one value per key: the one that GET shows, or else the last that DGET lists. */
 static bool write_sibling(struct export *export, struct member_link *link, struct bytes key,
-                          const redisReply *siblings) {
+                          const redisReply *siblings, uint64_t deadline) {
     char detail[TEXT_SIZE];
     (void)snprintf(detail, sizeof detail, "%zu values", siblings->elements - 1);
     transfer_name_key(export->progress, NAMED_SIBLINGS, key, detail);
@@ -86,19 +90,36 @@ static bool write_sibling(struct export *export, struct member_link *link, struc
         return member_link_complain(link);
     const redisReply *value = winner != NULL ? winner : siblings->element[siblings->elements - 1];
     bool is_written =
-        value->type != REDIS_REPLY_STRING || write_key(export, key, reply_bytes(value));
+        value->type != REDIS_REPLY_STRING || write_key(export, key, reply_bytes(value), deadline);
     freeReplyObject(winner);
     return is_written;
 }
 
-/* `reply` is a context and the values; a key without any was deleted since it was listed. */
+/* One read gives values and deadline, so that no write comes between them. */
+static const char *read_options(const struct export *export) {
+    return export->asks_expiry ? " EXPIRY" : "";
+}
+
+static bool has_deadline_first(const redisReply *reply) {
+    return reply->elements == 2 && reply->element[0]->type == REDIS_REPLY_INTEGER;
+}
+
+/* The context and the values. */
+static const redisReply *values_of(const redisReply *reply) {
+    return has_deadline_first(reply) ? reply->element[1] : reply;
+}
+
+/* A key without a value was deleted, or has expired, since it was listed. */
 static bool write_values(struct export *export, struct member_link *link, struct bytes key,
-                         const redisReply *reply) {
+                         const redisReply *answer) {
+    const redisReply *reply = values_of(answer);
     if (!reply_is_strings(reply, 1))
         return transfer_say("%s: unexpected reply to DGET", link->name);
+    long long told = has_deadline_first(answer) ? answer->element[0]->integer : 0;
+    uint64_t deadline = told > 0 ? (uint64_t)told : 0;
     if (reply->elements > 2)
-        return write_sibling(export, link, key, reply);
-    return reply->elements == 1 || write_key(export, key, reply_bytes(reply->element[1]));
+        return write_sibling(export, link, key, reply, deadline);
+    return reply->elements == 1 || write_key(export, key, reply_bytes(reply->element[1]), deadline);
 }
 
 /* The first pass takes the replies of the pipeline. What failed or has siblings needs further
@@ -110,11 +131,12 @@ static bool take_values(struct export *export, bool is_pipelined) {
             continue;
         struct member_link *link = &export->links->items[wanted->member];
         struct bytes key = bytes_of(export->keys.data + wanted->from, wanted->size);
-        redisReply *reply =
-            is_pipelined ? member_link_receive(link) : ask_patiently(export, link, "DGET", key, "");
+        redisReply *reply = is_pipelined
+                                ? member_link_receive(link)
+                                : ask_patiently(export, link, "DGET", key, read_options(export));
         if (reply == NULL && !is_pipelined)
             return member_link_complain(link);
-        wanted->is_done = reply != NULL && (!is_pipelined || reply->elements <= 2);
+        wanted->is_done = reply != NULL && (!is_pipelined || values_of(reply)->elements <= 2);
         bool has_failed = wanted->is_done && !write_values(export, link, key, reply);
         freeReplyObject(reply);
         if (has_failed)
@@ -128,8 +150,8 @@ static bool export_batch(struct export *export) {
         const struct wanted *wanted = &export->batch.items[i];
         redisContext *connection = export->links->items[wanted->member].connection;
         if (connection != NULL)
-            (void)redisAppendCommand(connection, "DGET %b", export->keys.data + wanted->from,
-                                     wanted->size);
+            (void)redisAppendCommand(connection, export->asks_expiry ? "DGET %b EXPIRY" : "DGET %b",
+                                     export->keys.data + wanted->from, wanted->size);
     }
     bool is_done = take_values(export, true) && take_values(export, false);
     export->batch.count = 0;
@@ -217,9 +239,13 @@ bool export_keys(struct member_links *links, FILE *stream, const char *name,
                  struct transfer *progress) {
     struct export export = {.links = links, .stream = stream, .name = name, .progress = progress};
     export.listings = memory_allocate_zeroed(links->count, sizeof *export.listings);
+    export.asks_expiry = member_links_have_expiry(links);
     uint64_t version = cluster_map_contents(links->client.map)->version;
     bool is_done = is_at_rest(&links->client, version) && write_echo(&export, EXPORT_BEGINS) &&
                    export_all(&export) && is_at_rest(&links->client, version);
+    if (is_done && export.asks_expiry != member_links_have_expiry(links))
+        is_done = transfer_say(
+            "the cluster was upgraded meanwhile, so an expiry could be missed: export again");
     char end[TEXT_SIZE];
     (void)snprintf(end, sizeof end, EXPORT_ENDS "%" PRIu64, progress->done);
     is_done = is_done && write_echo(&export, end);

@@ -1,6 +1,7 @@
 /* Import from a file of commands in the Redis protocol, as `dunlin export` writes it. */
 #include "engine/base/text.h"
 #include "server/tools/backup/import_sources.h"
+#include "server/tools/store/subcommand_store.h"
 
 #include <fcntl.h>
 #include <inttypes.h>
@@ -57,6 +58,21 @@ static void skip(struct reading *reading, enum named_kind kind, const redisReply
     buffer_deinit(&name);
 }
 
+/* Of SET key value EX|PX|EXAT|PXAT number. A lifetime counts from now. False for another command,
+ * and for a number that Redis refuses. */
+static bool read_deadline(const redisReply *command, uint64_t *deadline) {
+    bool is_lifetime = is_word(command, 3, "EX") || is_word(command, 3, "PX");
+    uint64_t unit = is_word(command, 3, "EX") || is_word(command, 3, "EXAT")   ? 1000
+                    : is_word(command, 3, "PX") || is_word(command, 3, "PXAT") ? 1
+                                                                               : 0;
+    uint64_t from = is_lifetime ? store_wall().milliseconds : 0, number;
+    if (unit == 0 || !text_parse_u64(reply_bytes(command->element[4]), &number) || number == 0 ||
+        number > (INT64_MAX - from) / unit)
+        return false;
+    *deadline = from + number * unit;
+    return true;
+}
+
 static bool take_command(struct reading *reading, const redisReply *command) {
     size_t words = command->elements;
     if (words == 2 && is_word(command, 0, "ECHO"))
@@ -65,21 +81,21 @@ static bool take_command(struct reading *reading, const redisReply *command) {
         return text_parse_u64(reply_bytes(command->element[1]), &reading->database) ||
                transfer_say("%s: SELECT needs the number of a database", reading->name);
     bool is_set = is_word(command, 0, "SET");
-    bool expires = is_set && words == 5 &&
-                   (is_word(command, 3, "EX") || is_word(command, 3, "PX") ||
-                    is_word(command, 3, "EXAT") || is_word(command, 3, "PXAT"));
+    uint64_t deadline = 0;
+    bool expires = is_set && words == 5 && read_deadline(command, &deadline);
     reading->export_keys += is_set;
     if (reading->database != reading->import->database) {
         skip(reading, NAMED_OTHER_DATABASE, command);
-    } else if (expires && !reading->import->drops_expiry) {
-        skip(reading, NAMED_EXPIRES, command);
     } else if (!expires && !(is_set && words == 3)) {
         skip(reading, NAMED_OTHER_COMMAND, command);
     } else {
         struct bytes value = reply_bytes(command->element[2]);
-        if (expires)
+        if (expires && reading->import->drops_expiry) {
             skip(reading, NAMED_EXPIRY_DROPPED, command);
-        return key_loader_put(reading->import->loader, reply_bytes(command->element[1]), &value, 1);
+            deadline = 0;
+        }
+        return key_loader_put(reading->import->loader, reply_bytes(command->element[1]), &value,
+                              &deadline, 1);
     }
     return true;
 }

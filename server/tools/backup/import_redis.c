@@ -5,6 +5,7 @@
 #include "server/tools/backup/import_sources.h"
 #include "server/tools/client_tls.h"
 #include "server/tools/cluster/node_answer.h"
+#include "server/tools/store/subcommand_store.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -61,13 +62,17 @@ static bool connect_to(struct member_link *redis, const struct redis_source *sou
 
 /* --- one page of keys ------------------------------------------------------------------------- */
 
+struct examined {
+    long long size;    /* -1: the key is not imported */
+    uint64_t deadline; /* 0: none */
+};
+
 /* The key has had another type since the last look, or has one now. */
 static bool is_wrong_type(const struct member_link *redis) {
     return redis->connection != NULL && strncmp(redis->problem.sentence, "WRONGTYPE", 9) == 0;
 }
 
-static bool is_wanted(struct import *import, struct bytes key, const char *type,
-                      long long milliseconds, long long size) {
+static bool is_wanted(struct import *import, struct bytes key, const char *type, long long size) {
     char detail[DETAIL_SIZE];
     if (strcmp(type, "none") == 0)
         return false; /* it is gone since the scan */
@@ -81,31 +86,42 @@ static bool is_wanted(struct import *import, struct bytes key, const char *type,
         transfer_name_key(&import->progress, NAMED_TOO_LARGE, key, detail);
         return false;
     }
-    if (milliseconds < 0)
-        return true;
-    (void)snprintf(detail, sizeof detail, "in %lld s", milliseconds / 1000);
-    transfer_name_key(&import->progress,
-                      import->drops_expiry ? NAMED_EXPIRY_DROPPED : NAMED_EXPIRES, key, detail);
-    return import->drops_expiry;
+    return true;
 }
 
-/* Reads the replies to TYPE, PTTL and STRLEN. *size is -1 when the key is not imported. */
+/* By this machine's clock, so a key keeps its remaining lifetime whatever Redis's clock says. */
+static uint64_t deadline_of(struct import *import, struct bytes key, long long milliseconds) {
+    char detail[DETAIL_SIZE];
+    if (milliseconds < 0)
+        return 0;
+    uint64_t deadline = store_wall().milliseconds + (uint64_t)milliseconds;
+    if (!import->drops_expiry)
+        return deadline < INT64_MAX ? deadline : INT64_MAX;
+    (void)snprintf(detail, sizeof detail, "in %lld s", milliseconds / 1000);
+    transfer_name_key(&import->progress, NAMED_EXPIRY_DROPPED, key, detail);
+    return 0;
+}
+
+/* Reads the replies to TYPE, PTTL and STRLEN. */
 static bool examine(struct import *import, struct member_link *redis, struct bytes key,
-                    long long *size) {
+                    struct examined *examined) {
     redisReply *type = member_link_receive(redis);
     redisReply *ttl = type == NULL ? NULL : member_link_receive(redis);
     redisReply *length = ttl == NULL ? NULL : member_link_receive(redis);
     bool is_read = ttl != NULL && type->str != NULL && (length != NULL || is_wrong_type(redis));
-    *size = length == NULL ? 0 : length->integer;
-    if (is_read && !is_wanted(import, key, type->str, ttl->integer, *size))
-        *size = -1;
+    examined->size = length == NULL ? 0 : length->integer;
+    if (is_read && is_wanted(import, key, type->str, examined->size))
+        examined->deadline = deadline_of(import, key, ttl->integer);
+    else
+        examined->size = -1;
     freeReplyObject(type);
     freeReplyObject(ttl);
     freeReplyObject(length);
     return is_read || member_link_complain(redis);
 }
 
-static bool take_value(struct import *import, struct member_link *redis, struct bytes key) {
+static bool take_value(struct import *import, struct member_link *redis, struct bytes key,
+                       uint64_t deadline) {
     redisReply *reply = member_link_receive(redis);
     if (reply == NULL && !is_wrong_type(redis))
         return member_link_complain(redis);
@@ -114,8 +130,8 @@ static bool take_value(struct import *import, struct member_link *redis, struct 
         return true;
     }
     struct bytes value = reply_bytes(reply);
-    bool is_taken =
-        reply->type != REDIS_REPLY_STRING || key_loader_put(import->loader, key, &value, 1);
+    bool is_taken = reply->type != REDIS_REPLY_STRING ||
+                    key_loader_put(import->loader, key, &value, &deadline, 1);
     freeReplyObject(reply);
     return is_taken;
 }
@@ -126,16 +142,18 @@ static void append(struct member_link *redis, const char *command, const redisRe
 
 /* Redis buffers all replies to a pipeline, so one asks for a bounded number of bytes. */
 static bool fetch_values(struct import *import, struct member_link *redis, const redisReply *keys,
-                         const long long *sizes) {
+                         const struct examined *examined) {
     enum { PIPELINE_BYTES = 8 << 20 };
     for (size_t first = 0, next = 0; first < keys->elements;) {
         for (long long bytes = 0; next < keys->elements && bytes < PIPELINE_BYTES; next++) {
-            if (sizes[next] >= 0)
+            if (examined[next].size >= 0)
                 append(redis, "GET", keys->element[next]);
-            bytes += sizes[next];
+            bytes += examined[next].size;
         }
         for (; first < next; first++) {
-            if (sizes[first] >= 0 && !take_value(import, redis, reply_bytes(keys->element[first])))
+            if (examined[first].size >= 0 &&
+                !take_value(import, redis, reply_bytes(keys->element[first]),
+                            examined[first].deadline))
                 return false;
         }
     }
@@ -148,12 +166,12 @@ static bool import_keys(struct import *import, struct member_link *redis, const 
         append(redis, "PTTL", keys->element[i]);
         append(redis, "STRLEN", keys->element[i]);
     }
-    long long *sizes = memory_allocate_zeroed(keys->elements, sizeof *sizes);
+    struct examined *examined = memory_allocate_zeroed(keys->elements, sizeof *examined);
     bool is_done = true;
     for (size_t i = 0; is_done && i < keys->elements; i++)
-        is_done = examine(import, redis, reply_bytes(keys->element[i]), &sizes[i]);
-    is_done = is_done && fetch_values(import, redis, keys, sizes);
-    memory_release(sizes);
+        is_done = examine(import, redis, reply_bytes(keys->element[i]), &examined[i]);
+    is_done = is_done && fetch_values(import, redis, keys, examined);
+    memory_release(examined);
     return is_done;
 }
 

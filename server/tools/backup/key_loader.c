@@ -182,18 +182,32 @@ static bool swap_batches(struct key_loader *loader) {
 
 /* --- what callers ask ------------------------------------------------------------------------- */
 
+static bool can_store(const struct key_loader *loader, const uint64_t *deadlines, uint32_t count) {
+    uint64_t any = 0;
+    for (uint32_t i = 0; i < count; i++)
+        any |= deadlines[i];
+    return any == 0 || member_links_have_expiry(loader->links);
+}
+
 bool key_loader_put(struct key_loader *loader, struct bytes key, const struct bytes *values,
-                    uint32_t count) {
+                    const uint64_t *deadlines, uint32_t count) {
+    if (!can_store(loader, deadlines, count)) {
+        transfer_name_key(loader->progress, NAMED_EXPIRES, key,
+                          "the cluster needs `dunlin cluster upgrade` for that");
+        return true;
+    }
     struct batch *batch = &loader->filling;
     struct write write = {.from = batch->text.size, .key_size = key.size, .commands = count};
     for (uint32_t i = 0; i < count; i++) {
-        resp_put_array(&batch->text, i == 0 ? 3 : 4);
+        resp_put_array(&batch->text, (i == 0 ? 3u : 4u) + (deadlines[i] != 0 ? 2u : 0u));
         resp_put_text(&batch->text, i == 0 ? "SET" : "DSET");
         resp_put_bulk(&batch->text, key);
         write.key_from = batch->text.size - key.size - 2;
         if (i > 0)
             resp_put_text(&batch->text, ""); /* the empty context supersedes nothing */
         resp_put_bulk(&batch->text, values[i]);
+        if (deadlines[i] != 0)
+            transfer_put_deadline(&batch->text, deadlines[i]);
     }
     write.size = batch->text.size - write.from;
     *LIST_ADD(&batch->writes) = write;

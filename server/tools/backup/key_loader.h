@@ -5,7 +5,7 @@
  * be; one that the cluster refuses is named.
  *
  *     struct key_loader *loader = key_loader_open(&links, &progress);
- *     ok = key_loader_put(loader, key, &value, 1);
+ *     ok = key_loader_put(loader, key, &value, &deadline, 1);
  *     ok = key_loader_finish(loader);
  *     key_loader_close(loader);
  */
@@ -19,10 +19,11 @@ struct key_loader;
 
 /* `progress` counts the keys that were written. */
 struct key_loader *key_loader_open(struct member_links *links, struct transfer *progress);
-/* Replaces what the key holds. Several values become siblings, of which GET shows the last. False
- * after a message: the load cannot go on. */
+/* Replaces what the key holds. Several values become siblings, of which GET shows the last. Each
+ * has a deadline, in milliseconds since 1970, or 0. False after a message: the load cannot go
+ * on. */
 MUST_USE bool key_loader_put(struct key_loader *loader, struct bytes key,
-                             const struct bytes *values, uint32_t count);
+                             const struct bytes *values, const uint64_t *deadlines, uint32_t count);
 /* Waits for all writes, then has every reachable member sync its log. */
 MUST_USE bool key_loader_finish(struct key_loader *loader);
 void key_loader_close(struct key_loader *loader);

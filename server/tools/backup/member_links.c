@@ -1,6 +1,7 @@
 #include "server/tools/backup/member_links.h"
 
 #include "engine/base/memory.h"
+#include "engine/cluster/peer_message.h"
 #include "server/tools/backup/transfer.h"
 #include "server/tools/cluster/node_answer.h"
 
@@ -14,6 +15,10 @@ enum { MEMBER_ANSWER_SECONDS = 120 };
 
 static void copy_text(char *to, size_t room, struct bytes text) {
     (void)snprintf(to, room, "%.*s", (int)text.size, text.size > 0 ? (const char *)text.data : "");
+}
+
+bool member_links_have_expiry(const struct member_links *links) {
+    return cluster_map_protocol(links->client.map) >= PROTOCOL_TYPES;
 }
 
 void member_link_close(struct member_link *link) {

@@ -1,6 +1,7 @@
 #include "server/tools/backup/transfer.h"
 
 #include "engine/base/text.h"
+#include "engine/node/client/resp.h"
 #include "server/subcommand.h"
 #include "server/tools/cluster/amounts.h"
 #include "server/tools/cluster/change_client.h"
@@ -108,6 +109,13 @@ int transfer_exit_code(const struct transfer *transfer, bool is_done) {
             return EXIT_INCOMPLETE;
     }
     return EXIT_DONE;
+}
+
+void transfer_put_deadline(struct buffer *to, uint64_t deadline) {
+    char digits[sizeof "18446744073709551615"];
+    (void)snprintf(digits, sizeof digits, "%" PRIu64, deadline);
+    resp_put_text(to, "PXAT");
+    resp_put_text(to, digits);
 }
 
 bool retry_after(struct retry *retry, const char *error) {

@@ -52,6 +52,9 @@ void transfer_end(struct transfer *transfer);
 double transfer_seconds(const struct transfer *transfer);
 int transfer_exit_code(const struct transfer *transfer, bool is_done);
 
+/* Appends two words of a command: PXAT and the deadline. */
+void transfer_put_deadline(struct buffer *to, uint64_t deadline);
+
 /* Paces the retries of a request that a cluster could not serve. The zero value has not failed. */
 struct retry {
     uint64_t since;

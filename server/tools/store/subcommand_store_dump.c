@@ -6,7 +6,7 @@
 #include "server/tools/store/store_view.h"
 
 #include "engine/data/entry_key.h"
-#include "engine/data/object.h"
+#include "engine/data/generation.h"
 
 #include <inttypes.h>
 #include <time.h>
@@ -86,16 +86,23 @@ static void print_json_key(struct bytes key) {
 }
 
 /* The siblings of a data entry, with null for a tombstone, or the one value of another entry. They
- * last until the next call. Returns their number. */
-static uint32_t find_values(const struct store_entry *entry, const struct bytes **values) {
+ * last until the next call. Each includes its increments, and has a deadline or 0. Returns their
+ * number. */
+static uint32_t find_values(const struct store_entry *entry, const struct bytes **values,
+                            uint64_t *deadlines) {
     static struct object object;
+    static uint8_t digits[OBJECT_SIBLINGS_MAX][COUNTER_DIGITS_MAX];
     struct entry_key decoded;
     values[0] = &entry->value;
-    if (!entry_key_decode(entry->key, &decoded) || decoded.space == ENTRY_META ||
-        decoded.space == ENTRY_GRAVE || !object_decode(entry->value, &object))
+    deadlines[0] = DEADLINE_NONE;
+    if (!entry_key_decode(entry->key, &decoded) ||
+        (decoded.space != ENTRY_DATA && decoded.space != ENTRY_HINT) ||
+        !object_decode(entry->value, &object))
         return 1;
     for (uint32_t i = 0; i < object.sibling_count; i++) {
-        const struct sibling *sibling = &object.siblings[i];
+        struct sibling *sibling = &object.siblings[i];
+        sibling->value = sibling_value(sibling, digits[i]);
+        deadlines[i] = sibling_deadline(sibling);
         values[i] = (sibling->flags & SIBLING_TOMBSTONE) != 0 ? NULL : &sibling->value;
     }
     return object.sibling_count;
@@ -121,6 +128,21 @@ void store_print_expiry(struct wall_time expires, const struct store_options *op
         printf("%" PRIu64, expires.milliseconds);
 }
 
+/* One for each value, if any has one. */
+static void print_json_deadlines(const uint64_t *deadlines, uint32_t count) {
+    uint64_t any = 0;
+    for (uint32_t i = 0; i < count; i++)
+        any |= deadlines[i];
+    for (uint32_t i = 0; any != 0 && i < count; i++) {
+        fputs(i == 0 ? ",\"deadlines\":[" : ",", stdout);
+        if (deadlines[i] == DEADLINE_NONE)
+            fputs("null", stdout);
+        else
+            printf("%" PRIu64, deadlines[i]);
+    }
+    fputs(any != 0 ? "]" : "", stdout);
+}
+
 static void print_json_entry(const struct store_entry *entry, const struct store_options *options) {
     print_json_key(entry->key);
     if (entry->removed) {
@@ -133,7 +155,10 @@ static void print_json_entry(const struct store_entry *entry, const struct store
         printf(",\"expired\":%s", has_expired(entry->expires, store_wall()) ? "true" : "false");
     }
     const struct bytes *values[OBJECT_SIBLINGS_MAX];
-    client_print_json_values(values, find_values(entry, values));
+    uint64_t deadlines[OBJECT_SIBLINGS_MAX];
+    uint32_t count = find_values(entry, values, deadlines);
+    client_print_json_values(values, count);
+    print_json_deadlines(deadlines, count);
     fputs("}\n", stdout);
 }
 
@@ -149,13 +174,18 @@ void store_print_entry(const struct store_entry *entry, const struct store_optio
     }
     fputs(entry->removed ? " removed" : " =", stdout);
     const struct bytes *values[OBJECT_SIBLINGS_MAX];
-    uint32_t count = entry->removed ? 0 : find_values(entry, values);
+    uint64_t deadlines[OBJECT_SIBLINGS_MAX];
+    uint32_t count = entry->removed ? 0 : find_values(entry, values, deadlines);
     for (uint32_t i = 0; i < count; i++) {
         putchar(' ');
         if (values[i] == NULL)
             fputs("deleted", stdout);
         else
             store_print_bytes(*values[i], options);
+        if (deadlines[i] != DEADLINE_NONE) {
+            fputs(" until ", stdout);
+            store_print_expiry((struct wall_time){deadlines[i]}, options);
+        }
     }
     putchar('\n');
 }

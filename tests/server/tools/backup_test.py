@@ -48,6 +48,29 @@ class Backup(ClusterTest):
         return [row["state"]
                 for row in json.loads(self.dunlin("backup", "list", self.backups, "--json"))]
 
+    def test_deadlines_and_counters_are_restored(self):
+        old, new, later = self.cluster(2), self.cluster(1), 32503680000000
+        ask_all(old.port, [
+            ("SET", "session", "v", "PXAT", later), ("SET", "gone", "old"),
+            ("SET", "gone", "new", "PXAT", 1), ("SET", "sum", 10), ("INCRBY", "sum", 5),
+            ("INCR", "counter"), ("PEXPIREAT", "counter", later + 1),
+            ("DSET", "pair", "", "a", "PXAT", later + 2), ("DSET", "pair", "", "b")])
+        self.create(old)
+        self.assertIn("ok, 4 keys", self.dunlin("backup", "verify", self.backups))
+        self.restore(new)
+        self.assertEqual(new.contents(), {b"session": [b"v"], b"sum": [b"15"], b"counter": [b"1"],
+                                          b"pair": [b"a", b"b"]})
+        self.assertEqual([ask(new.port, "PEXPIRETIME", key) for key in ("session", "counter")],
+                         [later, later + 1])
+        self.assertEqual([row[4:6] for row in ask(new.port, "DLOCAL", "pair")],
+                         [[b"a", later + 2], [b"b"]])
+        folder = f"{self.backups}/backup-000001/n1"
+        self.assertIn('"counter" = "1" until 3000-01-01T00:00:00.001Z',
+                      self.dunlin("store", "dump", folder))
+        rows = map(json.loads, self.dunlin("store", "dump", folder, "--json").splitlines())
+        self.assertIn([later + 1], [row.get("deadlines") for row in rows])
+        self.dunlin("store", "check", folder)
+
     def test_a_backup_under_load_restores_onto_five_other_nodes(self):
         old = self.cluster(3, KEYSPACES)
         ask_all(old.port, [("SET", key, value) for key, value in ODD.items()] +

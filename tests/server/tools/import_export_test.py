@@ -14,6 +14,7 @@ VALUES = {b"": b"empty key", b"empty value": b"", b"\x00\xff\r\n%s": bytes(range
           b"large": os.urandom(300000)} | {b"k%d" % i: b"%d" % i for i in range(1500)}
 CONTENTS = {key: [value] for key, value in VALUES.items()}
 SETS = [("SET", key, value) for key, value in VALUES.items()]
+YEAR_3000 = 32503680000000
 
 
 class Files(ClusterTest):
@@ -69,14 +70,46 @@ class Files(ClusterTest):
     def test_what_a_file_cannot_give_is_named(self):
         cluster = self.cluster(1, "limits: {key: 16, value: 100}\n")
         path = self.write(b"".join(encode(*command) for command in [
-            ("set", "twice", "1"), ("HSET", "hash", "f", "v"), ("SET", "brief", "v", "EX", 9),
+            ("set", "twice", "1"), ("HSET", "hash", "f", "v"), ("SET", "brief", "v", "EX", 999),
             ("SET", "long" * 5, "v"), ("SET", "big", "v" * 101), ("SELECT", 2),
             ("SET", "other", "v"), ("SELECT", 0), ("SET", "twice", "2")]))
         said = self.dunlin("import", path, "--address", cluster.address, code=3)
-        for pattern in ("not a plain SET.*HSET.*: hash", "expiry.*: brief", "too large.*: longlong",
+        for pattern in ("not a plain SET.*HSET.*: hash", "too large.*: longlong",
                         "too large.*: big", "another database.*: other", "too large: 2"):
             self.assertRegex(said, pattern)
-        self.assertEqual(cluster.contents(), {b"twice": [b"2"]})
+        self.assertEqual(cluster.contents(), {b"twice": [b"2"], b"brief": [b"v"]})
+
+    def test_deadlines_and_counters_are_exported_and_imported(self):
+        old, new, path = self.cluster(2), self.cluster(1), f"{self.directory}/keys.resp"
+        ask_all(old.port, [
+            ("SET", "session", "v", "PXAT", YEAR_3000), ("SET", "gone", "v", "PXAT", 1),
+            ("SET", "kept", "v", "EX", 9000), ("PERSIST", "kept"), ("SET", "sum", 10),
+            ("INCRBY", "sum", 5), ("DECR", "counter"), ("PEXPIREAT", "counter", YEAR_3000 + 1)])
+        self.assertIn("exported 4 keys", self.dunlin("export", path, "--address", old.address))
+        self.dunlin("import", path, "--address", new.address)
+        self.assertEqual(new.contents(), {b"session": [b"v"], b"kept": [b"v"], b"sum": [b"15"],
+                                          b"counter": [b"-1"]})
+        deadlines = [("PEXPIRETIME", key) for key in ("session", "kept", "sum", "counter")]
+        self.assertEqual(ask_all(new.port, deadlines), [YEAR_3000, -1, -1, YEAR_3000 + 1])
+        self.assertEqual(ask(new.port, "INCR", "sum"), 16)
+        self.assertIn("without its expiry: 2",
+                      self.dunlin("import", path, "--address", new.address, "--drop-expiry"))
+        self.assertEqual(ask_all(new.port, deadlines), [-1] * 4)
+
+    def test_each_form_of_an_expiry_is_read_and_a_bad_one_is_named(self):
+        cluster = self.cluster(1)
+        good = {"EX": 9000, "px": 9000000, "EXAT": YEAR_3000 // 1000, "PXAT": YEAR_3000}
+        bad = [0, -1, "", "1.5", "soon", 2 ** 63 // 1000, 2 ** 64]
+        path = self.write(b"".join(
+            [encode("SET", form, "v", form, number) for form, number in good.items()] +
+            [encode("SET", "bad", "v", "EX", number) for number in bad]))
+        self.assertIn(f"not a plain SET: {len(bad)}",
+                      self.dunlin("import", path, "--address", cluster.address, code=3))
+        for form in ("EX", "px"):
+            self.assertIn(ask(cluster.port, "TTL", form), range(8000, 9001))
+        for form in ("EXAT", "PXAT"):
+            self.assertEqual(ask(cluster.port, "PEXPIRETIME", form), YEAR_3000)
+        self.assertIsNone(ask(cluster.port, "GET", "bad"))
 
 
 class Redis(ClusterTest):
@@ -105,12 +138,15 @@ class Redis(ClusterTest):
         self.assertIn("--redis-password", self.take(cluster, port, code=1))
         self.assertIn("WRONGPASS", self.take(cluster, port, "--redis-password", "no", code=1))
         said = self.take(cluster, port, "--redis-password", "secret", code=3)
-        for line in ("(hash): hash", "(list): list\\x0a\\xff", "1048576): big", " s): brief",
-                     "(database 3): other", "not a string: 2", "too large: 2", "an expiry: 1",
-                     f"imported {len(VALUES)} keys"):
+        for line in ("(hash): hash", "(list): list\\x0a\\xff", "1048576): big",
+                     "(database 3): other", "not a string: 2", "too large: 2",
+                     f"imported {len(VALUES) + 1} keys"):
             self.assertIn(line, said)
-        self.assertEqual(cluster.contents(), CONTENTS)
-        self.take(cluster, port, "--redis-password", "secret", "--drop-expiry", code=3)
+        self.assertEqual(cluster.contents(), CONTENTS | {b"brief": [b"v"]})
+        self.assertIn(ask(cluster.port, "TTL", "brief"), range(8000, 9060))
+        self.assertIn(" s): brief", self.take(cluster, port, "--redis-password", "secret",
+                                              "--drop-expiry", code=3))
+        self.assertEqual(ask(cluster.port, "TTL", "brief"), -1)
         self.take(cluster, port, "--redis-password", "secret", "--database", "3", code=3)
         self.assertEqual(cluster.contents(), CONTENTS | {b"brief": [b"v"], b"other": [b"v"]})
 
