@@ -244,6 +244,12 @@
       "Age of the GC watermark, which moves only while a tombstone waits.")                        \
     X("horizon_waits_for", "dunlin_tombstone_gc_blocked{reason}", BY(watermark_obstacle),          \
       "What holds the GC watermark back, if anything does.")                                       \
+    X("expired_keys", "dunlin_expired_keys_total", BY(expired_keys),                               \
+      "Expired keys removed from this replica.")                                                   \
+    X("expiry_lag_seconds", "dunlin_expiry_lag_seconds", BY(expiry_lag),                           \
+      "How long the oldest expired key has been waiting for its removal.")                         \
+    X("expiry_waits_for", "dunlin_expiry_blocked{reason}", BY(expiry_obstacle),                    \
+      "What keeps expired keys from being removed, if anything does.")                             \
     X("write_floor_valid", "dunlin_write_floor_valid", NODE(floor_is_valid),                       \
       "0 while a new or restored node refuses writes.")                                            \
     X("clock_warning", "dunlin_clock_wrong", BY(clock_warning),                                    \
@@ -328,6 +334,7 @@
     X("default_w", "", NUMBER(from->keyspace->w), "Its write quorum.")
 
 #define KEYSPACE_METRICS(X)                                                                        \
-    X("db0", "", BY(listed_keys), "The keys that SCAN lists on this node; absent without any.")
+    X("db0", "", BY(listed_keys),                                                                  \
+      "The keys that SCAN lists on this node; absent without any. Its expires is always 0.")
 
 #endif

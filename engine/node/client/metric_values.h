@@ -31,6 +31,7 @@ typedef void metric_value(struct metric_writer *out, struct metric_sources *from
 metric_value metric_write_release, metric_write_run_id, metric_write_port, metric_write_certificate,
     metric_write_authority, metric_write_blocked_clients, metric_write_store_state,
     metric_write_disk_free, metric_write_watermark_age, metric_write_watermark_obstacle,
+    metric_write_expired_keys, metric_write_expiry_lag, metric_write_expiry_obstacle,
     metric_write_clock_warning, metric_write_clock_offsets, metric_write_cluster_id,
     metric_write_ready, metric_write_settings_problem, metric_write_members_up,
     metric_write_members_down, metric_write_members, metric_write_member_hints,

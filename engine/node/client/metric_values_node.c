@@ -136,15 +136,32 @@ void metric_write_watermark_age(struct metric_writer *out, struct metric_sources
     metric_number(out, watermark == 0 || watermark > now ? 0 : (now - watermark) / 1000);
 }
 
-void metric_write_watermark_obstacle(struct metric_writer *out, struct metric_sources *from) {
-    horizon_explain(from->engine, empty_scratch(from));
-    struct bytes reason = buffer_bytes(&from->scratch);
+/* A sentence in INFO; for Prometheus, a label if there is one. */
+static void write_reason(struct metric_writer *out, struct bytes reason) {
     if (is_info(out)) {
         metric_text(out, reason);
     } else if (reason.size > 0) {
         metric_label(out, "reason", reason);
         metric_number(out, 1);
     }
+}
+
+void metric_write_watermark_obstacle(struct metric_writer *out, struct metric_sources *from) {
+    horizon_explain(from->engine, empty_scratch(from));
+    write_reason(out, buffer_bytes(&from->scratch));
+}
+
+void metric_write_expired_keys(struct metric_writer *out, struct metric_sources *from) {
+    metric_number(out, expiry_removed(from->engine));
+}
+
+void metric_write_expiry_lag(struct metric_writer *out, struct metric_sources *from) {
+    metric_number(out, expiry_lag_milliseconds(from->engine) / 1000);
+}
+
+void metric_write_expiry_obstacle(struct metric_writer *out, struct metric_sources *from) {
+    expiry_explain(from->engine, empty_scratch(from));
+    write_reason(out, buffer_bytes(&from->scratch));
 }
 
 /* --- its cluster ------------------------------------------------------------------------------ */

@@ -202,8 +202,7 @@ static enum store_status remove_stale_entry(struct node *node) {
 
 /* Stores what is left of an object, which borrows from the store until it is encoded. */
 static enum store_status store_rest(struct node *node, const struct entry_key *entry,
-                                    const struct object *rest, uint64_t digest_before,
-                                    size_t size_before) {
+                                    const struct object *rest, uint64_t digest_before) {
     struct expiry *expiry = &node->replica->expiry;
     struct placement place = placement_of(node, entry->key);
     struct buffer encoded = {0};
@@ -230,7 +229,6 @@ static enum store_status store_rest(struct node *node, const struct entry_key *e
         MARK(node, EXPIRED_REMOVED, .key = entry->key, .number = expiry->passed.wall.milliseconds,
              .other = expiry->passed.noted_at.value);
         MARK_IF(node, !is_key_gone, EXPIRED_REMOVED_BESIDE_VALUE);
-        store_note_deleted(node->store, size_before - least(size_before, encoded.size));
         expiry->removed += is_key_gone;
     }
     buffer_deinit(&encoded);
@@ -251,7 +249,7 @@ static enum store_status visit(struct node *node, const struct entry_key *entry)
         return remove_stale_entry(node);
     uint64_t digest = object_digest(&object, entry->key);
     if (drop_expired(node, &object))
-        return store_rest(node, entry, &object, digest, found.size);
+        return store_rest(node, entry, &object, digest);
     MARK(node, EXPIRED_CHANGED_SINCE_CUTOFF);
     expiry->first_left = least(expiry->first_left, entry->at);
     return STORE_OK;

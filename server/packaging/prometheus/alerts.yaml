@@ -162,6 +162,14 @@ groups:
           summary: "{{ $labels.instance }} keeps {{ $value }} tombstones that it cannot collect"
           runbook_url: file:///usr/share/doc/dunlin/docs/runbook.md#dunlintombstonespileup
 
+      - alert: DunlinExpiredKeysPileUp
+        expr: dunlin_expiry_lag_seconds > 1800
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot remove expired keys, and its data grows"
+          runbook_url: file:///usr/share/doc/dunlin/docs/runbook.md#dunlinexpiredkeyspileup
+
       - alert: DunlinClockWrong
         expr: dunlin_clock_wrong == 1
         for: 10m

@@ -30,6 +30,8 @@ static void print_node(const struct node_view *node, const struct node_answer *a
     putchar(',');
     print_text("problem", node->problem);
     putchar(',');
+    print_info("expiry_waits_for", answer);
+    putchar(',');
     print_info("clock_warning", answer);
     printf(",\"share\":%.4f", node->share / 10000.0);
     client_print_json_figure("bytes", node->answers, node->bytes);

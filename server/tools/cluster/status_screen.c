@@ -184,6 +184,24 @@ static void print_problems(const struct screen *screen, const struct cluster_vie
     }
 }
 
+/* One line for the cluster, from the node that has waited longest: all wait for the same member. */
+static void print_expiry(const struct screen *screen, const struct cluster_view *view) {
+    char reason[256] = "", text[sizeof reason];
+    uint64_t longest = 0;
+    for (uint32_t i = 0; i < view->node_count; i++) {
+        const struct node_answer *answer = &view->answers[i];
+        if (answer->kind != NODE_ANSWERED ||
+            !info_text(answer->info, "expiry_waits_for", text, sizeof text) || text[0] == 0 ||
+            info_number(answer->info, "expiry_lag_seconds") < longest)
+            continue;
+        longest = info_number(answer->info, "expiry_lag_seconds");
+        memcpy(reason, text, sizeof reason);
+    }
+    if (reason[0] != 0)
+        fprintf(screen->file, "warning: expired keys have kept their space for %llu s: %s\n",
+                (unsigned long long)longest, reason);
+}
+
 void status_screen_print(const struct screen *screen, const struct cluster_view *view) {
     status_verdict_print(screen, view);
     if (view->state == CLUSTER_UNREACHABLE)
@@ -205,6 +223,7 @@ void status_screen_print(const struct screen *screen, const struct cluster_view 
                 : screen->rows > used ? screen->rows - used
                                       : 1);
     print_problems(screen, view);
+    print_expiry(screen, view);
     if (view->moves_wait.size > 0)
         fprintf(screen->file, "\n%.*s", (int)view->moves_wait.size,
                 (const char *)view->moves_wait.data);

@@ -377,6 +377,21 @@ void moves_explain(const struct node *node, struct buffer *to) {
     (void)to;
 }
 
+uint64_t expiry_removed(const struct node *node) {
+    (void)node;
+    return 0;
+}
+
+uint64_t expiry_lag_milliseconds(const struct node *node) {
+    (void)node;
+    return 0;
+}
+
+void expiry_explain(struct node *node, struct buffer *to) {
+    (void)node;
+    (void)to;
+}
+
 void horizon_explain(struct node *node, struct buffer *to) {
     (void)node;
     (void)to;

@@ -94,6 +94,7 @@ HEALTHY = {
     "dunlin_hint_bytes": "79", "dunlin_hint_limit_bytes": "100",
     "dunlin_partitions_not_in_sync": "1000-1",
     "dunlin_tombstones": "0", "dunlin_tombstone_gc_age_seconds": "90000",
+    "dunlin_expiry_lag_seconds": "1800",
     "dunlin_clock_wrong": "0", "dunlin_settings_differ": "0",
     "dunlin_certificate_expiry_seconds": str(15 * 86400), "dunlin_failed_logins_total": "0+5",
 }
@@ -117,6 +118,7 @@ CASES = [
     ("DunlinHintsNearLimit", {"dunlin_hint_bytes": "81"}),
     ("DunlinSyncStalled", {"dunlin_partitions_not_in_sync": "7"}),
     ("DunlinTombstonesPileUp", {"dunlin_tombstones": "1"}),
+    ("DunlinExpiredKeysPileUp", {"dunlin_expiry_lag_seconds": "1801"}),
     ("DunlinClockWrong", {"dunlin_clock_wrong": "1"}),
     ("DunlinSettingsDiffer", {"dunlin_settings_differ": "1"}),
     ("DunlinCertificateExpires", {"dunlin_certificate_expiry_seconds": str(13 * 86400)}),

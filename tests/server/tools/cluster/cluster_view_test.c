@@ -292,7 +292,7 @@ static void each_figure_comes_under_its_name(void **state) {
     char *status[] = {"dunlin", "cluster", "status", "--json", "--address", fakes[0].address, NULL};
     (void)run_program(status, output, sizeof output);
     static const char WANTED[] =
-        "\"state\":\"up\",\"problem\":\"\",\"clock_warning\":\"\","
+        "\"state\":\"up\",\"problem\":\"\",\"expiry_waits_for\":\"\",\"clock_warning\":\"\","
         "\"share\":0.2500,\"bytes\":1415,\"keys\":13,"
         "\"clients\":12,\"uptime_seconds\":11,\"hints_kept\":16,\"hints_due\":21,"
         "\"partitions_to_fetch\":2,\"partitions_to_compare\":0,"
