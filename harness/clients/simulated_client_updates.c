@@ -148,14 +148,16 @@ static void complain(struct client *client, uint32_t id, enum oracle oracle, con
                  action_command(write->action), id, what);
 }
 
-/* An answer like any other: the key holds a text. */
-static bool says_no_integer(const struct reply *reply) {
+/* An answer like any other: the key holds a text, or several. As in Redis, the other commands of a
+ * transaction are done all the same. */
+static bool is_about_value(const struct reply *reply) {
     return reply->kind == REPLY_ERROR &&
-           bytes_start_with(reply->text, bytes_of_text("ERR value is not an integer"));
+           (bytes_start_with(reply->text, bytes_of_text("ERR value is not an integer")) ||
+            bytes_start_with(reply->text, bytes_of_text("SIBLINGS")));
 }
 
 static bool is_failure(const struct reply *reply) {
-    return reply->kind == REPLY_ERROR && !says_no_integer(reply);
+    return reply->kind == REPLY_ERROR && !is_about_value(reply);
 }
 
 static bool is_integer(const struct reply *reply, int64_t number) {
@@ -171,12 +173,14 @@ static bool read_answer(struct client *client, const struct write_record *write,
         answer->shown = reply->kind == REPLY_INTEGER ? shown_of_number(reply->integer)
                                                      : (struct shown){.exists = true};
         answer->is_declined = reply->kind != REPLY_INTEGER && action != ACTION_MULTI;
-        return reply->kind == REPLY_INTEGER || says_no_integer(reply);
+        return reply->kind == REPLY_INTEGER || is_about_value(reply);
     }
     if (action == ACTION_GETSET || action == ACTION_GETDEL) {
         answer->tells = true;
-        answer->is_declined = action == ACTION_GETDEL && reply->kind == REPLY_NULL;
-        return reply->kind == REPLY_NULL ||
+        answer->shown.exists = is_about_value(reply);
+        answer->is_declined =
+            is_about_value(reply) || (action == ACTION_GETDEL && reply->kind == REPLY_NULL);
+        return reply->kind == REPLY_NULL || is_about_value(reply) ||
                (reply->kind == REPLY_BULK &&
                 shown_of_value(client->history, write->key, reply->text, &answer->shown));
     }

@@ -161,7 +161,10 @@ static bool holds_the_same(const struct recording *recording, const struct fact 
 static void tell_holding(struct teller *teller, const struct fact *fact) {
     const struct fact *before = teller->holds[fact->host];
     bool is_found = story_is_found(teller, fact);
-    if (before != NULL && holds_the_same(teller->recording, before, fact))
+    /* A counter that an increment has founded has no id: notes tell of it. */
+    bool is_counter = before == NULL && fact->id_count == 0 &&
+                      teller->recording->history->keys[fact->key].last_update != 0;
+    if (is_counter || (before != NULL && holds_the_same(teller->recording, before, fact)))
         return;
     struct ids now = ids_of(teller, fact);
     begin_line(teller, fact->at, fact);

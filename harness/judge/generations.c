@@ -93,8 +93,9 @@ static void note_deadline(struct generations *generations, struct generation *ge
 }
 
 bool dating_is_later(struct dating left, struct dating right) {
-    return left.at.value != right.at.value ? timestamp_is_later(left.at, right.at)
-                                           : left.deadline > right.deadline;
+    if (left.at.value != right.at.value)
+        return timestamp_is_later(left.at, right.at);
+    return left.at.value != 0 && left.deadline - 1 > right.deadline - 1;
 }
 
 /* --- one stored object ------------------------------------------------------------------------ */

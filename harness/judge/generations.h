@@ -102,7 +102,7 @@ void generations_note_clock(struct history *history, uint64_t milliseconds, stru
 const struct holding *generation_held_by(const struct generation *generation,
                                          const struct copy *copy);
 bool holding_includes(const struct holding *holding, const struct step *step);
-/* By timestamp, and then by deadline. */
+/* By timestamp, and then by deadline. No deadline is the latest. */
 bool dating_is_later(struct dating left, struct dating right);
 /* "#12 of k3", or "the counter that was founded at 1.500000 s under k3" */
 void generation_append(const struct history *history, const struct generation *generation,
