@@ -30,6 +30,7 @@ cluster:
     sloppy: {one_of: [true, false]}
     strict: {one_of: [true, false]}
     siblings: {one_of: [~, winner, error]}
+    atomicity: {one_of: [~, best_effort, refuse], weights: [3, 4, 1]}
   keyspaces:
     - one_of:
         - ~
@@ -192,6 +193,35 @@ clients:
         distribution: zipf
         mix: {get: {between: 2..4}, set: {between: 1..3}, remove: {between: 0..1}}
     weights: [1, 2]
+  # Counters, sessions and locks, on keys of their own or on those of the first groups.
+  - one_of:
+      - ~
+      - repeat: 1..2
+        of:
+          count: {between: 1..4}
+          nodes: {one_of: [~, random, "pick:1"], weights: [4, 1, 1]}
+          node: {one_of: [sticky, any]}
+          half_close: {one_of: [~, true], weights: [8, 1]}
+          retries: {one_of: [~, {between: 1..3}], weights: [2, 1]}
+          rate: {one_of: [{between: 5..40}, {between: 40..120}], weights: [3, 1]}
+          start: {between: 0..2s}
+          timeout: {one_of: [~, {between: 50ms..5s}], weights: [2, 1]}
+          key_prefix: {one_of: [u, k, "other:"], weights: [4, 1, 1]}
+          keys: {one_of: [1, {between: 2..10}, {between: 10..100}], weights: [1, 3, 2]}
+          value_size: {one_of: [16..64, 16..4KiB], weights: [4, 1]}
+          ttl: {one_of: [~, 1ms..100ms, 50ms..2s, 1s..8s, 1h..9000h], weights: [2, 1, 3, 2, 1]}
+          mix:
+            one_of:
+              - {incr: 6, decr: {between: 0..2}, get: 2}
+              - {incr: 6, multi: {between: 0..6}, reset: {between: 0..1}, remove: {between: 0..1},
+                 batch: {between: 0..1}, persist: {between: 0..1}, get: 3, pttl: 1}
+              - {set: 2, setnx: {between: 0..2}, expire: 4, persist: {between: 0..1},
+                 remove: {between: 0..1}, get: 4, pttl: 1}
+              - {setnx: 6, getdel: {between: 0..2}, get: 1}
+              - {get: 3, read: 1, pttl: 1, put: 1, delete: 1, set: 1, reset: 2, remove: 1, incr: 4,
+                 decr: 1, expire: 2, persist: 1, setnx: 1, setxx: 1, getset: 1, getdel: 1, multi: 2,
+                 batch: 1}
+    weights: [3, 2]
 
 faults:
   - repeat: 0..5
@@ -299,7 +329,8 @@ faults:
               one_of: [map_learnt, paxos_promise_made, paxos_map_chosen, joint_phase_begun, streamed_not_synced,
                 partition_in_sync, partition_dropped, hint_stored, hint_removed, write_minted, write_acknowledged,
                 write_repeated, write_forwarded, gc_promise_made, gc_knowledge_raised, tombstone_collected,
-                session_repaired, write_floor_known, restarted, flush_installing, compaction_installing]
+                session_repaired, write_floor_known, restarted, flush_installing, compaction_installing,
+                update_applied, update_forwarded, expired_removed]
             occurrence: {one_of: [~, {between: 1..5}]}
             delay: {one_of: [~, {between: 10us..20ms}]}
           <<:
