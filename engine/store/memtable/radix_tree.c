@@ -2,6 +2,8 @@
 
 #include "engine/store/memtable/memtable.h"
 
+enum { ENTRY_LINES_AHEAD = 3 };
+
 /* How many bytes two runs begin with in common. */
 static size_t count_same(const uint8_t *left, const uint8_t *right, size_t most) {
     size_t same = 0;
@@ -17,6 +19,9 @@ static size_t smaller(size_t left, size_t right) {
 /* The descent has come to an entry: is it the key's own? */
 static bool end_at_entry(struct radix_place *place, struct bytes key) {
     struct memtable_entry *entry = radix_link_entry(*place->link);
+    /* The value follows the key. Its cache misses then overlap with that of the entry's head. */
+    for (uintptr_t line = 1; line <= ENTRY_LINES_AHEAD; line++)
+        __builtin_prefetch((const void *)(place->link->word + line * RADIX_LINE));
     struct bytes other = memtable_entry_key(entry);
     size_t most = smaller(other.size, key.size) - place->depth;
     place->same = count_same(other.data + place->depth, key.data + place->depth, most);
@@ -33,12 +38,15 @@ bool radix_tree_descend(struct radix_tree *tree, struct bytes key, struct radix_
         if (radix_link_is_entry(*place->link))
             return end_at_entry(place, key);
         struct radix_node *node = radix_link_node(*place->link);
-        size_t most = smaller(node->path_size, key.size - place->depth);
-        place->same =
-            most == 0 ? 0 : count_same(radix_node_path(node), key.data + place->depth, most);
-        if (place->same < node->path_size)
-            return false;
-        size_t at = place->depth + node->path_size;
+        size_t at = place->depth;
+        /* A branch, so that the processor can fetch the child before it has the node's head. */
+        if (node->path_size > 0) {
+            size_t most = smaller(node->path_size, key.size - at);
+            place->same = count_same(radix_node_path(node), key.data + at, most);
+            if (place->same < node->path_size)
+                return false;
+            at += node->path_size;
+        }
         if (at == key.size) {
             place->entry = node->ended;
             return node->ended != NULL;
