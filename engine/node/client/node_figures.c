@@ -20,7 +20,8 @@ bool node_holds_partition(const struct node *node, uint16_t partition) {
 }
 
 bool node_owns(const struct node *node, struct bytes key) {
-    return placement_of(node, key).self_is_owner;
+    return member_owns(node, partition_of_key(node, key), keyspace_of(node, key)->key_class,
+                       node->self);
 }
 
 bool node_copy(const struct node *node, uint16_t partition, uint32_t key_class,

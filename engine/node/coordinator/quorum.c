@@ -62,7 +62,7 @@ static void take_list(const struct node *node, struct placement *place, struct r
     memcpy(plan->list, place->list, place->list_size * sizeof *place->list);
     plan->list_size = (uint8_t)place->list_size;
     plan->n = place->n;
-    for (int near = 1; near >= 0; near--) {
+    for (int near = 1; near >= 0 && count < place->n; near--) {
         for (uint32_t i = 0; i < place->n; i++) {
             if (is_near(node, place->list[i]) != near)
                 continue;

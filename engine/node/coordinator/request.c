@@ -173,15 +173,17 @@ void request_release(struct node *node, struct request *request) {
     clear_buffer(&request->value);
     clear_buffer(&request->context);
     clear_buffer(&request->object);
-    struct request cleared = {
-        .number = next_number(request),
-        .key = request->key,
-        .value = request->value,
-        .context = request->context,
-        .object = request->object,
-        .next_free = pool->free_first,
-    };
-    *request = cleared;
+    /* Cleared in place: a compound literal would be built on the stack, and then copied. */
+    struct buffer key = request->key, value = request->value;
+    struct buffer context = request->context, object = request->object;
+    uint64_t number = next_number(request);
+    memset(request, 0, sizeof *request);
+    request->number = number;
+    request->key = key;
+    request->value = value;
+    request->context = context;
+    request->object = object;
+    request->next_free = pool->free_first;
     pool->free_first = number_index(request->number) + 1;
 }
 

@@ -44,20 +44,16 @@ bool member_owns(const struct node *node, uint16_t partition, uint32_t key_class
     return false;
 }
 
-static bool is_among(const struct node *node, const uint16_t *list, uint32_t count) {
-    for (uint32_t i = 0; i < count; i++) {
-        if (is_self(node, list[i]))
-            return true;
-    }
-    return false;
-}
-
 struct placement placement_in(const struct node *node, const struct keyspace *keyspace,
                               uint16_t partition) {
     struct preference preference = preference_of(node, partition, keyspace->key_class);
     const struct moving_list *moving =
         moving_list_of(&node->moving, partition, keyspace->key_class);
     uint8_t n = (uint8_t)preference.owners;
+    uint32_t own_place = 0;
+    while (own_place < n && !is_self(node, preference.list[own_place]))
+        own_place++;
+    bool is_owner = own_place < n;
     uint16_t all = (uint16_t)((1u << n) - 1);
     return (struct placement){
         .keyspace = keyspace,
@@ -72,8 +68,8 @@ struct placement placement_in(const struct node *node, const struct keyspace *ke
         .replicas = moving == NULL                       ? n
                     : node->moving.phase == MOVING_JOINT ? moving->after
                                                          : moving->before,
-        .self_is_owner = is_among(node, preference.list, n),
-        .self_is_reader = is_among(node, preference.list, moving == NULL ? n : moving->readers),
+        .self_is_owner = is_owner,
+        .self_is_reader = is_owner && (moving == NULL || own_place < moving->readers),
     };
 }
 
