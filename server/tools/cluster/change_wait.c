@@ -25,7 +25,7 @@ static void append_name(struct buffer *to, const char *name, size_t size) {
 /* "has yet to get or compare 300 partitions (40 %, about 9 s left)". Nothing when the moves do not
  * wait for the member. Of one that is down, change_blockers.h knows more. */
 static void describe_member(const struct map_contents *map, const struct map_member *member,
-                            const redisReply *info, struct buffer *to) {
+                            const redisReply *info, bool is_blocked, struct buffer *to) {
     char reason[REASON_SIZE] = "";
     if (info == NULL) {
         if (!map_member_leaves(member))
@@ -39,8 +39,8 @@ static void describe_member(const struct map_contents *map, const struct map_mem
     }
     (void)info_text(info, "move_waits_for", reason, sizeof reason);
     text_append(to, reason);
-    struct amount progress = amount_of_progress(info_number(info, "filled_percent"),
-                                                info_number(info, "filled_in_seconds"));
+    uint64_t seconds_left = is_blocked ? 0 : info_number(info, "filled_in_seconds");
+    struct amount progress = amount_of_progress(info_number(info, "filled_percent"), seconds_left);
     if (strstr(reason, " partition") != NULL)
         text_append(to, progress.text);
 }
@@ -50,8 +50,9 @@ static int compare_members(const void *left, const void *right) {
                                 (*(const struct map_member *const *)right)->name);
 }
 
-/* False when a node that stays does not answer. */
-static bool describe_progress(const struct change_client *client, struct buffer *to) {
+/* False when a node that stays does not answer. A blocked move has no time left to estimate. */
+static bool describe_progress(const struct change_client *client, bool is_blocked,
+                              struct buffer *to) {
     const struct map_contents *map = cluster_map_contents(client->map);
     const struct map_member *members[MAP_MEMBERS_MAX];
     uint32_t count = 0, told = 0, others = 0;
@@ -65,7 +66,7 @@ static bool describe_progress(const struct change_client *client, struct buffer 
     for (uint32_t i = 0; i < count; i++) {
         redisReply *info = change_member_info(members[i]);
         struct buffer reason = {0};
-        describe_member(map, members[i], info, &reason);
+        describe_member(map, members[i], info, is_blocked, &reason);
         if (phase[0] == 0)
             (void)info_text(info, "move_phase_waits_for", phase, sizeof phase);
         all_answer &= info != NULL || map_member_leaves(members[i]);
@@ -98,8 +99,9 @@ void change_wait_explain(struct change_client *client, struct buffer *to) {
     if (moving == 0)
         return;
     struct buffer progress = {0};
+    size_t before = to->size;
     change_blockers_ask(client, map, to);
-    (void)describe_progress(client, &progress);
+    (void)describe_progress(client, to->size > before, &progress);
     text_append_u64(to, moving);
     text_append(to, moving == 1 ? " partition moves: " : " partitions move: ");
     buffer_append(to, buffer_bytes(&progress));
@@ -155,7 +157,7 @@ bool change_wait(struct change_client *client, struct duration patience) {
            (moving = change_partitions_moving(cluster_map_contents(client->map))) > 0) {
         buffer_clear(&progress);
         tell_of_blockers(client, told.size > 0, &blockers);
-        all_answer = describe_progress(client, &progress);
+        all_answer = describe_progress(client, blockers.size > 0, &progress);
         tell(moving, &progress, &told);
         is_over = patience.nanoseconds > 0 && change_milliseconds_now() >= until;
         if (!is_over)
