@@ -2,6 +2,7 @@
 #include "engine/base/hash.h"
 #include "engine/cluster/member_record.h"
 #include "engine/data/object.h"
+#include "engine/node/replica/replica.h"
 #include "tests/node/support/whole/puppet.h"
 #include "tests/node/support/whole/repair_cluster.h"
 
@@ -13,12 +14,13 @@
 #include <cmocka.h>
 
 /* A heartbeat of n1, as if it knew everything that n0 could wait for. */
-static void beat(struct puppet *puppet, struct link_id link, uint64_t heartbeat) {
+static void beat(struct puppet *puppet, struct link_id link, uint64_t heartbeat, uint64_t map) {
     struct member_record record = {.id = hash64(bytes_of_text("n1")),
                                    .incarnation = 1,
                                    .heartbeat = heartbeat,
                                    .status = MEMBER_ALIVE,
                                    .horizon = {.clock = {UINT64_MAX}, .promised = {UINT64_MAX}}};
+    record.horizon.map = map;
     struct buffer payload = {0};
     member_records_encode(&record, 1, &payload);
     struct peer_message gossip = {.kind = PEER_GOSSIP, .payload = buffer_bytes(&payload)};
@@ -64,7 +66,7 @@ static void a_write_from_before_a_promise_is_not_taken(void **state) {
     assert_string_equal(small_cluster_ask(cluster, 0, "DEL", "k", NULL), ":1");
     struct link_id link = puppet_dial(&puppet, 0);
     for (uint32_t i = 1; i <= 10; i++) {
-        beat(&puppet, link, 1000 + i);
+        beat(&puppet, link, 1000 + i, 0);
         small_cluster_run(cluster, duration_of_seconds(1));
     }
     hand_write(&puppet, link, "late", before);
@@ -76,9 +78,35 @@ static void a_write_from_before_a_promise_is_not_taken(void **state) {
     small_cluster_destroy(cluster);
 }
 
+/* Under that map, writes may lie on replicas that n0 does not know of. */
+static void no_promise_counts_while_a_member_gossips_a_newer_map(void **state) {
+    (void)state;
+    struct small_cluster_options options = {
+        .nodes = 2, .n = 2, .r = 1, .w = 1, .configure = repair_cluster_repairs_often};
+    struct small_cluster *cluster = small_cluster_create(&options);
+    struct puppet puppet = {.twist = compares_nothing};
+    puppet_play(&puppet, cluster, 1);
+    small_cluster_start(cluster, 0);
+    small_cluster_run(cluster, duration_of_seconds(1));
+    assert_string_equal(small_cluster_ask(cluster, 0, "SET", "k", "v", NULL), "+OK");
+    assert_string_equal(small_cluster_ask(cluster, 0, "DEL", "k", NULL), ":1");
+    struct link_id link = puppet_dial(&puppet, 0);
+    for (uint32_t i = 1; i <= 10; i++) {
+        beat(&puppet, link, 1000 + i, 0);
+        small_cluster_run(cluster, duration_of_seconds(1));
+    }
+    assert_int_not_equal(horizon_least_promise(small_cluster_node(cluster, 0)).value, 0);
+    beat(&puppet, link, 2000, 7);
+    small_cluster_run(cluster, duration_of_milliseconds(10));
+    assert_int_equal(horizon_least_promise(small_cluster_node(cluster, 0)).value, 0);
+    puppet_end(&puppet);
+    small_cluster_destroy(cluster);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_write_from_before_a_promise_is_not_taken),
+        cmocka_unit_test(no_promise_counts_while_a_member_gossips_a_newer_map),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
