@@ -3,6 +3,7 @@
 #include "engine/node/coordinator/coordinator.h"
 #include "engine/node/core/core.h"
 #include "engine/node/lifecycle.h"
+#include "engine/node/map_handover.h"
 #include "engine/node/node_start.h"
 #include "engine/node/node_switch.h"
 #include "engine/node/peers/peers.h"
@@ -112,12 +113,17 @@ static void take_welcome(struct node *node, uint32_t member, const struct peer_m
     exchange_kick(node, member);
 }
 
-/* A member that was removed while it was away learns so by the map that it is told instead of being
- * let in. False: the link is of no use. */
-static bool take_farewell_map(struct node *node, uint32_t member,
-                              const struct peer_message *welcome) {
-    struct peer_message told = {.kind = PEER_MAP_TOLD, .payload = welcome->payload};
-    if (shape_receive(node, member, &told))
+/* One side has no place in the other's map, so a map is told in place of a greeting. A member that
+ * was removed while it was away learns so. False: the link is of no further use. */
+static bool take_ungreeted(struct node *node, struct node_link *link,
+                           const struct peer_message *message) {
+    if (message->kind == PEER_HELLO)
+        return true;
+    if (!link->dialled)
+        map_handover_take(node, link, message);
+    else if (message->payload.size == 0)
+        map_handover_give(node, link);
+    else if (shape_take_told(node, node->member_ids[link->member], message->payload))
         reshape_settle(node);
     return false;
 }
@@ -125,6 +131,8 @@ static bool take_farewell_map(struct node *node, uint32_t member,
 /* False when the message makes no sense. */
 static bool take(struct node *node, struct node_link *link, const struct peer_message *message) {
     uint32_t member = link->member;
+    if (!link->greeted && message->kind != PEER_INTRODUCTION)
+        return take_ungreeted(node, link, message);
     bool may_come = link->dialled ? peer_message_is_answer(message->kind)
                                   : peer_message_is_question(message->kind);
     if (!may_come)
@@ -135,8 +143,6 @@ static bool take(struct node *node, struct node_link *link, const struct peer_me
         tree_reply_stop(node, member);
         return true;
     case PEER_WELCOME:
-        if (!link->greeted)
-            return take_farewell_map(node, member, message);
         cluster_version_hear(node, link);
         take_welcome(node, member, message);
         return true;

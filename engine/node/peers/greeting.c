@@ -26,6 +26,22 @@ void greeting_say(struct node *node, struct node_link *link) {
     buffer_deinit(&payload);
 }
 
+static void note_incarnation(struct peer *peer, uint64_t incarnation) {
+    if (incarnation == peer->incarnation)
+        return;
+    peer->former_incarnation = peer->incarnation;
+    peer->incarnation = incarnation;
+}
+
+/* The member's last incarnation before its present one. Gossip alone would miss a short one, and
+ * may have told of the present one already. */
+static uint64_t earlier_incarnation(const struct node *node, uint32_t member) {
+    const struct peer *peer = node->peers->members[member];
+    uint64_t gossiped = membership_incarnation(node->membership, member);
+    bool is_later = gossiped != peer->incarnation && gossiped > peer->former_incarnation;
+    return is_later ? gossiped : peer->former_incarnation;
+}
+
 /* Also tells the dialling member what is remembered of it here: its own disk may be an old copy. */
 static void welcome(struct node *node, struct node_link *link, enum peer_status status) {
     struct peer_message message = {
@@ -38,11 +54,11 @@ static void welcome(struct node *node, struct node_link *link, enum peer_status 
         .seal = status == PEER_OK ? node->seals.known[0] : (struct siphash_key){{0}},
     };
     if (link->member != MEMBER_NONE)
-        message.digest = membership_incarnation(node->membership, link->member);
+        message.digest = earlier_incarnation(node, link->member);
     struct buffer payload = {0};
     if (status == PEER_OTHER_LAYOUT)
         layout_encode(&node->layout, &payload);
-    if (status == PEER_OTHER_MAP)
+    if (status == PEER_OTHER_MAP && !link->map_offer.is_awaited)
         buffer_append(&payload, buffer_bytes(&node->peers->settings_match.map_told));
     if (status == PEER_NOT_AT_ADDRESS)
         buffer_append(&payload, node->members[link->dial_back.member].address);
@@ -59,6 +75,16 @@ static void welcome(struct node *node, struct node_link *link, enum peer_status 
 
 void greeting_refuse(struct node *node, struct node_link *link) {
     welcome(node, link, PEER_REFUSED);
+}
+
+void greeting_give_map(struct node *node, struct node_link *link, struct bytes told) {
+    struct peer_message message = {.kind = PEER_WELCOME,
+                                   .status = PEER_OTHER_MAP,
+                                   .version = protocol_newest(node),
+                                   .member = node->member_ids[node->self],
+                                   .payload = told};
+    if (told.size <= PEER_WELCOME_FRAME_MAX - PEER_SMALL_FRAME_MAX)
+        peer_message_encode(&message, link_output(node, link));
 }
 
 struct timestamp greeting_promise(const struct peer_message *welcome) {
@@ -85,11 +111,27 @@ static void part_with(struct node *node, struct node_link *link, uint32_t member
         narrate(node, NOTE_WARNING, "refuses a peer that is none of its members");
 }
 
+/* The sender may have joined under a map that this node has missed or lost. Without a saved map
+ * and without an identity, this node could not tell whether that is its cluster's. */
+static bool asks_for_map(struct node *node, struct node_link *link,
+                         const struct peer_message *hello, const struct cluster_id *cluster) {
+    bool is_same = cluster->value != 0 && cluster->value == node->cluster_id.value;
+    if (hello->digest != node->layout_digest || node->phase != NODE_SERVING ||
+        (node->map <= 1 && (!is_same || store_was_born(node->store))))
+        return false;
+    link->map_offer = (struct map_offer){
+        .is_awaited = true, .has_same_identity = is_same, .sender = hello->member};
+    welcome(node, link, PEER_OTHER_MAP);
+    return true;
+}
+
 /* The sender knows the password, and is none of this node's members. */
 static void turn_away(struct node *node, struct node_link *link, const struct peer_message *hello,
                       const struct cluster_id *cluster) {
     bool is_ours = introduction_is_of_cluster(node, link, MEMBER_NONE, cluster);
     bool was_removed = settings_match_was_removed(node, hello->member);
+    if (is_ours && !was_removed && asks_for_map(node, link, hello, cluster))
+        return;
     /* A node that was alone once and has lost its disk has drawn an identity of its own. */
     if (!was_removed && hello->digest == node->layout_digest &&
         (is_ours || store_was_born(node->store) || store_count_total(node->store) == 0))
@@ -110,6 +152,7 @@ static void let_in(struct node *node, struct node_link *link, uint32_t member,
     link->member = member;
     link->protocol.offered = hello->version;
     link->greeted = true;
+    note_incarnation(peer, hello->incarnation);
     welcome(node, link, PEER_OK);
     peer->actor = hello->dot.actor;
     peer_hear_seal(node, hello);
@@ -140,7 +183,7 @@ static bool take_hello(struct node *node, struct node_link *link,
     }
     if (member == MEMBER_NONE) {
         turn_away(node, link, message, &introduction.cluster);
-        return false;
+        return link->map_offer.is_awaited;
     }
     if (!introduction_is_of_cluster(node, link, member, &introduction.cluster))
         return false;
@@ -191,6 +234,7 @@ static bool take_welcome(struct node *node, struct node_link *link,
     settings_match_hears(node, link->member, true);
     struct peer *peer = node->peers->members[link->member];
     peer->map = map_of(message);
+    note_incarnation(peer, message->incarnation);
     member_announces(node, link->member, buffer_bytes(&peer->acquaintance.client_address));
     peer_hear_seal(node, message);
     link->greeted = true;
@@ -206,6 +250,8 @@ static bool take_welcome(struct node *node, struct node_link *link,
 
 /* Nothing of a frame is believed before its sender has been let in, not even what time it is. */
 bool greeting_take(struct node *node, struct node_link *link, const struct peer_message *message) {
+    if (link->map_offer.is_awaited)
+        return message->status == PEER_OTHER_MAP;
     bool accepted =
         link->dialled ? take_welcome(node, link, message) : take_hello(node, link, message);
     if (accepted && link->greeted)

@@ -20,8 +20,11 @@ struct node_link;
 void greeting_say(struct node *node, struct node_link *link);
 /* On a link that this node accepted: tells the dialler no more than that, and this version. */
 void greeting_refuse(struct node *node, struct node_link *link);
+/* On a link that this node dialled, when the other side has asked for its map. */
+void greeting_give_map(struct node *node, struct node_link *link, struct bytes told);
 /* The first message of a link. False when its sender is not let in, or does not let this node
- * in. True also when a HELLO must wait for the dial back: then it is to be taken again. */
+ * in. True also when a HELLO must wait for the dial back: then it is to be taken again. And
+ * while a map is handed over in place of a greeting. */
 MUST_USE bool greeting_take(struct node *node, struct node_link *link,
                             const struct peer_message *message);
 /* What the other side remembers that this node has promised (horizon.h). */

@@ -31,6 +31,13 @@ enum {
     LINK_OUTPUT_KEPT_CLIENT = 16 << 10, /* of the links that there are thousands of, much sooner */
 };
 
+/* Of an accepted link whose dialler is no member here, and was asked for its map. */
+struct map_offer {
+    bool is_awaited;
+    bool has_same_identity;
+    uint64_t sender; /* its id */
+};
+
 struct node_link {
     struct link_id id;
     enum link_role role;
@@ -50,6 +57,7 @@ struct node_link {
     uint64_t queued;  /* bytes given to the host since it last said that all had left */
     uint64_t counted; /* of a peer link: what the budget has for it */
     struct dial_back dial_back;
+    struct map_offer map_offer;
     struct peer_proof proof;
     struct link_protocol protocol;
     struct buffer certified;     /* the names in the TLS certificate of a peer */

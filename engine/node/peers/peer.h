@@ -56,6 +56,7 @@ struct peer {
     bool has_told_floor;   /* write_floor.h; and what it said with it: */
     bool floor_is_valid;
     uint64_t floor_map;
+    uint64_t incarnation, former_incarnation; /* the last two that it has greeted with */
     struct clock_skew skew;
     struct acquaintance acquaintance;
     uint64_t dials;  /* so far */

@@ -14,6 +14,8 @@ static bool may_go_on(const struct node_link *link, struct bytes frame) {
     if (link->dialled)
         return peer_message_may_be(frame, PEER_INTRODUCTION) ||
                peer_message_may_be(frame, PEER_WELCOME);
+    if (link->map_offer.is_awaited)
+        return peer_message_may_be(frame, PEER_WELCOME);
     return peer_message_may_be(frame, PEER_HELLO) &&
            (!link->dial_back.is_waiting || frame.size <= PEER_SMALL_FRAME_MAX);
 }

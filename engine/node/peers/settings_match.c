@@ -135,9 +135,9 @@ void settings_match_meets_unknown(struct node *node) {
     static const char WHY[] = "this node has lost the map of its cluster, and would find nothing: "
                               "start it with --join and the address of another node";
     /* A saved map wins over --join. */
-    static const char OLD[] = "this node has an old map of its cluster, and would find nothing: "
-                              "start it with an empty directory, --join and the address of another "
-                              "node";
+    static const char OLD[] = "this node has an old map of its cluster, and cannot trust the one "
+                              "of a peer. If that peer is of this cluster, start this node with an "
+                              "empty directory, --join and the peer's address";
     struct settings_match *match = &node->peers->settings_match;
     if (members_count(node) > 1 || match->refusal.size > 0)
         return;

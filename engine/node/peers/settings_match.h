@@ -12,8 +12,8 @@
  * that was keeps its last word when it is gone.
  *
  * A node that knows no other member, and meets one of its cluster, has lost the map: it was alone
- * once, and others have joined since. It refuses clients until it is started with that map. It may
- * meet whom its own map has removed: such a member was away, has not heard of that, and is told.
+ * once, and others have joined since. If it cannot take that member's map, it refuses clients. It
+ * may meet whom its own map has removed: that member was away, and is told.
  *
  *     settings_match_hears(node, member, same);
  *     settings_match_is_told(node, member, layout_bytes);      // names the difference

@@ -142,14 +142,21 @@ static bool may_hear(const struct node *node, uint32_t member) {
            node->peers->members[member]->phase == PEER_READY;
 }
 
-bool shape_receive(struct node *node, uint32_t member, const struct peer_message *message) {
-    if (peer_message_is_question(message->kind) && !may_hear(node, member))
-        return true;
+static bool receive(struct node *node, uint64_t from, const struct peer_message *message) {
     struct buffer problem = {0};
     bool is_open = open(node, &problem);
     buffer_deinit(&problem);
-    return !is_open ||
-           agreement_receive(node->shape->agreement, node->member_ids[member], message, node->now);
+    return !is_open || agreement_receive(node->shape->agreement, from, message, node->now);
+}
+
+bool shape_receive(struct node *node, uint32_t member, const struct peer_message *message) {
+    if (peer_message_is_question(message->kind) && !may_hear(node, member))
+        return true;
+    return receive(node, node->member_ids[member], message);
+}
+
+bool shape_take_told(struct node *node, uint64_t from, struct bytes payload) {
+    return receive(node, from, &(struct peer_message){.kind = PEER_MAP_TOLD, .payload = payload});
 }
 
 void shape_listen(struct node *node) {

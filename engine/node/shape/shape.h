@@ -64,6 +64,8 @@ bool shape_is_unsaved(const struct node *node);
 void shape_meets(struct node *node, uint32_t member, uint64_t remembered);
 /* False when the message makes no sense. */
 MUST_USE bool shape_receive(struct node *node, uint32_t member, const struct peer_message *message);
+/* The same for the payload of PEER_MAP_TOLD from a node that is not linked. `from` is its id. */
+MUST_USE bool shape_take_told(struct node *node, uint64_t from, struct bytes payload);
 /* At every beat of gossip: somebody may have a newer map. */
 void shape_listen(struct node *node);
 /* Gives the member this node's map, on the link that it has dialled. */

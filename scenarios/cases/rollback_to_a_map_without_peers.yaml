@@ -1,0 +1,28 @@
+# n1 is put back to a saved map in which it is alone. It must take the new map from n3, although it
+# does not know that member, and serve with it again.
+name: rollback_to_a_map_without_peers
+duration: 12s
+converge_within: 60s
+cluster:
+  nodes: 3
+  founders: 1
+  keyspace: {n: 2, r: 1, w: 2, sloppy: false}
+  partitions: 4
+  gossip_interval: 150ms
+  anti_entropy_interval: 700ms
+clients:
+  - {name: a, count: 1}
+operations:
+  - {at: 7s, client: a1, node: n3, set: k3}
+  - {at: 11s, client: a1, node: n1, get: k3}
+faults:
+  - {at: 500ms, kind: reweigh, nodes: n1}
+  - {at: 2500ms, kind: disk_snapshot, nodes: "n1", for: 10ms}
+  - {at: 3s, kind: join, nodes: n3}
+  - {at: 8s, kind: disk_rollback, nodes: "n1", for: 10ms}
+expect:
+  activity: off
+  figures: [{figure: faults_without_effect, at_most: 0}]
+reaches:
+  - {figure: writes, at_least: 1}
+  - {figure: reads, at_least: 1}
