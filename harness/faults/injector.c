@@ -216,8 +216,10 @@ void injector_let_in(struct injector *injector, uint32_t node) {
 void injector_note_phase(struct injector *injector, uint32_t node, bool serves) {
     if (serves) {
         injector_note_killed(injector, node, false);
-        injector->nodes[node].durable_map = (*injector->nodes[node].running)->map_durable;
-        injector->nodes[node].last_map = node_map_version(*injector->nodes[node].running);
+        const struct node *running = *injector->nodes[node].running;
+        injector->nodes[node].durable_map = running->map_durable;
+        injector->nodes[node].last_map =
+            node_agreement(running) == NULL ? 0 : node_map_version(running);
         injector_watch_lost_map(injector, node);
     }
     if (!serves)

@@ -88,7 +88,7 @@ static bool destroys_the_map(const struct injector *injector, const struct actio
          i++) {
         uint64_t saved = host_set_has(&action->from, i) ? injector->nodes[i].map_at_snapshot
                                                         : injector->nodes[i].last_map;
-        if (roll_needs(injector->roll, i) && (saved <= 1 || saved >= roll_version(injector->roll)))
+        if (roll_needs(injector->roll, i) && (saved == 0 || saved >= roll_version(injector->roll)))
             return false;
     }
     return injector->roll != NULL;

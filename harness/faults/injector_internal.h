@@ -48,7 +48,7 @@ struct injector {
         bool has_snapshot;
         uint64_t durable_map;         /* its version, when the node last served */
         uint64_t removed_at_snapshot; /* bits: the nodes that were removed by that map then */
-        uint64_t last_map;            /* the newest version that its disk may have */
+        uint64_t last_map;            /* the newest version that its disk may have; 0: none */
         uint64_t map_at_snapshot;     /* the same of the copy of its disk */
         uint64_t lost_map;            /* the version that a fault took from its disk; 0: none */
         uint64_t unaware_until;       /* that it lacks a map */

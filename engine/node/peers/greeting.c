@@ -116,8 +116,9 @@ static void part_with(struct node *node, struct node_link *link, uint32_t member
 static bool asks_for_map(struct node *node, struct node_link *link,
                          const struct peer_message *hello, const struct cluster_id *cluster) {
     bool is_same = cluster->value != 0 && cluster->value == node->cluster_id.value;
+    bool has_map = node->map > 1 || node->map_durable > 0;
     if (hello->digest != node->layout_digest || node->phase != NODE_SERVING ||
-        (node->map <= 1 && (!is_same || store_was_born(node->store))))
+        (!has_map && (!is_same || store_was_born(node->store))))
         return false;
     link->map_offer = (struct map_offer){
         .is_awaited = true, .has_same_identity = is_same, .sender = hello->member};

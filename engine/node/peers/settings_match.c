@@ -141,7 +141,7 @@ void settings_match_meets_unknown(struct node *node) {
     struct settings_match *match = &node->peers->settings_match;
     if (members_count(node) > 1 || match->refusal.size > 0)
         return;
-    const char *why = node->map > 1 ? OLD : WHY;
+    const char *why = node->map > 1 || node->map_durable > 0 ? OLD : WHY;
     set_sentence(&match->refusal, why, (struct bytes){0});
     narrate(node, NOTE_ERROR, why);
 }

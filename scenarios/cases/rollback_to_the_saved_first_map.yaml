@@ -1,0 +1,41 @@
+# The only member would be put back to a disk on which the first map is saved. That wins over the
+# map given at the start, so the present one would be gone, and the rollback must be left out.
+name: rollback_to_the_saved_first_map
+duration: 2393682506ns
+converge_within: 222s
+seed_offset: 1139740
+cluster:
+  nodes: 2
+  founders: 1
+  keyspace: {n: 2, r: 1, w: 2, sloppy: false}
+  partitions: 16
+  gossip_interval: 150ms
+  suspect_after: 300ms
+  dead_after: 600ms
+  request_timeout: 300ms
+  anti_entropy_interval: 700ms
+  handoff_interval: 400ms
+  restart_after_halt: 1s
+  store:
+    sync: interval
+    sync_interval: 550ms
+    log_segment: 64KiB
+    table: 1KiB
+    memtable: 1024
+    block: 64
+    cache: 256
+    compression: none
+network: {link: {latency: {low: 6ms}}}
+disk:
+  sync_latency: {low: 20ms}
+  read_latency: {low: 100us}
+  write_latency: {low: 50us}
+  unsynced: lost
+faults:
+  - {at: 685433504ns, kind: reweigh, nodes: "n1 n2"}
+  - {at: 705433504ns, kind: disk_snapshot, nodes: n1, for: 125001ns}
+  - {at: 2347432505ns, kind: disk_rollback, nodes: n1, for: 14250001ns}
+expect: {activity: off}
+reaches:
+  - {figure: flushes, at_least: 1}
+  - {figure: restarts, at_least: 1}
