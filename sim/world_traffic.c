@@ -17,8 +17,8 @@ struct instant world_last_arrival(const struct world *world) {
 
 struct instant world_last_completion(const struct world *world, uint32_t host) {
     struct instant last = world_now(world);
-    for (const struct disk_operation *operation = world->hosts[host]->disk.first;
-         operation != NULL; operation = operation->next)
+    for (const struct disk_operation *operation = world->hosts[host]->disk.first; operation != NULL;
+         operation = operation->next)
         last = instant_later(last, operation->done);
     return last;
 }
