@@ -121,6 +121,24 @@ class IdentityTest(ClusterTest):
             self.assertEqual((cluster.contents(), self.ids(cluster)), (KEYS, ids))
             cluster.kill()
 
+    def test_a_disk_from_before_the_others_joined_gets_the_new_map_from_them(self):
+        cluster = self.filled(1, is_changed=False)
+        self.dunlin("cluster", "weight", "n1", "2", "--now", "--wait", "--address", cluster.address)
+        cluster.kill()
+        shutil.copytree(cluster.data("n1"), f"{self.directory}/old")
+        cluster.launch("n1")
+        cluster.wait()
+        self.join(cluster, "n2")
+        ask(cluster.port, "SET", "later", "value")
+        version = cluster.info("n2")["map_version"]
+        cluster.kill("n1")
+        shutil.rmtree(cluster.data("n1"))
+        shutil.copytree(f"{self.directory}/old", cluster.data("n1"))
+        cluster.launch("n1")
+        wait_until(lambda: cluster.info("n1")["map_version"] == version, "n1 has the new map")
+        cluster.wait()
+        self.assertEqual(cluster.contents(), {**KEYS, b"later": [b"value"]})
+
     def test_joined_nodes_move_by_the_command_without_a_majority(self):
         cluster = self.filled(1, is_changed=False)
         self.join(cluster, "n2")
