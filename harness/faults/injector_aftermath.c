@@ -28,6 +28,22 @@ static void note_retry(struct injector *injector, const struct action *action, u
     last_until(injector, now + (delay < most.nanoseconds ? delay : most.nanoseconds));
 }
 
+/* A handshake that a lost segment has killed is noticed only when its time is over. */
+static void note_handshakes(struct injector *injector) {
+    for (uint32_t i = 0; i < injector->scenario->cluster.node_count; i++) {
+        const struct node *node = *injector->nodes[i].running;
+        for (uint32_t member = 0; node != NULL && members_next(node, &member); member++) {
+            if (is_self(node, member))
+                continue;
+            const struct peer *peer = node->peers->members[member];
+            if (peer->phase != PEER_DIALLING && peer->phase != PEER_GREETING)
+                continue;
+            struct duration left = duration_between(node->now, peer->timer.due);
+            last_until(injector, instant_after(world_now(injector->world), left).nanoseconds);
+        }
+    }
+}
+
 static uint64_t removed_on_disk(const struct injector *injector, uint32_t node) {
     uint64_t removed = injector->history->nodes_removed;
     for (uint32_t i = 0; i < injector->scenario->cluster.node_count; i++) {
@@ -53,6 +69,8 @@ static void note_lost_map(struct injector *injector, const struct action *action
 void injector_note_aftermath(struct injector *injector, const struct action *action) {
     if (action->kind == ACT_LINK_BACK)
         last_until(injector, world_last_arrival(injector->world).nanoseconds);
+    if (action->kind == ACT_LINK_BACK && action->settings->link.loss_per_million > 0)
+        note_handshakes(injector);
     for (uint32_t i = 0; i < injector->scenario->cluster.node_count; i++) {
         if (!host_set_has(&action->from, i))
             continue;
