@@ -1,6 +1,8 @@
 #include "harness/faults/archivist.h"
 
+#include "engine/base/hash.h"
 #include "engine/base/text.h"
+#include "engine/node/core/core.h"
 #include "harness/faults/backup_job.h"
 #include "harness/faults/injector_internal.h"
 
@@ -41,6 +43,17 @@ void archivist_back_up(struct archivist *archivist, uint32_t node) {
     backup_job_ask(archivist->job, node);
 }
 
+static uint64_t members_known(const struct injector *injector, uint32_t node) {
+    const struct scenario_cluster *cluster = &injector->scenario->cluster;
+    const struct node *running = *injector->nodes[node].running;
+    uint64_t members = (uint64_t)1 << node;
+    for (uint32_t i = 0; running != NULL && i < cluster->node_count; i++) {
+        uint64_t id = hash64(bytes_of_text(cluster->nodes[i].name));
+        members |= (uint64_t)(member_of_id(running, id) != MEMBER_NONE) << i;
+    }
+    return members;
+}
+
 void archivist_ask(struct archivist *archivist, uint32_t node, bool settled) {
     const struct injector *injector = archivist->injector;
     struct errand *errand = &archivist->errands[node];
@@ -49,6 +62,7 @@ void archivist_ask(struct archivist *archivist, uint32_t node, bool settled) {
     errand->wanted =
         (struct kept_checkpoint){.exists = true,
                                  .map = injector->history->newest_map,
+                                 .members = members_known(injector, node),
                                  .covers = settled ? world_now(injector->world).nanoseconds : 0};
 }
 

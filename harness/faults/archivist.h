@@ -21,6 +21,7 @@ struct kept_checkpoint {
     /* What the node had acknowledged of writes that were complete by then is in it. 0: that cannot
      * be said, because copies were changing hands. */
     uint64_t covers;
+    uint64_t members; /* bits: the nodes that its node knew */
 };
 
 struct archivist *archivist_create(struct injector *injector);

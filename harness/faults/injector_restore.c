@@ -20,10 +20,33 @@ void injector_backup(struct injector *injector, const struct action *action, uin
     archivist_back_up(injector->archivist, node);
 }
 
+/* If no member that its checkpoint knows has kept its disk, the node takes all for restored. It
+ * draws a new identity, and refuses those that have joined since. */
+static bool splits_cluster(const struct injector *injector, const struct action *action,
+                           uint32_t node) {
+    const struct kept_checkpoint *kept = archivist_kept(injector->archivist, node);
+    bool lacks_member = false;
+    for (uint32_t i = 0; kept->exists && i < injector->scenario->cluster.node_count; i++) {
+        bool is_known = (kept->members >> i & 1) != 0;
+        bool is_intact = !host_set_has(&action->from, i) && !injector->nodes[i].had_old_disk;
+        if (!roll_needs(injector->roll, i))
+            continue;
+        if (is_known && is_intact)
+            return false;
+        lacks_member |= !is_known;
+    }
+    return lacks_member;
+}
+
 /* The manual lets a whole cluster be restored only from checkpoints of one map. A single node
  * learns the present map from the others. */
 bool injector_restore_keeps_map(const struct injector *injector, const struct action *action) {
     bool all_are_current = true;
+    for (uint32_t i = 0; injector->roll != NULL && i < injector->scenario->cluster.node_count;
+         i++) {
+        if (host_set_has(&action->from, i) && splits_cluster(injector, action, i))
+            return false;
+    }
     for (uint32_t i = 0; injector->roll != NULL && i < injector->scenario->cluster.node_count;
          i++) {
         const struct kept_checkpoint *kept = archivist_kept(injector->archivist, i);
