@@ -29,6 +29,35 @@ static bool forgot_its_clock(const struct history *history, const struct write_r
     return false;
 }
 
+/* A strict write takes its timestamp from R or W replicas, whichever are fewer. */
+static uint32_t replicas_heard(const struct history *history, const struct write_record *write) {
+    const struct scenario *scenario = history->scenario;
+    struct buffer key = {0};
+    uint32_t heard = write->copies;
+    history_key_text(history, write->key, &key);
+    for (uint32_t i = 0; i <= scenario->fault_count; i++) {
+        const struct scenario_cluster *cluster =
+            i == 0 ? &scenario->cluster : scenario->faults[i - 1].cluster;
+        const struct keyspace_config *keyspace =
+            cluster == NULL ? NULL : scenario_keyspace_of(cluster, buffer_bytes(&key));
+        if (keyspace != NULL && keyspace->strict && keyspace->r + keyspace->w > keyspace->n &&
+            keyspace->r < heard)
+            heard = keyspace->r;
+    }
+    buffer_deinit(&key);
+    return heard;
+}
+
+/* Whether the later write hears from a replica that has kept the earlier one. The keyspace's own R
+ * always meets its own W, so it matters only if the earlier write has fewer copies than that. */
+static bool must_meet(const struct history *history, uint32_t earlier_id,
+                      const struct write_record *later) {
+    uint32_t copies = history->writes[earlier_id].copies;
+    uint32_t lost = history_copies_lost(history, earlier_id);
+    uint32_t heard = copies < later->copies + lost ? replicas_heard(history, later) : later->copies;
+    return copies + heard > later->owners + lost;
+}
+
 /* How far the timestamps of two writes may be apart against the order in which they were made. One
  * node gives them in order, if its clock follows all that it meets: up to a day ahead. Several do
  * when the later write hears of the earlier one: some owner has acknowledged both, and has lost
@@ -37,8 +66,7 @@ static uint64_t disorder(const struct history *history, uint32_t earlier_id, uin
     const struct write_record *earlier = &history->writes[earlier_id];
     const struct write_record *later = &history->writes[later_id];
     bool owners_overlap =
-        earlier->owners != 0 && later->owners != 0 &&
-        earlier->copies + later->copies > later->owners + history_copies_lost(history, earlier_id);
+        earlier->owners != 0 && later->owners != 0 && must_meet(history, earlier_id, later);
     bool is_told = earlier->outcome == WRITE_ACKNOWLEDGED && later->outcome == WRITE_ACKNOWLEDGED &&
                    later->blind && owners_overlap;
     uint64_t day = duration_of_seconds((uint64_t)24 * 60 * 60).nanoseconds;
