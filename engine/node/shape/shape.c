@@ -296,6 +296,11 @@ static bool may_forget_map(const struct node *node) {
  * map is on disk: no other node knows yet that it was chosen, and a restart would forget that. */
 bool shape_next_outcome(struct node *node, enum agreement_outcome *outcome) {
     struct shape *shape = node->shape;
+    if (shape->is_abandoned) {
+        shape->is_abandoned = shape->is_awaited = false;
+        *outcome = AGREEMENT_IN_DOUBT;
+        return true;
+    }
     if (shape->is_awaited && may_forget_map(node))
         return false;
     while (shape->agreement != NULL && agreement_next_outcome(shape->agreement, outcome)) {
@@ -336,6 +341,7 @@ static void found_again(struct node *node) {
     MARK(node, FIRST_MAP_REMADE);
     agreement_destroy(shape->agreement);
     shape->agreement = NULL;
+    shape->is_abandoned = shape->is_awaited;
     shape->has_lived_before = true;
     if (open(node, &problem))
         shape_save_again(node);

@@ -43,6 +43,7 @@ struct shape {
 
     bool is_awaited; /* what becomes of a proposal that shape_propose() took */
     bool yields;     /* in its place: the node's own proposal, such as that of its new life */
+    bool is_abandoned; /* the first map was made anew while a client waited */
 
     struct cluster_id_protocol cluster_id;
     struct address_book addresses;
