@@ -250,10 +250,16 @@ void claims_check_given_away(struct claims *claims, uint32_t key, const struct c
 
 /* --- a move goes on --------------------------------------------------------------------------- */
 
+/* A hint for a removed member goes with it. That is a fault only if the acknowledgement needed it:
+ * not if as many other copies as it promised were destroyed. */
 static bool is_held_by_a_sound_disk(const struct claims *claims, const struct version *version) {
     const struct ledger_key *key = &claims->ledger.keys[version->key];
+    bool was_spare = count_of(version->lost_by) >= version->promised_copies;
     for (uint32_t i = 0; i < key->copies.count; i++) {
         const struct copy *copy = &key->copies.items[i];
+        if (was_spare && copy->target != AS_DATA &&
+            (claims->history->nodes_removed & node_bit(copy->target)) != 0)
+            continue;
         if (claims_trust(claims, copy->node) && copy_sibling(copy, version) != NULL)
             return true;
     }
