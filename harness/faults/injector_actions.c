@@ -80,6 +80,7 @@ void injector_start(struct injector *injector, uint32_t node) {
     if (world_host_is_up(injector->world, node) ||
         (injector->roll != NULL && !roll_lets_run(injector->roll, node)))
         return;
+    injector_note_start(injector, node);
     /* A stop that ended between two looks is over. */
     injector->stop_asked[node] = INSTANT_NEVER;
     injector->started_at[node] = world_now(injector->world);

@@ -153,6 +153,26 @@ void injector_watch_old_disks(struct injector *injector) {
     }
 }
 
+/* When its disk was last put back. */
+static uint64_t rolled_back_at(const struct history *history, uint32_t node) {
+    for (uint32_t i = history->loss_count; i-- > 0;) {
+        if (history->losses[i].host == node && history->losses[i].kind != LOSS_UNSYNCED)
+            return history->losses[i].at;
+    }
+    return 0;
+}
+
+/* A peer that starts has forgotten the lost incarnation, and may be the first that the old disk
+ * meets. And the disk's own second start finds a later incarnation than any peer remembers. */
+void injector_note_start(struct injector *injector, uint32_t node) {
+    for (uint32_t i = 0; i < injector->scenario->cluster.node_count; i++) {
+        if (injector->nodes[i].has_yet_to_hear &&
+            (i != node ||
+             injector->started_at[i].nanoseconds >= rolled_back_at(injector->history, i)))
+            history_note_unaware(injector->history, i);
+    }
+}
+
 /* Whether a member has told it of a newer map than its own. */
 static bool is_warned(const struct node *node) {
     for (uint32_t member = 0; members_next(node, &member); member++) {

@@ -99,6 +99,8 @@ bool injector_founding_is_stalled(const struct injector *injector);
 bool injector_first_repair_is_hindered(const struct injector *injector);
 /* Tells the history of nodes that cannot learn that their disk is an old copy. */
 void injector_watch_old_disks(struct injector *injector);
+/* The same before a node starts. */
+void injector_note_start(struct injector *injector, uint32_t node);
 /* After each step of a serving node: the same for a cluster map that it has lost. */
 void injector_watch_lost_map(struct injector *injector, uint32_t node);
 
