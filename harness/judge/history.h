@@ -44,6 +44,7 @@ enum write_fate {
     FATE_UNKNOWN,   /* no fault has destroyed anything since it began */
     FATE_KEPT,      /* a copy outlived the last fault that did */
     FATE_DESTROYED, /* none did */
+    FATE_LOST,      /* the same, after its acknowledgement: replicas may take it for deleted now */
     FATE_VANISHED,  /* it was gone before a fault came, and not by an earlier one */
 };
 

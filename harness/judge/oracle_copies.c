@@ -9,19 +9,30 @@ void oracle_note_disks_before(struct history *history, const struct census *cens
     for (uint32_t id = 1; census->untrusted == 0 && id < history->write_count; id++) {
         struct write_record *write = &history->writes[id];
         if (write->outcome == WRITE_ACKNOWLEDGED && write->fate != FATE_DESTROYED &&
-            (census->of[id].stored | census->of[id].hinted) == 0)
+            write->fate != FATE_LOST && (census->of[id].stored | census->of[id].hinted) == 0)
             write->fate = FATE_VANISHED;
     }
+}
+
+/* An old disk may bring a lost write back. A replica that has gone on without it cannot tell it
+ * from a deleted one, so it survives for sure only if every replica has it again. */
+static bool stays_lost(const struct history *history, const struct write_record *write,
+                       uint64_t stored) {
+    uint64_t owners = history_owners_of(history, write->key);
+    return write->fate == FATE_LOST && (owners == 0 || (stored & owners) != owners);
 }
 
 void oracle_note_disks_after(struct history *history, const struct census *census) {
     for (uint32_t id = 1; id < history->write_count; id++) {
         struct write_record *write = &history->writes[id];
-        if (write->fate == FATE_VANISHED)
+        if (write->fate == FATE_VANISHED || stays_lost(history, write, census->of[id].stored))
             continue;
         write->kept_by = census->of[id].stored & ~census->untrusted;
         write->hinted_for = census->of[id].hinted_for;
         write->fate = (write->kept_by | write->hinted_for) != 0 ? FATE_KEPT : FATE_DESTROYED;
+        if (write->outcome == WRITE_ACKNOWLEDGED && write->fate == FATE_DESTROYED &&
+            (census->of[id].stored | census->of[id].hinted) == 0)
+            write->fate = FATE_LOST;
     }
 }
 
