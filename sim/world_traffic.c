@@ -12,6 +12,14 @@ struct instant world_last_arrival(const struct world *world) {
                 last = instant_later(last, segment->arrives);
         }
     }
+    /* Bytes occupy their path even if their connection has died since. */
+    for (uint32_t host = 0; host < world->network.port_count; host++) {
+        const struct network_port *port = &world->network.ports[host];
+        for (uint32_t i = 0; i < port->path_count; i++) {
+            if (port->paths[i] != NULL)
+                last = instant_later(last, port->paths[i]->free_at);
+        }
+    }
     return last;
 }
 

@@ -54,6 +54,8 @@ void injector_name_ineffective(const struct injector *injector, char *text, size
 /* A node that gave up by itself is started again once its time has come. */
 void injector_watch(struct injector *injector);
 void injector_end_all(struct injector *injector);
+/* When nothing is left of the faults that have ended, such as bytes that a slow link holds back. */
+struct instant injector_aftermath_end(const struct injector *injector);
 /* Starts a newcomer for the first time, unless a fault that goes on wants it to be down. */
 void injector_let_in(struct injector *injector, uint32_t node);
 /* After each step of a node: whether it serves now. */

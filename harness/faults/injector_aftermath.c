@@ -11,6 +11,13 @@ static void last_until(struct injector *injector, uint64_t until) {
         injector->aftermath_until = until;
 }
 
+struct instant injector_aftermath_end(const struct injector *injector) {
+    /* A fault that lasted to the end of the scenario has had no action that ends it. */
+    struct instant arrival = world_last_arrival(injector->world);
+    struct instant noted = {injector->aftermath_until};
+    return instant_before(arrival, noted) ? noted : arrival;
+}
+
 /* A store doubles the delay between its tries. So when the disk works again, the next try is at
  * most as far away as the first refusal. */
 static void note_retry(struct injector *injector, const struct action *action, uint32_t node) {

@@ -237,7 +237,7 @@ bool run_visit(struct run *run, struct instant until) {
     uint64_t exchange = run->scenario->cluster.node.anti_entropy_interval.nanoseconds;
     struct duration patience = {duration_of_seconds(VISIT_SECONDS_MAX).nanoseconds +
                                 (run->history->data_was_lost ? EXCHANGES * exchange : 0)};
-    struct instant end = instant_after(world_now(run->world), patience);
+    struct instant end = instant_after(injector_aftermath_end(run->injector), patience);
     if (!may_be_asked(run))
         return true;
     visitor_begin(run->visitor);
