@@ -18,16 +18,19 @@ static void drop(struct node *node, uint16_t partition) {
     /* The map first: a restart with the former one would find this node an owner, in sync, and
      * empty. */
     enum store_status status = replica_save_records(node);
+    bool has_removed_keys = false; /* they all go with the first page */
     entry_key_partition_prefix(partition, &prefix);
     for (uint32_t i = 0; i < KEY_CLASSES && status == STORE_OK; i++) {
         uint32_t page = i * node->config.partition_count + partition;
-        if (node->classes[i].before > 0)
-            status =
-                store_remove_prefix(node->store, buffer_bytes(&prefix), page, node->now, &sequence);
+        if (node->classes[i].before == 0)
+            continue;
+        status =
+            store_remove_prefix(node->store, buffer_bytes(&prefix), page, node->now, &sequence);
+        has_removed_keys |= status == STORE_OK;
     }
-    MARK_IF(node, status == STORE_OK, PARTITION_DROPPED, .partition = partition);
+    MARK_IF(node, has_removed_keys, PARTITION_DROPPED, .partition = partition);
     MARK_IF(node, status != STORE_OK, PARTITION_DROP_FAILED);
-    if (status == STORE_OK)
+    if (has_removed_keys)
         narrate_removed(node, buffer_bytes(&prefix));
     else
         narrate(node, NOTE_WARNING, "cannot drop a partition that has moved away");
