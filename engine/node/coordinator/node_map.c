@@ -39,7 +39,7 @@ void node_map_submit(struct node *node, const struct operation *operation) {
 void node_map_settle(struct node *node) {
     static const enum operation_status STATUSES[] = {
         [AGREEMENT_CHOSEN] = OPERATION_OK,
-        [AGREEMENT_LOST] = OPERATION_BUSY,
+        [AGREEMENT_LOST] = OPERATION_REFUSED,
         [AGREEMENT_UNAVAILABLE] = OPERATION_UNAVAILABLE,
         [AGREEMENT_IN_DOUBT] = OPERATION_IN_DOUBT,
     };
