@@ -33,10 +33,14 @@ bool vote_on_accept(struct agreement *agreement, uint64_t from, uint64_t request
         return false;
     if (ballot_compare(message->ballot, vote->promised) >= 0) {
         MARK_IF(agreement, vote->map != NULL, PAXOS_VOTE_REPLACED);
+        /* A request is repeated until it is answered. Saving each would starve a slow disk. */
+        bool is_repeated = vote->map != NULL &&
+                           ballot_compare(message->ballot, vote->accepted) == 0 &&
+                           cluster_map_digest(map) == cluster_map_digest(vote->map);
         vote_reset(vote);
         *vote = (struct vote){.promised = message->ballot, .accepted = message->ballot, .map = map};
         MARK(agreement, PAXOS_MAP_ACCEPTED);
-        agreement->changed++;
+        agreement->changed += !is_repeated;
     } else {
         MARK(agreement, PAXOS_ACCEPT_REFUSED);
         cluster_map_destroy(map);
