@@ -86,7 +86,7 @@ static bool is_member_at_the_end(const struct run *run, uint32_t node) {
     const struct agreement *agreement = member == NULL ? NULL : node_agreement(member);
     const struct cluster_map *map = agreement == NULL ? NULL : agreement_map(agreement);
     if (map == NULL)
-        return false;
+        return member != NULL && node < run->scenario->cluster.founder_count;
     uint64_t id = hash64(bytes_of_text(run->scenario->cluster.nodes[node].name));
     uint16_t place = cluster_map_find(map, id);
     return place != MAP_MEMBER_NONE &&
