@@ -74,6 +74,9 @@ static void watch_stop(struct injector *injector, uint32_t node) {
     oracle_check_stop(injector->history, node, asked, ended, world_now(injector->world));
     if (!ended)
         return;
+    /* A disk that refused may have kept the stop from syncing. */
+    if (injector->history->refused_until[node] > asked.nanoseconds)
+        injector_note_killed(injector, node, true);
     injector->stop_asked[node] = INSTANT_NEVER;
     if (!injector->meant_down[node])
         injector_start(injector, node);
@@ -83,6 +86,11 @@ static void watch_stop(struct injector *injector, uint32_t node) {
 static bool has_halted(const struct injector *injector, uint32_t node) {
     return !world_host_is_up(injector->world, node) && !injector->meant_down[node] &&
            (injector->roll == NULL || roll_needs(injector->roll, node));
+}
+
+void injector_note_halt(struct injector *injector, uint32_t node) {
+    if (has_halted(injector, node))
+        injector_note_killed(injector, node, true);
 }
 
 static uint64_t nodes_down(const struct injector *injector) {
@@ -184,6 +192,7 @@ void injector_watch(struct injector *injector) {
             continue;
         if (injector->halted_at[i] == 0) {
             injector->halted_at[i] = now;
+            injector_note_halt(injector, i);
             injector->history->figures[FIGURE_HALTS]++;
             note_trouble(injector);
         }

@@ -55,6 +55,7 @@ void injector_note_killed(struct injector *injector, uint32_t node, bool killed)
  * stopped gracefully has synced all, so a loss of power excuses nothing then. */
 static void crash(struct injector *injector, uint32_t node, enum crash_kind kind) {
     note_whose(injector, node);
+    injector_note_halt(injector, node);
     injector->meant_down[node] = true;
     injector->halted_at[node] = 0;
     injector->stop_asked[node] = INSTANT_NEVER;

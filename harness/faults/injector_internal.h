@@ -104,6 +104,9 @@ void injector_note_start(struct injector *injector, uint32_t node);
 /* After each step of a serving node: the same for a cluster map that it has lost. */
 void injector_watch_lost_map(struct injector *injector, uint32_t node);
 
+/* injector.c: a node that has given up has synced no more than one that was killed. */
+void injector_note_halt(struct injector *injector, uint32_t node);
+
 /* injector_actions.c: what one node lives through. */
 void injector_start(struct injector *injector, uint32_t node);
 void injector_pause(struct injector *injector, uint32_t node, bool paused);
