@@ -73,7 +73,7 @@ cluster:
         - {nodes: random, step_cost: {low: 5us, high: {between: 10us..2ms}}}
         - {nodes: random, disk: {sync_latency: {low: 1ms, high: {between: 2ms..80ms}}}}
       weights: [5, 1, 1, 1, 1, 1, 1]
-    - {one_of: [~, {nodes: {one_of: [random, "random:2"]}, only_coordinates: true}], weights: [9, 1]}
+    - {one_of: [~, {nodes: random, only_coordinates: true}], weights: [9, 1]}
   partitions: {one_of: [1, 8, 16, 64, 256], weights: [1, 2, 3, 3, 1]}
   vnodes: {one_of: [~, {between: 1..64}]}
   placement: {one_of: [~, balanced], weights: [2, 1]}
