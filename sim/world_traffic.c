@@ -12,13 +12,21 @@ struct instant world_last_arrival(const struct world *world) {
                 last = instant_later(last, segment->arrives);
         }
     }
+    /* Bytes occupy their path even if their connection has died since. */
+    for (uint32_t host = 0; host < world->network.port_count; host++) {
+        const struct network_port *port = &world->network.ports[host];
+        for (uint32_t i = 0; i < port->path_count; i++) {
+            if (port->paths[i] != NULL)
+                last = instant_later(last, port->paths[i]->free_at);
+        }
+    }
     return last;
 }
 
 struct instant world_last_completion(const struct world *world, uint32_t host) {
     struct instant last = world_now(world);
-    for (const struct disk_operation *operation = world->hosts[host]->disk.first;
-         operation != NULL; operation = operation->next)
+    for (const struct disk_operation *operation = world->hosts[host]->disk.first; operation != NULL;
+         operation = operation->next)
         last = instant_later(last, operation->done);
     return last;
 }

@@ -11,6 +11,13 @@ static void last_until(struct injector *injector, uint64_t until) {
         injector->aftermath_until = until;
 }
 
+struct instant injector_aftermath_end(const struct injector *injector) {
+    /* A fault that lasted to the end of the scenario has had no action that ends it. */
+    struct instant arrival = world_last_arrival(injector->world);
+    struct instant noted = {injector->aftermath_until};
+    return instant_before(arrival, noted) ? noted : arrival;
+}
+
 /* A store doubles the delay between its tries. So when the disk works again, the next try is at
  * most as far away as the first refusal. */
 static void note_retry(struct injector *injector, const struct action *action, uint32_t node) {
@@ -26,6 +33,22 @@ static void note_retry(struct injector *injector, const struct action *action, u
     uint64_t delay =
         now - *first + duration_of_milliseconds(TROUBLE_DELAY_MILLISECONDS_MIN).nanoseconds;
     last_until(injector, now + (delay < most.nanoseconds ? delay : most.nanoseconds));
+}
+
+/* A handshake that a lost segment has killed is noticed only when its time is over. */
+static void note_handshakes(struct injector *injector) {
+    for (uint32_t i = 0; i < injector->scenario->cluster.node_count; i++) {
+        const struct node *node = *injector->nodes[i].running;
+        for (uint32_t member = 0; node != NULL && members_next(node, &member); member++) {
+            if (is_self(node, member))
+                continue;
+            const struct peer *peer = node->peers->members[member];
+            if (peer->phase != PEER_DIALLING && peer->phase != PEER_GREETING)
+                continue;
+            struct duration left = duration_between(node->now, peer->timer.due);
+            last_until(injector, instant_after(world_now(injector->world), left).nanoseconds);
+        }
+    }
 }
 
 static uint64_t removed_on_disk(const struct injector *injector, uint32_t node) {
@@ -53,6 +76,8 @@ static void note_lost_map(struct injector *injector, const struct action *action
 void injector_note_aftermath(struct injector *injector, const struct action *action) {
     if (action->kind == ACT_LINK_BACK)
         last_until(injector, world_last_arrival(injector->world).nanoseconds);
+    if (action->kind == ACT_LINK_BACK && action->settings->link.loss_per_million > 0)
+        note_handshakes(injector);
     for (uint32_t i = 0; i < injector->scenario->cluster.node_count; i++) {
         if (!host_set_has(&action->from, i))
             continue;
@@ -131,6 +156,26 @@ void injector_watch_old_disks(struct injector *injector) {
         if (instant_reached(now, instant_after(injector->started_at[i], duration_of_seconds(1))))
             injector->nodes[i].has_yet_to_hear = false;
         else if (!reaches_a_peer(injector, i))
+            history_note_unaware(injector->history, i);
+    }
+}
+
+/* When its disk was last put back. */
+static uint64_t rolled_back_at(const struct history *history, uint32_t node) {
+    for (uint32_t i = history->loss_count; i-- > 0;) {
+        if (history->losses[i].host == node && history->losses[i].kind != LOSS_UNSYNCED)
+            return history->losses[i].at;
+    }
+    return 0;
+}
+
+/* A peer that starts has forgotten the lost incarnation, and may be the first that the old disk
+ * meets. And the disk's own second start finds a later incarnation than any peer remembers. */
+void injector_note_start(struct injector *injector, uint32_t node) {
+    for (uint32_t i = 0; i < injector->scenario->cluster.node_count; i++) {
+        if (injector->nodes[i].has_yet_to_hear &&
+            (i != node ||
+             injector->started_at[i].nanoseconds >= rolled_back_at(injector->history, i)))
             history_note_unaware(injector->history, i);
     }
 }

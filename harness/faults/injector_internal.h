@@ -48,7 +48,7 @@ struct injector {
         bool has_snapshot;
         uint64_t durable_map;         /* its version, when the node last served */
         uint64_t removed_at_snapshot; /* bits: the nodes that were removed by that map then */
-        uint64_t last_map;            /* the newest version that its disk may have */
+        uint64_t last_map;            /* the newest version that its disk may have; 0: none */
         uint64_t map_at_snapshot;     /* the same of the copy of its disk */
         uint64_t lost_map;            /* the version that a fault took from its disk; 0: none */
         uint64_t unaware_until;       /* that it lacks a map */
@@ -99,8 +99,13 @@ bool injector_founding_is_stalled(const struct injector *injector);
 bool injector_first_repair_is_hindered(const struct injector *injector);
 /* Tells the history of nodes that cannot learn that their disk is an old copy. */
 void injector_watch_old_disks(struct injector *injector);
+/* The same before a node starts. */
+void injector_note_start(struct injector *injector, uint32_t node);
 /* After each step of a serving node: the same for a cluster map that it has lost. */
 void injector_watch_lost_map(struct injector *injector, uint32_t node);
+
+/* injector.c: a node that has given up has synced no more than one that was killed. */
+void injector_note_halt(struct injector *injector, uint32_t node);
 
 /* injector_actions.c: what one node lives through. */
 void injector_start(struct injector *injector, uint32_t node);
