@@ -90,7 +90,8 @@
       "limits.memory.")                                                                            \
     X("clients_memory_peak", "", BUDGET(used_most), "The peak of clients_memory.")                 \
     X("clients_memory_input", "",                                                                  \
-      NUMBER(from->budget->rooms[BUDGET_INPUT].taken + from->budget->pieces),                      \
+      NUMBER(from->budget->rooms[BUDGET_INPUT].taken + from->budget->pieces +                      \
+             from->budget->queued),                                                                \
       "Its part for arriving requests.")                                                           \
     X("clients_memory_small_operations", "", BUDGET(rooms[BUDGET_SMALL].taken),                    \
       "Its part for small operations.")                                                            \
