@@ -76,6 +76,7 @@ static void wake(struct node *node, uint64_t number) {
         healing_wake(node);
         break;
     case NUMBER_REAPER:
+        expiry_wake(node, number);
         reaper_kick(node);
         break;
     }

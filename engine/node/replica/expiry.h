@@ -33,19 +33,34 @@ struct expiry_cutoff {
     struct timestamp noted_at;
 };
 
+enum { EXPIRY_VISITS_MAX = 64 }; /* entries whose objects are being read at once */
+
+struct expiry_visit {
+    enum { VISIT_FREE, VISIT_READY, VISIT_WAITS /* for a block */ } state;
+    uint64_t due;
+    struct buffer entry;
+};
+
+struct expiry_walk {
+    enum { WALK_IDLE, WALK_SCANNING, WALK_SCAN_WAITS, WALK_FINISHING /* its visits */ } phase;
+    bool removes; /* else it only looks for the first entry */
+    uint32_t number;
+    struct buffer cursor; /* the last entry that a visit was given */
+    uint64_t reached;     /* when that one is due */
+    uint64_t first_left;  /* the earliest entry that it has left, or that came meanwhile */
+    uint64_t added;       /* entries, since the last slice */
+    struct expiry_visit visits[EXPIRY_VISITS_MAX];
+};
+
 struct expiry {
     struct expiry_cutoff pending; /* waits for the watermark */
     struct expiry_cutoff passed;
     bool has_new_cutoff; /* no walk has removed up to `passed` yet */
 
     uint64_t first_due; /* no entry is earlier; 0: unknown; UINT64_MAX: there is none */
+    struct expiry_walk walk;
 
-    bool is_walking, is_removing;
-    uint64_t walks;
-    uint64_t first_left;  /* the earliest entry that this walk has left, or that came meanwhile */
-    struct buffer cursor; /* the entry that it has dealt with last */
-
-    struct buffer entry, old_name, new_name; /* keys in the store, for the batch at hand */
+    struct buffer old_name, new_name; /* keys in the store, for the batch at hand */
     uint64_t removed;
 };
 
@@ -68,6 +83,8 @@ void expiry_start(struct node *node);
 void expiry_on_watermark(struct node *node);
 /* A slice of step 3, on the reaper's timer. STORE_OK when there is more, STORE_ABSENT when not. */
 MUST_USE enum store_status expiry_walk(struct node *node);
+/* A block has come for one of the reaper's waiters, which may be one of the walk. */
+void expiry_wake(struct node *node, uint64_t waiter);
 
 /* Keys, since the node started. */
 uint64_t expiry_removed(const struct node *node);
@@ -76,5 +93,13 @@ uint64_t expiry_lag_milliseconds(const struct node *node);
 /* What keeps expired keys from being removed: "n3 is away". Nothing while none waits, or for no
  * longer than is usual. */
 void expiry_explain(struct node *node, struct buffer *to);
+
+/* --- shared by the files of this module */
+
+/* Whether the watermark, and what this node knows itself, have passed the cutoff. */
+bool expiry_knows(const struct node *node, const struct expiry_cutoff *cutoff);
+void expiry_walk_begin(struct node *node);
+/* Step 1, after a walk. */
+void expiry_note_cutoff(struct node *node);
 
 #endif

@@ -283,6 +283,33 @@ static void disk_and_memory_level_off_under_short_lived_keys(void **state) {
     small_cluster_destroy(cluster);
 }
 
+static void without_cache(struct node_config *config) {
+    with_small_tables(config);
+    config->store.cache_bytes = 0;
+    config->store.block_bytes = 256;
+}
+
+static void note_reads(void *context, struct node *node) {
+    uint32_t waiting = 0, *most = context;
+    for (uint32_t i = 0; i < EXPIRY_VISITS_MAX; i++)
+        waiting += node->replica->expiry.walk.visits[i].state == VISIT_WAITS;
+    *most = waiting > *most ? waiting : *most;
+}
+
+/* One read after the other would fall behind the clients. */
+static void expired_keys_in_tables_are_read_side_by_side(void **state) {
+    (void)state;
+    struct small_cluster *cluster = create(1, without_cache);
+    for (uint32_t round = 0; round < 8; round++)
+        set_keys(cluster, round * KEYS, "3000");
+    uint32_t most = 0;
+    small_cluster_watch(cluster, note_reads, &most);
+    run(cluster, 25);
+    assert_in_range(most, EXPIRY_VISITS_MAX / 4, EXPIRY_VISITS_MAX);
+    assert_entries(cluster, 1, 0);
+    small_cluster_destroy(cluster);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(expired_keys_go_on_every_replica_without_a_read),
@@ -296,6 +323,7 @@ int main(void) {
         cmocka_unit_test(a_restart_or_a_lost_index_leaves_nothing_behind),
         cmocka_unit_test(a_new_disk_gets_the_index_with_the_keys),
         cmocka_unit_test(expired_keys_go_from_a_disk_that_is_full),
+        cmocka_unit_test(expired_keys_in_tables_are_read_side_by_side),
         cmocka_unit_test(disk_and_memory_level_off_under_short_lived_keys),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
