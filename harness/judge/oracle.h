@@ -66,8 +66,8 @@ void oracle_check_placement(struct history *history, uint32_t key, const uint8_t
                             uint32_t owner_count, const struct scenario_cluster *cluster,
                             struct instant now);
 
-/* Before the check of a map that was forced. `known` is the newest version that the remaining
- * members had: later ones were lost with their disks, and bind nobody (docs/map.md). */
+/* Before the check of a map that was forced, or follows a loss on all disks. `known` is the newest
+ * version that the remaining members had: later ones are lost, and bind nobody (docs/map.md). */
 void oracle_note_forced_map(struct history *history, uint64_t known);
 /* A map of the cluster that some node goes by. */
 void oracle_check_map(struct history *history, const struct cluster_map *map, struct instant now);

@@ -64,6 +64,18 @@ static uint64_t newest_map_known(const struct run *run, uint32_t host, uint64_t 
     return newest;
 }
 
+/* Whether faults have taken the newest map from every disk: all members serve, and none has it. */
+static bool is_newest_map_lost(const struct run *run, uint64_t known) {
+    if (run->roll == NULL || !run->history->data_was_lost || known >= run->history->newest_map)
+        return false;
+    for (uint32_t i = 0; i < run->scenario->cluster.node_count; i++) {
+        const struct node *node = run->nodes[i].node;
+        if (roll_needs(run->roll, i) && (node == NULL || node_phase(node) != NODE_SERVING))
+            return false;
+    }
+    return true;
+}
+
 /* What the node owns no more by its new map it may drop. */
 static void note_map(struct run *run, uint32_t host, uint64_t former) {
     struct instant now = world_now(run->world);
@@ -73,9 +85,10 @@ static void note_map(struct run *run, uint32_t host, uint64_t former) {
     const struct cluster_map *map = agreement_map(node_agreement(run->nodes[host].node));
     if (run->roll != NULL)
         roll_hear(run->roll, map);
-    if (cluster_map_contents(map)->version / MAP_FORCED_LEAP >
-        run->history->newest_map / MAP_FORCED_LEAP)
-        oracle_note_forced_map(run->history, newest_map_known(run, host, former));
+    uint64_t known = newest_map_known(run, host, former);
+    if (is_newest_map_lost(run, known) || cluster_map_contents(map)->version / MAP_FORCED_LEAP >
+                                              run->history->newest_map / MAP_FORCED_LEAP)
+        oracle_note_forced_map(run->history, known);
     oracle_check_map(run->history, map, now);
 }
 
