@@ -21,7 +21,9 @@ static struct operation_result result_of(enum store_status status) {
 static void begin(struct node *node, const struct operation *operation) {
     struct node_checkpoint *checkpoint = &node->coordinator->checkpoint;
     uint32_t number = 0;
-    enum store_status status = store_checkpoint(node->store, &number);
+    /* The store may have finished the last one in this step, while its client still waits. */
+    enum store_status status =
+        checkpoint->number != 0 ? STORE_BUSY : store_checkpoint(node->store, &number);
     struct operation_result result = result_of(status);
     if (status == STORE_OK) {
         checkpoint->number = number;
