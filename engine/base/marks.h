@@ -216,6 +216,13 @@
     X(READ_UNAVAILABLE, "a read is refused, because too few replicas are reachable")               \
     X(READ_REPAIRS, "a read sends the newest object to a stale replica")                           \
     X(READ_REPAIRS_FIRST, "a strict read repairs a replica before it answers")                     \
+    /* Listing the keys of the cluster */                                                          \
+    X(LISTED_KEY_DIFFERS, "the replicas that have listed their keys differ in one")                \
+    X(LISTING_UNAVAILABLE, "a listing fails, because too few replicas in sync have answered")      \
+    X(LISTING_WITHOUT_SLOW_REPLICA, "a listing ends although a replica has not answered")          \
+    X(LISTING_IN_MOVE, "a page of keys is listed while partitions move")                           \
+    X(LISTING_MEETS_NEW_MAP, "a listing starts again, because the cluster map has changed")        \
+    X(LISTING_ENDS_WITHIN_LEAF, "a page of keys ends where no cursor can point")                   \
     /* Starts, stops and failure detection */                                                      \
     X(STARTED_EMPTY, "a node starts without the record of an earlier life")                        \
     X(RESTARTED, "a node starts again; its new incarnation is not synced yet")                     \

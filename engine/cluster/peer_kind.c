@@ -59,7 +59,9 @@ enum speaker { ASKS = 1, ANSWERS = 2, EITHER = ASKS | ANSWERS };
     X(FLOOR, EITHER, "floor", STATUS | AT | MAP | PAYLOAD)                                         \
     X(PROOF, EITHER, "proof", MEMBER | PAYLOAD)                                                    \
     X(UPDATE, ASKS, "update", QUORUM | DIGEST | MAP | KEY | PAYLOAD)                               \
-    X(UPDATE_REPLY, ANSWERS, "update reply", STATUS | DIGEST | PAYLOAD)
+    X(UPDATE_REPLY, ANSWERS, "update reply", STATUS | DIGEST | PAYLOAD)                            \
+    X(LIST, ASKS, "list", MAP | KEY | PAYLOAD)                                                     \
+    X(LIST_REPLY, ANSWERS, "list reply", STATUS | DIGEST | KEY | PAYLOAD)
 
 struct peer_kind {
     enum speaker speaker;

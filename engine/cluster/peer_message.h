@@ -120,6 +120,11 @@ enum peer_message_kind {
     /* payload = the key's state from before, or after a failure the reason for people; digest =
      * with PEER_LARGE, the object's bytes */
     PEER_UPDATE_REPLY,
+    /* "Which keys do you store in this range?" key = where it begins within its first leaf;
+     * payload = u32 each: first position, position behind the last, keys wanted */
+    PEER_LIST,
+    /* digest, key = position and key before which the list ends; payload = key_range.h */
+    PEER_LIST_REPLY,
     PEER_KIND_COUNT,
 };
 

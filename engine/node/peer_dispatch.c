@@ -193,6 +193,11 @@ static bool take(struct node *node, struct node_link *link, const struct peer_me
     case PEER_READ_REPLY:
         coordinator_on_reply(node, member, message);
         return true;
+    case PEER_LIST:
+        return listing_for_peer(node, member, link->id, message);
+    case PEER_LIST_REPLY:
+        listing_on_reply(node, member, message);
+        return true;
     case PEER_TREE_ROOTS:
         tree_reply_roots(node, member, link->id, message);
         return true;

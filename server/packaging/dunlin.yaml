@@ -37,6 +37,9 @@ listen_peers: 127.0.0.1:8000
 #keyspaces:
 #  - {name: default, prefix: "", n: 3, r: 2, w: 2}
 
+# SCAN walks the keys of the whole cluster; `node`: only this node's share.
+scan: cluster
+
 # none, error, warning, info or detail. `journalctl -u dunlin` shows the log.
 log_level: info
 

@@ -1,5 +1,6 @@
 /* What must hold between two steps. */
 #include "engine/node/client/clients.h"
+#include "engine/node/client/key_walk.h"
 #include "engine/node/client/session_internal.h"
 #include "engine/node/core/core.h"
 #include "engine/node/peers/peers.h"
@@ -31,7 +32,7 @@ static void check_waiting(const struct budget *budget, const struct session *ses
 /* What is done at the head has left, and what is not done there will be answered. */
 static void check_queue(const struct session *session) {
     const struct reply_queue *queue = &session->queue;
-    uint64_t stored = 0, gathered = 0, claimed[BUDGET_ROOMS] = {0};
+    uint64_t stored = 0, gathered = key_walk_found_bytes(session), claimed[BUDGET_ROOMS] = {0};
     uint32_t writes = 0;
     for (uint64_t i = queue->head; i < queue->tail; i++) {
         const struct reply_slot *slot = reply_queue_slot(queue, i);

@@ -1,6 +1,7 @@
 #include "engine/node/client/command_internal.h"
 
 #include "engine/base/hash.h"
+#include "engine/node/client/key_walk.h"
 
 enum { SHOWN_NAME_BYTES = 128 };
 
@@ -125,9 +126,7 @@ void command_footprint(const struct call *call, struct footprint *footprint) {
     }
     uint32_t keys = command_key_count(command, call->count);
     footprint->writes = (command->flags & COMMAND_WRITES) != 0;
-    /* SCAN names none and reads all. */
-    bool reads_all = (command->flags & COMMAND_READS) != 0 && command->first_key == 0;
-    footprint->every_key = reads_all || keys > REPLY_KEYS_MAX;
+    footprint->every_key = command_walks_keys(command) || keys > REPLY_KEYS_MAX;
     footprint->count = footprint->every_key ? 0 : keys;
     for (uint32_t i = 0; i < footprint->count; i++)
         footprint->hashes[i] = hash64(call->words[command->first_key + i * command->key_step]);
@@ -169,7 +168,9 @@ void command_complete(struct session *session, uint64_t sequence, uint32_t index
     struct call call = {
         .command = slot->command, .slot = slot, .sequence = sequence, .ended = index};
     CHECK(!slot->is_done);
-    if (slot->command->ask == command_gather)
+    if (key_walk_is_for(session, sequence))
+        key_walk_take(session, &call, result);
+    else if (slot->command->ask == command_gather)
         command_gather_take(session, &call, result);
     else if (slot->transaction != NULL)
         command_exec_take(session, &call, result);

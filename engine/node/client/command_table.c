@@ -53,8 +53,6 @@ enum { COMMANDS(PLACE, PLACE, PLACE, PLACE) COMMAND_COUNT };
 #define STRINGS_ONLY "Dunlin keeps strings only"
 #define NO_CHANNELS "Dunlin has no channels"
 #define NO_SCRIPTS "Dunlin runs no scripts"
-#define NO_WALK "no node knows every key: use SCAN on each node, which walks in steps"
-#define NO_FLUSH "Dunlin deletes keys one by one: use DEL"
 #define BY_ITSELF "Dunlin does this by itself"
 
 /* Sorted by name. */
@@ -76,8 +74,6 @@ static const struct command REFUSALS[] = {
     REFUSED("EVALSHA", NO_SCRIPTS),
     REFUSED("FAILOVER", "no node is in charge, so there is nothing to fail over"),
     REFUSED("FCALL", NO_SCRIPTS),
-    REFUSED("FLUSHALL", NO_FLUSH),
-    REFUSED("FLUSHDB", NO_FLUSH),
     REFUSED("FUNCTION", NO_SCRIPTS),
     REFUSED("GEOADD", STRINGS_ONLY),
     REFUSED("HDEL", STRINGS_ONLY),
@@ -89,7 +85,6 @@ static const struct command REFUSALS[] = {
     REFUSED("HMSET", STRINGS_ONLY),
     REFUSED("HSET", STRINGS_ONLY),
     REFUSED("INCRBYFLOAT", NO_CONDITIONS),
-    REFUSED("KEYS", NO_WALK),
     REFUSED("LLEN", STRINGS_ONLY),
     REFUSED("LPOP", STRINGS_ONLY),
     REFUSED("LPUSH", STRINGS_ONLY),
@@ -103,7 +98,7 @@ static const struct command REFUSALS[] = {
     REFUSED("PUBLISH", NO_CHANNELS),
     REFUSED("PUBSUB", NO_CHANNELS),
     REFUSED("PUNSUBSCRIBE", NO_CHANNELS),
-    REFUSED("RANDOMKEY", NO_WALK),
+    REFUSED("RANDOMKEY", "no node knows every key: use SCAN"),
     REFUSED("RENAME", NO_CONDITIONS),
     REFUSED("RENAMENX", NO_CONDITIONS),
     REFUSED("REPLICAOF", "every node is a replica: there is no master to follow"),

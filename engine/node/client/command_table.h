@@ -70,6 +70,10 @@ struct command {
 static inline bool command_is_offered(const struct command *command) {
     return command->answer != NULL || command->ask != NULL;
 }
+/* SCAN, KEYS and FLUSHDB name no key, and may touch all. */
+static inline bool command_walks_keys(const struct command *command) {
+    return (command->flags & (COMMAND_READS | COMMAND_WRITES)) != 0 && command->first_key == 0;
+}
 /* Null when there is no such command. Ignores case. */
 const struct command *command_find(struct bytes name);
 /* Commands that are offered, in the order of their names: 0 .. command_count() - 1. */

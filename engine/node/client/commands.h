@@ -81,6 +81,10 @@
           "1.2.0", "Lets a key expire at a time in seconds since 1970.")                           \
     STEPS(EXPIRETIME, command_look, command_show_expiretime, READS, READ, 2, KEY, "generic",       \
           "7.0.0", "Returns when a key expires, in seconds since 1970.")                           \
+    ASKS(FLUSHALL, command_flush, command_put_ok, WAITS | WRITES, WRITE, -1, NO_KEYS, "server",    \
+         "1.0.0", "Deletes all keys of the cluster that the user may access, as FLUSHDB.")         \
+    ASKS(FLUSHDB, command_flush, command_put_ok, WAITS | WRITES, WRITE, -1, NO_KEYS, "server",     \
+         "1.0.0", "Deletes all keys of the cluster that the user may access.")                     \
     STEPS(GET, command_get, command_show_value, READS, READ, 2, KEY, "string", "1.0.0",            \
           "Returns the value of a key.")                                                           \
     STEPS(GETDEL, command_getdel, command_show_value, WRITES, READ_WRITE, 2, KEY, "string",        \
@@ -97,6 +101,8 @@
           "1.0.0", "Adds a number to a counter.")                                                  \
     ANSWERS(INFO, command_info, WAITS, ANY, -1, NO_KEYS, "server", "1.0.0",                        \
             "Returns figures about this node.")                                                    \
+    ASKS(KEYS, command_keys, command_put_found, WAITS | READS, READ, 2, NO_KEYS, "generic",        \
+         "1.0.0", "Returns all keys of the cluster that match a pattern.")                         \
     ANSWERS(LASTSAVE, command_lastsave, WAITS, ADMIN, 1, NO_KEYS, "server", "1.0.0",               \
             "Returns when the last checkpoint was complete, in seconds since 1970.")               \
     GATHERS(MGET, command_put_values, READS, READ, -2, KEYS, "string", "1.0.0",                    \
@@ -129,7 +135,7 @@
     ASKS(SAVE, command_save, command_put_ok, WAITS, ADMIN, 1, NO_KEYS, "server", "1.0.0",          \
          "Makes a checkpoint of this node's store and answers when it is complete.")               \
     ASKS(SCAN, command_scan, command_put_keys, WAITS | READS, READ, -2, NO_KEYS, "generic",        \
-         "2.8.0", "Walks over the keys that this node lists.")                                     \
+         "2.8.0", "Walks over the keys of this node's share, or of the cluster.")                  \
     ANSWERS(SELECT, command_select, 0, ANY, 2, NO_KEYS, "connection", "1.0.0",                     \
             "Accepts database 0, the only one.")                                                   \
     STEPS(SET, command_set, command_show_set, WRITES, WRITE, -3, KEY_VALUE, "string", "1.0.0",     \

@@ -65,6 +65,16 @@ static bool one_matches(const struct glob *glob, size_t *at, uint8_t byte) {
     return folded(glob, glob->pattern.data[(*at)++]) == byte;
 }
 
+struct bytes glob_prefix(struct bytes pattern) {
+    size_t size = 0;
+    for (; size < pattern.size; size++) {
+        uint8_t byte = pattern.data[size];
+        if (byte == '*' || byte == '?' || byte == '[' || byte == '\\')
+            break;
+    }
+    return bytes_slice(pattern, 0, size);
+}
+
 bool glob_matches(struct bytes pattern, struct bytes text, bool ignore_case) {
     if (pattern.size > GLOB_BYTES_MAX)
         return false;

@@ -17,5 +17,7 @@
 enum { GLOB_BYTES_MAX = 256 };
 
 bool glob_matches(struct bytes pattern, struct bytes text, bool ignore_case);
+/* The bytes before the first special one: every text that matches begins with them. */
+struct bytes glob_prefix(struct bytes pattern);
 
 #endif

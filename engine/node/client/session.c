@@ -2,6 +2,7 @@
 
 #include "engine/base/memory.h"
 #include "engine/node/client/command_internal.h"
+#include "engine/node/client/key_walk.h"
 
 static uint64_t larger(uint64_t left, uint64_t right) {
     return left > right ? left : right;
@@ -40,6 +41,7 @@ static void count_unanswered(struct session *session) {
 void session_destroy(struct session *session) {
     count_unanswered(session);
     session_release_room(session);
+    key_walk_destroy(session->walk);
     transaction_destroy(session->transaction);
     resp_parser_deinit(&session->parser);
     reply_queue_deinit(&session->queue);

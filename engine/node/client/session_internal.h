@@ -116,6 +116,7 @@ struct session {
     bool is_partial; /* the request at hand has not arrived in full */
     struct instant input_since, owes_since;
     struct large_reads larges;
+    struct key_walk *walk; /* of the SCAN, KEYS or FLUSHDB that is under way; else null */
 
     uint8_t write_copies; /* fewest copies that a write has been acknowledged by since a WAIT */
     bool was_waited_for;

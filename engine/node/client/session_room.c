@@ -4,6 +4,7 @@
  *     a read comes back OPERATION_LARGE --> waits here, with its key --> large --> asked again
  */
 #include "engine/base/memory.h"
+#include "engine/node/client/key_walk.h"
 #include "engine/node/client/session_internal.h"
 
 static struct budget *budget_of(const struct session *session) {
@@ -18,6 +19,8 @@ static uint64_t room_of(const struct call *call) {
         return 0;
     if (call->transaction != NULL)
         return transaction_room(call->transaction);
+    if (command_walks_keys(call->command))
+        return KEY_WALK_ROOM;
     if ((call->command->flags & COMMAND_WRITES) != 0) {
         uint64_t bytes = 0;
         for (uint32_t i = 1; i < call->count; i++)

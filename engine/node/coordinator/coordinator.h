@@ -19,6 +19,7 @@
 #include "engine/node/coordinator/farewell.h"
 #include "engine/node/coordinator/forward_watch.h"
 #include "engine/node/coordinator/listed.h"
+#include "engine/node/coordinator/listing.h"
 #include "engine/node/coordinator/node_backup.h"
 #include "engine/node/coordinator/node_checkpoint.h"
 #include "engine/node/coordinator/node_map.h"

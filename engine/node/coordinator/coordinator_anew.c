@@ -50,7 +50,8 @@ void coordinator_owners_changed(struct node *node, uint64_t former) {
         if (request != NULL && request->keyspace != NULL)
             request->keyspace = keyspace_of(node, buffer_bytes(&request->key));
         bool has_owners = request != NULL && request->kind != REQUEST_LOCAL &&
-                          request->kind != REQUEST_SCAN && request->phase != REQUEST_ANSWERED;
+                          request->kind != REQUEST_SCAN && request->kind != REQUEST_LISTING &&
+                          request->phase != REQUEST_ANSWERED;
         if (!has_owners || node->history[request->partition].since <= former)
             continue;
         if (request->kind == REQUEST_GET && !request_is_update(request)) {

@@ -90,6 +90,9 @@ void coordinator_member_lost(struct node *node, uint32_t member) {
         case REQUEST_UPDATE:
             update_lost(node, request, member);
             break;
+        case REQUEST_LISTING:
+            listing_lost(node, request, member);
+            break;
         case REQUEST_LOCAL:
         case REQUEST_SCAN:
             break;
@@ -105,6 +108,8 @@ static void hedge(struct node *node, struct request *request) {
         coordinator_put_hedge(node, request);
     else if (request->kind == REQUEST_HANDED_PUT)
         coordinator_hand_hedge(node, request);
+    else if (request->kind == REQUEST_LISTING)
+        listing_on_timer(node, request);
 }
 
 /* Whoever waits is answered, and a put leaves hints for those that owe an answer. */
@@ -121,6 +126,9 @@ static void expire(struct node *node, struct request *request) {
         break;
     case REQUEST_UPDATE:
         update_expire(node, request);
+        break;
+    case REQUEST_LISTING:
+        listing_expire(node, request);
         break;
     case REQUEST_LOCAL:
     case REQUEST_SCAN:
@@ -156,6 +164,9 @@ void coordinator_wake(struct node *node, uint64_t number) {
         break;
     case REQUEST_SCAN:
         scan_wake(node, request);
+        break;
+    case REQUEST_LISTING:
+        listing_wake(node, request);
         break;
     case REQUEST_GET:
     case REQUEST_HANDED_PUT:

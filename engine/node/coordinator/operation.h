@@ -34,6 +34,7 @@ enum operation_kind {
     OPERATION_BACKUP_BEGIN,      /* node_backup.h */
     OPERATION_BACKUP_READ,       /* of the file named in `key`, at the offset in `cursor` */
     OPERATION_BACKUP_RENEW,
+    OPERATION_LIST, /* the cluster's keys from `cursor` and `key` on: key_page.h */
     OPERATION_KINDS,
 };
 
@@ -63,6 +64,8 @@ struct operation {
     uint64_t cursor;                      /* of a scan; 0 begins. Of a checkpoint: its number */
     uint32_t count;                       /* of a scan: about how many keys */
     bool held;                            /* of a scan: all that is here, listed or not */
+    uint32_t keyspaces;                   /* of a listing: a bit for each that is wanted */
+    bool yields;                          /* of a listing: it begins in a later step */
 };
 
 enum operation_status {
@@ -98,6 +101,7 @@ struct operation_result {
     uint64_t cursor;                /* of a scan: where to go on; 0 at the end */
     const struct bytes *keys;       /* of a scan */
     uint32_t key_count;
+    const struct key_page *page;        /* of a listing */
     const struct operation *again;      /* of OPERATION_LARGE: what to submit when there is room */
     uint64_t bytes;                     /* for so many bytes */
     const struct operation_time *times; /* of a probe */

@@ -35,11 +35,12 @@ enum request_kind {
     REQUEST_UPDATE,
     REQUEST_LOCAL,
     REQUEST_SCAN,
+    REQUEST_LISTING,
 };
 
 enum request_phase {
     REQUEST_FREE,
-    REQUEST_READING,  /* of a local read or a scan: waits for a block */
+    REQUEST_READING,  /* of a local read, a scan or a listing: waits for blocks or lists */
     REQUEST_QUERYING, /* a strict write asks replicas for their greatest timestamp */
     REQUEST_MINTING, /* waits for a block, or for room in the store; this copy is not written yet */
     REQUEST_WRITING, /* minted, and not yet in this node's log: no other node knows of it */
@@ -186,6 +187,7 @@ struct request {
     enum operation_kind asked; /* what it began as */
     bool scans_held;           /* of a scan: all that is here */
     bool is_past_key;          /* of a scan: the entry at `key` was taken */
+    struct listing *listing;   /* listing.h */
 };
 
 /* The pool grows by so many. Few, because several walks visit every place, also the free ones. */

@@ -33,6 +33,9 @@ enum { NODE_NAME_MAX = 63, NODE_KEYSPACES_MAX = 32, NODE_REPLICAS_MAX = 8 };
     X(general, ask_all, SETTING_SWITCH, ask_all, "false",                                          \
       "a read asks every replica and takes the first answers, not only as many as it needs. With " \
       "`read_repair` it always does")                                                              \
+    X(general, scan, SETTING_CHOICE(scan_scope, "node, cluster"), scan, "node",                    \
+      "which keys `SCAN` walks: this node's share, or all. See "                                   \
+      "[Scanning all keys](clients.md#scanning-all-keys)")                                         \
     X(general, log_level, SETTING_CHOICE(note_level, "none, error, warning, info, detail"),        \
       note_level, "info", "how much the node tells of itself")
 
@@ -141,6 +144,7 @@ struct keyspace_texts {
 extern const struct setting_table GENERAL_TABLE, TIMING_TABLE, LIMITS_TABLE, KEYSPACE_TABLE;
 
 enum founding_rule { FOUNDING_AUTO, FOUNDING_RING, FOUNDING_BALANCED };
+enum scan_scope { SCAN_NODE, SCAN_CLUSTER };
 enum keyspace_siblings { KEYSPACE_WINNER, KEYSPACE_ERROR };
 enum keyspace_atomicity { ATOMICITY_AUTO, ATOMICITY_BEST_EFFORT, ATOMICITY_REFUSE };
 

@@ -17,6 +17,7 @@ data:
     listen_metrics: 0.0.0.0:9100
     password_file: /etc/dunlin/secret/password
     peer_secret_file: /etc/dunlin/secret/peer-secret
+    scan: cluster
     # The founders. Leave this list as it is when you scale.
     members:
       - {name: dunlin-0, address: "dunlin-0.dunlin:8000", client_address: "dunlin-0.dunlin:7000"}

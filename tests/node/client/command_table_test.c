@@ -55,7 +55,7 @@ static void keys_stand_where_the_table_says(void **state) {
     assert_int_equal(command_key_count(command_find(bytes_of_text("ping")), 2), 0);
 }
 
-/* SCAN names no key, and leaves out those of others by itself. */
+/* Those that walk over all keys name none, and leave out those of others by themselves. */
 static void what_reads_or_writes_needs_the_right_and_names_its_keys(void **state) {
     (void)state;
     for (uint32_t i = 0; i < command_count(); i++) {
@@ -64,8 +64,10 @@ static void what_reads_or_writes_needs_the_right_and_names_its_keys(void **state
                           ((command->flags & COMMAND_WRITES) != 0 ? RIGHT_WRITE : 0);
         assert_int_equal(command->class.rights & rights, rights);
         assert_true(rights == 0 || command->class.for_all == NULL);
-        assert_int_equal(command->first_key != 0,
-                         rights != 0 && strcmp(command->name, "SCAN") != 0);
+        bool walks = strcmp(command->name, "SCAN") == 0 || strcmp(command->name, "KEYS") == 0 ||
+                     strncmp(command->name, "FLUSH", 5) == 0;
+        assert_int_equal(command->first_key != 0, rights != 0 && !walks);
+        assert_true(!walks || (command->flags & COMMAND_WAITS) != 0);
         /* Every other operation is about the node as a whole. */
         if (command->ask != NULL && rights == 0 && strcmp(command->name, "EXEC") != 0)
             assert_true((command->class.rights & RIGHT_ADMIN) != 0);

@@ -1,5 +1,7 @@
 #include "tests/node/support/fake_core_parts.h"
 
+#include "engine/node/coordinator/key_page.h"
+
 #include <stdlib.h>
 
 static struct fake_entry *entry_of(struct node *node, struct bytes key) {
@@ -82,6 +84,17 @@ static void scan(struct node *node, const struct operation *operation,
     result->cursor = at < node->entry_count ? at : 0;
 }
 
+/* One page has all keys. Each is left to a read, so that a command has many operations. */
+static const struct key_page *list(struct node *node) {
+    static struct paged_key keys[FAKE_SCAN_KEYS_MAX];
+    static struct key_page page;
+    CHECK(node->entry_count <= FAKE_SCAN_KEYS_MAX);
+    for (uint32_t i = 0; i < node->entry_count; i++)
+        keys[i] = (struct paged_key){buffer_bytes(&node->entries[i].key), PAGED_UNSETTLED, 1};
+    page = (struct key_page){.keys = keys, .count = node->entry_count, .is_last = true};
+    return &page;
+}
+
 static void carry_out(struct node *node, const struct operation *operation,
                       enum operation_status status, const char *reason) {
     struct object *object = malloc(sizeof *object);
@@ -109,6 +122,9 @@ static void carry_out(struct node *node, const struct operation *operation,
         if (happens)
             update(node, operation, object, &before);
         result.before = key_state_decode(buffer_bytes(&before), &state) ? &state : NULL;
+        break;
+    case OPERATION_LIST:
+        result.page = list(node);
         break;
     case OPERATION_SCAN:
         scan(node, operation, &result, object);

@@ -41,6 +41,7 @@ static const uint8_t ANSWERS[PEER_KIND_COUNT] = {
     [PEER_TREE_SYNC] = PEER_TREE_SYNC_REPLY,
     [PEER_FLOOR] = PEER_FLOOR,
     [PEER_UPDATE] = PEER_UPDATE_REPLY,
+    [PEER_LIST] = PEER_LIST_REPLY,
 };
 
 /* What a node that holds nothing would answer. False when nothing is to be said. */

@@ -1,0 +1,32 @@
+/* key_page: the result of OPERATION_LIST: the next keys of the whole cluster, in the store's order.
+ *
+ * Most keys are settled: all replicas that answered store the same object. Where they differ, only
+ * a read can tell whether the key exists.
+ *
+ *     struct operation next = session_operation(OPERATION_LIST, page->next_key);
+ *     next.cursor = page->next_position;
+ */
+#ifndef DUNLIN_NODE_KEY_PAGE_H
+#define DUNLIN_NODE_KEY_PAGE_H
+
+#include "engine/base/bytes.h"
+
+enum paged_state { PAGED_LIVE, PAGED_EXPIRED, PAGED_UNSETTLED };
+
+struct paged_key {
+    struct bytes key;
+    enum paged_state state;
+    uint8_t r; /* a read of so many replicas meets every acknowledged write of the key */
+};
+
+struct key_page {
+    const struct paged_key *keys;
+    uint32_t count;
+    /* Where the next page begins: at this key of this leaf, or at the leaf's beginning if the key
+     * is empty. After a change of the cluster map that is where this one began. */
+    uint32_t next_position;
+    struct bytes next_key;
+    bool is_last;
+};
+
+#endif

@@ -1,0 +1,215 @@
+#include "engine/node/coordinator/listing_merge.h"
+
+#include "engine/base/mark.h"
+#include "engine/base/text.h"
+#include "engine/data/generation.h"
+#include "engine/node/coordinator/coordinator_internal.h"
+
+/* However many members answer, the merged list ends with the entry that reaches this size. */
+enum { MERGED_BYTES_MAX = 2 * KEY_RANGE_BYTES_MAX };
+
+void listing_merge_init(struct listing_merge *merge, const struct key_range *range,
+                        uint32_t keyspaces) {
+    *merge = (struct listing_merge){.end.position = range->to,
+                                    .partitions = key_range_partitions(range),
+                                    .keyspaces = keyspaces};
+    key_mark_set(&merge->from, range->from);
+    merge->answers = memory_allocate_zeroed(merge->partitions, sizeof *merge->answers);
+}
+
+void listing_merge_deinit(struct listing_merge *merge) {
+    buffer_deinit(&merge->from.key);
+    buffer_deinit(&merge->end.key);
+    buffer_deinit(&merge->entries);
+    memory_release(merge->answers);
+    LIST_DEINIT(&merge->of_page);
+}
+
+static uint16_t first_partition(const struct listing_merge *merge) {
+    return (uint16_t)(merge->from.position / MERKLE_LEAVES);
+}
+
+static uint32_t index_of(const struct listing_merge *merge, struct key_place place) {
+    return place.position / MERKLE_LEAVES - first_partition(merge);
+}
+
+static bool is_before(struct key_place left, struct key_place right) {
+    return key_place_compare(left, right) < 0;
+}
+
+/* --- taking a list ---------------------------------------------------------------------------- */
+
+/* The entries ascend, and lie between the range's beginning and the list's end. */
+static bool is_well_formed(const struct listing_merge *merge, struct key_place end,
+                           struct reader entries) {
+    struct key_place last = key_mark_place(&merge->from);
+    struct key_range_entry entry;
+    if (entries.failed || !is_before(last, end))
+        return false;
+    for (bool is_first = true; key_range_take_entry(&entries, &entry); is_first = false) {
+        bool ascends = is_first ? !is_before(entry.place, last) : is_before(last, entry.place);
+        if (!ascends || !is_before(entry.place, end))
+            return false;
+        last = entry.place;
+    }
+    return !entries.failed;
+}
+
+struct merged_entry {
+    bool exists;
+    struct key_range_entry entry;
+    uint8_t copies;
+};
+
+static struct merged_entry next_merged(struct reader *from) {
+    struct merged_entry next = {0};
+    next.exists = key_range_take_entry(from, &next.entry);
+    next.copies = next.exists ? reader_u8(from) : 0;
+    return next;
+}
+
+/* The next entry of a replica that is asked for, and counts. */
+static struct merged_entry next_listed(const struct node *node, const struct listing_merge *merge,
+                                       struct bytes in_sync, struct reader *from) {
+    struct merged_entry next = {.copies = 1};
+    while (!next.exists && key_range_take_entry(from, &next.entry) &&
+           is_before(next.entry.place, key_mark_place(&merge->end))) {
+        const struct keyspace *keyspace = keyspace_of(node, next.entry.place.key);
+        next.exists =
+            (merge->keyspaces >> (keyspace - node->keyspaces) & 1) != 0 &&
+            (in_sync.data[index_of(merge, next.entry.place)] >> keyspace->key_class & 1) != 0;
+    }
+    return next;
+}
+
+static void merge_entries(const struct node *node, struct listing_merge *merge,
+                          struct bytes in_sync, struct reader listed) {
+    struct buffer merged = {0};
+    struct reader known = reader_of(buffer_bytes(&merge->entries));
+    struct merged_entry ours = next_merged(&known);
+    struct merged_entry theirs = next_listed(node, merge, in_sync, &listed);
+    while (ours.exists || theirs.exists) {
+        int order = !theirs.exists ? -1
+                    : !ours.exists ? 1
+                                   : key_place_compare(ours.entry.place, theirs.entry.place);
+        struct merged_entry next = order <= 0 ? ours : theirs;
+        if (!is_before(next.entry.place, key_mark_place(&merge->end)))
+            break;
+        if (merged.size >= MERGED_BYTES_MAX) {
+            key_mark_set(&merge->end, next.entry.place);
+            break;
+        }
+        bool agree = order == 0 && ours.entry.digest == theirs.entry.digest;
+        key_range_put_entry(&merged, &next.entry);
+        buffer_put_u8(&merged, (uint8_t)(next.copies + agree));
+        if (order <= 0)
+            ours = next_merged(&known);
+        if (order >= 0)
+            theirs = next_listed(node, merge, in_sync, &listed);
+    }
+    buffer_deinit(&merge->entries);
+    merge->entries = merged;
+}
+
+bool listing_merge_take(const struct node *node, struct listing_merge *merge, struct key_place end,
+                        struct bytes list) {
+    struct reader entries = reader_of(list);
+    struct bytes in_sync = reader_take(&entries, merge->partitions);
+    if (!is_well_formed(merge, end, entries))
+        return false;
+    if (is_before(end, key_mark_place(&merge->end)))
+        key_mark_set(&merge->end, end);
+    merge_entries(node, merge, in_sync, entries);
+    for (uint32_t i = 0; i < merge->partitions; i++) {
+        for (uint32_t j = 0; in_sync.data[i] >> j != 0; j++)
+            merge->answers[i][j] += in_sync.data[i] >> j & 1;
+    }
+    return true;
+}
+
+/* --- the page --------------------------------------------------------------------------------- */
+
+/* As for a read, quorums shrink to the replicas that there are. */
+static uint8_t answers_needed(const struct node *node, const struct placement *place) {
+    const struct keyspace_config *config = &place->keyspace->config;
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < place->replicas; i++)
+        n += !node->members[place->list[i]].only_coordinates;
+    uint32_t r = config->r < n ? config->r : n;
+    uint32_t meeting_writes = config->w < n ? n - config->w + 1 : 1;
+    return (uint8_t)(r > meeting_writes ? r : meeting_writes);
+}
+
+/* The first keyspace for which this partition of the range is not covered; else null. */
+static const struct keyspace *find_uncovered(const struct node *node,
+                                             const struct listing_merge *merge, uint32_t index) {
+    for (uint32_t i = 0; i < node->keyspace_count; i++) {
+        const struct keyspace *keyspace = &node->keyspaces[i];
+        if ((merge->keyspaces >> i & 1) == 0)
+            continue;
+        struct placement place =
+            placement_in(node, keyspace, (uint16_t)(first_partition(merge) + index));
+        if (merge->answers[index][keyspace->key_class] < answers_needed(node, &place) ||
+            first_placement_is_open(node, &place))
+            return keyspace;
+    }
+    return NULL;
+}
+
+static struct paged_key page_key(struct node *node, const struct listing_merge *merge,
+                                 const struct merged_entry *merged) {
+    const struct key_range_entry *entry = &merged->entry;
+    struct placement place = placement_in(node, keyspace_of(node, entry->place.key),
+                                          (uint16_t)(entry->place.position / MERKLE_LEAVES));
+    uint8_t answers = merge->answers[index_of(merge, entry->place)][place.keyspace->key_class];
+    bool has_expired =
+        entry->deadline != DEADLINE_NONE && node->wall.milliseconds > entry->deadline;
+    MARK_IF(node, merged->copies < answers, LISTED_KEY_DIFFERS);
+    return (struct paged_key){.key = entry->place.key,
+                              .state = merged->copies < answers ? PAGED_UNSETTLED
+                                       : has_expired            ? PAGED_EXPIRED
+                                                                : PAGED_LIVE,
+                              .r = answers_needed(node, &place)};
+}
+
+bool listing_merge_page(struct node *node, struct listing_merge *merge, struct key_page *page) {
+    struct key_place end = key_mark_place(&merge->end);
+    for (uint32_t i = 0; i < merge->partitions && i <= index_of(merge, end); i++) {
+        if (find_uncovered(node, merge, i) == NULL)
+            continue;
+        if (i == 0)
+            return false;
+        end = (struct key_place){.position = (first_partition(merge) + i) * MERKLE_LEAVES};
+        break;
+    }
+    struct reader entries = reader_of(buffer_bytes(&merge->entries));
+    for (struct merged_entry next = next_merged(&entries);
+         next.exists && is_before(next.entry.place, end); next = next_merged(&entries))
+        *LIST_ADD(&merge->of_page) = page_key(node, merge, &next);
+    *page =
+        (struct key_page){.keys = merge->of_page.items,
+                          .count = merge->of_page.count,
+                          .next_position = end.position,
+                          .next_key = end.key,
+                          .is_last = end.position == node->config.partition_count * MERKLE_LEAVES};
+    return true;
+}
+
+void listing_merge_explain(const struct node *node, const struct listing_merge *merge,
+                           struct buffer *to) {
+    const struct keyspace *keyspace = find_uncovered(node, merge, 0);
+    if (keyspace == NULL) {
+        text_append(to, "the listing did not end in time");
+        return;
+    }
+    struct placement place = placement_in(node, keyspace, first_partition(merge));
+    text_append(to, "to list keyspace ");
+    buffer_append(to, keyspace->config.name);
+    text_append(to, " without gaps, ");
+    text_append_u64(to, answers_needed(node, &place));
+    text_append(to, " replicas of partition ");
+    text_append_u64(to, place.partition);
+    text_append(to, " must answer and be in sync; ");
+    text_append_u64(to, merge->answers[0][keyspace->key_class]);
+    text_append(to, " did");
+}
