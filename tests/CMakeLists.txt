@@ -201,6 +201,12 @@ endforeach()
 add_test(NAME server/tls_rotation_test
          COMMAND ${run_tools_test} ${tools}/tls_rotation_test.py $<TARGET_FILE:dunlin>)
 set_tests_properties(server/import_redis_test server/tls_others_test PROPERTIES LABELS deep)
+# Beside a real redis-server: random commands, and the libraries of applications.
+foreach(name like_redis_test applications_test)
+    add_test(NAME server/${name}
+             COMMAND ${run_tools_test} ${tools}/${name}.py $<TARGET_FILE:dunlin>)
+    set_tests_properties(server/${name} PROPERTIES LABELS deep COST 2000)
+endforeach()
 add_test(NAME server/log_test COMMAND ${run_tools_test} ${tools}/log_test.py $<TARGET_FILE:dunlin>)
 set_tests_properties(releases/open_directories_test server/backup_test server/identity_test
                      PROPERTIES COST 2000)
