@@ -33,6 +33,7 @@ static void client_destroy(void *instance) {
     buffer_deinit(&client->context);
     buffer_deinit(&client->scratch);
     buffer_deinit(&client->command);
+    walk_deinit(&client->walk);
     free(client);
 }
 

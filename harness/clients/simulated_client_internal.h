@@ -4,12 +4,14 @@
  *     simulated_client_draw.c       what to do next: action, key, node, size
  *     simulated_client_requests.c   commands out, replies in, and what the history is told
  *     simulated_client_updates.c    the same for expiry, counters, conditional writes and MULTI
+ *     simulated_client_walk.c       the same for SCAN, KEYS and FLUSHDB
  */
 #ifndef DUNLIN_HARNESS_SIMULATED_CLIENT_INTERNAL_H
 #define DUNLIN_HARNESS_SIMULATED_CLIENT_INTERNAL_H
 
 #include "engine/base/event.h"
 #include "harness/clients/simulated_client.h"
+#include "harness/judge/oracle_walks.h"
 
 enum client_phase { CLIENT_IDLE, CLIENT_CONNECTING, CLIENT_READING, CLIENT_WRITING };
 enum client_link_state { CLIENT_LINK_NONE, CLIENT_LINK_CONNECTING, CLIENT_LINK_OPEN };
@@ -53,6 +55,7 @@ struct client {
     uint32_t value_size; /* of this one; 0: drawn */
     uint32_t logged;     /* where this attempt stands in the log */
     struct read_record read;
+    struct walk_record walk;
     uint32_t write;        /* id of the write under way */
     uint32_t second_write; /* of a batch; 0: there is none */
     uint32_t replies_due;  /* of a transaction, only the last one counts */
@@ -90,6 +93,11 @@ bool client_take_reply(struct client *client, struct bytes reply, struct effects
 /* The link broke or the time is over. */
 void client_give_up(struct client *client);
 struct known_context *client_known(struct client *client, uint32_t key);
+void client_begin_read(struct client *client);
+/* Of a write that was answered with this error. */
+enum write_outcome client_outcome_of(struct bytes reply);
+/* The client has given this write up, and closed its link. */
+void client_note_departure(struct client *client, uint32_t id);
 /* Tells the history, and returns the write's id. */
 uint32_t client_begin_write(struct client *client, enum client_action action, uint32_t key);
 /* Appends the text of client->write to client->scratch. */
@@ -108,5 +116,12 @@ bool client_take_update(struct client *client, struct bytes reply, bool *failed)
 void client_take_ttl(struct client *client, struct bytes reply);
 /* Sets client->answer. */
 void client_sum_up(struct client *client, const struct shown *shown);
+
+/* --- simulated_client_walk.c: as those of simulated_client_requests.c ------------------------- */
+
+void client_send_walk(struct client *client, struct effects *effects);
+bool client_take_walk(struct client *client, struct bytes reply, struct effects *effects,
+                      bool *failed);
+void client_give_up_walk(struct client *client);
 
 #endif

@@ -97,7 +97,7 @@ static uint8_t owners_unasked(struct client *client) {
     return (uint8_t)(r < n ? n - r : 0);
 }
 
-static void begin_read(struct client *client) {
+void client_begin_read(struct client *client) {
     struct read_request request = {.client = client->setup->client,
                                    .key = client->key,
                                    .node = client->setup->nodes[client->node],
@@ -110,7 +110,7 @@ static void begin_read(struct client *client) {
 static void send_read(struct client *client, struct effects *effects) {
     struct words words = {0};
     client->phase = CLIENT_READING;
-    begin_read(client);
+    client_begin_read(client);
     buffer_clear(&client->scratch);
     history_key_text(client->history, client->key, &client->scratch);
     add_word(&words, reads_plainly(client) ? action_command(client->action) : "DGET");
@@ -204,7 +204,9 @@ void client_send_first(struct client *client, struct effects *effects) {
     }
     bool reads = !action_is(client->action, ACTION_WRITES) || client->action == ACTION_MERGE ||
                  (causal && client->group->context == CONTEXT_FRESH);
-    if (reads)
+    if (action_is(client->action, ACTION_WALKS))
+        client_send_walk(client, effects);
+    else if (reads)
         send_read(client, effects);
     else if (client->action >= ACTION_FIRST_OF_TYPES)
         client_send_update(client, effects);
@@ -366,7 +368,7 @@ static bool take_read(struct client *client, struct bytes reply, struct effects 
     return false;
 }
 
-static enum write_outcome outcome_of(struct bytes reply) {
+enum write_outcome client_outcome_of(struct bytes reply) {
     static const char *const NOTHING_WRITTEN[] = {"-REFUSED", "-UNAVAILABLE", "-BUSY",
                                                   "-FULL",    "-BADCONTEXT",  "-SIBLINGS",
                                                   "-UPGRADE", "-EXECABORT"};
@@ -378,7 +380,7 @@ static enum write_outcome outcome_of(struct bytes reply) {
 }
 
 void client_fail_write(struct client *client, uint32_t id, struct bytes error) {
-    history_end_write(client->history, id, outcome_of(error), now_of(client));
+    history_end_write(client->history, id, client_outcome_of(error), now_of(client));
     note_failure(client, client->history->writes[id].begun, id, error);
 }
 
@@ -409,6 +411,8 @@ static void take_write(struct client *client, struct bytes reply, bool *failed) 
 bool client_take_reply(struct client *client, struct bytes reply, struct effects *effects,
                        bool *failed) {
     *failed = false;
+    if (action_is(client->action, ACTION_WALKS))
+        return client_take_walk(client, reply, effects, failed);
     if (client->phase == CLIENT_READING)
         return take_read(client, reply, effects, failed);
     if (client->action >= ACTION_FIRST_OF_TYPES)
@@ -418,7 +422,7 @@ bool client_take_reply(struct client *client, struct bytes reply, struct effects
 }
 
 /* Until the node hears that its client has gone, it treats the write as one whose client waits. */
-static void note_departure(struct client *client, uint32_t id) {
+void client_note_departure(struct client *client, uint32_t id) {
     uint32_t node = client->setup->nodes[client->node];
     struct link_id link = client->links[client->node].beyond;
     if (world_knows_link(client->setup->world, node, link))
@@ -440,18 +444,23 @@ static void give_up_write(struct client *client, uint32_t id) {
     const struct write_record *write = &client->history->writes[id];
     history_end_write(client->history, id, WRITE_IN_DOUBT, now_of(client));
     if (!write->is_update)
-        note_departure(client, id);
+        client_note_departure(client, id);
     note_failure(client, write->begun, id, explain_silence(client, write->begun));
 }
 
 void client_give_up(struct client *client) {
     struct instant now = now_of(client);
     struct history *history = client->history;
+    bool was_sent = client->phase == CLIENT_READING || client->phase == CLIENT_WRITING;
+    if (was_sent && action_is(client->action, ACTION_WALKS)) {
+        client_give_up_walk(client);
+        return;
+    }
     switch (client->phase) {
     case CLIENT_IDLE:
         return;
     case CLIENT_CONNECTING:
-        begin_read(client);
+        client_begin_read(client);
         history_read_failed(history, &client->read, now);
         note_failure(client, now.nanoseconds, 0, bytes_of_text("no connection was made"));
         return;

@@ -18,6 +18,7 @@ enum client_action_trait {
     ACTION_DATES = 32,        /* it sets or removes the deadline of what is there */
     ACTION_TTL = 64,          /* it takes `ttl` */
     ACTION_CONDITIONAL = 128, /* what it writes or replies depends on what is there */
+    ACTION_WALKS = 256,       /* it is about all keys, whichever one it names */
 
     ACTION_VALUE = ACTION_TEXT | ACTION_NUMBER,
     ACTION_MINTS = ACTION_VALUE | ACTION_DELETES,
@@ -25,8 +26,8 @@ enum client_action_trait {
     ACTION_SETS_IF = ACTION_TEXT | ACTION_BLIND | ACTION_TTL | ACTION_CONDITIONAL,
 };
 
-/* X(enumerator, word, the command as stories name it, traits). Clients draw by this order, so a new
- * row goes to the end. */
+/* X(enumerator, word, the command as stories name it, traits). Clients draw by this order, so rows
+ * keep their order. */
 #define CLIENT_ACTIONS(X)                                                                          \
     X(GET, get, "GET", 0)                                                                          \
     X(READ, read, "DGET", 0)                                                                       \
@@ -35,6 +36,9 @@ enum client_action_trait {
     X(SET, set, "SET", ACTION_TEXT | ACTION_BLIND | ACTION_TTL)                                    \
     X(REMOVE, remove, "DEL", ACTION_DELETES | ACTION_BLIND)                                        \
     X(MERGE, merge, "DSET", ACTION_TEXT | ACTION_TTL) /* if a DGET shows siblings */               \
+    X(SCAN, scan, "SCAN", ACTION_WALKS)                                                            \
+    X(KEYS, keys, "KEYS", ACTION_WALKS)                                                            \
+    X(FLUSH, flush, "FLUSHDB", ACTION_WALKS)                                                       \
     X(RESET, reset, "SET", ACTION_NUMBER | ACTION_BLIND | ACTION_TTL)                              \
     X(INCR, incr, "INCRBY", ACTION_ADDS)                                                           \
     X(DECR, decr, "DECRBY", ACTION_ADDS)                                                           \

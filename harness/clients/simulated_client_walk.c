@@ -1,0 +1,140 @@
+/* SCAN, KEYS and FLUSHDB. The history has a SCAN or KEYS as a read that shows no value, and a flush
+ * as a DEL of every key. */
+#include "harness/clients/simulated_client_internal.h"
+
+#include "harness/clients/reply_reader.h"
+
+#include <stdio.h>
+
+static struct instant now_of(const struct client *client) {
+    return world_now(client->setup->world);
+}
+
+static void send_page(struct client *client, struct bytes cursor, struct effects *effects) {
+    static const char *const COUNTS[] = {"1", "10", "1000"};
+    struct bytes words[] = {bytes_of_text("SCAN"), cursor, bytes_of_text("COUNT"),
+                            bytes_of_text(COUNTS[prng_below(&client->prng, 3)])};
+    buffer_clear(&client->command);
+    reply_put_command(&client->command, words, 4);
+    /* More pages follow, so the client does not close its side. */
+    effects_send(effects, client->links[client->node].id,
+                 arena_copy(&effects->arena, buffer_bytes(&client->command)));
+}
+
+void client_send_walk(struct client *client, struct effects *effects) {
+    struct history *history = client->history;
+    client->walk.command = action_command(client->action);
+    client->walk.may_repeat = client->action == ACTION_SCAN;
+    walk_begin(history, &client->walk, now_of(client));
+    if (client->action == ACTION_FLUSH) {
+        client->write = history->write_count;
+        for (uint32_t key = 0; key < history->key_count; key++) {
+            uint32_t id = client_begin_write(client, ACTION_REMOVE, key);
+            CHECK(id == client->write + key);
+        }
+    } else {
+        client->phase = CLIENT_READING;
+        client_begin_read(client);
+    }
+    if (client->action == ACTION_SCAN) {
+        send_page(client, bytes_of_text("0"), effects);
+        return;
+    }
+    struct bytes words[] = {bytes_of_text(client->walk.command), bytes_of_text("*")};
+    buffer_clear(&client->command);
+    reply_put_command(&client->command, words, client->action == ACTION_KEYS ? 2 : 1);
+    client_send_command(client, effects);
+}
+
+/* The deletes have consecutive ids, and the log wants the last to end first. */
+static void end_flush(struct client *client, enum write_outcome outcome, bool has_left) {
+    struct history *history = client->history;
+    for (uint32_t id = client->write + history->key_count; id-- > client->write;) {
+        bool is_certain =
+            outcome != WRITE_ACKNOWLEDGED || walk_has_flushed(history, &client->walk, id);
+        history_end_write(history, id, is_certain ? outcome : WRITE_IN_DOUBT, now_of(client));
+        if (has_left)
+            client_note_departure(client, id);
+    }
+}
+
+/* A walk makes many round trips, so a timeout says nothing of the cluster's availability. */
+void client_give_up_walk(struct client *client) {
+    if (client->action == ACTION_FLUSH)
+        end_flush(client, WRITE_IN_DOUBT, true);
+    else
+        history_read_failed(client->history, &client->read, now_of(client));
+    operation_log_explain(client->history->log, client->setup->client,
+                          bytes_of_text("no answer came"));
+}
+
+/* Under `scan: node`, a SCAN shows one node's share of what it stores. */
+static bool is_judged(const struct client *client) {
+    const struct scenario *scenario = client->history->scenario;
+    bool walks_cluster = scenario->cluster.node.scan == SCAN_CLUSTER;
+    for (uint32_t i = 0; i < scenario->fault_count; i++) {
+        const struct scenario_cluster *changed = scenario->faults[i].cluster;
+        walks_cluster = walks_cluster && (changed == NULL || changed->node.scan == SCAN_CLUSTER);
+    }
+    return client->action == ACTION_KEYS || walks_cluster;
+}
+
+/* False when the reply is none to the command. `cursor` stays as it is after KEYS. */
+static bool take_keys(struct client *client, struct bytes bytes, struct bytes *cursor) {
+    struct reply_reader reader = {.bytes = bytes};
+    struct reply reply;
+    if (client->action == ACTION_SCAN) {
+        if (reply_next(&reader, &reply) != REPLY_WHOLE || reply.kind != REPLY_ARRAY ||
+            reply_next(&reader, &reply) != REPLY_WHOLE || reply.kind != REPLY_BULK)
+            return false;
+        *cursor = reply.text;
+    }
+    if (reply_next(&reader, &reply) != REPLY_WHOLE || reply.kind != REPLY_ARRAY)
+        return false;
+    bool judges = is_judged(client);
+    while (reply_next(&reader, &reply) == REPLY_WHOLE) {
+        if (reply.kind != REPLY_BULK)
+            return false;
+        if (judges)
+            walk_show(client->history, &client->walk, reply.text, now_of(client));
+    }
+    return true;
+}
+
+/* The next page comes through the next node, if the client is connected to it. */
+static void go_on(struct client *client, struct bytes cursor, struct effects *effects) {
+    uint32_t next = (client->node + 1) % client->setup->node_count;
+    if (client->links[next].state == CLIENT_LINK_OPEN)
+        client->node = next;
+    struct instant now = instant_after(client->zero, (struct duration){now_of(client).nanoseconds});
+    client->due = instant_after(now, client->group->timeout);
+    send_page(client, cursor, effects);
+}
+
+bool client_take_walk(struct client *client, struct bytes reply, struct effects *effects,
+                      bool *failed) {
+    struct history *history = client->history;
+    struct bytes cursor = bytes_of_text("0");
+    *failed = reply.data[0] == '-';
+    (void)snprintf(client->answer, sizeof client->answer, "%s", *failed ? "error" : "ok");
+    if (client->action == ACTION_FLUSH) {
+        end_flush(client, *failed ? client_outcome_of(reply) : WRITE_ACKNOWLEDGED, false);
+    } else if (*failed) {
+        history_read_failed(history, &client->read, now_of(client));
+    } else {
+        if (!take_keys(client, reply, &cursor))
+            history_fail(history, ORACLE_PHANTOM_VALUES, now_of(client),
+                         "%s was answered with what is no reply to it", client->walk.command);
+        if (!bytes_equal(cursor, bytes_of_text("0"))) {
+            go_on(client, cursor, effects);
+            return false;
+        }
+        if (is_judged(client))
+            walk_end(history, &client->walk, now_of(client));
+        history_end_read_unseen(history, &client->read, now_of(client));
+    }
+    operation_log_explain(history->log, client->setup->client,
+                          *failed ? bytes_slice(reply, 0, reply.size - 2)
+                                  : bytes_of_text("it was a walk over all keys, and has ended"));
+    return true;
+}

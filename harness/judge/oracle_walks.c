@@ -1,0 +1,122 @@
+#include "harness/judge/oracle_walks.h"
+
+#include "engine/base/text.h"
+
+#include <stdlib.h>
+
+static const struct id_set NOTHING = {0};
+
+/* Whether every regular read must meet this write, by the fewest replicas that a keyspace reads. */
+static bool must_be_met(const struct history *history, uint32_t id) {
+    const struct scenario *scenario = history->scenario;
+    if (id == 0 || scenario->expect.modes[ORACLE_REGULAR_READS] != ORACLE_CHECKED)
+        return false;
+    struct buffer text = {0};
+    history_key_text(history, history->writes[id].key, &text);
+    struct keyspace_config keyspace = scenario_least_keyspace(scenario, buffer_bytes(&text));
+    buffer_deinit(&text);
+    uint32_t machines = scenario->cluster.machine_count;
+    uint32_t n = keyspace.n < machines ? keyspace.n : machines;
+    return !history_may_miss(history, id, keyspace.r < n ? n - keyspace.r : 0);
+}
+
+void walk_begin(struct history *history, struct walk_record *walk, struct instant now) {
+    if (walk->keys == NULL)
+        walk->keys = calloc(history->key_count + 1, sizeof *walk->keys);
+    CHECK(walk->keys != NULL);
+    walk->begun = now.nanoseconds;
+    for (uint32_t key = 0; key < history->key_count; key++) {
+        const struct key_record *record = &history->keys[key];
+        struct walked_key *walked = &walk->keys[key];
+        *walked = (struct walked_key){0};
+        for (uint32_t i = 0; i < record->frontier_count; i++) {
+            uint32_t id = record->frontier[i];
+            if (history->writes[id].outcome != WRITE_ACKNOWLEDGED)
+                continue;
+            if (history->writes[id].deletes)
+                walked->deletion = id;
+            else if (!history_is_covered(history, id, &NOTHING, now))
+                walked->value = id;
+        }
+    }
+}
+
+void walk_deinit(struct walk_record *walk) {
+    free(walk->keys);
+    walk->keys = NULL;
+}
+
+/* The number of the key with this text, or the count of keys. */
+static uint32_t find_key(const struct history *history, struct bytes text) {
+    const struct scenario *scenario = history->scenario;
+    for (uint32_t i = 0; i < scenario->group_count; i++) {
+        struct bytes prefix = bytes_of_text(scenario->groups[i].key_prefix);
+        uint64_t number;
+        if (bytes_start_with(text, prefix) &&
+            text_parse_u64(bytes_slice(text, prefix.size, text.size - prefix.size), &number) &&
+            number < scenario->groups[i].keys)
+            return history->group_key_first[i] + (uint32_t)number;
+    }
+    return history->key_count;
+}
+
+/* Whether some write may have given the key a value that `deletion` (0: none) has not removed. */
+static bool may_have_value(struct history *history, uint32_t key, uint32_t deletion) {
+    if (history->keys[key].last_update != 0)
+        return true;
+    for (uint32_t id = history->keys[key].last_write; id != 0; id = history->writes[id].previous) {
+        if (history->writes[id].deletes || history->writes[id].outcome == WRITE_NOT_WRITTEN)
+            continue;
+        bool is_deleted =
+            deletion != 0 &&
+            (history_supersedes(history, deletion, id) ||
+             (history->writes[deletion].blind && history_came_before(history, id, deletion)));
+        if (!is_deleted)
+            return true;
+    }
+    return false;
+}
+
+void walk_show(struct history *history, struct walk_record *walk, struct bytes text,
+               struct instant now) {
+    uint32_t key = find_key(history, text);
+    int size = (int)text.size;
+    const char *name = (const char *)text.data;
+    if (key == history->key_count || !may_have_value(history, key, 0)) {
+        history_fail(history, ORACLE_PHANTOM_VALUES, now,
+                     "%s showed %.*s, which nobody has written", walk->command, size, name);
+        return;
+    }
+    struct walked_key *walked = &walk->keys[key];
+    if (walked->is_shown && !walk->may_repeat)
+        history_fail(history, ORACLE_PHANTOM_VALUES, now, "%s showed %.*s twice", walk->command,
+                     size, name);
+    walked->is_shown = true;
+    if (must_be_met(history, walked->deletion) && !may_have_value(history, key, walked->deletion))
+        history_fail(history, ORACLE_REGULAR_READS, now,
+                     "a %s that began at %.6f s showed %.*s, which #%u had deleted before",
+                     walk->command, (double)walk->begun / 1e9, size, name, walked->deletion);
+}
+
+void walk_end(struct history *history, const struct walk_record *walk, struct instant now) {
+    for (uint32_t key = 0; key < history->key_count; key++) {
+        const struct walked_key *walked = &walk->keys[key];
+        if (walked->is_shown || !must_be_met(history, walked->value) ||
+            history_is_covered(history, walked->value, &NOTHING, now))
+            continue;
+        struct buffer text = {0};
+        history_key_text(history, key, &text);
+        history_fail(history, ORACLE_REGULAR_READS, now,
+                     "a %s that began at %.6f s skipped %.*s, which #%u had written before and "
+                     "nobody has deleted",
+                     walk->command, (double)walk->begun / 1e9, (int)text.size,
+                     (const char *)text.data, walked->value);
+        buffer_deinit(&text);
+    }
+}
+
+/* Another delete or an expiry may have come first, and then the flush has found nothing. */
+bool walk_has_flushed(const struct history *history, const struct walk_record *walk, uint32_t id) {
+    uint32_t key = history->writes[id].key;
+    return history->keys[key].last_delete == id && must_be_met(history, walk->keys[key].value);
+}

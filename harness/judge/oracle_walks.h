@@ -1,0 +1,41 @@
+/* oracle_walks: what SCAN, KEYS and FLUSHDB must do with each key.
+ *
+ * A walk is a read of every key, and is judged by `regular_reads` and `phantom_values`.
+ * Where reads are regular, it must show each key that certainly existed from its beginning to
+ * its end, and none that was certainly deleted all that time. It never shows a key that nobody has
+ * written, and KEYS shows none twice. A flush that answers OK has deleted each key that certainly
+ * existed: the history takes that as an acknowledged DEL, so the other oracles judge it.
+ *
+ *     walk_begin(history, &walk, now);
+ *     walk_show(history, &walk, key, now);            // for each key of each page
+ *     walk_end(history, &walk, now);                  // unless it has failed
+ */
+#ifndef DUNLIN_HARNESS_ORACLE_WALKS_H
+#define DUNLIN_HARNESS_ORACLE_WALKS_H
+
+#include "harness/judge/history.h"
+
+struct walked_key {
+    /* Acknowledged before the walk began: a write that nothing can have deleted by then, and the
+     * last delete. 0: there is none. */
+    uint32_t value, deletion;
+    bool is_shown;
+};
+
+/* The zero value is ready for walk_begin(), which can be called again and again. */
+struct walk_record {
+    const char *command;
+    bool may_repeat; /* a key may be shown twice */
+    uint64_t begun;
+    struct walked_key *keys; /* by key */
+};
+
+void walk_begin(struct history *history, struct walk_record *walk, struct instant now);
+void walk_show(struct history *history, struct walk_record *walk, struct bytes key,
+               struct instant now);
+void walk_end(struct history *history, const struct walk_record *walk, struct instant now);
+/* Whether a flush that has answered OK must have made this one of its deletes. */
+bool walk_has_flushed(const struct history *history, const struct walk_record *walk, uint32_t id);
+void walk_deinit(struct walk_record *walk);
+
+#endif
