@@ -24,7 +24,7 @@ operations:
   - {at: 11500ms, client: left1, get: k0, reply: 7}
   - {at: 11500ms, client: right1, get: k0, reply: 7}
   - {at: 11500ms, client: left1, get: k1, reply: 5}
-  - {at: 11500ms, client: right1, incr: k1, reply: 6}
-  - {at: 11500ms, client: right1, get: k2, reply: nil}
+  - {at: 11700ms, client: right1, incr: k1, reply: 6}
+  - {at: 11700ms, client: right1, get: k2, reply: nil}
 faults:
   - {at: 2s, for: 6s, kind: partition, groups: [n1 left, n2 n3 right]}
