@@ -1,5 +1,6 @@
 # ScyllaDB: a replica increments its own share of a counter under a lock. While a tablet moved, two
-# places could take that lock for one share, and increments that went to the old place could be lost.
+# places could take that lock for one share, and increments that went to the old place could be
+# lost.
 # https://github.com/scylladb/scylladb/issues/18180
 # Dunlin: each actor has its own share, a node takes a new actor when it drops a partition, and an
 # update goes to the old and the new owners as any write does.

@@ -1,5 +1,5 @@
-# Cassandra: the time of expiry was a signed 32-bit count of seconds. From 2018 on, a TTL of 20 years
-# overflowed it, so the value expired at once and the next compaction removed it.
+# Cassandra: the time of expiry was a signed 32-bit count of seconds. From 2018 on, a TTL of 20
+# years overflowed it, so the value expired at once and the next compaction removed it.
 # https://issues.apache.org/jira/browse/CASSANDRA-14092
 # Dunlin: a deadline has 64 bits of milliseconds. Here the clocks begin two seconds before 32 bits
 # of seconds overflow, and one deadline lies past 2106, when unsigned ones do.

@@ -1,5 +1,5 @@
-# ScyllaDB: two cells with one expiry and different TTLs counted as equal in a merge, so each replica
-# kept its own. Their hashes differed, and every repair found the difference again.
+# ScyllaDB: two cells with one expiry and different TTLs counted as equal in a merge, so each
+# replica kept its own. Their hashes differed, and every repair found the difference again.
 # https://github.com/scylladb/scylladb/issues/10156
 # Dunlin: only the deadline is stored, and a merge orders everything that the digest covers. Frozen
 # clocks make the two sides of a partition give one key the same deadlines.
