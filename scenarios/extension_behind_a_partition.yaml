@@ -1,5 +1,5 @@
 # One side of a partition extends a session in time. The other side sees it expire. When they meet,
-# gossip says at once that all clocks are past the old deadline, and repair brings the new one later.
+# gossip says at once that all clocks are past the old deadline, and repair brings the new one late.
 name: extension_behind_a_partition
 proves: a value is not removed while an extension that was made in time is still on its way
 duration: 20s
