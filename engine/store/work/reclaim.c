@@ -159,6 +159,9 @@ void reclaim_pump(struct store *store) {
         store->live->facts.flushed_sequence >= reclaim->awaited_sequence) {
         reclaim->first_new_table = store->live->facts.next_file;
         reclaim->phase = RECLAIM_REWRITING;
+        /* A compaction that lacked space may pause for seconds, while deletes use the reserve. */
+        if (trouble_is_full(&store->live->troubles, TROUBLE_COMPACTION))
+            trouble_hurry(&store->live->troubles, TROUBLE_COMPACTION);
     }
     if (reclaim->phase == RECLAIM_REWRITING && may_work(store))
         compaction_reconsider(&store->work->compaction);
