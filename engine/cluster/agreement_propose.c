@@ -1,3 +1,4 @@
+#include "engine/base/bits.h"
 #include "engine/base/mark.h"
 #include "engine/cluster/agreement_state.h"
 #include "engine/cluster/cluster_map_change.h"
@@ -170,6 +171,25 @@ static void adopt_lives(struct agreement *agreement) {
         agreement->map, voters->ids, agreement->proposal.lives, voters->count, &agreement->problem);
 }
 
+/* Founders that have lost their disks, and are cut off from the rest, take themselves for new. They
+ * may choose a second map of one version. A voter that has the other one has no vote here, but it
+ * lives, and will learn the next map. False when the promise makes no sense. */
+static bool take_foreign_promise(struct agreement *agreement, uint64_t from,
+                                 const struct agreement_message *message) {
+    struct proposal *proposal = &agreement->proposal;
+    buffer_clear(&agreement->problem);
+    struct cluster_map *map = cluster_map_decode(message->map, &agreement->problem);
+    bool is_map = map != NULL && cluster_map_contents(map)->version == message->version;
+    cluster_map_destroy(map);
+    if (!is_map || force_is_proposed(agreement))
+        return is_map;
+    uint32_t heard = count(&proposal->heirs, from, message->life, &proposal->heirs_heard);
+    uint32_t promised = bits_count(proposal->votes);
+    if (suffices(agreement, promised) && heard > proposal->heirs.count / 2)
+        ask_to_accept(agreement);
+    return true;
+}
+
 /* A map that some voter has accepted may be chosen already. So the one that was accepted with the
  * greatest ballot is proposed again, and the proposer's own has to wait. Its own is not proposed
  * before a majority of those has answered who would decide after it: a map must not be the last one
@@ -186,7 +206,7 @@ bool proposal_on_promise(struct agreement *agreement, uint64_t from,
     if (ballot_compare(message->accepted, proposal->adopted_with) > 0) {
         struct cluster_map *map = agreement_successor(agreement, message->map);
         if (map == NULL)
-            return false;
+            return take_foreign_promise(agreement, from, message);
         cluster_map_destroy(proposal->adopted);
         proposal->adopted = map;
         MARK(agreement, PAXOS_VALUE_ADOPTED);
