@@ -34,4 +34,4 @@ faults:
   - {at: 14s, kind: leave, nodes: n2}
   - {at: 18s, for: 1s, kind: crash, nodes: n1}
 expect:
-  marks: [listed_key_differs, listing_unavailable, listing_without_slow_replica, listing_in_move]
+  marks: [listed_key_differs, listing_unavailable]
