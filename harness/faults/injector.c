@@ -129,10 +129,20 @@ static void note_partitions(struct injector *injector) {
     }
 }
 
+/* Of the time since the last note_trouble(). */
+static void note_calm(struct injector *injector) {
+    const struct history *history = injector->history;
+    struct duration calm =
+        duration_between((struct instant){history->calm_since}, world_now(injector->world));
+    injector->had_calm_second |= history->nodes_missed == 0 && !history->is_partitioned &&
+                                 calm.nanoseconds >= duration_of_seconds(1).nanoseconds;
+}
+
 /* It is calm when no fault goes on but the absence of nodes and partitions, and no node has lost
  * what it held. */
 static void note_trouble(struct injector *injector) {
     struct history *history = injector->history;
+    note_calm(injector);
     bool is_wrong = history->faults_active > injector->absences || history->data_was_lost;
     injector->was_moving = injector->mover != NULL && mover_is_busy(injector->mover);
     note_partitions(injector);

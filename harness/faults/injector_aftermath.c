@@ -98,13 +98,14 @@ void injector_note_aftermath(struct injector *injector, const struct action *act
     }
 }
 
-/* docs/deploy.md, "The first start". A founder that has served for a while excuses nothing. */
+/* docs/deploy.md, "The first start". A founder that has served for a while excuses nothing, unless
+ * faults have kept the founders from comparing all that time. */
 bool injector_founding_is_stalled(const struct injector *injector) {
     bool is_missing = false, is_awaited = false;
     for (uint32_t i = 0; i < injector->scenario->cluster.founder_count; i++) {
         const struct node *node = *injector->nodes[i].running;
         struct node_figures figures = {0};
-        is_missing |= injector->blank[i] && injector->meant_down[i];
+        is_missing |= (injector->blank[i] || !injector->had_calm_second) && injector->meant_down[i];
         if (node != NULL && node_phase(node) == NODE_SERVING)
             node_figures(node, &figures);
         is_awaited |= figures.partitions_not_held > 0 ||

@@ -39,6 +39,7 @@ struct injector {
     struct mover *mover; /* null: no fault needs these two */
     struct impostor *impostor;
     bool was_moving; /* at the last look the mover was busy */
+    bool had_calm_second; /* with all members up and within reach */
     bool was_hindered; /* the same of injector_first_repair_is_hindered() */
     struct {
         const struct node_config *config;
