@@ -51,7 +51,7 @@ static const char *const WORDS[] = {
     "GET b",
     "HELLO 3",
     "INFO keyspace",
-    "KEYS *",
+    "KEYS a",
     "LASTSAVE",
     "MGET b a",
     "MSET a 12 b 34",
