@@ -89,9 +89,12 @@ static const struct key_page *list(struct node *node) {
     static struct paged_key keys[FAKE_SCAN_KEYS_MAX];
     static struct key_page page;
     CHECK(node->entry_count <= FAKE_SCAN_KEYS_MAX);
-    for (uint32_t i = 0; i < node->entry_count; i++)
-        keys[i] = (struct paged_key){buffer_bytes(&node->entries[i].key), PAGED_UNSETTLED, 1};
-    page = (struct key_page){.keys = keys, .count = node->entry_count, .is_last = true};
+    page = (struct key_page){.keys = keys, .is_last = true};
+    for (uint32_t i = 0; i < node->entry_count; i++) {
+        if (node->entries[i].object.size > 0)
+            keys[page.count++] =
+                (struct paged_key){buffer_bytes(&node->entries[i].key), PAGED_UNSETTLED, 1};
+    }
     return &page;
 }
 
