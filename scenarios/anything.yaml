@@ -75,6 +75,7 @@ cluster:
         - {nodes: random, disk: {sync_latency: {low: 1ms, high: {between: 2ms..80ms}}}}
       weights: [5, 1, 1, 1, 1, 1, 1]
     - {one_of: [~, {nodes: random, only_coordinates: true}], weights: [9, 1]}
+    - {one_of: [~, {nodes: {one_of: [all, random]}, old_program: true}], weights: [4, 1]}
   partitions: {one_of: [1, 8, 16, 64, 256], weights: [1, 2, 3, 3, 1]}
   vnodes: {one_of: [~, {between: 1..64}]}
   placement: {one_of: [~, balanced], weights: [2, 1]}
@@ -257,7 +258,7 @@ faults:
                 - kind: random
                   every: {between: 100ms..1s}
                   lasting: {between: 50ms..1s}
-                  kinds: {some_of: [partition, cut, crash, stop, pause, slow, clock_step, clock_freeze, flap, link, disk_wipe, bit_rot, join, leave, reweigh, lose]}
+                  kinds: {some_of: [partition, cut, crash, stop, pause, slow, clock_step, clock_freeze, flap, link, disk_wipe, bit_rot, join, leave, reweigh, lose, upgrade, downgrade]}
           - {kind: cut, from: random, to: all}
           - {kind: heal}
           - {kind: change_secret, nodes: {one_of: [random, all]}}
@@ -312,6 +313,14 @@ faults:
   # Backups of the whole cluster, whatever else goes on.
   - {one_of: [~, {at: {between: 500ms..2500ms}, kind: backup, nodes: random}], weights: [2, 1]}
   - {one_of: [~, {at: {between: 2500ms..3900ms}, kind: backup, nodes: random}]}
+  # A rolling upgrade, which matters where the cluster began with the old program.
+  - one_of:
+      - ~
+      - some_of:
+          - {at: {between: 300ms..1500ms}, for: {between: 10ms..300ms}, kind: upgrade, nodes: {one_of: [all, all, random]}}
+          - {at: {between: 1s..3500ms}, kind: raise_version}
+          - {at: {between: 2s..3900ms}, kind: raise_version}
+          - {at: {between: 1s..3900ms}, for: {between: 10ms..1s}, kind: downgrade, nodes: random}
   # One node pauses again and again.
   - one_of:
       - ~

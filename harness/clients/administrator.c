@@ -4,6 +4,7 @@
 #include "engine/base/list.h"
 #include "engine/base/text.h"
 #include "engine/cluster/cluster_map_change.h"
+#include "engine/cluster/peer_message.h"
 #include "engine/node/core/map_promises.h"
 #include "harness/clients/reply_reader.h"
 #include "harness/scenario/name_set.h"
@@ -12,7 +13,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { AGAIN_MILLISECONDS = 100, PATIENCE_SECONDS = 15, WEIGHT_DRAWN_MAX = 6 };
+enum { AGAIN_MILLISECONDS = 100, PATIENCE_SECONDS = 15, WEIGHT_DRAWN_MAX = 6, UPGRADE_TRIES = 10 };
 
 enum administrator_state {
     AWAY,
@@ -30,6 +31,7 @@ struct order {
     const struct scenario_cluster *cluster; /* of a keyspace: it is that number in there */
     uint32_t keyspace;
     bool is_refused; /* the keyspace cannot have its copies: too few members are left, perhaps */
+    uint32_t upgrade_tries; /* that are left, of an order to raise the version, which has no kind */
 };
 
 struct administrator {
@@ -76,6 +78,10 @@ void administrator_ask(struct administrator *administrator, enum map_change_kind
     uint32_t weight = (uint32_t)prng_between(&administrator->prng, 1, WEIGHT_DRAWN_MAX);
     *LIST_ADD(&administrator->orders) =
         (struct order){.kind = kind, .node = node, .weight = weight};
+}
+
+void administrator_ask_upgrade(struct administrator *administrator) {
+    *LIST_ADD(&administrator->orders) = (struct order){.upgrade_tries = UPGRADE_TRIES};
 }
 
 void administrator_ask_keyspaces(struct administrator *administrator,
@@ -140,8 +146,9 @@ void administrator_describe(const struct administrator *administrator, struct bu
                                          [MAP_KEYSPACE] = "for other promises of keyspaces",
                                          [MAP_GIVE_UP] = "to give up "};
     const struct order *order = &administrator->orders.items[administrator->done];
-    text_append(to, WISHES[order->kind]);
-    if (order->kind != MAP_KEYSPACE)
+    bool upgrades = order->upgrade_tries > 0;
+    text_append(to, upgrades ? "to raise the cluster's version" : WISHES[order->kind]);
+    if (!upgrades && order->kind != MAP_KEYSPACE)
         text_append(to, administrator->scenario->cluster.nodes[order->node].name);
     if (administrator->refusal.size > 0)
         text_append(to, ", and was told last: ");
@@ -250,6 +257,22 @@ static struct cluster_map *stage(struct administrator *administrator, struct byt
     return next;
 }
 
+/* The map that raises the version; null when the order has ended. */
+static struct cluster_map *upgrade(struct administrator *administrator, struct bytes bytes) {
+    struct order *order = &administrator->orders.items[administrator->done];
+    struct buffer problem = {0};
+    struct cluster_map *map = cluster_map_decode(bytes, &problem), *next = NULL;
+    CHECK(map != NULL);
+    if (--order->upgrade_tries > 0)
+        next = cluster_map_upgrade(map, PEER_PROTOCOL_VERSION, &problem);
+    if (next == NULL)
+        note_done(administrator, map);
+    administrator->state = COMMITTING;
+    cluster_map_destroy(map);
+    buffer_deinit(&problem);
+    return next;
+}
+
 /* No order can be carried out while the map is stuck. */
 static struct cluster_map *force(struct administrator *administrator, struct bytes bytes) {
     struct buffer problem = {0};
@@ -270,7 +293,9 @@ static void take_reply(struct administrator *administrator, const struct reply *
     if (is_map && roll_is_stuck(administrator->roll))
         next = force(administrator, reply->text);
     else if (is_map && !administrator_is_done(administrator))
-        next = stage(administrator, reply->text);
+        next = administrator->orders.items[administrator->done].upgrade_tries > 0
+                   ? upgrade(administrator, reply->text)
+                   : stage(administrator, reply->text);
     else if (is_agreed && administrator->state == STAGING)
         next = cluster_map_commit(administrator->next, &problem);
     buffer_deinit(&problem);

@@ -23,6 +23,9 @@ void administrator_destroy(struct administrator *administrator);
 struct program administrator_program(struct administrator *administrator);
 void administrator_ask(struct administrator *administrator, enum map_change_kind kind,
                        uint32_t node);
+/* As `dunlin cluster upgrade --wait` with little patience: it gives up while some member is down or
+ * runs the old program. */
+void administrator_ask_upgrade(struct administrator *administrator);
 /* The keyspaces get the promises that they have in this cluster. */
 void administrator_ask_keyspaces(struct administrator *administrator,
                                  const struct scenario_cluster *cluster);

@@ -210,7 +210,7 @@ const struct theme THEMES[] = {
                   {"cluster.hedge_after", "~|1ms..16ms"},
                   {"cluster.request_timeout", "100ms..400ms"}},
      .kinds = "partition partition cut crash crash pause pause link disk clock_step leave join",
-     .marks = WRITE_MARKS "|forward_hedged|write_repeated",
+     .marks = WRITE_MARKS "|forward_hedged|write_repeated|update_",
      .histories = {"write +write +write +look +any|- +write +look",
                    "write [partition:A write:A write:B write:A write|erase:B ] look write look",
                    "[pause|link:A write:B write:B write ] +write +look wait|- look",
@@ -224,12 +224,27 @@ const struct theme THEMES[] = {
                   {"cluster.gossip_interval", "50ms..100ms"}},
      .kinds = "clock_step clock_step clock_step clock_freeze clock_drift suspend partition "
               "partition crash disk_wipe disk_rollback leave join",
-     .marks = "expired_|gc_promise_made|watermark_advanced",
+     .marks = "expired_|expiry_|update_|gc_promise_made|watermark_advanced",
      .histories = {"write write clock_step:A wait write:A look wait clock_step|-:A write look",
                    "write [" AWAY ":A write write:A wait ] look wait write look",
                    "write [" AWAY ":A write|erase ] wait wait write look",
                    "write write wait " LOSS ":A end write wait look",
                    "write write " MOVE ":A write wait write wait look"}},
+
+    /* From the old program to the new one, and back, around a raise of the cluster's version. */
+    {.weight = 2, .faults = 3, .bursts = 12, .has_updates = true,
+     .settings = {{"cluster.node_settings", "[{nodes: all, old_program: true}]|"
+                                            "[{nodes: n1, old_program: true}]"},
+                  {"cluster.partitions", "1|2|4|8"}},
+     .kinds = "upgrade upgrade downgrade raise_version raise_version crash partition link pause "
+              "disk disk_wipe disk_rollback restore join",
+     .marks = "paxos_accept_sent|paxos_map_|map_learnt|manifest_|" START_MARKS,
+     .histories = {"write upgrade:* end raise_version +downgrade|any:A +write end write look",
+                   "write upgrade:* end [" AWAY ":A raise_version write ] +write any|- look",
+                   "upgrade:* end raise_version +partition|link|disk:A +write +write end look",
+                   "write upgrade:* end " AMNESIA ":A +" AMNESIA ":B end write downgrade:A look",
+                   "write checkpoint|disk_snapshot:A end upgrade:* end raise_version wait write "
+                   "restore|disk_rollback:A end write look"}},
 
     /* Stores that flush and compact after every few writes. */
     {.weight = 2, .faults = 3, .bursts = 16, .gap_milliseconds_max = 400,

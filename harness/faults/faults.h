@@ -81,6 +81,9 @@ enum fault_key {
     X(BACKUP, backup, KEY_NODES, 0, DO(BACKUP, BACKUP))                                            \
     X(WRONG_SECRET, wrong_secret, KEY_NODES, KEY_FOR, DO_WHILE_DOWN(WRONG_SECRET))                 \
     X(CHANGE_SECRET, change_secret, KEY_NODES, 0, DO(CHANGE_SECRET, CHANGE_SECRET))                \
+    X(UPGRADE, upgrade, KEY_NODES, KEY_FOR | IS_DRAWN, DO_WHILE_DOWN(UPGRADE))                     \
+    X(DOWNGRADE, downgrade, KEY_NODES, KEY_FOR | IS_DRAWN, DO_WHILE_DOWN(DOWNGRADE))               \
+    X(RAISE_VERSION, raise_version, 0, 0, PLAN(raise_version))                                     \
     X(RANDOM, random, KEY_FOR | KEY_RANDOM, KEY_DISK | KEY_FILES | KEY_BITS, DRAWS)
 
 enum fault_kind {
@@ -105,6 +108,7 @@ enum action_trait {
     X(LINK_BACK, injector_set_links, 0, "sets the links of {from} with {to} right")                \
     X(SWAP, swap_disks, 0, "swaps the disks of {from}")                                            \
     X(RESTORE, injector_restore, 0, "puts the last checkpoint into {from}")                        \
+    X(RAISE_VERSION, injector_raise_version, AT_ONCE, "asks to raise the cluster's version")       \
     X(KEYSPACES, change_keyspaces, AT_ONCE, "asks for other promises of keyspaces")
 
 /* The same for what is done to each node of `from`, by itself. */
@@ -132,6 +136,8 @@ enum action_trait {
     X(WRONG_SECRET, injector_wrong_secret, 0,                                                      \
       "starts a copy with a wrong secret in place of {from}")                                      \
     X(CHANGE_SECRET, injector_change_secret, AT_ONCE, "changes the peer secrets of {from}")        \
+    X(UPGRADE, injector_install, 0, "installs the new program on {from}")                          \
+    X(DOWNGRADE, injector_install, 0, "installs the old program on {from}")                        \
     X(BACKUP, injector_backup, AT_ONCE, "backs the cluster up through {from}")                     \
     X(DISK, change_disk, 0, "changes the disk of {from}")                                          \
     X(DISK_BACK, change_disk, 0, "gives its disk back to {from}")                                  \

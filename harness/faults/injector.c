@@ -20,6 +20,7 @@ struct injector *injector_create(const struct scenario *scenario, struct world *
         injector->disk_of[i] = i;
         injector->stop_asked[i] = INSTANT_NEVER;
         injector->blank[i] = true;
+        injector->nodes[i].has_old_program = scenario->cluster.nodes[i].old_program;
         injector->serves_since[i] = INSTANT_NEVER;
     }
     return injector;
@@ -162,7 +163,8 @@ static void note_trouble(struct injector *injector) {
 static bool is_absence(const struct action *action) {
     enum fault_kind kind = action->settings->kind;
     return kind == FAULT_CRASH || kind == FAULT_STOP || kind == FAULT_COPY ||
-           kind == FAULT_DATACENTRE_OUTAGE || action->kind == ACT_BLOCK ||
+           kind == FAULT_UPGRADE || kind == FAULT_DOWNGRADE || kind == FAULT_DATACENTRE_OUTAGE ||
+           action->kind == ACT_BLOCK ||
            action->kind == ACT_UNBLOCK;
 }
 
@@ -171,7 +173,7 @@ static bool is_planned_change(const struct action *action) {
     enum fault_kind kind = action->settings->kind;
     return kind == FAULT_JOIN || kind == FAULT_LEAVE || kind == FAULT_REWEIGH ||
            kind == FAULT_KEYSPACES || kind == FAULT_CHECKPOINT || kind == FAULT_BACKUP ||
-           kind == FAULT_CHANGE_SECRET;
+           kind == FAULT_CHANGE_SECRET || kind == FAULT_RAISE_VERSION;
 }
 
 void injector_perform(struct injector *injector, const struct action *action) {
@@ -206,7 +208,9 @@ void injector_watch(struct injector *injector) {
             injector->history->figures[FIGURE_HALTS]++;
             note_trouble(injector);
         }
-        if (after != 0 && now - injector->halted_at[i] >= after) {
+        if (injector_restart_outdated(injector, i)) {
+            note_trouble(injector);
+        } else if (after != 0 && now - injector->halted_at[i] >= after) {
             injector_start(injector, i);
             note_trouble(injector);
         }

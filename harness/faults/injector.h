@@ -60,6 +60,8 @@ struct instant injector_aftermath_end(const struct injector *injector);
 void injector_let_in(struct injector *injector, uint32_t node);
 /* After each step of a node: whether it serves now. */
 void injector_note_phase(struct injector *injector, uint32_t node, bool serves);
+/* The node has halted because its program is too old. The operator installs the new one. */
+void injector_note_outdated(struct injector *injector, uint32_t node);
 /* Whether what the node says to others is to be changed on the way (liar.h). */
 bool injector_node_lies(const struct injector *injector, uint32_t node);
 

@@ -10,6 +10,8 @@ static bool is_essential(const struct action *action) {
     enum action_kind kind = action->kind;
     if (kind == ACT_KILL || kind == ACT_POWER)
         return fault == FAULT_CRASH || fault == FAULT_DATACENTRE_OUTAGE || fault == FAULT_SETTINGS;
+    if (kind == ACT_STOP)
+        return fault != FAULT_UPGRADE && fault != FAULT_DOWNGRADE;
     if (kind == ACT_START || kind == ACT_RESUME)
         return fault == FAULT_RESTART || fault == FAULT_RESUME;
     return action->begins || !action->ends;
@@ -37,6 +39,10 @@ static const char *why_not_to_node(const struct injector *injector, enum action_
         return "its nodes had left";
     if (kind == ACT_LOSE && !roll_needs(roll, node))
         return "its nodes were no members";
+    if (kind == ACT_UPGRADE || kind == ACT_DOWNGRADE)
+        return injector->nodes[node].has_old_program == (kind == ACT_UPGRADE)
+                   ? NULL
+                   : "its nodes had that program already";
     if (kind == ACT_START)
         return is_up && !injector->meant_down[node] ? "its nodes were up" : NULL;
     if (kind == ACT_RESUME)
@@ -51,7 +57,7 @@ static const char *why_not_to_node(const struct injector *injector, enum action_
 
 static const char *why_not(const struct injector *injector, const struct action *action) {
     const char *why = "it names no node";
-    if (action->kind == ACT_KEYSPACES)
+    if (action->kind == ACT_KEYSPACES || action->kind == ACT_RAISE_VERSION)
         return NULL;
     if (action->kind == ACT_HEAL)
         return injector->blocks.count > 0 ? NULL : "nothing was blocked";

@@ -2,6 +2,8 @@
  * refused. */
 #include "harness/faults/injector_internal.h"
 
+#include "engine/cluster/peer_message.h"
+
 void injector_meet_node(struct injector *injector, uint32_t node, const struct node_config *config,
                         struct node *const *running) {
     injector->nodes[node].config = config;
@@ -58,6 +60,8 @@ void injector_other_cluster(struct injector *injector, const struct action *acti
 void injector_prepare_start(struct injector *injector, uint32_t node, struct node_config *config,
                             struct member_config *members) {
     injector_give_secrets(injector, node, config);
+    config->protocol_newest = injector->nodes[node].has_old_program ? PEER_PROTOCOL_OLDEST : 0;
+    injector->nodes[node].was_outdated = false;
     if (injector->mover == NULL)
         return;
     impostor_end_foreigner(injector->impostor);

@@ -58,6 +58,8 @@ struct injector {
         bool has_yet_to_hear;         /* that its disk is an old copy */
         uint64_t first_refusal;       /* of its disk, plus one; 0: none yet */
         uint32_t secret_step;         /* injector_secrets.c */
+        bool has_old_program;         /* injector_programs.c */
+        bool was_outdated;            /* that program has refused to run, and was replaced */
     } nodes[SCENARIO_NODES_MAX];
     char secret_texts[SECRETS_MAX][SECRET_TEXT_SIZE];
     LIST_OF(uint64_t) identities; /* that the cluster has had, the newest last */
@@ -129,6 +131,12 @@ void injector_other_cluster(struct injector *injector, const struct action *acti
 void injector_note_old_disks(struct injector *injector, const struct action *action);
 /* True when it has emptied one. */
 bool injector_empty_refused_disks(struct injector *injector);
+
+/* injector_programs.c */
+void injector_install(struct injector *injector, const struct action *action, uint32_t node);
+void injector_raise_version(struct injector *injector, const struct action *action);
+/* For a node that has halted. True when it is started again, because it has a newer program. */
+bool injector_restart_outdated(struct injector *injector, uint32_t node);
 
 /* injector_secrets.c */
 void injector_change_secret(struct injector *injector, const struct action *action, uint32_t node);

@@ -54,7 +54,10 @@ static void do_while_down(struct planner *planner, const struct fault_instance *
         instance->until != 0
             ? instance->until
             : instance->at + duration_of_milliseconds(BACK_AFTER_MILLISECONDS).nanoseconds;
-    planner_add(planner, instance, instance->at, keeps ? ACT_KILL : ACT_POWER)->from = *hosts;
+    enum action_kind end = what == ACT_UPGRADE || what == ACT_DOWNGRADE ? ACT_STOP
+                           : keeps                                      ? ACT_KILL
+                                                                        : ACT_POWER;
+    planner_add(planner, instance, instance->at, end)->from = *hosts;
     planner_add(planner, instance, instance->at, what)->from = *hosts;
     planner_add(planner, instance, back, ACT_START)->from = *hosts;
 }
@@ -222,6 +225,10 @@ static void plan_heal(struct planner *planner, const struct fault_instance *inst
 
 static void plan_keyspaces(struct planner *planner, const struct fault_instance *instance) {
     planner_add(planner, instance, instance->at, ACT_KEYSPACES);
+}
+
+static void plan_raise_version(struct planner *planner, const struct fault_instance *instance) {
+    planner_add(planner, instance, instance->at, ACT_RAISE_VERSION);
 }
 
 static void plan_cut(struct planner *planner, const struct fault_instance *instance) {

@@ -29,6 +29,7 @@
     X(PLACEMENT, placement, CHECKED)             /* copies lie on distinct hosts, racks, ... */    \
     X(REMOVED_MEMBERS, removed_members, CHECKED) /* they never come back */                        \
     X(ISOLATION, isolation, CHECKED)             /* no copy, no other cluster is linked */         \
+    X(VERSIONS, versions, CHECKED)           /* any node can go back until the raise */            \
     X(AVAILABILITY, availability, CHECKED)   /* while nothing is wrong, requests are answered */   \
     X(GRACEFUL_STOP, graceful_stop, CHECKED) /* a node that is asked to stop does so in time */    \
     X(ACTIVITY, activity, CHECKED)           /* something was asked, and something answered */     \

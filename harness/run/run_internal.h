@@ -6,6 +6,7 @@
  *     run_census.c     looks at all disks around each fault that destroys data
  *     run_marks.c      the marks that nodes pass, and the states of the cluster
  *     run_claims.c     tells the oracles of claims what nodes store and say
+ *     run_versions.c   nothing new is sent or stored before the cluster's version is raised
  *     run_waits.c      faults and operations that wait for a mark
  *     run_map.c        who owns which key, and whether the map has come to rest
  *     run_converge.c   after healing: do all owners agree?
@@ -58,6 +59,12 @@ struct left_hints {
     LIST_OF(uint32_t) ids;
 };
 
+struct version_watch {
+    uint64_t founders; /* bits: nodes that have run the new program on an empty disk */
+    bool has_risen;    /* on some node */
+    bool has_met_liar;
+};
+
 struct layout;
 
 struct run {
@@ -77,6 +84,7 @@ struct run {
     uint32_t next_action;
     struct census_state census;
     struct left_hints left_hints;
+    struct version_watch versions;
     struct run_marks *marks;
     struct run_claims *claims; /* null: none is checked */
     struct node_host nodes[SCENARIO_NODES_MAX];
@@ -122,7 +130,10 @@ void run_begin_marks(struct run *run);
 void run_forget_marks(struct run *run);
 /* Before a node's first step; after each of its steps. */
 void run_lend_marks(struct run *run, struct node *node);
-void run_take_marks(struct run *run, uint32_t host);
+void run_take_marks(struct run *run, uint32_t host, const struct effects *effects);
+/* After each step of a node. */
+void run_check_versions(struct run *run, uint32_t host, const struct mark_log *log,
+                        const struct effects *effects);
 void run_begin_waits(struct run *run, struct client_setup *client);
 void run_forget_waits(struct run *run);
 /* Of a hit: starts what has waited for it. The world is interrupted for a fault. */

@@ -124,7 +124,7 @@ static void node_host_step(void *instance, const struct event *event, struct eff
         node_step(node_host->node, event, effects);
     updates_note_step(node_host->run->history, host, event->wall,
                       world_now(node_host->run->world));
-    run_take_marks(node_host->run, host);
+    run_take_marks(node_host->run, host, effects);
     note_departures(node_host->run, host, event, effects);
     if (node_map_version(node_host->node) != map)
         note_map(node_host->run, host, map);

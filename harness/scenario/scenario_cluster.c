@@ -52,6 +52,8 @@ static void apply_node_settings(struct loader *loader, const struct node_setting
     if (file->host != NULL)
         node->host = file->host;
     loader_number(loader, "weight", file->weight, 1, RING_WEIGHT_MAX, &node->weight);
+    if (file->old_program != NULL)
+        node->old_program = *file->old_program;
     if (file->only_coordinates != NULL)
         node->only_coordinates = *file->only_coordinates;
     loader_clock(loader, "clock", file->clock, &node->clock);
@@ -218,6 +220,8 @@ struct scenario_cluster *scenario_change_cluster(struct loader *loader, const ch
     load_settings(loader, path, changes);
     loader_enter(loader, "%s", path);
     for (uint32_t i = 0; i < cluster->node_count; i++) {
+        if (cluster->nodes[i].old_program != before->nodes[i].old_program)
+            loader_refuse(loader, "", "old_program changes by the faults upgrade and downgrade");
         if (cluster->nodes[i].only_coordinates != before->nodes[i].only_coordinates)
             loader_refuse(loader, "", "only_coordinates cannot change: all nodes must agree on it");
     }

@@ -87,6 +87,7 @@ static const cyaml_schema_field_t NODE_SETTINGS[] = {
     TEXT(node_settings_file, host),
     NUMBER(node_settings_file, weight),
     SWITCH(node_settings_file, only_coordinates),
+    SWITCH(node_settings_file, old_program),
     PART(node_settings_file, clock, CLOCK),
     PART(node_settings_file, disk, DISK),
     PART(node_settings_file, step_cost, DISTRIBUTION),

@@ -50,7 +50,7 @@ struct clock_file {
 struct node_settings_file {
     char *nodes, *datacentre, *rack, *host;
     uint32_t *weight;
-    bool *only_coordinates;
+    bool *only_coordinates, *old_program;
     struct clock_file *clock;
     struct disk_file *disk;
     struct distribution_file *step_cost;

@@ -27,6 +27,10 @@ void protocol_use(struct node *node, uint32_t version) {
     node->peers->protocol.in_use = version;
 }
 
+bool protocol_reads_object(const struct node *node, struct bytes encoded) {
+    return protocol_newest(node) >= PROTOCOL_TYPES || !object_needs_types(encoded);
+}
+
 void protocol_announce(struct node *node, struct node_link *link) {
     if (link->role != LINK_PEER || !link->greeted || link->closing)
         return;

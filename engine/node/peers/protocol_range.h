@@ -38,6 +38,8 @@ uint32_t protocol_least(const struct node *node);
 MUST_USE bool protocol_admit(struct node *node, uint32_t version);
 /* Sets the version in use. To mark the directory and to announce it is for the caller. */
 void protocol_use(struct node *node, uint32_t version);
+/* False for an object with what the node's program does not know, if it is held to an older one. */
+bool protocol_reads_object(const struct node *node, struct bytes encoded);
 /* Tells the version in use on a link that is past its handshake, unless that is done. Closes the
  * link if the other side cannot speak it. */
 void protocol_announce(struct node *node, struct node_link *link);

@@ -1,6 +1,7 @@
 #include "engine/node/replica/empty_leaf.h"
 
 #include "engine/data/entry_key.h"
+#include "engine/node/peers/peers.h"
 #include "engine/node/replica/replica.h"
 
 /* Larger objects gain nothing by a common write. */
@@ -48,7 +49,7 @@ bool empty_leaf_add(struct node *node, struct empty_leaf *leaf, struct bytes key
     struct object decoded;
     if (batch->count == STORE_BATCH_MAX || object.size > OBJECT_BYTES_MAX ||
         !comes_next(node, leaf, key) || !object_decode(object, &decoded) ||
-        !is_plain(leaf, &decoded))
+        !is_plain(leaf, &decoded) || !protocol_reads_object(node, object))
         return false;
     horizon_prepare_fold(node, &decoded);
     batch->entries[batch->count++] = (struct store_entry){.key = key, .value = object};

@@ -2,6 +2,7 @@
 
 #include "engine/base/mark.h"
 #include "engine/node/core/core.h"
+#include "engine/node/peers/peers.h"
 #include "engine/node/core/narration.h"
 
 static enum peer_status status_of_store(enum store_status status) {
@@ -273,7 +274,8 @@ static enum attempt attempt(struct node *node, struct merge *merge, uint64_t wai
     if (!merge->found)
         merge->old = (struct bytes){0};
     merge->value = merge->old;
-    if (!empty && !object_decode(write->object, merge->received))
+    if (!empty && (!object_decode(write->object, merge->received) ||
+                   !protocol_reads_object(node, write->object)))
         merged = PEER_REFUSED;
     if (merged == PEER_OK && !empty)
         merged = merge_objects(node, merge);

@@ -64,6 +64,13 @@ static void check_reconfigured(const struct story *story) {
     assert_int_equal(story->during.hosts[N2].halts + story->after.hosts[N1].halts, 0);
 }
 
+/* A new cluster has the newest version, so the old program ends at once, and is replaced. */
+static void check_outdated(const struct story *story) {
+    assert_int_equal(story->beginning.hosts[N1].stops, 1);
+    assert_int_equal(story->during.hosts[N1].halts, 1);
+    assert_true(story->after.hosts[N1].events > 0);
+}
+
 static void check_wiped(const struct story *story) {
     check_down(story);
     assert_int_equal(story->end.hosts[N1].files, 0);
@@ -363,6 +370,8 @@ static const struct fault_case CASES[] = {
     {FAULT_CHANGE_SECRET,
      "{at: 4s, kind: change_secret, nodes: all}, {at: 4010ms, kind: change_secret, nodes: n1}",
      check_new_secret},
+    {FAULT_UPGRADE, "{at: 4s, for: 3s, kind: upgrade, nodes: n1}", check_stopped},
+    {FAULT_DOWNGRADE, "{at: 4s, for: 1s, kind: downgrade, nodes: n1}", check_outdated},
     {FAULT_LIE, "{at: 4s, for: 3s, kind: lie, nodes: n1}", check_lying},
     {FAULT_RANDOM,
      "{at: 4s, for: 3s, kind: random, kinds: [crash], every: 300ms, lasting: 200ms..500ms}",
@@ -375,7 +384,7 @@ static const struct fault_case CASES[] = {
 static void each_kind_of_fault_takes_place_and_is_undone(void **state) {
     (void)state;
     uint64_t tried = 1ull << FAULT_REWEIGH | 1ull << FAULT_JOIN | 1ull << FAULT_LEAVE |
-                     1ull << FAULT_LOSE | 1ull << FAULT_KEYSPACES;
+                     1ull << FAULT_LOSE | 1ull << FAULT_KEYSPACES | 1ull << FAULT_RAISE_VERSION;
     for (size_t i = 0; i < sizeof CASES / sizeof CASES[0]; i++) {
         fault_trial_run(&CASES[i], "{}");
         tried |= 1ull << CASES[i].kind;

@@ -58,9 +58,10 @@ CHANGES = """
 - [cluster, cluster, {faults: [{at: 1s, for: 4s, kind: disk, nodes: n1, disk: {write_error: 1/1}}]}, {restart_after_halt: 100ms}]
 - [node_settings.entry, cluster.node_settings.0, {cluster: {node_settings: [{nodes: n1, weight: 2}]}},
     {nodes: n2, datacentre: west, rack: a, host: n2, weight: 4, clock: {offset: 1s}, disk: {sync_latency: {low: 9ms}},
-    step_cost: {low: 1ms}, only_coordinates: true}]
+    step_cost: {low: 1ms}, only_coordinates: true, old_program: true}]
 - [keyspace, cluster.keyspace, {}, {n: 2, r: 1, w: 1, dw: 1, pr: 3, pw: 2, sloppy: false, strict: true}]
 - [keyspace, cluster.keyspace, {clients: [{keys: 2, rate: 90, context: none, mix: {get: 1, put: 1}}]}, {siblings: error}]
+- [keyspace, cluster.keyspace, {clients: [{mix: {setnx: 1}}]}, {atomicity: refuse}]
 - [keyspace, cluster.keyspaces.0, {cluster: {keyspaces: [{prefix: p, n: 1}]}}, {prefix: k}]
 - [store, cluster.store, {}, {sync: always, sync_interval: 100ms, memtable: 4KiB, cache: 0, block: 512, log_segment: 4KiB,
     log_allocate: false, log_spares: 0, filter_bits_per_key: 0, compression: none}]

@@ -1,0 +1,31 @@
+# Proves that a cluster goes from the old program to this one under load. The nodes are upgraded one
+# by one, and n2 goes back and forth. Meanwhile a disk is replaced, which must raise nothing. The
+# first raise comes too early and is refused. After the second, the old program refuses to start.
+name: rolling_upgrade
+proves: a rolling upgrade loses no write, and any node can go back until the version is raised
+duration: 16s
+
+cluster:
+  nodes: 3
+  partitions: 16
+  gossip_interval: 200ms
+  anti_entropy_interval: 1s
+  node_settings: [{nodes: all, old_program: true}]
+
+clients:
+  - {name: client, count: 3, start: 500ms, rate: 60, keys: 50, retries: 2, mix: {get: 1, set: 2}}
+
+faults:
+  - {at: 1s..1200ms, for: 300ms, kind: upgrade, nodes: n1}
+  - {at: 2s..2200ms, for: 300ms, kind: upgrade, nodes: n2}
+  - {at: 2800ms, kind: raise_version}
+  - {at: 5s..5200ms, for: 300ms, kind: downgrade, nodes: n2}
+  - {at: 6s..6200ms, for: 300ms, kind: upgrade, nodes: n3}
+  - {at: 7s, for: 300ms, kind: disk_wipe, nodes: n1}
+  - {at: 9s..9200ms, for: 300ms, kind: upgrade, nodes: n2}
+  - {at: 11s, kind: raise_version}
+  - {at: 14s, for: 300ms, kind: downgrade, nodes: random}
+
+expect:
+  figures:
+    - {figure: outdated_programs, at_least: 1, at_most: 1}
