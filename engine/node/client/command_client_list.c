@@ -57,8 +57,8 @@ static void append_client(struct buffer *line, const struct session *session) {
     if (session->transaction == NULL)
         text_append(line, " flags=N db=0 sub=0 psub=0 ssub=0 multi=-1");
     else
-        append_number(line, " flags=x db=0 sub=0 psub=0 ssub=0 multi=",
-                      session->transaction->command_count);
+        append_number(
+            line, " flags=x db=0 sub=0 psub=0 ssub=0 multi=", session->transaction->command_count);
     append_number(line, " qbuf=", session->input.size - session->input_from);
     append_number(line, " qbuf-free=", session->input.capacity - session->input.size);
     text_append(line, " argv-mem=0 multi-mem=0 rbs=0 rbp=0 obl=0");
