@@ -175,6 +175,12 @@ foreach(name open_directories_test other_version_test)
                      $<TARGET_FILE:dunlin>)
 endforeach()
 
+# From the program before this one, which the test builds from its commit.
+add_test(NAME releases/rolling_upgrade_test
+         COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/releases/rolling_upgrade_test.py
+                 $<TARGET_FILE:dunlin> ${PROJECT_BINARY_DIR}/old_program)
+set_tests_properties(releases/rolling_upgrade_test PROPERTIES LABELS deep SKIP_RETURN_CODE 77)
+
 # What the files of a stopped node tell.
 add_test(NAME server/node_files_test
          COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/server/tools/node_files_test.py
