@@ -78,6 +78,7 @@ cluster:
     - {one_of: [~, {nodes: {one_of: [all, random]}, old_program: true}], weights: [4, 1]}
   partitions: {one_of: [1, 8, 16, 64, 256], weights: [1, 2, 3, 3, 1]}
   vnodes: {one_of: [~, {between: 1..64}]}
+  scan: {one_of: [~, cluster], weights: [1, 5]}
   placement: {one_of: [~, balanced], weights: [2, 1]}
   request_timeout: {one_of: [{between: 150ms..400ms}, {between: 400ms..2s}]}
   hedge_after: {one_of: [~, 0, {between: 1ms..100ms}]}
@@ -223,6 +224,17 @@ clients:
                  decr: 1, expire: 2, persist: 1, setnx: 1, setxx: 1, getset: 1, getdel: 1, multi: 2,
                  batch: 1}
     weights: [3, 2]
+  # Walks over the keys of all groups. A flush leaves little to judge, so it is rare.
+  - one_of:
+      - ~
+      - count: {between: 1..2}
+        node: any
+        rate: {between: 1..8}
+        start: {between: 0..2s}
+        timeout: {one_of: [~, {between: 50ms..5s}]}
+        keys: 1
+        mix: {one_of: [{scan: 2, keys: 1}, {scan: 2, keys: 1, flush: 1}], weights: [3, 1]}
+    weights: [3, 1]
 
 faults:
   - repeat: 0..5

@@ -49,6 +49,7 @@ CHANGES = """
     handoff_interval: 200ms, anti_entropy_interval: 3s, keyspace: {n: 2}, keyspaces: [{prefix: p, n: 1}],
     node_settings: [{nodes: n1, weight: 3}], store: {sync: always}, limits: {requests: 1}, clock: {offset: 1s},
     step_cost: {low: 1ms}}]
+- [cluster, cluster, {clients: [{mix: {scan: 1, set: 1}}]}, {scan: cluster}]
 - [cluster, cluster, {}, {client_idle_timeout: 1ms}]
 - [cluster, cluster, {cluster: {read_repair: false}}, {ask_all: true}]
 - [cluster, cluster, {measured: &measured {clients: {low: 1ms}, step_cost: {low: 9us},
@@ -107,7 +108,8 @@ CHANGES = """
 - [links.entry, measured.links.0, {measured: *measured}, {latency: {low: 2ms}}]
 - [disks.entry, measured.disks.0, {measured: *measured}, {write_latency: {low: 2ms}, sync_latency: {low: 3ms}}]
 - [mix, clients.0.mix, {}, {get: 2, read: 1, put: 1, delete: 2, set: 1, remove: 1, merge: 2,
-    reset: 1, incr: 1, decr: 1, expire: 1, persist: 1, pttl: 1, setnx: 1, setxx: 1, getset: 1, getdel: 1, multi: 1, batch: 1}]
+    reset: 1, incr: 1, decr: 1, expire: 1, persist: 1, pttl: 1, setnx: 1, setxx: 1, getset: 1, getdel: 1, multi: 1, batch: 1,
+    scan: 1, keys: 1, flush: 1}]
 - [clients.entry, clients.0, {}, {nodes: n1 n2, node: any, rate: 50, start: 1s, stop: 3s, timeout: 20ms, key_prefix: q,
     distribution: zipf, value_size: 60, context: none, count: 2, keys: 3, retries: 5, failover: false, gaps: even,
     ttl: 1s, half_close: true, read_after: {low: 5ms}, mix: {put: 1}, request: {r: 1}}]
@@ -206,9 +208,13 @@ def keys_of_schema():
 changes = yaml.safe_load(CHANGES)
 changes += [["operations.entry", "operations.0", {"operations": [{"at": "1s", "client": "plain1", action: "p1"}]}, {action: "p2"}]
             for action in "reset incr decr expire persist pttl setnx setxx getset getdel multi batch".split()]
+# A walk ignores the key that it names, so it is compared with a get of that key.
+walks = [("operations.entry", action, *(changed({"operations": [{"at": "1s", "client": "plain1", word: "p1"}]})
+                                        for word in ("get", action))) for action in ("scan", "keys", "flush")]
 changes += [["faults.entry", "faults.0", {"faults": [fault]}, values] for fault, values in yaml.safe_load(FAULTS)]
 cases = [(mapping, key, changed(besides), changed(besides, place, key, value))
          for mapping, place, besides, values in changes for key, value in values.items()]
+cases += walks
 results = run([text for case in cases for text in case[2:]])
 failures = []
 for mapping, key, before, after in cases:
