@@ -297,7 +297,7 @@ static void each_figure_comes_under_its_name(void **state) {
         "\"clients\":12,\"uptime_seconds\":11,\"hints_kept\":16,\"hints_due\":21,"
         "\"partitions_to_fetch\":2,\"partitions_to_compare\":0,"
         "\"filled_percent\":22,\"filled_in_seconds\":23,\"damages\":18,"
-        "\"damages_beyond_healing\":19,\"reads_wait_for\":\"\"}";
+        "\"damages_beyond_healing\":19,\"reads_wait_for\":\"\",";
     if (strstr(output, WANTED) == NULL)
         fail_msg("%s is not in\n%s", WANTED, output);
 }
