@@ -150,6 +150,7 @@ static struct generation *generation_of(const struct reading *reading,
                                       .at = sibling->at,
                                       .born = reading->now.nanoseconds,
                                       .written_deadline = sibling->expires_at_milliseconds};
+    generation->number = (uint32_t)generations->keys[generation->key].all.count;
     *LIST_ADD(&generations->keys[generation->key].all) = generation;
     /* A counter may get its deadline in the step that founds it. */
     if (body_of(sibling->body).deadline_at.value == 0)
@@ -171,7 +172,7 @@ static const struct step **tip_of(const struct step_list *tips, uint64_t actor) 
 
 static uint64_t name_of_step(const struct generation *generation, struct body_share share) {
     return hash_mix(hash_mix(share.actor, share.at.value),
-                    hash_mix(generation->at.value, generation->born + generation->write));
+                    hash_mix(generation->key, generation->number));
 }
 
 static struct step *add_step(struct reading *reading, struct generation *generation,

@@ -48,6 +48,7 @@ struct holding {
 
 struct generation {
     uint32_t key;
+    uint32_t number;           /* among those of its key */
     uint32_t write;            /* 0: an increment has founded it */
     struct generation *repeat; /* an earlier one of the same write */
     struct timestamp at;
