@@ -98,7 +98,7 @@ static void what_is_too_short_or_unknown_is_refused(void **state) {
         for (unsigned space = 0; space < 256; space++) {
             bytes.data[0] = (uint8_t)space;
             bool known = space == 'm' || (space == 'd' && bytes.size >= 4) ||
-                         ((space == 'h' || space == 'g') && bytes.size >= 12);
+                         ((space == 'h' || space == 'g' || space == 'e') && bytes.size >= 12);
             assert_int_equal(entry_key_decode(buffer_bytes(&bytes), &decoded), known);
         }
         buffer_deinit(&bytes);
