@@ -238,7 +238,9 @@ static void append_besides(struct buffer *to, const char *besides) {
     text_append(to, "}, {");
     if (besides[0] == '{')
         text_append(to, "\"type\": \"object\", \"additionalProperties\": "
-                        "{\"type\": \"integer\", \"minimum\": 0}");
+                        "{\"anyOf\": [{\"type\": \"integer\", \"minimum\": 0}, "
+                        "{\"type\": \"object\", \"anyOf\": "
+                        "[{\"required\": [\"one_of\"]}, {\"required\": [\"between\"]}]}]}");
     else
         append_setting_words(to, besides);
     text_append(to, "}]");
