@@ -68,14 +68,24 @@ void draft_put(struct tree *tree, const char *path, struct tree *value) {
     tree_free(value);
 }
 
+/* A mapping or a list. tree_read() takes only a mapping, so it is read as the value of a key. */
+static struct tree *read_collection(const char *text) {
+    char wrapped[300];
+    (void)snprintf(wrapped, sizeof wrapped, "{value: %s}", text);
+    struct tree *holder = tree_read(bytes_of_text(wrapped));
+    struct tree *collection = tree_copy(tree_find(holder, "value"));
+    tree_free(holder);
+    return collection;
+}
+
 void draft_set(const struct draft *draft, struct tree *tree, const char *path,
                const char *alternatives) {
     struct bytes chosen = draft_alternative(draft, bytes_of_text(alternatives));
     char text[256];
     CHECK(chosen.size > 0 && chosen.size < sizeof text);
     (void)snprintf(text, sizeof text, "%.*s", (int)chosen.size, (const char *)chosen.data);
-    if (text[0] == '{')
-        draft_put(tree, path, tree_read(chosen));
+    if (text[0] == '{' || text[0] == '[')
+        draft_put(tree, path, read_collection(text));
     else
         tree_set(tree, path, text[0] == '~' ? NULL : text);
     if (text[0] != '~')
