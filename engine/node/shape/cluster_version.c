@@ -15,13 +15,17 @@ static void mark_manifest(struct node *node) {
     buffer_deinit(&list);
 }
 
-static void use(struct node *node, uint32_t version) {
+void cluster_version_save(struct node *node) {
     struct buffer body = {0};
-    protocol_use(node, version);
-    buffer_put_u32(&body, version);
+    buffer_put_u32(&body, node_cluster_version(node));
     records_stage(&node->replica->records, NODE_RECORD_PROTOCOL, buffer_bytes(&body));
     records_want_sync(&node->replica->records);
     buffer_deinit(&body);
+}
+
+static void use(struct node *node, uint32_t version) {
+    protocol_use(node, version);
+    cluster_version_save(node);
     mark_manifest(node);
     shape_refresh_first_map(node);
 }

@@ -23,6 +23,8 @@ struct node_link;
 
 /* At the start, before the map. `saved` is the record's body, or empty. */
 void cluster_version_load(struct node *node, struct bytes saved);
+/* Also when damage may have taken the record. */
+void cluster_version_save(struct node *node);
 /* For a node without keys that has founded a cluster of its own by mistake. */
 void cluster_version_forget(struct node *node);
 /* After each WELCOME and INTRODUCTION. */

@@ -211,6 +211,8 @@ static void stage_map(struct node *node) {
 }
 
 void shape_save_again(struct node *node) {
+    if (node_cluster_version(node) != 0)
+        cluster_version_save(node);
     node->shape->cluster_id.is_lost = node->shape->addresses.is_unsaved = true;
     node->shape->map_is_lost = node->shape->agreement != NULL;
 }
