@@ -18,7 +18,7 @@
 #include "engine/base/list.h"
 #include "engine/node/coordinator/key_page.h"
 #include "engine/node/core/key_class.h"
-#include "engine/node/replica/key_range.h"
+#include "engine/node/replica/replica.h"
 
 struct listing_merge {
     struct key_mark from, end; /* every list that was taken is complete between these */

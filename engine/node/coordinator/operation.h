@@ -12,6 +12,7 @@
 #define DUNLIN_NODE_OPERATION_H
 
 #include "engine/data/update.h"
+#include "engine/node/coordinator/key_page.h"
 #include "engine/node/coordinator/reach.h"
 #include "engine/node/core/budget.h"
 #include "engine/node/core/view.h"

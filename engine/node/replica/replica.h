@@ -33,6 +33,7 @@
 #include "engine/node/replica/hints.h"
 #include "engine/node/replica/horizon.h"
 #include "engine/node/replica/horizon_progress.h"
+#include "engine/node/replica/key_range.h"
 #include "engine/node/replica/readiness.h"
 #include "engine/node/replica/reaper.h"
 #include "engine/node/replica/records.h"
