@@ -91,7 +91,7 @@ void draft_add_waits_of_theme(struct draft *draft) {
     if (cause == NULL ||
         !draw_mark(draft, draft_alternative(draft, bytes_of_text(draft->theme->marks)), &mark))
         return;
-    struct sighting guess = {.at = tree_nanoseconds(cause, "at"), .mark = mark};
+    struct sighting guess = {.at = tree_nanoseconds(cause, "at"), .mark = (uint16_t)mark};
     guess.node = (uint16_t)draft_node(draft);
     uint32_t lot = draft_below(draft, 3);
     if (lot != 0)
