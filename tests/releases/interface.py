@@ -205,6 +205,7 @@ def types(include, code, with_layout):
     asked = []
     for name, body in re.findall(r"struct (\w+) \{([^{}]*)\};", code):
         asked.append((f"struct {name}", "sizeof", f"sizeof(struct {name})"))
+        body = re.sub(r"\(\*(\w+)\)\([^()]*\)", r"\1", body)  # parameters are no fields
         for field in re.findall(r"(\w+)(?:\[[^]]*\])*\s*[,;]", body):
             asked.append((f"struct {name}", field, f"offsetof(struct {name}, {field})"))
     for body in re.findall(r"enum (?:\w+ )?\{([^{}]*)\}", code):
