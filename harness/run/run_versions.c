@@ -21,7 +21,7 @@ static void fail(struct run *run, uint32_t host, const char *what, const char *d
                  run->scenario->cluster.nodes[host].name, what, detail);
 }
 
-/* Each of its members has had the new program and an empty disk. */
+/* Each of its members has had the new program, and a disk that names no version. */
 static bool may_found_cluster(const struct run *run, const struct node *node) {
     for (uint32_t member = 0; members_next(node, &member); member++) {
         if ((run->versions.founders >> run_node_of_member(run, node, member) & 1) == 0)
@@ -85,7 +85,10 @@ void run_check_versions(struct run *run, uint32_t host, const struct mark_log *l
     struct version_watch *watch = &run->versions;
     uint32_t version = node_cluster_version(node);
     bool is_old = node_configuration(node)->protocol_newest < PEER_PROTOCOL_VERSION;
-    if (!watch->has_risen && !is_old && store_was_born(node_store(node)))
+    /* A cluster is new until its founders have all met, however often they restart before. */
+    bool is_new =
+        store_was_born(node_store(node)) || (version == 0 && node_phase(node) == NODE_SERVING);
+    if (!watch->has_risen && !is_old && is_new)
         watch->founders |= 1ull << host;
     if (version == PEER_PROTOCOL_VERSION) {
         if (!watch->has_risen)
