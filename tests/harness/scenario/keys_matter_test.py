@@ -76,7 +76,7 @@ CHANGES = """
 - [disk, disk, {cluster: {store: {sync: never}}}, {sector: 64, unsynced: lost}]
 - [disk, disk, {disk: {capacity: 40KiB}}, {refusal: 1/10, reports_free_space: true}]
 - [limits, cluster.limits, {disk: {capacity: 40KiB, reports_free_space: true}}, {disk_reserve: 0}]
-- [disk, disk, {disk: {sync_error: 1/3}}, {after_sync_error: shows}]
+- [disk, disk, {disk: {sync_error: 1/2}, cluster: {restart_after_halt: 20ms}}, {after_sync_error: shows}]
 - [disk, disk, {disk: {slow_factor: 10, slow_every: {low: 1s}, slow_lasting: {low: 1s}}},
     {slow_factor: 5, slow_every: {low: 2s}, slow_lasting: {low: 2s}}]
 - [network, network, {}, {link: {latency: {low: 2ms}}, connection_timeout: 1s}]
