@@ -1,7 +1,8 @@
 # Proves that a strict read repairs before it answers: writes get stuck on one replica when links
 # are cut and nodes pause, and there is no other repair, so the first read that shows such a write
 # must have made it stay for the next one. Some keys are written for the first time meanwhile: a
-# replica that has nothing must not hide what another has.
+# replica that has nothing must not hide what another has. A strict write asks a quorum first, so
+# the first cuts wait until a write has been minted.
 name: strict_reads
 proves: what one strict read has shown, no later one misses
 duration: 14s
@@ -25,11 +26,11 @@ clients:
   - {name: stuck_a, count: 1, nodes: "pick:1", failover: false, rate: 40, start: 2s, stop: 2600ms, keys: 8, context: last, timeout: 2s, mix: {put: 1}}
   - {name: stuck_b, count: 1, nodes: "pick:2", failover: false, rate: 40, start: 4s, stop: 4600ms, keys: 8, context: last, timeout: 2s, mix: {put: 1}}
   - {name: stuck_c, count: 1, nodes: "pick:3", failover: false, rate: 40, start: 6s, stop: 6600ms, keys: 8, context: last, timeout: 2s, mix: {put: 1}}
-  - {name: late, count: 4, node: any, rate: 80, start: 2s, keys: 300, key_prefix: "late:", mix: {put: 1, read: 1}}
+  - {name: late, count: 4, node: any, rate: 80, start: 6700ms, keys: 300, key_prefix: "late:", mix: {put: 1, read: 1}}
 faults:
-  - {at: 2s, for: 1200ms, kind: partition, groups: ["pick:1 stuck_a", "rest"]}
-  - {at: 4s, for: 1200ms, kind: partition, groups: ["pick:2 stuck_b", "rest"]}
-  - {at: 6s, for: 1200ms, kind: partition, groups: ["pick:3 stuck_c", "rest"]}
+  - {at: 2s, when: {mark: write_minted}, for: 1200ms, kind: partition, groups: [marked, rest]}
+  - {at: 4s, when: {mark: write_minted}, for: 1200ms, kind: partition, groups: [marked, rest]}
+  - {at: 6s, when: {mark: write_minted}, for: 1200ms, kind: partition, groups: [marked, rest]}
   - {at: 8s, for: 5s, kind: random, every: 200ms..600ms, lasting: 200ms..800ms, kinds: [pause, partition, cut]}
 expect:
   regular_reads: checked
