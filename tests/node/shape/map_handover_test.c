@@ -32,9 +32,9 @@ static void replace(struct cluster_map **map, struct cluster_map *next) {
     *map = next;
 }
 
-/* A later map, in which n9 has joined. */
+/* A later map, in which n7 has joined. */
 static void add_stranger(struct cluster_map **map, enum flaw flaw) {
-    struct bytes name = bytes_of_text("n9"), address = bytes_of_text("n9:8000");
+    struct bytes name = bytes_of_text("n7"), address = bytes_of_text("n7:8000");
     struct map_change change = {
         .kind = MAP_ADD, .member = {.name = name, .address = address, .host = name, .weight = 1}};
     replace(map, cluster_map_stage(*map, &change, &problem));
@@ -59,7 +59,7 @@ static void offer(struct small_cluster *cluster, const struct cluster_map *map, 
     struct peer_message message = {.kind = PEER_HELLO,
                                    .version = PEER_PROTOCOL_VERSION,
                                    .cluster = bytes_of_text("test"),
-                                   .member = hash64(bytes_of_text("n9")),
+                                   .member = hash64(bytes_of_text("n7")),
                                    .incarnation = 1,
                                    .digest = node->layout_digest,
                                    .payload = buffer_bytes(&payload)};
