@@ -98,6 +98,11 @@ void injector_note_aftermath(struct injector *injector, const struct action *act
     }
 }
 
+/* docs/deploy.md, "Placement": it refuses some keys until it has met all members. */
+static bool guesses_placement(const struct node *node) {
+    return node->peers->settings_match.first_placement.certainty == PLACEMENT_GUESSED_FROM_SETTINGS;
+}
+
 /* docs/deploy.md, "The first start". A founder that has served for a while excuses nothing, unless
  * faults have kept the founders from comparing all that time. */
 bool injector_founding_is_stalled(const struct injector *injector) {
@@ -106,10 +111,11 @@ bool injector_founding_is_stalled(const struct injector *injector) {
         const struct node *node = *injector->nodes[i].running;
         struct node_figures figures = {0};
         is_missing |= (injector->blank[i] || !injector->had_calm_second) && injector->meant_down[i];
-        if (node != NULL && node_phase(node) == NODE_SERVING)
+        bool serves = node != NULL && node_phase(node) == NODE_SERVING;
+        if (serves)
             node_figures(node, &figures);
-        is_awaited |= figures.partitions_not_held > 0 ||
-                      (node != NULL && node_phase(node) != NODE_SERVING && injector->blank[i]);
+        is_awaited |= serves ? figures.partitions_not_held > 0 || guesses_placement(node)
+                             : node != NULL && (injector->blank[i] || !injector->had_calm_second);
     }
     return is_missing && is_awaited;
 }
