@@ -34,13 +34,20 @@ def load(path):
     return yaml.safe_load(pathlib.Path(path).read_text())
 
 
-def free_port(stack):
-    """The port for peers, 1000 higher, is free too. Both stay taken until the stack closes."""
+def reserve(port):
+    """Until the process ends, nobody gets it but a server that asks for this very port."""
+    with socket.socket() as reserved:
+        reserved.bind(("127.0.0.1", port))
+        reserved.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+        os.dup(reserved.fileno())
+        return reserved.getsockname()[1]
+
+
+def free_port():
+    """The port for peers, 1000 higher, is free too."""
     while True:
-        port = stack.enter_context(socket.create_server(("127.0.0.1", 0))).getsockname()[1]
         with contextlib.suppress(OSError, OverflowError):
-            stack.enter_context(socket.create_server(("127.0.0.1", port + 1000)))
-            return port
+            return reserve(reserve(0) + 1000) - 1000
 
 
 class FirstStart(unittest.TestCase):
@@ -49,8 +56,7 @@ class FirstStart(unittest.TestCase):
         self.addCleanup(os.chdir, "/")
 
     def init_local(self, count):
-        with contextlib.ExitStack() as stack:
-            ports = [free_port(stack) for _ in range(count)]
+        ports = [free_port() for _ in range(count)]
         answer = dunlin("init", *[f"127.0.0.1:{port}" for port in ports], "--dir", "data")
         self.assertEqual(answer.returncode, 0, answer.stderr)
         return ports, load("n1.yaml")["password"]

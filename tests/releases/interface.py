@@ -11,6 +11,8 @@ import socket
 import subprocess
 import time
 
+from nodes import Node
+
 PATIENCE_SECONDS = 60
 # The engine's own words, which the public headers only pass on.
 INTERNAL_HEADERS = {"arena", "check", "effect", "event", "file", "setting"}
@@ -153,15 +155,11 @@ def running_node(dunlin, port, process):
 
 
 def node(dunlin):
-    sockets = [socket.create_server(("127.0.0.1", 0)) for _ in range(2)]
-    clients, peers = [one.getsockname()[1] for one in sockets]
-    for one in sockets:
-        one.close()
-    with subprocess.Popen([dunlin, "serve", "--dir", "data", "--listen", f"127.0.0.1:{clients}",
-                           "--listen-peers", f"127.0.0.1:{peers}"],
-                          stderr=subprocess.DEVNULL) as process:
+    reserved = Node(".", "data")
+    with subprocess.Popen([dunlin, "serve", "--dir", "data", "--listen", reserved.clients,
+                           "--listen-peers", reserved.peers], stderr=subprocess.DEVNULL) as process:
         try:
-            yield from running_node(dunlin, clients, process)
+            yield from running_node(dunlin, reserved.ports[0].getsockname()[1], process)
         finally:
             process.terminate()
     for command in ("check", "stats", "dump", "repair"):

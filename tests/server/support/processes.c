@@ -2,6 +2,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <netinet/in.h>
 #include <poll.h>
 #include <setjmp.h>
 #include <signal.h>
@@ -13,6 +14,7 @@
 #include <string.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
+#include <sys/socket.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
 #include <time.h>
@@ -20,8 +22,7 @@
 
 #include <cmocka.h>
 
-/* Below the ports that the system gives to clients. Tests that run side by side have process
- * numbers that lie close to one another. */
+/* Below the ports that the system gives to clients. */
 enum {
     PORT_FIRST = 21000,
     PORTS_PER_TEST = 2 * TEST_NODES_MAX,
@@ -64,12 +65,51 @@ const char *dunlin_program(void) {
     return path;
 }
 
+/* Binding fails if anybody has the port. Afterwards only a server that reuses addresses, as a node
+ * does, can bind it too. Returns the socket, or -1. */
+static int reserve_port(int port) {
+    struct sockaddr_in address = {.sin_family = AF_INET, .sin_port = htons((uint16_t)port)};
+    int reserved = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+    assert_true(reserved >= 0);
+    if (bind(reserved, (struct sockaddr *)&address, sizeof address) != 0) {
+        close(reserved);
+        return -1;
+    }
+    assert_int_equal(setsockopt(reserved, SOL_SOCKET, SO_REUSEADDR, &(int){1}, sizeof(int)), 0);
+    return reserved;
+}
+
+static bool reserve_ports(int first) {
+    int reserved[PORTS_PER_TEST];
+    int count = 0;
+    while (count < PORTS_PER_TEST && (reserved[count] = reserve_port(first + count)) >= 0)
+        count++;
+    if (count == PORTS_PER_TEST)
+        return true;
+    while (count > 0)
+        close(reserved[--count]);
+    return false;
+}
+
+/* The ports stay reserved until the process ends, so no other test takes those of a node that is
+ * down. */
+static int first_own_port(void) {
+    static int first;
+    for (int tried = 0; first == 0 && tried < PORT_BLOCKS; tried++) {
+        int candidate = PORT_FIRST + (int)((getpid() + tried) % PORT_BLOCKS) * PORTS_PER_TEST;
+        if (reserve_ports(candidate))
+            first = candidate;
+    }
+    assert_int_not_equal(first, 0);
+    return first;
+}
+
 void cluster_prepare(struct test_cluster *cluster, int nodes, const char *program) {
     end_what_is_left();
     memset(cluster, 0, sizeof *cluster);
     cluster->program = program;
     cluster->nodes = nodes;
-    cluster->port = PORT_FIRST + (int)(getpid() % PORT_BLOCKS) * PORTS_PER_TEST;
+    cluster->port = first_own_port();
     /* Faults are as good on a file system in memory, and its syncs take no time. */
     bool in_memory = program != NULL && access("/dev/shm", W_OK) == 0;
     strcpy(cluster->directory,

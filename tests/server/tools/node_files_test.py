@@ -10,24 +10,15 @@ import re
 import signal
 import socket
 import subprocess
-import sys
 import tempfile
 import time
 import unittest
 
-DUNLIN = os.path.abspath(sys.argv.pop(1))
+from real_cluster import DUNLIN, free_ports
+
 PATIENCE_SECONDS = 60
 VALUES = {"cart:1": "milk", "cart:\u00e9": "\u20ac 3 \U0001f600", "odd": "\"\\\n\t\x01",
           "long": "x" * 3000}
-
-
-def free_ports():
-    """Two that nobody listens on."""
-    sockets = [socket.create_server(("127.0.0.1", 0)) for _ in range(2)]
-    ports = [one.getsockname()[1] for one in sockets]
-    for one in sockets:
-        one.close()
-    return ports
 
 
 class Node(unittest.TestCase):
@@ -39,7 +30,7 @@ class Node(unittest.TestCase):
         self.addCleanup(self.stop)
 
     def start(self, *options):
-        clients, peers = free_ports()
+        clients, peers = free_ports(2)
         self.address = f"127.0.0.1:{clients}"
         self.notes = open(f"{self.directory}/notes", "w+")
         self.addCleanup(self.notes.close)
@@ -153,7 +144,7 @@ class Node(unittest.TestCase):
     def test_a_local_cluster_keeps_its_data_in_a_directory_of_any_name(self):
         directory = f"{self.directory}/run #2: 'a' \"b\""
         for _ in range(10):  # its port for peers may be taken
-            self.address = f"127.0.0.1:{free_ports()[0]}"
+            self.address = f"127.0.0.1:{free_ports(1)[0]}"
             self.process = subprocess.Popen(
                 [DUNLIN, "local-cluster", "1", "--dir", directory, "--port",
                  self.address.split(":")[1]], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)

@@ -19,10 +19,15 @@ class ReplyError(Exception):
 
 
 def free_ports(count: int) -> list[int]:
-    sockets = [socket.create_server(("127.0.0.1", 0)) for _ in range(count)]
-    ports = [one.getsockname()[1] for one in sockets]
-    for one in sockets:
-        one.close()
+    """They stay bound without listening until the process ends. So a server can listen there, but
+    the kernel gives them to no other test or connection, not even while a node is down."""
+    ports = []
+    for _ in range(count):
+        reserved = socket.socket()
+        reserved.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+        reserved.bind(("127.0.0.1", 0))
+        ports.append(reserved.getsockname()[1])
+        reserved.detach()
     return ports
 
 
