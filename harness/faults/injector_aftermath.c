@@ -144,11 +144,18 @@ bool injector_first_repair_is_hindered(const struct injector *injector) {
     return false;
 }
 
+static bool are_of_one_cluster(const struct injector *injector, uint32_t left, uint32_t right) {
+    const struct node *one = *injector->nodes[left].running;
+    const struct node *other = *injector->nodes[right].running;
+    return one == NULL || other == NULL ||
+           cluster_id_is_compatible(&one->cluster_id, &other->cluster_id);
+}
+
 static bool reaches_a_peer(const struct injector *injector, uint32_t node) {
     for (uint32_t i = 0; i < injector->scenario->cluster.node_count; i++) {
         if (i != node && world_host_is_up(injector->world, i) && !injector->paused[i] &&
             !world_link(injector->world, node, i)->blocked &&
-            !world_link(injector->world, i, node)->blocked)
+            !world_link(injector->world, i, node)->blocked && are_of_one_cluster(injector, node, i))
             return true;
     }
     return false;

@@ -3,6 +3,7 @@
 #include "harness/faults/injector_internal.h"
 
 #include "engine/cluster/peer_message.h"
+#include "engine/node/core/core.h"
 
 void injector_meet_node(struct injector *injector, uint32_t node, const struct node_config *config,
                         struct node *const *running) {
@@ -71,55 +72,93 @@ void injector_prepare_start(struct injector *injector, uint32_t node, struct nod
 
 /* --- disks of a former cluster ---------------------------------------------------------------- */
 
-static void note_identities(struct injector *injector) {
-    for (uint32_t node = 0; node < injector->scenario->cluster.node_count; node++) {
-        uint64_t identity = identity_of(injector, node);
-        bool is_new = identity != 0;
-        for (uint32_t i = 0; i < injector->identities.count; i++)
-            is_new &= injector->identities.items[i] != identity;
-        if (is_new)
-            *LIST_ADD(&injector->identities) = identity;
+static struct known_identity *find_identity(const struct injector *injector, uint64_t value) {
+    for (uint32_t i = 0; i < injector->identities.count; i++) {
+        if (injector->identities.items[i].value == value)
+            return &injector->identities.items[i];
     }
+    return NULL;
+}
+
+static bool is_removed(const struct injector *injector, uint32_t node) {
+    return (injector->history->nodes_removed >> node & 1) != 0;
+}
+
+/* A removed node takes no part when the members draw a new identity. */
+static bool may_be_outdated(const struct injector *injector, uint32_t node) {
+    return injector->nodes[node].had_old_disk || is_removed(injector, node);
+}
+
+/* Returns the cluster's identity: the newest that a member has. 0: none. */
+static uint64_t note_identities(struct injector *injector) {
+    uint32_t count = injector->scenario->cluster.node_count;
+    uint64_t values[SCENARIO_NODES_MAX];
+    for (uint32_t node = 0; node < count; node++) {
+        values[node] = identity_of(injector, node);
+        if (values[node] == 0 || find_identity(injector, values[node]) != NULL)
+            continue;
+        injector->was_founded_again |= injector->identities.count > 0 ||
+                                       (*injector->nodes[node].running)->cluster_id.follows_restore;
+        *LIST_ADD(&injector->identities) = (struct known_identity){.value = values[node]};
+    }
+    const struct known_identity *newest = NULL;
+    for (uint32_t node = 0; node < count; node++) {
+        const struct known_identity *known = find_identity(injector, values[node]);
+        if (known != NULL && !is_removed(injector, node) && (newest == NULL || known > newest))
+            newest = known;
+    }
+    for (uint32_t node = 0; newest != NULL && node < count; node++) {
+        struct known_identity *known = find_identity(injector, values[node]);
+        if (known != NULL && known != newest)
+            known->is_on_old_disk |= may_be_outdated(injector, node);
+    }
+    return newest == NULL ? 0 : newest->value;
 }
 
 void injector_note_old_disks(struct injector *injector, const struct action *action) {
-    note_identities(injector);
+    (void)note_identities(injector);
     for (uint32_t node = 0; node < injector->scenario->cluster.node_count; node++) {
         if (action->kind == ACT_ROLLBACK || action->kind == ACT_RESTORE)
             injector->nodes[node].had_old_disk |= host_set_has(&action->from, node);
     }
 }
 
-/* In a healed network it has had time enough to take the newest identity. */
-static bool is_refused(struct injector *injector, uint32_t node) {
-    enum { PATIENCE_SECONDS = 10 };
-    struct instant now = world_now(injector->world), *since = &injector->nodes[node].fitted_at;
-    uint64_t newest = injector->identities.items[injector->identities.count - 1];
-    bool may_be_outdated =
-        injector->nodes[node].had_old_disk || (injector->history->nodes_removed >> node & 1) != 0;
-    if (!may_be_outdated || injector->history->faults_active > 0 ||
-        !world_host_is_up(injector->world, node) || identity_of(injector, node) == newest)
-        *since = now;
-    return instant_reached(now, instant_after(*since, duration_of_seconds(PATIENCE_SECONDS)));
+/* An old disk passes its identity on to the empty nodes that it meets. */
+static bool is_refused(const struct injector *injector, uint32_t node, uint64_t present) {
+    uint64_t identity = identity_of(injector, node);
+    const struct known_identity *known = find_identity(injector, identity);
+    return world_host_is_up(injector->world, node) && identity != present &&
+           (may_be_outdated(injector, node) || (known != NULL && known->is_on_old_disk));
 }
 
 /* A cluster that has lost or restored all its disks is a new one, and refuses older disks: those
  * that were put back, and those of removed nodes, which cannot learn of their removal then. The log
- * tells the operator to empty them. Any other refusal stays, and the run does not converge. */
+ * tells the operator to empty them. All go at once, or an emptied node could take the former
+ * identity again. Any other refusal stays, and the run does not converge. */
 bool injector_empty_refused_disks(struct injector *injector) {
+    enum { PATIENCE_SECONDS = 10 }; /* enough to take the identity in a healed network */
     static const enum action_kind STEPS[] = {ACT_POWER, ACT_WIPE, ACT_START};
-    bool has_emptied = false;
-    note_identities(injector);
-    for (uint32_t node = 0; node < injector->scenario->cluster.node_count; node++) {
-        if (injector->identities.count < 2 || !is_refused(injector, node))
-            continue;
-        for (size_t i = 0; i < sizeof STEPS / sizeof STEPS[0]; i++) {
-            struct action action = {.kind = STEPS[i]};
+    struct instant now = world_now(injector->world);
+    uint64_t present = note_identities(injector);
+    bool may_act =
+        present != 0 && injector->was_founded_again && injector->history->faults_active == 0;
+    struct action action = {0};
+    for (uint32_t node = 0; may_act && node < injector->scenario->cluster.node_count; node++) {
+        if (is_refused(injector, node, present))
             host_set_add(&action.from, node);
-            injector_apply(injector, &action);
-        }
-        injector->nodes[node].had_old_disk = false;
-        has_emptied = true;
     }
-    return has_emptied;
+    if (host_set_count(&action.from) == 0)
+        injector->refusals_since = now;
+    if (!instant_reached(
+            now, instant_after(injector->refusals_since, duration_of_seconds(PATIENCE_SECONDS))))
+        return false;
+    for (size_t i = 0; i < sizeof STEPS / sizeof STEPS[0]; i++) {
+        action.kind = STEPS[i];
+        injector_apply(injector, &action);
+        injector_note_aftermath(injector, &action);
+    }
+    for (uint32_t node = 0; node < injector->scenario->cluster.node_count; node++)
+        injector->nodes[node].had_old_disk &= !host_set_has(&action.from, node);
+    injector->refusals_since = now;
+    return true;
 }

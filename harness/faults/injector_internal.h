@@ -22,6 +22,11 @@ struct fault_effect {
     const char *why_not; /* null: none of its actions was ever due */
 };
 
+struct known_identity {
+    uint64_t value;
+    bool is_on_old_disk; /* one had it while the cluster had another */
+};
+
 struct injector {
     const struct scenario *scenario;
     struct world *world;
@@ -44,8 +49,7 @@ struct injector {
     struct {
         const struct node_config *config;
         struct node *const *running;
-        bool had_old_disk;        /* by a rollback or a restore */
-        struct instant fitted_at; /* when there was last no reason to empty it */
+        bool had_old_disk; /* by a rollback or a restore */
         bool has_snapshot;
         uint64_t durable_map;         /* its version, when the node last served */
         uint64_t removed_at_snapshot; /* bits: the nodes that were removed by that map then */
@@ -62,7 +66,9 @@ struct injector {
         bool was_outdated;            /* that program has refused to run, and was replaced */
     } nodes[SCENARIO_NODES_MAX];
     char secret_texts[SECRETS_MAX][SECRET_TEXT_SIZE];
-    LIST_OF(uint64_t) identities; /* that the cluster has had, the newest last */
+    LIST_OF(struct known_identity) identities; /* that the cluster has had, the newest last */
+    bool was_founded_again;                    /* so it refuses older disks */
+    struct instant refusals_since;             /* when there was last no disk to empty */
     LIST_OF(struct block) blocks;
     LIST_OF(struct action) holds; /* that have yet to be undone, the oldest first */
     struct fault_effect *effects; /* one for each fault of the scenario */

@@ -1,6 +1,6 @@
-# Fails by convergence: two nodes belong to different clusters. All members are restored or wiped,
-# so the cluster draws a new identity. Then n2 is rolled back to a disk with the former one.
-# Refusing that disk is intended. Probably the harness should leave such a rollback out.
+# All members are restored or wiped, so the cluster draws a new identity. Then n2 is rolled back to
+# a disk with the former one, and n1, which is wiped again, takes that identity from n2. The cluster
+# converges only if the operator empties both at once.
 name: rollback_to_the_former_cluster
 duration: 5951653us
 converge_within: 5m
