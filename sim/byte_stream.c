@@ -70,6 +70,8 @@ static void add_behind(struct byte_stream *stream, struct segment *before,
          other != NULL && instant_before(other->arrives, segment->arrives); other = other->next) {
         other->arrives = segment->arrives;
         stream->last_arrival = instant_later(stream->last_arrival, segment->arrives);
+        if (other->message == MESSAGE_BARRIER)
+            stream->last_barrier = instant_later(stream->last_barrier, segment->arrives);
     }
 }
 
@@ -81,9 +83,8 @@ static bool depart_one(struct byte_stream *stream, struct segment *segment, stru
     network_path_depart(stream->path, segment->size, own, from, &departure);
     if (departure.flipped)
         flip_bit(segment, departure.flipped_bit);
-    segment->arrives = departure.arrives;
-    if (own == NULL)
-        segment->arrives = instant_later(departure.arrives, stream->last_arrival);
+    segment->arrives =
+        instant_later(departure.arrives, own == NULL ? stream->last_arrival : stream->last_barrier);
     bool ends = segment->kind == SEGMENT_CLOSE || segment->kind == SEGMENT_RESET;
     if (ends && stream->in_flight.last != NULL)
         segment->arrives = instant_later(segment->arrives, stream->in_flight.last->arrives);
@@ -94,6 +95,8 @@ static bool depart_one(struct byte_stream *stream, struct segment *segment, stru
         add_behind(stream, before, segment);
     if (own == NULL)
         stream->last_arrival = segment->arrives;
+    if (segment->message == MESSAGE_BARRIER)
+        stream->last_barrier = segment->arrives;
     return !departure.lost;
 }
 

@@ -43,6 +43,7 @@ struct byte_stream {
     uint32_t side; /* whose bytes: 0 the end that connected, 1 the end that accepted */
     struct segment_list waiting, in_flight;
     struct instant last_arrival; /* of those that keep their order */
+    struct instant last_barrier; /* when the last MESSAGE_BARRIER arrives */
     struct instant arrival_due;  /* when the next arrival is in the queue; INSTANT_NEVER: none is */
     struct instant left_at;      /* when the last segment left the sender's queue */
     uint64_t undrained_bytes;    /* sent since the program was last told that its queue is empty */

@@ -53,11 +53,14 @@ struct message_latency {
     struct distribution latency; /* nanoseconds */
 };
 
+/* A kind of message that none overtakes, because it says how to read those behind it. */
+enum { MESSAGE_BARRIER = INT32_MAX };
+
 struct link_settings {
     struct distribution latency; /* nanoseconds */
     /* A message of one of these kinds arrives when its own latency is over: it waits for no message
-     * that was sent before it, and none that is sent after it waits for it. The caller's, and
-     * outlives the world. */
+     * that was sent before it except a barrier, and none that is sent after it waits for it. The
+     * caller's, and outlives the world. */
     const struct message_latency *messages;
     uint32_t message_count;
     uint64_t bandwidth; /* bytes per second; 0 is unlimited */

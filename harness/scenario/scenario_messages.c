@@ -3,7 +3,8 @@
  *     messages: [{kinds: write, latency: {...}}, {kinds: write_reply read_reply, latency: {...}}]
  *
  * Only requests and their answers can have one. All others need their order: a link begins with
- * greetings, and the pages of an exchange follow each other. */
+ * greetings, and the pages of an exchange follow each other. No message overtakes one that sets the
+ * link up or announces the cluster's version. */
 #include "engine/cluster/peer_message.h"
 #include "harness/scenario/scenario_units.h"
 #include "harness/scenario/scenario_words.h"
@@ -22,7 +23,9 @@ static uint32_t next_message(struct bytes sent, size_t *size) {
     if (peer_message_decode(sent, &used, &message) != PEER_FRAME_OK)
         return 0;
     *size = used;
-    return (uint32_t)message.kind;
+    bool sets_link_up = message.kind == PEER_HELLO || message.kind == PEER_WELCOME ||
+                        message.kind == PEER_PROOF || message.kind == PEER_INTRODUCTION;
+    return sets_link_up ? MESSAGE_BARRIER : (uint32_t)message.kind;
 }
 
 static void add_message(struct loader *loader, const char *key, enum peer_message_kind kind,

@@ -215,7 +215,8 @@ static void a_host_can_talk_to_itself(void **state) {
 
 enum { LARGE = 4000 };
 
-/* "s2ab" is a message of kind 's' with two bytes; one that begins with 'L' is large. */
+/* "s2ab" is a message of kind 's' with two bytes; one that begins with 'L' is large, and one that
+ * begins with '|' is a barrier. */
 static uint32_t next_message(struct bytes sent, size_t *size) {
     if (sent.size >= LARGE && sent.data[0] == 'L') {
         *size = LARGE;
@@ -224,7 +225,7 @@ static uint32_t next_message(struct bytes sent, size_t *size) {
     if (sent.size < 2 || sent.data[1] < '0' || sent.data[1] > '9')
         return 0;
     *size = 2 + (size_t)(sent.data[1] - '0');
-    return sent.data[0];
+    return sent.data[0] == '|' ? MESSAGE_BARRIER : sent.data[0];
 }
 
 /* The slowest take 80 ms, slow ones 50 ms, quick ones 0.2 ms, all others 1 ms. */
@@ -254,6 +255,16 @@ static void a_slow_message_holds_up_none_and_a_quick_one_overtakes(void **state)
     stage_run(&stage, 100 * MILLISECOND);
     assert_memory_equal(stage.actors[1].stream.data, "q2efo1co1ds2ab", 14);
     assert_int_equal(stage_last(&stage, 1, EVENT_LINK_BYTES)->size, 4);
+    stage_close(&stage);
+}
+
+static void no_message_overtakes_a_barrier(void **state) {
+    (void)state;
+    struct stage stage;
+    (void)open_with_messages(&stage);
+    stage_send(&stage, 0, 1, "s1a|1bq1c");
+    stage_run(&stage, 100 * MILLISECOND);
+    assert_memory_equal(stage.actors[1].stream.data, "|1bq1cs1a", 9);
     stage_close(&stage);
 }
 
@@ -322,6 +333,7 @@ int main(void) {
         cmocka_unit_test(a_close_delivers_what_was_sent_before),
         cmocka_unit_test(a_host_can_talk_to_itself),
         cmocka_unit_test(a_slow_message_holds_up_none_and_a_quick_one_overtakes),
+        cmocka_unit_test(no_message_overtakes_a_barrier),
         cmocka_unit_test(a_connection_closes_after_its_slowest_message),
         cmocka_unit_test(a_message_that_waited_keeps_its_latency),
         cmocka_unit_test(nothing_comes_between_the_pieces_of_a_message),
