@@ -36,6 +36,7 @@
     X(MAP_UNREADABLE, "a node cannot read the map in its store")                                   \
     X(JOIN_BEGUN, "a joining node starts with the map that it was given")                          \
     X(MAP_SYNCED, "a newer map has become durable on a node")                                      \
+    X(VERSION_RAISED, "a node learns of an upgrade of the cluster, and has not synced that yet")   \
     X(CHANGE_CONFIRMED, "a node tells an operator that a map was chosen")                          \
     X(CHANGE_YIELDS, "an operator's change waits for a proposal of the node itself")               \
     X(NEXT_PHASE_PROPOSED, "a node proposes the next map by itself")                               \

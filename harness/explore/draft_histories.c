@@ -49,6 +49,11 @@ static void look(struct telling *telling, const char *node) {
         operate(telling, "get", "read", node);
         telling->now += draft_span(telling->draft, MILLISECOND / 4, 16 * MILLISECOND);
     }
+    if (draft_one_in(telling->draft, 6)) {
+        const char *walk = draft_one_in(telling->draft, 3) ? "keys" : "scan";
+        (void)draft_add_operation(telling->draft, telling->now,
+                                  (struct operation_wish){.action = walk, .node = node});
+    }
 }
 
 static struct tree *add_fault(struct telling *telling, struct bytes word, uint32_t node) {

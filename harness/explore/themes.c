@@ -232,17 +232,22 @@ const struct theme THEMES[] = {
                    "write write " MOVE ":A write wait write wait look"}},
 
     /* From the old program to the new one, and back, around a raise of the cluster's version. */
-    {.weight = 2, .faults = 3, .bursts = 12, .has_updates = true,
+    {.weight = 3, .faults = 3, .bursts = 12, .has_updates = true,
      .settings = {{"cluster.node_settings", "[{nodes: all, old_program: true}]|"
                                             "[{nodes: n1, old_program: true}]"},
                   {"cluster.partitions", "1|2|4|8"}},
      .kinds = "upgrade upgrade downgrade raise_version raise_version crash partition link pause "
-              "disk disk_wipe disk_rollback restore join",
-     .marks = "paxos_accept_sent|paxos_map_|map_learnt|manifest_|" START_MARKS,
+              "disk disk_wipe disk_rollback restore join leave reweigh",
+     .marks = "version_raised|version_raised|paxos_accept_sent|paxos_map_|map_learnt|manifest_|"
+              START_MARKS,
      .histories = {"write upgrade:* end raise_version +downgrade|any:A +write end write look",
                    "write upgrade:* end [" AWAY ":A raise_version write ] +write any|- look",
                    "upgrade:* end raise_version +partition|link|disk:A +write +write end look",
                    "write upgrade:* end " AMNESIA ":A +" AMNESIA ":B end write downgrade:A look",
+                   "write upgrade:* end " MOVE ":A +raise_version +write look write wait look",
+                   "write upgrade:* end raise_version write " MOVE ":A +write look any|- look",
+                   "write upgrade:A " MOVE ":B +look downgrade|-:A upgrade:* end raise_version "
+                   "write look",
                    "write checkpoint|disk_snapshot:A end upgrade:* end raise_version wait write "
                    "restore|disk_rollback:A end write look"}},
 

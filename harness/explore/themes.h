@@ -8,7 +8,8 @@
  *
  * A history is a row of steps. A step is one of some words, each a kind of fault or one of these:
  *
- *     write, erase, look    an operation on each of the history's keys; look may read twice
+ *     write, erase, look    an operation on each of the history's keys; look may read twice,
+ *                           and walk over all keys
  *     merge, bulk           a write that resolves siblings; a write of a large value
  *     load                  writes to many keys
  *     any                   a fault of any kind

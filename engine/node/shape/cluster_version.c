@@ -1,5 +1,6 @@
 #include "engine/node/shape/cluster_version.h"
 
+#include "engine/base/mark.h"
 #include "engine/base/text.h"
 #include "engine/data/stored_formats.h"
 #include "engine/node/core/core.h"
@@ -33,6 +34,7 @@ static void use(struct node *node, uint32_t version) {
 static void raise_to(struct node *node, uint32_t version) {
     if (version <= node_cluster_version(node))
         return;
+    MARK_IF(node, node_cluster_version(node) != 0, VERSION_RAISED);
     use(node, version);
     struct buffer number = {0};
     text_append_u64(&number, version);
