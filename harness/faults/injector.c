@@ -215,7 +215,6 @@ void injector_watch(struct injector *injector) {
             note_trouble(injector);
         }
     }
-    injector_watch_old_disks(injector);
     if (injector_empty_refused_disks(injector) ||
         injector_first_repair_is_hindered(injector) != injector->was_hindered ||
         (injector->mover != NULL && mover_is_busy(injector->mover) != injector->was_moving))
@@ -243,6 +242,9 @@ void injector_note_phase(struct injector *injector, uint32_t node, bool serves) 
         injector->nodes[node].durable_map = running->map_durable;
         injector->nodes[node].last_map =
             node_agreement(running) == NULL ? 0 : node_map_version(running);
+        injector->nodes[node].member_id = running->member_ids[running->self];
+        injector->nodes[node].incarnation = running->identity.incarnation;
+        injector_watch_old_copy(injector, node);
         injector_watch_lost_map(injector, node);
     }
     if (!serves)

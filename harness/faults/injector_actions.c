@@ -214,20 +214,9 @@ static void copy_disk(struct injector *injector, const struct action *action, ui
     world_snapshot_disk(injector->world, node);
 }
 
-/* Whether a node that gets an old copy of its disk will hear of it: from a member that has met its
- * last life and still runs. */
-static bool is_remembered(const struct injector *injector, uint32_t node) {
-    for (uint32_t i = 0; i < injector->scenario->cluster.node_count; i++) {
-        if (i != node && world_host_is_up(injector->world, i) &&
-            !instant_before(injector->started_at[node], injector->started_at[i]))
-            return true;
-    }
-    return false;
-}
-
 static void roll_back_disk(struct injector *injector, const struct action *action, uint32_t node) {
     (void)action;
-    lose(injector, node, is_remembered(injector, node) ? LOSS_KNOWN : LOSS_TOTAL);
+    lose(injector, node, LOSS_KNOWN); /* unless injector_rollback.c finds otherwise */
     world_rollback_disk(injector->world, node);
 }
 

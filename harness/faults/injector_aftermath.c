@@ -89,12 +89,14 @@ void injector_note_aftermath(struct injector *injector, const struct action *act
             injector->history->power_lost_at[i] = world_now(injector->world).nanoseconds;
         if (action->kind == ACT_SNAPSHOT) {
             injector->nodes[i].has_snapshot = true;
+            injector->nodes[i].old_copy.incarnation = injector->nodes[i].incarnation;
             injector->nodes[i].map_at_snapshot = injector->nodes[i].last_map;
             injector->nodes[i].removed_at_snapshot = removed_on_disk(injector, i);
         }
         if (replaces_disk(action))
             note_lost_map(injector, action, i);
-        injector->nodes[i].has_yet_to_hear |= action->kind == ACT_ROLLBACK;
+        if (action->kind == ACT_ROLLBACK)
+            injector_note_rollback(injector, i);
     }
 }
 
@@ -142,56 +144,6 @@ bool injector_first_repair_is_hindered(const struct injector *injector) {
             return true;
     }
     return false;
-}
-
-static bool are_of_one_cluster(const struct injector *injector, uint32_t left, uint32_t right) {
-    const struct node *one = *injector->nodes[left].running;
-    const struct node *other = *injector->nodes[right].running;
-    return one == NULL || other == NULL ||
-           cluster_id_is_compatible(&one->cluster_id, &other->cluster_id);
-}
-
-static bool reaches_a_peer(const struct injector *injector, uint32_t node) {
-    for (uint32_t i = 0; i < injector->scenario->cluster.node_count; i++) {
-        if (i != node && world_host_is_up(injector->world, i) && !injector->paused[i] &&
-            !world_link(injector->world, node, i)->blocked &&
-            !world_link(injector->world, i, node)->blocked && are_of_one_cluster(injector, node, i))
-            return true;
-    }
-    return false;
-}
-
-/* Only a peer can tell a node that its disk is old. It waits a second for one, and then serves. */
-void injector_watch_old_disks(struct injector *injector) {
-    struct instant now = world_now(injector->world);
-    for (uint32_t i = 0; i < injector->scenario->cluster.node_count; i++) {
-        if (!injector->nodes[i].has_yet_to_hear || !world_host_is_up(injector->world, i))
-            continue;
-        if (instant_reached(now, instant_after(injector->started_at[i], duration_of_seconds(1))))
-            injector->nodes[i].has_yet_to_hear = false;
-        else if (!reaches_a_peer(injector, i))
-            history_note_unaware(injector->history, i);
-    }
-}
-
-/* When its disk was last put back. */
-static uint64_t rolled_back_at(const struct history *history, uint32_t node) {
-    for (uint32_t i = history->loss_count; i-- > 0;) {
-        if (history->losses[i].host == node && history->losses[i].kind != LOSS_UNSYNCED)
-            return history->losses[i].at;
-    }
-    return 0;
-}
-
-/* A peer that starts has forgotten the lost incarnation, and may be the first that the old disk
- * meets. And the disk's own second start finds a later incarnation than any peer remembers. */
-void injector_note_start(struct injector *injector, uint32_t node) {
-    for (uint32_t i = 0; i < injector->scenario->cluster.node_count; i++) {
-        if (injector->nodes[i].has_yet_to_hear &&
-            (i != node ||
-             injector->started_at[i].nanoseconds >= rolled_back_at(injector->history, i)))
-            history_note_unaware(injector->history, i);
-    }
 }
 
 /* Whether a member has told it of a newer map than its own. */

@@ -27,6 +27,14 @@ struct known_identity {
     bool is_on_old_disk; /* one had it while the cluster had another */
 };
 
+/* A snapshot of a disk, and what follows when it is put back (injector_rollback.c). */
+struct old_copy {
+    uint64_t incarnation; /* the last one before the snapshot */
+    uint64_t witnesses;   /* bits: the peers that remember a later one */
+    bool has_started;     /* since the rollback */
+    bool has_yet_to_hear; /* since then it has met no peer and taken no client */
+};
+
 struct injector {
     const struct scenario *scenario;
     struct world *world;
@@ -51,6 +59,9 @@ struct injector {
         struct node *const *running;
         bool had_old_disk; /* by a rollback or a restore */
         bool has_snapshot;
+        struct old_copy old_copy;
+        /* As the node last served: */
+        uint64_t member_id, incarnation;
         uint64_t durable_map;         /* its version, when the node last served */
         uint64_t removed_at_snapshot; /* bits: the nodes that were removed by that map then */
         uint64_t last_map;            /* the newest version that its disk may have; 0: none */
@@ -59,7 +70,6 @@ struct injector {
         uint64_t unaware_until;       /* that it lacks a map */
         bool is_astray;               /* it may have taken writes by an older map since */
         bool is_rolled_back;          /* by that fault, so it knows of no loss */
-        bool has_yet_to_hear;         /* that its disk is an old copy */
         uint64_t first_refusal;       /* of its disk, plus one; 0: none yet */
         uint32_t secret_step;         /* injector_secrets.c */
         bool has_old_program;         /* injector_programs.c */
@@ -106,11 +116,12 @@ bool injector_founding_is_stalled(const struct injector *injector);
 /* Whether a partition or a lowered repair_rate keeps a node from its first comparison with all
  * others. */
 bool injector_first_repair_is_hindered(const struct injector *injector);
-/* Tells the history of nodes that cannot learn that their disk is an old copy. */
-void injector_watch_old_disks(struct injector *injector);
-/* The same before a node starts. */
+void injector_note_rollback(struct injector *injector, uint32_t node);
+/* Before a node starts. */
 void injector_note_start(struct injector *injector, uint32_t node);
-/* After each step of a serving node: the same for a cluster map that it has lost. */
+/* After each step of a serving node: tells the history if it cannot know that its disk is old. */
+void injector_watch_old_copy(struct injector *injector, uint32_t node);
+/* The same for a cluster map that it has lost. */
 void injector_watch_lost_map(struct injector *injector, uint32_t node);
 
 /* injector.c: a node that has given up has synced no more than one that was killed. */
