@@ -129,6 +129,24 @@ static bool take_ungreeted(struct node *node, struct node_link *link,
     return false;
 }
 
+/* A member's WELCOME tells a node that has just started whether its disk is an old copy. The
+ * member's requests come on another link and may be faster. Until then they must not read it. */
+static bool refuse_early_read(struct node *node, const struct node_link *link,
+                              const struct peer_message *message) {
+    if (node->takes_clients || node->lifecycle->start.found == 0 ||
+        node->peers->members[link->member]->phase == PEER_READY)
+        return false;
+    if (message->kind == PEER_READ)
+        refuse(node, link, message, PEER_READ_REPLY, PEER_UNAVAILABLE);
+    else if (message->kind == PEER_UPDATE)
+        refuse(node, link, message, PEER_UPDATE_REPLY, PEER_UNAVAILABLE);
+    else if (message->kind == PEER_LIST)
+        refuse(node, link, message, PEER_LIST_REPLY, PEER_UNAVAILABLE);
+    else
+        return false;
+    return true;
+}
+
 /* False when the message makes no sense. */
 static bool take(struct node *node, struct node_link *link, const struct peer_message *message) {
     uint32_t member = link->member;
@@ -138,6 +156,8 @@ static bool take(struct node *node, struct node_link *link, const struct peer_me
                                   : peer_message_is_question(message->kind);
     if (!may_come)
         return false;
+    if (refuse_early_read(node, link, message))
+        return true;
     switch (message->kind) {
     case PEER_HELLO:
         /* What its last link had asked for is not waited for any more. */
