@@ -42,12 +42,13 @@ void injector_watch_old_copy(struct injector *injector, uint32_t node) {
     struct old_copy *copy = &injector->nodes[node].old_copy;
     if (!copy->has_yet_to_hear)
         return;
+    bool takes_clients = (*injector->nodes[node].running)->takes_clients;
     uint64_t met = 0;
     for (uint32_t i = 0; i < injector->scenario->cluster.node_count; i++) {
         const struct peer *peer = peer_of(injector, node, i);
         met |= (uint64_t)(peer != NULL && peer->phase == PEER_READY) << i;
     }
-    copy->has_yet_to_hear = met == 0 && !(*injector->nodes[node].running)->takes_clients;
+    copy->has_yet_to_hear = met == 0 && !takes_clients;
     if (!copy->has_yet_to_hear && (met & copy->witnesses) == 0)
         history_note_unaware(injector->history, node);
 }

@@ -127,8 +127,11 @@ static bool inspect(struct run *run, struct instant until) {
     while (!inspector_is_done(run->inspector) && !run->history->verdict.failed &&
            instant_before(world_now(run->world), until) &&
            instant_before(world_now(run->world),
-                          instant_after(inspector_last_answer(run->inspector), silence)))
+                          instant_after(inspector_last_answer(run->inspector), silence))) {
         run_on(run, instant_after(world_now(run->world), duration_of_milliseconds(20)));
+        /* A node may still be stopping if the run has not waited for convergence. */
+        injector_watch(run->injector);
+    }
     uint32_t key;
     if (!inspector_is_done(run->inspector)) {
         snprintf(run->why_not, sizeof run->why_not, "not every owner said what it holds");
