@@ -283,5 +283,9 @@ void injector_end_all(struct injector *injector) {
         injector->lies[i] = false;
         injector_start(injector, i);
     }
+    /* Requests that are still under way have met neither the faults alone nor a calm cluster. */
+    if (injector->history->faults_active > 0)
+        injector->history->calm_since = UINT64_MAX;
+    note_partitions(injector);
     injector->history->faults_active = 0;
 }
