@@ -212,17 +212,20 @@ clients:
           keys: {one_of: [1, {between: 2..10}, {between: 10..100}], weights: [1, 3, 2]}
           value_size: {one_of: [16..64, 16..4KiB], weights: [4, 1]}
           ttl: {one_of: [~, 1ms..100ms, 50ms..2s, 1s..8s, 1h..9000h], weights: [2, 1, 3, 2, 1]}
+          ttl_form: {one_of: [~, any, {one_of: [ex, pxat, psetex]}], weights: [3, 2, 1]}
+          expire_if: {one_of: [~, any]}
           mix:
             one_of:
               - {incr: 6, decr: {between: 0..2}, get: 2}
               - {incr: 6, multi: {between: 0..6}, reset: {between: 0..1}, remove: {between: 0..1},
                  batch: {between: 0..1}, persist: {between: 0..1}, get: 3, pttl: 1}
               - {set: 2, setnx: {between: 0..2}, expire: 4, persist: {between: 0..1},
+                 keepttl: {between: 0..2}, getex: {between: 0..3}, getpersist: {between: 0..1},
                  remove: {between: 0..1}, get: 4, pttl: 1}
               - {setnx: 6, getdel: {between: 0..2}, get: 1}
               - {get: 3, read: 1, pttl: 1, put: 1, delete: 1, set: 1, reset: 2, remove: 1, incr: 4,
                  decr: 1, expire: 2, persist: 1, setnx: 1, setxx: 1, getset: 1, getdel: 1, multi: 2,
-                 batch: 1}
+                 batch: 1, keepttl: 1, getex: 1, getpersist: 1}
     weights: [3, 2]
   # Walks over the keys of all groups. A flush leaves little to judge, so it is rare.
   - one_of:

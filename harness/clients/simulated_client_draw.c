@@ -153,6 +153,21 @@ uint64_t client_draw_ttl(struct client *client, enum client_action action) {
     return prng_between(&client->prng, ttl->low, ttl->high);
 }
 
+enum ttl_form client_draw_ttl_form(struct client *client) {
+    enum ttl_form form =
+        client->written != NULL ? client->written->ttl_form : client->group->ttl_form;
+    return form == TTL_ANY ? (enum ttl_form)prng_below(&client->prng, TTL_ANY) : form;
+}
+
+enum expire_if client_draw_expire_if(struct client *client, enum client_action action) {
+    enum expire_if condition =
+        client->written != NULL ? client->written->expire_if : client->group->expire_if;
+    if (!action_is(action, ACTION_EXPIRE_IF))
+        return EXPIRE_ALWAYS;
+    return condition == EXPIRE_ANY ? (enum expire_if)prng_below(&client->prng, EXPIRE_ANY)
+                                   : condition;
+}
+
 int64_t client_draw_amount(const struct client *client, enum client_action action) {
     int64_t by = 1 + (client->history->write_count - 1) % SCENARIO_BY_MAX;
     if (client->written != NULL)

@@ -1,10 +1,12 @@
 /* simulated_client_internal: what the parts of a simulated client share.
  *
-*     simulated_client.c            links, timers, the order of things
+ *     simulated_client.c            links, timers, the order of things
  *     simulated_client_draw.c       what to do next: action, key, node, size
- *     simulated_client_requests.c   commands out, replies in, and what the history is told
- *     simulated_client_updates.c    the same for expiry, counters, conditional writes and MULTI
- *     simulated_client_walk.c       the same for SCAN, KEYS and FLUSHDB
+ *     simulated_client_requests.c   a request begins, and the history is told what it asks for
+ *     simulated_client_commands.c   its words
+ *     simulated_client_replies.c    its reply or its failure, and what the history is told of that
+ *     simulated_client_updates.c    the replies of expiry, counters, conditional writes and MULTI
+ *     simulated_client_walk.c       all of this for SCAN, KEYS and FLUSHDB
  */
 #ifndef DUNLIN_HARNESS_SIMULATED_CLIENT_INTERNAL_H
 #define DUNLIN_HARNESS_SIMULATED_CLIENT_INTERNAL_H
@@ -79,6 +81,8 @@ void client_change_node(struct client *client);
 uint32_t client_draw_value_size(struct client *client);
 /* Milliseconds; 0: the action sets no deadline. */
 uint64_t client_draw_ttl(struct client *client, enum client_action action);
+enum ttl_form client_draw_ttl_form(struct client *client);
+enum expire_if client_draw_expire_if(struct client *client, enum client_action action);
 /* What the action adds. Drawn increments all differ, so that a sum tells which ones it holds. */
 int64_t client_draw_amount(const struct client *client, enum client_action action);
 
@@ -86,38 +90,62 @@ int64_t client_draw_amount(const struct client *client, enum client_action actio
 
 /* The link to the client's node is open: sends the operation's first command. */
 void client_send_first(struct client *client, struct effects *effects);
+void client_send_write(struct client *client, struct effects *effects);
+struct known_context *client_known(struct client *client, uint32_t key);
+void client_begin_read(struct client *client);
+/* Tells the history, and returns the write's id. */
+uint32_t client_begin_write(struct client *client, enum client_action action, uint32_t key);
+/* Sends client->command. */
+void client_send_command(struct client *client, struct effects *effects);
+
+static inline struct instant client_now(const struct client *client) {
+    return world_now(client->setup->world);
+}
+
+/* Whether the read shows one value at most, and takes no options. */
+static inline bool client_reads_plainly(const struct client *client) {
+    return client->action == ACTION_GET || client->action == ACTION_PTTL;
+}
+
+static inline bool client_writes_causally(enum client_action action) {
+    return action == ACTION_PUT || action == ACTION_DELETE || action == ACTION_MERGE;
+}
+
+static inline bool client_is_in_transaction(const struct client *client) {
+    return client->action == ACTION_MULTI || client->action == ACTION_BATCH;
+}
+
+/* --- simulated_client_commands.c: each fills client->command ---------------------------------- */
+
+/* Of client->read. */
+void client_spell_read(struct client *client);
+/* Of client->write and client->second_write. */
+void client_spell_write(struct client *client);
+
+/* --- simulated_client_replies.c --------------------------------------------------------------- */
+
 /* Takes one whole reply. True when the operation is over; `failed` then says whether it may be
  * tried again. */
 bool client_take_reply(struct client *client, struct bytes reply, struct effects *effects,
                        bool *failed);
 /* The link broke or the time is over. */
 void client_give_up(struct client *client);
-struct known_context *client_known(struct client *client, uint32_t key);
-void client_begin_read(struct client *client);
 /* Of a write that was answered with this error. */
 enum write_outcome client_outcome_of(struct bytes reply);
 /* The client has given this write up, and closed its link. */
 void client_note_departure(struct client *client, uint32_t id);
-/* Tells the history, and returns the write's id. */
-uint32_t client_begin_write(struct client *client, enum client_action action, uint32_t key);
-/* Appends the text of client->write to client->scratch. */
-void client_append_value(struct client *client);
-/* Sends client->command. */
-void client_send_command(struct client *client, struct effects *effects);
 /* `error` begins with its minus sign, and has no end of line. */
 void client_fail_write(struct client *client, uint32_t id, struct bytes error);
 
 /* --- simulated_client_updates.c --------------------------------------------------------------- */
 
-/* For the writing actions from ACTION_FIRST_OF_TYPES on. */
-void client_send_update(struct client *client, struct effects *effects);
-/* As client_take_reply(). */
+/* As client_take_reply(), for the writing actions from ACTION_FIRST_OF_TYPES on. */
 bool client_take_update(struct client *client, struct bytes reply, bool *failed);
 void client_take_ttl(struct client *client, struct bytes reply);
 /* Sets client->answer. */
 void client_sum_up(struct client *client, const struct shown *shown);
 
-/* --- simulated_client_walk.c: as those of simulated_client_requests.c ------------------------- */
+/* --- simulated_client_walk.c: as their namesakes above ---------------------------------------- */
 
 void client_send_walk(struct client *client, struct effects *effects);
 bool client_take_walk(struct client *client, struct bytes reply, struct effects *effects,

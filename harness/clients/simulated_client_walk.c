@@ -6,10 +6,6 @@
 
 #include <stdio.h>
 
-static struct instant now_of(const struct client *client) {
-    return world_now(client->setup->world);
-}
-
 static void send_page(struct client *client, struct bytes cursor, struct effects *effects) {
     static const char *const COUNTS[] = {"1", "10", "1000"};
     struct bytes words[] = {bytes_of_text("SCAN"), cursor, bytes_of_text("COUNT"),
@@ -25,7 +21,7 @@ void client_send_walk(struct client *client, struct effects *effects) {
     struct history *history = client->history;
     client->walk.command = action_command(client->action);
     client->walk.may_repeat = client->action == ACTION_SCAN;
-    walk_begin(history, &client->walk, now_of(client));
+    walk_begin(history, &client->walk, client_now(client));
     if (client->action == ACTION_FLUSH) {
         client->write = history->write_count;
         for (uint32_t key = 0; key < history->key_count; key++) {
@@ -52,7 +48,7 @@ static void end_flush(struct client *client, enum write_outcome outcome, bool ha
     for (uint32_t id = client->write + history->key_count; id-- > client->write;) {
         bool is_certain =
             outcome != WRITE_ACKNOWLEDGED || walk_has_flushed(history, &client->walk, id);
-        history_end_write(history, id, is_certain ? outcome : WRITE_IN_DOUBT, now_of(client));
+        history_end_write(history, id, is_certain ? outcome : WRITE_IN_DOUBT, client_now(client));
         if (has_left)
             client_note_departure(client, id);
     }
@@ -63,7 +59,7 @@ void client_give_up_walk(struct client *client) {
     if (client->action == ACTION_FLUSH)
         end_flush(client, WRITE_IN_DOUBT, true);
     else
-        history_read_failed(client->history, &client->read, now_of(client));
+        history_read_failed(client->history, &client->read, client_now(client));
     operation_log_explain(client->history->log, client->setup->client,
                           bytes_of_text("no answer came"));
 }
@@ -96,7 +92,7 @@ static bool take_keys(struct client *client, struct bytes bytes, struct bytes *c
         if (reply.kind != REPLY_BULK)
             return false;
         if (judges)
-            walk_show(client->history, &client->walk, reply.text, now_of(client));
+            walk_show(client->history, &client->walk, reply.text, client_now(client));
     }
     return true;
 }
@@ -106,7 +102,8 @@ static void go_on(struct client *client, struct bytes cursor, struct effects *ef
     uint32_t next = (client->node + 1) % client->setup->node_count;
     if (client->links[next].state == CLIENT_LINK_OPEN)
         client->node = next;
-    struct instant now = instant_after(client->zero, (struct duration){now_of(client).nanoseconds});
+    struct instant now =
+        instant_after(client->zero, (struct duration){client_now(client).nanoseconds});
     client->due = instant_after(now, client->group->timeout);
     send_page(client, cursor, effects);
 }
@@ -120,18 +117,18 @@ bool client_take_walk(struct client *client, struct bytes reply, struct effects 
     if (client->action == ACTION_FLUSH) {
         end_flush(client, *failed ? client_outcome_of(reply) : WRITE_ACKNOWLEDGED, false);
     } else if (*failed) {
-        history_read_failed(history, &client->read, now_of(client));
+        history_read_failed(history, &client->read, client_now(client));
     } else {
         if (!take_keys(client, reply, &cursor))
-            history_fail(history, ORACLE_PHANTOM_VALUES, now_of(client),
+            history_fail(history, ORACLE_PHANTOM_VALUES, client_now(client),
                          "%s was answered with what is no reply to it", client->walk.command);
         if (!bytes_equal(cursor, bytes_of_text("0"))) {
             go_on(client, cursor, effects);
             return false;
         }
         if (is_judged(client))
-            walk_end(history, &client->walk, now_of(client));
-        history_end_read_unseen(history, &client->read, now_of(client));
+            walk_end(history, &client->walk, client_now(client));
+        history_end_read_unseen(history, &client->read, client_now(client));
     }
     operation_log_explain(history->log, client->setup->client,
                           *failed ? bytes_slice(reply, 0, reply.size - 2)

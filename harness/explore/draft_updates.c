@@ -3,6 +3,8 @@
  * number is mostly a counter, and one with an odd number a session. */
 #include "harness/explore/draft.h"
 
+#include "harness/scenario/scenario_words.h"
+
 bool draft_has_updates(const struct tree *tree) {
     for (uint32_t i = 0; i < tree_count(tree, "operations"); i++) {
         const struct tree *operation = tree_find(tree, "operations")->children[i];
@@ -20,8 +22,9 @@ static const char *pick(const struct draft *draft, const char *const *words, siz
 const char *draft_update_for(const struct draft *draft, const char *action, uint64_t key) {
     static const char *const COUNTER[] = {"incr",  "incr",  "incr",  "incr",   "incr",    "decr",
                                           "multi", "multi", "reset", "expire", "persist", "batch"};
-    static const char *const SESSION[] = {"set",     "set",   "set",   "expire", "expire", "expire",
-                                          "persist", "setnx", "setnx", "setxx",  "getset", "put"};
+    static const char *const SESSION[] = {
+        "set",   "set",   "set",   "set",    "expire", "expire",  "expire", "persist",
+        "setnx", "setnx", "setxx", "getset", "put",    "keepttl", "getex",  "getpersist"};
     static const char *const ERASING[] = {"remove", "remove", "getdel", "expire"};
     static const char *const LOOKING[] = {"get", "get", "get", "pttl", "read"};
     bool is_counter = (key % 2 == 0) != draft_one_in(draft, 16);
@@ -45,6 +48,10 @@ void draft_add_terms(const struct draft *draft, struct tree *operation) {
     if (shrink_action_is(operation, ACTION_TTL) &&
         (shrink_action_is(operation, ACTION_DATES) || !draft_one_in(draft, 3)))
         tree_set_nanoseconds(operation, "ttl", draw_ttl(draft) / MILLISECOND * MILLISECOND);
+    if (shrink_action_is(operation, ACTION_TTL_FORM) && draft_one_in(draft, 3))
+        tree_set(operation, "ttl_form", TTL_FORM_WORDS[draft_below(draft, TTL_ANY)]);
+    if (shrink_action_is(operation, ACTION_EXPIRE_IF) && draft_one_in(draft, 3))
+        tree_set(operation, "expire_if", EXPIRE_IF_WORDS[draft_below(draft, EXPIRE_ANY)]);
     if (shrink_action_is(operation, ACTION_ADDS) && !draft_one_in(draft, 4))
         tree_set_number(operation, "by", 2 + draft_below(draft, 998));
 }

@@ -28,6 +28,7 @@ void generations_deinit(struct generations *generations, uint32_t key_count) {
         }
         LIST_DEINIT(&key->all);
         LIST_DEINIT(&key->effects);
+        LIST_DEINIT(&key->deadlines);
     }
     memory_release(generations->keys);
     id_map_deinit(&generations->by_write);
@@ -87,6 +88,7 @@ static void note_deadline(struct generations *generations, struct generation *ge
     if (deadline == 0)
         return;
     generation->has_had_deadline = true;
+    *LIST_ADD(&generations->keys[generation->key].deadlines) = deadline;
     *LIST_ADD(&generations->pending) = (struct pending_deadline){generation, deadline};
     if (deadline < generations->next_due)
         generations->next_due = deadline;
@@ -121,16 +123,29 @@ static void refute(const struct reading *reading, enum oracle oracle,
     buffer_deinit(what);
 }
 
+static bool has_had(const struct key_generations *key, uint64_t deadline) {
+    uint32_t left = key->deadlines.count;
+    while (left > 0 && key->deadlines.items[left - 1] != deadline)
+        left--;
+    return left > 0;
+}
+
+/* Before the deadline is noted. Which one KEEPTTL must keep is for the model to say. */
 static void check_written_deadline(const struct reading *reading,
                                    const struct generation *generation) {
     const struct write_record *write = &reading->history->writes[generation->write];
-    if (updates_deadline_fits(reading->history, write, generation->written_deadline,
-                              reading->now.nanoseconds))
+    uint64_t deadline = generation->written_deadline;
+    bool keeps = write->action == ACTION_KEEPTTL;
+    if (updates_deadline_fits(reading->history, write, deadline, reading->now.nanoseconds) ||
+        (keeps && has_had(&reading->generations->keys[generation->key], deadline)))
         return;
     struct buffer what = {0};
-    deadline_append(reading->history, generation->written_deadline, &what);
-    append_format(&what, ", and its client asked at %.6f s for a ttl of %" PRIu64 " ms",
-                  (double)write->begun / 1e9, write->ttl);
+    deadline_append(reading->history, deadline, &what);
+    append_format(&what, ", and its client asked at %.6f s ", (double)write->begun / 1e9);
+    if (keeps)
+        text_append(&what, "to keep the key's deadline, which never was that one");
+    else
+        append_format(&what, "for a ttl of %" PRIu64 " ms", write->ttl);
     refute(reading, ORACLE_DEADLINES, generation, &what);
 }
 
@@ -152,13 +167,13 @@ static struct generation *generation_of(const struct reading *reading,
                                       .written_deadline = sibling->expires_at_milliseconds};
     generation->number = (uint32_t)generations->keys[generation->key].all.count;
     *LIST_ADD(&generations->keys[generation->key].all) = generation;
-    /* A counter may get its deadline in the step that founds it. */
-    if (body_of(sibling->body).deadline_at.value == 0)
-        note_deadline(generations, generation, generation->written_deadline);
     if (write != 0) {
         id_map_put(&generations->by_write, write, generation);
         check_written_deadline(reading, generation);
     }
+    /* A counter may get its deadline in the step that founds it. */
+    if (body_of(sibling->body).deadline_at.value == 0)
+        note_deadline(generations, generation, generation->written_deadline);
     return generation;
 }
 

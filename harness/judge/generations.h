@@ -74,6 +74,7 @@ struct effect_record {
 struct key_generations {
     LIST_OF(struct generation *) all;
     LIST_OF(struct effect_record) effects; /* in the order of time */
+    LIST_OF(uint64_t) deadlines;           /* all that it has had */
     uint64_t expired_at;                   /* when a clock last reached a deadline; 0: never */
 };
 

@@ -12,6 +12,10 @@
  * in a chain of its own, from `last_update`. A value that has expired by some node's clock joins
  * the chain of deletes, as if its writer had deleted it (history_updates.c).
  *
+ * A write that names a time of day deletes its key if its node's clock has reached that time when
+ * it reads the command. Where that is possible the write is in doubt whatever its reply, and so is
+ * a DEL that stands beside it (history_note_clock).
+ *
  *     uint32_t id = history_begin_write(history, &write, &seen, now);
  *     history_end_write(history, id, WRITE_ACKNOWLEDGED, now);
  *     struct read_record read;
@@ -67,6 +71,8 @@ struct write_record {
     uint64_t kept_by, hinted_for;
     int64_t amount; /* that it adds */
     uint64_t ttl;   /* milliseconds; 0: it sets no deadline, or removes it */
+    uint64_t deadline;  /* that its client has made of the ttl; 0: its node does that */
+    uint32_t as_delete; /* the DEL that it is, if its node found that deadline passed; 0: none */
     uint32_t key;
     uint32_t seen_from; /* into history->seen */
     uint32_t previous;  /* the key's write before this one; 0 none */
@@ -76,6 +82,7 @@ struct write_record {
     uint16_t seen_count;
     uint8_t outcome, fate;
     uint8_t action;         /* enum client_action */
+    uint8_t ttl_form, expire_if; /* their enums */
     uint8_t copies;         /* how many replicas an acknowledgement stands for */
     uint8_t durable_copies; /* how many of them must have it on disk */
     uint8_t owners;         /* of the key, when only they may acknowledge; 0: others may stand in */
@@ -87,6 +94,7 @@ struct write_record {
     bool has_expired; /* by some node's clock */
     bool is_declined; /* it was answered, and its condition did not hold: WRITE_NOT_WRITTEN */
     bool met_text;    /* its increment was declined */
+    bool leaves_deadline; /* as its answer says */
 };
 
 /* What a reply says that a key holds. */
@@ -99,13 +107,16 @@ struct shown {
 /* A reply to a write that is no failure. */
 struct write_answer {
     bool is_declined;
+    bool leaves_deadline; /* the condition of the EXPIRE in a transaction did not hold */
     bool tells; /* what the key holds: after an increment, or before another write */
     struct shown shown;
 };
 
 struct write_request {
-    uint64_t context_at, ttl;
+    uint64_t context_at, ttl, deadline;
     int64_t amount;
+    enum ttl_form ttl_form;
+    enum expire_if expire_if;
     enum client_action action; /* may be left out for SET, DEL, DSET and DDEL */
     uint32_t client, key;
     bool deletes, blind;
@@ -118,6 +129,7 @@ struct read_request {
     uint8_t unasked; /* owners that may be missing from its answer: n - r */
     bool one_winner; /* GET: other siblings do not show */
     bool asks_ttl;
+    enum ttl_form ttl_form;
 };
 
 /* The key's acknowledged writes that no other acknowledged write supersedes, as far as the harness
@@ -151,6 +163,7 @@ struct read_record {
     uint32_t node; /* this and what follows: as in the request */
     uint8_t unasked;
     bool one_winner;
+    enum ttl_form ttl_form;
 };
 
 enum loss_kind {
@@ -285,6 +298,9 @@ void history_end_write(struct history *history, uint32_t id, enum write_outcome 
 /* In place of history_end_write(), where the reply says more than that it was done. */
 void history_answer_write(struct history *history, uint32_t id, const struct write_answer *answer,
                           struct instant now);
+/* Before the node takes a step in which its wall clock shows this. */
+void history_note_clock(struct history *history, uint32_t node, struct wall_time wall,
+                        struct instant now);
 void history_begin_read(const struct history *history, struct read_record *read,
                         const struct read_request *request, struct instant now);
 /* `ids` are the values of the reply. */
@@ -295,7 +311,7 @@ void history_read_failed(struct history *history, const struct read_record *read
 /* The answer gives no values: it only says that there are siblings, or is no reply to a read. */
 void history_end_read_unseen(struct history *history, const struct read_record *read,
                              struct instant now);
-/* `ttl` is the reply to PTTL. */
+/* `ttl` is the reply to PTTL or one of its kin. */
 void history_end_ttl_read(struct history *history, const struct read_record *read, int64_t ttl,
                           struct instant now);
 /* A value came back that no write to this key made. */

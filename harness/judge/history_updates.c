@@ -23,6 +23,7 @@ void updates_destroy(struct history *history) {
         memory_release(updates->series[key].recent);
     generations_deinit(&updates->generations, history->key_count);
     wall_clocks_deinit(&updates->clocks);
+    LIST_DEINIT(&updates->dated);
     memory_release(updates->models);
     memory_release(updates->series);
     memory_release(updates);
@@ -34,6 +35,7 @@ void updates_note_step(struct history *history, uint32_t node, struct wall_time 
         return;
     wall_clocks_note(&history->updates->clocks, node, now.nanoseconds, wall.milliseconds);
     generations_note_clock(history, wall.milliseconds, now);
+    history_note_clock(history, node, wall, now);
 }
 
 void updates_begin_write(struct history *history, uint32_t id) {
@@ -72,14 +74,20 @@ void history_append_terms(const struct history *history, uint32_t id, struct buf
         append_format(to, " %" PRId64, write->amount < 0 ? -write->amount : write->amount);
     if (write->ttl != 0)
         append_format(to, " for %" PRIu64 " ms", write->ttl);
+    if (write->deadline != 0) {
+        text_append(to, ", sent as ");
+        deadline_append(history, write->deadline, to);
+    }
+    if (write->expire_if != EXPIRE_ALWAYS)
+        append_format(to, ", with %s", expire_if_option(write->expire_if));
 }
 
 /* --- deadlines -------------------------------------------------------------------------------- */
 
 struct wall_range updates_deadline_of(const struct history *history,
                                       const struct write_record *write, uint64_t until) {
-    if (write->ttl == 0)
-        return (struct wall_range){0};
+    if (write->ttl == 0 || write->deadline != 0)
+        return (struct wall_range){write->deadline, write->deadline};
     struct wall_range shown =
         wall_clocks_range(&history->updates->clocks, write->node, write->begun, until);
     if (shown.least > shown.most)
@@ -91,6 +99,41 @@ bool updates_deadline_fits(const struct history *history, const struct write_rec
                            uint64_t deadline, uint64_t until) {
     struct wall_range range = updates_deadline_of(history, write, until);
     return range.least <= deadline && deadline <= range.most;
+}
+
+static uint64_t time_told(const struct ttl_spelling *spelling, uint64_t deadline, uint64_t clock) {
+    uint64_t since = spelling->is_absolute ? 0 : clock,
+             left = deadline > since ? deadline - since : 0;
+    return (left + spelling->milliseconds / 2) / spelling->milliseconds;
+}
+
+struct wall_range updates_told_of(const struct history *history, const struct read_record *read,
+                                  struct wall_range deadline, struct instant now) {
+    const struct ttl_spelling *spelling = ttl_spelling_of(read->ttl_form);
+    struct wall_range clock =
+        wall_clocks_range(&history->updates->clocks, read->node, read->begun, now.nanoseconds);
+    return (struct wall_range){time_told(spelling, deadline.least, clock.most),
+                               time_told(spelling, deadline.most, clock.least)};
+}
+
+void oracle_check_told(struct history *history, const struct read_record *read, int64_t told,
+                       struct instant now) {
+    if (history->updates == NULL || history->updates->is_blind || told < 0)
+        return;
+    const struct key_generations *of_key = &history->updates->generations.keys[read->key];
+    for (uint32_t i = of_key->deadlines.count; i-- > 0;) {
+        uint64_t deadline = of_key->deadlines.items[i];
+        struct wall_range range =
+            updates_told_of(history, read, (struct wall_range){deadline, deadline}, now);
+        if (range.least <= (uint64_t)told && (uint64_t)told <= range.most)
+            return;
+    }
+    struct buffer key = {0};
+    history_key_text(history, read->key, &key);
+    history_fail(history, ORACLE_DEADLINES, now,
+                 "a %s of %.*s gives %" PRId64 ", which fits no deadline that the key has had",
+                 ttl_spelling_of(read->ttl_form)->ask, (int)key.size, (const char *)key.data, told);
+    buffer_deinit(&key);
 }
 
 void history_note_expired(struct history *history, uint32_t id) {

@@ -37,6 +37,7 @@ struct logged_operation {
      * there was none. */
     uint64_t since_write;
     uint8_t end;
+    uint8_t ttl_form; /* enum ttl_form, where it asks for the ttl */
     bool one_winner; /* GET: other siblings do not show */
     bool asks_ttl;   /* PTTL: no value shows */
     bool is_second;  /* part of a batch */

@@ -113,17 +113,16 @@ void oracle_model_ttl(struct history *history, const struct read_record *read, i
     struct key_model met;
     if (!foresee_read(history, read, now, &met))
         return;
-    struct wall_range clock =
-        wall_clocks_range(&history->updates->clocks, read->node, read->begun, now.nanoseconds);
     int64_t least = met.value.exists ? TTL_NONE : TTL_ABSENT, most = least;
     if (met.deadline.most != 0) {
-        least = (int64_t)(met.deadline.least - clock.most);
-        most = (int64_t)(met.deadline.most - clock.least);
+        struct wall_range told = updates_told_of(history, read, met.deadline, now);
+        least = (int64_t)told.least;
+        most = (int64_t)told.most;
     }
     if (least <= ttl && ttl <= most)
         return;
     struct buffer text = {0}, got = {0};
-    text_append(&text, "a PTTL");
+    append_format(&text, "a %s", ttl_spelling_of(read->ttl_form)->ask);
     text_append_i64(&got, ttl);
     refute(history, &text, read->key, buffer_bytes(&got), &met, now);
     buffer_deinit(&got);
@@ -131,37 +130,73 @@ void oracle_model_ttl(struct history *history, const struct read_record *read, i
 
 /* --- writes ----------------------------------------------------------------------------------- */
 
-static struct write_answer answer_of_redis(const struct write_record *write,
+/* Whether EXPIRE leaves the deadline of a key that exists. Where the two deadlines are too close to
+ * tell which is the later one, what the node `says` is right. */
+static bool leaves_deadline(const struct history *history, const struct write_record *write,
+                            struct wall_range present, bool says) {
+    struct wall_range asked = updates_deadline_of(history, write, write->ended);
+    bool has_none = present.most == 0;
+    switch ((enum expire_if)write->expire_if) {
+    case EXPIRE_NX:
+        return !has_none;
+    case EXPIRE_XX:
+        return has_none;
+    case EXPIRE_GT:
+        return has_none || asked.most <= present.least || (asked.least <= present.most && says);
+    case EXPIRE_LT:
+        return !has_none && (asked.least >= present.most || (asked.most >= present.least && says));
+    case EXPIRE_ALWAYS:
+    case EXPIRE_ANY:
+        break;
+    }
+    return false;
+}
+
+static struct write_answer answer_of_redis(const struct history *history,
+                                           const struct write_record *write,
                                            const struct key_model *met) {
     const struct shown *value = &met->value;
     enum client_action action = write->action;
+    bool leaves = leaves_deadline(history, write, met->deadline,
+                                  write->is_declined || write->leaves_deadline);
     if (action_is(action, ACTION_ADDS) && value->exists && !value->is_number)
-        return (struct write_answer){action != ACTION_MULTI, true, {.exists = true}};
+        return (struct write_answer){
+            action != ACTION_MULTI || leaves, leaves, true, {.exists = true}};
     if (action_is(action, ACTION_ADDS))
         return (struct write_answer){
-            false, true, {true, true, value->write, value->sum + write->amount}};
-    if (action == ACTION_GETSET || action == ACTION_GETDEL)
-        return (struct write_answer){action == ACTION_GETDEL && !value->exists, true, *value};
+            false, leaves, true, {true, true, value->write, value->sum + write->amount}};
+    if (action_is(action, ACTION_SHOWS))
+        return (struct write_answer){action != ACTION_GETSET && !value->exists, false, true,
+                                     *value};
     if (action == ACTION_PERSIST)
         return (struct write_answer){.is_declined = met->deadline.most == 0};
-    return (struct write_answer){.is_declined = value->exists == (action == ACTION_SETNX)};
+    if (action == ACTION_KEEPTTL)
+        return (struct write_answer){0};
+    return (struct write_answer){.is_declined =
+                                     leaves || value->exists == (action == ACTION_SETNX)};
 }
 
 static void check_answer(struct history *history, uint32_t id, const struct write_answer *answer,
                          const struct key_model *met, struct instant now) {
     const struct write_record *write = &history->writes[id];
-    struct write_answer wanted = answer_of_redis(write, met);
+    struct write_answer wanted = answer_of_redis(history, write, met);
     history->figures[FIGURE_REPLIES_MODELLED]++;
-    if (answer->is_declined == wanted.is_declined && shown_equals(&answer->shown, &wanted.shown))
+    if (answer->is_declined == wanted.is_declined &&
+        answer->leaves_deadline == wanted.leaves_deadline &&
+        shown_equals(&answer->shown, &wanted.shown))
         return;
     struct buffer text = {0}, got = {0};
     append_format(&text, "%s #%u", action_command(write->action), id);
     if (write->amount != 0)
         append_format(&text, " (%+" PRId64 ")", write->amount);
+    if (write->expire_if != EXPIRE_ALWAYS)
+        append_format(&text, " with %s", expire_if_option(write->expire_if));
     if (answer->tells)
         append_shown(&answer->shown, &got);
     else
         text_append(&got, answer->is_declined ? "no" : "ok");
+    if (write->action == ACTION_MULTI)
+        text_append(&got, answer->leaves_deadline ? " and no" : " and ok");
     refute(history, &text, write->key, buffer_bytes(&got), met, now);
     buffer_deinit(&got);
 }
@@ -177,7 +212,8 @@ static void apply(const struct history *history, uint32_t id, struct key_model *
         model->value.exists = model->value.is_number = true;
         model->value.sum += write->amount;
     }
-    if (action_is(action, ACTION_MINTS | ACTION_DATES))
+    if (action_is(action, ACTION_MINTS | ACTION_DATES) && action != ACTION_KEEPTTL &&
+        !write->leaves_deadline)
         model->deadline = updates_deadline_of(history, write, write->ended);
 }
 

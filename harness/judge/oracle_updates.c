@@ -91,9 +91,19 @@ static bool asks_for(const struct history *history, const struct write_record *c
                          command->outcome != WRITE_ACKNOWLEDGED;
     bool adds_the_same = effect->amount == (command->met_text ? 0 : command->amount) ||
                          (effect->amount == 0 && may_meet_text);
-    return adds_the_same && effect->sets_deadline == action_is(command->action, ACTION_DATES) &&
-           (!effect->sets_deadline ||
-            updates_deadline_fits(history, command, effect->deadline, effect->at));
+    bool dates = action_is(command->action, ACTION_DATES) && !command->leaves_deadline;
+    bool may_leave_deadline = command->action == ACTION_MULTI &&
+                              command->expire_if != EXPIRE_ALWAYS &&
+                              command->outcome != WRITE_ACKNOWLEDGED;
+    if (!effect->sets_deadline)
+        return adds_the_same && (!dates || may_leave_deadline);
+    return adds_the_same && dates &&
+           updates_deadline_fits(history, command, effect->deadline, effect->at);
+}
+
+/* The reply to GETEX PERSIST does not say whether there was a deadline to remove. */
+static bool must_have_effect(const struct write_record *command) {
+    return command->outcome == WRITE_ACKNOWLEDGED && command->action != ACTION_GETPERSIST;
 }
 
 static void list_commands(struct audit *audit) {
@@ -224,7 +234,7 @@ void oracle_check_updates(struct history *history, const struct ledger *ledger, 
     for (int excused = 0; excused < 2; excused++) {
         for (uint32_t i = 0; i < audit.commands.count; i++) {
             uint32_t id = audit.commands.items[i];
-            if (history->writes[id].outcome == WRITE_ACKNOWLEDGED &&
+            if (must_have_effect(&history->writes[id]) &&
                 history_is_excused(history, id) == excused && !matching_serve(&audit.results, i))
                 report_lost(&audit, id);
         }

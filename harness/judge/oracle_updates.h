@@ -45,8 +45,9 @@ struct updates {
     struct generations generations;
     struct key_model *models;
     struct key_series *series;
-    bool has_hints; /* some node has stored one */
-    bool is_blind;  /* a node has lied, so stores are not followed any more */
+    LIST_OF(uint32_t) dated; /* writes that name a time of day, and that their node may yet read */
+    bool has_hints;          /* some node has stored one */
+    bool is_blind;           /* a node has lied, so stores are not followed any more */
 };
 
 /* --- history_updates.c */
@@ -59,7 +60,8 @@ void updates_note_step(struct history *history, uint32_t node, struct wall_time 
 void updates_begin_write(struct history *history, uint32_t id);
 void updates_end_write(struct history *history, uint32_t id, const struct write_answer *answer,
                        struct instant now);
-/* The deadlines that the clock of the write's node can have made of its ttl until then. */
+/* The deadline that the write names, or those that the clock of the write's node can have made of
+ * its ttl until then. */
 struct wall_range updates_deadline_of(const struct history *history,
                                       const struct write_record *write, uint64_t until);
 bool updates_deadline_fits(const struct history *history, const struct write_record *write,
@@ -75,6 +77,12 @@ bool shown_of_value(const struct history *history, uint32_t key, struct bytes va
 /* For each value in the reply to a read. */
 void oracle_check_shown(struct history *history, const struct read_record *read,
                         const struct shown *shown, struct instant now);
+/* What PTTL or one of its kin can answer until now, for a deadline in this range. */
+struct wall_range updates_told_of(const struct history *history, const struct read_record *read,
+                                  struct wall_range deadline, struct instant now);
+/* For its reply. */
+void oracle_check_told(struct history *history, const struct read_record *read, int64_t told,
+                       struct instant now);
 
 /* --- oracle_model.c */
 

@@ -8,6 +8,7 @@
 #define DUNLIN_HARNESS_ACTIONS_H
 
 #include <stdbool.h>
+#include <stdint.h>
 
 enum client_action_trait {
     ACTION_TEXT = 1,          /* it writes a value of `size` bytes */
@@ -19,11 +20,16 @@ enum client_action_trait {
     ACTION_TTL = 64,          /* it takes `ttl` */
     ACTION_CONDITIONAL = 128, /* what it writes or replies depends on what is there */
     ACTION_WALKS = 256,       /* it is about all keys, whichever one it names */
+    ACTION_SHOWS = 512,       /* it writes, and its reply is the value from before */
+    ACTION_ASKS_TTL = 1024,   /* its reply is a time */
+    ACTION_EXPIRE_IF = 2048,  /* it takes `expire_if` */
 
     ACTION_VALUE = ACTION_TEXT | ACTION_NUMBER,
     ACTION_MINTS = ACTION_VALUE | ACTION_DELETES,
     ACTION_WRITES = ACTION_MINTS | ACTION_ADDS | ACTION_DATES,
     ACTION_SETS_IF = ACTION_TEXT | ACTION_BLIND | ACTION_TTL | ACTION_CONDITIONAL,
+    ACTION_EXPIRES = ACTION_DATES | ACTION_TTL | ACTION_EXPIRE_IF,
+    ACTION_TTL_FORM = ACTION_TTL | ACTION_ASKS_TTL, /* it takes `ttl_form` */
 };
 
 /* X(enumerator, word, the command as stories name it, traits). Clients draw by this order, so rows
@@ -42,17 +48,20 @@ enum client_action_trait {
     X(RESET, reset, "SET", ACTION_NUMBER | ACTION_BLIND | ACTION_TTL)                              \
     X(INCR, incr, "INCRBY", ACTION_ADDS)                                                           \
     X(DECR, decr, "DECRBY", ACTION_ADDS)                                                           \
-    X(EXPIRE, expire, "PEXPIRE", ACTION_DATES | ACTION_TTL)                                        \
+    X(EXPIRE, expire, "PEXPIRE", ACTION_EXPIRES)                                                   \
     X(PERSIST, persist, "PERSIST", ACTION_DATES)                                                   \
-    X(PTTL, pttl, "PTTL", 0)                                                                       \
+    X(PTTL, pttl, "PTTL", ACTION_ASKS_TTL)                                                         \
     X(SETNX, setnx, "SET NX", ACTION_SETS_IF)                                                      \
     X(SETXX, setxx, "SET XX", ACTION_SETS_IF)                                                      \
-    X(GETSET, getset, "SET GET", ACTION_SETS_IF)                                                   \
-    X(GETDEL, getdel, "GETDEL", ACTION_DELETES | ACTION_BLIND | ACTION_CONDITIONAL)                \
+    X(GETSET, getset, "SET GET", ACTION_SETS_IF | ACTION_SHOWS)                                    \
+    X(GETDEL, getdel, "GETDEL", ACTION_DELETES | ACTION_BLIND | ACTION_CONDITIONAL | ACTION_SHOWS) \
     /* A transaction of incr and expire on one key. */                                             \
-    X(MULTI, multi, "MULTI", ACTION_ADDS | ACTION_DATES | ACTION_TTL)                              \
+    X(MULTI, multi, "MULTI", ACTION_ADDS | ACTION_EXPIRES)                                         \
     /* A transaction of reset on one key and incr on the next. The history has these two. */       \
-    X(BATCH, batch, "MULTI", ACTION_NUMBER | ACTION_ADDS | ACTION_TTL)
+    X(BATCH, batch, "MULTI", ACTION_NUMBER | ACTION_ADDS | ACTION_TTL)                             \
+    X(KEEPTTL, keepttl, "SET KEEPTTL", ACTION_TEXT | ACTION_BLIND | ACTION_CONDITIONAL)            \
+    X(GETEX, getex, "GETEX", ACTION_DATES | ACTION_TTL | ACTION_SHOWS)                             \
+    X(GETPERSIST, getpersist, "GETEX PERSIST", ACTION_DATES | ACTION_SHOWS)
 
 enum client_action {
 #define CLIENT_ACTION_ENUMERATOR(enumerator, word, command, traits) ACTION_##enumerator,
@@ -61,6 +70,25 @@ enum client_action {
         ACTION_COUNT,
     ACTION_FIRST_OF_TYPES = ACTION_RESET, /* the actions before it need no expiry or counters */
 };
+
+/* How a command spells its time. ANY stands only in scenarios: each operation draws one. */
+enum ttl_form { TTL_PX, TTL_EX, TTL_PXAT, TTL_EXAT, TTL_PSETEX, TTL_SETEX, TTL_ANY };
+
+struct ttl_spelling {
+    const char *option;    /* of SET, DSET and GETEX */
+    const char *set;       /* the command of a SET without other options; null: SET */
+    const char *expire;    /* the command that sets a deadline */
+    const char *ask;       /* the command that tells it */
+    uint64_t milliseconds; /* of its unit */
+    bool is_absolute;      /* a time of day, by the client's clock */
+};
+
+/* The option of EXPIRE. ANY is as above. */
+enum expire_if { EXPIRE_ALWAYS, EXPIRE_NX, EXPIRE_XX, EXPIRE_GT, EXPIRE_LT, EXPIRE_ANY };
+
+const struct ttl_spelling *ttl_spelling_of(enum ttl_form form);
+/* Null for EXPIRE_ALWAYS. */
+const char *expire_if_option(enum expire_if condition);
 
 /* Whether it has any of these traits. */
 bool action_is(enum client_action action, unsigned traits);

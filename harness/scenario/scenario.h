@@ -137,6 +137,8 @@ struct client_group {
     uint32_t mix[ACTION_COUNT]; /* weights */
     struct value_range value_size;
     struct value_range ttl; /* milliseconds; 0: values do not expire */
+    enum ttl_form ttl_form;
+    enum expire_if expire_if;
     enum context_policy context;
     uint8_t r, w, dw, pr, pw; /* 0: as the keyspace has it */
 };
@@ -152,6 +154,8 @@ struct scenario_operation {
     uint32_t by;         /* of an increment or decrement; 0: 1 */
     const char *reply;   /* expected_reply.h; null: any */
     enum client_action action;
+    enum ttl_form ttl_form;
+    enum expire_if expire_if;
     struct scenario_trigger when;
 };
 #define SCENARIO_OWN_NODE UINT32_MAX

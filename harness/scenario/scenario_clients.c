@@ -140,6 +140,10 @@ static void load_group(struct loader *loader, const struct client_file *file,
     load_when(loader, file, group);
     load_sizes(loader, file, group);
     loader_ttl(loader, file->ttl, &group->ttl);
+    group->ttl_form =
+        (enum ttl_form)loader_choice(loader, "ttl_form", file->ttl_form, TTL_FORM_WORDS, TTL_PX);
+    group->expire_if = (enum expire_if)loader_choice(loader, "expire_if", file->expire_if,
+                                                     EXPIRE_IF_WORDS, EXPIRE_ALWAYS);
     load_mix(loader, file->mix, group);
     load_read_after(loader, file, group);
     load_request(loader, file->request, group);

@@ -117,7 +117,7 @@ struct request_file {
 
 struct client_file {
     char *name, *nodes, *node, *rate, *start, *stop, *timeout, *key_prefix, *distribution,
-        *value_size, *context, *gaps, *ttl;
+        *value_size, *context, *gaps, *ttl, *ttl_form, *expire_if;
     uint32_t *count, *keys, *retries;
     bool *failover, *half_close;
     struct distribution_file *think_time, *read_after;
@@ -131,7 +131,7 @@ struct trigger_file {
 };
 
 struct operation_file {
-    char *at, *client, *node, *keys[ACTION_COUNT], *size, *ttl, *reply;
+    char *at, *client, *node, *keys[ACTION_COUNT], *size, *ttl, *ttl_form, *expire_if, *reply;
     uint32_t *by;
     struct trigger_file *when;
 };

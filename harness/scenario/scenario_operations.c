@@ -71,19 +71,30 @@ void loader_ttl(struct loader *loader, const char *text, struct value_range *mil
     *milliseconds = (struct value_range){range.low / MILLISECOND, range.high / MILLISECOND};
 }
 
+static void check_term(struct loader *loader, const char *key, const void *given,
+                       enum client_action action, unsigned traits) {
+    if (given != NULL && !action_is(action, traits))
+        loader_refuse(loader, key, "does not go with %s", ACTION_WORDS[action]);
+}
+
 /* After the action is known. */
 static void load_terms(struct loader *loader, const struct operation_file *file,
                        struct scenario_operation *to) {
+    const struct client_group *group = scenario_group_of(loader->scenario, to->client);
     struct value_range ttl;
     loader_ttl(loader, file->ttl, &ttl);
     to->ttl = ttl.low;
     if (ttl.low != ttl.high)
         loader_refuse(loader, "ttl", "is a range; an operation takes one duration");
-    if (file->ttl != NULL && !action_is(to->action, ACTION_TTL))
-        loader_refuse(loader, "ttl", "does not go with %s", ACTION_WORDS[to->action]);
+    check_term(loader, "ttl", file->ttl, to->action, ACTION_TTL);
+    to->ttl_form = (enum ttl_form)loader_choice(loader, "ttl_form", file->ttl_form, TTL_FORM_WORDS,
+                                                group->ttl_form);
+    check_term(loader, "ttl_form", file->ttl_form, to->action, ACTION_TTL_FORM);
+    to->expire_if = (enum expire_if)loader_choice(loader, "expire_if", file->expire_if,
+                                                  EXPIRE_IF_WORDS, group->expire_if);
+    check_term(loader, "expire_if", file->expire_if, to->action, ACTION_EXPIRE_IF);
     loader_number(loader, "by", file->by, 1, SCENARIO_BY_MAX, &to->by);
-    if (file->by != NULL && !action_is(to->action, ACTION_ADDS))
-        loader_refuse(loader, "by", "does not go with %s", ACTION_WORDS[to->action]);
+    check_term(loader, "by", file->by, to->action, ACTION_ADDS);
     to->reply = file->reply;
     if (file->reply != NULL && !expected_reply_is_valid(file->reply))
         loader_refuse(loader, "reply",

@@ -108,6 +108,8 @@ static void change_action(const struct variation *variation, struct tree *operat
     if (!shrink_has_value(operation))
         tree_set(operation, "size", NULL);
     tree_set(operation, "ttl", tree_text(model, "ttl"));
+    tree_set(operation, "ttl_form", tree_text(model, "ttl_form"));
+    tree_set(operation, "expire_if", tree_text(model, "expire_if"));
     tree_set(operation, "by", tree_text(model, "by"));
 }
 

@@ -68,6 +68,10 @@ static struct tree *write_operation(const struct scenario *scenario,
         tree_set_number(tree, "size", operation->value_size);
     if (operation->ttl > 0)
         tree_set_nanoseconds(tree, "ttl", duration_of_milliseconds(operation->ttl).nanoseconds);
+    if (operation->ttl_form != TTL_PX)
+        tree_set(tree, "ttl_form", TTL_FORM_WORDS[operation->ttl_form]);
+    if (operation->expire_if != EXPIRE_ALWAYS)
+        tree_set(tree, "expire_if", EXPIRE_IF_WORDS[operation->expire_if]);
     if (operation->by > 1)
         tree_set_number(tree, "by", operation->by);
     return tree;

@@ -56,15 +56,16 @@ static int end(void **state) {
     return 0;
 }
 
-static uint32_t ask(enum client_action action, int64_t amount, uint64_t ttl) {
-    struct write_request request = {.action = action,
-                                    .amount = amount,
-                                    .ttl = ttl,
-                                    .copies = 2,
-                                    .deletes = action_is(action, ACTION_DELETES),
-                                    .blind = action_is(action, ACTION_BLIND)};
+static uint32_t ask_for(struct write_request request) {
+    request.copies = 2;
+    request.deletes = action_is(request.action, ACTION_DELETES);
+    request.blind = action_is(request.action, ACTION_BLIND);
     pass(1);
     return history_begin_write(bench.history, &request, &(struct id_set){0}, now());
+}
+
+static uint32_t ask(enum client_action action, int64_t amount, uint64_t ttl) {
+    return ask_for((struct write_request){.action = action, .amount = amount, .ttl = ttl});
 }
 
 static void fail_as(uint32_t id, enum write_outcome outcome) {
@@ -196,6 +197,80 @@ static void a_value_has_the_deadline_that_was_asked_for(void **state) {
     assert_oracle_speaks(&bench.recorded, ORACLE_DEADLINES);
 }
 
+static uint32_t ask_until(enum client_action action, uint64_t deadline) {
+    return ask_for((struct write_request){
+        .action = action, .ttl = 1, .ttl_form = TTL_PXAT, .deadline = deadline});
+}
+
+static void set_until(uint64_t deadline) {
+    uint32_t id = ask_until(ACTION_SET, deadline);
+    store_value(id, deadline);
+    answer(id, (struct write_answer){0});
+}
+
+static void tell_ttl(enum ttl_form form, int64_t told) {
+    struct read_record read;
+    pass(1);
+    history_begin_read(bench.history, &read,
+                       &(struct read_request){.asks_ttl = true, .ttl_form = form}, now());
+    history_end_ttl_read(bench.history, &read, told, now());
+}
+
+static void a_time_of_day_is_stored_as_it_was_sent(void **state) {
+    (void)state;
+    store_value(ask_until(ACTION_SET, EPOCH + 9000), EPOCH + 9001);
+    assert_oracle_speaks(&bench.recorded, ORACLE_DEADLINES);
+}
+
+static void a_time_of_day_deletes_only_when_it_has_passed(void **state) {
+    (void)state;
+    set_until(EPOCH + 9000);
+    answer(ask_until(ACTION_EXPIRE, EPOCH + 8000), (struct write_answer){0});
+    recorded_finish(&bench.recorded, 0, NULL, 0);
+    assert_oracle_speaks(&bench.recorded, ORACLE_LOST_WRITES);
+    bench.history->verdict.failed = false;
+    answer(ask_until(ACTION_EXPIRE, EPOCH + 1000), (struct write_answer){0});
+    recorded_finish(&bench.recorded, 0, NULL, 0);
+    assert_oracle_silent(&bench.recorded);
+}
+
+static void keepttl_invents_no_deadline(void **state) {
+    (void)state;
+    store_value(ask(ACTION_KEEPTTL, 0, 0), EPOCH + 9000);
+    assert_oracle_speaks(&bench.recorded, ORACLE_DEADLINES);
+}
+
+static void keepttl_drops_no_deadline(void **state) {
+    (void)state;
+    set_until(EPOCH + 9000);
+    answer(ask(ACTION_KEEPTTL, 0, 0), (struct write_answer){0});
+    tell_ttl(TTL_PXAT, EPOCH + 9000);
+    assert_oracle_silent(&bench.recorded);
+    tell_ttl(TTL_PXAT, -1);
+    assert_oracle_speaks(&bench.recorded, ORACLE_REDIS_MODEL);
+}
+
+static void a_told_time_fits_a_deadline_also_after_a_write_in_doubt(void **state) {
+    (void)state;
+    set_until(EPOCH + 9600);
+    fail_as(ask(ACTION_SET, 0, 0), WRITE_IN_DOUBT);
+    tell_ttl(TTL_EXAT, EPOCH / 1000 + 10);
+    tell_ttl(TTL_EX, 8);
+    assert_oracle_silent(&bench.recorded);
+    tell_ttl(TTL_EX, 7);
+    assert_oracle_speaks(&bench.recorded, ORACLE_DEADLINES);
+}
+
+static void expire_obeys_its_condition(void **state) {
+    (void)state;
+    struct write_request shorter = {.action = ACTION_EXPIRE, .ttl = 100, .expire_if = EXPIRE_GT};
+    set_until(EPOCH + 9000);
+    answer(ask_for(shorter), (struct write_answer){.is_declined = true});
+    assert_oracle_silent(&bench.recorded);
+    answer(ask_for(shorter), (struct write_answer){0});
+    assert_oracle_speaks(&bench.recorded, ORACLE_REDIS_MODEL);
+}
+
 static void a_merge_keeps_the_deadline_of_the_updates_that_it_keeps(void **state) {
     (void)state;
     store_counter(1, 5, EPOCH + 9000);
@@ -300,6 +375,8 @@ static void terms_that_make_no_sense_are_refused(void **state) {
     (void)state;
     scenario_text_assert_refused(WITH("get: k0, ttl: 1s"), "", "does not go with get");
     scenario_text_assert_refused(WITH("set: k0, by: 2"), "", "does not go with set");
+    scenario_text_assert_refused(WITH("get: k0, ttl_form: ex"), "", "does not go with get");
+    scenario_text_assert_refused(WITH("getex: k0, expire_if: gt"), "", "does not go with getex");
     scenario_text_assert_refused(WITH("set: k0, ttl: 0"), "", "is below 1ms");
     scenario_text_assert_refused(WITH("set: k0, ttl: 1s..2s"), "", "is a range");
     scenario_text_assert_refused(WITH("set: k0, reply: OK"), "", "is none of ok, no");
@@ -316,6 +393,12 @@ int main(void) {
         TEST(half_a_transaction_is_noticed),
         TEST(a_deleted_counter_stays_away),
         TEST(a_value_has_the_deadline_that_was_asked_for),
+        TEST(a_time_of_day_is_stored_as_it_was_sent),
+        TEST(a_time_of_day_deletes_only_when_it_has_passed),
+        TEST(keepttl_invents_no_deadline),
+        TEST(keepttl_drops_no_deadline),
+        TEST(a_told_time_fits_a_deadline_also_after_a_write_in_doubt),
+        TEST(expire_obeys_its_condition),
         TEST(a_merge_keeps_the_deadline_of_the_updates_that_it_keeps),
         TEST(a_value_shows_until_its_deadline),
         TEST(a_value_may_be_gone_only_when_it_has_expired),

@@ -109,10 +109,11 @@ CHANGES = """
 - [disks.entry, measured.disks.0, {measured: *measured}, {write_latency: {low: 2ms}, sync_latency: {low: 3ms}}]
 - [mix, clients.0.mix, {}, {get: 2, read: 1, put: 1, delete: 2, set: 1, remove: 1, merge: 2,
     reset: 1, incr: 1, decr: 1, expire: 1, persist: 1, pttl: 1, setnx: 1, setxx: 1, getset: 1, getdel: 1, multi: 1, batch: 1,
-    scan: 1, keys: 1, flush: 1}]
+    scan: 1, keys: 1, flush: 1, keepttl: 1, getex: 1, getpersist: 1}]
 - [clients.entry, clients.0, {}, {nodes: n1 n2, node: any, rate: 50, start: 1s, stop: 3s, timeout: 20ms, key_prefix: q,
     distribution: zipf, value_size: 60, context: none, count: 2, keys: 3, retries: 5, failover: false, gaps: even,
     ttl: 1s, half_close: true, read_after: {low: 5ms}, mix: {put: 1}, request: {r: 1}}]
+- [clients.entry, clients.0, {clients: [{mix: {expire: 1}}]}, {ttl_form: pxat, expire_if: gt}]
 - [clients.entry, clients.0, {clients: [{}]}, {think_time: {low: 20ms}}]
 - [request, clients.0.request, {}, {r: 1, w: 3, dw: 2, pr: 2, pw: 2}]
 - [faults.entry, faults.0, {<<: *much, faults: [{at: 3s, kind: bit_rot, nodes: n1, files: table, bits: 9000}]}, {files: log, bits: 9}]
@@ -120,6 +121,7 @@ CHANGES = """
 - [operations.entry, operations.0, {operations: [{at: 1s, client: plain1, set: p1, node: n1, size: 100}]},
     {at: 2s, client: plain2, node: n4, set: p2, size: 200, ttl: 1s}]
 - [operations.entry, operations.0, {operations: [{at: 1s, client: plain1, incr: p1}]}, {by: 2}]
+- [operations.entry, operations.0, {operations: [{at: 1s, client: plain1, expire: p1}]}, {ttl_form: pxat, expire_if: gt}]
 - [operations.entry, operations.0, {operations: [{at: 1s, client: plain1, get: p1}]}, {get: p2, when: {mark: restarted}}]
 - [when, faults.0.when, {faults: [{at: 1s, for: 1s, kind: pause, nodes: marked, when: {mark: write_minted}}]},
     {mark: session_begun, node: "n4 n5", occurrence: 9, delay: 1ms}]
@@ -207,7 +209,7 @@ def keys_of_schema():
 
 changes = yaml.safe_load(CHANGES)
 changes += [["operations.entry", "operations.0", {"operations": [{"at": "1s", "client": "plain1", action: "p1"}]}, {action: "p2"}]
-            for action in "reset incr decr expire persist pttl setnx setxx getset getdel multi batch".split()]
+            for action in "reset incr decr expire persist pttl setnx setxx getset getdel multi batch keepttl getex getpersist".split()]
 # A walk ignores the key that it names, so it is compared with a get of that key.
 walks = [("operations.entry", action, *(changed({"operations": [{"at": "1s", "client": "plain1", word: "p1"}]})
                                         for word in ("get", action))) for action in ("scan", "keys", "flush")]

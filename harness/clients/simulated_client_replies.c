@@ -1,0 +1,269 @@
+/* How a request ends, by a reply or without one, and what the history is told of that. */
+#include "harness/clients/simulated_client_internal.h"
+
+#include "harness/clients/reply_reader.h"
+#include "harness/judge/oracle.h"
+#include "harness/judge/oracle_updates.h"
+
+#include <stdio.h>
+
+static bool add_value(struct client *client, struct bytes value) {
+    if (!shown_of_value(client->history, client->key, value, &client->shown)) {
+        history_saw_phantom(client->history, client->key, value, client_now(client));
+        return false;
+    }
+    oracle_check_shown(client->history, &client->read, &client->shown, client_now(client));
+    return client->shown.write == 0 || id_set_add(&client->ids, client->shown.write);
+}
+
+/* DGET: [context, value...]; GET: a value or nothing. False when the reply is none of these. */
+static bool decode_read(struct client *client, struct bytes bytes, struct bytes *context) {
+    struct reply_reader reader = {.bytes = bytes};
+    struct reply reply;
+    client->ids.count = 0;
+    client->shown = (struct shown){0};
+    if (reply_next(&reader, &reply) != REPLY_WHOLE)
+        return false;
+    if (reply.kind == REPLY_NULL)
+        return true;
+    if (reply.kind == REPLY_BULK)
+        return add_value(client, reply.text);
+    if (reply.kind != REPLY_ARRAY || reply.integer < 1)
+        return false;
+    for (int64_t i = 0, count = reply.integer; i < count; i++) {
+        if (reply_next(&reader, &reply) != REPLY_WHOLE || reply.kind != REPLY_BULK)
+            return false;
+        if (i == 0)
+            *context = reply.text;
+        else if (!add_value(client, reply.text))
+            return false;
+    }
+    return true;
+}
+
+static void remember(struct client *client, struct bytes context, const struct id_set *seen) {
+    if (client->group->context != CONTEXT_LAST)
+        return;
+    struct known_context *known = client_known(client, client->key);
+    buffer_clear(&known->context);
+    buffer_append(&known->context, context);
+    known->given_at = context.size == 0 ? 0 : client_now(client).nanoseconds;
+    id_set_copy(&known->seen, seen);
+}
+
+static bool reply_begins_with(struct bytes reply, const char *text) {
+    return bytes_start_with(reply, bytes_of_text(text));
+}
+
+/* The key has siblings, and its keyspace answers GET with an error then. This is an answer, too. */
+static bool says_siblings(struct bytes reply) {
+    return reply_begins_with(reply, "-SIBLINGS");
+}
+
+/* The keyspace may have got fewer replicas than the client names. */
+static bool wishes_too_much(struct bytes reply) {
+    return reply_begins_with(reply, "-ERR the option");
+}
+
+/* The command itself is at fault: no cluster would carry it out. */
+static bool is_refusal(struct bytes reply) {
+    return reply_begins_with(reply, "-REFUSED") || reply_begins_with(reply, "-EXECABORT");
+}
+
+/* Without the end of the line. */
+static struct bytes sentence_of(struct bytes reply) {
+    return bytes_slice(reply, 0, reply.size < 2 ? reply.size : reply.size - 2);
+}
+
+/* The code of an error; `error` where no answer came. */
+static void sum_up_failure(struct client *client, struct bytes why) {
+    int size = 0;
+    while ((size_t)size + 1 < why.size && why.data[size + 1] != ' ')
+        size++;
+    if (why.data[0] == '-')
+        (void)snprintf(client->answer, sizeof client->answer, "%.*s", size,
+                       (const char *)why.data + 1);
+    else
+        (void)snprintf(client->answer, sizeof client->answer, "error");
+}
+
+/* Tells the oracle of availability about a request that failed: a write, or with id 0 a read. A
+ * connection from before a fault may have been dead since, and nobody knows before a request goes
+ * unanswered on it. */
+static void note_failure(struct client *client, uint64_t begun, uint32_t id, struct bytes why) {
+    const struct write_record *write = &client->history->writes[id];
+    bool writes = id != 0;
+    bool was_answered = why.data[0] == '-';
+    operation_log_explain(client->history->log, client->setup->client, why);
+    sum_up_failure(client, why);
+    if (wishes_too_much(why) || reply_begins_with(why, "-UPGRADE") || (writes && is_refusal(why)))
+        return;
+    if (!was_answered && client->phase != CLIENT_CONNECTING &&
+        client->links[client->node].connected.nanoseconds < client->history->calm_since)
+        return;
+    struct failed_request failed = {
+        .begun = begun,
+        .client = client->setup->client,
+        .key = writes ? write->key : client->key,
+        .node = client->setup->nodes[client->node],
+        .writes = writes,
+        .is_update = write->is_update,
+        .is_conditional = action_is(write->action, ACTION_CONDITIONAL) || write->as_delete != 0,
+        .is_unanswered = !was_answered && client->phase != CLIENT_CONNECTING,
+        .why = why};
+    oracle_check_failure(client->history, &failed, client_now(client));
+}
+
+static bool take_read(struct client *client, struct bytes reply, struct effects *effects,
+                      bool *failed) {
+    struct bytes context = {0};
+    if (says_siblings(reply)) {
+        history_end_read_unseen(client->history, &client->read, client_now(client));
+        operation_log_explain(client->history->log, client->setup->client, sentence_of(reply));
+        sum_up_failure(client, sentence_of(reply));
+        return true;
+    }
+    if (reply.data[0] == '-') {
+        history_read_failed(client->history, &client->read, client_now(client));
+        note_failure(client, client->read.begun, 0, sentence_of(reply));
+        *failed = true;
+        return true;
+    }
+    if (client->action == ACTION_PTTL) {
+        client_take_ttl(client, reply);
+        return true;
+    }
+    if (!decode_read(client, reply, &context)) {
+        history_end_read_unseen(client->history, &client->read, client_now(client));
+        operation_log_explain(client->history->log, client->setup->client,
+                              bytes_of_text("what came is no reply to it"));
+        history_fail(client->history, ORACLE_PHANTOM_VALUES, client_now(client),
+                     "a read was answered with what is no reply to it");
+        return true;
+    }
+    history_end_read(client->history, &client->read, &client->ids, client_now(client));
+    client_sum_up(client, &client->shown);
+    if (client->shown.is_number)
+        operation_log_note_reply(client->history->log, client->setup->client, client->answer);
+    if (client->action == ACTION_GET)
+        oracle_model_read(client->history, &client->read, &client->shown, client_now(client));
+    else
+        remember(client, context, &client->ids);
+    bool merges = client->action == ACTION_MERGE && client->ids.count > 1;
+    if (!merges && client->action != ACTION_PUT && client->action != ACTION_DELETE)
+        return true;
+    id_set_copy(&client->seen, &client->ids);
+    buffer_clear(&client->context);
+    buffer_append(&client->context, context);
+    client->context_at = context.size == 0 ? 0 : client_now(client).nanoseconds;
+    client_send_write(client, effects);
+    return false;
+}
+
+enum write_outcome client_outcome_of(struct bytes reply) {
+    static const char *const NOTHING_WRITTEN[] = {"-REFUSED", "-UNAVAILABLE", "-BUSY",
+                                                  "-FULL",    "-BADCONTEXT",  "-SIBLINGS",
+                                                  "-UPGRADE", "-EXECABORT"};
+    for (size_t i = 0; i < sizeof NOTHING_WRITTEN / sizeof NOTHING_WRITTEN[0]; i++) {
+        if (reply_begins_with(reply, NOTHING_WRITTEN[i]))
+            return WRITE_NOT_WRITTEN;
+    }
+    return WRITE_IN_DOUBT;
+}
+
+void client_fail_write(struct client *client, uint32_t id, struct bytes error) {
+    history_end_write(client->history, id, client_outcome_of(error), client_now(client));
+    note_failure(client, client->history->writes[id].begun, id, error);
+}
+
+static void take_write(struct client *client, struct bytes reply, bool *failed) {
+    *failed = reply.data[0] == '-';
+    (void)snprintf(client->answer, sizeof client->answer, "ok");
+    if (*failed)
+        client_fail_write(client, client->write, sentence_of(reply));
+    else
+        history_end_write(client->history, client->write, WRITE_ACKNOWLEDGED, client_now(client));
+    struct reply_reader reader = {.bytes = reply};
+    struct reply parsed;
+    if (*failed || !client_writes_causally(client->action) ||
+        reply_next(&reader, &parsed) != REPLY_WHOLE || parsed.kind != REPLY_BULK)
+        return;
+    /* The new context covers the write too, unless no context could say that without claiming what
+     * the client has not seen: then it comes back as it was. */
+    bool covers_write = !bytes_equal(parsed.text, buffer_bytes(&client->context));
+    /* The history knows what the write itself had seen. */
+    bool shows = covers_write && !action_is(client->action, ACTION_DELETES);
+    if (parsed.text.size == 0 || shows)
+        client->seen.count = 0;
+    if (parsed.text.size > 0 && shows)
+        (void)id_set_add(&client->seen, client->write);
+    remember(client, parsed.text, &client->seen);
+}
+
+bool client_take_reply(struct client *client, struct bytes reply, struct effects *effects,
+                       bool *failed) {
+    *failed = false;
+    if (action_is(client->action, ACTION_WALKS))
+        return client_take_walk(client, reply, effects, failed);
+    if (client->phase == CLIENT_READING)
+        return take_read(client, reply, effects, failed);
+    if (client->action >= ACTION_FIRST_OF_TYPES)
+        return client_take_update(client, reply, failed);
+    take_write(client, reply, failed);
+    return true;
+}
+
+/* Until the node hears that its client has gone, it treats the write as one whose client waits. */
+void client_note_departure(struct client *client, uint32_t id) {
+    uint32_t node = client->setup->nodes[client->node];
+    struct link_id link = client->links[client->node].beyond;
+    if (world_knows_link(client->setup->world, node, link))
+        history_note_departure(client->history, id, node, link);
+}
+
+/* A machine that loses its power closes nothing, so its clients learn of that only by their next
+ * request. No node ever sees that request. */
+static struct bytes explain_silence(struct client *client, uint64_t begun) {
+    uint64_t lost_at = client->history->power_lost_at[client->setup->nodes[client->node]];
+    if (lost_at <= client->links[client->node].connected.nanoseconds || lost_at > begun)
+        return bytes_of_text("no answer came");
+    history_count(client->history, client->setup->client, FIGURE_REQUESTS_ON_DEAD_CONNECTIONS, 1);
+    return bytes_of_text("its connection had died when the node lost power");
+}
+
+/* An update in doubt stays adrift: its owner may apply it whatever the client's node has heard. */
+static void give_up_write(struct client *client, uint32_t id) {
+    const struct write_record *write = &client->history->writes[id];
+    history_end_write(client->history, id, WRITE_IN_DOUBT, client_now(client));
+    if (!write->is_update)
+        client_note_departure(client, id);
+    note_failure(client, write->begun, id, explain_silence(client, write->begun));
+}
+
+void client_give_up(struct client *client) {
+    struct instant now = client_now(client);
+    struct history *history = client->history;
+    bool was_sent = client->phase == CLIENT_READING || client->phase == CLIENT_WRITING;
+    if (was_sent && action_is(client->action, ACTION_WALKS)) {
+        client_give_up_walk(client);
+        return;
+    }
+    switch (client->phase) {
+    case CLIENT_IDLE:
+        return;
+    case CLIENT_CONNECTING:
+        client_begin_read(client);
+        history_read_failed(history, &client->read, now);
+        note_failure(client, now.nanoseconds, 0, bytes_of_text("no connection was made"));
+        return;
+    case CLIENT_READING:
+        history_read_failed(history, &client->read, now);
+        note_failure(client, client->read.begun, 0, explain_silence(client, client->read.begun));
+        return;
+    case CLIENT_WRITING:
+        if (client->second_write != 0)
+            give_up_write(client, client->second_write);
+        give_up_write(client, client->write);
+        return;
+    }
+}

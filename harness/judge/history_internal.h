@@ -1,0 +1,17 @@
+/* history_internal: what history.c, history_writes.c and history_reads.c share. */
+#ifndef DUNLIN_HARNESS_HISTORY_INTERNAL_H
+#define DUNLIN_HARNESS_HISTORY_INTERNAL_H
+
+#include "harness/judge/history.h"
+
+void history_count_attempt(struct history *history, uint32_t client, bool writes, bool failed);
+/* The place of this client and key. Another pair may have it. */
+struct session_record *history_session_of(const struct history *history, uint32_t client,
+                                          uint32_t key);
+/* The entry of this client and key. When another pair had it, it is emptied. */
+struct session_record *history_claim_session(struct history *history, uint32_t client,
+                                             uint32_t key);
+/* From now on a regular read must meet this write. */
+void history_join_frontier(struct history *history, uint32_t id);
+
+#endif

@@ -1,0 +1,124 @@
+/* The history is told of reads, and of the values that they show. */
+#include "harness/judge/history_internal.h"
+
+#include "engine/base/text.h"
+#include "harness/judge/oracle.h"
+#include "harness/judge/oracle_updates.h"
+
+void history_begin_read(const struct history *history, struct read_record *read,
+                        const struct read_request *request, struct instant now) {
+    const struct key_record *record = &history->keys[request->key];
+    const struct session_record *session =
+        history_session_of(history, request->client, request->key);
+    bool own = session->client_and_one == request->client + 1 && session->key == request->key;
+    read->begun = now.nanoseconds;
+    read->client = request->client;
+    read->key = request->key;
+    read->node = request->node;
+    read->unasked = request->unasked;
+    read->one_winner = request->one_winner;
+    read->ttl_form = request->ttl_form;
+    read->frontier_count = record->frontier_count;
+    memcpy(read->frontier, record->frontier, record->frontier_count * sizeof record->frontier[0]);
+    read->own_write = own ? session->last_write : 0;
+    read->read_count = own ? session->read_count : 0;
+    memcpy(read->reads, session->reads, sizeof read->reads);
+    operation_log_begin(history->log,
+                        &(struct logged_operation){.begun = now.nanoseconds,
+                                                   .client = request->client,
+                                                   .key = request->key,
+                                                   .node = request->node,
+                                                   .one_winner = request->one_winner,
+                                                   .asks_ttl = request->asks_ttl,
+                                                   .ttl_form = (uint8_t)request->ttl_form});
+}
+
+void history_read_failed(struct history *history, const struct read_record *read,
+                         struct instant now) {
+    operation_log_end(history->log, read->client, OPERATION_FAILED, NULL, now);
+    history_count_attempt(history, read->client, false, true);
+    history_count(history, read->client, FIGURE_READS_FAILED, 1);
+}
+
+void history_end_read_unseen(struct history *history, const struct read_record *read,
+                             struct instant now) {
+    operation_log_end(history->log, read->client, OPERATION_FAILED, NULL, now);
+    history_count_attempt(history, read->client, false, false);
+    history_count(history, read->client, FIGURE_READS, 1);
+}
+
+void history_end_ttl_read(struct history *history, const struct read_record *read, int64_t ttl,
+                          struct instant now) {
+    operation_log_end(history->log, read->client, OPERATION_DONE, NULL, now);
+    history_count_attempt(history, read->client, false, false);
+    history_count(history, read->client, FIGURE_READS, 1);
+    histogram_add(&history->read_latency[history->client_group[read->client]],
+                  now.nanoseconds - read->begun);
+    oracle_check_told(history, read, ttl, now);
+    oracle_model_ttl(history, read, ttl, now);
+}
+
+static void remember_read(struct history *history, const struct read_record *read,
+                          const struct id_set *ids) {
+    struct session_record *session = history_claim_session(history, read->client, read->key);
+    uint32_t room = sizeof session->reads / sizeof session->reads[0];
+    session->read_count = ids->count < room ? ids->count : room;
+    memcpy(session->reads, ids->ids, session->read_count * sizeof ids->ids[0]);
+}
+
+void history_end_read(struct history *history, const struct read_record *read,
+                      const struct id_set *ids, struct instant now) {
+    operation_log_end(history->log, read->client, OPERATION_DONE, ids, now);
+    history_count_attempt(history, read->client, false, false);
+    history_count(history, read->client, FIGURE_READS, 1);
+    histogram_add(&history->read_latency[history->client_group[read->client]],
+                  now.nanoseconds - read->begun);
+    if (!history_admit(history, read->key, ids, now))
+        return;
+    history_raise(history, read->client, FIGURE_SIBLINGS_MAX, ids->count);
+    oracle_check_read(history, read, ids, now);
+    remember_read(history, read, ids);
+    /* Strict reads repair before they answer, so a read must not miss what an earlier one has
+     * shown. */
+    if (history->reads_stay && !read->one_winner) {
+        for (uint32_t i = 0; i < ids->count; i++)
+            history_join_frontier(history, ids->ids[i]);
+    }
+}
+
+void history_saw_phantom(struct history *history, uint32_t key, struct bytes value,
+                         struct instant now) {
+    struct buffer shown = {0};
+    history_key_text(history, key, &shown);
+    text_append(&shown, ": '");
+    text_append_quoted(&shown, value, 60);
+    history_fail(history, ORACLE_PHANTOM_VALUES, now,
+                 "nobody wrote the value that came back for %.*s'", (int)shown.size,
+                 (const char *)shown.data);
+    buffer_deinit(&shown);
+}
+
+bool history_admit(struct history *history, uint32_t key, const struct id_set *ids,
+                   struct instant now) {
+    for (uint32_t i = 0; i < ids->count; i++) {
+        uint32_t id = ids->ids[i];
+        struct write_record *write = id < history->write_count ? &history->writes[id] : NULL;
+        if (id == 0 || write == NULL || write->key != key ||
+            !action_is(write->action, ACTION_VALUE)) {
+            history_fail(history, ORACLE_PHANTOM_VALUES, now,
+                         "write #%u came back for key %u, and no such write was ever issued", id,
+                         key);
+            return false;
+        }
+        if (write->outcome == WRITE_NOT_WRITTEN) {
+            history_fail(history, ORACLE_PHANTOM_VALUES, now,
+                         "write #%u to key %u is there although its client was told that nothing "
+                         "was written",
+                         id, key);
+            return false;
+        }
+        if (write->visible > now.nanoseconds)
+            write->visible = now.nanoseconds;
+    }
+    return true;
+}
