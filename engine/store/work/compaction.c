@@ -169,9 +169,13 @@ static bool feed(struct compaction *compaction, uint64_t *bytes) {
     return true;
 }
 
-/* Entries of level 0 cease to be told from older ones by their run. */
+/* Entries of level 0 cease to be told from older ones by their run. Below level 0, a run says only
+ * when its entries were last compacted. */
 static void note_answer(struct store *store) {
-    const struct merge *merge = &store->work->compaction.merge;
+    const struct compaction *compaction = &store->work->compaction;
+    const struct merge *merge = &compaction->merge;
+    if (compaction->lower_count > 0 && merge->current == &merge->sources[merge->count - 1])
+        return;
     const struct table_file *file = run_cursor_table(&merge->current->run);
     quarantine_answer(store, merge->key, file->run);
 }

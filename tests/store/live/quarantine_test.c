@@ -79,6 +79,31 @@ static void what_is_written_after_a_loss_can_be_read_at_every_level(void **state
     assert_int_equal(lossy_host_corrupt(), 0);
 }
 
+/* A compaction writes the older values into tables that are newer than the damage. */
+static void older_values_stay_in_quarantine_through_compactions(void **state) {
+    (void)state;
+    lossy_host_write_all();
+    lossy_host_reopen();
+    /* Until the newest values lie in level 0, above older ones. */
+    do {
+        for (uint32_t key = 0; key < LOSSY_KEYS / 3; key++)
+            lossy_host_write(key);
+        lossy_host_reopen();
+    } while (lossy_host.store->live->version->levels[0].count == 0);
+    lost_block_of(14); /* not in the first block, which the start has put into the cache */
+    struct bytes older;
+    assert_int_equal(store_host_get(&lossy_host, 14, &older), STORE_CORRUPT);
+    assert_true(older.size > 0);
+    for (uint32_t round = 0; round < 100; round++) {
+        for (uint32_t key = 0; key < LOSSY_KEYS; key += 3)
+            lossy_host_write(key);
+        assert_true(lossy_host_corrupt() > 0);
+    }
+    struct store_figures figures;
+    store_figures(lossy_host.store, &figures);
+    assert_true(figures.compactions > 3);
+}
+
 /* What was written between two losses is younger than the first, and not than the second. */
 static void of_several_losses_the_last_decides(void **state) {
     (void)state;
@@ -281,6 +306,8 @@ int main(void) {
         cmocka_unit_test_setup_teardown(what_is_written_after_a_loss_can_be_read, lossy_host_open,
                                         lossy_host_close),
         cmocka_unit_test_setup_teardown(what_is_written_after_a_loss_can_be_read_at_every_level,
+                                        lossy_host_open, lossy_host_close),
+        cmocka_unit_test_setup_teardown(older_values_stay_in_quarantine_through_compactions,
                                         lossy_host_open, lossy_host_close),
         cmocka_unit_test_setup_teardown(of_several_losses_the_last_decides, lossy_host_open,
                                         lossy_host_close),
