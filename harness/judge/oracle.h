@@ -88,6 +88,10 @@ struct replica_samples *replica_samples_create(uint32_t node_count, uint32_t key
 void replica_samples_destroy(struct replica_samples *samples);
 /* The node's disk or process has lost something. So it need no longer hold what it held before. */
 void replica_samples_forget(struct replica_samples *samples, uint32_t node, struct instant now);
+/* The node has found damage, which its cache may have hidden until now. What it gets back from its
+ * peers may be older. A node that is alone must refuse a lost key until that is written again. */
+void replica_samples_note_damage(struct replica_samples *samples, uint32_t node, bool is_alone,
+                                 struct instant now);
 /* A read says that the key is not there. This is wrong when so many of its owners were seen to hold
  * a value, which no client has deleted and they have not lost since, that the read must have asked
  * one of them. */

@@ -18,6 +18,7 @@ struct replica_samples {
     uint32_t node_count, key_count;
     uint32_t *epochs;   /* per node; a loss begins a new one */
     uint64_t *since;    /* per node: when it began */
+    uint64_t *damaged;  /* per node: when it last found damage */
     struct id_map held; /* from (node, key) to struct sample */
 };
 
@@ -28,7 +29,8 @@ struct replica_samples *replica_samples_create(uint32_t node_count, uint32_t key
     samples->key_count = key_count;
     samples->epochs = calloc(node_count, sizeof *samples->epochs);
     samples->since = calloc(node_count, sizeof *samples->since);
-    CHECK(samples->epochs != NULL && samples->since != NULL);
+    samples->damaged = calloc(node_count, sizeof *samples->damaged);
+    CHECK(samples->epochs != NULL && samples->since != NULL && samples->damaged != NULL);
     return samples;
 }
 
@@ -42,6 +44,7 @@ void replica_samples_destroy(struct replica_samples *samples) {
     id_map_deinit(&samples->held);
     free(samples->epochs);
     free(samples->since);
+    free(samples->damaged);
     free(samples);
 }
 
@@ -49,6 +52,13 @@ void replica_samples_forget(struct replica_samples *samples, uint32_t node, stru
     CHECK(node < samples->node_count);
     samples->epochs[node]++;
     samples->since[node] = now.nanoseconds;
+}
+
+void replica_samples_note_damage(struct replica_samples *samples, uint32_t node, bool is_alone,
+                                 struct instant now) {
+    samples->damaged[node] = now.nanoseconds;
+    if (!is_alone)
+        replica_samples_forget(samples, node, now);
 }
 
 static struct sample *sample_of(struct replica_samples *samples, uint32_t node, uint32_t key) {
@@ -91,6 +101,15 @@ static bool is_known_superseded(struct history *history, uint32_t id, const stru
     return false;
 }
 
+static bool is_written_after(const struct history *history, uint32_t id) {
+    const struct key_record *key = &history->keys[history->writes[id].key];
+    for (uint32_t other = key->last_write; other > id; other = history->writes[other].previous) {
+        if (history->writes[other].outcome != WRITE_NOT_WRITTEN)
+            return true;
+    }
+    return false;
+}
+
 static void report_loss(struct history *history, uint32_t node, uint32_t id,
                         const struct id_set *live, struct instant now) {
     struct buffer name = {0}, present = {0};
@@ -126,7 +145,8 @@ void oracle_check_sample(struct history *history, struct replica_samples *sample
         return;
     for (uint32_t i = 0; sample->epoch == samples->epochs[node] && i < sample->count; i++) {
         if (history_is_covered(history, sample->ids[i], &state->live, now) ||
-            is_known_superseded(history, sample->ids[i], &state->live, now))
+            is_known_superseded(history, sample->ids[i], &state->live, now) ||
+            (sample->at <= samples->damaged[node] && is_written_after(history, sample->ids[i])))
             continue;
         report_loss(history, node, sample->ids[i], &state->live, now);
     }

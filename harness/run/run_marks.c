@@ -1,5 +1,6 @@
 /* What a run makes of the marks that its nodes pass, and of the states that its cluster is in. It
  * only looks, so the run and its hash stay the same. */
+#include "engine/node/core/members.h"
 #include "harness/clients/written_value.h"
 #include "harness/judge/oracle.h"
 #include "harness/run/cluster_state.h"
@@ -86,6 +87,9 @@ static void take_hit(struct run *run, uint32_t host, const struct mark_hit *hit)
     run_end_waits(run, hit->mark, host);
     if (hit->mark == MARK_WRITE_REPEATED)
         oracle_note_repeat(run->history, written_value_claimed_id(hit->value));
+    if (hit->mark == MARK_DAMAGE_NOTICED)
+        replica_samples_note_damage(run->samples, host, members_count(run->nodes[host].node) == 1,
+                                    now);
     if (marks->watch != NULL)
         marks->watch(marks->watch_context, now, host, hit);
 }

@@ -89,8 +89,7 @@ static enum store_status visit_entry(struct node *node, struct bytes name, uint6
         return remove_stale_entry(node, name);
     struct placement place = placement_of(node, entry.key);
     struct bytes found = {0};
-    enum store_status status =
-        replica_get(node, replica_entry(node->replica, &place, 0, entry.key), waiter, &found);
+    enum store_status status = replica_get_to_collect(node, &place, entry.key, waiter, &found);
     if (status != STORE_OK && status != STORE_ABSENT)
         return status;
     struct object object;

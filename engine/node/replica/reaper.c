@@ -205,8 +205,9 @@ static enum store_status bury(struct node *node, const struct entry_key *grave,
     buffer_clear(&reaper->entry);
     entry_key_encode(&data, &reaper->entry);
     struct bytes found = {0};
+    struct placement place = placement_of(node, grave->key);
     enum store_status status =
-        replica_get(node, buffer_bytes(&reaper->entry), waiter_of(&node->replica->reaper), &found);
+        replica_get_to_collect(node, &place, grave->key, waiter_of(reaper), &found);
     if (status != STORE_OK && status != STORE_ABSENT)
         return status;
     struct store_batch batch = {0};

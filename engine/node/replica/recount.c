@@ -92,12 +92,23 @@ static enum store_status rewrite(struct node *node, struct bytes entry, struct b
     return status;
 }
 
+/* A newer value may be lost, and no replica gives it back. A rewrite would end the quarantine. */
+static bool is_beyond_repair(const struct node *node, struct bytes entry, struct bytes key) {
+    struct store_damage damage = {0};
+    while (store_next_damage(node->store, damage.id, &damage)) {
+        if (bytes_compare(damage.from, entry) <= 0 &&
+            (damage.to.size == 0 || bytes_compare(entry, damage.to) <= 0))
+            return placement_of(node, key).n == 1;
+    }
+    return false;
+}
+
 static enum store_status count_object(struct node *node, struct bytes entry,
                                       const struct entry_key *key, const struct object *object,
                                       uint8_t format) {
     /* Encoded before anything is written: the object's values are borrowed from the store. */
     struct buffer converted = {0};
-    if (format != OBJECT_VERSION)
+    if (format != OBJECT_VERSION && !is_beyond_repair(node, entry, key->key))
         object_encode(object, &converted);
     enum store_status status = reaper_dig_again(node, key->key, object);
     if (status == STORE_OK && converted.size > 0)

@@ -284,6 +284,11 @@ MUST_USE enum store_status replica_store_collect(struct node *node, const struct
  * nothing. Never STORE_CORRUPT. */
 MUST_USE enum store_status replica_get(struct node *node, struct bytes entry, uint64_t waiter,
                                        struct bytes *value);
+/* The same for GC and expiry. A key that may be lost and has no other replica counts as absent, so
+ * that they leave it alone: to store or remove what older sources have would end its quarantine. */
+MUST_USE enum store_status replica_get_to_collect(struct node *node, const struct placement *place,
+                                                  struct bytes key, uint64_t waiter,
+                                                  struct bytes *value);
 /* Reads what lies under a key here, or for `target`, which is no member id when it is 0. */
 MUST_USE enum store_status replica_find(struct node *node, const struct placement *place,
                                         uint64_t target, struct bytes key, uint64_t waiter,

@@ -75,3 +75,11 @@ enum store_status replica_save_records(struct node *node) {
         store_want_durable(node->store, sequence);
     return status;
 }
+
+enum store_status replica_get_to_collect(struct node *node, const struct placement *place,
+                                         struct bytes key, uint64_t waiter, struct bytes *value) {
+    enum store_status status = replica_find(node, place, 0, key, waiter, value);
+    if (status != STORE_CORRUPT)
+        return status;
+    return place->n > 1 && value->size > 0 ? STORE_OK : STORE_ABSENT;
+}

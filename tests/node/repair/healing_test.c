@@ -323,6 +323,63 @@ static void a_node_alone_answers_an_error_for_what_may_be_lost_and_serves_the_re
     small_cluster_destroy(cluster);
 }
 
+enum { FEW = 32 };
+static const char LONG_VALUE[] = "a value of some length, so that there are blocks and tables";
+
+/* Each key was ended by `command` in an older table than the one that has its value. */
+static struct small_cluster *create_with_history(const char *command, const char *argument) {
+    struct small_cluster *cluster = create(1);
+    char keys[FEW][16];
+    for (uint32_t i = 0; i < FEW; i++) {
+        (void)snprintf(keys[i], sizeof keys[i], "key:%u", i);
+        assert_string_equal(small_cluster_ask(cluster, 0, "SET", keys[i], "old", NULL), "+OK");
+        assert_string_equal(small_cluster_ask(cluster, 0, command, keys[i], argument, NULL), ":1");
+    }
+    for (uint32_t i = 0; i < FEW; i++)
+        assert_string_equal(small_cluster_ask(cluster, 0, "SET", keys[i], LONG_VALUE, NULL), "+OK");
+    small_cluster_stop(cluster, 0);
+    return cluster;
+}
+
+/* All other keys must have their value. */
+static uint32_t count_refused(struct small_cluster *cluster) {
+    uint32_t refused = 0;
+    for (uint32_t i = 0; i < FEW; i++) {
+        char key[16];
+        (void)snprintf(key, sizeof key, "key:%u", i);
+        const char *reply = small_cluster_ask(cluster, 0, "GET", key, NULL);
+        refused += reply[0] == '-';
+        if (reply[0] != '-')
+            assert_string_equal(reply, LONG_VALUE);
+    }
+    return refused;
+}
+
+static void check_lost_keys_stay_lost(const char *command, const char *argument) {
+    uint32_t refused = 0;
+    bool is_damaged = true;
+    for (size_t at = 0; is_damaged; at += 700) {
+        struct small_cluster *cluster = create_with_history(command, argument);
+        is_damaged = small_cluster_damage_at(cluster, 0, at);
+        small_cluster_start(cluster, 0);
+        (void)count_refused(cluster);
+        small_cluster_run(cluster, duration_of_seconds(90));
+        refused += count_refused(cluster);
+        small_cluster_destroy(cluster);
+    }
+    assert_true(refused > 0);
+}
+
+static void tombstone_gc_does_not_turn_a_lost_key_into_an_absent_one(void **state) {
+    (void)state;
+    check_lost_keys_stay_lost("DEL", NULL);
+}
+
+static void expiry_does_not_turn_a_lost_key_into_an_absent_one(void **state) {
+    (void)state;
+    check_lost_keys_stay_lost("EXPIRE", "5");
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(what_others_have_is_healed_and_what_nobody_has_is_said_to_be_lost),
@@ -335,6 +392,8 @@ int main(void) {
         cmocka_unit_test(a_damaged_node_does_not_count_before_all_owners_were_compared),
         cmocka_unit_test(writes_during_a_recount_are_counted_once),
         cmocka_unit_test(a_node_alone_answers_an_error_for_what_may_be_lost_and_serves_the_rest),
+        cmocka_unit_test(tombstone_gc_does_not_turn_a_lost_key_into_an_absent_one),
+        cmocka_unit_test(expiry_does_not_turn_a_lost_key_into_an_absent_one),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
