@@ -79,16 +79,24 @@ static bool halts_as_outdated(const struct effects *effects) {
     return false;
 }
 
+/* A cluster is new until its founders have all met, however often they restart before. A lone
+ * founder has met them all in the step in which it begins to serve. */
+static bool knew_no_version(const struct node *node, const struct mark_log *log) {
+    uint32_t version = node_cluster_version(node);
+    bool has_just_founded = version == PEER_PROTOCOL_VERSION && members_count(node) == 1;
+    for (uint32_t i = 0; i < log->count; i++)
+        has_just_founded &= log->items[i].mark != MARK_VERSION_RAISED;
+    return store_was_born(node_store(node)) ||
+           (node_phase(node) == NODE_SERVING && (version == 0 || has_just_founded));
+}
+
 void run_check_versions(struct run *run, uint32_t host, const struct mark_log *log,
                         const struct effects *effects) {
     const struct node *node = run->nodes[host].node;
     struct version_watch *watch = &run->versions;
     uint32_t version = node_cluster_version(node);
     bool is_old = node_configuration(node)->protocol_newest < PEER_PROTOCOL_VERSION;
-    /* A cluster is new until its founders have all met, however often they restart before. */
-    bool is_new =
-        store_was_born(node_store(node)) || (version == 0 && node_phase(node) == NODE_SERVING);
-    if (!watch->has_risen && !is_old && is_new)
+    if (!watch->has_risen && !is_old && knew_no_version(node, log))
         watch->founders |= 1ull << host;
     if (version == PEER_PROTOCOL_VERSION) {
         if (!watch->has_risen)
