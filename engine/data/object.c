@@ -144,6 +144,15 @@ enum object_status object_write(struct object *object, uint64_t actor,
 
 enum { MERGED_MAX = 2 * OBJECT_SIBLINGS_MAX };
 
+/* Of two siblings with one dot: the later one, or else the deleted one, or else the hidden one. */
+static const struct sibling *copy_that_counts(const struct sibling *left,
+                                              const struct sibling *right) {
+    if (left->at.value != right->at.value)
+        return timestamp_is_later(left->at, right->at) ? left : right;
+    return (right->flags & SIBLING_OVERTAKEN) == 0 || sibling_is_hidden_tombstone(left) ? left
+                                                                                        : right;
+}
+
 /* Collects what survives of both sides, in order; returns how many. */
 static uint32_t merge_siblings(const struct object *left, const struct object *right,
                                struct sibling merged[MERGED_MAX]) {
@@ -158,14 +167,8 @@ static uint32_t merge_siblings(const struct object *left, const struct object *r
                         ? -1
                         : dot_compare(left->siblings[i].dot, right->siblings[j].dot);
         const struct sibling *sibling = order <= 0 ? &left->siblings[i] : &right->siblings[j];
-        /* Of two with one dot the later timestamp counts; at the same time, that one of them was
-         * overtaken. */
-        const struct sibling *other = order == 0 ? &right->siblings[j] : sibling;
-        bool other_counts =
-            other->at.value > sibling->at.value ||
-            (other->at.value == sibling->at.value && (other->flags & SIBLING_OVERTAKEN) != 0);
-        if (other_counts)
-            sibling = other;
+        if (order == 0)
+            sibling = copy_that_counts(sibling, &right->siblings[j]);
         bool superseded = order < 0   ? covers_next(&known_right, sibling->dot)
                           : order > 0 ? covers_next(&known_left, sibling->dot)
                                       : false;
@@ -226,41 +229,6 @@ const struct sibling *object_sibling(const struct object *object, struct dot dot
             return &object->siblings[i];
     }
     return NULL;
-}
-
-void object_settle(struct object *object) {
-    struct sibling blind = {0};
-    struct timestamp reach = {0};
-    for (uint32_t i = 0; i < object->sibling_count; i++) {
-        const struct sibling *sibling = &object->siblings[i];
-        reach = timestamp_later(reach, sibling->reach);
-        if ((sibling->flags & SIBLING_BLIND) != 0 &&
-            (blind.flags == 0 || is_older(&blind, sibling)))
-            blind = *sibling;
-    }
-    for (uint32_t i = 0; i < object->sibling_count; i++) {
-        struct sibling *sibling = &object->siblings[i];
-        bool is_hidden = (blind.flags != 0 && is_older(sibling, &blind)) ||
-                         (reach.value != 0 && sibling->at.value <= reach.value);
-        sibling->flags &= (uint8_t)~SIBLING_OVERTAKEN;
-        sibling->flags |= is_hidden ? SIBLING_OVERTAKEN : 0;
-    }
-}
-
-void object_leave_out_overtaken(struct object *object) {
-    uint32_t kept = 0;
-    bool has_room = true; /* for one more gap; beyond that, what is hidden counts as seen */
-    for (uint32_t i = 0; i < object->sibling_count; i++) {
-        const struct sibling *sibling = &object->siblings[i];
-        if ((sibling->flags & SIBLING_OVERTAKEN) != 0) {
-            has_room = has_room && vector_remove(&object->vector, sibling->dot);
-            continue;
-        }
-        object->vector.reach = timestamp_later(object->vector.reach, sibling_reach(sibling));
-        object->siblings[kept++] = *sibling;
-    }
-    object->sibling_count = kept;
-    object->vector.latest = object_latest(object);
 }
 
 static bool is_copy(const struct sibling *sibling, const struct object_write *write) {

@@ -69,6 +69,11 @@ static inline bool sibling_is_plain(const struct sibling *sibling) {
     return (sibling->expires_at_milliseconds | sibling->body.size) == 0;
 }
 
+/* A delete that is hidden, or what is left of a value that a delete hides. */
+static inline bool sibling_is_hidden_tombstone(const struct sibling *sibling) {
+    return (sibling->flags & SIBLING_TOMBSTONE) != 0 && (sibling->flags & SIBLING_OVERTAKEN) != 0;
+}
+
 /* Values are borrowed from what the object was decoded from or written with. */
 struct object {
     struct version_vector vector;
@@ -109,8 +114,12 @@ MUST_USE enum object_status object_merge(struct object *object, const struct obj
 const struct sibling *object_sibling(const struct object *object, struct dot dot);
 /* Every replica calls this after a write or a merge. It marks siblings as overtaken that are older
  * than the newest blind one (by timestamp, value and dot), or within the reach of another, as if
- * the blind writer had seen them. It never hides the newest sibling of all. */
+ * the blind writer had seen them. A value that a tombstone hides becomes a hidden tombstone with
+ * the same dot and timestamp, which frees its bytes. Hidden tombstones stay hidden; otherwise the
+ * newest sibling of all never is. */
 void object_settle(struct object *object);
+/* Of two objects with one digest, the one with more tombstones has freed more deleted values. */
+uint32_t object_tombstone_count(const struct object *object);
 /* By timestamp, value, deadline and dot: the order in which last write wins. */
 bool sibling_is_older(const struct sibling *left, const struct sibling *right);
 /* A blind sibling's reach is its own timestamp. */

@@ -41,10 +41,12 @@ void object_give_bodies(const struct object *object, struct sibling *siblings, u
     }
 }
 
+/* A hidden sibling loses its body only on the replicas where it has met a delete. */
 uint64_t object_digest_bodies(const struct object *object, uint64_t digest) {
     for (uint32_t i = 0; i < object->sibling_count; i++) {
-        if (object->siblings[i].body.size > 0)
-            digest = hash64_seeded(object->siblings[i].body, digest + i);
+        const struct sibling *sibling = &object->siblings[i];
+        if (sibling->body.size > 0 && (sibling->flags & SIBLING_OVERTAKEN) == 0)
+            digest = hash64_seeded(sibling->body, digest + i);
     }
     return digest;
 }

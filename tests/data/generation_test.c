@@ -370,12 +370,18 @@ static void check_laws(const struct object *x, const struct object *y, const str
     right = *y;
     merge(&right, z);
     merge(&right, x);
-    /* Whether a hidden twin has met the other before that was superseded depends on the order. One
-     * more exchange settles it. */
-    if (has_twins) {
-        object_leave_out_overtaken(&left);
-        object_leave_out_overtaken(&right);
-    }
+    /* Whether a hidden twin has met the other before that was superseded depends on the order. So
+     * does whether a hidden value has met a delete, but the digest does not show that. */
+    if (!has_twins)
+        assert_int_equal(object_digest(&left, bytes_of_text("k")),
+                         object_digest(&right, bytes_of_text("k")));
+    struct object both = left;
+    merge(&both, &right);
+    struct object other_way = right;
+    merge(&other_way, &left);
+    assert_agree(&both, &other_way);
+    object_leave_out_overtaken(&left);
+    object_leave_out_overtaken(&right);
     assert_agree(&left, &right);
 }
 

@@ -322,6 +322,90 @@ static void released_replicas_that_hide_different_siblings_agree_on_one(void **s
     buffer_deinit(&stored[1]);
 }
 
+static const struct object_write OLD_SET = {
+    .value = {(const uint8_t *)"old", 3}, .at = {5}, .deadline = 99, .blind = true};
+static const struct object_write LATER_DEL = {.at = {7}, .tombstone = true, .blind = true};
+
+/* The write as a replica mints it that holds nothing. */
+static struct dot mint_alone(struct object *object, uint64_t actor,
+                             const struct version_vector *context, struct object_write write) {
+    struct dot dot;
+    object_clear(object);
+    assert_int_equal(object_write(object, actor, context, &write, &dot), OBJECT_OK);
+    return dot;
+}
+
+/* Earlier programs keep the value, so the digest must not depend on it. */
+static void a_delete_frees_a_value_that_its_replica_lacked(void **state) {
+    (void)state;
+    struct version_vector reaching = {.reach = {5}};
+    for (int has_context = 0; has_context < 2; has_context++) {
+        struct object object, deleted;
+        struct buffer stored = {0};
+        struct object_write deletion = LATER_DEL;
+        deletion.blind = !has_context;
+        struct dot dot = mint_alone(&object, 1, NULL, OLD_SET);
+        (void)mint_alone(&deleted, 2, has_context ? &reaching : NULL, deletion);
+        objects_merge(&object, &deleted);
+        struct object kept = object;
+        kept.siblings[0].flags |= SIBLING_OVERTAKEN;
+        store_and_load(&object, &stored);
+        const struct sibling *rest = object_sibling(&object, dot);
+        assert_true(sibling_is_hidden_tombstone(rest) && rest->at.value == 5);
+        assert_true(rest->value.size == 0 && sibling_is_plain(rest));
+        assert_true(object_digest(&object, OLD_SET.value) == object_digest(&kept, OLD_SET.value));
+        struct object both = object;
+        objects_merge(&both, &kept);
+        objects_merge(&kept, &object);
+        objects_assert_same(&both, &object);
+        objects_assert_same(&kept, &object);
+        buffer_deinit(&stored);
+    }
+}
+
+static void a_freed_value_returns_if_a_release_raised_it_above_the_delete(void **state) {
+    (void)state;
+    struct object here, there, deleted;
+    struct dot dot = mint_alone(&here, 1, NULL, OLD_SET);
+    (void)mint_alone(&deleted, 2, NULL, LATER_DEL);
+    there = here;
+    raise_as_released(&there, dot, 9);
+    objects_merge(&here, &deleted);
+    object_settle(&here);
+    objects_merge(&here, &there);
+    object_settle(&here);
+    assert_true(bytes_equal(object_winner(&here)->value, OLD_SET.value));
+}
+
+/* Otherwise anti-entropy would take the two replicas for equal. */
+static void a_freed_value_differs_from_its_copy_when_the_delete_is_lost(void **state) {
+    (void)state;
+    struct object here, there, deleted;
+    (void)mint_alone(&here, 1, NULL, OLD_SET);
+    (void)mint_alone(&deleted, 2, NULL, LATER_DEL);
+    there = here;
+    objects_merge(&here, &deleted);
+    object_settle(&here);
+    object_drop_superseded(&here, &there, LATER_DEL.at);
+    object_settle(&here);
+    assert_int_equal(here.sibling_count, 1);
+    assert_true(object_digest(&here, OLD_SET.value) != object_digest(&there, OLD_SET.value));
+}
+
+static void a_delete_frees_no_value_that_it_does_not_hide(void **state) {
+    (void)state;
+    for (int has_context = 0; has_context < 2; has_context++) {
+        struct object object, deleted;
+        struct object_write deletion = {
+            .at = {has_context ? 7 : 5}, .tombstone = true, .blind = !has_context};
+        (void)mint_alone(&object, 1, NULL, OLD_SET);
+        (void)mint_alone(&deleted, 2, has_context ? &NOTHING : NULL, deletion);
+        objects_merge(&object, &deleted);
+        object_settle(&object);
+        assert_true(bytes_equal(object_winner(&object)->value, OLD_SET.value));
+    }
+}
+
 static void a_write_with_a_context_need_not_pass_other_such_writes(void **state) {
     (void)state;
     struct object object;
@@ -369,6 +453,10 @@ int main(void) {
         cmocka_unit_test(no_rival_sorts_between_two_copies_of_a_write),
         cmocka_unit_test(a_tie_that_a_release_decided_by_dot_stays_decided),
         cmocka_unit_test(released_replicas_that_hide_different_siblings_agree_on_one),
+        cmocka_unit_test(a_delete_frees_a_value_that_its_replica_lacked),
+        cmocka_unit_test(a_freed_value_returns_if_a_release_raised_it_above_the_delete),
+        cmocka_unit_test(a_freed_value_differs_from_its_copy_when_the_delete_is_lost),
+        cmocka_unit_test(a_delete_frees_no_value_that_it_does_not_hide),
         cmocka_unit_test(a_write_with_a_context_need_not_pass_other_such_writes),
         cmocka_unit_test(a_write_that_two_owners_minted_is_not_newer_than_itself),
     };

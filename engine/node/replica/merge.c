@@ -105,6 +105,7 @@ static enum peer_status merge_objects(struct node *node, struct merge *merge) {
     merge->existed = old_live && meets_unknown_value(received, local, node->wall);
     MARK_IF(node, merge->existed, DELETE_MEETS_UNKNOWN_VALUE);
     uint64_t received_digest = object_digest(received, merge->write->key);
+    uint32_t received_tombstones = object_tombstone_count(received);
     merge->newer = find_newer(received, local, merge->write->dot);
     MARK_IF(node, is_too_late(node, received, merge->write->dot), WRITE_BELOW_PROMISE);
     if (is_too_late(node, received, merge->write->dot))
@@ -127,7 +128,8 @@ static enum peer_status merge_objects(struct node *node, struct merge *merge) {
     if (merge->write->target == 0)
         horizon_prepare_fold(node, received);
     uint64_t digest = object_digest(received, merge->write->key);
-    merge->changed = digest != old_digest;
+    uint32_t tombstones = object_tombstone_count(received);
+    merge->changed = digest != old_digest || tombstones > object_tombstone_count(local);
     merge->is_gone = received->sibling_count == 0;
     MARK_IF(node, merge->changed && received->sibling_count > 1, SIBLINGS_MERGED);
     MARK_IF(node, merge->changed && digest != received_digest && node->replica->bodies.used > 0,
@@ -141,7 +143,7 @@ static enum peer_status merge_objects(struct node *node, struct merge *merge) {
         .count = (object_live_count(received) > 0) - old_live,
     };
     merge->value = merge->write->object;
-    if (digest != received_digest || merge->is_gone ||
+    if (digest != received_digest || tombstones != received_tombstones || merge->is_gone ||
         object_format(merge->value) != OBJECT_VERSION) {
         struct buffer *merged = &node->replica->merged;
         buffer_clear(merged);
