@@ -52,15 +52,15 @@ static void count_hint(struct node *node, const struct store_entry *entry) {
     if (!entry_key_decode(entry->key, &key))
         return;
     uint32_t member = member_of_id(node, key.target);
-    /* One that is no member any more will never need its hints. */
-    if (member == MEMBER_NONE || is_self(node, member))
-        return;
+    if (member == MEMBER_NONE)
+        member = node->self; /* see repair/orphan_hints.h */
     uint64_t size = hint_size(entry->key, entry->value);
     struct object object;
     if (object_decode(entry->value, &object))
         hints_note_age(node, member, &object);
     hints_count(node, member, 0, size);
-    hints_came(node, member);
+    if (!is_self(node, member))
+        hints_came(node, member);
 }
 
 /* STORE_ABSENT when all are counted, STORE_OK when there are more. */

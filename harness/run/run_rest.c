@@ -1,10 +1,47 @@
 /* What must be true of a cluster that rests: no node holds memory for an operation that is over
  * or room for a hint that is gone, none keeps keys that have moved away, and all nodes together
  * count each key once. */
+#include "engine/data/entry_key.h"
 #include "engine/node/core/key_class.h"
 #include "harness/run/run_internal.h"
+#include "harness/run/survey.h"
 
 #include <stdio.h>
+
+struct orphan_search {
+    const struct run *run;
+    uint32_t target; /* a removed node for which a hint was found; UINT32_MAX: none */
+};
+
+static void note_orphan(void *context, struct instant at, uint32_t host, struct bytes name,
+                        struct bytes value) {
+    struct orphan_search *search = context;
+    struct entry_key entry;
+    (void)at;
+    (void)host;
+    (void)value;
+    if (!entry_key_decode(name, &entry) || entry.space != ENTRY_HINT)
+        return;
+    uint32_t target = run_node_of_id(search->run, entry.target);
+    if (target != UINT32_MAX && !run_has_node(search->run, target))
+        search->target = target;
+}
+
+/* It looks at the disk, because a node may not count what it has forgotten. Damage may uncover
+ * hints that were removed, and a node finds those only at its next start. */
+static bool keeps_no_orphan_hints(struct run *run, uint32_t node) {
+    const struct history *history = run->history;
+    uint64_t damaged = run->census.untrusted | history->harmful_disks | history->deceiving_disks;
+    struct orphan_search search = {.run = run, .target = UINT32_MAX};
+    if (history->nodes_removed != 0 && (damaged >> node & 1) == 0 &&
+        run->cluster->node.handoff_interval.nanoseconds > 0)
+        survey_disk(run, node, &search, note_orphan);
+    if (search.target != UINT32_MAX)
+        snprintf(run->why_not, sizeof run->why_not, "%s keeps a hint for %s, which was removed",
+                 run->scenario->cluster.nodes[node].name,
+                 run->scenario->cluster.nodes[search.target].name);
+    return search.target == UINT32_MAX;
+}
 
 bool run_holds_nothing(struct run *run) {
     for (uint32_t i = 0; i < run->scenario->cluster.node_count; i++) {
@@ -18,6 +55,8 @@ bool run_holds_nothing(struct run *run) {
                      run->scenario->cluster.nodes[i].name, (unsigned long long)figures.hint_bytes);
             return false;
         }
+        if (!keeps_no_orphan_hints(run, i))
+            return false;
         if (figures.requests_under_way == 0 && figures.operation_bytes == 0)
             continue;
         snprintf(run->why_not, sizeof run->why_not,

@@ -70,6 +70,7 @@ void handoff_look(struct node *node) {
         if (may_begin(node, member) && handoff_at(node, member)->timer.position == 0)
             schedule(node, member, pause_of(node, member));
     }
+    orphan_hints_look(node);
 }
 
 void handoff_stop(struct node *node, uint32_t member) {
@@ -313,6 +314,10 @@ static void pass_on(struct node *node, uint32_t member) {
 }
 
 void handoff_on_timer(struct node *node, uint32_t member) {
+    if (is_self(node, member)) {
+        orphan_hints_continue(node);
+        return;
+    }
     struct handoff *handoff = handoff_at(node, member);
     bool inherited = is_inherited(node, member);
     if (is_switched_off(node) || node->phase != NODE_SERVING)
@@ -366,6 +371,8 @@ void handoff_on_reply(struct node *node, uint32_t member, const struct peer_mess
 
 void handoff_wake(struct node *node, uint64_t waiter) {
     uint32_t member = number_member(waiter);
+    if (is_self(node, member))
+        orphan_hints_continue(node);
     if (!is_member(node, member) || is_self(node, member))
         return;
     struct handoff *handoff = handoff_at(node, member);

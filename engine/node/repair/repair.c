@@ -29,6 +29,7 @@ void repair_init(struct node *node) {
     repair->partners = memory_allocate(node->member_places * sizeof *repair->partners);
     for (uint32_t i = 0; i < node->member_places; i++)
         repair->partners[i] = partner_create(i);
+    orphan_hints_init(node);
     healing_init(node);
 }
 
@@ -36,6 +37,7 @@ void repair_deinit(struct node *node) {
     for (uint32_t i = 0; members_next(node, &i); i++)
         partner_destroy(node->repair->partners[i]);
     memory_release(node->repair->partners);
+    orphan_hints_deinit(&node->repair->orphans);
 }
 
 void repair_add_member(struct node *node, uint32_t member) {
@@ -52,6 +54,7 @@ void repair_remove_member(struct node *node, uint32_t member) {
     deadlines_cancel(&node->deadlines, &partner->reply.slice_timer);
     partner_destroy(partner);
     node->repair->partners[member] = NULL;
+    orphan_hints_restart(&node->repair->orphans);
 }
 
 /* Exchanges that began before count for nothing. */

@@ -1,6 +1,7 @@
 /* repair: brings back to a replica what it has missed or lost.
  *
  *     handoff.h        hints kept for a member that was away are delivered
+ *     orphan_hints.h   those for a member that was removed go to the present owners
  *     anti_entropy.h   two replicas compare their trees and merge what differs
  *     restraint.h      requests come first
  *     filling.h        how far a node has come that gets whole partitions
@@ -15,6 +16,7 @@
 #include "engine/node/repair/filling.h"
 #include "engine/node/repair/handoff.h"
 #include "engine/node/repair/healing.h"
+#include "engine/node/repair/orphan_hints.h"
 #include "engine/node/repair/restraint.h"
 #include "engine/node/repair/tree_reply.h"
 
@@ -27,6 +29,7 @@ struct partner {
 
 struct repair {
     struct partner **partners; /* by member; the one at self is unused, null: it has gone */
+    struct orphan_hints orphans;
     struct healing healing;
     struct restraint restraint;
     struct filling filling;

@@ -105,6 +105,18 @@ uint64_t hints_uncount_all(struct node *node, uint32_t member) {
     return count;
 }
 
+void hints_orphan(struct node *node, uint32_t member) {
+    struct hints_of_member *kept = &node->replica->hints.members[member];
+    struct hints_of_member *orphans = &node->replica->hints.members[node->self];
+    if (kept->count == 0)
+        return;
+    orphans->oldest =
+        orphans->count == 0 ? kept->oldest : timestamp_earlier(orphans->oldest, kept->oldest);
+    orphans->count += kept->count;
+    orphans->bytes += kept->bytes;
+    kept->count = kept->bytes = 0;
+}
+
 void hints_came(struct node *node, uint32_t member) {
     struct hints *hints = &node->replica->hints;
     if (!hints->members[member].is_fresh)

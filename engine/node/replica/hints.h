@@ -4,7 +4,7 @@
  *
  * The hints lie in the store as entries of their own. Here is how many there are for each member,
  * so that they stay within hint_bytes_max, and so that repair/handoff.h knows for whom there are
- * some.
+ * some. Hints for members that have been removed are counted under this node's own index.
  */
 #ifndef DUNLIN_NODE_HINTS_H
 #define DUNLIN_NODE_HINTS_H
@@ -52,6 +52,8 @@ void hints_count(struct node *node, uint32_t member, uint64_t old_size, uint64_t
 void hints_uncount(struct node *node, uint32_t member, uint64_t size);
 /* The store has none any more for the member: returns how many were counted. */
 uint64_t hints_uncount_all(struct node *node, uint32_t member);
+/* The member has been removed: its hints are left to repair/orphan_hints.h. */
+void hints_orphan(struct node *node, uint32_t member);
 /* One came in for the member: hints_next_fresh() names it, once for all that came since. */
 void hints_came(struct node *node, uint32_t member);
 MUST_USE bool hints_next_fresh(struct node *node, uint32_t *member);

@@ -25,7 +25,8 @@ static void explain_hints(const struct node *node, struct buffer *to) {
         if (!hints_are_kept(node, member))
             continue;
         text_append(to, between);
-        buffer_append(to, node->members[member].name);
+        buffer_append(to, is_self(node, member) ? bytes_of_text("removed members")
+                                                : node->members[member].name);
         between = ", ";
     }
 }

@@ -17,6 +17,8 @@ static bool leaves(const struct node *node) {
 static bool must_deliver(struct node *node, uint32_t member) {
     if (!hints_are_kept(node, member))
         return false;
+    if (is_self(node, member)) /* they are for removed members */
+        return true;
     if (member_parting(node, member) != MEMBER_STAYS)
         return hints_are_old(node, member);
     if (!peer_is_usable(node, member))
@@ -93,10 +95,13 @@ void readiness_explain(struct node *node, struct buffer *to) {
     } else if (trust_count_move_obstacles(&node->replica->trust) > 0) {
         readiness_explain_duty(node, TRUST_MOVE, to);
     } else if (member != MEMBER_NONE) {
-        bool stays = member_parting(node, member) == MEMBER_STAYS;
+        bool stays = !is_self(node, member) && member_parting(node, member) == MEMBER_STAYS;
         text_append(to, stays ? "has yet to deliver " : "has yet to pass on ");
         append_count(to, node->replica->hints.members[member].count, " hint");
-        append_member(node, " for ", member, to);
+        if (is_self(node, member))
+            text_append(to, " for removed members");
+        else
+            append_member(node, " for ", member, to);
     } else if (awaits_disk(node)) {
         text_append(to, "has yet to sync what it got to its disk");
     }

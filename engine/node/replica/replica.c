@@ -29,7 +29,7 @@ void replica_add_member(struct node *node, uint32_t member) {
 }
 
 void replica_remove_member(struct node *node, uint32_t member) {
-    (void)hints_uncount_all(node, member);
+    hints_orphan(node, member);
     trust_remove_peer(&node->replica->trust, member);
 }
 
