@@ -1,15 +1,17 @@
 /* dunlin get, put, del: one key, with its causal context in the open. */
+#include "engine/base/quantity.h"
 #include "server/subcommand.h"
 #include "server/tools/client.h"
 
 #include <getopt.h>
+#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 static const char USAGE[] =
     "usage: dunlin get KEY [OPTIONS]\n"
-    "       dunlin put KEY VALUE [--context TOKEN] [OPTIONS]\n"
+    "       dunlin put KEY VALUE [--context TOKEN] [--ttl DURATION] [OPTIONS]\n"
     "       dunlin del KEY [--context TOKEN] [OPTIONS]\n"
     "\n"
     "get prints every sibling on a line of its own, and the context on standard error (or both "
@@ -21,12 +23,14 @@ static const char USAGE[] =
     "\n"
     "  --address HOST:PORT  of any node (default 127.0.0.1:7000)\n" CONNECT_USAGE
     "  --r N, --w N         wait for N replicas instead of the keyspace's quorum\n"
+    "  --ttl DURATION       put: the value expires after so long, such as 90s or 12h; else never\n"
     "  --json               one JSON object on standard output\n"
     "\n"
     "exit code: 0 done, 1 failed or no such key, 2 wrong usage\n"
     "\n"
     "examples:\n"
     "  dunlin put cart:17 apples\n"
+    "  dunlin put session:4 alice --ttl 30m\n"
     "  dunlin get cart:17 --json --r 1\n"
     "  dunlin put cart:17 pears --context AQHf...  --address 127.0.0.1:7002\n";
 
@@ -35,11 +39,19 @@ enum { KEY_ARGUMENTS_MAX = 8 };
 struct key_command {
     struct client_options client;
     const char *context, *quorum;
+    char ttl_milliseconds[sizeof "18446744073709551615"]; /* empty: no expiry */
     bool json;
     const char *key, *value;
 };
 
-enum option_name { OPTION_ADDRESS = 256, OPTION_CONTEXT, OPTION_QUORUM, OPTION_JSON, OPTION_HELP };
+enum option_name {
+    OPTION_ADDRESS = 256,
+    OPTION_CONTEXT,
+    OPTION_QUORUM,
+    OPTION_TTL,
+    OPTION_JSON,
+    OPTION_HELP,
+};
 
 static const struct option OPTIONS[] = {
     {"address", required_argument, NULL, OPTION_ADDRESS},
@@ -47,10 +59,30 @@ static const struct option OPTIONS[] = {
     {"context", required_argument, NULL, OPTION_CONTEXT},
     {"r", required_argument, NULL, OPTION_QUORUM},
     {"w", required_argument, NULL, OPTION_QUORUM},
+    {"ttl", required_argument, NULL, OPTION_TTL},
     {"json", no_argument, NULL, OPTION_JSON},
     {"help", no_argument, NULL, OPTION_HELP},
     {NULL, 0, NULL, 0},
 };
+
+static bool take_ttl(struct key_command *command, const char *text, bool is_put) {
+    struct duration ttl, millisecond = duration_of_milliseconds(1);
+    if (!is_put) {
+        fputs("dunlin: only put takes --ttl\n", stderr);
+        return false;
+    }
+    if (!quantity_parse_duration(bytes_of_text(text), &ttl) ||
+        ttl.nanoseconds < millisecond.nanoseconds) {
+        fprintf(stderr,
+                "dunlin: --ttl takes a duration of at least 1ms with its unit, such as 90s or 12h, "
+                "not '%s'\n",
+                text);
+        return false;
+    }
+    snprintf(command->ttl_milliseconds, sizeof command->ttl_milliseconds, "%" PRIu64,
+             ttl.nanoseconds / millisecond.nanoseconds);
+    return true;
+}
 
 /* -1 when the command should run, else the exit code. */
 static int parse(struct key_command *command, int argc, char **argv, int texts) {
@@ -65,6 +97,10 @@ static int parse(struct key_command *command, int argc, char **argv, int texts) 
             break;
         case OPTION_QUORUM:
             command->quorum = optarg;
+            break;
+        case OPTION_TTL:
+            if (!take_ttl(command, optarg, texts == 2))
+                return EXIT_USAGE;
             break;
         case OPTION_JSON:
             command->json = true;
@@ -172,11 +208,18 @@ static redisReply *change_key(redisContext *connection, const struct key_command
             return NULL;
         context = seen->element[0]->str;
     }
-    const char *quorum_word = command->quorum != NULL ? "W" : NULL;
-    const char *put[] = {"DSET",      command->key,    context, command->value,
-                         quorum_word, command->quorum, NULL};
-    const char *del[] = {"DDEL", command->key, context, quorum_word, command->quorum, NULL};
-    redisReply *reply = ask(connection, command->value != NULL ? put : del);
+    const char *texts[KEY_ARGUMENTS_MAX] = {command->value != NULL ? "DSET" : "DDEL", command->key,
+                                            context, command->value};
+    int count = command->value != NULL ? 4 : 3;
+    if (command->quorum != NULL) {
+        texts[count++] = "W";
+        texts[count++] = command->quorum;
+    }
+    if (command->ttl_milliseconds[0] != 0) {
+        texts[count++] = "PX";
+        texts[count++] = command->ttl_milliseconds;
+    }
+    redisReply *reply = ask(connection, texts);
     if (seen != NULL)
         freeReplyObject(seen);
     return reply;

@@ -88,13 +88,37 @@ static void a_quorum_holds_for_the_command_that_it_is_given_to(void **state) {
     cluster_stop(&cluster);
 }
 
+static long long ask_number(redisContext *client, const char *command) {
+    redisReply *reply = redisCommand(client, command);
+    assert_non_null(reply);
+    long long number = reply->integer;
+    freeReplyObject(reply);
+    return number;
+}
+
+static void put_gives_an_expiry_only_when_it_is_asked_to(void **state) {
+    (void)state;
+    struct test_cluster cluster;
+    cluster_start(&cluster, 1, "keyspaces:\n  - {name: default, n: 1, r: 1, w: 1}\n");
+    redisContext *client = cluster_connect(&cluster, 0);
+    assert_int_equal(RUN(&cluster, "put", "key", "brief", "--ttl", "2h", "--w", "1"), 0);
+    char *wrong[] = {"60", "0", "10us", "-1s", "soon", ""};
+    for (size_t i = 0; i < sizeof wrong / sizeof wrong[0]; i++) {
+        assert_int_equal(RUN(&cluster, "put", "key", "wrong", "--ttl", wrong[i]), 2);
+        expect_words("--ttl takes a duration");
+    }
+    assert_int_equal(RUN(&cluster, "del", "key", "--ttl", "2h"), 2);
+    expect(client, "brief", "GET key");
+    assert_in_range(ask_number(client, "TTL key"), 3600, 7200);
+    assert_int_equal(RUN(&cluster, "put", "key", "lasting"), 0);
+    assert_int_equal(ask_number(client, "TTL key"), -1);
+    redisFree(client);
+    cluster_stop(&cluster);
+}
+
 /* In seconds since 1970. */
 static long long last_save(redisContext *client) {
-    redisReply *reply = redisCommand(client, "LASTSAVE");
-    assert_non_null(reply);
-    long long seconds = reply->integer;
-    freeReplyObject(reply);
-    return seconds;
+    return ask_number(client, "LASTSAVE");
 }
 
 static void checkpoints_are_listed_until_they_are_removed_by_number_or_name(void **state) {
@@ -155,6 +179,7 @@ int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_context_replaces_what_it_has_seen_and_no_more),
         cmocka_unit_test(a_quorum_holds_for_the_command_that_it_is_given_to),
+        cmocka_unit_test(put_gives_an_expiry_only_when_it_is_asked_to),
         cmocka_unit_test(checkpoints_are_listed_until_they_are_removed_by_number_or_name),
         cmocka_unit_test(a_checkpoint_that_fails_is_told_until_one_is_made),
     };
