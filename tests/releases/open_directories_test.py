@@ -11,13 +11,15 @@ import signal
 import subprocess
 import sys
 import tempfile
+import time
 import unittest
 
 sys.dont_write_bytecode = True
-from nodes import PATIENCE_SECONDS, SETTINGS, Cluster, Node, until  # noqa: E402
+from nodes import PATIENCE_SECONDS, SETTINGS, Cluster, Node, Refused, until  # noqa: E402
 
 DUNLIN = os.path.abspath(sys.argv.pop(1))
 HERE = os.path.dirname(os.path.abspath(__file__))
+YEAR_3000 = 32503680000000
 
 
 def run(*words):
@@ -81,10 +83,72 @@ class Release:
         for node in self.cluster.nodes:
             for line in run("store", "dump", node.directory, "--json").stdout.splitlines():
                 entry = json.loads(line)
-                if entry["space"] != "meta":
+                if entry["space"] not in ("meta", "deadline"):
                     copies[entry["key"]] = copies.get(entry["key"], 0) + 1
         self.assertEqual(copies, {key: min(len(self.cluster.nodes), 2 if "log:" in key else 3)
                                   for key, values in self.expected.items() if values})
+
+    def update_old_keys(self, nodes):
+        """Returns the deadlines. make_directories.py says what each key holds."""
+        later = (int(time.time()) + 9000) * 1000
+        for command, reply in (
+                (("SET", "early:12", "new", "EX", 9000), "OK"),
+                (("SET", "early:13", "brief", "PX", 1), "OK"),
+                (("PEXPIREAT", "early:14", later), 1), (("PEXPIRE", "early:15", 1), 1),
+                (("PEXPIREAT", "early:27", later), 1), (("PEXPIRE", "early:28", 1), 1),
+                (("PEXPIREAT", "early:29", later), 1), (("EXPIRE", "early:26", 9000), 0),
+                (("SET", "early:22", "taken", "NX"), None), (("SET", "early:46", "a", "NX"), "OK"),
+                (("INCR", "early:36"), 1), (("INCRBY", "number", 2), 42)):
+            self.assertEqual(nodes[0].ask(*command), reply, command)
+        self.assertEqual([nodes[-1].ask("INCR", key) for key in ("early:36", "number")], [2, 43])
+        with self.assertRaisesRegex(Refused, "not an integer"):
+            nodes[0].ask("INCR", "early:23")
+        self.expected.update({"early:12": ["new"], "early:13": [], "early:15": [], "early:28": [],
+                              "early:46": ["a"], "early:36": ["2"], "number": ["43"]})
+        set_at = nodes[0].ask("PEXPIRETIME", "early:12")
+        self.assertGreaterEqual(set_at, later)
+        return {"early:12": set_at, "early:14": later, "early:27": later, "early:29": later}
+
+    def import_two_keys(self, node, code):
+        with open(f"{self.folder}/keys.resp", "w") as file:
+            for words in (("SET", "session", "v", "PXAT", str(YEAR_3000)), ("SET", "number", "40")):
+                file.write(f"*{len(words)}\r\n" + "".join(f"${len(w)}\r\n{w}\r\n" for w in words))
+        done = run("import", file.name, "--address", node.clients)
+        self.assertEqual(done.returncode, code, done.stderr)
+        return done.stderr
+
+    def check_the_raise(self, nodes):
+        self.cluster.start()
+        until("the cluster takes writes", lambda: nodes[0].ask("SET", "number", 1))
+        with self.assertRaisesRegex(Refused, "^UPGRADE .*`dunlin cluster upgrade`"):
+            nodes[0].ask("INCR", "number")
+        self.await_calm()
+        left_out = self.import_two_keys(nodes[0], code=3)
+        self.assertRegex(left_out, "has an expiry.*`dunlin cluster upgrade`.*: session\n")
+        self.assertEqual(nodes[0].ask("MGET", "number", "session"), ["40", None])
+        raised = run("cluster", "upgrade", "--wait", "80s", "--address", nodes[0].clients)
+        self.assertEqual(raised.returncode, 0, raised.stdout + raised.stderr)
+        self.import_two_keys(nodes[0], code=0)
+        self.expected["session"] = ["v"]
+        deadlines = self.update_old_keys(nodes) | {"session": YEAR_3000}
+        for node in nodes:
+            node.stop(signal.SIGKILL)
+        self.cluster.start()
+        self.await_calm()
+        self.assert_whole(nodes[-1])
+        live = {key: deadlines.get(key, -1) for key, values in self.expected.items() if values}
+        self.assertEqual({key: nodes[-1].ask("PEXPIRETIME", key)
+                          for key in nodes[0].ask("KEYS", "*")}, live)
+        until("tombstones and expired keys are removed",
+              lambda: self.cluster.total("tombstones") == 0 and not any(
+                  node.ask("DLOCAL", f"early:{i}") for node in nodes for i in (13, 15, 28)))
+        self.stop_and_find_only_live_keys()
+
+    def test_a_node_is_raised_and_its_old_keys_expire_and_count(self):
+        self.check_the_raise(self.open("single", 1))
+
+    def test_a_cluster_is_raised_and_its_old_keys_expire_and_count(self):
+        self.check_the_raise(self.open("cluster", 4))
 
     def test_a_killed_node_opens_and_is_converted_once(self):
         [node] = self.open("single", 1)
