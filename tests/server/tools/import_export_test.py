@@ -4,6 +4,7 @@
     tests/server/tools/import_export_test.py build/release/bin/dunlin Files Redis
 """
 import os
+import re
 import resource
 import subprocess
 import unittest
@@ -96,6 +97,27 @@ class Files(ClusterTest):
                       self.dunlin("import", path, "--address", new.address, "--drop-expiry"))
         self.assertEqual(ask_all(new.port, deadlines), [-1] * 4)
 
+    def test_export_and_backup_carry_each_key_once_where_scan_covers_the_cluster(self):
+        old = self.cluster(3, "scan: cluster\nkeyspaces: [{name: default, n: 2}]\n")
+        keys, path = [b"k%d" % i for i in range(1700)], f"{self.directory}/keys.resp"
+        deadlines = [YEAR_3000 + i if i % 2 else -1 for i in range(len(keys))]
+        ask_all(old.port, [("INCRBY" if i % 3 else "SET", key, i) for i, key in enumerate(keys)] +
+                [("PEXPIREAT", key, at) for key, at in zip(keys, deadlines) if at > 0] +
+                [("SET", "gone", "v"), ("PEXPIRE", "gone", 1)])
+        wait_until(lambda: not ask(old.port, "EXISTS", "gone"), "a key has expired")
+        self.dunlin("export", path, "--address", old.address)
+        with open(path, "rb") as file:
+            self.assertCountEqual(re.findall(rb"\nSET\r\n\$\d+\r\n(\w+)", file.read()), keys)
+        self.dunlin("backup", "create", f"{self.directory}/backup", "--address", old.address)
+        old.kill()
+        for words in (("import", path), ("backup", "restore", f"{self.directory}/backup")):
+            new = self.cluster(2, "scan: cluster\n")
+            self.assertIn(f"{len(keys)} keys in", self.dunlin(*words, "--address", new.address))
+            self.assertCountEqual(ask(new.port, "KEYS", "*"), keys)
+            self.assertEqual(ask_all(new.port, [("PEXPIRETIME", key) for key in keys]), deadlines)
+            self.assertEqual(ask_all(new.port, [("INCR", key) for key in keys]),
+                             [i + 1 for i in range(len(keys))])
+
     def test_each_form_of_an_expiry_is_read_and_a_bad_one_is_named(self):
         cluster = self.cluster(1)
         good = {"EX": 9000, "px": 9000000, "EXAT": YEAR_3000 // 1000, "PXAT": YEAR_3000}
@@ -162,12 +184,13 @@ class Redis(ClusterTest):
 
     def test_redis_cli_pipes_an_export_into_redis(self):
         (port, _), cluster = self.redis(), self.cluster(1)
-        ask_all(cluster.port, SETS)
+        ask_all(cluster.port, SETS + [("INCRBY", "sum", 7), ("PEXPIREAT", "sum", YEAR_3000)])
         self.dunlin("export", f"{self.directory}/keys", "--address", cluster.address)
         with open(f"{self.directory}/keys", "rb") as keys:
             subprocess.run(["redis-cli", "-p", str(port), "--pipe"], stdin=keys, check=True,
                            capture_output=True)
-        self.assertEqual(ask(port, "DBSIZE"), len(VALUES))
+        self.assertEqual(ask_all(port, [("DBSIZE",), ("INCR", "sum"), ("PEXPIRETIME", "sum")]),
+                         [len(VALUES) + 1, 8, YEAR_3000])
         self.assertEqual(ask(port, "MGET", *VALUES), list(VALUES.values()))
 
 
