@@ -129,7 +129,7 @@ int backup_restore_cluster(const struct backup_options *options) {
     for (uint32_t i = 0; is_ready && i < options->without_count; i++)
         is_ready = is_member(&index, options->without[i]);
     struct backup_reader *reader = NULL;
-    if (is_ready && may_write(options))
+    if (is_ready && may_write(options) && key_loader_await_cluster(&options->common.access))
         reader = backup_reader_open(&index, options->without, options->without_count);
     int code = EXIT_FAILED;
     if (reader != NULL) {

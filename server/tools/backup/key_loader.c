@@ -3,6 +3,7 @@
 #include "engine/base/list.h"
 #include "engine/data/slot.h"
 #include "engine/node/client/resp.h"
+#include "server/tools/cluster/node_answer.h"
 
 enum { BATCH_COMMANDS = 1024, BATCH_BYTES = 2 << 20, REDIAL_MILLISECONDS = 5000 };
 
@@ -31,6 +32,27 @@ struct key_loader {
     struct client_problem problem;
     bool has_failed; /* no reply is on its way any more */
 };
+
+/* Releases without a cluster version do not have the field. */
+static bool lacks_version(struct change_client *client) {
+    char version[16];
+    redisReply *info = change_client_ask(client, 2, (const char *[]){"INFO", "cluster"});
+    bool lacks = info != NULL && info_text(info, "cluster_version", version, sizeof version) &&
+                 strcmp(version, "0") == 0;
+    freeReplyObject(info);
+    return lacks;
+}
+
+bool key_loader_await_cluster(const struct cluster_access *access) {
+    static const char UNMET[] = "the node has yet to meet its cluster: start all members";
+    struct change_client client = {.access = access};
+    struct retry retry = {0};
+    bool is_ready = change_client_read(&client) || transfer_say("%s", client.problem.sentence);
+    while (is_ready && lacks_version(&client))
+        is_ready = retry_after(&retry, UNMET) || transfer_say("%s", UNMET);
+    change_client_close(&client);
+    return is_ready;
+}
 
 struct key_loader *key_loader_open(struct member_links *links, struct transfer *progress) {
     struct key_loader *loader = memory_allocate_zeroed(1, sizeof *loader);

@@ -17,6 +17,9 @@
 
 struct key_loader;
 
+/* A new cluster has no version until its founders have met, and until then its map allows no
+ * expiry. So this comes before the links are opened. False after a message. */
+MUST_USE bool key_loader_await_cluster(const struct cluster_access *access);
 /* `progress` counts the keys that were written. */
 struct key_loader *key_loader_open(struct member_links *links, struct transfer *progress);
 /* Replaces what the key holds. Several values become siblings, of which GET shows the last. Each

@@ -72,9 +72,9 @@ static uint64_t ask_value_limit(struct change_client *client) {
 
 static int run(struct import *import, const struct cluster_access *access,
                const struct redis_source *redis, const char *path) {
-    struct member_links links;
+    struct member_links links = {0};
     import->progress = transfer_begin("imported", TRANSFER_KEYS, 0);
-    bool is_done = member_links_open(&links, access);
+    bool is_done = key_loader_await_cluster(access) && member_links_open(&links, access);
     if (is_done) {
         import->value_bytes_max = ask_value_limit(&links.client);
         import->loader = key_loader_open(&links, &import->progress);

@@ -9,7 +9,8 @@ import resource
 import subprocess
 import unittest
 
-from real_cluster import ClusterTest, ask, ask_all, encode, free_ports, wait_until
+from real_cluster import (DUNLIN, Cluster, ClusterTest, ask, ask_all, encode, free_ports,
+                          wait_until)
 
 VALUES = {b"": b"empty key", b"empty value": b"", b"\x00\xff\r\n%s": bytes(range(256)),
           b"large": os.urandom(300000)} | {b"k%d" % i: b"%d" % i for i in range(1500)}
@@ -117,6 +118,20 @@ class Files(ClusterTest):
             self.assertEqual(ask_all(new.port, [("PEXPIRETIME", key) for key in keys]), deadlines)
             self.assertEqual(ask_all(new.port, [("INCR", key) for key in keys]),
                              [i + 1 for i in range(len(keys))])
+
+    def test_an_import_waits_until_the_founders_of_a_new_cluster_have_met(self):
+        cluster = Cluster(f"{self.directory}/cluster", 2, "")
+        self.addCleanup(cluster.kill)
+        cluster.launch("n1")
+        wait_until(lambda: cluster.info("n1")["cluster_version"] == "0", "n1 answers")
+        path = self.write(encode("SET", "session", "v", "PXAT", YEAR_3000))
+        with subprocess.Popen([DUNLIN, "import", path, "--address", cluster.address], text=True,
+                              stdout=subprocess.DEVNULL, stderr=subprocess.PIPE) as process:
+            self.assertIn("start all members", process.stderr.readline())
+            cluster.launch("n2")
+            said = process.stderr.read()
+        self.assertEqual(process.returncode, 0, said)
+        self.assertEqual(ask(cluster.port, "PEXPIRETIME", "session"), YEAR_3000)
 
     def test_each_form_of_an_expiry_is_read_and_a_bad_one_is_named(self):
         cluster = self.cluster(1)
