@@ -158,6 +158,25 @@ static void a_fast_clock_removes_nothing_and_makes_no_difference(void **state) {
     small_cluster_destroy(cluster);
 }
 
+static void an_update_by_a_clock_days_ahead_is_removed_when_the_others_get_there(void **state) {
+    (void)state;
+    struct small_cluster *cluster = create(NODES, repair_cluster_repairs_often);
+    uint32_t owner = small_cluster_owner(cluster, "k", 0), other = (owner + 1) % NODES;
+    ASSERT_REPLY(cluster, other, "+OK", "SET", "k", "v");
+    small_cluster_set_clock(cluster, owner, (int64_t)48 * HOUR);
+    run(cluster, 1);
+    ASSERT_REPLY(cluster, other, ":1", "EXPIRE", "k", "5");
+    small_cluster_set_clock(cluster, owner, 0);
+    run(cluster, 40);
+    ASSERT_REPLY(cluster, other, "(nil)", "GET", "k");
+    assert_entries(cluster, NODES, 2);
+    for (uint32_t node = 0; node < NODES; node++)
+        small_cluster_set_clock(cluster, node, (int64_t)49 * HOUR);
+    run(cluster, 30);
+    assert_entries(cluster, NODES, 0);
+    small_cluster_destroy(cluster);
+}
+
 static void keys_written_after_all_clocks_were_set_back_live_their_time(void **state) {
     (void)state;
     struct small_cluster *cluster = create(1, repair_cluster_repairs_often);
@@ -317,6 +336,7 @@ int main(void) {
         cmocka_unit_test(an_absent_member_holds_removal_up_and_is_named),
         cmocka_unit_test(an_extension_behind_a_partition_is_not_lost),
         cmocka_unit_test(a_fast_clock_removes_nothing_and_makes_no_difference),
+        cmocka_unit_test(an_update_by_a_clock_days_ahead_is_removed_when_the_others_get_there),
         cmocka_unit_test(keys_written_after_all_clocks_were_set_back_live_their_time),
         cmocka_unit_test(an_old_disk_does_not_bring_back_what_an_expired_value_hid),
         cmocka_unit_test(an_expired_sibling_goes_alone),
