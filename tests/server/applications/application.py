@@ -1,4 +1,5 @@
 """What the Python programs share: their arguments, and the checks of a site with sessions."""
+import collections
 import sys
 import time
 import unittest
@@ -38,6 +39,22 @@ def check_sessions(visit, prefix):
     stolen = dict(cookies)
     visit("/logout", cookies)
     expect(visit("/show", stolen), 0)
+
+
+def browse(visit):
+    """For serve(): each name is a browser with its own cookies."""
+    browsers = collections.defaultdict(dict)
+    return lambda action, name: visit(f"/{action}", browsers[name])
+
+
+def serve(answer):
+    """Ends the round, and answers the test's requests with answer(action, name)."""
+    print("passed", flush=True)
+    for line in sys.stdin:
+        try:
+            print(answer(*line.split()), flush=True)
+        except redis.ResponseError as error:
+            print("failed:", error, flush=True)
 
 
 def leave_session(visit):

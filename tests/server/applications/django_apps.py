@@ -1,7 +1,8 @@
 """Django's sessions and cache, on its own backend or on django-redis. See applications_test.py."""
 import django
-from application import (HOUR, LIBRARY, MANY, ROUND, URL, check_left_session, check_sessions,
-                         expect, expect_expiry, leave_session, server, wait_until)
+from application import (HOUR, LIBRARY, MANY, ROUND, URL, browse, check_left_session,
+                         check_sessions, expect, expect_expiry, leave_session, serve, server,
+                         wait_until)
 from django.conf import settings
 from django.core.cache import cache
 from django.http import HttpResponse
@@ -63,6 +64,13 @@ def check_extensions_of_django_redis():
     expect(cache.keys("item2*"), ["item2"])
 
 
+def count_in_cache(action, name):
+    if action == "show":
+        return cache.get(name, 0)
+    cache.add(name, 0, HOUR)
+    return cache.incr(name)
+
+
 def main():
     settings.configure(
         SECRET_KEY="of the test", ALLOWED_HOSTS=["*"], ROOT_URLCONF=__name__,
@@ -81,7 +89,8 @@ def main():
     expect([cache.get_many(MANY), server.keys()], [{}, []])
     cache.set("left", ROUND, HOUR)
     leave_session(visit)
-    print("passed")
+    ways = [browse(visit), count_in_cache]
+    serve(lambda action, name: ways[int(name) % 2](action, name))
 
 
 main()

@@ -3,8 +3,9 @@ import itertools
 from http.cookies import SimpleCookie
 
 import flask
-from application import (HOUR, LIBRARY, MANY, ROUND, URL, check_left_session, check_sessions,
-                         expect, expect_expiry, leave_session, server, wait_until)
+from application import (HOUR, LIBRARY, MANY, ROUND, URL, browse, check_left_session,
+                         check_sessions, expect, expect_expiry, leave_session, serve, server,
+                         wait_until)
 from flask_caching import Cache
 from flask_session import Session
 
@@ -41,6 +42,8 @@ def flask_session():
     visit("/count", cookies)
     wait_until(lambda: not server.exists("session:" + cookies["session"]))
     expect(visit("/show", cookies), 0)
+    app.config.update(PERMANENT_SESSION_LIFETIME=HOUR)
+    serve(browse(visit))
 
 
 def flask_caching():
@@ -74,7 +77,7 @@ def flask_caching():
     expect([server.keys(), visit("/page", {})], [[b"other"], 4])
     cache.delete("view//page")
     cache.set("left", ROUND)
+    serve(lambda action, name: cache.cache.inc(name) if action == "count" else cache.get(name) or 0)
 
 
 {"flask-session": flask_session, "flask-caching": flask_caching}[LIBRARY]()
-print("passed")

@@ -4,6 +4,7 @@ const assert = require('node:assert/strict');
 const { once } = require('node:events');
 const fs = require('node:fs');
 const http = require('node:http');
+const readline = require('node:readline');
 const { setTimeout: sleep } = require('node:timers/promises');
 
 const [library, port, folder] = process.argv.slice(2);
@@ -26,8 +27,13 @@ async function serveSessions(store) {
   const sessions = require('express-session')({
     store, secret: 'of the test', resave: false, saveUninitialized: false, cookie: { maxAge: HOUR },
   });
+  const failures = [];
   const server = http.createServer((request, response) => sessions(request, response, (error) => {
-    if (error) return stop(error);
+    if (error) {
+      failures.push(error);
+      // If the store fails after the page was made, express-session ends the response itself.
+      return request.session || response.end();
+    }
     if (request.url === '/logout') return request.session.destroy(() => response.end('0'));
     if (request.url !== '/show') request.session.visits = (request.session.visits ?? 0) + 1;
     if (request.url === '/briefly') request.session.cookie.maxAge = 1000;
@@ -38,7 +44,9 @@ async function serveSessions(store) {
     const response = await fetch(`http://127.0.0.1:${server.address().port}${path}`,
                                  { headers: { cookie: browser.cookie ?? '' } });
     browser.cookie = response.headers.get('set-cookie')?.split(';')[0] ?? browser.cookie;
-    return Number(await response.text());
+    const page = await response.text();
+    if (failures.length > 0) throw failures.pop();
+    return Number(page);
   };
 }
 
@@ -76,6 +84,17 @@ async function connectRedis() {
 
   await visit('/count', browser);
   fs.writeFileSync(`${folder}/cookie`, browser.cookie);
+  const visitors = {};
+  return (action, name) => visit(`/${action}`, visitors[name] ??= {});
+}
+
+function countIn(cache) {
+  return async (action, name) => {
+    const count = await cache.get(name) ?? 0;
+    if (action === 'show') return count;
+    await cache.set(name, count + 1, HOUR);
+    return count + 1;
+  };
 }
 
 function createKeyv(namespace) {
@@ -110,6 +129,7 @@ async function keyv() {
   assert.deepEqual(await cache.hasMany(MANY), MANY.map(() => false));
   assert.equal(await other.get('kept'), 1);
   await cache.set('left', round, HOUR);
+  return countIn(cache);
 }
 
 async function cacheManager() {
@@ -132,9 +152,18 @@ async function cacheManager() {
   await cache.clear();
   assert.deepEqual(await cache.mget(MANY), MANY.map(() => undefined));
   await cache.set('left', round);
+  return countIn(cache);
 }
 
-({ 'connect-redis': connectRedis, keyv, 'cache-manager': cacheManager })[library]().then(() => {
+// Ends the round, and answers the test's requests with answer(action, name).
+async function serve(answer) {
   console.log('passed');
+  for await (const line of readline.createInterface({ input: process.stdin })) {
+    const result = await answer(...line.split(' ')).catch((error) => `failed: ${error.message}`);
+    console.log(String(result));
+  }
   process.exit(0);
-}, stop);
+}
+
+({ 'connect-redis': connectRedis, keyv, 'cache-manager': cacheManager })[library]()
+  .then(serve).catch(stop);

@@ -60,4 +60,17 @@ while ($server->exists("PHPREDIS_SESSION:$id")) {
     usleep(20000);
 }
 expect(visit($id, 'show'), 0);
-echo "passed\n";
+ini_set('session.gc_maxlifetime', '3600');
+
+// Not echo: after that, PHP starts no session.
+fwrite(STDOUT, "passed\n");
+$browsers = [];
+while ($line = fgets(STDIN)) {
+    [$action, $name] = explode(' ', trim($line));
+    $browsers[$name] ??= '';
+    try {
+        fwrite(STDOUT, visit($browsers[$name], $action) . "\n");
+    } catch (ErrorException | RedisException $error) {
+        fwrite(STDOUT, "failed: {$error->getMessage()}\n");
+    }
+}
