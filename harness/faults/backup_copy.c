@@ -8,6 +8,7 @@
 #include "engine/store/store.h"
 #include "harness/clients/written_value.h"
 #include "harness/judge/oracle.h"
+#include "harness/judge/oracle_updates.h"
 
 /* A checkpoint as a store. What it writes goes nowhere. */
 struct opened {
@@ -163,7 +164,7 @@ static void take_live(struct judging *judging, struct history *history, uint32_t
 static bool merge_all(struct judging *judging, const struct backup_copy *copy,
                       struct history *history, struct instant now, bool judges) {
     for (uint32_t key = 0; key < history->key_count; key++) {
-        if (history->keys[key].last_write == 0)
+        if (!history_was_written(history, key))
             continue;
         buffer_clear(&judging->key);
         history_key_text(history, key, &judging->key);
@@ -173,6 +174,7 @@ static bool merge_all(struct judging *judging, const struct backup_copy *copy,
             continue;
         take_live(judging, history, key, now);
         oracle_check_backup(history, key, &judging->live, copy->began, now);
+        oracle_check_backed_up_updates(history, key, &judging->merge.object, copy->began, now);
     }
     return true;
 }

@@ -105,7 +105,7 @@ bool dating_is_later(struct dating left, struct dating right) {
 struct reading {
     struct history *history;
     struct generations *generations;
-    const struct stored *stored;
+    const struct stored *stored; /* null: the object is that of a backup */
     struct instant now;
     struct effect_record effect;
 };
@@ -116,7 +116,9 @@ static void refute(const struct reading *reading, enum oracle oracle,
     struct buffer name = {0};
     generation_append(reading->history, generation, &name);
     history_fail(reading->history, oracle, reading->now, "%s stores %.*s with %.*s",
-                 reading->history->scenario->cluster.nodes[reading->stored->node].name,
+                 reading->stored == NULL
+                     ? "a backup"
+                     : reading->history->scenario->cluster.nodes[reading->stored->node].name,
                  (int)name.size, (const char *)name.data, (int)what->size,
                  (const char *)what->data);
     buffer_deinit(&name);
@@ -219,6 +221,12 @@ static struct step *read_shares(struct reading *reading, struct generation *gene
         struct body_share share = body_share(body, i);
         struct step *step =
             id_map_get(&reading->generations->steps, name_of_step(generation, share));
+        if (step == NULL && reading->stored == NULL) {
+            struct buffer what = {0};
+            text_append(&what, "an update that no owner has stored");
+            refute(reading, ORACLE_UPDATES, generation, &what);
+            continue;
+        }
         if (step == NULL)
             step = added = add_step(reading, generation, share);
         if (step->sum != share.sum) {
@@ -240,9 +248,9 @@ static void read_body(struct reading *reading, struct generation *generation,
     struct step *added = read_shares(reading, generation, &body, holding);
     struct dating stored = {
         .deadline = body.deadline_at.value != 0 ? body.deadline : sibling->expires_at_milliseconds,
-        .at = body.deadline_at,
-        .setter_clock = reading->history->updates->clocks.highest[reading->stored->node]};
+        .at = body.deadline_at};
     if (added != NULL && dating_is_later(stored, holding->dating)) {
+        stored.setter_clock = reading->history->updates->clocks.highest[reading->stored->node];
         added->dating = holding->dating = stored;
         reading->effect.sets_deadline = true;
         reading->effect.deadline = stored.deadline;
@@ -306,6 +314,39 @@ void generations_store(struct history *history, struct ledger *ledger, const str
         history->figures[FIGURE_UPDATES_APPLIED]++;
     }
     generations_note_clock(history, wall_clocks_last(&updates->clocks, stored->node), now);
+}
+
+/* --- backups ---------------------------------------------------------------------------------- */
+
+void generations_read_backup(struct history *history, uint32_t key, const struct object *object,
+                             struct backed_up *backup, struct instant now) {
+    struct updates *updates = history->updates;
+    struct reading reading = {.history = history, .generations = &updates->generations, .now = now};
+    for (uint32_t i = 0; i < object->sibling_count; i++) {
+        const struct sibling *sibling = &object->siblings[i];
+        const struct version *version = ledger_version(updates->ledger, key, sibling->dot);
+        if ((sibling->flags & SIBLING_TOMBSTONE) != 0 || version == NULL ||
+            version->generation == NULL)
+            continue;
+        struct backed_up_generation *held = LIST_ADD(backup);
+        *held = (struct backed_up_generation){.generation = version->generation};
+        read_body(&reading, version->generation, sibling, &held->holding);
+    }
+}
+
+void backed_up_deinit(struct backed_up *backup) {
+    for (uint32_t i = 0; i < backup->count; i++)
+        LIST_DEINIT(&backup->items[i].holding.tips);
+    LIST_DEINIT(backup);
+}
+
+const struct holding *backed_up_holding(const struct backed_up *backup,
+                                        const struct generation *generation) {
+    for (uint32_t i = 0; i < backup->count; i++) {
+        if (backup->items[i].generation == generation)
+            return &backup->items[i].holding;
+    }
+    return NULL;
 }
 
 /* --- questions -------------------------------------------------------------------------------- */

@@ -83,6 +83,15 @@ struct pending_deadline {
     uint64_t deadline;
 };
 
+/* What a backup has of one key. */
+struct backed_up {
+    struct backed_up_generation {
+        const struct generation *generation;
+        struct holding holding;
+    } * items;
+    uint32_t count, capacity;
+};
+
 struct generations {
     struct key_generations *keys;
     struct id_map by_write; /* the latest generation of each */
@@ -97,6 +106,13 @@ void generations_deinit(struct generations *generations, uint32_t key_count);
 /* After ledger_store(). */
 void generations_store(struct history *history, struct ledger *ledger, const struct stored *stored,
                        const struct object *object, struct instant now);
+/* Reads what a restore would make of a key's copies, and checks its bodies as those of a store. */
+void generations_read_backup(struct history *history, uint32_t key, const struct object *object,
+                             struct backed_up *backup, struct instant now);
+void backed_up_deinit(struct backed_up *backup);
+/* Null when the backup does not show the generation. */
+const struct holding *backed_up_holding(const struct backed_up *backup,
+                                        const struct generation *generation);
 /* Some node's clock shows this time. */
 void generations_note_clock(struct history *history, uint64_t milliseconds, struct instant now);
 

@@ -6,7 +6,9 @@
  *
  * Each effect needs a command of its own that asked for just that, and was not refused. So nothing
  * counts twice, and no transaction is done by halves. Each acknowledged command needs an effect of
- * its own that has lasted, unless disks have lost it or its generation has ended. */
+ * its own that has lasted, unless disks have lost it or its generation has ended.
+ *
+ * A backup must have the effects of the commands that were acknowledged before it began. */
 #include "harness/judge/oracle_updates.h"
 
 #include "engine/base/text.h"
@@ -18,6 +20,8 @@
 struct audit {
     struct history *history;
     const struct ledger *ledger;
+    const struct backed_up *backup; /* null: the owners are judged */
+    uint64_t before;                /* what was acknowledged before then must have lasted */
     uint32_t key;
     struct instant now;
     const struct key_generations *generations;
@@ -75,9 +79,18 @@ static bool step_has_lasted(const struct audit *audit, const struct step *step) 
            may_have_ended(audit->history, step->generation);
 }
 
+/* The checkpoints are of different moments. So one may still have an old copy of a generation that
+ * the others have removed as expired. */
+static bool step_is_backed_up(const struct audit *audit, const struct step *step) {
+    const struct holding *holding = backed_up_holding(audit->backup, step->generation);
+    if (holding == NULL)
+        return may_have_ended(audit->history, step->generation);
+    return holding_includes(holding, step) || step->generation->has_expired;
+}
+
 static bool has_lasted(const struct audit *audit, const struct effect_record *effect) {
     for (const struct step *step = effect->steps; step != NULL; step = step->beside) {
-        if (!step_has_lasted(audit, step))
+        if (audit->backup != NULL ? !step_is_backed_up(audit, step) : !step_has_lasted(audit, step))
             return false;
     }
     return true;
@@ -102,8 +115,8 @@ static bool asks_for(const struct history *history, const struct write_record *c
 }
 
 /* The reply to GETEX PERSIST does not say whether there was a deadline to remove. */
-static bool must_have_effect(const struct write_record *command) {
-    return command->outcome == WRITE_ACKNOWLEDGED && command->action != ACTION_GETPERSIST;
+static bool must_have_effect(const struct audit *audit, const struct write_record *command) {
+    return command->completed < audit->before && command->action != ACTION_GETPERSIST;
 }
 
 static void list_commands(struct audit *audit) {
@@ -150,6 +163,8 @@ static void pair_up(struct audit *audit) {
 /* --- verdicts --------------------------------------------------------------------------------- */
 
 static void fail(struct audit *audit, enum oracle oracle, struct buffer *text) {
+    if (audit->backup != NULL)
+        append_format(text, " (in the backup begun at %.6f s)", (double)audit->before / 1e9);
     history_fail(audit->history, oracle, audit->now, "%.*s", (int)text->size,
                  (const char *)text->data);
     buffer_deinit(text);
@@ -179,7 +194,10 @@ static void report_lost(struct audit *audit, uint32_t id) {
     struct history *history = audit->history;
     const struct write_record *write = &history->writes[id];
     bool is_excused = history_is_excused(history, id);
-    history->figures[FIGURE_WRITES_LOST]++;
+    /* What a backup lacks is not counted a second time. */
+    if (audit->backup != NULL && is_excused)
+        return;
+    history->figures[FIGURE_WRITES_LOST] += audit->backup == NULL;
     history->figures[FIGURE_WRITES_LOST_EXCUSED] += is_excused;
     history->figures[FIGURE_WRITES_LOST_UNSYNCED] +=
         is_excused && history_was_lost_unsynced(history, id);
@@ -195,12 +213,14 @@ static void report_lost(struct audit *audit, uint32_t id) {
 /* For generations that began with a write, oracle_end.c asks the same. */
 static void check_replaced(struct audit *audit, const struct generation *generation) {
     const struct history *history = audit->history;
-    if (generation->write != 0 || !is_shown_by_all(audit, generation))
+    if (generation->write != 0 ||
+        (audit->backup != NULL ? backed_up_holding(audit->backup, generation) == NULL
+                               : !is_shown_by_all(audit, generation)))
         return;
     for (uint32_t id = history->keys[audit->key].last_write; id != 0;
          id = history->writes[id].previous) {
         const struct write_record *write = &history->writes[id];
-        if (!write->blind || write->outcome != WRITE_ACKNOWLEDGED ||
+        if (!write->blind || write->completed >= audit->before ||
             write->begun <= generation->born + history->clock_error ||
             history_is_excused(history, id))
             continue;
@@ -212,36 +232,53 @@ static void check_replaced(struct audit *audit, const struct generation *generat
     }
 }
 
+static void judge(struct audit *audit) {
+    struct history *history = audit->history;
+    audit->generations = &history->updates->generations.keys[audit->key];
+    uint32_t effects = audit->generations->effects.count;
+    list_commands(audit);
+    matching_init(&audit->causes, effects, audit->commands.count);
+    matching_init(&audit->results, audit->commands.count, effects);
+    pair_up(audit);
+    for (uint32_t i = 0; audit->backup == NULL && i < effects; i++) {
+        if (!matching_serve(&audit->causes, i))
+            report_uncaused(audit, i);
+    }
+    /* Those without an excuse choose first. */
+    for (int excused = 0; excused < 2; excused++) {
+        for (uint32_t i = 0; i < audit->commands.count; i++) {
+            uint32_t id = audit->commands.items[i];
+            if (must_have_effect(audit, &history->writes[id]) &&
+                history_is_excused(history, id) == excused && !matching_serve(&audit->results, i))
+                report_lost(audit, id);
+        }
+    }
+    for (uint32_t i = 0; i < audit->generations->all.count; i++)
+        check_replaced(audit, audit->generations->all.items[i]);
+    matching_deinit(&audit->causes);
+    matching_deinit(&audit->results);
+    LIST_DEINIT(&audit->commands);
+}
+
 void oracle_check_updates(struct history *history, const struct ledger *ledger, uint32_t key,
                           struct instant now) {
     if (history->updates == NULL || history->updates->is_blind)
         return;
-    struct audit audit = {.history = history,
-                          .ledger = ledger,
+    judge(&(struct audit){
+        .history = history, .ledger = ledger, .before = UINT64_MAX, .key = key, .now = now});
+}
+
+void oracle_check_backed_up_updates(struct history *history, uint32_t key,
+                                    const struct object *object, struct instant began,
+                                    struct instant now) {
+    if (history->updates == NULL || history->updates->is_blind)
+        return;
+    struct backed_up backup = {0};
+    generations_read_backup(history, key, object, &backup, now);
+    judge(&(struct audit){.history = history,
+                          .backup = &backup,
+                          .before = began.nanoseconds,
                           .key = key,
-                          .now = now,
-                          .generations = &history->updates->generations.keys[key]};
-    uint32_t effects = audit.generations->effects.count;
-    list_commands(&audit);
-    matching_init(&audit.causes, effects, audit.commands.count);
-    matching_init(&audit.results, audit.commands.count, effects);
-    pair_up(&audit);
-    for (uint32_t i = 0; i < effects; i++) {
-        if (!matching_serve(&audit.causes, i))
-            report_uncaused(&audit, i);
-    }
-    /* Those without an excuse choose first. */
-    for (int excused = 0; excused < 2; excused++) {
-        for (uint32_t i = 0; i < audit.commands.count; i++) {
-            uint32_t id = audit.commands.items[i];
-            if (must_have_effect(&history->writes[id]) &&
-                history_is_excused(history, id) == excused && !matching_serve(&audit.results, i))
-                report_lost(&audit, id);
-        }
-    }
-    for (uint32_t i = 0; i < audit.generations->all.count; i++)
-        check_replaced(&audit, audit.generations->all.items[i]);
-    matching_deinit(&audit.causes);
-    matching_deinit(&audit.results);
-    LIST_DEINIT(&audit.commands);
+                          .now = now});
+    backed_up_deinit(&backup);
 }

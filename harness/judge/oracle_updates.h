@@ -41,6 +41,7 @@ struct key_series {
 };
 
 struct updates {
+    const struct ledger *ledger; /* borrowed */
     struct wall_clocks clocks;
     struct generations generations;
     struct key_model *models;
@@ -104,5 +105,9 @@ void oracle_serial_end(struct history *history, uint32_t id, const struct write_
 /* At the end of a run. The ledger says what the key's owners hold. */
 void oracle_check_updates(struct history *history, const struct ledger *ledger, uint32_t key,
                           struct instant now);
+/* `object` is what a restore would make of the key's copies in a backup. */
+void oracle_check_backed_up_updates(struct history *history, uint32_t key,
+                                    const struct object *object, struct instant began,
+                                    struct instant now);
 
 #endif

@@ -47,6 +47,8 @@ void run_begin_claims(struct run *run) {
         .context = run, .standing = ask_standing, .relies_on = ask_relies_on, .now = ask_time};
     run->claims = memory_allocate_zeroed(1, sizeof *run->claims);
     run->claims->claims = claims_create(run->history, &beliefs);
+    if (run->history->updates != NULL)
+        run->history->updates->ledger = claims_ledger(run->claims->claims);
 }
 
 void run_forget_claims(struct run *run) {

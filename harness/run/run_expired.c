@@ -1,7 +1,13 @@
-/* When the faults are over, expired values must leave the stores without any read. */
+/* When the faults are over, expired values must leave the stores without any read. And the index of
+ * deadlines on each disk must fit the objects there, because both change in one batch. */
+#include "engine/base/text.h"
+#include "engine/data/entry_key.h"
+#include "engine/node/replica/expiry.h"
 #include "harness/judge/oracle_updates.h"
 #include "harness/run/run_claims.h"
 #include "harness/run/run_internal.h"
+#include "harness/run/survey.h"
+#include "server/text/quoting.h"
 
 #include <stdio.h>
 
@@ -36,14 +42,89 @@ static uint64_t slowest_clock(const struct run *run) {
     return slowest;
 }
 
+/* --- the index of deadlines ------------------------------------------------------------------- */
+
+struct index_audit {
+    struct run *run;
+    const struct ledger *ledger;
+    uint64_t *due; /* by key: of its object, until its entry is found */
+    struct object object;
+    struct buffer *left; /* names an entry of a dropped key that is due */
+};
+
+static void tell_entry(const struct index_audit *audit, uint32_t node, const char *what,
+                       uint32_t key, uint64_t due, struct buffer *to) {
+    append_format(to, "the index of deadlines of %s %s ",
+                  audit->run->scenario->cluster.nodes[node].name, what);
+    history_key_text(audit->run->history, key, to);
+    text_append(to, " for ");
+    deadline_append(audit->run->history, due, to);
+}
+
+static void refute_entry(const struct index_audit *audit, uint32_t node, const char *what,
+                         uint32_t key, uint64_t due) {
+    struct buffer text = {0};
+    tell_entry(audit, node, what, key, due, &text);
+    history_fail(audit->run->history, ORACLE_EXPIRY, world_now(audit->run->world), "%.*s",
+                 (int)text.size, (const char *)text.data);
+    buffer_deinit(&text);
+}
+
+/* Objects come before the index. After the first map a node may have dropped keys that moved away,
+ * and their entries stay until they are due. */
+static void note_entry(void *context, struct instant at, uint32_t node, struct bytes name,
+                       struct bytes value) {
+    struct index_audit *audit = context;
+    struct entry_key entry;
+    uint32_t key;
+    (void)at;
+    if (!entry_key_decode(name, &entry) || !ledger_find_key(audit->ledger, entry.key, &key))
+        return;
+    if (entry.space == ENTRY_DATA && object_decode(value, &audit->object))
+        audit->due[key] = expiry_due(&audit->object);
+    if (entry.space != ENTRY_DEADLINE)
+        return;
+    if (entry.at == audit->due[key])
+        audit->due[key] = 0;
+    else if (node_map_version(audit->run->nodes[node].node) <= 1)
+        refute_entry(audit, node, "has a stale entry of", key, entry.at);
+    else if (entry.at <= audit->run->expired_by && audit->left->size == 0)
+        tell_entry(audit, node, "still has an entry of", key, entry.at, audit->left);
+}
+
+static bool has_had_deadlines(const struct history *history) {
+    uint32_t key = 0;
+    while (key < history->key_count && history->updates->generations.keys[key].deadlines.count == 0)
+        key++;
+    return key < history->key_count;
+}
+
+static void audit_indexes(struct run *run, struct buffer *left) {
+    struct index_audit audit = {.run = run, .ledger = claims_ledger(run_claims(run)), .left = left};
+    uint32_t keys = run->history->key_count;
+    for (uint32_t node = 0; node < run->scenario->cluster.node_count; node++) {
+        if (!run_has_node(run, node) || (audit.ledger->untrusted & node_bit(node)) != 0)
+            continue;
+        audit.due = memory_allocate_zeroed(keys, sizeof *audit.due);
+        survey_disk(run, node, &audit, note_entry);
+        for (uint32_t key = 0; key < keys; key++) {
+            if (audit.due[key] != 0)
+                refute_entry(&audit, node, "lacks the entry of", key, audit.due[key]);
+        }
+        memory_release(audit.due);
+    }
+}
+
 bool run_keeps_nothing_expired(struct run *run) {
     const struct updates *updates = run->history->updates;
-    if (updates == NULL || updates->is_blind || !must_remove(run))
+    if (updates == NULL || updates->is_blind || !has_had_deadlines(run->history))
         return true;
-    if (run->expired_by == 0)
+    if (run->expired_by == 0 && must_remove(run))
         run->expired_by = slowest_clock(run) + SOON_SECONDS * (uint64_t)1000;
     struct buffer text = {0};
-    bool keeps = claims_tell_expired(run_claims(run), run->expired_by, &text);
+    if (!must_remove(run) || !claims_tell_expired(run_claims(run), run->expired_by, &text))
+        audit_indexes(run, &text);
+    bool keeps = text.size > 0;
     if (keeps)
         (void)snprintf(run->why_not, sizeof run->why_not, "%.*s", (int)text.size,
                        (const char *)text.data);
