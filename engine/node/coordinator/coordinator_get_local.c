@@ -5,8 +5,7 @@ static void complete_read(struct node *node, struct link_id link, uint64_t tag,
                           struct bytes encoded, bool as_stored) {
     struct object object;
     struct operation_result result = {.status = OPERATION_OK, .object = &object};
-    object_clear(&object);
-    if (encoded.size > 0 && !object_decode(encoded, &object))
+    if (!replica_decode(encoded, &object))
         result = (struct operation_result){.status = OPERATION_FAILED,
                                            .reason = "what is held cannot be read"};
     object_leave_out_overtaken(&object);

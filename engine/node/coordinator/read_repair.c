@@ -36,11 +36,6 @@ static bool take_merged(struct request *request, struct request_slot *slot, stru
     return true;
 }
 
-static bool decode_or_clear(struct bytes bytes, struct object *object) {
-    object_clear(object);
-    return bytes.size == 0 || object_decode(bytes, object);
-}
-
 /* Objects have one encoding each, so equal bytes are equal objects; most answers need no
  * decoding. */
 bool read_merge(struct request *request, struct request_slot *slot, struct bytes payload,
@@ -58,9 +53,9 @@ bool read_merge(struct request *request, struct request_slot *slot, struct bytes
         return true;
     }
     struct object received, held;
-    if (!decode_or_clear(payload, &received))
+    if (!replica_decode(payload, &received))
         return false;
-    bool decoded = decode_or_clear(present, &held);
+    bool decoded = replica_decode(present, &held);
     CHECK(decoded);
     object_drop_superseded(&received, &held, known_before);
     object_drop_superseded(&held, &received, known);

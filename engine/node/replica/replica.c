@@ -136,11 +136,15 @@ static void answer_peer(struct node *node, const struct replica_read *read,
     peer_reply(node, read->origin.link, &reply);
 }
 
+bool replica_decode(struct bytes stored, struct object *object) {
+    object_clear(object);
+    return stored.size == 0 || object_decode(stored, object);
+}
+
 /* Tombstones up to `known` may have been collected, and a write must be later than these too. */
 static void reduce_to_timestamp(struct replica_answer *answer) {
     struct object object;
-    object_clear(&object);
-    if (answer->object.size > 0 && !object_decode(answer->object, &object))
+    if (!replica_decode(answer->object, &object))
         answer->status = PEER_FAILED;
     answer->known = timestamp_later(answer->known, object_latest(&object));
     answer->object = (struct bytes){0};

@@ -310,6 +310,8 @@ void replica_check(const struct node *node);
 /* The key's name in the store, valid until the next call. */
 struct bytes replica_entry(struct replica *replica, const struct placement *place, uint64_t target,
                            struct bytes key);
+/* As object_decode(), but no bytes are the object of a key that has none. */
+MUST_USE bool replica_decode(struct bytes stored, struct object *object);
 /* The two halves of replica_mint(). `stored` is borrowed from the store; empty: there is none. */
 MUST_USE enum mint_outcome replica_mint_load(struct node *node, const struct replica_mint *mint,
                                              const struct placement *place, struct bytes *stored);

@@ -202,8 +202,7 @@ enum mint_outcome replica_mint(struct node *node, struct replica_mint *mint) {
     if (outcome != MINT_DONE)
         return outcome;
     struct object object;
-    object_clear(&object);
-    if (stored.size > 0 && !object_decode(stored, &object))
+    if (!replica_decode(stored, &object))
         return MINT_CORRUPT;
     return replica_mint_over(node, mint, &place, &object, stored.size);
 }

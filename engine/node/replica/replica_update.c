@@ -55,8 +55,7 @@ enum mint_outcome replica_update(struct node *node, struct replica_update *updat
     if (outcome != MINT_DONE)
         return outcome;
     struct object object;
-    object_clear(&object);
-    if (stored.size > 0 && !object_decode(stored, &object))
+    if (!replica_decode(stored, &object))
         return MINT_CORRUPT;
     object_settle(&object);
     struct update_run run = {
