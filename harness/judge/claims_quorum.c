@@ -131,7 +131,9 @@ void claims_acknowledged(struct claims *claims, uint32_t node, struct bytes name
     if (is_in_move) {
         version->was_acknowledged_in_move = true;
         side.keyspace = roles.standing.after;
-        copies = least_of(copies, check_side(claims, &side, roles.will, asked));
+        uint32_t next_copies = check_side(claims, &side, roles.will, asked);
+        version->has_full_quorum &= next_copies >= least_of(side.keyspace->w, side.most);
+        copies = least_of(copies, next_copies);
     }
     version->promised_copies = (uint8_t)(copies > 0 ? copies : 1);
     version->acknowledged_at = claims_now(claims);
