@@ -43,8 +43,10 @@ static void take_members(struct node *node, const struct map_contents *map) {
             peer_change_member(node, member, &config);
         }
         enum member_standing standing = map->members[i].standing;
-        if (is_self(node, member))
+        if (is_self(node, member)) {
             node->is_newcomer = standing == STANDING_JOINING;
+            node->is_absent = map_member_is_absent(&map->members[i]);
+        }
         member_set_parting(node, member,
                            standing == STANDING_LOST      ? MEMBER_IS_LOST
                            : standing == STANDING_LEAVING ? MEMBER_LEAVES

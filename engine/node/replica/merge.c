@@ -153,15 +153,16 @@ static enum peer_status merge_objects(struct node *node, struct merge *merge) {
     return merge->value.size <= STORE_VALUE_MAX ? PEER_OK : PEER_FULL;
 }
 
-/* Whether this node leaves as soon as it has given away the hints that it keeps. */
-static bool is_about_to_leave(const struct node *node) {
-    return node->moving.phase == MOVING_JOINT && member_parting(node, node->self) != MEMBER_STAYS;
+/* Whether this node may be removed before anybody knows of a hint that it takes now. */
+static bool may_leave_at_once(const struct node *node) {
+    return node->is_absent ||
+           (node->moving.phase == MOVING_JOINT && member_parting(node, node->self) != MEMBER_STAYS);
 }
 
 /* Hints are bounded. Beyond the bound the sender must find another stand-in. */
 static bool hint_has_room(const struct node *node, const struct merge *merge) {
     return merge->write->changes_hands ||
-           (!is_about_to_leave(node) &&
+           (!may_leave_at_once(node) &&
             hints_have_room(node, hint_size(merge->entry, merge->value)));
 }
 
