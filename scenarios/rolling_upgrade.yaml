@@ -1,8 +1,11 @@
 # Proves that a cluster goes from the old program to this one under load. The nodes are upgraded one
 # by one, and n2 goes back and forth. Meanwhile a disk is replaced, which must raise nothing. The
 # first raise comes too early and is refused. After the second, the old program refuses to start.
+#
+# No request through a running node fails. Those that do are increments before the raise, and about
+# 1 % whose node is down, is closing their connection, or has lost it with its power.
 name: rolling_upgrade
-proves: a rolling upgrade loses no write, and any node can go back until the version is raised
+proves: an upgrade fails no request at a running node, and any node can go back until the raise
 duration: 16s
 
 cluster:
@@ -14,6 +17,16 @@ cluster:
 
 clients:
   - {name: client, count: 3, start: 500ms, rate: 60, keys: 50, retries: 2, mix: {get: 1, set: 2}}
+  - {name: early, start: 500ms, stop: 10500ms, rate: 10, key_prefix: e, keys: 5, mix: {incr: 1}}
+  - name: late
+    count: 3
+    start: 12s
+    rate: 60
+    key_prefix: c
+    keys: 10
+    retries: 2
+    ttl: 1s..5s
+    mix: {incr: 4, expire: 1, get: 2}
 
 faults:
   - {at: 1s..1200ms, for: 300ms, kind: upgrade, nodes: n1}
@@ -29,3 +42,9 @@ faults:
 expect:
   figures:
     - {figure: outdated_programs, at_least: 1, at_most: 1}
+    - {figure: failures_at_running_nodes, clients: client, at_most: 0}
+    - {figure: failures_at_running_nodes, clients: late, at_most: 0}
+    # Before the raise every increment is refused.
+    - {figure: writes, clients: early, at_most: 0}
+    - {figure: failures_at_running_nodes, clients: early, at_least: 50}
+    - {figure: updates_applied, at_least: 100}

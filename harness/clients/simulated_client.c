@@ -62,6 +62,7 @@ static void connect_to_node(struct client *client, struct effects *effects) {
         client->history->scenario->cluster.nodes[client->setup->nodes[client->node]].name;
     link->id = (struct link_id){2 * client->links_made++ + 1};
     link->state = CLIENT_LINK_CONNECTING;
+    link->dialled = world_now(client->setup->world);
     buffer_clear(&client->scratch);
     text_append(&client->scratch, name);
     text_append(&client->scratch, ":7000");
@@ -140,8 +141,17 @@ static void finish(struct client *client, bool failed, struct instant now,
     wait_for_next(client, now);
 }
 
+/* Whether the node has served ever since the client dialled it. */
+static bool has_kept_running(const struct client *client) {
+    uint32_t node = client->setup->nodes[client->node];
+    return world_host_is_up(client->setup->world, node) &&
+           instant_before(client->history->serves_since[node], client->links[client->node].dialled);
+}
+
 static void finish_unanswered(struct client *client, struct instant now, struct effects *effects) {
     uint32_t nodes = client->setup->node_count;
+    history_count(client->history, client->setup->client, FIGURE_FAILURES_AT_RUNNING_NODES,
+                  has_kept_running(client));
     if (!client->group->tries_each_node || ++client->silent_nodes >= nodes) {
         finish(client, true, now, effects);
         return;
@@ -209,8 +219,11 @@ static void on_bytes(struct client *client, struct client_link *link, const stru
         bool failed;
         bool over = client_take_reply(client, bytes_of(link->input.data, size), effects, &failed);
         buffer_consume(&link->input, size);
-        if (over)
-            finish(client, failed, event->now, effects);
+        if (!over)
+            continue;
+        history_count(client->history, client->setup->client, FIGURE_FAILURES_AT_RUNNING_NODES,
+                      failed);
+        finish(client, failed, event->now, effects);
     }
 }
 

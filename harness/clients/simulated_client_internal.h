@@ -30,8 +30,8 @@ struct known_context {
 struct client_link {
     enum client_link_state state;
     struct link_id id;
-    struct link_id beyond;    /* what the node calls it */
-    struct instant connected; /* virtual time */
+    struct link_id beyond;             /* what the node calls it */
+    struct instant dialled, connected; /* virtual time */
     struct buffer input;
 };
 

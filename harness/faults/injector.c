@@ -21,7 +21,7 @@ struct injector *injector_create(const struct scenario *scenario, struct world *
         injector->stop_asked[i] = INSTANT_NEVER;
         injector->blank[i] = true;
         injector->nodes[i].has_old_program = scenario->cluster.nodes[i].old_program;
-        injector->serves_since[i] = INSTANT_NEVER;
+        injector->history->serves_since[i] = INSTANT_NEVER;
     }
     return injector;
 }
@@ -248,9 +248,9 @@ void injector_note_phase(struct injector *injector, uint32_t node, bool serves) 
         injector_watch_lost_map(injector, node);
     }
     if (!serves)
-        injector->serves_since[node] = INSTANT_NEVER;
-    else if (injector->serves_since[node].nanoseconds == INSTANT_NEVER.nanoseconds)
-        injector->serves_since[node] = world_now(injector->world);
+        injector->history->serves_since[node] = INSTANT_NEVER;
+    else if (injector->history->serves_since[node].nanoseconds == INSTANT_NEVER.nanoseconds)
+        injector->history->serves_since[node] = world_now(injector->world);
 }
 
 bool injector_node_lies(const struct injector *injector, uint32_t node) {

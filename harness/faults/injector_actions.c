@@ -39,7 +39,7 @@ static void suspend_node(struct injector *injector, const struct action *action,
 
 /* A node that has served for a while has made its disk its own, whatever happens next. */
 static void note_whose(struct injector *injector, uint32_t node) {
-    struct instant since = injector->serves_since[node];
+    struct instant since = injector->history->serves_since[node];
     if (since.nanoseconds != INSTANT_NEVER.nanoseconds &&
         instant_reached(world_now(injector->world), instant_after(since, duration_of_seconds(1))))
         injector->blank[node] = false;
@@ -64,7 +64,7 @@ static void crash(struct injector *injector, uint32_t node, enum crash_kind kind
         return;
     replica_samples_forget(injector->samples, node, world_now(injector->world));
     injector_pause(injector, node, false);
-    injector->serves_since[node] = INSTANT_NEVER;
+    injector->history->serves_since[node] = INSTANT_NEVER;
     world_crash_host(injector->world, node, kind);
     if (kind == CRASH_POWER && (is_up || injector->killed[node]))
         lose(injector, node, LOSS_UNSYNCED);

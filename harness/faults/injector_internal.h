@@ -96,7 +96,6 @@ struct injector {
     bool blank[SCENARIO_NODES_MAX], damaged[SCENARIO_NODES_MAX];
     bool found_at_start[SCENARIO_NODES_MAX]; /* a damage that the store may not have met yet */
     struct instant started_at[SCENARIO_NODES_MAX];
-    struct instant serves_since[SCENARIO_NODES_MAX]; /* INSTANT_NEVER: it starts, or is down */
 };
 
 /* Performs it, whatever it is. */

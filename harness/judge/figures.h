@@ -23,6 +23,7 @@
     X(AVAILABILITY_PERMILLE, availability_permille)                                                \
     X(AVAILABILITY_IN_FAULTS_PERMILLE, availability_in_faults_permille)                            \
     X(FAILURES_WHEN_CALM, failures_when_calm)                                                      \
+    X(FAILURES_AT_RUNNING_NODES, failures_at_running_nodes)                                        \
     X(STALE_READS, stale_reads)                                                                    \
     X(STALENESS_MILLISECONDS_MAX, staleness_milliseconds_max)                                      \
     X(STALENESS_VERSIONS_MAX, staleness_versions_max)                                              \

@@ -251,6 +251,7 @@ struct history {
     bool is_partitioned; /* some node from another */
     /* When each node last lost its power, and with it its connections; 0: never. */
     uint64_t power_lost_at[SCENARIO_NODES_MAX];
+    struct instant serves_since[SCENARIO_NODES_MAX]; /* INSTANT_NEVER: it starts or stops */
     /* When another fault last went on while each node was stopping. */
     uint64_t stop_hindered_at[SCENARIO_NODES_MAX];
     uint64_t nodes_down;    /* bits */
