@@ -187,8 +187,8 @@ static void free_slot(struct node *node, uint32_t member, struct handoff_slot *s
     go_on(node, member);
 }
 
-/* Keeps the object for this owner of its key, which may be this node. STORE_OK: it is there, also
- * where the disk may have lost something newer. */
+/* Keeps the object for this owner of its key, which may be this node. STORE_OK: it is merged,
+ * though nothing may be left of it, as when its key has been deleted since. */
 static enum store_status keep_for(struct node *node, const struct placement *place, uint32_t owner,
                                   struct bytes key, struct bytes object, uint64_t waiter) {
     uint64_t heir = is_self(node, owner) ? 0 : node->member_ids[owner];
@@ -198,12 +198,12 @@ static enum store_status keep_for(struct node *node, const struct placement *pla
     struct replica_answer kept = replica_write(node, &write);
     if (heir != 0)
         handoff_kick(node, owner);
-    if (kept.status == PEER_BUSY || kept.status == PEER_NO_SPACE)
-        return STORE_BUSY;
+    if (!kept.waits)
+        return kept.status == PEER_OK ? STORE_OK : STORE_BUSY;
+    /* If the write waits for a block, the same block wakes the caller. */
     enum store_status status =
         replica_get(node, replica_entry(node->replica, place, heir, key), waiter, &found);
-    /* While the write waits, what is found is an older one. */
-    return status == STORE_OK && kept.waits ? STORE_BUSY : status;
+    return status == STORE_NEED_BLOCK ? status : STORE_BUSY;
 }
 
 /* Keeps the member's hint for its heirs (heirs.h). It may be the last copy of a write. */
