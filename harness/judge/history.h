@@ -69,6 +69,7 @@ struct write_record {
     /* Bits: the nodes that had it after the last destructive fault, and those that were to get it
      * as a hint. */
     uint64_t kept_by, hinted_for;
+    uint64_t seen_on; /* bits: the nodes that had it at any look at the disks */
     int64_t amount; /* that it adds */
     uint64_t ttl;   /* milliseconds; 0: it sets no deadline, or removes it */
     uint64_t deadline;  /* that its client has made of the ttl; 0: its node does that */

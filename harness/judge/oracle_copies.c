@@ -6,10 +6,12 @@ enum { REFILL_SECONDS = 10, SESSIONS = 10, SESSIONS_PER_NODE = 4 };
 enum { THROTTLED_BY = 16 };
 
 void oracle_note_disks_before(struct history *history, const struct census *census) {
-    for (uint32_t id = 1; census->untrusted == 0 && id < history->write_count; id++) {
+    for (uint32_t id = 1; id < history->write_count; id++) {
         struct write_record *write = &history->writes[id];
-        if (write->outcome == WRITE_ACKNOWLEDGED && write->fate != FATE_DESTROYED &&
-            write->fate != FATE_LOST && (census->of[id].stored | census->of[id].hinted) == 0)
+        write->seen_on |= census->of[id].stored;
+        if (census->untrusted == 0 && write->outcome == WRITE_ACKNOWLEDGED &&
+            write->fate != FATE_DESTROYED && write->fate != FATE_LOST &&
+            (census->of[id].stored | census->of[id].hinted) == 0)
             write->fate = FATE_VANISHED;
     }
 }
@@ -25,10 +27,12 @@ static bool stays_lost(const struct history *history, const struct write_record 
 void oracle_note_disks_after(struct history *history, const struct census *census) {
     for (uint32_t id = 1; id < history->write_count; id++) {
         struct write_record *write = &history->writes[id];
+        write->seen_on |= census->of[id].stored;
         if (write->fate == FATE_VANISHED || stays_lost(history, write, census->of[id].stored))
             continue;
         write->kept_by = census->of[id].stored & ~census->untrusted;
-        write->hinted_for = census->of[id].hinted_for;
+        /* A hint whose replica has had the write may be delivered already, and about to go. */
+        write->hinted_for = census->of[id].hinted_for & ~write->seen_on;
         write->fate = (write->kept_by | write->hinted_for) != 0 ? FATE_KEPT : FATE_DESTROYED;
         if (write->outcome == WRITE_ACKNOWLEDGED && write->fate == FATE_DESTROYED &&
             (census->of[id].stored | census->of[id].hinted) == 0)
