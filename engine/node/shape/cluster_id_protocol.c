@@ -11,8 +11,9 @@
 void cluster_id_load(struct node *node, struct bytes saved) {
     struct cluster_id_record record = cluster_id_record_decode(saved);
     struct cluster_id id = record.id;
-    /* A node that was started without its members by mistake has founded a cluster of its own. */
-    bool has_more_members = members_count(node) > record.member_count;
+    /* A node that was started without its members by mistake has founded a cluster of its own.
+     * Beside a changed map, the file's members do not count: some may have been removed. */
+    bool has_more_members = node->map_durable <= 1 && members_count(node) > record.member_count;
     if (has_more_members && trees_are_empty(node))
         id = (struct cluster_id){0};
     if (id.value != record.id.value)
