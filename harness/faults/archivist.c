@@ -62,6 +62,7 @@ void archivist_ask(struct archivist *archivist, uint32_t node, bool settled) {
     errand->wanted =
         (struct kept_checkpoint){.exists = true,
                                  .map = injector->history->newest_map,
+                                 .own_map = injector->nodes[node].last_map,
                                  .members = members_known(injector, node),
                                  .covers = settled ? world_now(injector->world).nanoseconds : 0};
 }

@@ -69,8 +69,9 @@ static void note_lost_map(struct injector *injector, const struct action *action
     if (injector->nodes[node].durable_map > injector->nodes[node].lost_map)
         injector->nodes[node].lost_map = injector->nodes[node].durable_map;
     injector->nodes[node].is_rolled_back = action->kind == ACT_ROLLBACK;
-    injector->nodes[node].last_map =
-        action->kind == ACT_ROLLBACK ? injector->nodes[node].map_at_snapshot : 0;
+    if (action->kind != ACT_RESTORE)
+        injector->nodes[node].last_map =
+            action->kind == ACT_ROLLBACK ? injector->nodes[node].map_at_snapshot : 0;
 }
 
 void injector_note_aftermath(struct injector *injector, const struct action *action) {

@@ -87,27 +87,52 @@ static bool forgets_a_removal(const struct injector *injector, const struct acti
     return injector->roll != NULL;
 }
 
+/* The version on the node's disk after a rollback or a restore; 0: none. */
+static uint64_t map_after(const struct injector *injector, const struct action *action,
+                          uint32_t node) {
+    if (!host_set_has(&action->from, node))
+        return injector->nodes[node].last_map;
+    if (action->kind == ACT_ROLLBACK)
+        return injector->nodes[node].map_at_snapshot;
+    const struct kept_checkpoint *kept = archivist_kept(injector->archivist, node);
+    return kept->exists ? kept->own_map : 0;
+}
+
 /* If every member has an older map on its disk, the present one is gone: a saved map wins over the
  * one that a node is given at its start. */
 static bool destroys_the_map(const struct injector *injector, const struct action *action) {
     for (uint32_t i = 0; injector->roll != NULL && i < injector->scenario->cluster.node_count;
          i++) {
-        uint64_t saved = host_set_has(&action->from, i) ? injector->nodes[i].map_at_snapshot
-                                                        : injector->nodes[i].last_map;
+        if (action->kind == ACT_LOSE && host_set_has(&action->from, i))
+            continue;
+        uint64_t saved = map_after(injector, action, i);
         if (roll_needs(injector->roll, i) && (saved == 0 || saved >= roll_version(injector->roll)))
             return false;
     }
     return injector->roll != NULL;
 }
 
+/* Otherwise the votes for that map remain, and bring it back. */
+static bool has_lost_the_map_before(const struct injector *injector) {
+    for (uint32_t i = 0; injector->roll != NULL && i < injector->scenario->cluster.node_count;
+         i++) {
+        if (injector->nodes[i].lost_map > 1 &&
+            injector->nodes[i].lost_map >= roll_version(injector->roll))
+            return true;
+    }
+    return false;
+}
+
 /* What no cluster could recover from is left out. */
 static const char *why_impossible(const struct injector *injector, const struct action *action) {
     if (action->kind == ACT_ROLLBACK && forgets_a_removal(injector, action))
         return "impossible to survive: no member would know that a node was removed";
-    if (action->kind == ACT_ROLLBACK && destroys_the_map(injector, action))
-        return "impossible to survive: no member would have the present map";
     if (action->kind == ACT_RESTORE && !injector_restore_keeps_map(injector, action))
         return "impossible to survive: not every checkpoint has the present map";
+    bool may_destroy = action->kind == ACT_ROLLBACK || action->kind == ACT_RESTORE ||
+                       (action->kind == ACT_LOSE && has_lost_the_map_before(injector));
+    if (may_destroy && destroys_the_map(injector, action))
+        return "impossible to survive: no member would have the present map";
     return NULL;
 }
 

@@ -66,6 +66,7 @@ static void restore_node(struct injector *injector, uint32_t node) {
     history_note_restore(injector->history, node, kept->exists ? kept->covers : 0, now);
     injector->history->figures[FIGURE_RESTORES] += kept->exists;
     injector->blank[node] = !kept->exists;
+    injector->nodes[node].last_map = kept->exists ? kept->own_map : 0;
     world_restore_checkpoint(injector->world, node);
     archivist_forget(injector->archivist, node);
 }
