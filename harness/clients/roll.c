@@ -15,6 +15,7 @@ struct roll {
     struct buffer map; /* the newest that was noted, or removed somebody */
     uint64_t version;
     uint64_t version_heard; /* of the newest that any node has gone by */
+    uint64_t removal;       /* of the newest that removed somebody */
     bool is_stuck;
     uint64_t lives[SCENARIO_NODES_MAX]; /* of the nodes' disks, while the map is stuck */
 };
@@ -104,6 +105,11 @@ void roll_hear(struct roll *roll, const struct cluster_map *map) {
         }
     }
     if (removes)
+        roll->removal = roll->version_heard;
+}
+
+void roll_hear_synced(struct roll *roll, const struct cluster_map *map) {
+    if (roll->version < roll->removal && cluster_map_contents(map)->version >= roll->removal)
         keep(roll, map);
 }
 

@@ -18,9 +18,11 @@ void roll_destroy(struct roll *roll);
 void roll_note(struct roll *roll, enum map_change_kind kind, uint32_t node,
                const struct cluster_map *map);
 /* A map that some node goes by. Whom it removes is gone, also when the administrators got no
- * answer. Then it counts as noted: who goes by an older one may wait for the removed node for
- * ever. */
+ * answer. */
 void roll_hear(struct roll *roll, const struct cluster_map *map);
+/* The same map once that node has synced it; until then it tells nobody. If it has a new removal,
+ * it counts as noted: who goes by an older one may wait for the removed node for ever. */
+void roll_hear_synced(struct roll *roll, const struct cluster_map *map);
 /* The node's machine is gone. Another one takes its place, with an empty disk, when the members
  * refuse to give it up. After roll_replace_lost() others do so for all that are lost: those that
  * were given up are refused for ever. */

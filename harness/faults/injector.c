@@ -1,5 +1,6 @@
 #include "harness/faults/injector_internal.h"
 
+#include "engine/cluster/agreement.h"
 #include "engine/node/core/core.h"
 
 #include <stdlib.h>
@@ -235,6 +236,14 @@ void injector_let_in(struct injector *injector, uint32_t node) {
     note_trouble(injector);
 }
 
+static void note_synced_map(struct injector *injector, const struct node *running) {
+    const struct agreement *agreement = node_agreement(running);
+    const struct cluster_map *map = agreement == NULL ? NULL : agreement_map(agreement);
+    if (injector->roll != NULL && map != NULL &&
+        cluster_map_contents(map)->version == running->map_durable)
+        roll_hear_synced(injector->roll, map);
+}
+
 void injector_note_phase(struct injector *injector, uint32_t node, bool serves) {
     if (serves) {
         injector_note_killed(injector, node, false);
@@ -244,6 +253,7 @@ void injector_note_phase(struct injector *injector, uint32_t node, bool serves) 
             node_agreement(running) == NULL ? 0 : node_map_version(running);
         injector->nodes[node].member_id = running->member_ids[running->self];
         injector->nodes[node].incarnation = running->identity.incarnation;
+        note_synced_map(injector, running);
         injector_watch_old_copy(injector, node);
         injector_watch_lost_map(injector, node);
     }
