@@ -159,7 +159,6 @@ static void take_claim(struct claims *claims, uint32_t host, const struct mark_l
     } else if (hit->mark == MARK_WATERMARK_ADVANCED) {
         claims_watermark(claims, host, at);
     } else if (hit->mark == MARK_PROGRESS_GOSSIPED) {
-        claims_promise(claims, host, at);
         claims_map_is_durable(claims, host, hit->other);
     } else if (hit->mark == MARK_CHANGE_CONFIRMED) {
         claims_map_is_durable(claims, host, hit->number);
@@ -168,7 +167,8 @@ static void take_claim(struct claims *claims, uint32_t host, const struct mark_l
     }
 }
 
-/* Nothing of a step is seen outside before its end, so its claims meet the data as it is then. */
+/* Nothing of a step is seen outside before its end, so its claims meet the data as it is then.
+ * But a promise speaks only of the hints so far: a later write's hint may have older siblings. */
 void run_check_claims(struct run *run, uint32_t host, const struct mark_log *log) {
     struct run_claims *state = run->claims;
     const struct node *node = run->nodes[host].node;
@@ -182,9 +182,14 @@ void run_check_claims(struct run *run, uint32_t host, const struct mark_log *log
     note_faults(run);
     bool begins_to_serve = (state->serving & node_bit(host)) == 0 && has_read_its_records(node);
     state->serving |= begins_to_serve ? node_bit(host) : 0;
-    for (uint32_t i = 0; i < log->count; i++)
-        take_change(state->claims, host, &log->items[i]);
-    if ((state->serving & node_bit(host)) == 0)
+    bool serves = (state->serving & node_bit(host)) != 0;
+    for (uint32_t i = 0; i < log->count; i++) {
+        const struct mark_hit *hit = &log->items[i];
+        take_change(state->claims, host, hit);
+        if (serves && hit->mark == MARK_PROGRESS_GOSSIPED)
+            claims_promise(state->claims, host, (struct timestamp){hit->number});
+    }
+    if (!serves)
         return;
     claims_advance(state->claims, host, store_written(node_store(node)),
                    store_durable(node_store(node)));
