@@ -17,7 +17,7 @@ struct injector;
 
 struct kept_checkpoint {
     bool exists;
-    uint64_t map; /* the newest version that any node went by when it was asked for */
+    uint64_t map;     /* the newest version that any node went by when it was asked for */
     uint64_t own_map; /* the version that its node had then; 0: none */
     /* What the node had acknowledged of writes that were complete by then is in it. 0: that cannot
      * be said, because copies were changing hands. */
