@@ -102,7 +102,8 @@ static bool was_unsynced(const struct history *history, const struct write_recor
     if (unsynced == 0 || loss->at <= write->completed)
         return unsynced != 0;
     uint64_t age = loss->at - write->completed;
-    return age - stood_still(history, loss->host, write->completed, loss->at) <= unsynced;
+    uint64_t idle = stood_still(history, loss->host, write->completed, loss->at);
+    return idle >= age || age - idle <= unsynced;
 }
 
 /* Which nodes may have lost what they had taken of a write: bits. */
