@@ -268,9 +268,11 @@ struct cluster_map *cluster_map_finish(const struct cluster_map *map, const uint
         }
         finish(&draft.partitions[partitions[i]], draft.version);
     }
-    map_draft_settle(&draft, true);
-    /* One of the new owners was given up while they took over: the next change begins at once. */
-    if (!draft.is_joint && is_owned_by_lost(&draft)) {
+    /* One of the new owners was given up while they took over: the next change begins at once.
+     * Leaving members stay for it, because they may keep hints for that one. */
+    bool moves_on = is_owned_by_lost(&draft);
+    map_draft_settle(&draft, !moves_on);
+    if (!draft.is_joint && moves_on) {
         draft.staged_count = 0; /* what is only planned has no part in that */
         map_draft_place(&draft, cluster_map_contents(map));
         draft.staged_count = cluster_map_contents(map)->staged_count;

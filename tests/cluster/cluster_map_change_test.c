@@ -239,10 +239,12 @@ static void a_member_that_dies_while_others_take_over_can_be_given_up(void **sta
     assert_true(cluster_map_contents(map)->is_joint);
     map = sample_finish(map);
     assert_false(cluster_map_contents(map)->is_joint);
-    assert_null(member_of(map, 3));
+    assert_int_equal(member_of(map, 3)->standing, STANDING_LEAVING); /* it may keep hints for 0 */
+    assert_int_equal(partitions_of(map, 3, false), 0);
     assert_true(partitions_of(map, 0, false) > 0);
     assert_int_equal(partitions_of(map, 0, true), 0);
     map = sample_finish(map);
+    assert_null(member_of(map, 3));
     assert_null(member_of(map, 0));
     assert_int_equal(sample_moving(map), 0);
     cluster_map_destroy(map);

@@ -245,16 +245,6 @@ static bool owns_hint(const struct node *node, uint32_t member, const struct han
     return member_owns(node, place.partition, place.keyspace->key_class, member);
 }
 
-/* The member owns the key until its heirs take over. Should they be others in the end, this hint
- * may be all that is left of a write. */
-static bool is_needed_still(const struct node *node, uint32_t member,
-                            const struct handoff_slot *slot) {
-    struct placement place = placement_of_hint(node, slot);
-    bool hands_over = node->moving.phase == MOVING_JOINT &&
-                      moving_list_of(&node->moving, place.partition, KEYS_ANY) != NULL;
-    return is_inherited(node, member) && !hands_over && owns_hint(node, member, slot);
-}
-
 /* Removes a delivered hint, unless a newer write was merged into it meanwhile. The member has what
  * was sent all the same, so a key that is written all the time does not hold up the pass. */
 static void remove_hint(struct node *node, uint32_t member, uint32_t place) {
@@ -279,7 +269,8 @@ static void remove_hint(struct node *node, uint32_t member, uint32_t place) {
             return;
         is_delivered = kept == STORE_OK;
     }
-    if (unchanged && is_delivered && !is_needed_still(node, member, slot)) {
+    struct placement owners = placement_of_hint(node, slot);
+    if (unchanged && is_delivered && !heirs_may_change(node, member, &owners)) {
         struct store_batch batch = {.count = 1};
         batch.entries[0] = (struct store_entry){.key = entry, .removed = true};
         uint64_t sequence;

@@ -35,3 +35,10 @@ uint32_t heirs_of(const struct node *node, uint32_t member, const struct placeme
         heirs = own == 0 ? (uint32_t)(place->was | place->will) : place->will;
     return node->moving.phase == MOVING_FILLING ? heirs : heirs & staying;
 }
+
+/* Only a member that was given up in the joint phase is among the next owners. Its heirs are those
+ * of the move that follows. */
+bool heirs_may_change(const struct node *node, uint32_t member, const struct placement *place) {
+    uint32_t owners = place->will | (node->moving.phase == MOVING_JOINT ? 0u : place->was);
+    return is_inherited(node, member) && (owners & bit_of(place, member)) != 0;
+}

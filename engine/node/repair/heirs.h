@@ -25,5 +25,8 @@ bool is_inherited(const struct node *node, uint32_t member);
 bool heirs_are_needed(const struct node *node, uint32_t member, const struct placement *place,
                       uint64_t passed_map);
 uint32_t heirs_of(const struct node *node, uint32_t member, const struct placement *place);
+/* The member leaves, and owns the key until its heirs take over. Should they be others in the end,
+ * its hint may be all that is left of a write, so the hint stays. */
+bool heirs_may_change(const struct node *node, uint32_t member, const struct placement *place);
 
 #endif
