@@ -129,6 +129,18 @@ static void new_programs_and_wiped_nodes_raise_nothing(void **state) {
     small_cluster_destroy(cluster);
 }
 
+static void the_new_program_raises_nothing_on_a_lone_node(void **state) {
+    (void)state;
+    struct small_cluster *cluster = small_cluster_create(&(struct small_cluster_options){
+        .nodes = 1, .n = 1, .r = 1, .w = 1, .configure = old_program});
+    small_cluster_start_all(cluster);
+    restart_with(cluster, 0, new_program);
+    assert_int_equal(version_of(cluster, 0), OLD);
+    restart_with(cluster, 0, old_program);
+    assert_string_equal(small_cluster_ask(cluster, 0, "SET", "k", "v", NULL), "+OK");
+    small_cluster_destroy(cluster);
+}
+
 static void the_raise_names_members_that_are_down_or_old(void **state) {
     (void)state;
     struct small_cluster *cluster = create_ready();
@@ -277,6 +289,7 @@ int main(void) {
         cmocka_unit_test(a_new_cluster_has_the_newest_version_when_it_takes_clients),
         cmocka_unit_test(a_late_founder_with_the_old_program_gets_a_cluster_that_it_can_join),
         cmocka_unit_test(new_programs_and_wiped_nodes_raise_nothing),
+        cmocka_unit_test(the_new_program_raises_nothing_on_a_lone_node),
         cmocka_unit_test(the_raise_names_members_that_are_down_or_old),
         cmocka_unit_test(the_old_program_refuses_a_marked_directory_and_its_checkpoints),
         cmocka_unit_test(the_log_has_the_mark_before_the_manifest_does),
