@@ -51,19 +51,6 @@ void injector_note_killed(struct injector *injector, uint32_t node, bool killed)
     injector->killed[node] = killed;
 }
 
-/* Nothing is synced while a disk refuses, nor before the store's next try, which is at most as far
- * away as the first refusal. */
-static void note_unsynced_by_refusals(struct injector *injector, uint32_t node) {
-    uint64_t now = world_now(injector->world).nanoseconds;
-    uint64_t from = injector->nodes[node].first_refusal;
-    uint64_t until = injector->history->refused_until[node];
-    if (until <= from)
-        return;
-    until = until < now ? until + (until - from) : now;
-    history_note_pause(injector->history, node, true, (struct instant){from});
-    history_note_pause(injector->history, node, false, (struct instant){until < now ? until : now});
-}
-
 /* What a process had only in memory is gone, even when it had shown it to others. A node that has
  * stopped gracefully has synced all, so a loss of power excuses nothing then. */
 static void crash(struct injector *injector, uint32_t node, enum crash_kind kind) {
@@ -82,8 +69,6 @@ static void crash(struct injector *injector, uint32_t node, enum crash_kind kind
     if (kind == CRASH_POWER && (is_up || injector->killed[node]))
         lose(injector, node, LOSS_UNSYNCED);
     injector_note_killed(injector, node, kind == CRASH_KILL);
-    if (kind == CRASH_POWER)
-        note_unsynced_by_refusals(injector, node);
 }
 
 static void end_node(struct injector *injector, const struct action *action, uint32_t node) {

@@ -23,8 +23,10 @@ struct instant injector_aftermath_end(const struct injector *injector) {
 static void note_retry(struct injector *injector, const struct action *action, uint32_t node) {
     uint64_t now = world_now(injector->world).nanoseconds;
     uint64_t *first = &injector->nodes[node].first_refusal;
-    if (injector->history->refused_until[node] == UINT64_MAX && *first == 0)
-        *first = now + 1;
+    if (injector->history->refused_until[node] == UINT64_MAX) {
+        *first = *first == 0 ? now + 1 : *first;
+        history_note_refusals(injector->history, node, true, (struct instant){now});
+    }
     if (injector->history->refused_until[node] != now || *first == 0)
         return;
     struct duration most = duration_of_milliseconds(action->settings->disk.capacity > 0
@@ -33,6 +35,10 @@ static void note_retry(struct injector *injector, const struct action *action, u
     uint64_t delay =
         now - *first + duration_of_milliseconds(TROUBLE_DELAY_MILLISECONDS_MIN).nanoseconds;
     last_until(injector, now + (delay < most.nanoseconds ? delay : most.nanoseconds));
+    /* The try may still follow an earlier refusal of another kind. */
+    most = duration_of_milliseconds(TROUBLE_DELAY_MILLISECONDS_MAX);
+    struct instant next_try = {now + (delay < most.nanoseconds ? delay : most.nanoseconds)};
+    history_note_refusals(injector->history, node, false, next_try);
 }
 
 /* A handshake that a lost segment has killed is noticed only when its time is over. */

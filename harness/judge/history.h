@@ -182,10 +182,12 @@ struct loss_record {
     uint64_t spares;   /* writes that were complete before then: a checkpoint has them */
 };
 
-/* How long a process stood still, or was killed and did not serve yet: it synced nothing then. */
+/* A time in which a node synced nothing: its process stood still, or was killed and did not serve
+ * yet, or its disk refused. Records are in the order of `from`, and may overlap. */
 struct pause_record {
     uint64_t from, to; /* UINT64_MAX: it still stands */
     uint32_t host;
+    bool is_of_disk;
 };
 
 /* Versions of the cluster's map; 0: none. */
@@ -333,6 +335,8 @@ void history_note_restore(struct history *history, uint32_t host, uint64_t cover
 /* A host serves from its old disk, and nobody can tell it that the disk is old. */
 void history_note_unaware(struct history *history, uint32_t host);
 void history_note_pause(struct history *history, uint32_t host, bool stands, struct instant now);
+/* A host's disk refuses from `at` on, or its store has tried again by then. */
+void history_note_refusals(struct history *history, uint32_t host, bool refuses, struct instant at);
 /* The client of a write in doubt has closed its link. Until the node hears of it the write is
  * adrift: the node may still give it a later timestamp, as it does for a client that waits. */
 void history_note_departure(struct history *history, uint32_t id, uint32_t node,

@@ -41,20 +41,36 @@ void history_note_unaware(struct history *history, uint32_t host) {
     }
 }
 
-void history_note_pause(struct history *history, uint32_t host, bool stands, struct instant now) {
-    for (uint32_t i = history->pause_count; !stands && i-- > 0;) {
+/* Null: the host has no such pause that still lasts. */
+static struct pause_record *open_pause(struct history *history, uint32_t host, bool is_of_disk) {
+    for (uint32_t i = history->pause_count; i-- > 0;) {
         struct pause_record *pause = &history->pauses[i];
-        if (pause->host != host)
-            continue;
-        pause->to = pause->to < now.nanoseconds ? pause->to : now.nanoseconds;
-        return;
+        if (pause->host == host && pause->is_of_disk == is_of_disk)
+            return pause->to == UINT64_MAX ? pause : NULL;
     }
-    if (stands && history->pause_count < HISTORY_PAUSES_MAX)
-        history->pauses[history->pause_count++] =
-            (struct pause_record){.from = now.nanoseconds, .to = UINT64_MAX, .host = host};
+    return NULL;
 }
 
-/* How long the host stood still between two moments. */
+static void note_pause(struct history *history, uint32_t host, bool is_of_disk, bool lasts,
+                       struct instant at) {
+    struct pause_record *open = open_pause(history, host, is_of_disk);
+    if (open != NULL && !lasts)
+        open->to = at.nanoseconds;
+    if (open == NULL && lasts && history->pause_count < HISTORY_PAUSES_MAX)
+        history->pauses[history->pause_count++] = (struct pause_record){
+            .from = at.nanoseconds, .to = UINT64_MAX, .host = host, .is_of_disk = is_of_disk};
+}
+
+void history_note_pause(struct history *history, uint32_t host, bool stands, struct instant now) {
+    note_pause(history, host, false, stands, now);
+}
+
+void history_note_refusals(struct history *history, uint32_t host, bool refuses,
+                           struct instant at) {
+    note_pause(history, host, true, refuses, at);
+}
+
+/* How long the host could not sync between two moments. */
 static uint64_t stood_still(const struct history *history, uint32_t host, uint64_t from,
                             uint64_t to) {
     uint64_t total = 0;
@@ -62,7 +78,10 @@ static uint64_t stood_still(const struct history *history, uint32_t host, uint64
         const struct pause_record *pause = &history->pauses[i];
         uint64_t begun = pause->from > from ? pause->from : from;
         uint64_t ended = pause->to < to ? pause->to : to;
-        total += pause->host == host && ended > begun ? ended - begun : 0;
+        if (pause->host != host || ended <= begun)
+            continue;
+        total += ended - begun;
+        from = ended;
     }
     return total;
 }
@@ -102,8 +121,7 @@ static bool was_unsynced(const struct history *history, const struct write_recor
     if (unsynced == 0 || loss->at <= write->completed)
         return unsynced != 0;
     uint64_t age = loss->at - write->completed;
-    uint64_t idle = stood_still(history, loss->host, write->completed, loss->at);
-    return idle >= age || age - idle <= unsynced;
+    return age - stood_still(history, loss->host, write->completed, loss->at) <= unsynced;
 }
 
 /* Which nodes may have lost what they had taken of a write: bits. */

@@ -130,6 +130,29 @@ static void supersede_and_lose(struct recorded *recorded, const struct supersede
     recorded_finish(recorded, 0, IDS(last));
 }
 
+/* The default interval and its sync take two seconds. Of the first five, a pause and refusals that
+ * overlap take four. */
+static void only_time_in_which_a_node_cannot_sync_extends_the_sync_interval(void **state) {
+    (void)state;
+    for (uint64_t lost_at = 5900; lost_at <= 6100; lost_at += 200) {
+        struct recorded recorded;
+        recorded_begin(&recorded, OWNED);
+        struct history *history = recorded.history;
+        history->owners = OWNERS;
+        struct write_request request = {.copies = 1, .owners = 3};
+        uint32_t id = recorded_write(&recorded, request, NULL, 0, 10, 20, WRITE_ACKNOWLEDGED);
+        history_note_refusals(history, 2, true, milliseconds(100));
+        history_note_pause(history, 2, true, milliseconds(1000));
+        history_note_refusals(history, 2, false, milliseconds(2000));
+        history_note_pause(history, 2, false, milliseconds(3100));
+        history_note_refusals(history, 2, true, milliseconds(4000));
+        history_note_refusals(history, 2, false, milliseconds(5000));
+        history_note_loss(history, 2, LOSS_UNSYNCED, milliseconds(lost_at));
+        assert_int_equal(history_is_excused(history, id), lost_at < 6020);
+        recorded_end(&recorded);
+    }
+}
+
 static void a_context_takes_away_again_what_a_lost_write_had_taken_the_place_of(void **state) {
     (void)state;
     static const struct superseded TOLD[] = {
@@ -189,6 +212,7 @@ int main(void) {
         cmocka_unit_test(a_node_that_knows_its_disk_to_be_empty_excuses_no_strict_read),
         cmocka_unit_test(a_disk_that_deceives_excuses_reads_of_its_own_keys_only),
         cmocka_unit_test(only_what_is_lost_after_a_write_began_excuses_it),
+        cmocka_unit_test(only_time_in_which_a_node_cannot_sync_extends_the_sync_interval),
         cmocka_unit_test(a_context_takes_away_again_what_a_lost_write_had_taken_the_place_of),
         cmocka_unit_test(what_came_back_is_lost_when_nobody_can_have_taken_it_away_again),
         cmocka_unit_test(a_context_excuses_no_write_that_nothing_had_taken_the_place_of),
