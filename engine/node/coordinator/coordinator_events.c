@@ -5,6 +5,12 @@ enum { TAILS_ENDED_PER_STEP_MAX = 1024 };
 
 /* --- answers ---------------------------------------------------------------------------------- */
 
+/* What a former owner acknowledges is no hint, and a fallback's hint is no copy. */
+static bool fits_role(struct request *request, uint32_t member, uint64_t number) {
+    const struct request_slot *slot = request_asked_slot(request, member);
+    return slot != NULL && request_slot_is_primary(request, slot) == (number == request->number);
+}
+
 static void take_write_reply(struct node *node, struct request *request, uint32_t member,
                              const struct peer_message *message) {
     bool durable = (message->flags & PEER_FLAG_DURABLE) != 0;
@@ -13,7 +19,8 @@ static void take_write_reply(struct node *node, struct request *request, uint32_
         request->existed = true;
     /* The newer map will start the read again. */
     bool awaits_map = message->status == PEER_OTHER_MAP && request->phase == REQUEST_REPAIRING;
-    if (request->kind == REQUEST_PUT && request->phase != REQUEST_QUERYING)
+    if (request->kind == REQUEST_PUT && request->phase != REQUEST_QUERYING &&
+        fits_role(request, member, message->request))
         coordinator_put_take(node, request, member, message->status, durable, message->at);
     else if (request->kind == REQUEST_GET && !awaits_map)
         coordinator_get_repaired(node, request, member, message->status == PEER_OK);

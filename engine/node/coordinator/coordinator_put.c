@@ -138,37 +138,8 @@ static void leave_to_owners(struct node *node, struct request *request) {
                                "the key has moved to other nodes meanwhile");
 }
 
-static bool asks_as_owner(const struct request *request, uint32_t member) {
-    for (uint32_t i = 0; i < request->n; i++) {
-        if (request->list[i] == member)
-            return true;
-    }
-    return false;
-}
-
 static bool owes_answer(const struct request_slot *slot) {
     return slot->state == SLOT_ASKED && !coordinator_awaits_map(slot);
-}
-
-/* Before the slots are made anew. */
-static void note_asked_before(struct request *request) {
-    for (uint32_t i = 0; i < request->slot_count; i++) {
-        const struct request_slot *slot = &request->slots[i];
-        bool keeps_role = slot->stands_for == i && asks_as_owner(request, slot->member);
-        if (owes_answer(slot) && !keeps_role && request->asked_before_count < REQUEST_SLOTS_MAX)
-            request->asked_before[request->asked_before_count++] = slot->member;
-    }
-}
-
-/* True, once, for a member that owed an answer in another role. */
-static bool answers_former_question(struct request *request, uint32_t member) {
-    for (uint32_t i = 0; i < request->asked_before_count; i++) {
-        if (request->asked_before[i] == member) {
-            request->asked_before[i] = request->asked_before[--request->asked_before_count];
-            return true;
-        }
-    }
-    return false;
 }
 
 /* Those that have the write already count among the new owners, too; the others are asked. */
@@ -191,7 +162,6 @@ void coordinator_put_anew(struct node *node, struct request *request) {
     if (request->phase != REQUEST_COLLECTING)
         return;
     MARK(node, WRITE_REPLANNED);
-    note_asked_before(request);
     request->answers = request->primary_answers = 0;
     coordinator_put_ask(node, request);
     for (uint32_t i = 0; i < request->n; i++) {
@@ -226,8 +196,7 @@ void coordinator_put_written(struct node *node, uint64_t number) {
 void coordinator_put_take(struct node *node, struct request *request, uint32_t member,
                           enum peer_status status, bool durable, struct timestamp newer) {
     struct request_slot *slot = request_asked_slot(request, member);
-    bool is_late = answers_former_question(request, member);
-    if (slot == NULL || (is_late && status == PEER_OK))
+    if (slot == NULL)
         return;
     if (status == PEER_OTHER_MAP && slot->was_asked_again) {
         slot->was_asked_again = false;

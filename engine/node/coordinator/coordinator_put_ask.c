@@ -23,6 +23,7 @@ static void ask(struct node *node, struct request *request, struct request_slot 
     struct peer_message message = write_message(request);
     const struct request_slot *owner = &request->slots[slot->stands_for];
     if (slot != owner) {
+        message.request = request->fallback_number;
         message.flags |= PEER_FLAG_HINT;
         message.member = node->member_ids[owner->member];
     }
@@ -72,6 +73,7 @@ static uint32_t open_slots(struct node *node, struct request *request) {
         usable |= (uint32_t)can_be_asked << i;
     }
     request->slot_count = request->n;
+    request_renumber_fallbacks(request);
     return usable;
 }
 

@@ -150,14 +150,19 @@ void request_expose(struct request *request) {
 }
 
 static uint64_t next_number(const struct request *request) {
-    return number_of_pool(NUMBER_REQUEST, (request->number >> NUMBER_INDEX_BITS) + 1,
-                          number_index(request->number));
+    uint64_t last = request->fallback_number != 0 ? request->fallback_number : request->number;
+    return number_of_pool(NUMBER_REQUEST, (last >> NUMBER_INDEX_BITS) + 1, number_index(last));
+}
+
+void request_renumber_fallbacks(struct request *request) {
+    request->fallback_number = next_number(request);
 }
 
 void request_restart(struct node *node, struct request *request) {
     request->number = next_number(request);
     request->timer.owner = request->number;
-    request->slot_count = request->asked_before_count = request->answers = 0;
+    request->fallback_number = 0;
+    request->slot_count = request->answers = 0;
     request->durable_answers = request->primary_answers = 0;
     request->own_sync = OWN_SYNC_NONE;
     request->next_fallback = request->n;
@@ -199,7 +204,9 @@ struct request *request_find(struct node *node, uint64_t number) {
     if (number_kind(number) != NUMBER_REQUEST || index >= request_capacity(node))
         return NULL;
     struct request *request = request_at(node, index);
-    return request != NULL && request->number == number ? request : NULL;
+    if (request == NULL || (request->number != number && request->fallback_number != number))
+        return NULL;
+    return request;
 }
 
 struct request *request_surplus_tail(struct node *node) {

@@ -166,10 +166,9 @@ struct request {
     bool existed;     /* it has met a live value */
     bool has_company; /* other values stand beside it */
     uint8_t tries;    /* how often a handed put was sent back */
-    /* Members that were asked by a former map, in another role, and have not answered. What a
-     * former owner acknowledges is no hint, and a former stand-in's hint is no copy. */
-    uint16_t asked_before[REQUEST_SLOTS_MAX];
-    uint8_t asked_before_count;
+    /* What the replies of fallbacks carry. After a change of the map a member may be asked in both
+     * roles, or for another owner, and its replies come in any order. */
+    uint64_t fallback_number;
     struct dot dot;
     uint64_t deadline;
     struct timestamp at;
@@ -225,6 +224,8 @@ uint32_t request_milliseconds_left(const struct node *node, const struct request
 void request_count_asked(struct node *node, struct request *request, uint64_t bytes);
 /* Forgets whom it has asked, and what they answered. Their later replies will find nothing. */
 void request_restart(struct node *node, struct request *request);
+/* The same for the replies of its fallbacks alone. */
+void request_renumber_fallbacks(struct request *request);
 /* For walks over all: null for a free place. */
 struct request *request_at(struct node *node, uint32_t index);
 uint32_t request_capacity(const struct node *node);
