@@ -25,7 +25,7 @@ enum { MEMBER_RECORDS_MAX = 256 };
 /* A member must have room to raise its heartbeat above any with which others call it dead. */
 static const uint64_t MEMBER_HEARTBEAT_MAX = (uint64_t)1 << 62;
 
-/* An incarnation is the time of day at a start, in milliseconds, or one more than the last, so no
+/* An incarnation is the time of day at a start, in milliseconds, or a little above the last, so no
  * real one comes near this. */
 static const uint64_t MEMBER_INCARNATION_MAX = (uint64_t)1 << 62;
 

@@ -15,6 +15,7 @@
 /* After a lost or old disk, peers may tell of several earlier lives, one after the other. Only a
  * process that runs goes on outbidding this one. */
 enum { RIVALS_OF_THE_PAST_MAX = 3 };
+enum { INCARNATION_STEP_MAX = 1 << 16 };
 
 /* What a node notes of each of its lives: the record "incarnation". */
 struct life {
@@ -42,7 +43,8 @@ static bool decode_life(struct node_record saved, struct life *life) {
     }
     life->seals = seals_decode(&reader);
     /* A number that no peer would take for an incarnation is none to go on from. */
-    return reader_finished(&reader) && life->incarnation < MEMBER_INCARNATION_MAX;
+    return reader_finished(&reader) &&
+           life->incarnation < MEMBER_INCARNATION_MAX - INCARNATION_STEP_MAX;
 }
 
 /* Differs between nodes that were given the same entropy. */
@@ -73,6 +75,14 @@ bool node_start_owns_directory(struct node *node, struct node_record saved) {
     return false;
 }
 
+/* Greater than the last one, also when the clock was set back. The step is random then: two starts
+ * from copies of one disk must differ, or no peer could tell that the second has lost writes. */
+static uint64_t incarnation_after(const struct node *node, uint64_t last) {
+    if (node->wall.milliseconds > last)
+        return node->wall.milliseconds;
+    return last + 1 + hash_mix(node->entropy, last) % INCARNATION_STEP_MAX;
+}
+
 /* Releases 0.1 and 0.2 did not note whether a node is valid. One that holds keys has met others. */
 void node_start_take_life(struct node *node, struct node_record saved, bool is_last) {
     struct life life;
@@ -81,15 +91,14 @@ void node_start_take_life(struct node *node, struct node_record saved, bool is_l
         life = (struct life){0};
     if (life.seals.count > 0)
         node->seals = life.seals;
-    /* An incarnation is greater than any earlier one, also when the clock was set back. */
-    uint64_t next = life.incarnation + 1;
-    node->identity.incarnation = next > node->wall.milliseconds ? next : node->wall.milliseconds;
+    node->identity.incarnation = incarnation_after(node, life.incarnation);
     node->lifecycle->start.first = node->identity.incarnation;
     bool is_rolled_back = store_was_rolled_back(node->store);
     MARK_IF(node, !is_found, STARTED_EMPTY);
     MARK_IF(node, is_found, RESTARTED);
     MARK_IF(node, is_rolled_back, STARTED_FROM_CHECKPOINT);
-    MARK_IF(node, is_found && next > node->wall.milliseconds, STARTED_WITH_CLOCK_BEHIND);
+    MARK_IF(node, is_found && life.incarnation >= node->wall.milliseconds,
+            STARTED_WITH_CLOCK_BEHIND);
     node->lifecycle->start.found = is_rolled_back ? 0 : life.incarnation;
     node->identity.is_valid = is_found && is_last && !is_rolled_back &&
                               (saved.version > 0 ? life.is_valid : !trees_are_empty(node));
