@@ -89,8 +89,8 @@ static struct move_wait fencing(const struct map_contents *map, const struct mov
     return (struct move_wait){0};
 }
 
-static bool may_keep_hints(const struct map_contents *map, const struct move_member *members,
-                           uint32_t member) {
+static bool is_unready_leaver(const struct map_contents *map, const struct move_member *members,
+                              uint32_t member) {
     return map->members[member].standing == STANDING_LEAVING &&
            !(members[member].has_map && members[member].is_ready);
 }
@@ -99,10 +99,10 @@ static bool may_keep_hints(const struct map_contents *map, const struct move_mem
 static struct move_wait hints(const struct map_contents *map, const struct move_member *members,
                               uint32_t member) {
     uint32_t gone = 0;
-    if (!may_keep_hints(map, members, member))
+    if (!is_unready_leaver(map, members, member))
         return (struct move_wait){0};
     for (uint32_t i = 0; i < map->member_count; i++)
-        gone += may_keep_hints(map, members, i) || map->members[i].standing == STANDING_LOST;
+        gone += is_unready_leaver(map, members, i) || map->members[i].standing == STANDING_LOST;
     for (uint32_t i = 0; i < map->keyspace_count; i++) {
         if (map->keyspaces[i].sloppy && gone >= map->keyspaces[i].w)
             return (struct move_wait){MOVE_NEEDS_WRITES, member, &map->keyspaces[i]};
@@ -110,10 +110,34 @@ static struct move_wait hints(const struct map_contents *map, const struct move_
     return (struct move_wait){0};
 }
 
+/* Only the replica itself knows whether its disk has lost keys that the next ones never got. */
+static struct move_wait only_copies(const struct map_contents *map,
+                                    const struct move_member *members, uint32_t member) {
+    if (map->is_joint || !is_unready_leaver(map, members, member))
+        return (struct move_wait){0};
+    const struct map_keyspace *single = NULL;
+    for (uint32_t i = 0; i < map->keyspace_count; i++)
+        single = map->keyspaces[i].n == 1 ? &map->keyspaces[i] : single;
+    for (uint32_t i = 0; i < map->partition_count; i++) {
+        const struct map_owners *owners = &map->partitions[i].owners;
+        if (map->partitions[i].next.count == 0)
+            continue;
+        if (owners->count == 1 && owners->members[0] == member)
+            return (struct move_wait){MOVE_NEEDS_REPLICAS, member, NULL};
+        for (uint32_t j = 0; single != NULL && j < owners->count; j++) {
+            if (owners->members[j] == member && (j == 0 || single->centres.count > 0))
+                return (struct move_wait){MOVE_NEEDS_WRITES, member, single};
+        }
+    }
+    return (struct move_wait){0};
+}
+
 static struct move_wait quorum_part(const struct map_contents *map,
                                     const struct move_member *members, uint32_t member) {
     struct move_wait wait = fencing(map, members, member);
-    return wait.reason != MOVE_GOES_ON ? wait : hints(map, members, member);
+    if (wait.reason == MOVE_GOES_ON)
+        wait = hints(map, members, member);
+    return wait.reason != MOVE_GOES_ON ? wait : only_copies(map, members, member);
 }
 
 struct move_wait move_quorum_check(const struct map_contents *map,

@@ -216,6 +216,8 @@ void injector_watch(struct injector *injector) {
             note_trouble(injector);
         }
     }
+    if (injector_give_up_lost_keys(injector))
+        note_trouble(injector);
     if (injector_empty_refused_disks(injector) ||
         injector_first_repair_is_hindered(injector) != injector->was_hindered ||
         (injector->mover != NULL && mover_is_busy(injector->mover) != injector->was_moving))

@@ -62,6 +62,8 @@ void injector_let_in(struct injector *injector, uint32_t node);
 void injector_note_phase(struct injector *injector, uint32_t node, bool serves);
 /* The node has halted because its program is too old. The operator installs the new one. */
 void injector_note_outdated(struct injector *injector, uint32_t node);
+/* Whether the operator is giving up the keys that the node's disk has lost. */
+bool injector_node_gives_up(const struct injector *injector, uint32_t node);
 /* Whether what the node says to others is to be changed on the way (liar.h). */
 bool injector_node_lies(const struct injector *injector, uint32_t node);
 

@@ -74,6 +74,8 @@ struct injector {
         uint32_t secret_step;         /* injector_secrets.c */
         bool has_old_program;         /* injector_programs.c */
         bool was_outdated;            /* that program has refused to run, and was replaced */
+        bool gives_up;                /* injector_lost_keys.c; and since when it has waited: */
+        struct instant waits_since;
     } nodes[SCENARIO_NODES_MAX];
     char secret_texts[SECRETS_MAX][SECRET_TEXT_SIZE];
     LIST_OF(struct known_identity) identities; /* that the cluster has had, the newest last */
@@ -106,6 +108,9 @@ void injector_apply_among_others(struct injector *injector, const struct action 
 
 /* injector_effects.c: before each action. False when it must be left out. */
 bool injector_note_effect(struct injector *injector, const struct action *action);
+
+/* injector_lost_keys.c: true when the operator has done something. */
+bool injector_give_up_lost_keys(struct injector *injector);
 
 /* injector_aftermath.c: what outlasts a fault. */
 /* After each action. */

@@ -7,6 +7,7 @@
  *     run_marks.c      the marks that nodes pass, and the states of the cluster
  *     run_claims.c     tells the oracles of claims what nodes store and say
  *     run_versions.c   nothing new is sent or stored before the cluster's version is raised
+ *     run_lost_keys.c  no move passes over a key whose only copy may be lost
  *     run_waits.c      faults and operations that wait for a mark
  *     run_map.c        who owns which key, and whether the map has come to rest
  *     run_converge.c   after healing: do all owners agree?
@@ -28,6 +29,13 @@
 #include "harness/run/run.h"
 #include "harness/run/visitor.h"
 
+/* One of the keys whose only copy a running node may have lost. */
+struct lost_key {
+    bool exists;
+    uint32_t key;
+    uint64_t map; /* by which the node was last seen to be its only replica */
+};
+
 struct node_host {
     struct run *run;
     struct node_config config;
@@ -38,6 +46,7 @@ struct node_host {
     struct buffer surveyed;
     uint64_t surveyed_stamp;
     uint64_t steps;
+    struct lost_key lost;
     bool moves; /* partitions, by the last map that it took; then since when: */
     struct instant moves_since;
 };
@@ -134,6 +143,9 @@ void run_take_marks(struct run *run, uint32_t host, const struct effects *effect
 /* After each step of a node. */
 void run_check_versions(struct run *run, uint32_t host, const struct mark_log *log,
                         const struct effects *effects);
+/* When a node has noticed damage; after each of its steps. */
+void run_note_lost_keys(struct run *run, uint32_t host);
+void run_check_lost_keys(struct run *run, uint32_t host);
 void run_begin_waits(struct run *run, struct client_setup *client);
 void run_forget_waits(struct run *run);
 /* Of a hit: starts what has waited for it. The world is interrupted for a fault. */

@@ -87,9 +87,11 @@ static void take_hit(struct run *run, uint32_t host, const struct mark_hit *hit)
     run_end_waits(run, hit->mark, host);
     if (hit->mark == MARK_WRITE_REPEATED)
         oracle_note_repeat(run->history, written_value_claimed_id(hit->value));
-    if (hit->mark == MARK_DAMAGE_NOTICED)
+    if (hit->mark == MARK_DAMAGE_NOTICED) {
         replica_samples_note_damage(run->samples, host, members_count(run->nodes[host].node) == 1,
                                     now);
+        run_note_lost_keys(run, host);
+    }
     if (marks->watch != NULL)
         marks->watch(marks->watch_context, now, host, hit);
 }

@@ -42,6 +42,7 @@ static void node_host_destroy(void *instance) {
                             world_now(node_host->run->world));
     node_destroy(node_host->node);
     node_host->node = NULL;
+    node_host->lost.exists = false;
 }
 
 static void time_move(struct node_host *node_host, struct instant now) {
@@ -128,6 +129,7 @@ static void node_host_step(void *instance, const struct event *event, struct eff
     note_departures(node_host->run, host, event, effects);
     if (node_map_version(node_host->node) != map)
         note_map(node_host->run, host, map);
+    run_check_lost_keys(node_host->run, host);
     injector_note_phase(node_host->run->injector, host,
                         node_phase(node_host->node) == NODE_SERVING);
     if (++node_host->steps % STEPS_PER_CHECK == 0 ||

@@ -2,6 +2,7 @@
 
 #include "engine/base/hash.h"
 #include "engine/base/mark.h"
+#include "engine/base/text.h"
 #include "engine/data/entry_key.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
@@ -10,7 +11,7 @@
 #include "engine/node/replica/replica.h"
 #include "engine/node/shape/shape.h"
 
-enum { LOOK_EVERY_MILLISECONDS = 100 };
+enum { LOOK_EVERY_MILLISECONDS = 100, NOTE_KEY_MAX = 40 };
 
 void healing_init(struct node *node) {
     node->repair->healing = (struct healing){.timer = {.kind = TIMER_HEALING}};
@@ -22,30 +23,15 @@ static void schedule(struct node *node, struct duration after) {
 
 /* --- what a damage concerns ------------------------------------------------------------------- */
 
-/* True when some key that begins with the prefix may be lost. */
-static bool meets_prefix(const struct store_damage *damage, struct bytes prefix) {
-    bool begins_in_time =
-        bytes_compare(damage->from, prefix) <= 0 || bytes_start_with(damage->from, prefix);
-    return begins_in_time && (damage->to.size == 0 || bytes_compare(damage->to, prefix) >= 0);
-}
-
 static bool meets_space(const struct store_damage *damage, enum entry_space space) {
     uint8_t prefix = (uint8_t)space;
-    return meets_prefix(damage, bytes_of(&prefix, 1));
-}
-
-static bool meets_partition(const struct store_damage *damage, uint32_t partition) {
-    struct buffer prefix = {0};
-    entry_key_partition_prefix((uint16_t)partition, &prefix);
-    bool meets = meets_prefix(damage, buffer_bytes(&prefix));
-    buffer_deinit(&prefix);
-    return meets;
+    return damage_meets_prefix(damage, bytes_of(&prefix, 1));
 }
 
 /* The store's own keys hold the pages of tallies: one per row and partition. */
 static bool meets_own_keys(const struct store_damage *damage) {
     static const uint8_t PREFIX[] = {0};
-    return meets_prefix(damage, bytes_of(PREFIX, sizeof PREFIX));
+    return damage_meets_prefix(damage, bytes_of(PREFIX, sizeof PREFIX));
 }
 
 /* Tallies and index entries of any partition may be lost: all are counted and indexed anew. */
@@ -72,17 +58,41 @@ static void restart_exchanges(struct node *node) {
     }
 }
 
+/* A change of the nodes' files has no phase that could wait, as a move does (only_copy.h). */
+static void report_given_up(struct node *node, const struct store_damage *damage) {
+    char name[FILE_NAME_SIZE];
+    struct buffer range = {0};
+    file_name(damage->file, name);
+    text_append(&range, name);
+    text_append(&range, " at offset ");
+    text_append_u64(&range, damage->offset);
+    if (damage->to.size > 0) {
+        text_append(&range, ", keys from ");
+        text_append_quoted(&range, damage->from, NOTE_KEY_MAX);
+        text_append(&range, " to ");
+        text_append_quoted(&range, damage->to, NOTE_KEY_MAX);
+    }
+    narrate_bytes(node, NOTE_ERROR,
+                  "gives up lost keys that had one replica until its file was changed; unless "
+                  "others have fetched them, they will read as absent or older",
+                  buffer_bytes(&range));
+    buffer_deinit(&range);
+}
+
 static void take_damage(struct node *node, const struct store_damage *damage) {
     node->repair->healing.last_taken = damage->id;
     MARK(node, DAMAGE_NOTICED);
-    bool all = meets_all_partitions(damage);
+    bool all = meets_all_partitions(damage), gives_up = false;
     for (uint32_t partition = 0; partition < node->config.partition_count; partition++) {
-        bool meets = meets_partition(damage, partition);
+        bool meets = damage_meets_partition(damage, partition);
         if (meets)
             replica_data_lost(node, (int32_t)partition, TRUST_DAMAGED);
         if (spoils_trees(damage) && (meets || all))
             recount_want(node, partition);
+        gives_up |= meets && former_layout_had_only_copy(node, (uint16_t)partition);
     }
+    if (gives_up)
+        report_given_up(node, damage);
     if (meets_space(damage, ENTRY_META)) {
         MARK(node, OWN_RECORDS_DAMAGED);
         node->identity.is_unsaved = true;
@@ -169,7 +179,7 @@ static bool is_complete(struct node *node, const struct store_damage *damage) {
         return false;
     bool all = meets_all_partitions(damage) && spoils_trees(damage);
     for (uint32_t partition = 0; partition < node->config.partition_count; partition++) {
-        bool meets = meets_partition(damage, partition);
+        bool meets = damage_meets_partition(damage, partition);
         if ((meets || all) && recount_is_due(node, (uint16_t)partition))
             return false;
         if (meets && trust_is_out_of_sync(&node->replica->trust, (uint16_t)partition))

@@ -10,7 +10,7 @@
  * Where a partition has no other owner nothing can heal: it stays held, reads of keys that may be
  * lost fail with an error of their own, and everything else is served. Once the others have given
  * back what they have, the node says so, loudly and once for each damage. It gives up nothing by
- * itself: that a key is absent would be a guess. Operators may (`dunlin store repair --give-up`).
+ * itself (replica/only_copy.h). Operators may, with `dunlin store repair --give-up`.
  *
  *     while ((find = healing_look(node)) != HEALING_FINDS_NOTHING) ...     // in every step
  */

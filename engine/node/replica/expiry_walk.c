@@ -91,7 +91,7 @@ static enum store_status visit_entry(struct node *node, struct bytes name, uint6
     struct bytes found = {0};
     enum store_status status = replica_get_to_collect(node, &place, entry.key, waiter, &found);
     if (status != STORE_OK && status != STORE_ABSENT)
-        return status;
+        return status == STORE_CORRUPT ? STORE_OK : status;
     struct object object;
     if (status == STORE_ABSENT || !object_decode(found, &object) || expiry_due(&object) != entry.at)
         return remove_stale_entry(node, name);

@@ -92,6 +92,24 @@ bool former_layout_was_single(const struct node *node) {
     return true;
 }
 
+static bool gets_more_replicas(const struct node *node, const struct layout *prefixes) {
+    const struct former_layout *former = &node->replica->former;
+    for (uint32_t i = 0; i < prefixes->keyspace_count; i++) {
+        struct bytes prefix = prefixes->keyspaces[i].prefix;
+        if (ring_owner_count(&former->ring, layout_n(&former->layout, prefix)) == 1 &&
+            ring_owner_count(&node->ring, layout_n(&node->layout, prefix)) > 1)
+            return true;
+    }
+    return false;
+}
+
+bool former_layout_had_only_copy(const struct node *node, uint16_t partition) {
+    const struct former_layout *former = &node->replica->former;
+    return former->is_other && node->map <= 1 &&
+           place_of(&former->layout, &former->ring, partition, node->member_ids[node->self]) == 0 &&
+           (gets_more_replicas(node, &former->layout) || gets_more_replicas(node, &node->layout));
+}
+
 /* --- at the start ----------------------------------------------------------------------------- */
 
 static void tell_difference(const struct node *node, struct buffer *to) {

@@ -38,6 +38,8 @@ MUST_USE bool former_layout_take(struct node *node, struct bytes saved, struct b
 bool former_layout_owned(const struct node *node, uint16_t partition);
 /* True when each key had one replica: then its owner held it. */
 bool former_layout_was_single(const struct node *node);
+/* True when this process began with more replicas of keys that this node alone had had. */
+bool former_layout_had_only_copy(const struct node *node, uint16_t partition);
 /* All sums are filed anew. */
 void former_layout_counted(struct node *node);
 /* The placement, or its certainty, is to be saved again. */

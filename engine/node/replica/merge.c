@@ -263,10 +263,24 @@ static enum attempt store_and_answer(struct node *node, struct merge *merge,
     return ATTEMPT_ANSWERED;
 }
 
+/* What is not a client's new write may be older than the lost value, and would be served for it. */
+static bool would_hide_loss(struct node *node, const struct merge *merge) {
+    if (merge->write->target != 0 || merge->write->dot.counter != 0 ||
+        !only_copy_is_here(node, &merge->place))
+        return false;
+    if (!node->replica->has_refused_lost_key)
+        narrate(node, NOTE_ERROR,
+                "refuses hints and repairs for keys whose only copy its disk may have lost, until "
+                "they are written again or given up (`dunlin store repair --give-up`)");
+    node->replica->has_refused_lost_key = true;
+    return true;
+}
+
 static enum attempt attempt(struct node *node, struct merge *merge, uint64_t waiter,
                             struct replica_answer *answer) {
     const struct replica_write *write = merge->write;
-    enum store_status status = replica_get(node, merge->entry, waiter, &merge->old);
+    enum store_status stored = replica_find_entry(node, merge->entry, waiter, &merge->old);
+    enum store_status status = replica_take_older(stored, merge->old);
     if (status == STORE_NEED_BLOCK)
         return ATTEMPT_NEEDS_BLOCK;
     if (status == STORE_BUSY)
@@ -282,6 +296,9 @@ static enum attempt attempt(struct node *node, struct merge *merge, uint64_t wai
         merged = PEER_REFUSED;
     if (merged == PEER_OK && !empty)
         merged = merge_objects(node, merge);
+    if (merged == PEER_OK && merge->changed && stored == STORE_CORRUPT &&
+        would_hide_loss(node, merge))
+        merged = PEER_FAILED;
     if (merged == PEER_OK && merge->changed && write->target != 0 && !hint_has_room(node, merge))
         merged = PEER_BUSY;
     MARK_IF(node, merged == PEER_BUSY && merge->write->target != 0, HINT_REFUSED);

@@ -43,7 +43,7 @@ static bool awaits_disk(const struct node *node) {
 
 uint32_t readiness_count_left(struct node *node) {
     return trust_count_move_obstacles(&node->replica->trust) + awaits_disk(node) +
-           (find_awaited_hints(node) != MEMBER_NONE);
+           (find_awaited_hints(node) != MEMBER_NONE) + only_copy_blocks_move(node);
 }
 
 /* --- in words --------------------------------------------------------------------------------- */
@@ -92,6 +92,8 @@ void readiness_explain(struct node *node, struct buffer *to) {
         text_append(to, "has yet to write the cluster map to its disk");
     } else if (is_excused(node)) {
         return;
+    } else if (only_copy_blocks_move(node)) {
+        text_append(to, READINESS_LOST_KEYS);
     } else if (trust_count_move_obstacles(&node->replica->trust) > 0) {
         readiness_explain_duty(node, TRUST_MOVE, to);
     } else if (member != MEMBER_NONE) {

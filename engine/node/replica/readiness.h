@@ -1,5 +1,6 @@
 /* readiness: what this node has yet to do before a move may enter its next phase: sessions
- * (trust.h), a sync of its disk, and hints. And the obstacles of trust.h in words.
+ * (trust.h), a sync of its disk, and hints; or an operator, who must give up lost keys
+ * (only_copy.h). And the obstacles of trust.h in words.
  *
  * The node gossips the count, and the move goes on when it is 0 on all members (shape/moves.h).
  *
@@ -11,6 +12,9 @@
 
 #include "engine/base/bytes.h"
 #include "engine/node/replica/trust.h"
+
+/* The cluster commands know this reason by its words, and say what to do. */
+#define READINESS_LOST_KEYS "may have lost the only copy of keys that are to move"
 
 uint32_t readiness_count_left(struct node *node);
 /* These append a sentence without a subject, or nothing when there is no obstacle. */

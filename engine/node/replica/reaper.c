@@ -196,7 +196,7 @@ static enum store_status add_rest(struct node *node, const struct entry_key *gra
     return STORE_OK;
 }
 
-/* Removes the grave and its tombstones in one batch. */
+/* Removes the grave and its tombstones in one batch. STORE_CORRUPT: both must stay for now. */
 static enum store_status bury(struct node *node, const struct entry_key *grave,
                               struct timestamp horizon) {
     struct reaper *reaper = &node->replica->reaper;
@@ -245,9 +245,9 @@ static enum store_status reap_next(struct node *node, struct timestamp horizon) 
     if (grave.at > horizon.value)
         return STORE_ABSENT;
     status = bury(node, &grave, horizon);
-    if (status != STORE_OK)
+    if (status != STORE_OK && status != STORE_CORRUPT)
         return status;
-    reaper->graves -= reaper->graves > 0;
+    reaper->graves -= status == STORE_OK && reaper->graves > 0;
     pass(reaper, buffer_bytes(&reaper->grave));
     return STORE_OK;
 }

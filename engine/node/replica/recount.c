@@ -94,11 +94,12 @@ static enum store_status rewrite(struct node *node, struct bytes entry, struct b
 
 /* A newer value may be lost, and no replica gives it back. A rewrite would end the quarantine. */
 static bool is_beyond_repair(const struct node *node, struct bytes entry, struct bytes key) {
+    struct placement place = placement_of(node, key);
     struct store_damage damage = {0};
     while (store_next_damage(node->store, damage.id, &damage)) {
         if (bytes_compare(damage.from, entry) <= 0 &&
             (damage.to.size == 0 || bytes_compare(entry, damage.to) <= 0))
-            return placement_of(node, key).n == 1;
+            return only_copy_is_here(node, &place);
     }
     return false;
 }

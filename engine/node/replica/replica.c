@@ -68,20 +68,24 @@ void replica_note_unreadable(struct node *node, struct bytes value) {
 }
 
 /* Reads pass an object on without decoding it, so its format is looked at here. */
-static enum store_status get_object(struct node *node, struct bytes entry, uint64_t waiter,
-                                    struct bytes *value) {
+enum store_status replica_find_entry(struct node *node, struct bytes entry, uint64_t waiter,
+                                     struct bytes *value) {
     enum store_status status = store_get(node->store, entry, waiter, value, node->effects);
     if (status == STORE_OK && !object_format_is_known(object_format(*value)))
         replica_note_unreadable(node, *value);
     return status;
 }
 
-enum store_status replica_get(struct node *node, struct bytes entry, uint64_t waiter,
-                              struct bytes *value) {
-    enum store_status status = get_object(node, entry, waiter, value);
+enum store_status replica_take_older(enum store_status status, struct bytes value) {
     if (status != STORE_CORRUPT)
         return status;
-    return value->size > 0 ? STORE_OK : STORE_ABSENT;
+    return value.size > 0 ? STORE_OK : STORE_ABSENT;
+}
+
+enum store_status replica_get(struct node *node, struct bytes entry, uint64_t waiter,
+                              struct bytes *value) {
+    enum store_status status = replica_find_entry(node, entry, waiter, value);
+    return replica_take_older(status, *value);
 }
 
 struct bytes replica_entry(struct replica *replica, const struct placement *place, uint64_t target,
@@ -101,11 +105,11 @@ struct bytes replica_entry(struct replica *replica, const struct placement *plac
 enum store_status replica_find(struct node *node, const struct placement *place, uint64_t target,
                                struct bytes key, uint64_t waiter, struct bytes *value) {
     struct bytes entry = replica_entry(node->replica, place, target, key);
-    return get_object(node, entry, waiter, value);
+    return replica_find_entry(node, entry, waiter, value);
 }
 
 bool replica_has_all(const struct node *node, const struct placement *place) {
-    return place->n > 1 &&
+    return !only_copy_is_here(node, place) &&
            trust_answers_reads(&node->replica->trust, place->partition, place->keyspace->key_class);
 }
 

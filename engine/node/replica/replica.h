@@ -34,6 +34,7 @@
 #include "engine/node/replica/horizon.h"
 #include "engine/node/replica/horizon_progress.h"
 #include "engine/node/replica/key_range.h"
+#include "engine/node/replica/only_copy.h"
 #include "engine/node/replica/readiness.h"
 #include "engine/node/replica/reaper.h"
 #include "engine/node/replica/records.h"
@@ -215,6 +216,7 @@ struct replica {
     struct conversion conversion;
     uint64_t unreadable; /* how often this process has met a stored object that it cannot decode */
     uint64_t filed;      /* filing.h */
+    bool has_refused_lost_key; /* only_copy.h: the log has told of it */
     struct hints hints;
 };
 
@@ -280,12 +282,17 @@ MUST_USE enum store_status replica_store_write(struct node *node, const struct s
 /* The same for a batch that frees space: it may use the disk's reserve. */
 MUST_USE enum store_status replica_store_collect(struct node *node, const struct store_batch *batch,
                                                  uint64_t *sequence);
+/* As store_get(): with STORE_CORRUPT, `value` is what older sources have, if anything. */
+MUST_USE enum store_status replica_find_entry(struct node *node, struct bytes entry,
+                                              uint64_t waiter, struct bytes *value);
+/* Makes of that status what replica_get() answers. */
+enum store_status replica_take_older(enum store_status status, struct bytes value);
 /* What a write is to be merged with: where the key may be lost, what older sources have, or
  * nothing. Never STORE_CORRUPT. */
 MUST_USE enum store_status replica_get(struct node *node, struct bytes entry, uint64_t waiter,
                                        struct bytes *value);
-/* The same for GC and expiry. A key that may be lost and has no other replica counts as absent, so
- * that they leave it alone: to store or remove what older sources have would end its quarantine. */
+/* The same for GC and expiry, but STORE_CORRUPT for the older value of a key whose only copy may be
+ * lost. They leave it alone, with its index entry: the start after it is given up finds that. */
 MUST_USE enum store_status replica_get_to_collect(struct node *node, const struct placement *place,
                                                   struct bytes key, uint64_t waiter,
                                                   struct bytes *value);

@@ -79,7 +79,7 @@ enum store_status replica_save_records(struct node *node) {
 enum store_status replica_get_to_collect(struct node *node, const struct placement *place,
                                          struct bytes key, uint64_t waiter, struct bytes *value) {
     enum store_status status = replica_find(node, place, 0, key, waiter, value);
-    if (status != STORE_CORRUPT)
+    if (status == STORE_CORRUPT && value->size > 0 && only_copy_is_here(node, place))
         return status;
-    return place->n > 1 && value->size > 0 ? STORE_OK : STORE_ABSENT;
+    return replica_take_older(status, *value);
 }

@@ -41,6 +41,7 @@ enum trust_duty { TRUST_READS, TRUST_MOVE, TRUST_WATERMARK };
     X(NEW_KEYS, "to get keys that it did not own")                                                 \
     X(NEW_KEYSPACES, "before the keyspaces change")                                                \
     X(REPLICAS_LEAVE, "before replicas leave that may have the only copies of a write")            \
+    X(ONLY_REPLICA, "as the only replica so far")                                                  \
     X(RESTARTED, "after a restart that may have cost it writes")                                   \
     X(HINTS_LEAVE, "before a leaving node takes its hints along")                                  \
     /* About no partition: */                                                                      \

@@ -146,6 +146,9 @@ enum trust_reason trust_debt_of_move(const struct trust *trust, uint16_t partiti
         return TRUST_NEW_KEYSPACES;
     if (set->loses_copies)
         return TRUST_REPLICAS_LEAVE;
+    /* Streaming may find damage here. Then this node must not have said that it is ready. */
+    if (set->current == set->self)
+        return TRUST_ONLY_REPLICA;
     uint32_t leavers = places_of(trust, set, MEMBER_LEAVES);
     for (uint32_t place = 0; place < set->count; place++) {
         if (has(leavers, place) && may_have_unsynced(trust, set->members[place]))

@@ -2,11 +2,13 @@
 
 #include "engine/base/text.h"
 #include "engine/cluster/move_quorum.h"
+#include "engine/node/replica/readiness.h"
 #include "server/text/quoting.h"
 #include "server/tools/cluster/change_plan.h"
 #include "server/tools/cluster/node_answer.h"
 
 #include <stdio.h>
+#include <string.h>
 
 /* The member's row in a reply to CLUSTER MEMBERS; null when there is none. */
 static const redisReply *row_of(const redisReply *members, const struct map_member *member) {
@@ -63,12 +65,36 @@ static void tell(const struct map_contents *map, const struct map_member *member
     text_append(to, " --now`\n");
 }
 
+/* Only a move that runs can tell for certain. Before the commit, any such damage is a warning. */
+static void ask_for_lost_keys(const struct map_member *member, bool is_planned, struct buffer *to) {
+    char reason[sizeof READINESS_LOST_KEYS] = "";
+    redisReply *info = change_member_info(member);
+    if (info == NULL)
+        return;
+    (void)info_text(info, "move_waits_for", reason, sizeof reason);
+    bool waits = strcmp(reason, READINESS_LOST_KEYS) == 0;
+    if (waits || (is_planned && info_number(info, "damages_beyond_healing") > 0))
+        append_format(to,
+                      "the moves %s for %.*s, whose disk has lost keys that have no other replica\n"
+                      "to go on without those keys: stop %.*s, run `dunlin store repair --give-up "
+                      "DIR` on its directory, and start it again\n",
+                      waits ? "wait" : "may wait", (int)member->name.size,
+                      (const char *)member->name.data, (int)member->name.size,
+                      (const char *)member->name.data);
+    freeReplyObject(info);
+}
+
 void change_blockers_ask(struct change_client *client, const struct map_contents *map,
                          struct buffer *to) {
     bool is_down[MAP_MEMBERS_MAX] = {0};
-    if (change_partitions_moving(map) > 0)
-        find_down(client, map, is_down);
+    if (change_partitions_moving(map) == 0)
+        return;
+    find_down(client, map, is_down);
+    bool is_planned = map->version > cluster_map_contents(client->map)->version;
     for (uint32_t i = 0; i < map->member_count; i++) {
+        if (!is_down[i] && map->members[i].standing != STANDING_LOST &&
+            !map_member_is_absent(&map->members[i]))
+            ask_for_lost_keys(&map->members[i], is_planned, to);
         if (!is_down[i])
             continue;
         struct buffer why = {0};

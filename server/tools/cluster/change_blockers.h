@@ -1,4 +1,5 @@
-/* change_blockers: for which nodes that are down the moves wait, why, and what the operator can do.
+/* change_blockers: for which nodes the moves wait until the operator acts, why, and what to do.
+ * These are nodes that are down, and nodes whose disk has lost keys with one replica.
  *
  * The reasons are the engine's: its quorum check (engine/cluster/move_quorum.h), and what the other
  * nodes say that they need of the one that is down.
@@ -13,8 +14,8 @@
 
 #include "server/tools/cluster/change_client.h"
 
-/* Appends two lines for each node that is waited for; nothing when the moves end without those that
- * are down. The map may be one that a commit would make. */
+/* Appends two lines for each node that is waited for; nothing when the moves end by themselves.
+ * The map may be one that a commit would make. */
 void change_blockers_ask(struct change_client *client, const struct map_contents *map,
                          struct buffer *to);
 

@@ -100,9 +100,49 @@ static void a_conversion_survives_a_crash_after_every_partition(void **state) {
     assert_true(crashes_within >= KEYS / 2);
 }
 
+static void small_blocks(struct node_config *config) {
+    config->store.block_bytes = 256;
+}
+
+/* Newer values lie in a damaged block, and objects in the old format in the table beneath it. */
+static void a_conversion_does_not_bring_back_what_a_lost_value_had_replaced(void **state) {
+    (void)state;
+    static const char NEWER[] = "a newer value of some length, so that a block has few of them";
+    struct small_cluster *cluster = small_cluster_create(&(struct small_cluster_options){
+        .nodes = 1, .n = 1, .r = 1, .w = 1, .configure = small_blocks});
+    struct buffer converted = {0};
+    char key[KEY_SIZE];
+    small_cluster_start_all(cluster);
+    for (uint32_t i = 0; i < KEYS; i++)
+        put_old_object(cluster, bytes_of_text(key_of(i, key)), false);
+    small_cluster_stop(cluster, 0);
+    small_cluster_start_all(cluster);
+    for (uint32_t i = 0; i < KEYS; i++)
+        assert_string_equal(small_cluster_ask(cluster, 0, "SET", key_of(i, key), NEWER, NULL),
+                            "+OK");
+    node_record_key(NODE_RECORD_CONVERTED, &converted);
+    small_cluster_put_entry(cluster, 0, buffer_bytes(&converted), (struct bytes){0});
+    buffer_deinit(&converted);
+    small_cluster_stop(cluster, 0);
+    small_cluster_damage_text(cluster, 0, "some length");
+    small_cluster_start(cluster, 0);
+    small_cluster_run(cluster, duration_of_seconds(5));
+    assert_int_equal(small_cluster_figures(cluster, 0).partitions_to_convert, 0);
+    uint32_t refused = 0;
+    for (uint32_t i = 0; i < KEYS; i++) {
+        const char *reply = small_cluster_ask(cluster, 0, "GET", key_of(i, key), NULL);
+        refused += reply[0] == '-';
+        if (reply[0] != '-')
+            assert_string_equal(reply, NEWER);
+    }
+    assert_in_range(refused, 1, KEYS / 2);
+    small_cluster_destroy(cluster);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_conversion_survives_a_crash_after_every_partition),
+        cmocka_unit_test(a_conversion_does_not_bring_back_what_a_lost_value_had_replaced),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

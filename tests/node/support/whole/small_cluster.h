@@ -81,6 +81,8 @@ uint32_t small_cluster_damage(struct small_cluster *cluster, uint32_t node, enum
                               size_t from, size_t distance);
 /* Flips one bit, so many bytes into all its tables together. False when they are shorter. */
 bool small_cluster_damage_at(struct small_cluster *cluster, uint32_t node, size_t at);
+/* Flips one bit where a table first has this text. Fails the test when none has it. */
+void small_cluster_damage_text(struct small_cluster *cluster, uint32_t node, const char *text);
 /* Where the node's newest log file has only zeros left; and puts zeros there from an offset on. */
 size_t small_cluster_log_size(struct small_cluster *cluster, uint32_t node);
 void small_cluster_cut_log(struct small_cluster *cluster, uint32_t node, size_t size);

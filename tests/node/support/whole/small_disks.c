@@ -229,6 +229,20 @@ uint32_t small_cluster_damage(struct small_cluster *cluster, uint32_t node, enum
     return count;
 }
 
+void small_cluster_damage_text(struct small_cluster *cluster, uint32_t node, const char *text) {
+    for (uint32_t i = 0; i < FILES_MAX; i++) {
+        struct memory_file *file = &cluster->nodes[node].files[i];
+        if (!file->exists || file->file.kind != FILE_TABLE || file->bytes.size == 0)
+            continue;
+        const uint8_t *found = memmem(file->bytes.data, file->bytes.size, text, strlen(text));
+        if (found != NULL) {
+            flip(file, (size_t)(found - file->bytes.data));
+            return;
+        }
+    }
+    fail_msg("no table has %s", text);
+}
+
 static struct memory_file *newest_log(struct small_node *small) {
     struct memory_file *newest = NULL;
     for (uint32_t i = 0; i < FILES_MAX; i++) {
