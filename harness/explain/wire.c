@@ -20,6 +20,7 @@ struct side {
     uint64_t sent, received; /* bytes */
     struct buffer pending;   /* of a frame that is not sent wholly yet */
     bool is_garbled;         /* what is sent here is no message: a node lies */
+    bool is_closed;          /* by its host: it is kept only for messages under way */
     struct under_way *first, *last;
 };
 
@@ -65,6 +66,13 @@ static void forget_side(struct wire *wire, struct side *side) {
     }
     buffer_deinit(&side->pending);
     free(side);
+}
+
+/* Nodes that refuse each other dial thousands of times, and every search passes the kept sides. */
+static void forget_link(struct wire *wire, struct side *side) {
+    if (side->other != NULL && side->other->is_closed)
+        forget_side(wire, side->other);
+    forget_side(wire, side);
 }
 
 void wire_destroy(struct wire *wire) {
@@ -228,6 +236,11 @@ void wire_on_effect(struct wire *wire, struct instant at, uint32_t host,
     struct side *side = find_or_accept(wire, host, effect->link);
     if (side != NULL && effect->kind == EFFECT_SEND)
         on_sent(wire, side, at, effect->bytes);
+    if (side == NULL || effect->kind != EFFECT_CLOSE)
+        return;
+    side->is_closed = true;
+    if (side->first == NULL || (side->other != NULL && side->other->is_closed))
+        forget_link(wire, side);
 }
 
 void wire_on_event(struct wire *wire, struct instant at, uint32_t host, const struct event *event) {
@@ -235,7 +248,7 @@ void wire_on_event(struct wire *wire, struct instant at, uint32_t host, const st
         return;
     if (event->kind == EVENT_START) {
         while (wire->sides[host] != NULL)
-            forget_side(wire, wire->sides[host]);
+            forget_link(wire, wire->sides[host]);
     } else if (event->kind == EVENT_LINK_BYTES && !event->ends_input) {
         struct side *side = find_or_accept(wire, host, event->link);
         if (side != NULL)
@@ -243,6 +256,6 @@ void wire_on_event(struct wire *wire, struct instant at, uint32_t host, const st
     } else if (event->kind == EVENT_LINK_CLOSED) {
         struct side *side = find_side(wire, host, event->link);
         if (side != NULL)
-            forget_side(wire, side);
+            forget_link(wire, side);
     }
 }
