@@ -247,6 +247,7 @@ static void note_synced_map(struct injector *injector, const struct node *runnin
 }
 
 void injector_note_phase(struct injector *injector, uint32_t node, bool serves) {
+    injector_note_identity(injector, node);
     if (serves) {
         injector_note_killed(injector, node, false);
         const struct node *running = *injector->nodes[node].running;

@@ -80,6 +80,15 @@ static struct known_identity *find_identity(const struct injector *injector, uin
     return NULL;
 }
 
+/* An identity is noted when it is drawn: an old disk may first show it after a later one. */
+void injector_note_identity(struct injector *injector, uint32_t node) {
+    const struct cluster_id *id = &(*injector->nodes[node].running)->cluster_id;
+    if (id->value == 0 || find_identity(injector, id->value) != NULL)
+        return;
+    injector->was_founded_again |= injector->identities.count > 0 || id->follows_restore;
+    *LIST_ADD(&injector->identities) = (struct known_identity){.value = id->value};
+}
+
 static bool is_removed(const struct injector *injector, uint32_t node) {
     return (injector->history->nodes_removed >> node & 1) != 0;
 }
@@ -93,14 +102,8 @@ static bool may_be_outdated(const struct injector *injector, uint32_t node) {
 static uint64_t note_identities(struct injector *injector) {
     uint32_t count = injector->scenario->cluster.node_count;
     uint64_t values[SCENARIO_NODES_MAX];
-    for (uint32_t node = 0; node < count; node++) {
+    for (uint32_t node = 0; node < count; node++)
         values[node] = identity_of(injector, node);
-        if (values[node] == 0 || find_identity(injector, values[node]) != NULL)
-            continue;
-        injector->was_founded_again |= injector->identities.count > 0 ||
-                                       (*injector->nodes[node].running)->cluster_id.follows_restore;
-        *LIST_ADD(&injector->identities) = (struct known_identity){.value = values[node]};
-    }
     const struct known_identity *newest = NULL;
     for (uint32_t node = 0; node < count; node++) {
         const struct known_identity *known = find_identity(injector, values[node]);

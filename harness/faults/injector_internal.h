@@ -150,6 +150,8 @@ void injector_copy(struct injector *injector, const struct action *action, uint3
 void injector_other_cluster(struct injector *injector, const struct action *action, uint32_t node);
 /* Before each action. */
 void injector_note_old_disks(struct injector *injector, const struct action *action);
+/* After each step. */
+void injector_note_identity(struct injector *injector, uint32_t node);
 /* True when it has emptied one. */
 bool injector_empty_refused_disks(struct injector *injector);
 
