@@ -193,6 +193,8 @@ add_test(NAME server/backup_test
          COMMAND ${run_tools_test} ${tools}/backup_test.py $<TARGET_FILE:dunlin>)
 add_test(NAME server/secrets_test
          COMMAND ${run_tools_test} ${tools}/secrets_test.py $<TARGET_FILE:dunlin>)
+add_test(NAME server/lost_keys_test
+         COMMAND ${run_tools_test} ${tools}/lost_keys_test.py $<TARGET_FILE:dunlin>)
 add_test(NAME server/identity_test
          COMMAND ${run_tools_test} ${tools}/identity_test.py $<TARGET_FILE:dunlin>)
 add_test(NAME server/import_export_test

@@ -168,6 +168,23 @@ static void a_replica_that_gets_more_keys_answers_for_the_others(void **state) {
     assert_int_equal(trust_obstacle(&trust, TRUST_READS, 0).reason, TRUST_NEW_KEYS);
 }
 
+/* Only its own session tells it whether streaming has found damage. */
+static void the_only_replica_syncs_with_its_first_partner_before_the_move_goes_on(void **state) {
+    (void)state;
+    struct replica_set grows = THREE;
+    grows.count = 2;
+    grows.sharing = 2;
+    grows.spare = 0;
+    grows.current = grows.self;
+    grows.moves = true;
+    place(grows, true);
+    trust_require_sync(&trust, 0, trust_debt_of_move(&trust, 0, false));
+    assert_obstacle(TRUST_READS, TRUST_OK, MEMBER_NONE);
+    assert_obstacle(TRUST_MOVE, TRUST_ONLY_REPLICA, 1);
+    sync_with(1, 5);
+    assert_obstacle(TRUST_MOVE, TRUST_OK, MEMBER_NONE);
+}
+
 static void the_watermark_needs_every_peer_and_a_restart_of_one_voids_the_others(void **state) {
     (void)state;
     uint32_t last;
@@ -201,6 +218,7 @@ int main(void) {
         TEST(a_replica_that_lost_its_copy_skips_no_leaver),
         TEST(lost_hints_make_a_move_wait_until_the_leaver_is_seen),
         TEST(a_replica_that_gets_more_keys_answers_for_the_others),
+        TEST(the_only_replica_syncs_with_its_first_partner_before_the_move_goes_on),
         TEST(the_watermark_needs_every_peer_and_a_restart_of_one_voids_the_others),
         TEST(the_only_replica_is_always_in_sync),
     };
