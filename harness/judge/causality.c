@@ -165,6 +165,18 @@ static bool delete_may_cover(struct history *history, uint32_t id, struct instan
     return false;
 }
 
+/* A write that replicas discard as deleted leaves no value that names it either. */
+static bool discard_may_cover(struct history *history, uint32_t id) {
+    const struct key_record *key = &history->keys[history->writes[id].key];
+    uint32_t other = key->has_write_below_floor ? key->last_write : 0;
+    for (; other != 0; other = history->writes[other].previous) {
+        if (history->writes[other].is_below_floor &&
+            (other == id || history_may_cover(history, other, id)))
+            return true;
+    }
+    return false;
+}
+
 bool history_is_covered(struct history *history, uint32_t id, const struct id_set *ids,
                         struct instant now) {
     for (uint32_t i = 0; i < ids->count; i++) {
@@ -175,7 +187,7 @@ bool history_is_covered(struct history *history, uint32_t id, const struct id_se
         if (history_may_cover(history, ids->ids[i], id))
             return true;
     }
-    return delete_may_cover(history, id, now);
+    return delete_may_cover(history, id, now) || discard_may_cover(history, id);
 }
 
 uint32_t history_guess_delete(const struct history *history, uint32_t key, uint32_t host) {

@@ -151,6 +151,20 @@ void claims_promise(struct claims *claims, uint32_t node, struct timestamp promi
     }
 }
 
+/* A tombstone may be that of any delete that is still open. */
+static void note_below_floor(struct history *history, const struct version *version) {
+    if (version->generation != NULL)
+        version->generation->is_below_floor = true;
+    if (version->write != 0)
+        history_note_below_floor(history, version->write);
+    bool is_unknown_delete = version->deletes && version->write == 0;
+    uint32_t id = is_unknown_delete ? history->keys[version->key].last_delete : 0;
+    for (; id != 0; id = history->writes[id].previous_delete) {
+        if (history->writes[id].deletes && history->writes[id].outcome == WRITE_UNDER_WAY)
+            history_note_below_floor(history, id);
+    }
+}
+
 /* A disk that has silently gone back to an old state has an old floor, and passes it on to empty
  * nodes: docs/tombstones.md, "The write floor". */
 void claims_check_minted(struct claims *claims, struct version *version) {
@@ -161,6 +175,8 @@ void claims_check_minted(struct claims *claims, struct version *version) {
         !timestamp_is_later(version->at, claims->nodes[minter].promised))
         report_promise(claims, minter, version, "it mints ");
     version->is_excused |= (claims->old_disks | claims->ledger.untrusted) != 0;
+    if (history_may_lack_floor(claims->history, minter))
+        note_below_floor(claims->history, version);
     for (uint32_t node = 0; node < claims->ledger.node_count; node++) {
         if (node != minter)
             claims_check_known(claims, node, version->key);

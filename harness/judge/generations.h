@@ -56,7 +56,8 @@ struct generation {
     uint64_t written_deadline;
     uint64_t latest_deadline; /* of all that it has had; UINT64_MAX: it has been without one */
     bool has_had_deadline;
-    bool has_expired; /* some node's clock has reached a deadline that it has had */
+    bool has_expired;    /* some node's clock has reached a deadline that it has had */
+    bool is_below_floor; /* see history_note_below_floor() */
     struct step_list tips;
     LIST_OF(struct holding) holdings;
 };

@@ -93,6 +93,7 @@ struct write_record {
     bool adrift;      /* its client gave up, and the node has not heard of it yet */
     bool is_update;   /* an owner reads first, and then draws the timestamp */
     bool has_expired; /* by some node's clock */
+    bool is_below_floor; /* see history_may_lack_floor() */
     bool is_declined; /* it was answered, and its condition did not hold: WRITE_NOT_WRITTEN */
     bool met_text;    /* its increment was declined */
     bool leaves_deadline; /* as its answer says */
@@ -140,7 +141,7 @@ struct key_record {
     uint32_t write_count;
     uint32_t frontier_count;
     uint32_t frontier[FRONTIER_MAX];
-    bool has_blind_write;
+    bool has_blind_write, has_write_below_floor;
     bool has_updates; /* or deadlines */
 };
 
@@ -334,6 +335,12 @@ void history_note_restore(struct history *history, uint32_t host, uint64_t cover
                           struct instant now);
 /* A host serves from its old disk, and nobody can tell it that the disk is old. */
 void history_note_unaware(struct history *history, uint32_t host);
+/* Whether the host may be wrong about the write floor: it has lost data, and it or the node that it
+ * took its floor from does not know of its own loss. */
+bool history_may_lack_floor(const struct history *history, uint32_t host);
+/* Such a host has minted the write below the true floor. Intact replicas may then discard it as
+ * deleted, with all that it has superseded (docs/tombstones.md, "The write floor"). */
+void history_note_below_floor(struct history *history, uint32_t id);
 void history_note_pause(struct history *history, uint32_t host, bool stands, struct instant now);
 /* A host's disk refuses from `at` on, or its store has tried again by then. */
 void history_note_refusals(struct history *history, uint32_t host, bool refuses, struct instant at);
@@ -362,7 +369,7 @@ uint32_t history_copies_lost(const struct history *history, uint32_t id);
  * `unasked` may miss it. */
 bool history_may_miss(const struct history *history, uint32_t id, uint32_t unasked);
 /* True when so many nodes lost what they held that all copies which the write's acknowledgement
- * promised may be gone. */
+ * promised may be gone, or when it was minted below the floor. */
 bool history_is_excused(const struct history *history, uint32_t id);
 /* Of an excused write: it would be there if it had been synced before the power failed. */
 bool history_was_lost_unsynced(const struct history *history, uint32_t id);

@@ -41,6 +41,21 @@ void history_note_unaware(struct history *history, uint32_t host) {
     }
 }
 
+bool history_may_lack_floor(const struct history *history, uint32_t host) {
+    bool has_lost = false, is_unnoticed = false;
+    for (uint32_t i = 0; i < history->loss_count; i++) {
+        const struct loss_record *loss = &history->losses[i];
+        has_lost |= loss->host == host && loss->kind != LOSS_UNSYNCED;
+        is_unnoticed |= loss->kind == LOSS_TOTAL;
+    }
+    return has_lost && is_unnoticed;
+}
+
+void history_note_below_floor(struct history *history, uint32_t id) {
+    history->writes[id].is_below_floor = true;
+    history->keys[history->writes[id].key].has_write_below_floor = true;
+}
+
 /* Null: the host has no such pause that still lasts. */
 static struct pause_record *open_pause(struct history *history, uint32_t host, bool is_of_disk) {
     for (uint32_t i = history->pause_count; i-- > 0;) {
@@ -214,19 +229,20 @@ bool history_is_excused(const struct history *history, uint32_t id) {
     struct losers losers = find_losers(history, write);
     uint32_t copies = copies_there(history, write->key, write->copies, &losers);
     uint32_t durable_copies = copies_there(history, write->key, write->durable_copies, &losers);
-    return count_bits(losers.total | losers.unsynced) >= copies &&
-           count_bits(losers.total) >= durable_copies;
+    return write->is_below_floor || (count_bits(losers.total | losers.unsynced) >= copies &&
+                                     count_bits(losers.total) >= durable_copies);
 }
 
 bool history_was_lost_unsynced(const struct history *history, uint32_t id) {
     const struct write_record *write = &history->writes[id];
     struct losers losers = find_losers(history, write);
-    return count_bits(losers.total) < copies_there(history, write->key, write->copies, &losers);
+    return !write->is_below_floor &&
+           count_bits(losers.total) < copies_there(history, write->key, write->copies, &losers);
 }
 
 bool history_may_be_lost(const struct history *history, uint32_t id) {
     const struct write_record *write = &history->writes[id];
-    if (write->outcome == WRITE_ACKNOWLEDGED)
+    if (write->outcome == WRITE_ACKNOWLEDGED || write->is_below_floor)
         return history_is_excused(history, id);
     struct losers losers = find_losers(history, write);
     return write->outcome != WRITE_NOT_WRITTEN && (losers.total | losers.unsynced) != 0;

@@ -43,7 +43,7 @@ void oracle_note_disks_after(struct history *history, const struct census *censu
 /* Such a write may rightly be missing from a disk. Its successor is judged in its place. */
 static bool may_be_superseded(struct history *history, uint32_t id) {
     uint32_t other = history->keys[history->writes[id].key].last_write;
-    if (history->writes[id].has_expired)
+    if (history->writes[id].has_expired || history->writes[id].is_below_floor)
         return true;
     for (; other != 0; other = history->writes[other].previous) {
         if (other != id && history->writes[other].outcome != WRITE_NOT_WRITTEN &&

@@ -131,9 +131,10 @@ static void count_lost(struct history *history, uint32_t id, const char *key, st
     history_fail(history, ORACLE_DURABILITY, now,
                  "write #%u to %s was acknowledged at %.6f s and is gone: %s", id, key,
                  (double)history->writes[id].completed / 1e9,
-                 was_unsynced ? "the power failed before it was synced"
-                 : is_excused ? "faults destroyed the disks that held it"
-                              : "no fault explains that");
+                 history->writes[id].is_below_floor ? "an old disk gave it too early a timestamp"
+                 : was_unsynced                     ? "the power failed before it was synced"
+                 : is_excused                       ? "faults destroyed the disks that held it"
+                                                    : "no fault explains that");
 }
 
 static void check_lost(struct history *history, uint32_t key, const struct id_set *live,
@@ -146,6 +147,10 @@ static void check_lost(struct history *history, uint32_t key, const struct id_se
     for (; id != 0; id = history->writes[id].previous_delete) {
         if (history->writes[id].outcome != WRITE_NOT_WRITTEN)
             reach(&reached, id);
+    }
+    for (id = history->keys[key].last_write; id != 0; id = history->writes[id].previous) {
+        if (history->writes[id].is_below_floor)
+            reach_superseded(&reached, id, UINT64_MAX);
     }
     follow(&reached, key);
     LIST_DEINIT(&reached.work);

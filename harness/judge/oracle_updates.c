@@ -50,7 +50,7 @@ static bool may_have_ended(const struct history *history, const struct generatio
     uint32_t id = history->keys[generation->key].last_write;
     while (id != 0 && !may_replace(history, id, generation))
         id = history->writes[id].previous;
-    return id != 0 || generation->has_expired;
+    return id != 0 || generation->has_expired || generation->is_below_floor;
 }
 
 static bool is_shown_by_all(const struct audit *audit, const struct generation *generation) {

@@ -204,6 +204,39 @@ static void a_context_excuses_no_write_that_nothing_had_taken_the_place_of(void 
     recorded_end(&recorded);
 }
 
+static void only_an_unnoticed_loss_leaves_nodes_that_lost_data_with_an_old_floor(void **state) {
+    (void)state;
+    struct recorded recorded;
+    recorded_begin(&recorded, OWNED);
+    struct history *history = recorded.history;
+    history_note_loss(history, 0, LOSS_UNSYNCED, milliseconds(10));
+    history_note_loss(history, 1, LOSS_KNOWN, milliseconds(10));
+    history_note_loss(history, 2, LOSS_KNOWN, milliseconds(10));
+    assert_false(history_may_lack_floor(history, 2));
+    history_note_unaware(history, 2);
+    assert_true(history_may_lack_floor(history, 2));
+    assert_true(history_may_lack_floor(history, 1));
+    assert_false(history_may_lack_floor(history, 0));
+    recorded_end(&recorded);
+}
+
+static void a_write_below_the_floor_takes_along_only_what_it_had_seen(void **state) {
+    (void)state;
+    for (uint32_t seen = 0; seen <= 1; seen++) {
+        struct recorded recorded;
+        recorded_begin(&recorded, OWNED);
+        uint32_t first = recorded_put(&recorded, 0, 0, NULL, 0, 10, 20);
+        uint32_t second = recorded_put(&recorded, 1, 0, &first, seen, 30, 40);
+        history_note_below_floor(recorded.history, second);
+        recorded_finish(&recorded, 0, NULL, 0);
+        if (seen == 1)
+            assert_oracle_silent(&recorded);
+        else
+            assert_oracle_speaks(&recorded, ORACLE_LOST_WRITES);
+        recorded_end(&recorded);
+    }
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_strict_read_may_miss_what_one_of_two_owners_has_lost),
@@ -216,6 +249,8 @@ int main(void) {
         cmocka_unit_test(a_context_takes_away_again_what_a_lost_write_had_taken_the_place_of),
         cmocka_unit_test(what_came_back_is_lost_when_nobody_can_have_taken_it_away_again),
         cmocka_unit_test(a_context_excuses_no_write_that_nothing_had_taken_the_place_of),
+        cmocka_unit_test(only_an_unnoticed_loss_leaves_nodes_that_lost_data_with_an_old_floor),
+        cmocka_unit_test(a_write_below_the_floor_takes_along_only_what_it_had_seen),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
