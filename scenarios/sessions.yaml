@@ -21,6 +21,16 @@ clients:
     keys: 40
     ttl: 300ms..2s
     mix: {setnx: 2, set: 1, get: 6, expire: 4, pttl: 1, remove: 1}
+  # These never come back, so their sessions expire on every seed.
+  - name: visitor
+    rate: 20
+    gaps: even
+    start: 500ms
+    stop: 2500ms
+    key_prefix: "visit:"
+    keys: 200
+    ttl: 300ms..2s
+    mix: {set: 1}
 faults:
   - {at: 3s..4s, for: 1s, kind: crash, how: kill, nodes: random}
   - {at: 6s, kind: clock_step, nodes: n2, by: -3s}
