@@ -20,11 +20,11 @@ cluster:
 network:
   connection_timeout: 20s
 clients:
-  - {name: owners_write, count: 2, nodes: "pick:1 pick:2 pick:3", node: any, rate: 30, start: 2s, stop: 10s, keys: 40, key_prefix: "w:", context: last, request: {w: 3, pw: 3}, mix: {put: 1}}
+  - {name: owners_write, count: 12, nodes: "pick:1 pick:2 pick:3", node: any, rate: 30, start: 2s, stop: 10s, keys: 40, key_prefix: "w:", context: last, request: {w: 3, pw: 3}, mix: {put: 1}}
   - {name: anybody_writes, count: 2, nodes: "pick:1 pick:2 pick:3", node: any, rate: 30, start: 2s, stop: 10s, keys: 40, key_prefix: "a:", context: last, request: {w: 3}, mix: {put: 1}}
-  - {name: owners_read, count: 2, nodes: "pick:1 pick:2 pick:3", node: any, rate: 30, start: 2s, stop: 10s, keys: 40, key_prefix: "a:", request: {r: 3, pr: 3}, mix: {read: 1}}
+  - {name: owners_read, count: 12, nodes: "pick:1 pick:2 pick:3", node: any, rate: 30, start: 2s, stop: 10s, keys: 40, key_prefix: "a:", request: {r: 3, pr: 3}, mix: {read: 1}}
   # More owners than replies: the owners decide.
-  - {name: one_of_owners, count: 2, nodes: "pick:1 pick:2 pick:3", node: any, rate: 30, start: 2s, stop: 10s, keys: 40, key_prefix: "a:", request: {r: 1, pr: 3}, mix: {read: 1}}
+  - {name: one_of_owners, count: 12, nodes: "pick:1 pick:2 pick:3", node: any, rate: 30, start: 2s, stop: 10s, keys: 40, key_prefix: "a:", request: {r: 1, pr: 3}, mix: {read: 1}}
 faults:
   - {at: 3s, for: 5s, kind: partition, groups: ["pick:4 pick:5", "rest owners_write anybody_writes owners_read one_of_owners"]}
 expect:

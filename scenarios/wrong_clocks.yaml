@@ -20,6 +20,8 @@ cluster:
   store: {sync: always}
 clients:
   - {name: early, rate: 30, start: 1s, stop: 2s, key_prefix: e, keys: 10, mix: {set: 1, remove: 1}}
+  # Its last deletes stay, whatever `early` draws.
+  - {name: cleaner, rate: 10, gaps: even, start: 2s, stop: 2500ms, key_prefix: e, keys: 10, mix: {remove: 1}}
   - name: late
     count: 2
     nodes: "pick:1 pick:2"
