@@ -30,7 +30,10 @@ static enum store_status read_record(struct node *node, enum node_record_kind ki
 static bool take_layout(struct node *node, struct bytes saved) {
     struct buffer why = {0};
     bool goes_on = former_layout_take(node, saved, &why);
-    if (!goes_on)
+    /* Not earlier: until now the placement was a guess from the settings. */
+    if (goes_on)
+        shape_refresh_first_map(node);
+    else
         node_fail(node, buffer_bytes(&why));
     buffer_deinit(&why);
     return goes_on;

@@ -178,7 +178,6 @@ void address_book_load(struct node *node, struct bytes saved, bool has_saved_map
         address_book_apply(node, node->member_ids[member], &config);
         put_on_record(node, member, addresses_of(&config));
     }
-    shape_refresh_first_map(node);
 }
 
 void address_book_apply(struct node *node, uint64_t id, struct member_config *config) {

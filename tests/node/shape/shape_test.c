@@ -89,6 +89,25 @@ static void the_first_map_says_of_each_member_what_the_files_say(void **state) {
     small_cluster_destroy(cluster);
 }
 
+static void asking_for_balance(struct node_config *config) {
+    with_places(config);
+    config->placement = FOUNDING_BALANCED;
+}
+
+/* As in a large cluster of an earlier release, the settings alone would not give the ring. */
+static void the_first_map_keeps_the_stored_placement_over_a_restart(void **state) {
+    (void)state;
+    struct small_cluster *cluster = create();
+    uint64_t digest = cluster_map_digest(map_of(cluster, 0));
+    small_cluster_run(cluster, duration_of_seconds(1));
+    small_cluster_stop(cluster, 0);
+    small_cluster_configure(cluster, 0, asking_for_balance);
+    small_cluster_start(cluster, 0);
+    small_cluster_run(cluster, duration_of_seconds(3));
+    assert_int_equal(cluster_map_digest(map_of(cluster, 0)), digest);
+    small_cluster_destroy(cluster);
+}
+
 /* With each set of nodes whose disks write and never sync. The power fails with the answer, and the
  * node that gave it comes back alone. */
 static void a_change_is_agreed_when_its_node_and_a_majority_have_it_on_disk(void **state) {
@@ -209,6 +228,7 @@ static void an_empty_node_takes_no_part_before_it_hears_whether_it_is_remembered
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_first_map_says_of_each_member_what_the_files_say),
+        cmocka_unit_test(the_first_map_keeps_the_stored_placement_over_a_restart),
         cmocka_unit_test(a_change_is_agreed_when_its_node_and_a_majority_have_it_on_disk),
         cmocka_unit_test(the_voters_of_an_agreed_change_agree_on_no_other_after_a_loss_of_power),
         cmocka_unit_test(of_two_changes_at_once_only_the_one_that_is_made_is_called_agreed),
