@@ -304,9 +304,12 @@ void generations_store(struct history *history, struct ledger *ledger, const str
         for (uint32_t i = 0; i < object->sibling_count; i++) {
             const struct sibling *sibling = &object->siblings[i];
             bool is_shown = (sibling->flags & SIBLING_OVERTAKEN) == 0;
-            if ((sibling->flags & SIBLING_TOMBSTONE) == 0 && is_shown == shows)
-                read_sibling(&reading, sibling, ledger_version(ledger, stored->key, sibling->dot),
-                             is_shown);
+            struct version *version = ledger_version(ledger, stored->key, sibling->dot);
+            /* A value that a delete hides stays as a hidden tombstone with the same dot. */
+            bool is_value =
+                (sibling->flags & SIBLING_TOMBSTONE) == 0 || version->generation != NULL;
+            if (is_value && is_shown == shows)
+                read_sibling(&reading, sibling, version, is_shown);
         }
     }
     if (reading.effect.steps != NULL) {

@@ -188,6 +188,17 @@ static void a_deleted_counter_stays_away(void **state) {
     assert_oracle_speaks(&bench.recorded, ORACLE_WRITE_ORDER);
 }
 
+static void a_counter_that_has_become_a_hidden_tombstone_is_gone(void **state) {
+    (void)state;
+    increment(1, 1, 1);
+    pass(10);
+    uint32_t id = ask(ACTION_REMOVE, 0, 0);
+    store_everywhere((struct sibling){.flags = SIBLING_TOMBSTONE | SIBLING_OVERTAKEN});
+    answer(id, (struct write_answer){0});
+    finish();
+    assert_oracle_silent(&bench.recorded);
+}
+
 /* --- deadlines -------------------------------------------------------------------------------- */
 
 static void a_value_has_the_deadline_that_was_asked_for(void **state) {
@@ -392,6 +403,7 @@ int main(void) {
         TEST(an_acknowledged_increment_lasts),
         TEST(half_a_transaction_is_noticed),
         TEST(a_deleted_counter_stays_away),
+        TEST(a_counter_that_has_become_a_hidden_tombstone_is_gone),
         TEST(a_value_has_the_deadline_that_was_asked_for),
         TEST(a_time_of_day_is_stored_as_it_was_sent),
         TEST(a_time_of_day_deletes_only_when_it_has_passed),
