@@ -197,12 +197,13 @@ static const struct held_sibling *find_deleted(const struct copy *own, const str
     return NULL;
 }
 
-/* `watermark` is 0 when the node removes the tombstone. */
+/* `watermark` is 0 when the node removes the tombstone. A damaged disk may have lost a tombstone
+ * that the ledger still shows there. */
 static void check_all_know(struct claims *claims, const struct copy *own,
                            const struct held_sibling *tombstone, struct timestamp watermark) {
     const struct version *version = tombstone->version;
     const struct ledger_key *key = &claims->ledger.keys[version->key];
-    for (uint32_t i = 0; i < key->copies.count; i++) {
+    for (uint32_t i = 0; claims_trust(claims, own->node) && i < key->copies.count; i++) {
         const struct copy *holder = &key->copies.items[i];
         const struct held_sibling *value = find_deleted(own, holder, tombstone);
         struct roles roles;
