@@ -137,10 +137,11 @@ static void turn_away(struct node *node, struct node_link *link, const struct pe
     if (!was_removed && hello->digest == node->layout_digest &&
         (is_ours || store_was_born(node->store) || store_count_total(node->store) == 0))
         settings_match_meets_unknown(node);
-    if (is_ours && was_removed)
-        welcome(node, link, PEER_OTHER_MAP);
-    else if (is_ours)
+    if (is_ours && !was_removed)
         part_with(node, link, MEMBER_NONE);
+    /* It exits on that map, so this node must not forget it. Until then it dials again. */
+    else if (is_ours && node->map_durable >= node->map)
+        welcome(node, link, PEER_OTHER_MAP);
 }
 
 static void let_in(struct node *node, struct node_link *link, uint32_t member,
