@@ -116,6 +116,7 @@ static void commit(struct small_cluster *cluster, const struct map_change *chang
     struct buffer problem = {0};
     propose(cluster, cluster_map_stage(map_of(cluster), change, &problem));
     propose(cluster, cluster_map_commit(map_of(cluster), &problem));
+    buffer_deinit(&problem);
     small_cluster_run(cluster, duration_of_seconds(10));
 }
 
