@@ -2,6 +2,7 @@
 
 #include "engine/base/text.h"
 #include "harness/run/run_report.h"
+#include "sim/world_traffic.h"
 
 #include <stdio.h>
 
@@ -174,9 +175,15 @@ static void name_keys(struct run *run, struct instant until) {
     buffer_deinit(&text);
 }
 
+/* Where agreement is demanded, a slow link is a fault until the bytes on it have arrived. */
+static struct instant end_of_faults(const struct run *run) {
+    if (run->scenario->expect.modes[ORACLE_CONVERGENCE] == ORACLE_CHECKED)
+        return world_last_arrival(run->world);
+    return (struct instant){run->scenario->duration.nanoseconds};
+}
+
 bool run_converge(struct run *run, struct instant until) {
-    struct instant limit = instant_after((struct instant){run->scenario->duration.nanoseconds},
-                                         run->scenario->converge_within);
+    struct instant limit = instant_after(end_of_faults(run), run->scenario->converge_within);
     struct instant end = instant_earlier(limit, until);
     if (run->cluster != &run->scenario->cluster)
         run_place_keys(run);
