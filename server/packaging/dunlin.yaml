@@ -37,8 +37,11 @@ listen_peers: 127.0.0.1:8000
 #keyspaces:
 #  - {name: default, prefix: "", n: 3, r: 2, w: 2}
 
-# SCAN walks the keys of the whole cluster; `node`: only this node's share.
+# SCAN and DBSIZE cover the whole cluster; `node`: only this node's share.
 scan: cluster
+dbsize: cluster
+# Commands that Dunlin lacks get -UNSUPPORTED: phpredis would hide -ERR.
+refusal_code: unsupported
 
 # none, error, warning, info or detail. `journalctl -u dunlin` shows the log.
 log_level: info

@@ -221,8 +221,10 @@ void init_plan_append_file(const struct init_plan *plan, uint32_t index, struct 
                     "keyspaces:\n");
     append_format(to, "  - {name: default, prefix: \"\", n: %u, r: %u, w: %u}\n", replicas,
                   replicas / 2 + 1, replicas / 2 + 1);
-    text_append(to, "\n# SCAN walks the keys of the whole cluster; `node`: only this node's share."
-                    "\nscan: cluster\n");
+    text_append(to, "\n# SCAN and DBSIZE cover the whole cluster; `node`: only this node's share.\n"
+                    "scan: cluster\ndbsize: cluster\n"
+                    "# Commands that Dunlin lacks get -UNSUPPORTED: phpredis would hide -ERR.\n"
+                    "refusal_code: unsupported\n");
     text_append(to, "\n# When the write-ahead log is synced: always, interval (each second) or "
                     "never.\nstore:\n  sync: interval\n");
 }

@@ -36,6 +36,12 @@ enum { NODE_NAME_MAX = 63, NODE_KEYSPACES_MAX = 32, NODE_REPLICAS_MAX = 8 };
     X(general, scan, SETTING_CHOICE(scan_scope, "node, cluster"), scan, "node",                    \
       "which keys `SCAN` walks: this node's share, or all. See "                                   \
       "[Scanning all keys](clients.md#scanning-all-keys)")                                         \
+    X(general, dbsize, SETTING_CHOICE(scan_scope, "node, cluster"), dbsize, "node",                \
+      "which keys `DBSIZE` counts: this node's share, or all, by a walk as for `KEYS`")            \
+    X(general, refusal_code, SETTING_CHOICE(refusal_code, "err, unsupported"), refusal_code,       \
+      "err",                                                                                       \
+      "the first word of the error for a command that Dunlin lacks. Some clients hide `-ERR` and " \
+      "raise `-UNSUPPORTED`: see [What is refused](clients.md#what-is-refused)")                   \
     X(general, log_level, SETTING_CHOICE(note_level, "none, error, warning, info, detail"),        \
       note_level, "info", "how much the node tells of itself")
 
@@ -111,15 +117,16 @@ enum { NODE_NAME_MAX = 63, NODE_KEYSPACES_MAX = 32, NODE_REPLICAS_MAX = 8 };
       "replicas that must have a write on disk before it is acknowledged; 0: as `store.sync` has " \
       "it")                                                                                        \
     X(keyspace, pr, SETTING_PART_OF(0, keyspace_config, n), pr, "0",                               \
-      "replicas of a read that must be among the first n, not stand-ins")                          \
+      "replicas of a read that must be among the first n, not fallbacks")                          \
     X(keyspace, pw, SETTING_PART_OF(0, keyspace_config, n), pw, "0",                               \
-      "replicas of a write that must be among the first n, not stand-ins")                         \
+      "replicas of a write that must be among the first n, not fallbacks")                         \
     X(keyspace, sloppy, SETTING_SWITCH, sloppy, "true",                                            \
-      "the next healthy nodes may stand in for owners that cannot be reached, and keep hints for " \
-      "them")                                                                                      \
+      "the next healthy nodes are fallbacks for replicas that cannot be reached, and keep hints "  \
+      "for them")                                                                                  \
     X(keyspace, strict, SETTING_SWITCH, strict, "false",                                           \
-      "where r + w > n, a read repairs differing replicas before it answers, so that [later "      \
-      "reads do not go back](causality.md#reads-that-must-not-go-back)")                           \
+      "a write first asks a quorum for the key's timestamp, a read repairs replicas before it "    \
+      "answers, and `atomicity: auto` refuses. Keys are [linearizable](guarantees.md#strict-"      \
+      "keyspaces) with r + w > n and `sloppy: false`, across power losses also with `dw` = `w`")   \
     X(keyspace, siblings, SETTING_CHOICE(keyspace_siblings, "winner, error"), siblings, "winner",  \
       "what `GET` does with concurrent values: `winner` shows one, `error` answers `-SIBLINGS`")   \
     X(keyspace, atomicity, SETTING_CHOICE(keyspace_atomicity, "auto, best_effort, refuse"),        \
@@ -145,6 +152,7 @@ extern const struct setting_table GENERAL_TABLE, TIMING_TABLE, LIMITS_TABLE, KEY
 
 enum founding_rule { FOUNDING_AUTO, FOUNDING_RING, FOUNDING_BALANCED };
 enum scan_scope { SCAN_NODE, SCAN_CLUSTER };
+enum refusal_code { REFUSAL_ERR, REFUSAL_UNSUPPORTED };
 enum keyspace_siblings { KEYSPACE_WINNER, KEYSPACE_ERROR };
 enum keyspace_atomicity { ATOMICITY_AUTO, ATOMICITY_BEST_EFFORT, ATOMICITY_REFUSE };
 

@@ -18,6 +18,8 @@ data:
     password_file: /etc/dunlin/secret/password
     peer_secret_file: /etc/dunlin/secret/peer-secret
     scan: cluster
+    dbsize: cluster
+    refusal_code: unsupported
     # The founders. Leave this list as it is when you scale.
     members:
       - {name: dunlin-0, address: "dunlin-0.dunlin:8000", client_address: "dunlin-0.dunlin:7000"}

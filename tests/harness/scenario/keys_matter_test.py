@@ -154,7 +154,7 @@ FAULTS = """
 # come across: other tests look after them.
 ELSEWHERE = {
     "scenario": "name proves expect reaches tradeoff",
-    "cluster": "config names log_level client_patience tcp_keepalive slowlog_after",
+    "cluster": "config names log_level client_patience tcp_keepalive slowlog_after dbsize refusal_code",
     "keyspace": "name",
     "limits": "value pipeline client_output peer_output memory slowlog",
     "links.entry": "nodes",
