@@ -9,7 +9,10 @@ converge_within: 120s
 cluster:
   nodes: {between: 3..5}
   founders: {between: 3..nodes}
-  node_settings: [{nodes: {one_of: [all, all, n1]}, old_program: true}]
+  node_settings:
+    - {nodes: {one_of: [all, all, n1]}, old_program: true}
+    # Release 0.3 speaks 7. Beside a founder that speaks only 6, it is in a cluster at 6.
+    - {nodes: {one_of: [all, all, n2 n3]}, old_version: {one_of: [6, 7, 7]}}
   keyspace:
     <<:
       one_of: [{n: 3, r: 2, w: 2}, {n: 2, r: 1, w: 2}, {n: 2, r: 2, w: 1}]

@@ -18,8 +18,9 @@
 
 /* Versions of a cluster, and of the peer protocol. */
 enum {
-    PROTOCOL_FIRST = 6, /* that can share a cluster with another. Older data counts as this */
-    PROTOCOL_TYPES = 7, /* adds expiry, counters and the other updates */
+    PROTOCOL_FIRST = 6,  /* that can share a cluster with another. Older data counts as this */
+    PROTOCOL_TYPES = 7,  /* adds expiry, counters and the other updates */
+    PROTOCOL_ACTORS = 8, /* adds all that release 0.3 cannot read, above all in actors */
 };
 
 /* Appends the list of what this program writes. The version is 0 while it is not known. */

@@ -234,7 +234,9 @@ const struct theme THEMES[] = {
     /* From the old program to the new one, and back, around a raise of the cluster's version. */
     {.weight = 3, .faults = 3, .bursts = 12, .has_updates = true,
      .settings = {{"cluster.node_settings", "[{nodes: all, old_program: true}]|"
-                                            "[{nodes: n1, old_program: true}]"},
+                                            "[{nodes: n1, old_program: true}]|"
+                                            "[{nodes: all, old_program: true, old_version: 7}]|"
+                                            "[{nodes: n1, old_program: true, old_version: 7}]"},
                   {"cluster.partitions", "1|2|4|8"}},
      .kinds = "upgrade upgrade downgrade raise_version raise_version crash partition link pause "
               "disk disk_wipe disk_rollback restore join leave reweigh",

@@ -28,7 +28,8 @@ struct node_view node_view_of(const struct node *node) {
                       trait_if(figures.hints_pending > 0, TRAIT_HINTS) |
                       trait_if(figures.tombstones > 0, TRAIT_TOMBSTONES) |
                       trait_if(figures.tombstones_removed > 0, TRAIT_HAS_COLLECTED);
-    traits |= trait_if(node_cluster_version(node) == PEER_PROTOCOL_OLDEST, TRAIT_NOT_UPGRADED);
+    uint32_t version = node_cluster_version(node);
+    traits |= trait_if(version != 0 && version < PEER_PROTOCOL_VERSION, TRAIT_NOT_UPGRADED);
     const struct agreement *agreement = node_agreement(node);
     if (agreement != NULL && agreement_map(agreement) != NULL)
         traits |= trait_if(agreement_is_proposing(agreement), TRAIT_PROPOSING) |

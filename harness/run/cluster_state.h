@@ -24,7 +24,7 @@ enum node_trait {
     TRAIT_HINTS,
     TRAIT_TOMBSTONES,
     TRAIT_HAS_COLLECTED, /* tombstones, in this life */
-    TRAIT_NOT_UPGRADED,  /* it uses the version before the newest */
+    TRAIT_NOT_UPGRADED,  /* it uses a version before the newest */
     TRAIT_STREAMING,     /* this and the following ones: by its map */
     TRAIT_JOINT,
     TRAIT_MEMBER_JOINS,

@@ -69,8 +69,8 @@ struct left_hints {
 };
 
 struct version_watch {
-    uint64_t founders; /* bits: nodes that have run the new program on an empty disk */
-    bool has_risen;    /* on some node */
+    uint32_t founds[SCENARIO_NODES_MAX]; /* the newest that each has spoken on an empty disk */
+    uint32_t highest;                    /* that some node has used */
     bool has_met_liar;
 };
 

@@ -2,8 +2,8 @@
  * the new one on any node. For that:
  *
  *     the version rises only by a map that an administrator has proposed, or in a new cluster
- *     a node sends and stores nothing new while its own version is the old one
- *     the old program refuses nothing before the version has risen somewhere
+ *     a node sends and stores nothing that is newer than its own version
+ *     an old program refuses nothing before the version has outgrown it somewhere
  */
 #include "engine/base/mark.h"
 #include "engine/cluster/agreement.h"
@@ -21,50 +21,62 @@ static void fail(struct run *run, uint32_t host, const char *what, const char *d
                  run->scenario->cluster.nodes[host].name, what, detail);
 }
 
-/* Each of its members has had the new program, and a disk that names no version. */
-static bool may_found_cluster(const struct run *run, const struct node *node) {
+/* Each of its members has had a program that speaks the version, and a disk that names none. */
+static bool may_found_cluster(const struct run *run, const struct node *node, uint32_t version) {
     for (uint32_t member = 0; members_next(node, &member); member++) {
-        if ((run->versions.founders >> run_node_of_member(run, node, member) & 1) == 0)
+        if (run->versions.founds[run_node_of_member(run, node, member)] < version)
             return false;
     }
     return true;
 }
 
-static bool has_raised_map(const struct node *node) {
+/* The version that the node's map names; 0 while that is the founders' own. */
+static uint32_t version_of_chosen_map(const struct node *node) {
     const struct agreement *agreement = node_agreement(node);
     const struct cluster_map *map = agreement == NULL ? NULL : agreement_map(agreement);
-    return map != NULL && cluster_map_contents(map)->version > 1 &&
-           cluster_map_protocol(map) == PEER_PROTOCOL_VERSION;
+    return map != NULL && cluster_map_contents(map)->version > 1 ? cluster_map_protocol(map) : 0;
 }
 
-static void check_first_rise(struct run *run, uint32_t host, const struct node *node) {
-    if (!has_raised_map(node) && !may_found_cluster(run, node))
+static void check_rise(struct run *run, uint32_t host, const struct node *node, uint32_t version) {
+    if (version <= run->versions.highest)
+        return;
+    if (version > PEER_PROTOCOL_OLDEST && version_of_chosen_map(node) < version &&
+        !may_found_cluster(run, node, version))
         fail(run, host, "takes the new version into use", "");
-    run->versions.has_risen = true;
+    run->versions.highest = version;
 }
 
-static void check_frames(struct run *run, uint32_t host, struct bytes sent) {
+/* The first version that may store and send it. */
+static uint32_t version_of_object(struct bytes encoded) {
+    return object_needs_types(encoded) ? PROTOCOL_TYPES : PROTOCOL_FIRST;
+}
+
+static uint32_t version_of_entry(uint8_t space, struct bytes value) {
+    if (space == ENTRY_DATA || space == ENTRY_HINT)
+        return version_of_object(value);
+    return space == ENTRY_DEADLINE ? PROTOCOL_TYPES : PROTOCOL_FIRST;
+}
+
+static void check_frames(struct run *run, uint32_t host, struct bytes sent, uint32_t allowed) {
     struct peer_message message;
     size_t used;
     /* What goes to a client is no frame. */
     for (; peer_message_decode(sent, &used, &message) == PEER_FRAME_OK;
          sent = bytes_slice(sent, used, sent.size - used)) {
         bool has_object = message.kind == PEER_WRITE || message.kind == PEER_READ_REPLY;
-        if (peer_message_version(&message) > PEER_PROTOCOL_OLDEST ||
-            (has_object && object_needs_types(message.payload)))
+        if (peer_message_version(&message) > allowed ||
+            (has_object && version_of_object(message.payload) > allowed))
             fail(run, host, "sends something new in a message: ", peer_message_name(message.kind));
     }
 }
 
-static void check_entries(struct run *run, uint32_t host, const struct mark_log *log) {
+static void check_entries(struct run *run, uint32_t host, const struct mark_log *log,
+                          uint32_t allowed) {
     for (uint32_t i = 0; i < log->count; i++) {
         const struct mark_hit *hit = &log->items[i];
-        if (hit->mark != MARK_ENTRY_STORED || hit->key.size == 0)
-            continue;
-        uint8_t space = hit->key.data[0];
-        if (space == ENTRY_DEADLINE ||
-            ((space == ENTRY_DATA || space == ENTRY_HINT) && object_needs_types(hit->value)))
-            fail(run, host, "stores a deadline or a counter", "");
+        if (hit->mark == MARK_ENTRY_STORED && hit->key.size > 0 &&
+            version_of_entry(hit->key.data[0], hit->value) > allowed)
+            fail(run, host, "stores something new", "");
     }
 }
 
@@ -83,7 +95,8 @@ static bool halts_as_outdated(const struct effects *effects) {
  * founder has met them all in the step in which it begins to serve. */
 static bool knew_no_version(const struct node *node, const struct mark_log *log) {
     uint32_t version = node_cluster_version(node);
-    bool has_just_founded = version == PEER_PROTOCOL_VERSION && members_count(node) == 1;
+    bool has_just_founded =
+        version == node_configuration(node)->protocol_newest && members_count(node) == 1;
     for (uint32_t i = 0; i < log->count; i++)
         has_just_founded &= log->items[i].mark != MARK_VERSION_RAISED;
     return store_was_born(node_store(node)) ||
@@ -95,25 +108,24 @@ void run_check_versions(struct run *run, uint32_t host, const struct mark_log *l
     const struct node *node = run->nodes[host].node;
     struct version_watch *watch = &run->versions;
     uint32_t version = node_cluster_version(node);
-    bool is_old = node_configuration(node)->protocol_newest < PEER_PROTOCOL_VERSION;
-    if (!watch->has_risen && !is_old && knew_no_version(node, log))
-        watch->founders |= 1ull << host;
-    if (version == PEER_PROTOCOL_VERSION) {
-        if (!watch->has_risen)
-            check_first_rise(run, host, node);
+    uint32_t spoken = node_configuration(node)->protocol_newest;
+    if (watch->founds[host] < spoken && knew_no_version(node, log))
+        watch->founds[host] = spoken;
+    check_rise(run, host, node, version);
+    if (version == PEER_PROTOCOL_VERSION)
         return;
-    }
-    if (is_old && halts_as_outdated(effects)) {
-        if (!watch->has_risen && !has_raised_map(node))
+    if (spoken < PEER_PROTOCOL_VERSION && halts_as_outdated(effects)) {
+        if (watch->highest <= spoken && version_of_chosen_map(node) <= spoken)
             fail(run, host, "cannot run the old program", "");
         run->history->figures[FIGURE_OUTDATED_PROGRAMS]++;
         injector_note_outdated(run->injector, host);
     }
     if ((watch->has_met_liar |= injector_node_lies(run->injector, host)))
         return;
-    check_entries(run, host, log);
+    uint32_t allowed = version > PEER_PROTOCOL_OLDEST ? version : PEER_PROTOCOL_OLDEST;
+    check_entries(run, host, log, allowed);
     for (size_t i = 0; i < effects->count; i++) {
         if (effects->items[i].kind == EFFECT_SEND)
-            check_frames(run, host, effects->items[i].bytes);
+            check_frames(run, host, effects->items[i].bytes, allowed);
     }
 }

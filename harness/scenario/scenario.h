@@ -43,7 +43,8 @@ struct scenario_node {
     const char *datacentre, *rack, *host; /* empty when not given */
     uint32_t weight;
     bool only_coordinates; /* its copies count as no replicas */
-    bool old_program;      /* at the start: it speaks only the version before this program's */
+    bool old_program;      /* at the start */
+    uint32_t old_version;  /* the newest cluster version that its old program speaks */
     struct clock_settings clock;
     struct disk_settings disk;
     struct distribution step_cost, asking_cost;

@@ -1,3 +1,4 @@
+#include "engine/cluster/peer_message.h"
 #include "engine/node/core/limits_fit.h"
 #include "harness/scenario/name_set.h"
 #include "harness/scenario/scenario_names.h"
@@ -54,6 +55,8 @@ static void apply_node_settings(struct loader *loader, const struct node_setting
     loader_number(loader, "weight", file->weight, 1, RING_WEIGHT_MAX, &node->weight);
     if (file->old_program != NULL)
         node->old_program = *file->old_program;
+    loader_number(loader, "old_version", file->old_version, PEER_PROTOCOL_OLDEST,
+                  PEER_PROTOCOL_VERSION - 1, &node->old_version);
     if (file->only_coordinates != NULL)
         node->only_coordinates = *file->only_coordinates;
     loader_clock(loader, "clock", file->clock, &node->clock);
@@ -66,6 +69,7 @@ static void name_nodes(struct scenario *scenario) {
         struct scenario_node *node = &scenario->cluster.nodes[i];
         *node = (struct scenario_node){.datacentre = "", .rack = "", .host = "", .weight = 1};
         snprintf(node->name, sizeof node->name, "n%u", i + 1);
+        node->old_version = PROTOCOL_FIRST;
         node->clock = scenario->world.clock;
         node->disk = scenario->world.disk;
         node->step_cost = scenario->world.step_cost;
@@ -222,6 +226,8 @@ struct scenario_cluster *scenario_change_cluster(struct loader *loader, const ch
     for (uint32_t i = 0; i < cluster->node_count; i++) {
         if (cluster->nodes[i].old_program != before->nodes[i].old_program)
             loader_refuse(loader, "", "old_program changes by the faults upgrade and downgrade");
+        if (cluster->nodes[i].old_version != before->nodes[i].old_version)
+            loader_refuse(loader, "", "old_version cannot change: a node has one old program");
         if (cluster->nodes[i].only_coordinates != before->nodes[i].only_coordinates)
             loader_refuse(loader, "", "only_coordinates cannot change: all nodes must agree on it");
     }

@@ -88,6 +88,7 @@ static const cyaml_schema_field_t NODE_SETTINGS[] = {
     NUMBER(node_settings_file, weight),
     SWITCH(node_settings_file, only_coordinates),
     SWITCH(node_settings_file, old_program),
+    NUMBER(node_settings_file, old_version),
     PART(node_settings_file, clock, CLOCK),
     PART(node_settings_file, disk, DISK),
     PART(node_settings_file, step_cost, DISTRIBUTION),

@@ -49,7 +49,7 @@ struct clock_file {
 
 struct node_settings_file {
     char *nodes, *datacentre, *rack, *host;
-    uint32_t *weight;
+    uint32_t *weight, *old_version;
     bool *only_coordinates, *old_program;
     struct clock_file *clock;
     struct disk_file *disk;

@@ -19,7 +19,7 @@ from nodes import PATIENCE_SECONDS, Cluster, Node, Refused, until
 
 NEW, BUILD = os.path.abspath(sys.argv.pop(1)), os.path.abspath(sys.argv.pop(1))
 # The last commit that speaks only the version before this program's.
-OLD_COMMIT, OLD_VERSION, NEW_VERSION = "302e74b2", 6, 7
+OLD_COMMIT, OLD_VERSION, NEW_VERSION = "302e74b2", 6, 8
 SOURCE = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..")
 EXIT_SKIPPED = 77
 

@@ -10,13 +10,16 @@
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <stdio.h>
 
 #include <cmocka.h>
 
-enum { NODES = 3, OLD = PEER_PROTOCOL_OLDEST, NEW = OLD + 1 };
+enum { NODES = 3, NEW = PEER_PROTOCOL_VERSION };
+
+static uint32_t old_version; /* the tests run once for each */
 
 static void old_program(struct node_config *config) {
-    config->protocol_newest = OLD;
+    config->protocol_newest = old_version;
 }
 
 static void new_program(struct node_config *config) {
@@ -111,7 +114,7 @@ static void a_late_founder_with_the_old_program_gets_a_cluster_that_it_can_join(
     restart_with(cluster, 0, new_program);
     assert_int_equal(version_of(cluster, 0), 0);
     start_with(cluster, 2, old_program);
-    assert_all_use(cluster, OLD);
+    assert_all_use(cluster, old_version);
     small_cluster_destroy(cluster);
 }
 
@@ -122,9 +125,9 @@ static void new_programs_and_wiped_nodes_raise_nothing(void **state) {
         small_cluster_crash(cluster, node, node == 2 ? KEEP_WRITTEN : LOSE_DISK);
     for (uint32_t node = 0; node < NODES; node++)
         start_with(cluster, node, new_program);
-    assert_all_use(cluster, OLD);
+    assert_all_use(cluster, old_version);
     restart_with(cluster, 0, old_program);
-    assert_all_use(cluster, OLD);
+    assert_all_use(cluster, old_version);
     assert_string_equal(small_cluster_ask(cluster, 0, "GET", "day", NULL), "Monday");
     small_cluster_destroy(cluster);
 }
@@ -135,7 +138,7 @@ static void the_new_program_raises_nothing_on_a_lone_node(void **state) {
         .nodes = 1, .n = 1, .r = 1, .w = 1, .configure = old_program});
     small_cluster_start_all(cluster);
     restart_with(cluster, 0, new_program);
-    assert_int_equal(version_of(cluster, 0), OLD);
+    assert_int_equal(version_of(cluster, 0), old_version);
     restart_with(cluster, 0, old_program);
     assert_string_equal(small_cluster_ask(cluster, 0, "SET", "k", "v", NULL), "+OK");
     small_cluster_destroy(cluster);
@@ -145,7 +148,9 @@ static void the_raise_names_members_that_are_down_or_old(void **state) {
     (void)state;
     struct small_cluster *cluster = create_ready();
     restart_with(cluster, 1, old_program);
-    assert_non_null(strstr(try_raise(cluster, 0), "n1 runs a program that speaks only 6"));
+    char obstacle[64];
+    snprintf(obstacle, sizeof obstacle, "n1 runs a program that speaks only %u", old_version);
+    assert_non_null(strstr(try_raise(cluster, 0), obstacle));
     restart_with(cluster, 1, new_program);
     small_cluster_stop(cluster, 2);
     assert_non_null(strstr(try_raise(cluster, 0), "n2 is not linked"));
@@ -162,12 +167,12 @@ static void the_old_program_refuses_a_marked_directory_and_its_checkpoints(void 
     assert_string_equal(small_cluster_ask(cluster, 1, "SAVE", NULL), "+OK");
     small_cluster_crash(cluster, 0, LOSE_UNSYNCED);
     start_with(cluster, 0, old_program);
-    assert_refuses(cluster, 0, "the directory's cluster is at version 7");
+    assert_refuses(cluster, 0, "the directory's cluster is at version 8");
     start_with(cluster, 0, new_program);
     small_cluster_stop(cluster, 1);
     small_cluster_restore_checkpoint(cluster, 1, 1);
     start_with(cluster, 1, old_program);
-    assert_refuses(cluster, 1, "the directory's cluster is at version 7");
+    assert_refuses(cluster, 1, "the directory's cluster is at version 8");
     start_with(cluster, 1, new_program);
     assert_all_use(cluster, NEW);
     small_cluster_destroy(cluster);
@@ -183,7 +188,7 @@ static void the_log_has_the_mark_before_the_manifest_does(void **state) {
         small_cluster_crash(cluster, node, LOSE_UNSYNCED);
     small_cluster_hold_files(cluster, 2, FILE_MANIFEST, false);
     start_with(cluster, 2, old_program);
-    assert_refuses(cluster, 2, "the cluster is at version 7");
+    assert_refuses(cluster, 2, "the cluster is at version 8");
     small_cluster_destroy(cluster);
 }
 
@@ -194,11 +199,11 @@ static void a_member_that_goes_back_during_the_raise_stops_and_loses_nothing(voi
     send_raise(cluster, 0);
     small_cluster_run(cluster, duration_of_milliseconds(10));
     restart_with(cluster, 2, old_program);
-    assert_int_equal(version_of(cluster, 2), OLD);
+    assert_int_equal(version_of(cluster, 2), old_version);
     small_cluster_hold_syncs(cluster, 0, false);
     assert_string_equal(small_cluster_reply(cluster, 0), "+OK");
     settle(cluster);
-    assert_refuses(cluster, 2, "the cluster is at version 7");
+    assert_refuses(cluster, 2, "the cluster is at version 8");
     start_with(cluster, 2, new_program);
     assert_all_use(cluster, NEW);
     assert_string_equal(small_cluster_ask(cluster, 2, "GET", "day", NULL), "Monday");
@@ -211,7 +216,7 @@ static void a_wiped_node_with_the_old_program_stops(void **state) {
     small_cluster_start_all(cluster);
     small_cluster_crash(cluster, 1, LOSE_DISK);
     start_with(cluster, 1, old_program);
-    assert_refuses(cluster, 1, "the cluster is at version 7");
+    assert_refuses(cluster, 1, "the cluster is at version 8");
     start_with(cluster, 1, new_program);
     assert_all_use(cluster, NEW);
     small_cluster_destroy(cluster);
@@ -229,7 +234,7 @@ static void checkpoints_from_before_the_raise_are_the_way_back(void **state) {
     }
     for (uint32_t node = 0; node < NODES; node++)
         start_with(cluster, node, node == 0 ? new_program : old_program);
-    assert_all_use(cluster, OLD);
+    assert_all_use(cluster, old_version);
     small_cluster_destroy(cluster);
 }
 
@@ -263,7 +268,7 @@ static void empty_nodes_that_had_a_wrong_file_raise_nothing(void **state) {
     assert_int_equal(version_of(cluster, 0), NEW);
     for (uint32_t node = 0; node < 2; node++)
         restart_with(cluster, node, with_the_third);
-    assert_all_use(cluster, OLD);
+    assert_all_use(cluster, old_version);
     small_cluster_destroy(cluster);
 }
 
@@ -299,5 +304,8 @@ int main(void) {
         cmocka_unit_test(empty_nodes_that_had_a_wrong_file_raise_nothing),
         cmocka_unit_test(a_link_outlives_a_message_of_a_later_kind),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    int failures = 0;
+    for (old_version = PEER_PROTOCOL_OLDEST; old_version < NEW; old_version++)
+        failures += cmocka_run_group_tests(tests, NULL, NULL);
+    return failures;
 }
