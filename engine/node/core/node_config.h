@@ -125,8 +125,8 @@ enum { NODE_NAME_MAX = 63, NODE_KEYSPACES_MAX = 32, NODE_REPLICAS_MAX = 8 };
       "for them")                                                                                  \
     X(keyspace, strict, SETTING_SWITCH, strict, "false",                                           \
       "a write first asks a quorum for the key's timestamp, a read repairs replicas before it "    \
-      "answers, and `atomicity: auto` refuses. Keys are [linearizable](guarantees.md#strict-"      \
-      "keyspaces) with r + w > n and `sloppy: false`, across power losses also with `dw` = `w`")   \
+      "answers, and `atomicity: auto` refuses. Keys are linearizable with r + w > n and `sloppy: " \
+      "false`, and with `dw` = `w` [across power losses](guarantees.md#strict-keyspaces)")         \
     X(keyspace, siblings, SETTING_CHOICE(keyspace_siblings, "winner, error"), siblings, "winner",  \
       "what `GET` does with concurrent values: `winner` shows one, `error` answers `-SIBLINGS`")   \
     X(keyspace, atomicity, SETTING_CHOICE(keyspace_atomicity, "auto, best_effort, refuse"),        \
