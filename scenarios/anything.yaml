@@ -277,7 +277,7 @@ faults:
                   kinds: {some_of: [partition, cut, crash, stop, pause, slow, clock_step, clock_freeze, flap, link, disk_wipe, bit_rot, join, leave, reweigh, lose, upgrade, downgrade]}
           - {kind: cut, from: random, to: all}
           - {kind: heal}
-          - {kind: change_secret, nodes: {one_of: [random, all]}}
+          - {kind: {one_of: [change_secret, relink]}, nodes: {one_of: [random, all]}}
           - {kind: {one_of: [join, leave, reweigh, lose]}, nodes: {one_of: [random, "random:2"]}}
           - {kind: clock_step, nodes: {one_of: [random, all]}, by: {one_of: [{between: -2s..2s}, {between: -2m..2m}, {between: -72h..72h}]}}
           - {kind: bit_rot, nodes: random, bits: {between: 1..20}, files: {one_of: [~, log, table, manifest]}}

@@ -76,6 +76,7 @@ void rolling_hash_event(struct rolling_hash *hash, struct instant at, uint32_t h
     case EVENT_LINK_CLOSED:
     case EVENT_STOP:
     case EVENT_RELOAD:
+    case EVENT_LINK_OUTDATED:
         break;
     }
     roll(hash, words);

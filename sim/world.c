@@ -120,6 +120,12 @@ void world_reload_host(struct world *world, uint32_t host) {
     simulated_host_defer(host_at(world, host), &reload);
 }
 
+void world_outdate_link(struct world *world, uint32_t host) {
+    CHECK(host_at(world, host)->instance != NULL);
+    struct delivery outdated = {.kind = EVENT_LINK_OUTDATED, .host = host};
+    simulated_host_defer(host_at(world, host), &outdated);
+}
+
 void world_stop_host(struct world *world, uint32_t host) {
     CHECK(host_at(world, host)->instance != NULL);
     struct delivery stop = {.kind = EVENT_STOP, .host = host};

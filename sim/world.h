@@ -161,6 +161,8 @@ void world_crash_host(struct world *world, uint32_t host, enum crash_kind kind);
 void world_stop_listening(struct world *world, uint32_t host);
 /* Sends EVENT_RELOAD, without a configuration: the program knows its own. */
 void world_reload_host(struct world *world, uint32_t host);
+/* The program gets EVENT_LINK_OUTDATED, and chooses the link. */
+void world_outdate_link(struct world *world, uint32_t host);
 /* Sends EVENT_STOP. The host counts as down when its program halts. */
 void world_stop_host(struct world *world, uint32_t host);
 bool world_host_is_up(const struct world *world, uint32_t host);

@@ -129,6 +129,7 @@ static bool take(struct world *world, struct simulated_host *host, const struct 
     case EVENT_DISK_DONE:
     case EVENT_STOP:
     case EVENT_RELOAD:
+    case EVENT_LINK_OUTDATED:
         return true;
     }
     CHECK_UNREACHABLE("an event of unknown kind");

@@ -47,6 +47,8 @@ enum event_kind {
     EVENT_STOP,
     /* config: a valid configuration. The node takes its users, secrets and log level. */
     EVENT_RELOAD,
+    /* link: one that the node has dialled. It is to dial again, once its requests allow that. */
+    EVENT_LINK_OUTDATED,
 };
 
 enum disk_status {

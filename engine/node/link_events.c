@@ -125,6 +125,7 @@ void link_events_take(struct node *node, const struct event *event) {
     case EVENT_DISK_DONE:
     case EVENT_STOP:
     case EVENT_RELOAD:
-        CHECK_UNREACHABLE("these are about no link");
+    case EVENT_LINK_OUTDATED:
+        CHECK_UNREACHABLE("node.c takes these");
     }
 }

@@ -3,6 +3,7 @@
 #include "engine/base/mark.h"
 #include "engine/node/client/clients.h"
 #include "engine/node/coordinator/coordinator.h"
+#include "engine/node/coordinator/relink.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
 #include "engine/node/holdings.h"
@@ -85,6 +86,9 @@ static void take_event(struct node *node, const struct event *event) {
         break;
     case EVENT_RELOAD:
         reload(node, event->config);
+        break;
+    case EVENT_LINK_OUTDATED:
+        relink_begin(node, event->link);
         break;
     }
 }
@@ -199,6 +203,7 @@ static void follow_up(struct node *node, const struct event *event) {
         reshape_settle(node);
         horizon_settle(node);
         clock_lead_settle(node);
+        relink_settle(node);
     }
     if (works(node))
         (void)replica_save_records(node);

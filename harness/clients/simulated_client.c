@@ -264,6 +264,7 @@ static void client_step(void *instance, const struct event *event, struct effect
     case EVENT_DISK_DONE:
     case EVENT_STOP:
     case EVENT_RELOAD:
+    case EVENT_LINK_OUTDATED:
         return;
     }
 }

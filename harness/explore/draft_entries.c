@@ -155,7 +155,7 @@ static void name_victims(const struct draft *draft, enum fault_kind kind, uint32
     bool may_hit_all = kind == FAULT_CRASH || kind == FAULT_STOP || kind == FAULT_CHECKPOINT ||
                        kind == FAULT_RESTORE || kind == FAULT_CLOCK_STEP || kind == FAULT_DISK ||
                        kind == FAULT_PAUSE || kind == FAULT_SETTINGS ||
-                       kind == FAULT_CHANGE_SECRET || kind == FAULT_UPGRADE;
+                       kind == FAULT_CHANGE_SECRET || kind == FAULT_UPGRADE || kind == FAULT_RELINK;
     bool is_single = kind == FAULT_JOIN || kind == FAULT_COPY || kind == FAULT_OTHER_CLUSTER ||
                      kind == FAULT_BACKUP || kind == FAULT_WRONG_SECRET;
     if (kind == FAULT_DISK_SWAP || (!is_single && draft_one_in(draft, 6)))

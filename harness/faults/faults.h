@@ -84,6 +84,7 @@ enum fault_key {
     X(UPGRADE, upgrade, KEY_NODES, KEY_FOR | IS_DRAWN, DO_WHILE_DOWN(UPGRADE))                     \
     X(DOWNGRADE, downgrade, KEY_NODES, KEY_FOR | IS_DRAWN, DO_WHILE_DOWN(DOWNGRADE))               \
     X(RAISE_VERSION, raise_version, 0, 0, PLAN(raise_version))                                     \
+    X(RELINK, relink, KEY_NODES, 0, DO(RELINK, RELINK))                                            \
     X(RANDOM, random, KEY_FOR | KEY_RANDOM, KEY_DISK | KEY_FILES | KEY_BITS, DRAWS)
 
 enum fault_kind {
@@ -136,6 +137,7 @@ enum action_trait {
     X(WRONG_SECRET, injector_wrong_secret, 0,                                                      \
       "starts a copy with a wrong secret in place of {from}")                                      \
     X(CHANGE_SECRET, injector_change_secret, AT_ONCE, "changes the peer secrets of {from}")        \
+    X(RELINK, injector_relink, AT_ONCE, "asks {from} to replace a link")                           \
     X(UPGRADE, injector_install, 0, "installs the new program on {from}")                          \
     X(DOWNGRADE, injector_install, 0, "installs the old program on {from}")                        \
     X(BACKUP, injector_backup, AT_ONCE, "backs the cluster up through {from}")                     \

@@ -162,6 +162,7 @@ void injector_raise_version(struct injector *injector, const struct action *acti
 bool injector_restart_outdated(struct injector *injector, uint32_t node);
 
 /* injector_secrets.c */
+void injector_relink(struct injector *injector, const struct action *action, uint32_t node);
 void injector_change_secret(struct injector *injector, const struct action *action, uint32_t node);
 void injector_wrong_secret(struct injector *injector, const struct action *action, uint32_t node);
 

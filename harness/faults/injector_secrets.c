@@ -34,6 +34,15 @@ void injector_change_secret(struct injector *injector, const struct action *acti
         world_reload_host(injector->world, node);
 }
 
+/* As after a renewal of its certificate. */
+void injector_relink(struct injector *injector, const struct action *action, uint32_t node) {
+    (void)action;
+    if (!world_host_is_up(injector->world, node))
+        return;
+    injector->history->figures[FIGURE_RELINKS]++;
+    world_outdate_link(injector->world, node);
+}
+
 void injector_wrong_secret(struct injector *injector, const struct action *action, uint32_t node) {
     (void)action;
     impostor_start_outsider(injector->impostor, node);

@@ -75,6 +75,7 @@
     X(ADDRESS_CHANGES, address_changes)                                                            \
     X(IMPOSTOR_GREETINGS, impostor_greetings)                                                      \
     X(SECRET_CHANGES, secret_changes)                                                              \
+    X(RELINKS, relinks)                                                                            \
     X(OUTDATED_PROGRAMS, outdated_programs)                                                        \
     X(HALTS, halts)                                                                                \
     X(BACKUPS, backups)                                                                            \

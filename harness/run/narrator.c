@@ -28,6 +28,8 @@ const char *event_kind_name(enum event_kind kind) {
         return "is asked to stop";
     case EVENT_RELOAD:
         return "reloads its configuration";
+    case EVENT_LINK_OUTDATED:
+        return "is asked to replace a link";
     }
     return "meets an unknown event";
 }

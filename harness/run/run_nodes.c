@@ -2,6 +2,7 @@
 #include "harness/run/run_internal.h"
 
 #include "engine/cluster/agreement.h"
+#include "engine/node/peers/node_link.h"
 #include "harness/judge/oracle_updates.h"
 #include "harness/run/run_claims.h"
 
@@ -115,12 +116,24 @@ static void reload(struct node_host *node_host, struct event event, struct effec
     node_step(node_host->node, &event, effects);
 }
 
+/* The oldest that the node has dialled and that is open, so that each has its turn. */
+static void outdate_link(struct node *node, struct event event, struct effects *effects) {
+    const struct node_link *link;
+    for (size_t i = 0; event.link.value == 0 && (link = link_at(node, i)) != NULL; i++) {
+        if (link->dialled && link->greeted)
+            event.link = link->id;
+    }
+    node_step(node, &event, effects);
+}
+
 static void node_host_step(void *instance, const struct event *event, struct effects *effects) {
     struct node_host *node_host = instance;
     uint32_t host = (uint32_t)(node_host - node_host->run->nodes);
     uint64_t map = node_map_version(node_host->node);
     if (event->kind == EVENT_RELOAD)
         reload(node_host, *event, effects);
+    else if (event->kind == EVENT_LINK_OUTDATED)
+        outdate_link(node_host->node, *event, effects);
     else
         node_step(node_host->node, event, effects);
     updates_note_step(node_host->run->history, host, event->wall,

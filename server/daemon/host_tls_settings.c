@@ -1,7 +1,8 @@
 /* The TLS settings in force, and what happens to open links when a reload changes them.
  *
- * An accepted link that the settings no longer allow is closed at once. A dialled one is closed so
- * that the node dials again: one at a time, because the node needs the others for its quorums.
+ * An accepted link that the settings no longer allow is closed at once. The node is asked to
+ * replace the dialled ones (coordinator/relink.h): one at a time, because it needs the others for
+ * its quorums.
  */
 #include "server/daemon/host_internal.h"
 #include "server/daemon/notes.h"
@@ -76,7 +77,7 @@ static void on_redial_timer(uv_timer_t *timer) {
     tls->relinked_at = INSTANT_NEVER;
     tls->linked_before = outdated == NULL ? 0 : node_count_usable(host->node);
     if (outdated != NULL) {
-        host_lose_link(outdated);
+        host_step(host, &(struct event){.kind = EVENT_LINK_OUTDATED, .link = outdated->id});
         return;
     }
     uv_timer_stop(timer);

@@ -177,7 +177,7 @@ static bool fallback_is_usable(struct node *node, const struct request *request,
     /* A read may be coordinated by a node that is itself a fallback. */
     if (is_self(node, member))
         return request->kind == REQUEST_GET;
-    return peer_is_usable(node, member);
+    return peer_is_usable_since(node, member, request->began);
 }
 
 static bool stands_in(const struct request *request, uint32_t member) {

@@ -11,7 +11,7 @@ bool coordinator_can_read(struct node *node, const struct request *request, uint
     if ((request->left_out >> place & 1) != 0 || !quorum_asks(request, place))
         return false;
     return is_self(node, member) ? coordinator_local_counts(node, request)
-                                 : peer_is_usable(node, member);
+                                 : peer_is_usable_since(node, member, request->began);
 }
 
 static bool send_read(struct node *node, struct request *request, struct request_slot *slot) {

@@ -48,7 +48,7 @@ static bool send_put(struct node *node, struct request *request, uint32_t member
 static bool can_take(struct node *node, const struct request *request, uint32_t place) {
     uint32_t member = request->list[place];
     return !is_self(node, member) && quorum_hands_to(request, place) &&
-           peer_is_usable(node, member);
+           peer_is_usable_since(node, member, request->began);
 }
 
 bool coordinator_hand_finds_reader(struct node *node, const struct request *plan, uint32_t first) {

@@ -65,7 +65,8 @@ static uint32_t open_slots(struct node *node, struct request *request) {
     uint32_t usable = 0;
     for (uint32_t i = 0; i < request->n; i++) {
         uint32_t member = request->list[i];
-        bool can_be_asked = is_self(node, member) || peer_is_usable(node, member);
+        bool can_be_asked =
+            is_self(node, member) || peer_is_usable_since(node, member, request->began);
         request->slots[i] = (struct request_slot){.member = (uint16_t)member,
                                                   .stands_for = (uint8_t)i,
                                                   .relay = (uint8_t)i,

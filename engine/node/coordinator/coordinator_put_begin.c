@@ -7,7 +7,8 @@ bool coordinator_put_reaches_enough(struct node *node, const struct request *pla
                                     struct bytes *centre) {
     uint32_t owners = 0;
     for (uint32_t i = 0; i < plan->n; i++) {
-        bool is_usable = is_self(node, plan->list[i]) || peer_is_usable(node, plan->list[i]);
+        bool is_usable =
+            is_self(node, plan->list[i]) || peer_is_usable_since(node, plan->list[i], plan->began);
         owners |= (uint32_t)((plan->left_out >> i & 1) == 0 && is_usable) << i;
     }
     uint32_t all = owners | coordinator_usable_fallbacks(node, plan);

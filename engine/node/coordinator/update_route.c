@@ -18,7 +18,7 @@ static bool may_apply(struct node *node, const struct request *request, uint32_t
     if (request->from_peer)
         return is_self(node, member);
     return quorum_hands_to(request, place) &&
-           (is_self(node, member) || peer_is_usable(node, member));
+           (is_self(node, member) || peer_is_usable_since(node, member, request->began));
 }
 
 /* The place in the request's list, which has this node's data centre first; n when there is none.

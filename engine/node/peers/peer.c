@@ -28,6 +28,7 @@ static void dial(struct node *node, struct peer *peer) {
     peer->dialled = link_dial(node, peer->member, node->members[peer->member].address);
     peer->phase = PEER_DIALLING;
     peer->stops = false;
+    peer->retired_at = INSTANT_NEVER;
     peer->dials++;
     peer->dials_back = false;
     deadlines_set(&node->deadlines, &peer->timer,
@@ -106,6 +107,11 @@ void peer_drop(struct node *node, uint32_t member) {
         return;
     link_close(node, peer->dialled);
     lose(node, peer);
+}
+
+void peer_dial_again(struct node *node, uint32_t member) {
+    peer_drop(node, member);
+    dial(node, node->peers->members[member]);
 }
 
 void peer_watch(struct node *node, uint32_t member) {
@@ -221,10 +227,14 @@ void peer_stops(struct node *node, uint32_t member) {
     node->peers->members[member]->stops = true;
 }
 
-bool peer_is_usable(struct node *node, uint32_t member) {
+bool peer_is_usable_since(struct node *node, uint32_t member, struct instant began) {
     const struct peer *peer = node->peers->members[member];
-    return !peer->stops && peer->phase == PEER_READY &&
+    return !peer->stops && peer->phase == PEER_READY && instant_before(began, peer->retired_at) &&
            membership_is_usable(node->membership, member) && has_room(node, peer->dialled);
+}
+
+bool peer_is_usable(struct node *node, uint32_t member) {
+    return peer_is_usable_since(node, member, instant_after(node->now, (struct duration){1}));
 }
 
 static void put_message(struct node *node, struct node_link *link, struct peer_message *message) {

@@ -53,6 +53,7 @@ struct peer {
     uint64_t map;          /* the version that it went by when it let this node in */
     struct deadline timer; /* when to dial again, or to give up on a greeting or a silent link */
     bool stops;            /* it has said so: not usable until it is dialled anew */
+    struct instant retired_at; /* later requests avoid the dialled link: coordinator/relink.h */
     bool has_told_floor;   /* write_floor.h; and what it said with it: */
     bool floor_is_valid;
     uint64_t floor_map;
@@ -102,6 +103,8 @@ void peer_on_closed(struct node *node, struct node_link *link);
 void peer_give_up(struct node *node, struct node_link *link);
 /* The failure detector gave it up: a link that hangs must not stand in the way of a new one. */
 void peer_drop(struct node *node, uint32_t member);
+/* Gives the dialled link up for a new one, without a pause. */
+void peer_dial_again(struct node *node, uint32_t member);
 /* Whether the member answers has changed. A link on which it does not, although it lives, may be
  * dead without a word: the other side has forgotten it, or something between the two has. This node
  * does without the member until it gives such a link up for a new one, after suspect_after_min. */
@@ -112,6 +115,8 @@ void peer_stops(struct node *node, uint32_t member);
 
 /* Worth sending a request to: alive, linked, and not behind on what it was sent. Not for self. */
 bool peer_is_usable(struct node *node, uint32_t member);
+/* The same for a request that is under way, which may still use a link that has retired since. */
+bool peer_is_usable_since(struct node *node, uint32_t member, struct instant began);
 /* Sends on the dialled link. False when there is none. */
 bool peer_send(struct node *node, uint32_t member, struct peer_message *message);
 /* Appends a frame that was encoded before. The peer must be usable. */

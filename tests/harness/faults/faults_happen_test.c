@@ -27,6 +27,11 @@ static void check_connections_cut(const struct story *story) {
     assert_int_equal(story->beginning.closed[N1][N3] + story->beginning.closed[N3][N1], 0);
 }
 
+static void check_relinked(const struct story *story) {
+    assert_int_equal(story->beginning.closed[N2][N1] + story->beginning.closed[N3][N1], 1);
+    assert_int_equal(story->beginning.closed[N2][N3] + story->beginning.closed[N3][N2], 0);
+}
+
 static void check_down(const struct story *story) {
     assert_int_equal(story->during.hosts[N1].events, 0);
     assert_true(story->during.hosts[N2].events > 0);
@@ -370,6 +375,7 @@ static const struct fault_case CASES[] = {
     {FAULT_CHANGE_SECRET,
      "{at: 4s, kind: change_secret, nodes: all}, {at: 4010ms, kind: change_secret, nodes: n1}",
      check_new_secret},
+    {FAULT_RELINK, "{at: 4s, kind: relink, nodes: n1}", check_relinked},
     {FAULT_UPGRADE, "{at: 4s, for: 3s, kind: upgrade, nodes: n1}", check_stopped},
     {FAULT_DOWNGRADE, "{at: 4s, for: 1s, kind: downgrade, nodes: n1}", check_outdated},
     {FAULT_LIE, "{at: 4s, for: 3s, kind: lie, nodes: n1}", check_lying},

@@ -4,14 +4,15 @@ import threading
 import time
 import unittest
 
-from real_cluster import ReplyError, wait_until
+from real_cluster import ReplyError, encode, wait_until
 from tls_cluster import Client, TlsTest
 
 REDIALLED = "has closed its last link with the old TLS settings"
+COUNTERS = 50
 
 
 class Load(threading.Thread):
-    """Writes and reads back on one connection, which must stay open."""
+    """Writes, reads back and counts on one connection, which must stay open."""
 
     def __init__(self, client: Client, key: str) -> None:
         super().__init__(daemon=True)
@@ -25,8 +26,13 @@ class Load(threading.Thread):
                 key = f"{self.key}:{self.rounds}"
                 self.client.ask("SET", key, self.rounds)
                 assert self.client.ask("GET", key) == b"%d" % self.rounds, key
+                # A pipeline, so that some are always on their way between the nodes.
+                self.client.socket.sendall(b"".join(encode("INCR", f"{self.key}:count{i}")
+                                                    for i in range(COUNTERS)))
                 self.rounds += 1
-                time.sleep(0.01)
+                for _ in range(COUNTERS):
+                    assert self.client.receive() == b"%d" % self.rounds, key
+                time.sleep(0.005)
         except (OSError, ReplyError, AssertionError) as failure:
             self.failure = failure
 
@@ -69,9 +75,9 @@ class Rotation(TlsTest):
     def finish(self) -> None:
         self.move_load(None, [])
         for name in self.names:
-            self.assertEqual(self.logged(name, "TLS with the peer"), 0, self.read(f"{name}.log"))
-            self.assertEqual(self.logged(name, "TLS with a peer"), 0, self.read(f"{name}.log"))
-            self.assertEqual(self.logged(name, "closes connections"), 0, self.read(f"{name}.log"))
+            # Nodes that start together give up dials that cross, which is logged as a failure.
+            _, _, log = self.read(f"{name}.log").partition("has reloaded")
+            self.assertNotRegex(log, "TLS with (the|a) peer|closes connections")
 
     def await_plain_links(self, peers: int, clients: int) -> None:
         def count(name: str) -> list[int]:
