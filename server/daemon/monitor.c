@@ -2,7 +2,6 @@
 
 #include "engine/base/text.h"
 #include "engine/node/client/metrics.h"
-#include "engine/node/coordinator/reach.h"
 #include "server/daemon/failure_margins.h"
 #include "server/daemon/http_server.h"
 
@@ -58,7 +57,8 @@ static struct http_reply answer_ready(struct monitor *monitor, uint64_t turn) {
     struct buffer *why = &monitor->why_not_ready.text;
     if (monitor->node == NULL)
         return (struct http_reply){HTTP_UNAVAILABLE, PLAIN, bytes_of_text(monitor->reason)};
-    if (begin_page(&monitor->why_not_ready, turn) && !node_is_ready(monitor->node, why))
+    if (begin_page(&monitor->why_not_ready, turn) &&
+        !metrics_node_is_ready(monitor->node, monitor->report, why))
         text_append(why, "\n");
     if (why->size > 0)
         return (struct http_reply){HTTP_UNAVAILABLE, PLAIN, buffer_bytes(why)};

@@ -2,6 +2,7 @@
 #include "engine/base/hash.h"
 #include "engine/node/client/command_internal.h"
 #include "engine/node/client/metric_values.h"
+#include "engine/node/client/metrics.h"
 #include "engine/node/peers/peers.h"
 #include "engine/node/replica/replica.h"
 #include "engine/node/shape/shape.h"
@@ -90,7 +91,8 @@ void metric_write_actor(struct metric_writer *out, struct metric_sources *from) 
 }
 
 void metric_write_ready(struct metric_writer *out, struct metric_sources *from) {
-    bool is_ready = from->engine != NULL && node_is_ready(from->engine, &from->why_not_ready);
+    bool is_ready = from->engine != NULL &&
+                    metrics_node_is_ready(from->engine, from->host, &from->why_not_ready);
     metric_flag(out, is_ready, "yes", "no");
 }
 

@@ -74,6 +74,17 @@ void metrics_for_prometheus(struct node *node, const struct host_report *report,
     sources_deinit(from);
 }
 
+/* Open connections outlive a certificate, but a load balancer sends new ones. */
+bool metrics_node_is_ready(struct node *node, const struct host_report *report,
+                           struct buffer *why_not) {
+    uint64_t ends = report->certificate_ends;
+    if (ends == 0 || node_wall(node).milliseconds / 1000 < ends)
+        return node_is_ready(node, why_not);
+    text_append(why_not, ends == report->authority_ends ? "the TLS authority has expired"
+                                                        : "the TLS certificate has expired");
+    return false;
+}
+
 void metrics_for_manual(struct buffer *to) {
     struct metric_writer out = {.form = METRICS_AS_MANUAL, .to = to};
     struct metric_sources from = {0};

@@ -11,6 +11,9 @@
 /* Appends the page in Prometheus' text format. A node that is starting or stopping only says that
  * it is not ready, and so does a null one. */
 void metrics_for_prometheus(struct node *node, const struct host_report *report, struct buffer *to);
+/* node_is_ready(), and what only the host knows. */
+bool metrics_node_is_ready(struct node *node, const struct host_report *report,
+                           struct buffer *why_not);
 /* Appends a Markdown table that describes all rows. */
 void metrics_for_manual(struct buffer *to);
 

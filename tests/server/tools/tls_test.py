@@ -1,5 +1,6 @@
 """TLS and reloads on real nodes: who is let in, what the others are told, and the limits."""
 import contextlib
+import http.client
 import importlib
 import os
 import select
@@ -59,13 +60,20 @@ class HalfCloser:
 
 
 class Tls(TlsTest):
-    def expire(self, name: str) -> None:
-        request = subprocess.check_output(
-            ["openssl", "req", "-new", "-key", f"{name}.key", "-subj",
-             f"/CN={os.path.basename(name)}"], cwd=self.directory)
-        subprocess.run(["openssl", "x509", "-req", "-CA", "ca.pem", "-CAkey", "ca.key", "-days",
-                        "-1", "-out", f"{name}.pem"],
-                       input=request, cwd=self.directory, check=True, capture_output=True)
+    def expire(self, name: str, seconds: int = -3600) -> None:
+        """Replaces the certificate by one that ends so many seconds from now."""
+        def openssl(*words: str) -> None:
+            subprocess.run(["openssl", *words], cwd=self.directory, check=True, capture_output=True)
+
+        self.write("index", "")
+        self.write("ca.conf", "[ca]\ndefault_ca = own\n[own]\ndatabase = index\nserial = serial\n"
+                              "policy = names\n[names]\ncommonName = supplied\n")
+        openssl("req", "-new", "-key", f"{name}.key", "-subj", f"/CN={os.path.basename(name)}",
+                "-out", "request")
+        openssl("ca", "-batch", "-config", "ca.conf", "-cert", "ca.pem", "-keyfile", "ca.key",
+                "-md", "sha256", "-rand_serial", "-notext", "-outdir", ".", "-in", "request",
+                "-out", f"{name}.pem", "-startdate", "200101000000Z",
+                "-enddate", time.strftime("%y%m%d%H%M%SZ", time.gmtime(time.time() + seconds)))
 
     def connect(self, port: int) -> socket.socket:
         connection = socket.create_connection(("127.0.0.1", port), PATIENCE_SECONDS)
@@ -137,6 +145,31 @@ class Files(Tls):
         with self.assertRaises(ReplyError):
             self.client("n1", None)
         self.await_log("n1", "warning: TLS with a client")  # at the old log level
+
+    def test_a_node_is_not_ready_while_its_certificate_has_expired(self) -> None:
+        def fetch(path: str) -> str:
+            with contextlib.closing(http.client.HTTPConnection("127.0.0.1", port)) as connection:
+                connection.request("GET", path)
+                answer = connection.getresponse()
+                return f"{answer.status} {answer.read().decode()}"
+
+        def reloads_short_lived() -> bool:
+            self.expire("n1", seconds=3)
+            before = self.logged("n1", "has reloaded")
+            self.reload("n1", until="reload")
+            return self.logged("n1", "has reloaded") > before
+
+        self.found(1)
+        (port,) = free_ports(1)
+        self.settings = f"listen_metrics: 127.0.0.1:{port}\n"
+        self.start({})
+        wait_until(lambda: fetch("/ready") == "200 ready\n", "the node is ready")
+        wait_until(reloads_short_lived, "the node has taken a certificate before its end")
+        wait_until(lambda: fetch("/ready") == "503 the TLS certificate has expired\n", "it ends")
+        self.assertIn("\ndunlin_ready 0\n", fetch("/metrics"))
+        self.certificate("renew", self.path("n1.pem"))
+        self.reload("n1")
+        self.assertEqual(fetch("/ready"), "200 ready\n")
 
     def test_a_reload_sets_the_log_level_and_names_what_needs_a_restart(self) -> None:
         self.found(1)
