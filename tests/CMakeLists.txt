@@ -143,6 +143,9 @@ add_test(NAME docs/settings
 add_test(NAME docs/tutorial
          COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/harness/commands/tutorial_test.py
                  ${PROJECT_SOURCE_DIR}/docs/tutorial.md $<TARGET_FILE_DIR:dunlin>)
+add_test(NAME docs/readme
+         COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/harness/commands/readme_test.py
+                 ${PROJECT_SOURCE_DIR}/README.md $<TARGET_FILE_DIR:dunlin>)
 
 # The schema that editors have is as the rows have it, and agrees with the program.
 add_test(NAME harness/schema_test
@@ -215,6 +218,10 @@ foreach(name like_redis_test applications_test)
              COMMAND ${run_tools_test} ${tools}/${name}.py $<TARGET_FILE:dunlin>)
     set_tests_properties(server/${name} PROPERTIES LABELS deep COST 2000)
 endforeach()
+# The manual's client program, which needs redis-py.
+add_test(NAME docs/example_client
+         COMMAND ${run_tools_test} ${tools}/example_client_test.py $<TARGET_FILE:dunlin>)
+set_tests_properties(docs/example_client PROPERTIES LABELS deep)
 add_test(NAME server/log_test COMMAND ${run_tools_test} ${tools}/log_test.py $<TARGET_FILE:dunlin>)
 set_tests_properties(releases/open_directories_test server/backup_test server/identity_test
                      PROPERTIES COST 2000)

@@ -59,6 +59,12 @@ def shape_of(text):
     return re.sub(r"[ \"]", "", re.sub(r"\bk[N0]|N(us|ms|s)\b", "N", text))
 
 
+def assert_shows(test, output, sample, commands):
+    for line in sample.splitlines():
+        pattern = ".*".join(re.escape(shape_of(part)) for part in line.split("..."))
+        test.assertRegex(shape_of(output), f"(?m)^{pattern}$", f"{commands}{output}")
+
+
 def run(script, directory):
     environment = dict(os.environ, PATH=PROGRAMS + os.pathsep + os.environ["PATH"])
     with tempfile.TemporaryFile("w+") as output:
@@ -88,9 +94,7 @@ class Tutorial(unittest.TestCase):
                 self.assertTrue(os.path.exists(os.path.join(directory, name)), name)
         outputs = printed.split(SEPARATOR)[:-1]
         for (commands, sample), output in zip(blocks, outputs, strict=True):
-            for line in sample.splitlines():
-                pattern = ".*".join(re.escape(shape_of(part)) for part in line.split("..."))
-                self.assertRegex(shape_of(output), f"(?m)^{pattern}$", f"{commands}{output}")
+            assert_shows(self, output, sample, commands)
 
 
 if __name__ == "__main__":

@@ -1,0 +1,46 @@
+#!/usr/bin/env python3
+"""README's scenario fails as it shows, and the manual's strict keyspace survives a power loss.
+
+    tests/harness/commands/readme_test.py README.md build/release/bin
+"""
+import pathlib
+import re
+import tempfile
+import unittest
+
+from tutorial_test import PAGE, assert_shows, run
+
+ROOT = pathlib.Path(PAGE).parent
+
+
+def simulate(scenario, options=""):
+    with tempfile.TemporaryDirectory() as directory:
+        pathlib.Path(directory, "quorum.yaml").write_text(scenario)
+        return run(f"dunlin-sim run quorum.yaml --jobs 1 {options}", directory)
+
+
+class Readme(unittest.TestCase):
+    def test_the_scenario_fails_as_shown_and_passes_without_fallbacks(self):
+        scenario, story = re.search(r"^```yaml\n(.*?)^```\n.*?^```text\n\$ .*?\n(.*?)^```",
+                                    (ROOT / "README.md").read_text(), re.M | re.S).groups()
+        code, printed = simulate(scenario)
+        self.assertEqual(code, 1, printed)
+        assert_shows(self, printed, story, scenario)
+        code, printed = simulate(scenario.replace("w: 2}", "w: 2, sloppy: false}"), "--seeds 1..3")
+        self.assertEqual(code, 0, printed)
+
+    def test_the_strict_recipe_survives_a_power_loss_and_needs_its_dw(self):
+        scenario = (ROOT / "scenarios/strict_survives_power_loss.yaml").read_text()
+        recipe = re.search(r"keyspace: \{(.*)\}", scenario)[1]
+        for page in ("README.md", "docs/guarantees.md"):
+            self.assertEqual(set(re.findall(r"`([^`]*, strict: true[^`]*)`",
+                                            (ROOT / page).read_text())), {recipe}, page)
+        code, printed = simulate(scenario)
+        self.assertEqual(code, 0, printed)
+        code, printed = simulate(scenario.replace(" dw: 2,", ""))
+        self.assertEqual(code, 1, printed)
+        self.assertRegex(printed, "stale_reads|monotonic_reads|durability")
+
+
+if __name__ == "__main__":
+    unittest.main()
