@@ -37,27 +37,27 @@ static void a_reader_written_from_the_page_reads_every_table(void **state) {
     assert_in_range(partitioned, 20, 80);
 }
 
-/* The page, found from where this file lies. */
-static FILE *open_page(void) {
+/* The listings, found from where this file lies. */
+static FILE *open_listings(void) {
     char path[4096];
-    const char *end = strstr(__FILE__, "tests/store/");
+    const char *end = strrchr(__FILE__, '/');
     assert_non_null(end);
     int size =
-        snprintf(path, sizeof path, "%.*sdocs/formats/table.md", (int)(end - __FILE__), __FILE__);
+        snprintf(path, sizeof path, "%.*s/table_listings.txt", (int)(end - __FILE__), __FILE__);
     assert_in_range(size, 1, sizeof path - 1);
-    FILE *page = fopen(path, "r");
-    assert_non_null(page);
-    return page;
+    FILE *file = fopen(path, "r");
+    assert_non_null(file);
+    return file;
 }
 
-/* Lines of a listing of the page, the first or a later one: offset, two spaces, bytes with a space
+/* Lines of a listing, the first or a later one: offset, two spaces, bytes with a space
  * between, two spaces or the end. */
 static void read_listing(uint32_t which, struct buffer *bytes) {
-    FILE *page = open_page();
+    FILE *file = open_listings();
     char line[512];
     bool inside = false;
     buffer_clear(bytes);
-    while (fgets(line, sizeof line, page) != NULL) {
+    while (fgets(line, sizeof line, file) != NULL) {
         if (!inside) {
             inside = strcmp(line, "```hexdump\n") == 0 && which-- == 0;
             continue;
@@ -68,10 +68,10 @@ static void read_listing(uint32_t which, struct buffer *bytes) {
         for (const char *at = line + 6; at[0] != ' ' && at[0] != '\n'; at += at[2] == ' ' ? 3 : 2)
             buffer_put_u8(bytes, (uint8_t)strtoul(at, NULL, 16));
     }
-    fclose(page);
+    fclose(file);
 }
 
-static void the_listing_of_the_page_is_what_the_builder_makes(void **state) {
+static void the_first_listing_is_what_the_builder_makes(void **state) {
     (void)state;
     static const char *const KEYS[] = {"apple", "apply", "banana"};
     static const char *const VALUES[] = {"red", "", "yellow"};
@@ -165,7 +165,7 @@ static void removed_ranges_lie_behind_the_properties(void **state) {
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_reader_written_from_the_page_reads_every_table),
-        cmocka_unit_test(the_listing_of_the_page_is_what_the_builder_makes),
+        cmocka_unit_test(the_first_listing_is_what_the_builder_makes),
         cmocka_unit_test(the_listing_of_a_table_that_expires_is_what_the_builder_makes),
         cmocka_unit_test(a_larger_table_has_this_hash),
         cmocka_unit_test(removed_ranges_lie_behind_the_properties),
