@@ -60,8 +60,10 @@ void command_client(struct session *session, const struct call *call, struct buf
     } else if (command_word_is(what, "REPLY") && call->count == 3) {
         set_reply(session, call, out);
     } else if (command_word_is(what, "TRACKING") || command_word_is(what, "CACHING")) {
-        resp_put_error(out, "ERR CLIENT TRACKING is not offered: a write may reach replicas that "
-                            "no node tells of it");
+        command_put_lack(session, call->command,
+                         "CLIENT TRACKING is not offered: a write may reach replicas that no node "
+                         "tells of it",
+                         out);
     } else {
         command_put_unknown_subcommand(out, call);
     }

@@ -1,4 +1,4 @@
-/* Commands about the connection itself: PING ECHO AUTH HELLO SELECT RESET QUIT, and those that
+/* Commands about the connection itself: PING ECHO AUTH HELLO RESET QUIT, and those that
  * change nothing here. */
 #include "engine/node/client/command_internal.h"
 
@@ -55,9 +55,11 @@ static const char *authenticate(struct session *session, struct bytes name, stru
     const struct user_config *user = users_log_in(node_users(session->node), name, password);
     if (user == NULL) {
         node_login_failed(session->node, buffer_bytes(&session->remote), name);
+        session->refused.user = session->user != NULL && session->user->passwords.count == 0;
         return "WRONGPASS invalid username-password pair or user is disabled.";
     }
     session->user = user;
+    session->refused.user = false;
     node_client_is_known(session->node, session->link, true);
     return NULL;
 }
@@ -159,17 +161,6 @@ void command_hello(struct session *session, const struct call *call, struct buff
     put_server(session, out);
 }
 
-void command_select(struct session *session, const struct call *call, struct buffer *out) {
-    (void)session;
-    uint64_t database;
-    if (!text_parse_u64(call->words[1], &database))
-        resp_put_error(out, "ERR value is not an integer or out of range");
-    else if (database != 0)
-        resp_put_error(out, "ERR DB index is out of range: Dunlin has database 0 only");
-    else
-        resp_put_status(out, "OK");
-}
-
 void command_reset(struct session *session, const struct call *call, struct buffer *out) {
     session->protocol = RESP_2;
     session->user = users_anonymous(node_users(session->node));
@@ -179,6 +170,7 @@ void command_reset(struct session *session, const struct call *call, struct buff
         call->slot->is_silent = false;
     session->replies_off = false;
     command_end_transaction(session);
+    session->refused = (struct refused_wishes){0};
     buffer_clear(&session->name);
     resp_put_status(out, "RESET");
 }

@@ -99,6 +99,8 @@ void command_exec(struct session *session, const struct call *call) {
     }
     slot->transaction = session->transaction;
     session->transaction = NULL;
+    if (slot->transaction->selects)
+        session->refused.database = false;
     if (slot->gather == NULL)
         slot->gather = gather_create();
     slot->gather->total = slot->transaction->key_count;

@@ -117,6 +117,8 @@ static void reply_to(struct replay *replay, const struct call *call) {
         reply_to_gather(replay, call);
     else if (replay->out->size > replay->out_max)
         put_too_large(replay->out);
+    else if (call->command->ask == command_dbsize)
+        command_put_own_size(replay->session, call, replay->out);
     else
         call->command->answer(replay->session, call, replay->out);
 }

@@ -35,6 +35,22 @@ void command_put_refusal(struct buffer *out, const struct session *session,
 /* command_connection.c: whether the call has a password to check. */
 bool command_logs_in(const struct call *call);
 
+/* --- command_refusal.c: what Dunlin lacks, and what must not follow a refusal ----------------- */
+
+/* An error for something that Dunlin lacks, which is counted and logged. The sentence has no code,
+ * because the setting `refusal_code` chooses that. */
+void command_put_lack(const struct session *session, const struct command *command,
+                      const char *sentence, struct buffer *out);
+/* The same for a call whose command is unknown or not offered. */
+void command_put_not_offered(const struct session *session, const struct call *call,
+                             struct buffer *out);
+/* False, with the whole reply in `problem`, when the call would do something other than its client
+ * means. */
+bool command_does_as_meant(const struct session *session, const struct call *call,
+                           struct buffer *problem);
+/* The call was not run and not queued, for whatever reason. */
+void command_note_rejection(struct session *session, const struct call *call);
+
 /* --- command_transaction.c, command_exec.c, command_exec_reply.c ------------------------------ */
 
 bool command_is_queued(const struct session *session, const struct command *command);
@@ -159,6 +175,9 @@ COMMANDS(DECLARE_ANSWER, DECLARE_ASK, DECLARE_PUT, DECLARE_STEP)
 bool command_name_is_valid(struct bytes name);
 /* The node id that Redis tools expect: 40 hexadecimal digits, always the same for one member id. */
 void command_append_node_id(struct buffer *to, uint64_t member_id);
+/* command_keys.c: whether this DBSIZE asks other nodes, and the reply of one that does not. */
+bool command_dbsize_walks(const struct session *session, const struct call *call);
+void command_put_own_size(struct session *session, const struct call *call, struct buffer *out);
 /* command_client_list.c: CLIENT INFO, LIST and KILL. */
 void command_client_info(struct session *session, struct buffer *out);
 void command_client_list(struct session *session, const struct call *call, struct buffer *out);

@@ -1,5 +1,5 @@
-/* KEYS pattern, and FLUSHDB and FLUSHALL [ASYNC | SYNC]: all keys of the cluster that the user may
- * access. */
+/* KEYS pattern, DBSIZE [HELD], and FLUSHDB and FLUSHALL [ASYNC | SYNC]: all keys of the cluster
+ * that the user may access. With HELD or `dbsize: node`, DBSIZE counts only this node's. */
 #include "engine/node/client/command_internal.h"
 #include "engine/node/client/glob.h"
 #include "engine/node/client/key_walk.h"
@@ -19,6 +19,40 @@ void command_put_found(struct session *session, const struct call *call,
                        const struct operation_result *result, struct buffer *out) {
     (void)call, (void)result;
     key_walk_put_found(session, out);
+}
+
+bool command_dbsize_walks(const struct session *session, const struct call *call) {
+    return session->config->dbsize == SCAN_CLUSTER && call->count == 1;
+}
+
+void command_put_own_size(struct session *session, const struct call *call, struct buffer *out) {
+    int64_t held = store_count_total(node_store(session->node));
+    if (call->count == 1)
+        resp_put_integer(out, (int64_t)node_listed_keys(session->node));
+    else if (call->count == 2 && command_word_is(call->words[1], "HELD"))
+        resp_put_integer(out, held < 0 ? 0 : held);
+    else
+        resp_put_error(out, "ERR syntax error");
+}
+
+/* A sum of the nodes' shares would be cheaper, but it counts expired keys and those of other users,
+ * and is wrong while a replica is behind or nodes disagree on who is alive. */
+void command_dbsize(struct session *session, const struct call *call) {
+    if (command_dbsize_walks(session, call)) {
+        key_walk_begin(session, call,
+                       &(struct walk_plan){.purpose = WALK_COUNT,
+                                           .pattern = bytes_of_text("*"),
+                                           .count = KEY_WALK_PAGE_KEYS});
+        return;
+    }
+    command_put_own_size(session, call, session_open_reply(session, call->slot));
+    session_close_reply(session, call->slot);
+}
+
+void command_put_key_count(struct session *session, const struct call *call,
+                           const struct operation_result *result, struct buffer *out) {
+    (void)call, (void)result;
+    resp_put_integer(out, (int64_t)key_walk_found_count(session));
 }
 
 /* A flush is not atomic. Null when every keyspace that it would reach accepts that. */

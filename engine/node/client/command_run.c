@@ -3,30 +3,7 @@
 #include "engine/base/hash.h"
 #include "engine/node/client/key_walk.h"
 
-enum { SHOWN_NAME_BYTES = 128 };
-
 /* --- before a command runs -------------------------------------------------------------------- */
-
-static void put_unknown_command(struct buffer *out, const struct call *call) {
-    resp_open_error(out, "ERR unknown command '");
-    resp_append_clean(out, call->words[0], SHOWN_NAME_BYTES);
-    text_append(out, "', with args beginning with: ");
-    size_t until = out->size + SHOWN_NAME_BYTES;
-    for (uint32_t i = 1; i < call->count && out->size < until; i++) {
-        text_append(out, "'");
-        resp_append_clean(out, call->words[i], until - out->size);
-        text_append(out, "' ");
-    }
-    resp_close_error(out);
-}
-
-static void put_not_offered(struct buffer *out, const struct command *command) {
-    resp_open_error(out, "ERR ");
-    text_append(out, command->name);
-    text_append(out, " is not offered: ");
-    text_append(out, command->summary);
-    resp_close_error(out);
-}
 
 static bool has_good_arity(const struct call *call) {
     int8_t arity = call->command->arity;
@@ -97,10 +74,8 @@ bool command_may_run(const struct session *session, const struct call *call,
     const struct command *command = call->command;
     if (session->user == NULL && (command == NULL || (command->flags & COMMAND_BEFORE_AUTH) == 0))
         command_put_refusal(problem, session, RESP_NOT_ALLOWED_YET);
-    else if (command == NULL)
-        put_unknown_command(problem, call);
-    else if (!command_is_offered(command))
-        put_not_offered(problem, command);
+    else if (command == NULL || !command_is_offered(command))
+        command_put_not_offered(session, call, problem);
     else if (!has_good_arity(call))
         command_put_arity_error(problem, call);
     else if (has_large_key(session, call))
@@ -108,7 +83,8 @@ bool command_may_run(const struct session *session, const struct call *call,
     else if (has_large_value(session, call))
         command_put_refusal(problem, session, RESP_VALUE_TOO_LARGE);
     else
-        return command_is_permitted(session, call, problem);
+        return command_is_permitted(session, call, problem) &&
+               command_does_as_meant(session, call, problem);
     return false;
 }
 

@@ -1,4 +1,4 @@
-/* Commands about this node: CONFIG DBSIZE TIME WAIT. */
+/* Commands about this node: CONFIG TIME WAIT. */
 #include "engine/node/client/command_internal.h"
 #include "engine/node/client/glob.h"
 
@@ -90,21 +90,12 @@ void command_config(struct session *session, const struct call *call, struct buf
     if (command_word_is(call->words[1], "GET") && call->count >= 3)
         put_settings(session, call, out);
     else if (command_word_is(call->words[1], "SET") || command_word_is(call->words[1], "REWRITE"))
-        resp_put_error(out, "ERR CONFIG SET is not offered: settings stand in the configuration "
-                            "file of the node");
+        command_put_lack(session, call->command,
+                         "CONFIG SET is not offered: settings stand in the configuration file "
+                         "of the node",
+                         out);
     else
         command_put_unknown_subcommand(out, call);
-}
-
-/* DBSIZE [HELD] */
-void command_dbsize(struct session *session, const struct call *call, struct buffer *out) {
-    int64_t held = store_count_total(node_store(session->node));
-    if (call->count == 1)
-        resp_put_integer(out, (int64_t)node_listed_keys(session->node));
-    else if (call->count == 2 && command_word_is(call->words[1], "HELD"))
-        resp_put_integer(out, held < 0 ? 0 : held);
-    else
-        resp_put_error(out, "ERR syntax error");
 }
 
 void command_time(struct session *session, const struct call *call, struct buffer *out) {

@@ -9,6 +9,7 @@ void command_stats_deinit(struct command_stats *stats) {
         memory_release(stats->by_command[i]);
     }
     memory_release((void *)stats->by_command);
+    memory_release(stats->lacks);
     for (uint32_t i = 0; i < stats->answered.count; i++)
         buffer_deinit(&stats->answered.items[i].excerpt);
     LIST_DEINIT(&stats->answered);
@@ -58,6 +59,12 @@ void command_stats_count_error(struct command_stats *stats, const struct reply_s
                                struct bytes reply) {
     bool has_run = slot->command != NULL;
     count_error(stats, stat_of(stats, has_run ? slot->command : slot->rejected), has_run, reply);
+}
+
+struct lack_stat *command_stats_lack(struct command_stats *stats, const struct command *command) {
+    if (stats->lacks == NULL)
+        stats->lacks = memory_allocate_zeroed(command_place(NULL) + 1, sizeof *stats->lacks);
+    return &stats->lacks[command_place(command)];
 }
 
 /* --- latency ---------------------------------------------------------------------------------- */

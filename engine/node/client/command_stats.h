@@ -38,6 +38,12 @@ struct command_stat {
     struct latency_histogram latency; /* of the calls that ran */
 };
 
+/* How often a command has asked for what Dunlin lacks. */
+struct lack_stat {
+    uint64_t count;
+    struct instant quiet_until; /* the log has named it lately */
+};
+
 struct answered_command {
     const struct session *session;
     const struct command *command;
@@ -49,6 +55,7 @@ struct answered_command {
 struct command_stats {
     /* By command_at(), and then one for all that are unknown or not offered. Null: not used yet. */
     struct command_stat **by_command;
+    struct lack_stat *lacks;    /* by command_place(); null before the first */
     struct error_counts errors; /* of all commands */
     /* The first `answered_count` wait; the others keep their buffers for later ones. */
     LIST_OF(struct answered_command) answered;
@@ -60,6 +67,8 @@ void command_stats_deinit(struct command_stats *stats);
 /* `reply` is the slot's, and begins with '-'. */
 void command_stats_count_error(struct command_stats *stats, const struct reply_slot *slot,
                                struct bytes reply);
+/* `command` may be null. */
+struct lack_stat *command_stats_lack(struct command_stats *stats, const struct command *command);
 /* The client no longer waits for this slot's command. Settle before the session is destroyed. */
 void command_stats_answered(struct session *session, struct reply_slot *slot);
 /* A command of a transaction has this reply. It has taken as long as its EXEC. */

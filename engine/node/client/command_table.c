@@ -2,6 +2,7 @@
 
 #include "engine/base/text.h"
 #include "engine/node/client/command_internal.h"
+#include "engine/node/client/refused_commands.h"
 
 enum {
     READS = COMMAND_READS,
@@ -46,99 +47,15 @@ static const struct command TABLE[] = {COMMANDS(ANSWERS, ASKS, GATHERS, STEPS)};
 #define PLACE(NAME, ...) PLACE_OF_##NAME,
 enum { COMMANDS(PLACE, PLACE, PLACE, PLACE) COMMAND_COUNT };
 
-#define REFUSED(name, why)                                                                         \
-    { name, NULL, NULL, NULL, NULL, NULL, 0, ANY, -1, NO_KEYS, "", "", why }
-#define NO_CONDITIONS                                                                              \
-    "concurrent changes of this kind could not be merged: use DGET, then DSET with its context"
-#define STRINGS_ONLY "Dunlin keeps strings only"
-#define NO_CHANNELS "Dunlin has no channels"
-#define NO_SCRIPTS "Dunlin runs no scripts"
-#define BY_ITSELF "Dunlin does this by itself"
-
-/* Sorted by name. */
-static const struct command REFUSALS[] = {
-    REFUSED("APPEND", NO_CONDITIONS),
-    REFUSED("BGREWRITEAOF", BY_ITSELF),
-    REFUSED("BITCOUNT", STRINGS_ONLY),
-    REFUSED("BLMOVE", STRINGS_ONLY),
-    REFUSED("BLMPOP", STRINGS_ONLY),
-    REFUSED("BLPOP", STRINGS_ONLY),
-    REFUSED("BRPOP", STRINGS_ONLY),
-    REFUSED("BRPOPLPUSH", STRINGS_ONLY),
-    REFUSED("BZMPOP", STRINGS_ONLY),
-    REFUSED("BZPOPMAX", STRINGS_ONLY),
-    REFUSED("BZPOPMIN", STRINGS_ONLY),
-    REFUSED("COPY", NO_CONDITIONS),
-    REFUSED("DUMP", "a value has no serialized form here: use DGET"),
-    REFUSED("EVAL", NO_SCRIPTS),
-    REFUSED("EVALSHA", NO_SCRIPTS),
-    REFUSED("FAILOVER", "no node is in charge, so there is nothing to fail over"),
-    REFUSED("FCALL", NO_SCRIPTS),
-    REFUSED("FUNCTION", NO_SCRIPTS),
-    REFUSED("GEOADD", STRINGS_ONLY),
-    REFUSED("HDEL", STRINGS_ONLY),
-    REFUSED("HEXISTS", STRINGS_ONLY),
-    REFUSED("HGET", STRINGS_ONLY),
-    REFUSED("HGETALL", STRINGS_ONLY),
-    REFUSED("HINCRBY", STRINGS_ONLY),
-    REFUSED("HMGET", STRINGS_ONLY),
-    REFUSED("HMSET", STRINGS_ONLY),
-    REFUSED("HSET", STRINGS_ONLY),
-    REFUSED("INCRBYFLOAT", NO_CONDITIONS),
-    REFUSED("LLEN", STRINGS_ONLY),
-    REFUSED("LPOP", STRINGS_ONLY),
-    REFUSED("LPUSH", STRINGS_ONLY),
-    REFUSED("LRANGE", STRINGS_ONLY),
-    REFUSED("LREM", STRINGS_ONLY),
-    REFUSED("MONITOR", "Dunlin does not show one client what others do"),
-    REFUSED("MOVE", "there is one database only"),
-    REFUSED("MSETNX", NO_CONDITIONS),
-    REFUSED("PFADD", STRINGS_ONLY),
-    REFUSED("PSUBSCRIBE", NO_CHANNELS),
-    REFUSED("PUBLISH", NO_CHANNELS),
-    REFUSED("PUBSUB", NO_CHANNELS),
-    REFUSED("PUNSUBSCRIBE", NO_CHANNELS),
-    REFUSED("RANDOMKEY", "no node knows every key: use SCAN"),
-    REFUSED("RENAME", NO_CONDITIONS),
-    REFUSED("RENAMENX", NO_CONDITIONS),
-    REFUSED("REPLICAOF", "every node is a replica: there is no master to follow"),
-    REFUSED("RESTORE", "a value has no serialized form here: use SET"),
-    REFUSED("RPOP", STRINGS_ONLY),
-    REFUSED("RPUSH", STRINGS_ONLY),
-    REFUSED("SADD", STRINGS_ONLY),
-    REFUSED("SCARD", STRINGS_ONLY),
-    REFUSED("SCRIPT", NO_SCRIPTS),
-    REFUSED("SETBIT", NO_CONDITIONS),
-    REFUSED("SETRANGE", NO_CONDITIONS),
-    REFUSED("SHUTDOWN", "stop the process of the node instead (SIGTERM)"),
-    REFUSED("SISMEMBER", STRINGS_ONLY),
-    REFUSED("SLAVEOF", "every node is a replica: there is no master to follow"),
-    REFUSED("SMEMBERS", STRINGS_ONLY),
-    REFUSED("SORT", STRINGS_ONLY),
-    REFUSED("SPOP", STRINGS_ONLY),
-    REFUSED("SPUBLISH", NO_CHANNELS),
-    REFUSED("SREM", STRINGS_ONLY),
-    REFUSED("SSUBSCRIBE", NO_CHANNELS),
-    REFUSED("SUBSCRIBE", NO_CHANNELS),
-    REFUSED("SUNSUBSCRIBE", NO_CHANNELS),
-    REFUSED("SWAPDB", "there is one database only"),
-    REFUSED("UNSUBSCRIBE", NO_CHANNELS),
-    REFUSED("WATCH", "no node sees every write of a key in time: use DGET, then DSET with its "
-                     "context"),
-    REFUSED("XADD", STRINGS_ONLY),
-    REFUSED("XRANGE", STRINGS_ONLY),
-    REFUSED("XREAD", STRINGS_ONLY),
-    REFUSED("XREADGROUP", STRINGS_ONLY),
-    REFUSED("ZADD", STRINGS_ONLY),
-    REFUSED("ZPOPMIN", STRINGS_ONLY),
-    REFUSED("ZRANGE", STRINGS_ONLY),
-    REFUSED("ZREM", STRINGS_ONLY),
-    REFUSED("ZSCORE", STRINGS_ONLY),
-};
+/* clang-format off */
+#define REFUSED(NAME, why) {.name = #NAME, .summary = (why)},
+#define UNKNOWN(NAME, why) {.name = #NAME, .summary = (why), .flags = COMMAND_CALLED_UNKNOWN},
+/* clang-format on */
+static const struct command REFUSALS[] = {REFUSED_COMMANDS(REFUSED, UNKNOWN)};
 
 enum {
     REFUSAL_COUNT = sizeof REFUSALS / sizeof REFUSALS[0],
-    NAME_MAX = 15,
+    NAME_MAX = 20,
 };
 
 uint32_t command_count(void) {
@@ -157,6 +74,13 @@ uint32_t command_refused_count(void) {
 const struct command *command_refused_at(uint32_t index) {
     CHECK(index < REFUSAL_COUNT);
     return &REFUSALS[index];
+}
+
+uint32_t command_place(const struct command *command) {
+    if (command == NULL)
+        return COMMAND_COUNT + REFUSAL_COUNT;
+    return (uint32_t)(command_is_offered(command) ? command - TABLE
+                                                  : COMMAND_COUNT + (command - REFUSALS));
 }
 
 static const struct command *find_among(const struct command *rows, uint32_t count,

@@ -23,12 +23,13 @@ struct step_result;
 struct update_step;
 
 enum {
-    COMMAND_READS = 1,         /* asks the coordinator, changes nothing */
-    COMMAND_WRITES = 2,        /* may change its keys */
-    COMMAND_WAITS = 4,         /* runs only when every earlier command of its session is done */
-    COMMAND_BEFORE_AUTH = 8,   /* needs no password */
-    COMMAND_SECRET = 16,       /* its arguments may hold a password */
-    COMMAND_NEVER_QUEUED = 32, /* runs at once between MULTI and EXEC too */
+    COMMAND_READS = 1,           /* asks the coordinator, changes nothing */
+    COMMAND_WRITES = 2,          /* may change its keys */
+    COMMAND_WAITS = 4,           /* runs only when every earlier command of its session is done */
+    COMMAND_BEFORE_AUTH = 8,     /* needs no password */
+    COMMAND_SECRET = 16,         /* its arguments may hold a password */
+    COMMAND_NEVER_QUEUED = 32,   /* runs at once between MULTI and EXEC too */
+    COMMAND_CALLED_UNKNOWN = 64, /* see refused_commands.h */
 };
 
 /* Who may run a command. The lists have names of subcommands with spaces between them. */
@@ -70,7 +71,7 @@ struct command {
 static inline bool command_is_offered(const struct command *command) {
     return command->answer != NULL || command->ask != NULL;
 }
-/* SCAN, KEYS and FLUSHDB name no key, and may touch all. */
+/* SCAN, KEYS, DBSIZE and FLUSHDB name no key, and may touch all. */
 static inline bool command_walks_keys(const struct command *command) {
     return (command->flags & (COMMAND_READS | COMMAND_WRITES)) != 0 && command->first_key == 0;
 }
@@ -82,6 +83,8 @@ const struct command *command_at(uint32_t index);
 /* Commands that are known but refused. */
 uint32_t command_refused_count(void);
 const struct command *command_refused_at(uint32_t index);
+/* A number for each command: the offered ones, the refused ones, and last that of null. */
+uint32_t command_place(const struct command *command);
 
 /* True when word `index` of `count` is a key. */
 bool command_word_is_key(const struct command *command, uint32_t index, uint32_t count);

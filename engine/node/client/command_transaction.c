@@ -12,6 +12,8 @@ void command_multi(struct session *session, const struct call *call, struct buff
         return;
     }
     session->transaction = transaction_create();
+    session->transaction->follows_watch = session->refused.watch;
+    session->refused.watch = false;
     resp_put_status(out, "OK");
 }
 
@@ -55,7 +57,10 @@ bool command_is_queued(const struct session *session, const struct command *comm
 }
 
 /* Steps on keys, and what is answered at once and changes neither connection nor node. */
-static bool may_be_queued(const struct command *command) {
+static bool may_be_queued(const struct session *session, const struct call *call) {
+    const struct command *command = call->command;
+    if (command->ask == command_dbsize)
+        return !command_dbsize_walks(session, call);
     if (command->answer == NULL)
         return command->ask == command_step || command->ask == command_gather;
     return (command->flags & COMMAND_BEFORE_AUTH) == 0 &&
@@ -89,8 +94,11 @@ static void put_too_large(const struct session *session, struct buffer *problem)
 
 bool command_queue(struct session *session, const struct call *call, struct buffer *problem) {
     struct transaction *transaction = session->transaction;
-    if (!may_be_queued(call->command))
-        return command_reject(problem, "ERR Command not allowed inside a transaction");
+    if (!may_be_queued(session, call)) {
+        command_put_lack(session, call->command, "Command not allowed inside a transaction",
+                         problem);
+        return false;
+    }
     if (transaction->is_aborted)
         return true;
     uint64_t bytes = bytes_with(transaction, call);
@@ -105,5 +113,6 @@ bool command_queue(struct session *session, const struct call *call, struct buff
     struct footprint footprint;
     command_footprint(call, &footprint);
     transaction_queue(transaction, call, &footprint);
+    transaction->selects |= call->command->answer == command_select;
     return true;
 }

@@ -46,8 +46,8 @@
             "Shows or corrects where this node looks for the members.")                            \
     ASKS(DBACKUP, command_backup, command_put_backup, WAITS, ADMIN_OF_ALL_KEYS("READ SUM RENEW"),  \
          -2, NO_KEYS, "server", "0.3.0", "Reads this node's part of a backup.")                    \
-    ANSWERS(DBSIZE, command_dbsize, WAITS, READ, -1, NO_KEYS, "server", "1.0.0",                   \
-            "Returns the number of keys that this node lists.")                                    \
+    ASKS(DBSIZE, command_dbsize, command_put_key_count, WAITS | READS, READ, -1, NO_KEYS,          \
+         "server", "1.0.0", "Returns the number of keys of this node's share, or of the cluster.") \
     ASKS(DCHECKPOINT, command_checkpoint, command_put_checkpoint, WAITS, ADMIN, -2, NO_KEYS,       \
          "server", "0.1.0", "Makes, lists and removes checkpoints of this node's store.")          \
     ASKS(DDEL, command_causal_write, command_put_context, WRITES, WRITE, -3, KEY, "causal",        \
@@ -156,7 +156,7 @@
           "Returns string for a key that exists, none for one that does not.")                     \
     GATHERS(UNLINK, command_put_count, WRITES, WRITE, -2, KEYS, "generic", "4.0.0",                \
             "Deletes keys, as DEL.")                                                               \
-    ANSWERS(UNWATCH, command_nothing, 0, ANY, 1, NO_KEYS, "transactions", "2.2.0",                 \
+    ANSWERS(UNWATCH, command_unwatch, 0, ANY, 1, NO_KEYS, "transactions", "2.2.0",                 \
             "Does nothing: no key is ever watched.")                                               \
     ANSWERS(WAIT, command_wait, WAITS, ANY, 3, NO_KEYS, "generic", "3.0.0",                        \
             "Returns how many further replicas have acknowledged this connection's writes.")

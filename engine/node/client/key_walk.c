@@ -87,6 +87,9 @@ static void fail(struct key_walk *walk, enum operation_status status, const char
 
 /* A reply must be whole before it is sent, so it is limited as that of MGET is. */
 static void show(struct session *session, struct key_walk *walk, struct bytes key) {
+    walk->found_count++;
+    if (walk->purpose == WALK_COUNT)
+        return;
     uint64_t most = budget_replies_share(node_budget(session->node));
     if (most > session->config->client_output_bytes_max)
         most = session->config->client_output_bytes_max;
@@ -97,7 +100,6 @@ static void show(struct session *session, struct key_walk *walk, struct bytes ke
     }
     size_t before = walk->found.size;
     resp_put_bulk(&walk->found, key);
-    walk->found_count++;
     session->gathered += walk->found.size - before;
 }
 
@@ -160,6 +162,10 @@ static void take_result(struct session *session, struct key_walk *walk, uint32_t
 void key_walk_put_found(const struct session *session, struct buffer *out) {
     resp_put_array(out, session->walk->found_count);
     buffer_append(out, buffer_bytes(&session->walk->found));
+}
+
+uint64_t key_walk_found_count(const struct session *session) {
+    return session->walk->found_count;
 }
 
 static void put_failure(struct key_walk *walk, struct buffer *out) {

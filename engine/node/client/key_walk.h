@@ -2,6 +2,7 @@
  *
  *     ask for a page --> for each key that matches and that the user may access --> next page
  *                          SCAN, KEYS   show it; read it first if its replicas differ
+ *                          DBSIZE       count what these would show
  *                          FLUSHDB      delete it, as DEL does
  *
  * A walk holds one page at a time, and what it will reply. These commands wait for all earlier
@@ -27,6 +28,7 @@ enum {
 enum walk_purpose {
     WALK_SCAN, /* ends at the first place that a cursor can name */
     WALK_KEYS,
+    WALK_COUNT,
     WALK_FLUSH,
 };
 
@@ -46,6 +48,7 @@ void key_walk_take(struct session *session, const struct call *call,
                    const struct operation_result *result);
 /* The array of keys. */
 void key_walk_put_found(const struct session *session, struct buffer *out);
+uint64_t key_walk_found_count(const struct session *session);
 /* What a walk, if there is one, has added to the session's `gathered`. */
 uint64_t key_walk_found_bytes(const struct session *session);
 /* Null is fine. */

@@ -136,6 +136,30 @@ void node_log_administration(struct node *node, const struct administration *com
     buffer_deinit(&line);
 }
 
+/* --- refused commands ------------------------------------------------------------------------- */
+
+void node_log_lack(struct node *node, const struct lack *lack) {
+    struct buffer line = {0};
+    text_append(&line, "refuses ");
+    text_append(&line, lack->command);
+    text_append(&line, " for user ");
+    buffer_append(&line, lack->user);
+    text_append(&line, " from ");
+    text_append_quoted(&line, lack->remote, SHOWN_ADDRESS_MAX);
+    text_append(&line, " (");
+    text_append_u64(&line, lack->count);
+    text_append(&line, " so far): ");
+    text_append(&line, lack->why);
+    const struct note_field fields[] = {
+        {.name = "user", .text = lack->user},
+        {.name = "client", .text = lack->remote},
+        {.name = "command", .text = bytes_of_text(lack->command)},
+        {.name = "refusals", .number = lack->count, .is_number = true},
+        {0}};
+    narrate_fields(node, NOTE_WARNING, buffer_bytes(&line), fields);
+    buffer_deinit(&line);
+}
+
 /* --- new users -------------------------------------------------------------------------------- */
 
 /* A client that needed no password has not shown that it knows the new one. */

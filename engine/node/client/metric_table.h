@@ -276,7 +276,9 @@
     X("cmdstat_COMMAND", "", BY(command_calls),                                                    \
       "Its calls, usec, usec_per_call, rejected_calls and failed_calls.")                          \
     X("", "dunlin_command_errors_total{command,error}", BY(command_errors),                        \
-      "Error replies by command and first word.")
+      "Error replies by command and first word.")                                                  \
+    X("", "dunlin_commands_unsupported_total{command}", BY(lacks),                                 \
+      "Requests for what Dunlin lacks. Names that it does not know count as other.")
 
 #define ERRORSTATS_METRICS(X)                                                                      \
     X("errorstat_ERROR", "", BY(error_kinds), "The count of error replies with this first word.")

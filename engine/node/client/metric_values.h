@@ -41,6 +41,6 @@ metric_value metric_write_release, metric_write_run_id, metric_write_port, metri
 /* metric_values_commands.c */
 metric_value metric_write_error_replies, metric_write_failed_logins, metric_write_command_calls,
     metric_write_command_errors, metric_write_error_kinds, metric_write_latency_percentiles,
-    metric_write_latency_histograms;
+    metric_write_latency_histograms, metric_write_lacks;
 
 #endif

@@ -1,7 +1,13 @@
 /* Values of the table of metrics: calls, errors and latency by command. INFO has the lines of Redis
  * 7. Names come from the table of commands, so no client can make a new series. */
 #include "engine/base/text.h"
+#include "engine/node/client/command_internal.h"
 #include "engine/node/client/metric_values.h"
+
+static void name_in_scratch(struct metric_sources *from, const struct command *command) {
+    buffer_clear(&from->scratch);
+    command_append_lower(&from->scratch, bytes_of_text(command != NULL ? command->name : "OTHER"));
+}
 
 /* Goes on to the first command from this index on that was used. Its name is then in `scratch`. */
 static const struct command_stat *next_used(struct metric_sources *from, uint32_t *index) {
@@ -9,10 +15,7 @@ static const struct command_stat *next_used(struct metric_sources *from, uint32_
         const struct command_stat *stat = command_stats_at(from->commands, *index);
         if (stat == NULL)
             continue;
-        const char *name = *index < command_count() ? command_at(*index)->name : "OTHER";
-        buffer_clear(&from->scratch);
-        for (; *name != 0; name++)
-            buffer_put_u8(&from->scratch, (uint8_t)(*name | ('a' - 'A')));
+        name_in_scratch(from, *index < command_count() ? command_at(*index) : NULL);
         return stat;
     }
     return NULL;
@@ -62,6 +65,24 @@ void metric_write_command_errors(struct metric_writer *out, struct metric_source
             metric_number(out, stat->errors.items[i].count);
         }
     }
+}
+
+static void write_lack(struct metric_writer *out, struct metric_sources *from,
+                       const struct command *command) {
+    const struct lack_stat *lacks = from->commands->lacks;
+    if (lacks == NULL || lacks[command_place(command)].count == 0)
+        return;
+    name_in_scratch(from, command);
+    metric_label(out, "command", buffer_bytes(&from->scratch));
+    metric_number(out, lacks[command_place(command)].count);
+}
+
+void metric_write_lacks(struct metric_writer *out, struct metric_sources *from) {
+    for (uint32_t i = 0; i < command_count(); i++)
+        write_lack(out, from, command_at(i));
+    for (uint32_t i = 0; i < command_refused_count(); i++)
+        write_lack(out, from, command_refused_at(i));
+    write_lack(out, from, NULL);
 }
 
 void metric_write_command_calls(struct metric_writer *out, struct metric_sources *from) {

@@ -75,6 +75,11 @@ enum session_wait {
     SESSION_WAITS_FOR_LOGIN,
 };
 
+/* What the client has asked for in vain, and may believe that it has (command_refusal.c). */
+struct refused_wishes {
+    bool database, user, watch;
+};
+
 struct session {
     struct node *node;
     struct link_id link;
@@ -89,6 +94,7 @@ struct session {
     bool skips_next;                 /* CLIENT REPLY SKIP */
     bool input_has_ended;            /* the client has closed its sending side */
     struct transaction *transaction; /* between MULTI and EXEC; else null */
+    struct refused_wishes refused;
 
     struct resp_parser parser;
     struct resp_limits limits;
@@ -116,7 +122,7 @@ struct session {
     bool is_partial; /* the request at hand has not arrived in full */
     struct instant input_since, owes_since;
     struct large_reads larges;
-    struct key_walk *walk; /* of the SCAN, KEYS or FLUSHDB that is under way; else null */
+    struct key_walk *walk; /* of the command that walks all keys now; else null */
 
     uint8_t write_copies; /* fewest copies that a write has been acknowledged by since a WAIT */
     bool was_waited_for;

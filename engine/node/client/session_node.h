@@ -32,6 +32,12 @@ struct administration {
     struct bytes poll; /* its name if tools repeat it to watch the node; else empty */
 };
 void node_log_administration(struct node *node, const struct administration *command);
+struct lack {
+    struct bytes user, remote;
+    const char *command, *why;
+    uint64_t count; /* since the node's start */
+};
+void node_log_lack(struct node *node, const struct lack *lack);
 /* A client at this address speaks HTTP: says so in the log, once a minute however many do. */
 void node_tell_of_web_page(struct node *node, struct bytes remote);
 /* Sessions in order of their links: start with link.value = 0; null at the end. */

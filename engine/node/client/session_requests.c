@@ -133,9 +133,12 @@ static bool begin_request(struct session *session) {
     bool may_run = command_may_run(session, &call, problem);
     if (may_run && !command_is_queued(session, call.command))
         return begin_command(session, &call);
-    if (may_run)
+    if (may_run) {
         queue_command(session, &call);
-    else if (command_is_http(&call))
+        return true;
+    }
+    command_note_rejection(session, &call);
+    if (command_is_http(&call))
         end_web_page(session);
     else
         reject(session, call.command);

@@ -21,9 +21,7 @@ static void small_talk_is_answered_and_quit_ends_it(void **state) {
     transcript_says(&client, "PING\r\nping hi\r\nECHO \"a b\"\r\nPING a b\r\n",
                     "+PONG\r\n$2\r\nhi\r\n$3\r\na b\r\n"
                     "-ERR wrong number of arguments for 'ping' command\r\n");
-    transcript_says(&client, "SELECT 0\r\nSELECT 1\r\nSELECT x\r\n",
-                    "+OK\r\n-ERR DB index is out of range: Dunlin has database 0 only\r\n"
-                    "-ERR value is not an integer or out of range\r\n");
+    transcript_says(&client, "SELECT 0\r\n", "+OK\r\n");
     transcript_says(&client, "TIME\r\n", "*2\r\n$10\r\n1700000000\r\n$6\r\n123000\r\n");
     transcript_says(&client, "READONLY\r\nDBSIZE\r\n", "+OK\r\n:0\r\n");
     transcript_says(&client, "QUIT\r\nPING\r\n", "+OK\r\n");

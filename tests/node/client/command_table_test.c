@@ -65,6 +65,7 @@ static void what_reads_or_writes_needs_the_right_and_names_its_keys(void **state
         assert_int_equal(command->class.rights & rights, rights);
         assert_true(rights == 0 || command->class.for_all == NULL);
         bool walks = strcmp(command->name, "SCAN") == 0 || strcmp(command->name, "KEYS") == 0 ||
+                     strcmp(command->name, "DBSIZE") == 0 ||
                      strncmp(command->name, "FLUSH", 5) == 0;
         assert_int_equal(command->first_key != 0, rights != 0 && !walks);
         assert_true(!walks || (command->flags & COMMAND_WAITS) != 0);

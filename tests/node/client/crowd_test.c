@@ -167,7 +167,7 @@ static void say_other(struct client *client) {
         {"UNWATCH\r\n", "+OK\r\n"},
         {"DISCARD\r\n", "-ERR DISCARD without MULTI\r\n"},
         {"CONFIG GET save\r\n", "*2\r\n$4\r\nsave\r\n$0\r\n\r\n"},
-        {"SELECT 1\r\n", "-ERR DB index is out of range: Dunlin has database 0 only\r\n"},
+        {"SELECT x\r\nSELECT 0\r\n", "-ERR value is not an integer or out of range\r\n+OK\r\n"},
         {"CLUSTER KEYSLOT foo\r\n", ":12182\r\n"},
         {"GET a b\r\n", "-ERR wrong number of arguments for 'get' command\r\n"},
         {"\r\n", ""},

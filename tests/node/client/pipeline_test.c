@@ -64,6 +64,8 @@ static const char *const WORDS[] = {
     "SAVE",
     "SCAN 0",
     "SELECT 0",
+    "SELECT 1",
+    "WATCH a",
     "SET a 5",
     "SET b 678",
     "SLOWLOG LEN",

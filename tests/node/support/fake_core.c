@@ -204,6 +204,10 @@ void node_log_administration(struct node *node, const struct administration *com
     (void)node, (void)command;
 }
 
+void node_log_lack(struct node *node, const struct lack *lack) {
+    (void)node, (void)lack;
+}
+
 void node_tell_of_web_page(struct node *node, struct bytes remote) {
     (void)remote;
     node->web_pages++;

@@ -26,6 +26,8 @@ INSTALLED = os.path.join(HERE, "../../../build/applications")
 INTERPRETERS = {".js": ["node"], ".py": ["/usr/bin/python3", "-B"], ".php": ["php"]}
 # A loaded machine must not look like a dead node.
 SETTINGS = """scan: cluster
+dbsize: cluster
+refusal_code: unsupported
 timing: {request_timeout: 30s, suspect_after: 30s, dead_after: 30s, gossip_interval: 200ms,
          handoff_interval: 200ms}
 """
@@ -161,9 +163,10 @@ class OnDunlin(Libraries, ClusterTest):
         self.kill_under_requests(cluster, "n3", application, hangs_first=True)
         application.end()
 
-        # Only an update can fail, and only as in doubt. django-redis also tries Lua, and gets ERR.
+        # Only an update can fail, and only as in doubt. django-redis also tries Lua.
         errors = count_errors(ports["n1"]) - before
-        allowed = {"errorstat_INDOUBT", "errorstat_ERR", *(f"cmdstat_{name}" for name in updates)}
+        allowed = {"errorstat_INDOUBT", "errorstat_UNSUPPORTED",
+                   *(f"cmdstat_{name}" for name in updates)}
         self.assertLessEqual(set(errors), allowed)
         self.assertEqual(application.failures, errors["errorstat_INDOUBT"], errors)
 
