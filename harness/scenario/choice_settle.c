@@ -7,6 +7,7 @@
 #include "engine/base/hash.h"
 #include "engine/base/text.h"
 #include "harness/scenario/scenario_shares.h"
+#include "server/yaml/config_events.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -108,7 +109,7 @@ static bool is_nothing(const yaml_node_t *node) {
     if (node->type != YAML_SCALAR_NODE || node->data.scalar.style != YAML_PLAIN_SCALAR_STYLE)
         return false;
     const char *text = (const char *)node->data.scalar.value;
-    return text[0] == 0 || strcmp(text, "~") == 0 || strcmp(text, "null") == 0;
+    return text[0] == 0 || config_is_null(text, YAML_PLAIN_SCALAR_STYLE);
 }
 
 struct place choice_settle(const struct drawing *drawing, struct place place) {

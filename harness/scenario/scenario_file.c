@@ -191,7 +191,7 @@ static const cyaml_schema_field_t OPERATION[] = {TEXT(operation_file, at),
                                                  TEXT(operation_file, ttl_form),
                                                  TEXT(operation_file, expire_if),
                                                  NUMBER(operation_file, by),
-                                                 TEXT(operation_file, reply),
+                                                 CONFIG_VITAL_TEXT(operation_file, "reply", reply),
                                                  PART(operation_file, when, TRIGGER),
                                                  CYAML_FIELD_END};
 static const cyaml_schema_value_t OPERATION_ENTRY = ENTRY(operation_file, OPERATION);

@@ -68,14 +68,23 @@ static bool check_metrics(const struct server_config *config, struct buffer *pro
 
 /* A directory that is missing is made at the start. */
 static bool check_directory(const char *directory, struct buffer *problem) {
+    if (directory[0] == 0)
+        return refuse(problem, "directory", (struct bytes){0}, "is empty");
     struct stat status;
     bool is_file = stat(directory, &status) == 0 ? !S_ISDIR(status.st_mode) : errno == ENOTDIR;
     return !is_file || refuse(problem, "directory", bytes_of_text(directory), "is not a directory");
+}
+
+/* The cause is among the file's warnings. */
+static bool check_tls(const struct tls_config *tls, struct buffer *problem) {
+    if (tls->fails_handshakes)
+        text_append(problem, "tls: these certificates cannot work");
+    return !tls->fails_handshakes;
 }
 
 bool config_check(const struct server_config *config, const char *join, struct buffer *problem) {
     return check_listeners(config, problem) && check_metrics(config, problem) &&
            advertise_check(config, problem) && check_members(&config->node, problem) &&
            (join == NULL || check_address("--join", bytes_of_text(join), problem)) &&
-           check_directory(config->directory, problem);
+           check_directory(config->directory, problem) && check_tls(&config->tls, problem);
 }

@@ -4,7 +4,10 @@
 #include "engine/node/core/budget.h"
 #include "engine/node/core/limits_fit.h"
 #include "server/daemon/advertise.h"
+#include "server/daemon/strict_warnings.h"
 #include "server/memory/machine_memory.h"
+#include "server/text/quoting.h"
+#include "server/tls/tls_rehearsal.h"
 #include "server/yaml/config_file.h"
 #include "server/yaml/config_reader.h"
 #include "server/yaml/former_values.h"
@@ -103,6 +106,8 @@ static void apply_keyspaces(struct settings *settings, struct server_config *con
         if (i < file->keyspaces_count &&
             !keyspace_config_read(&config->keyspaces[i], &file->keyspaces[i], &problem))
             config_refuse_setting(&settings->problem, settings->text, group, &problem);
+        strict_warnings_append(&config->keyspaces[i], config->node.store.sync == STORE_SYNC_ALWAYS,
+                               &config->warnings);
     }
     config->node.keyspaces = config->keyspaces;
     config->node.keyspace_count = count;
@@ -167,6 +172,21 @@ static void check_whole(struct settings *settings, const struct node_config *nod
     buffer_deinit(&sentence);
 }
 
+/* A node that dials nobody with TLS still starts: it may have less demanding clients. */
+static void check_handshake(struct settings *settings, struct server_config *config) {
+    struct tls_config *tls = &config->tls;
+    struct buffer why = {0};
+    if (settings->problem.found || tls->context == NULL || tls_rehearse(tls->context, &why))
+        return;
+    if (config->node.member_count > 1 && tls->peers != TLS_PEERS_ACCEPT)
+        config_refuse(&settings->problem, settings->text, "tls", "%.*s", (int)why.size,
+                      (const char *)why.data);
+    else
+        append_format(&config->warnings, "tls: %.*s\n", (int)why.size, (const char *)why.data);
+    tls->fails_handshakes = true;
+    buffer_deinit(&why);
+}
+
 /* A flag has no line; it is the key with other dashes. */
 static void tell(const struct config_problem *found, const char *path, struct buffer *problem) {
     if (path != NULL && strncmp(found->key, "--", 2) != 0) {
@@ -197,6 +217,7 @@ bool server_config_load(struct server_config *config, const char *path,
         const struct tls_config_source tls = {path, settings.text, &config->file->tls,
                                               &overrides->tls, config->node.name};
         tls_config_load(&config->tls, &tls, &settings.problem);
+        check_handshake(&settings, config);
     }
     buffer_deinit(&text);
     if (!settings.problem.found)

@@ -11,6 +11,7 @@ struct tls_config {
     struct tls_context *context;
     enum tls_peers peers;
     enum tls_clients clients;
+    bool fails_handshakes; /* see tls_rehearsal.h */
 };
 
 struct tls_config_source {

@@ -32,6 +32,15 @@ static size_t enter(struct cleaner *cleaner, const char *part) {
 
 /* --- single values ---------------------------------------------------------------------------- */
 
+static bool is_null(struct config_event event) {
+    return event.kind == CONFIG_SCALAR && config_is_null(event.text, event.style);
+}
+
+static void refuse_null(struct cleaner *cleaner, struct config_event event) {
+    if (is_null(event))
+        REFUSE(cleaner, event.line, "needs a value, and YAML takes %s for none", event.text);
+}
+
 static void clean_number(struct cleaner *cleaner, const cyaml_schema_value_t *schema,
                          struct config_event event, struct buffer *to) {
     struct bytes text = decimal_trim(bytes_of_text(event.text));
@@ -75,6 +84,7 @@ static void join(struct cleaner *cleaner, struct config_event first, size_t most
     for (uint32_t i = 0; event.kind != CONFIG_END && to->size <= most; i++) {
         if (event.kind != CONFIG_SCALAR || event.text[0] == 0)
             REFUSE(cleaner, event.line, "may hold single values only");
+        refuse_null(cleaner, event);
         if (i > 0)
             text_append(to, first.kind == CONFIG_LIST ? " " : i % 2 == 1 ? ": " : ", ");
         append(to, event.text);
@@ -142,12 +152,15 @@ struct written_fields {
     } fields[FIELDS_MAX];
 };
 
-/* A section or a list that holds only comments counts as left out. */
+/* An optional key with null counts as left out, and so does a section or a list that holds only
+ * comments. A single value that is blank is left to its own rules: most refuse it. */
 static bool is_left_out(const cyaml_schema_value_t *schema, struct config_event event) {
-    bool is_null =
+    if ((schema->flags & (CYAML_FLAG_OPTIONAL | CONFIG_NOT_NULL)) != CYAML_FLAG_OPTIONAL)
+        return false;
+    bool has_parts = schema->type == CYAML_MAPPING || schema->type == CYAML_SEQUENCE;
+    bool looks_null =
         event.text[0] == 0 || strcmp(event.text, "~") == 0 || strcasecmp(event.text, "null") == 0;
-    return event.kind == CONFIG_SCALAR && is_null &&
-           (schema->type == CYAML_MAPPING || schema->type == CYAML_SEQUENCE);
+    return has_parts ? event.kind == CONFIG_SCALAR && looks_null : is_null(event);
 }
 
 /* Behind "password" or "secret" in a key; null when it has neither. */
@@ -261,6 +274,7 @@ static void clean_mapping(struct cleaner *cleaner, const cyaml_schema_field_t *f
 static void clean_value(struct cleaner *cleaner, const char *key,
                         const cyaml_schema_value_t *schema, struct config_event event,
                         struct buffer *to) {
+    refuse_null(cleaner, event);
     if (schema->type == CYAML_MAPPING) {
         if (strstr(event.text, CONFIG_NO_BREAK_SPACE) != NULL)
             REFUSE(cleaner, event.line, CONFIG_PLAIN_SPACE);

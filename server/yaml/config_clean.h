@@ -15,6 +15,11 @@
 
 #include <cyaml/cyaml.h>
 
+/* A flag for an optional text whose default could do harm. Null there more often comes from a
+ * template that lacked a value than from a wish for the default, so it is refused. libcyaml itself
+ * ignores this flag on texts. */
+#define CONFIG_NOT_NULL CYAML_FLAG_STRICT
+
 /* What becomes of `n: {east: 3, west: 2}`: libcyaml needs the text "east: 3, west: 2". */
 enum config_mappings { CONFIG_FOLD_MAPPINGS, CONFIG_KEEP_MAPPINGS };
 

@@ -145,6 +145,12 @@ static void begin_alias(struct config_events *events, const char *name, uint64_t
 
 /* --- events ----------------------------------------------------------------------------------- */
 
+bool config_is_null(const char *text, int style) {
+    return style == YAML_PLAIN_SCALAR_STYLE &&
+           (strcmp(text, "~") == 0 || strcmp(text, "null") == 0 || strcmp(text, "Null") == 0 ||
+            strcmp(text, "NULL") == 0);
+}
+
 static void check_tag(struct config_events *events, const yaml_char_t *tag, uint64_t line) {
     static const char *const HARMLESS[] = {YAML_STR_TAG,  YAML_INT_TAG, YAML_FLOAT_TAG,
                                            YAML_BOOL_TAG, YAML_SEQ_TAG, YAML_MAP_TAG};
@@ -186,6 +192,8 @@ static struct config_event translate(struct config_events *events) {
         event.style = (int)parsed->data.scalar.style;
         anchor = parsed->data.scalar.anchor;
         tag = parsed->data.scalar.tag;
+        if (tag != NULL && config_is_null(event.text, event.style)) /* !!str null */
+            event.style = YAML_DOUBLE_QUOTED_SCALAR_STYLE;
         if (strlen(event.text) != parsed->data.scalar.length)
             config_refuse_at(events->problem, event.line, "", "a text cannot hold a zero byte");
     } else if (parsed->type == YAML_SEQUENCE_START_EVENT) {

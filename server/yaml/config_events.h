@@ -28,6 +28,9 @@ struct config_event {
     int style; /* libyaml's, for this kind of node */
 };
 
+/* Whether YAML takes a scalar of this style for no value: `~`, or `null` without quotes. */
+bool config_is_null(const char *text, int style);
+
 struct config_events;
 
 /* `problem` must outlive the stream. Once it has one, from whomever, every event is CONFIG_END. */

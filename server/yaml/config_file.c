@@ -18,11 +18,14 @@ static const cyaml_schema_field_t MEMBER_FIELDS[] = {
     CYAML_FIELD_END,
 };
 
+/* Left out by accident, secrets and TLS would leave a node open, and the directory empty. */
+#define TLS_SETTING(group, key, ...) CONFIG_VITAL_TEXT(tls_texts, #key, key),
 #define SECRET(structure, key)                                                                     \
-    CONFIG_TEXT_AT(structure, #key, key.text), CONFIG_TEXT_AT(structure, #key "_file", key.file),  \
-        CONFIG_TEXT_AT(structure, #key "_env", key.env)
+    CONFIG_VITAL_TEXT(structure, #key, key.text),                                                  \
+        CONFIG_VITAL_TEXT(structure, #key "_file", key.file),                                      \
+        CONFIG_VITAL_TEXT(structure, #key "_env", key.env)
 #define USER_SECRET(key)                                                                           \
-    SECRET(user_file, key), CONFIG_TEXT_AT(user_file, #key "_sha256", key.sha256)
+    SECRET(user_file, key), CONFIG_VITAL_TEXT(user_file, #key "_sha256", key.sha256)
 
 static const cyaml_schema_value_t WORD = {
     CYAML_VALUE_STRING(CYAML_FLAG_POINTER, char, 1, USER_PATTERN_BYTES_MAX)};
@@ -44,7 +47,7 @@ static const cyaml_schema_field_t KEYSPACE[] = {KEYSPACE_SETTINGS(CONFIG_SETTING
 static const cyaml_schema_field_t STORE[] = {STORE_SETTINGS(CONFIG_SETTING) CYAML_FIELD_END};
 static const cyaml_schema_field_t TIMING[] = {TIMING_SETTINGS(CONFIG_SETTING) CYAML_FIELD_END};
 static const cyaml_schema_field_t LIMITS[] = {LIMITS_SETTINGS(CONFIG_SETTING) CYAML_FIELD_END};
-static const cyaml_schema_field_t TLS[] = {TLS_SETTINGS(CONFIG_SETTING) CYAML_FIELD_END};
+static const cyaml_schema_field_t TLS[] = {TLS_SETTINGS(TLS_SETTING) CYAML_FIELD_END};
 
 static const cyaml_schema_value_t MEMBER_ENTRY = {
     CYAML_VALUE_MAPPING(CYAML_FLAG_DEFAULT, struct member_file, MEMBER_FIELDS)};
@@ -54,7 +57,7 @@ static const cyaml_schema_value_t KEYSPACE_ENTRY = {
 static const cyaml_schema_field_t FILE_FIELDS[] = {
     CONFIG_TEXT(config_file, cluster),
     CONFIG_TEXT(config_file, node),
-    CONFIG_TEXT(config_file, directory),
+    CONFIG_VITAL_TEXT(config_file, "directory", directory),
     CONFIG_TEXT(config_file, listen),
     CONFIG_TEXT(config_file, listen_peers),
     CONFIG_TEXT(config_file, listen_metrics),

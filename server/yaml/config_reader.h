@@ -11,7 +11,7 @@
 #define DUNLIN_CONFIG_READER_H
 
 #include "engine/base/setting.h"
-#include "server/yaml/config_problem.h"
+#include "server/yaml/config_clean.h"
 
 #include <cyaml/cyaml.h>
 
@@ -22,6 +22,10 @@ enum { CONFIG_TEXT_MAX = 4096 };
     CYAML_FIELD_STRING_PTR(key, CYAML_FLAG_POINTER | CYAML_FLAG_OPTIONAL, struct structure,        \
                            member, 0, CONFIG_TEXT_MAX)
 #define CONFIG_TEXT(structure, member) CONFIG_TEXT_AT(structure, #member, member)
+/* One that may be left out, but not by a null. */
+#define CONFIG_VITAL_TEXT(structure, key, member)                                                  \
+    CYAML_FIELD_STRING_PTR(key, CYAML_FLAG_POINTER | CYAML_FLAG_OPTIONAL | CONFIG_NOT_NULL,        \
+                           struct structure, member, 0, CONFIG_TEXT_MAX)
 /* The rows of a table of settings (engine/base/setting.h), in a mapping of their own. */
 #define CONFIG_SETTING(group, key, ...) CONFIG_TEXT(group##_texts, key),
 

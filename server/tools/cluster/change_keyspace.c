@@ -3,6 +3,7 @@
 #include "engine/base/text.h"
 #include "engine/cluster/cluster_map_text.h"
 #include "engine/node/core/map_promises.h"
+#include "server/daemon/strict_warnings.h"
 
 #include <string.h>
 
@@ -122,6 +123,19 @@ static bool needs_all(const struct map_keyspace *keyspace) {
            (keyspace->w == keyspace->n || keyspace->r == keyspace->n);
 }
 
+/* The map does not say how nodes sync. */
+static void warn_of_strict(const struct map_keyspace *before, const struct map_keyspace *next,
+                           struct buffer *to) {
+    struct keyspace_config configs[2] = {promises_from_map(before), promises_from_map(next)};
+    struct buffer lines[2] = {0};
+    for (size_t i = 0; i < 2; i++)
+        strict_warnings_append(&configs[i], false, &lines[i]);
+    if (!bytes_equal(buffer_bytes(&lines[0]), buffer_bytes(&lines[1])))
+        buffer_append(to, buffer_bytes(&lines[1]));
+    for (size_t i = 0; i < 2; i++)
+        buffer_deinit(&lines[i]);
+}
+
 void change_keyspace_warn(const struct map_contents *now, const struct map_contents *then,
                           struct buffer *to) {
     uint32_t count;
@@ -143,5 +157,6 @@ void change_keyspace_warn(const struct map_contents *now, const struct map_conte
             begin_warning(to, next);
             text_append(to, " keeps one copy of each key: what a disk loses is gone\n");
         }
+        warn_of_strict(before, next, to);
     }
 }

@@ -62,6 +62,9 @@ static void a_typed_form_gives_the_run_of_its_clean_form(void **state) {
     static const char *const PAIRS[][2] = {
         {CLIENT("keys: 1_000, count: 2.0"), CLIENT("keys: 1000, count: 2")},
         {CLIENT("keys: 15e3, count: 0x2"), CLIENT("keys: 15000, count: 2")},
+        {CLIENT("key_prefix: null, count: ~, failover: NULL, keys: 3"), CLIENT("keys: 3")},
+        {CLIENT("key_prefix: {one_of: [Null]}, keys: 3"), CLIENT("keys: 3")},
+        {CLIENT("key_prefix: 'null'"), CLIENT("key_prefix: {one_of: [!!str null]}")},
         {CLIENT("keys: 017"), CLIENT("keys: 17")},
         {CLIENT("mix: {read: 1, put: 0.5}"), CLIENT("mix: {read: 2, put: 1}")},
         {CLIENT("mix: {read: 2/3, put: 1/3}"), CLIENT("mix: {read: 2, put: 1}")},
@@ -121,6 +124,8 @@ static void nothing_is_cut_short_rounded_or_dropped(void **state) {
     static const char *const REFUSED[][3] = {
         {CLIENT("keys: 15k"), "f:3: clients[0].keys", "write digits only"},
         {CLIENT("keys: 5.9 or so"), "f:3: clients[0].keys", "not a whole number"},
+        {CLIENT("nodes: [n1, ~]"), "f:3: clients[0].nodes", "YAML takes ~ for none"},
+        {"operations: [{get: k, reply: null}]", "f:3: operations[0].reply", "needs a value"},
         {CLIENT("keys: 1.5"), "f:3: clients[0].keys", "not a whole number"},
         {CLIENT("keys: 1.000"), "f:3: clients[0].keys", "not a whole number"},
         {CLIENT("keys: 1,000"), "f:3: ", "a comma ends a value"},

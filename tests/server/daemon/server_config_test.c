@@ -297,6 +297,80 @@ static void no_port_beyond_loopback_is_opened_without_a_password(void **state) {
     }
 }
 
+static void null_is_no_text_and_leaves_a_key_out(void **state) {
+    (void)state;
+    struct server_config config;
+    struct buffer problem = load("cluster: NULL\nlisten_metrics: ~\nscan: null\npassword: 'null'\n"
+                                 "peer_secret: !!str null\nmembers:\n"
+                                 "  - &first {name: n1, address: 'a:1', rack: r, host: nULL}\n"
+                                 "  - {<<: *first, name: n2, rack: Null, host: ~, weight: ~}\n",
+                                 &config);
+    assert_string_equal((const char *)problem.data, "");
+    expect_text(config.node.cluster, "dunlin");
+    assert_null(config.listen_metrics);
+    expect_text(config.node.password, "null");
+    expect_text(config.node.peer_secret, "null");
+    expect_text(config.node.members[0].host, "nULL");
+    assert_int_equal(config.node.members[1].rack.size + config.node.members[1].host.size, 0);
+    assert_int_equal(config.node.members[1].weight, 1);
+    buffer_deinit(&problem);
+    server_config_deinit(&config);
+}
+
+static void null_is_refused_where_a_default_would_harm_or_there_is_none(void **state) {
+    (void)state;
+    static const char *const FILES[][2] = {
+        {"password: null", "password"},
+        {"second_password: null", "second_password"},
+        {"peer_secret: null", "peer_secret"},
+        {"password_file: null", "password_file"},
+        {"second_peer_secret_env: null", "second_peer_secret_env"},
+        {"cluster: &none null\npassword: *none", "password"},
+        {"users: [{name: a, password: null, allow: []}]", "users[0].password"},
+        {"users: [{name: a, password_sha256: null, allow: []}]", "users[0].password_sha256"},
+        {"users: [{name: null, password: b, allow: []}]", "users[0].name"},
+        {"users: [{name: a, password: b, keys: [null], allow: []}]", "users[0].keys[0]"},
+        {"users: [{name: a, password: b, allow: null}]", "users[0].allow"},
+        {"tls: {certificate: null, key: null, authority: null}", "tls.certificate"},
+        {"directory: null", "directory"},
+        {"keyspaces: [{n: {null: 3}}]", "keyspaces[0].n"},
+    };
+    for (size_t i = 0; i < sizeof FILES / sizeof FILES[0]; i++) {
+        char expected[128];
+        (void)snprintf(expected, sizeof expected,
+                       ":1: %s: needs a value, and YAML takes null for none", FILES[i][1]);
+        expect_refusal(FILES[i][0], expected);
+    }
+}
+
+static void a_strict_keyspace_is_warned_of_what_it_lacks(void **state) {
+    (void)state;
+    static const char *const FILES[][2] = {
+        {"keyspaces: [{strict: true, sloppy: false, dw: 2}]", NULL},
+        {"keyspaces: [{strict: true, sloppy: false}]\nstore: {sync: always}", NULL},
+        {"keyspaces: [{r: 1, w: 1}]", NULL},
+        {"keyspaces: [{strict: true, sloppy: false, dw: 1, r: 1, w: 1}]", "r + w (1 + 1)"},
+        {"keyspaces: [{strict: true, sloppy: false, dw: 1, r: 3, w: 1}]", "raise w"},
+        {"keyspaces: [{strict: true, dw: 2}]", "`sloppy: false`"},
+        {"keyspaces: [{strict: true, sloppy: false, dw: 1}]", "`dw: 2`"},
+    };
+    for (size_t i = 0; i < sizeof FILES / sizeof FILES[0]; i++) {
+        struct server_config config;
+        struct buffer problem = load(FILES[i][0], &config);
+        assert_string_equal((const char *)problem.data, "");
+        buffer_put_u8(&config.warnings, 0);
+        const char *warnings = (const char *)config.warnings.data;
+        if (FILES[i][1] == NULL) {
+            assert_string_equal(warnings, "");
+        } else {
+            assert_non_null(strstr(warnings, FILES[i][1]));
+            assert_string_equal(strchr(warnings, '\n'), "\n");
+        }
+        buffer_deinit(&problem);
+        server_config_deinit(&config);
+    }
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_file_fills_what_it_names),
@@ -310,6 +384,9 @@ int main(void) {
         cmocka_unit_test(what_is_wrong_is_named_with_its_line),
         cmocka_unit_test(what_is_wrong_only_together_has_a_line_too),
         cmocka_unit_test(no_port_beyond_loopback_is_opened_without_a_password),
+        cmocka_unit_test(null_is_no_text_and_leaves_a_key_out),
+        cmocka_unit_test(null_is_refused_where_a_default_would_harm_or_there_is_none),
+        cmocka_unit_test(a_strict_keyspace_is_warned_of_what_it_lacks),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -171,6 +171,31 @@ class Files(Tls):
         self.reload("n1")
         self.assertEqual(fetch("/ready"), "200 ready\n")
 
+    def test_valid_certificates_that_no_handshake_takes_fail_the_check(self) -> None:
+        def make(name: str, *options: str) -> None:
+            subprocess.run(["openssl", "req", "-x509", "-nodes", "-subj", f"/CN={name}", "-keyout",
+                            f"{name}.key", "-out", f"{name}.pem", *options],
+                           cwd=self.directory, check=True, capture_output=True)
+
+        def curve(name: str) -> list[str]:
+            return ["-newkey", "ec", "-pkeyopt", f"ec_paramgen_curve:{name}"]
+
+        self.found(2)
+        good, weak = curve("P-256"), ["-newkey", "rsa:1024"]
+        for authority, node, code in ((good, good, 0), (good, [*good, "-sha1"], 2), (good, weak, 2),
+                                      (good, curve("secp256k1"), 2), (weak, good, 2)):
+            make("trusted", *authority)
+            make("n1", *node, "-CA", "trusted.pem", "-CAkey", "trusted.key")
+            self.configure("n1", {})
+            self.dunlin("serve", "--check", "--config", self.path("n1.yaml"), code=code)
+        self.assertRegex(self.dunlin("serve", "--config", self.path("n1.yaml"), code=2),
+                         r"n1.yaml:\d+: tls: no member could link .* too weak")
+        self.configure("n1", {"peers": "accept"})
+        self.dunlin("serve", "--check", "--config", self.path("n1.yaml"), code=2)
+        self.launch("n1")
+        self.await_log("n1", "info: serves")
+        self.assertRegex(self.read("n1.log"), "warning: .*tls: no member could link")
+
     def test_a_reload_sets_the_log_level_and_names_what_needs_a_restart(self) -> None:
         self.found(1)
         self.configure("n1", None, "log_level: warning\n")
