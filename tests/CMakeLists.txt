@@ -196,6 +196,11 @@ add_test(NAME server/backup_test
          COMMAND ${run_tools_test} ${tools}/backup_test.py $<TARGET_FILE:dunlin>)
 add_test(NAME server/secrets_test
          COMMAND ${run_tools_test} ${tools}/secrets_test.py $<TARGET_FILE:dunlin>)
+add_test(NAME server/refusals_test
+         COMMAND ${run_tools_test} ${tools}/refusals_test.py $<TARGET_FILE:dunlin> Nodes)
+add_test(NAME server/refusals_phpredis_test
+         COMMAND ${run_tools_test} ${tools}/refusals_test.py $<TARGET_FILE:dunlin> Phpredis)
+set_tests_properties(server/refusals_phpredis_test PROPERTIES LABELS deep)
 add_test(NAME server/lost_keys_test
          COMMAND ${run_tools_test} ${tools}/lost_keys_test.py $<TARGET_FILE:dunlin>)
 add_test(NAME server/identity_test

@@ -11,6 +11,13 @@
 #include "server/daemon/address.h"
 
 enum init_secret { INIT_ADMIN_PASSWORD, INIT_APP_PASSWORD, INIT_PEER_SECRET, INIT_SECRETS };
+/* What suits a new cluster better than the defaults, which keep the meaning that was released. */
+#define INIT_RECOMMENDED                                                                           \
+    "# SCAN and DBSIZE cover the whole cluster; `node`: only this node's share.\n"                 \
+    "scan: cluster\ndbsize: cluster\n"                                                             \
+    "# Commands that Dunlin lacks get -UNSUPPORTED: phpredis would hide -ERR.\n"                   \
+    "refusal_code: unsupported\n"
+
 enum { INIT_PASSWORD_BYTES = 16, INIT_PEER_PORT_DISTANCE = 1000 };
 
 struct init_node {

@@ -4,6 +4,7 @@
 #include "engine/base/bytes.h"
 #include "engine/base/text.h"
 #include "server/text/quoting.h"
+#include "server/tools/init_plan.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -32,6 +33,8 @@ static const char USAGE[] =
     "7000).\n"
     "                    Peers listen 1000 ports higher\n"
     "  --dir DIRECTORY   where the nodes keep data (default dunlin-cluster)\n"
+    "  --recommended     as the files of `dunlin init`: SCAN and DBSIZE cover the cluster, and\n"
+    "                    commands that Dunlin lacks get -UNSUPPORTED\n"
     "  --sync POLICY     always, interval (default) or never\n"
     "  --n N --r R --w W replicas, and the quorums of reads and writes (default 3, 2, 2; fewer on "
     "a\n"
@@ -39,13 +42,14 @@ static const char USAGE[] =
     "  --log-level LEVEL none, error, warning (default), info or detail\n"
     "\n"
     "examples:\n"
-    "  dunlin local-cluster 3\n"
+    "  dunlin local-cluster 3 --recommended\n"
     "  dunlin local-cluster 5 --port 9000 --dir /tmp/five --sync always --n 3 --r 1 --w 1\n";
 
 struct local_cluster {
     uint64_t nodes, port;
     const char *directory, *sync, *log_level;
     uint64_t n, r, w;
+    bool is_recommended;
     pid_t processes[CLUSTER_NODES_MAX];
 };
 
@@ -86,6 +90,7 @@ static bool write_config(const struct local_cluster *cluster, uint64_t node, cha
             "%llu\n",
             (unsigned long long)cluster->n, (unsigned long long)cluster->r,
             (unsigned long long)cluster->w);
+    fputs(cluster->is_recommended ? INIT_RECOMMENDED : "", file);
     fprintf(file, "members:\n");
     for (uint64_t i = 0; i < cluster->nodes; i++)
         fprintf(
@@ -248,6 +253,7 @@ static bool parse_number(const char *name, const char *text, uint64_t low, uint6
 enum option_name {
     OPTION_PORT = 256,
     OPTION_DIRECTORY,
+    OPTION_RECOMMENDED,
     OPTION_SYNC,
     OPTION_N,
     OPTION_R,
@@ -259,6 +265,7 @@ enum option_name {
 static const struct option OPTIONS[] = {
     {"port", required_argument, NULL, OPTION_PORT},
     {"dir", required_argument, NULL, OPTION_DIRECTORY},
+    {"recommended", no_argument, NULL, OPTION_RECOMMENDED},
     {"sync", required_argument, NULL, OPTION_SYNC},
     {"n", required_argument, NULL, OPTION_N},
     {"r", required_argument, NULL, OPTION_R},
@@ -302,6 +309,9 @@ int subcommand_local_cluster(int argc, char **argv) {
             break;
         case OPTION_DIRECTORY:
             cluster.directory = optarg;
+            break;
+        case OPTION_RECOMMENDED:
+            cluster.is_recommended = true;
             break;
         case OPTION_SYNC:
             cluster.sync = optarg;

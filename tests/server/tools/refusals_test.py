@@ -1,0 +1,133 @@
+#!/usr/bin/env python3
+"""What `dbsize` and `refusal_code` do on real nodes. Phpredis needs `scripts/install deep`.
+
+    tests/server/tools/refusals_test.py build/release/bin/dunlin Nodes Phpredis
+"""
+import json
+import subprocess
+import unittest
+import urllib.request
+
+from real_cluster import DUNLIN, ClusterTest, ReplyError, ask, ask_all, free_ports, wait_until
+from redis_server import start_redis
+
+USERS = """peer_secret: among the nodes
+users: [{name: default, password: all, keys: ['*'], allow: [read, write, admin]},
+        {name: shop, password: some, keys: ['k1*'], allow: [read]}]
+"""
+
+
+def error_of(port, *commands):
+    try:
+        return f"no error: {ask_all(port, commands)}"
+    except ReplyError as error:
+        return error.args[0].decode()
+
+
+class Nodes(ClusterTest):
+    def test_dbsize_counts_what_keys_would_list(self):
+        cluster = self.cluster(3, "dbsize: cluster\ntiming: {request_timeout: 30s}\n")
+        ports = [clients for clients, _ in cluster.ports.values()]
+        for port in ports:
+            wait_until(lambda: ask(port, "DBSIZE") == 0, "the cluster has its version")
+        ask_all(ports[0], [("SET", f"k{i}", i) for i in range(2500)])
+        ask_all(ports[0], [("DEL", "k0"), ("PEXPIREAT", "k2", 1)])
+        self.assertEqual([ask(port, "DBSIZE") for port in ports], [2498] * 3)
+        self.assertIn("not allowed inside", error_of(ports[0], ["MULTI"], ["DBSIZE"]))
+        self.assertEqual(ask_all(ports[0], [["SET", "a", 1], ["DBSIZE"], ["DEL", "a"]])[1], 2499)
+
+        cluster.kill("n3")
+        wait_until(lambda: [ask(port, "DBSIZE") for port in ports[:2]] == [2498] * 2, "two count")
+        cluster.kill("n2")
+        self.assertRegex(error_of(ports[0], ["DBSIZE"]), "^UNAVAILABLE")
+        self.assertGreater(ask_all(ports[0], [["MULTI"], ["DBSIZE", "HELD"], ["EXEC"]])[2][0], 0)
+
+        cluster.kill()
+        cluster.settings += USERS
+        for name in cluster.founders:
+            cluster.launch(name)
+        wait_until(lambda: ask_all(ports[0], [["AUTH", "shop", "some"], ["DBSIZE"]])[1] == 1111,
+                   "a user's own keys are counted")
+
+    def test_the_default_replies_are_the_released_ones(self):
+        port = self.cluster(1).port
+        self.assertEqual(error_of(port, ["EVAL", "return 1", 0]),
+                         "ERR EVAL is not offered: Dunlin runs no scripts")
+        self.assertEqual(error_of(port, ["hlen", "a"]),
+                         "ERR unknown command 'hlen', with args beginning with: 'a' ")
+        self.assertEqual(ask_all(port, [["SET", "a", 1], ["MULTI"], ["DBSIZE"], ["EXEC"]])[3], [1])
+
+    def test_log_and_metric_name_each_command_once_and_no_made_up_one(self):
+        metrics = f"127.0.0.1:{free_ports(1)[0]}"
+        cluster = self.cluster(1, f"refusal_code: unsupported\nlisten_metrics: {metrics}\n")
+        for i in range(50):
+            for words in (["eval", "x", 0], ["GEORADIUSBYMEMBER_RO"], ["SELECT", i + 1],
+                          ["CLIENT", "TRACKING", "ON"], [f"hunter{i}"]):
+                self.assertRegex(error_of(cluster.port, words), "^UNSUPPORTED ")
+        with urllib.request.urlopen(f"http://{metrics}/metrics") as page:
+            lines = page.read().decode().splitlines()
+        names = ["client", "select", "eval", "georadiusbymember_ro", "other"]
+        self.assertEqual([line for line in lines if line.startswith("dunlin_commands_unsupported")],
+                         [f'dunlin_commands_unsupported_total{{command="{n}"}} 50' for n in names])
+        wait_until(lambda: "refuses a command" in cluster.log("n1"), "the last one is logged")
+        log = cluster.log("n1")
+        self.assertEqual(log.count("refuses "), len(names), log)
+        self.assertRegex(log, "warning: refuses EVAL for user default from 127.0.0.1:.*no scripts")
+        self.assertNotIn("hunter", log)
+
+    def test_a_recommended_local_cluster_chooses_what_init_does(self):
+        self.dunlin("init", "localhost", "--out", self.directory)
+        command = [DUNLIN, "local-cluster", "1", "--recommended",
+                   "--dir", f"{self.directory}/local", "--port", str(free_ports(1)[0])]
+        with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL) as local:
+            local.stdout.readline()
+            local.terminate()
+        chosen = {"scan: cluster", "dbsize: cluster", "refusal_code: unsupported"}
+        for path in ("n1.yaml", "local/n1.yaml"):
+            with open(f"{self.directory}/{path}") as file:
+                self.assertLessEqual(chosen, set(file.read().splitlines()))
+
+
+class Phpredis(ClusterTest):
+    def outcomes(self, port, calls):
+        """Of these expressions on one connection `$r`: the value, or the exception's first word."""
+        program = f"$r = new Redis(); $r->connect('127.0.0.1', {port});" + "".join(
+            f"try {{ $all[] = {call}; }} catch (RedisException $error) "
+            "{ $all[] = strtok($error->getMessage(), ' '); }" for call in calls)
+        program += "echo json_encode($all);"
+        return json.loads(subprocess.check_output(["php", "-r", program]))
+
+    def test_each_data_command_of_redis_is_offered_or_raised(self):
+        def names_of(port, *which):
+            return {name.decode().split("|")[0].upper()
+                    for name in ask(port, "COMMAND", "LIST", *which)}
+
+        redis, port = start_redis(self), self.cluster(1, "refusal_code: unsupported\n").port
+        lacking = sorted(set().union(*(
+            names_of(redis, "FILTERBY", "ACLCAT", category)
+            for category in ("read", "write", "scripting", "pubsub", "transaction")))
+            - names_of(port) - {"LOLWUT", "RESTORE-ASKING"})
+        self.assertGreater(len(lacking), 150)
+        for name in lacking:
+            self.assertRegex(error_of(port, [name, "a"]), f"^UNSUPPORTED {name} is not offered: ")
+        calls = [f"$r->rawCommand('{name}', 'a')" for name in [*lacking, "JSON.GET"]]
+        calls += ["$r->eval('return 1')", "$r->hLen('a')", "$r->getRange('a', 0, 1)",
+                  "$r->watch('a')", "$r->select(1)"]
+        self.assertEqual(dict(zip(calls, self.outcomes(port, calls))),
+                         dict.fromkeys(calls, "UNSUPPORTED"))
+        # The manual tells of this limit: methods that return arrays hide errors of every code.
+        self.assertEqual(self.outcomes(port, ["$r->hGetAll('a')"]), [False])
+
+    def test_what_follows_a_hidden_refusal_is_raised(self):
+        steps = [("$r->set('a', '1')", True), ("$r->eval('return 1')", False),
+                 ("$r->select(1)", False), ("$r->get('a')", "REFUSED"),
+                 ("$r->flushDB()", "REFUSED"), ("$r->select(0)", True),
+                 ("$r->watch('a')", False), ("$r->multi()->del('a')->exec()", "REFUSED")]
+        port = self.cluster(1).port
+        self.assertEqual(self.outcomes(port, [call for call, _ in steps]),
+                         [outcome for _, outcome in steps])
+        self.assertEqual(ask(port, "GET", "a"), b"1")
+
+
+if __name__ == "__main__":
+    unittest.main()
