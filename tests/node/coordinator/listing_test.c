@@ -1,4 +1,4 @@
-/* SCAN, KEYS and FLUSHDB over the whole cluster: they meet every key, or fail. */
+/* SCAN, KEYS, DBSIZE and FLUSHDB over the whole cluster: they meet every key, or fail. */
 #include "tests/node/support/whole/small_cluster.h"
 
 #include "engine/cluster/peer_message.h"
@@ -43,7 +43,7 @@ static void configure(struct node_config *config) {
         add_users(config);
     config->keyspaces = keyspaces;
     config->keyspace_count = keyspace_count;
-    config->scan = SCAN_CLUSTER;
+    config->scan = config->dbsize = SCAN_CLUSTER;
     config->protocol_newest = is_old ? PROTOCOL_TYPES - 1 : 0;
     config->read_repair = false;
     config->handoff_interval = (struct duration){0};
@@ -150,6 +150,15 @@ static void expect_failure(const char *pattern) {
     assert_non_null(error);
     assert_true(begins_with(error, "-UNAVAILABLE"));
     assert_true(begins_with(ASK(0, "KEYS", pattern), "-UNAVAILABLE"));
+    assert_true(begins_with(ASK(0, "DBSIZE"), "-UNAVAILABLE"));
+}
+
+/* Through each of the first `nodes`. */
+static void expect_size(uint32_t nodes, uint32_t size) {
+    char expected[NAME_SIZE];
+    (void)snprintf(expected, sizeof expected, ":%u", size);
+    for (uint32_t i = 0; i < nodes; i++)
+        assert_string_equal(ASK(i, "DBSIZE"), expected);
 }
 
 /* --- SCAN and KEYS ---------------------------------------------------------------------------- */
@@ -158,6 +167,7 @@ static void a_cursor_goes_on_through_any_node(void **state) {
     (void)state;
     start_with_keys(5);
     expect_keys(5, 0, KEYS);
+    expect_size(5, KEYS);
     small_cluster_stop(cluster, 4);
     small_cluster_configure(cluster, 4, with_node_scans);
     small_cluster_start(cluster, 4);
@@ -206,6 +216,7 @@ static void a_replica_that_is_behind_hides_no_key_and_shows_no_deleted_one(void 
         small_cluster_run(cluster, duration_of_milliseconds(1));
     assert_string_equal(ASK(0, "GET", "key:0;"), "v");
     expect_keys(1, KEYS / 4, KEYS);
+    expect_size(1, KEYS - KEYS / 4);
 }
 
 static void too_few_replicas_fail_the_walk(void **state) {
@@ -261,6 +272,7 @@ static void an_expired_key_is_not_shown(void **state) {
     expect_keys(3, 1, 2);
     small_cluster_set_clock(cluster, 0, 101000);
     assert_string_equal(ASK(0, "KEYS", "*"), "[]");
+    expect_size(1, 0);
     assert_string_equal(ASK(1, "KEYS", "*"), "[key:1;]");
 }
 
@@ -297,6 +309,7 @@ static void an_older_cluster_names_the_upgrade(void **state) {
     start_with_keys(3);
     assert_non_null(strstr(ASK(0, "SCAN", "0"), "dunlin cluster upgrade"));
     assert_true(begins_with(ASK(0, "KEYS", "*"), "-UPGRADE"));
+    assert_true(begins_with(ASK(0, "DBSIZE"), "-UPGRADE"));
     assert_true(begins_with(ASK(0, "FLUSHDB"), "-UPGRADE"));
     assert_int_equal(ASK(0, "SCAN", "0", "HELD")[0], '[');
 }

@@ -83,6 +83,8 @@ static void a_plan_warns_of_what_it_makes_worse(void **state) {
         {{"keyspace", "r=1"}, "a read may miss the last write"},
         {{"keyspace", "w=3", "sloppy=false"}, "one node that is down will stop reads or writes"},
         {{"keyspace", "n=1"}, "keeps one copy of each key"},
+        {{"keyspace", "strict=true"}, "is strict, but a read can miss a write that fallbacks"},
+        {{"keyspace", "strict=true", "sloppy=false", "dw=2"}, NULL},
     };
     struct test_cluster cluster;
     cluster_start(&cluster, 3,
