@@ -242,7 +242,7 @@
     X("tombstones_removed", "dunlin_tombstones_removed_total", NODE(tombstones_removed),           \
       "Tombstones collected.")                                                                     \
     X("horizon_age_seconds", "dunlin_tombstone_gc_age_seconds", BY(watermark_age),                 \
-      "Age of the GC watermark, which moves only while a tombstone waits.")                        \
+      "Age of the GC watermark, which moves only while a tombstone or expired key waits.")         \
     X("horizon_waits_for", "dunlin_tombstone_gc_blocked{reason}", BY(watermark_obstacle),          \
       "What holds the GC watermark back, if anything does.")                                       \
     X("expired_keys", "dunlin_expired_keys_total", BY(expired_keys),                               \
@@ -338,6 +338,6 @@
 
 #define KEYSPACE_METRICS(X)                                                                        \
     X("db0", "", BY(listed_keys),                                                                  \
-      "The keys that SCAN lists on this node; absent without any. Its expires is always 0.")
+      "This node's share of the keys; absent without any. Its expires and avg_ttl are 0.")
 
 #endif
