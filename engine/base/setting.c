@@ -277,6 +277,22 @@ void settings_reset(const struct setting_table *table, void *config) {
 
 /* --- for people ------------------------------------------------------------------------------- */
 
+void setting_append_value(struct buffer *to, const struct setting_row *row, const void *config) {
+    const uint8_t *field = (const uint8_t *)config + row->at;
+    CHECK(row->kind != SETTING_IS_TEXT);
+    if (row->kind != SETTING_IS_CHOICE && row->kind != SETTING_IS_LIST) {
+        append_quantity(to, row, load(field, row->size));
+        return;
+    }
+    size_t step = row->kind == SETTING_IS_LIST ? ELEMENT_SIZE : row->size, end = row->size;
+    while (end > step && load(field + end - step, step) == load(field + end - 2 * step, step))
+        end -= step;
+    for (size_t at = 0; at < end; at += step) {
+        text_append(to, at > 0 ? " " : "");
+        buffer_append(to, word_of(row->words, load(field + at, step)));
+    }
+}
+
 void setting_append_bounds(struct buffer *to, const struct setting_row *row) {
     static const char *const KINDS[] = {
         [SETTING_IS_TEXT] = "a text",

@@ -116,6 +116,8 @@ MUST_USE bool setting_parse_switch(struct bytes text, bool *is_on);
 
 /* Sets the defaults. */
 void settings_reset(const struct setting_table *table, void *config);
+/* As people write it: "64MiB". */
+void setting_append_value(struct buffer *to, const struct setting_row *row, const void *config);
 /* For people: "0 to 4". */
 void setting_append_bounds(struct buffer *to, const struct setting_row *row);
 

@@ -61,7 +61,8 @@ enum speaker { ASKS = 1, ANSWERS = 2, EITHER = ASKS | ANSWERS };
     X(UPDATE, ASKS, "update", QUORUM | DIGEST | MAP | KEY | PAYLOAD)                               \
     X(UPDATE_REPLY, ANSWERS, "update reply", STATUS | DIGEST | PAYLOAD)                            \
     X(LIST, ASKS, "list", MAP | KEY | PAYLOAD)                                                     \
-    X(LIST_REPLY, ANSWERS, "list reply", STATUS | DIGEST | KEY | PAYLOAD)
+    X(LIST_REPLY, ANSWERS, "list reply", STATUS | DIGEST | KEY | PAYLOAD)                          \
+    X(SETTINGS, ASKS, "settings", PAYLOAD)
 
 struct peer_kind {
     enum speaker speaker;
@@ -108,7 +109,9 @@ uint64_t peer_kind_frame_max(uint32_t kind) {
 
 /* Kinds are numbered in the order in which versions have added them. */
 static uint32_t version_of_kind(enum peer_message_kind kind) {
-    return kind <= PEER_PROOF ? PROTOCOL_FIRST : PROTOCOL_TYPES;
+    return kind <= PEER_PROOF        ? PROTOCOL_FIRST
+           : kind <= PEER_LIST_REPLY ? PROTOCOL_TYPES
+                                     : PROTOCOL_ACTORS;
 }
 
 #define IS_SET_NUMBER(value) ((value) != 0)

@@ -125,6 +125,8 @@ enum peer_message_kind {
     PEER_LIST,
     /* digest, key = position and key before which the list ends; payload = key_range.h */
     PEER_LIST_REPLY,
+    /* Not answered. payload = the sender's settings (engine/node/core/setting_list.h) */
+    PEER_SETTINGS,
     PEER_KIND_COUNT,
 };
 

@@ -3,7 +3,6 @@
 #include "engine/base/mark.h"
 #include "engine/node/client/clients.h"
 #include "engine/node/coordinator/coordinator.h"
-#include "engine/node/coordinator/relink.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
 #include "engine/node/holdings.h"
@@ -57,6 +56,7 @@ static void reload(struct node *node, const struct node_config *config) {
     node->config.note_level = config->note_level;
     logins_reload(node, config);
     peer_proof_configure(node, config);
+    settings_drift_configure(node, config->compared);
 }
 
 static void take_event(struct node *node, const struct event *event) {
@@ -135,6 +135,7 @@ static void carry_gossip(struct node *node) {
         horizon_tell(node, node->map_durable);
         membership_tick(node->membership, node->now);
         shape_listen(node);
+        settings_drift_tell(node);
     }
     uint32_t member;
     struct peer_message message;

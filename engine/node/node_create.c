@@ -51,6 +51,7 @@ static void release_rooms(struct node *node) {
 static struct node_config without_secrets(struct node_config config) {
     config.password = config.second_password = (struct bytes){0};
     config.peer_secret = config.second_peer_secret = (struct bytes){0};
+    config.compared = (struct bytes){0};
     config.users = NULL;
     config.user_count = 0;
     return config;
@@ -94,6 +95,7 @@ struct node *node_create(const struct node_config *config) {
     clients_init(node);
     peer_proof_configure(node, config);
     logins_reload(node, config);
+    settings_drift_configure(node, config->compared);
     return node;
 }
 

@@ -174,6 +174,8 @@ static bool take(struct node *node, struct node_link *link, const struct peer_me
         return true; /* the peers have taken it */
     case PEER_FLOOR:
         return write_floor_hear(node, member, message);
+    case PEER_SETTINGS:
+        return settings_drift_hear(node, member, link->id, message->payload);
     case PEER_GOSSIP:
     case PEER_GOSSIP_REPLY:
         peer_hear_seal(node, message);

@@ -4,6 +4,7 @@
 #include "engine/base/text.h"
 #include "server/daemon/address.h"
 #include "server/daemon/join.h"
+#include "server/daemon/service_manager.h"
 #include "server/files/empty_directory.h"
 #include "server/text/quoting.h"
 #include "server/tools/cluster/change_client.h"
@@ -91,7 +92,9 @@ static struct cluster_map *fetch_map(const struct server_config *config,
 static struct cluster_map *await_map(const struct server_config *config, const char *name,
                                      struct survey *survey) {
     struct cluster_map *map = NULL;
-    for (uint64_t reported = 0;; sleep(1)) {
+    char what[ADDRESS_TEXT_SIZE + 32];
+    (void)snprintf(what, sizeof what, "the cluster at %s", name);
+    for (;; sleep(1)) {
         *survey = (struct survey){0};
         ask_all(name, survey);
         struct buffer *why = &survey->doubt;
@@ -101,12 +104,10 @@ static struct cluster_map *await_map(const struct server_config *config, const c
         } else if (!config->is_founder && why->size == 0) {
             text_append(why, "this node is no founder, and no node of a founded cluster answers");
         }
-        if (why->size > 0 && hash64(buffer_bytes(why)) != reported) {
-            reported = hash64(buffer_bytes(why));
-            note_report(NOTE_INFO, "waits for the cluster at %s: %.*s", name, (int)why->size,
-                        (const char *)why->data);
-        }
         bool is_done = why->size == 0;
+        buffer_put_u8(why, 0);
+        if (!is_done)
+            service_manager_waits(what, (const char *)why->data);
         buffer_deinit(why);
         if (is_done)
             return map;
@@ -167,5 +168,5 @@ bool discover_cluster(struct server_config *config, const char *path,
     bool is_named = take_name(config, path, overrides, map, problem);
     cluster_map_destroy(map);
     const struct cluster_access access = best_node(&survey);
-    return is_named && join_cluster_by(config, &access, problem);
+    return is_named && join_cluster(config, &access, problem);
 }

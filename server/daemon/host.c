@@ -1,3 +1,4 @@
+#include "server/daemon/compared_settings.h"
 #include "server/daemon/host_internal.h"
 #include "server/daemon/monitor.h"
 #include "server/daemon/notes.h"
@@ -107,12 +108,15 @@ static void start_handles(struct host *host) {
     host_take_signals(host);
 }
 
-static struct node *create_node(struct node_config config) {
-    struct buffer release = {0};
+static struct node *create_node(struct node_config config, const struct server_config *started) {
+    struct buffer release = {0}, compared = {0};
     release_append_info(&release);
     config.release = buffer_bytes(&release);
+    compared_settings_append(&compared, started, started);
+    config.compared = buffer_bytes(&compared);
     struct node *node = node_create(&config);
     buffer_deinit(&release);
+    buffer_deinit(&compared);
     return node;
 }
 
@@ -131,7 +135,7 @@ struct host *host_create(const struct host_options *options, struct buffer *prob
     host->source = options->source;
     host->monitor = options->monitor;
     host_tls_open(host, options);
-    host->node = create_node(*options->node);
+    host->node = create_node(*options->node, options->source.started);
     if (!store_directory_open(&host->directory, options->directory, problem) ||
         !host_listen(host, LINK_CLIENT, options->client_address, problem) ||
         !host_listen(host, LINK_PEER, options->peer_address, problem)) {

@@ -1,5 +1,6 @@
 /* SIGHUP: reads the file and all that it names again. Everything is checked before anything is
  * applied, and applying cannot fail, so the node has either the old settings or the new ones. */
+#include "server/daemon/compared_settings.h"
 #include "server/daemon/config_changes.h"
 #include "server/daemon/config_check.h"
 #include "server/daemon/host_internal.h"
@@ -56,7 +57,12 @@ static bool load_for_now(const struct host_source *source, struct server_config 
 static void apply(struct host *host, const struct server_config *config) {
     notes_set_style(&config->log);
     notes_set_level(config->node.note_level);
-    host_step(host, &(struct event){.kind = EVENT_RELOAD, .config = &config->node});
+    struct buffer compared = {0};
+    compared_settings_append(&compared, host->source.started, config);
+    struct node_config node = config->node;
+    node.compared = buffer_bytes(&compared);
+    host_step(host, &(struct event){.kind = EVENT_RELOAD, .config = &node});
+    buffer_deinit(&compared);
     host_tls_configure(host, &config->tls);
     log_line(NOTE_INFO, "has reloaded its configuration", (struct bytes){0});
 }

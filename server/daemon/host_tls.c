@@ -165,7 +165,7 @@ static void shake(struct host_link *link) {
 }
 
 bool host_tls_dial(struct host_link *link) {
-    if (link->host->tls.config.peers == TLS_PEERS_ACCEPT)
+    if (link->host->tls.config.settings.peers == TLS_PEERS_ACCEPT)
         return false;
     begin(link, TLS_DIALS);
     shake(link);
@@ -181,9 +181,9 @@ static void accept_tls(struct host_link *link) {
                "it speaks TLS, and this node has no `tls` settings");
         return;
     }
-    begin(link, !link->is_client                             ? TLS_SERVES_MEMBER
-                : config->clients == TLS_CLIENTS_CERTIFICATE ? TLS_SERVES_CERTIFIED
-                                                             : TLS_SERVES_ANYONE);
+    begin(link, !link->is_client                                      ? TLS_SERVES_MEMBER
+                : config->settings.clients == TLS_CLIENTS_CERTIFICATE ? TLS_SERVES_CERTIFIED
+                                                                      : TLS_SERVES_ANYONE);
     tls_session_feed(link->tls->session, bytes_of(HELLO, link->sniffed));
     if (link->is_client)
         watch_handshake(link);

@@ -21,8 +21,8 @@ enum {
 
 bool host_tls_allows_plain(const struct host_link *link) {
     const struct tls_config *config = &link->host->tls.config;
-    return link->is_client ? config->clients == TLS_CLIENTS_ACCEPT
-                           : config->peers != TLS_PEERS_REQUIRE;
+    return link->is_client ? config->settings.clients == TLS_CLIENTS_ACCEPT
+                           : config->settings.peers != TLS_PEERS_REQUIRE;
 }
 
 static bool may_stay(const struct host_link *link) {
@@ -31,7 +31,7 @@ static bool may_stay(const struct host_link *link) {
         return !link->is_sniffed || host_tls_allows_plain(link);
     if (!link->is_secured || config->context == NULL)
         return true;
-    bool needs_certificate = config->clients == TLS_CLIENTS_CERTIFICATE;
+    bool needs_certificate = config->settings.clients == TLS_CLIENTS_CERTIFICATE;
     return tls_session_has_certificate(link->tls->session)
                ? tls_session_is_trusted_by(link->tls->session, config->context)
                : !needs_certificate;
@@ -42,7 +42,7 @@ static bool is_outdated(const struct host_link *link) {
     const struct tls_config *config = &link->host->tls.config;
     if (!link->is_dialled || !link->connected || link->is_lost || link->close_after_output)
         return false;
-    bool wants_tls = config->peers != TLS_PEERS_ACCEPT;
+    bool wants_tls = config->settings.peers != TLS_PEERS_ACCEPT;
     if (link->tls == NULL || !wants_tls)
         return wants_tls != (link->tls != NULL);
     return link->is_secured && (!tls_session_has_shown(link->tls->session, config->context) ||
@@ -97,9 +97,9 @@ static void log_settings(const struct tls_config *config) {
     static const char *const CLIENTS[] = {"accept", "require", "certificate"};
     struct buffer line = {0};
     text_append(&line, "uses TLS (peers: ");
-    text_append(&line, PEERS[config->peers]);
+    text_append(&line, PEERS[config->settings.peers]);
     text_append(&line, ", clients: ");
-    text_append(&line, CLIENTS[config->clients]);
+    text_append(&line, CLIENTS[config->settings.clients]);
     text_append(&line, "); its certificate ends on ");
     tls_append_time(&line, config->context->certificate_ends);
     text_append(&line, ", its authority on ");

@@ -6,6 +6,7 @@
 #include "engine/cluster/member_address.h"
 #include "server/daemon/address.h"
 #include "server/daemon/join_settings.h"
+#include "server/daemon/service_manager.h"
 #include "server/files/store_directory.h"
 #include "server/tools/cluster/change_client.h"
 #include "server/tools/cluster/change_sizes.h"
@@ -85,16 +86,21 @@ static void warn_of_space(const struct change_client *client, const struct serve
 static bool await_membership(struct change_client *client, const struct server_config *config,
                              struct buffer *problem) {
     const struct member_config *self = self_of(config);
-    join_settings_warn(client, &config->node);
+    join_settings_show(client, config, true);
     bool was_told = false;
     while (cluster_map_find(client->map, hash64(self->name)) == MAP_MEMBER_NONE) {
         if (!can_be_added(client->map, self, problem))
             return false;
-        (void)change_client_edit(client, stage_self, self);
-        if (!was_told && is_planned(client->map, self->name)) {
+        bool is_staged = change_client_edit(client, stage_self, self);
+        join_settings_show(client, config, false);
+        if (!is_staged) {
+            service_manager_waits("a place in the cluster's plan", client->problem.sentence);
+            was_told = false;
+        } else if (!was_told) {
             warn_of_space(client, config);
             note_report(NOTE_INFO,
                         "this node is planned as a new member: `dunlin cluster commit` lets it in");
+            service_manager_is_planned();
             was_told = true;
         }
         sleep(1);
@@ -178,7 +184,7 @@ static void keep(const struct server_config *config, const struct cluster_map *m
 /* --- the whole -------------------------------------------------------------------------------- */
 
 void join_log_in(const struct server_config *config) {
-    connect_tls_use(config->tls.peers == TLS_PEERS_ACCEPT ? NULL : config->tls.context);
+    connect_tls_use(config->tls.settings.peers == TLS_PEERS_ACCEPT ? NULL : config->tls.context);
     connect_as(config->secrets.login);
 }
 
@@ -192,6 +198,7 @@ static struct cluster_map *ask_to_join(const struct server_config *config,
     if (!store_directory_open(&directory, config->directory, problem))
         return NULL;
     store_directory_close(&directory);
+    service_manager_waits("the cluster's map", NULL);
     struct change_client client = {.access = access};
     struct cluster_map *map = NULL;
     if (!change_client_read(&client)) {
@@ -207,13 +214,8 @@ static struct cluster_map *ask_to_join(const struct server_config *config,
     return map;
 }
 
-bool join_cluster(struct server_config *config, const char *address, struct buffer *problem) {
-    return join_cluster_by(config, &(struct cluster_access){.addresses = {address}, .count = 1},
-                           problem);
-}
-
-bool join_cluster_by(struct server_config *config, const struct cluster_access *access,
-                     struct buffer *problem) {
+bool join_cluster(struct server_config *config, const struct cluster_access *access,
+                  struct buffer *problem) {
     if (config->secrets.admits_no_peers) {
         text_append(problem, "cannot join: a node with `users` needs the cluster's `peer_secret`");
         return false;

@@ -1,6 +1,6 @@
 /* join: a node comes to a cluster that is there already.
  *
- *     dunlin serve --node n4 --join 10.0.0.1:7000
+ *     join: [10.0.0.1:7000] in its file, or --join 10.0.0.1:7000
  *         asks that node for the map --> is n4 a member?  yes: starts with the map
  *                                                         no:  plans to add it, and waits until an
  *                                                              operator has committed the plan
@@ -10,7 +10,7 @@
  * At later starts it asks nobody, because the node that it asked then may be gone: it has kept the
  * map beside its data, and hears of newer ones from the members.
  *
- *     if (!join_cluster(&config, "10.0.0.1:7000", &problem)) ...
+ *     if (!join_cluster(&config, &config.join, &problem)) ...
  */
 #ifndef DUNLIN_SERVER_JOIN_H
 #define DUNLIN_SERVER_JOIN_H
@@ -26,10 +26,7 @@ struct cluster_map *join_read_kept(const struct server_config *config);
 /* From now on, this process logs in at other nodes with this node's secret. */
 void join_log_in(const struct server_config *config);
 /* Fills config->node.map, and what a node must know before it has read the map. */
-MUST_USE bool join_cluster(struct server_config *config, const char *address,
+MUST_USE bool join_cluster(struct server_config *config, const struct cluster_access *access,
                            struct buffer *problem);
-struct cluster_access;
-MUST_USE bool join_cluster_by(struct server_config *config, const struct cluster_access *access,
-                              struct buffer *problem);
 
 #endif

@@ -1,15 +1,16 @@
-/* join_settings: warns a joining node where its durability or limits differ from the members'.
+/* join_settings: shows a joining node's settings to a member, which names those that differ.
  *
- * These settings are each node's own and not in the cluster map, so a newcomer with a short file
- * gets the defaults. Limits that follow from a machine's memory are not compared.
+ * They are each node's own and not in the cluster map, so a newcomer with a short file gets the
+ * defaults. The member remembers the differences for some seconds, for `dunlin cluster plan`.
  */
 #ifndef DUNLIN_SERVER_JOIN_SETTINGS_H
 #define DUNLIN_SERVER_JOIN_SETTINGS_H
 
-#include "engine/node/core/node_config.h"
+#include "server/daemon/server_config.h"
 #include "server/tools/cluster/change_client.h"
 
-/* One line on standard error for each setting that differs. Silent members are passed over. */
-void join_settings_warn(const struct change_client *client, const struct node_config *config);
+/* To the member that gave the map. With `warns`, each difference is logged. */
+void join_settings_show(const struct change_client *client, const struct server_config *config,
+                        bool warns);
 
 #endif

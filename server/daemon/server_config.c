@@ -3,6 +3,7 @@
 #include "engine/base/text.h"
 #include "engine/node/core/budget.h"
 #include "engine/node/core/limits_fit.h"
+#include "server/daemon/address.h"
 #include "server/daemon/advertise.h"
 #include "server/daemon/strict_warnings.h"
 #include "server/memory/machine_memory.h"
@@ -113,6 +114,26 @@ static void apply_keyspaces(struct settings *settings, struct server_config *con
     config->node.keyspace_count = count;
 }
 
+/* Cuts the file's text into its addresses. */
+static void apply_join(struct settings *settings, struct server_config *config, bool discovers) {
+    struct cluster_access *join = &config->join;
+    char *left = config->file->join, host[ADDRESS_TEXT_SIZE];
+    int port;
+    for (const char *address; (address = strsep(&left, " ")) != NULL;) {
+        if (discovers)
+            config_refuse(&settings->problem, settings->text, "join",
+                          "--discover joins by itself: leave this key out");
+        else if (!address_split(address, host, &port))
+            config_refuse(&settings->problem, settings->text, "join",
+                          "'%s' is not an address: write HOST:PORT, or a list of them", address);
+        else if (join->count == CLUSTER_ADDRESSES_MAX)
+            config_refuse(&settings->problem, settings->text, "join", "has more than %d addresses",
+                          CLUSTER_ADDRESSES_MAX);
+        else
+            join->addresses[join->count++] = address;
+    }
+}
+
 static const char *first_of(const char *first, const char *second, const char *third) {
     return first != NULL ? first : second != NULL ? second : third;
 }
@@ -156,6 +177,7 @@ static void apply_all(struct settings *settings, struct server_config *config,
         limits_fit(node, &config->warnings);
     apply_members(config, overrides->discover != NULL);
     advertise_apply(config);
+    apply_join(settings, config, overrides->discover != NULL);
     apply_keyspaces(settings, config);
 }
 
@@ -178,7 +200,7 @@ static void check_handshake(struct settings *settings, struct server_config *con
     struct buffer why = {0};
     if (settings->problem.found || tls->context == NULL || tls_rehearse(tls->context, &why))
         return;
-    if (config->node.member_count > 1 && tls->peers != TLS_PEERS_ACCEPT)
+    if (config->node.member_count > 1 && tls->settings.peers != TLS_PEERS_ACCEPT)
         config_refuse(&settings->problem, settings->text, "tls", "%.*s", (int)why.size,
                       (const char *)why.data);
     else

@@ -15,6 +15,7 @@
 #include "server/daemon/config_secrets.h"
 #include "server/daemon/notes.h"
 #include "server/daemon/tls_config.h"
+#include "server/tools/client.h"
 
 /* Flags of the command line; null or empty means "as the file says". */
 struct server_overrides {
@@ -48,6 +49,7 @@ struct server_config {
     bool is_founder; /* the file lists this node in `members` */
     struct keyspace_config *keyspaces;
     /* Of a node that joins: join.h. */
+    struct cluster_access join; /* the file's; no address: it has none */
     struct buffer map;
     char *cluster;
 };

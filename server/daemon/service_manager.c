@@ -1,6 +1,8 @@
 #include "server/daemon/service_manager.h"
 
+#include "engine/base/hash.h"
 #include "server/daemon/notes.h"
+#include "server/text/quoting.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -38,18 +40,42 @@ static int send_message(const char *path, const char *message) {
     return error;
 }
 
-void service_manager_report(enum node_phase *reported, enum node_phase phase) {
-    if (*reported == phase)
-        return;
-    *reported = phase;
+static void notify(const char *message) {
     const char *path = getenv("NOTIFY_SOCKET");
-    if (path == NULL || path[0] == 0 || MESSAGES[phase] == NULL)
+    if (path == NULL || path[0] == 0 || message == NULL)
         return;
-    int error = send_message(path, MESSAGES[phase]);
+    int error = send_message(path, message);
     if (error == 0)
         return;
     char sentence[160];
     (void)snprintf(sentence, sizeof sentence, "cannot reach systemd through NOTIFY_SOCKET: %s",
                    strerror(error));
     note_print(NOTE_WARNING, bytes_of_text(sentence));
+}
+
+void service_manager_report(enum node_phase *reported, enum node_phase phase) {
+    if (*reported != phase)
+        notify(MESSAGES[phase]);
+    *reported = phase;
+}
+
+void service_manager_waits(const char *what, const char *reason) {
+    static uint64_t logged;
+    struct buffer text = {0}, message = {0};
+    append_format(&text, "%s", what);
+    if (reason != NULL)
+        append_format(&text, ": %s", reason);
+    if (reason != NULL && hash64(buffer_bytes(&text)) != logged)
+        note_report(NOTE_INFO, "waits for %s: %s", what, reason);
+    logged = hash64(buffer_bytes(&text));
+    append_format(&message, "STATUS=Waiting for ");
+    append_one_line(&message, buffer_bytes(&text));
+    buffer_put_u8(&message, 0);
+    notify((const char *)message.data);
+    buffer_deinit(&text);
+    buffer_deinit(&message);
+}
+
+void service_manager_is_planned(void) {
+    notify("READY=1\nSTATUS=Waiting for `dunlin cluster commit` to let it into the cluster");
 }

@@ -10,5 +10,10 @@
 
 /* Call it as often as you like: it reports a phase that differs from `*reported`, and sets that. */
 void service_manager_report(enum node_phase *reported, enum node_phase phase);
+/* Before there is a node. A reason is logged too, unless it is the same as last time. */
+void service_manager_waits(const char *what, const char *reason);
+/* The node is in the plan, and counts as started: what follows is the operator's step, who must
+ * not be kept in `systemctl start` for it. */
+void service_manager_is_planned(void);
 
 #endif

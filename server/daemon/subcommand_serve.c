@@ -30,7 +30,8 @@ static const char USAGE[] =
     "  --config FILE        settings in YAML (docs/deploy.md); without it, a cluster of one\n"
     "  --check              only checks the file and the options: exit code 0 or 2\n"
     "  --node NAME          which of the file's members this node is\n"
-    "  --join HOST:PORT     come to the cluster of this node (its port for clients)\n"
+    "  --join HOST:PORT     come to the cluster of this node (its port for clients), as `join`\n"
+    "                       in a file does. `dunlin init --join` writes such a file\n"
     "  --discover HOST:PORT founds, joins or rejoins the cluster whose nodes have this name,\n"
     "                       so that all nodes can have the same command line\n"
     "  --dir DIRECTORY      where it keeps its data (default dunlin-data)\n"
@@ -208,7 +209,9 @@ static bool find_cluster(struct server_config *config, const char *path, const c
     signal(SIGINT, stop_waiting);
     if (overrides->discover != NULL)
         return discover_cluster(config, path, overrides, problem);
-    return join == NULL || join_cluster(config, join, problem);
+    if (join != NULL)
+        config->join = (struct cluster_access){.addresses = {join}, .count = 1};
+    return config->join.count == 0 || join_cluster(config, &config->join, problem);
 }
 
 static int start(struct server_config *config, const char *path, const char *join,
@@ -220,7 +223,7 @@ static int start(struct server_config *config, const char *path, const char *joi
             return EXIT_FAILED;
         note_report(NOTE_INFO, "/metrics, /live and /ready at %s", config->listen_metrics);
     }
-    if (join != NULL || overrides->discover != NULL)
+    if (join != NULL || config->join.count > 0 || overrides->discover != NULL)
         monitor_waits(monitor, "the node waits to be let into the cluster\n");
     int code = EXIT_FAILED;
     if (find_cluster(config, path, join, overrides, problem))

@@ -70,6 +70,5 @@ void tls_config_load(struct tls_config *config, const struct tls_config_source *
     else if (!settings_read(&TLS_TABLE, source->flags, &settings, &found) ||
              !open_context(config, source, &found))
         refuse(source, &found, problem);
-    config->peers = settings.peers;
-    config->clients = settings.clients;
+    config->settings = settings;
 }

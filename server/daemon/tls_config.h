@@ -9,9 +9,8 @@
 /* The zero value is a node without TLS. */
 struct tls_config {
     struct tls_context *context;
-    enum tls_peers peers;
-    enum tls_clients clients;
     bool fails_handshakes; /* see tls_rehearsal.h */
+    struct tls_settings settings; /* its names of files live only as long as their source */
 };
 
 struct tls_config_source {

@@ -63,6 +63,7 @@ static const cyaml_schema_field_t FILE_FIELDS[] = {
     CONFIG_TEXT(config_file, listen_metrics),
     CONFIG_TEXT(config_file, advertise),
     CONFIG_TEXT(config_file, advertise_peers),
+    CONFIG_TEXT(config_file, join),
     SECRET(config_file, password),
     SECRET(config_file, second_password),
     SECRET(config_file, peer_secret),

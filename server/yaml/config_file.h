@@ -32,6 +32,7 @@ struct config_file {
     struct user_file *users;
     uint32_t users_count;
     char *advertise, *advertise_peers;
+    char *join; /* addresses, with spaces between them */
     char *log_format;
     struct member_file *members;
     uint32_t members_count;

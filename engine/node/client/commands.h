@@ -69,6 +69,8 @@
          "server", "0.1.0", "Measures how long other members or this node's disk take.")           \
     ASKS(DSET, command_causal_write, command_put_context, WRITES, WRITE, -4, KEY_WORD_VALUE,       \
          "causal", "0.1.0", "Replaces what the context covers and returns the new context.")       \
+    ANSWERS(DSETTINGS, command_settings, SECRET, ADMIN_POLLED("DIFFERING COMPARE"), -2, NO_KEYS,   \
+            "cluster", "0.4.0", "Names the settings in which other nodes differ from this one.")   \
     ANSWERS(ECHO, command_echo, 0, ANY, 2, NO_KEYS, "connection", "1.0.0",                         \
             "Returns its argument.")                                                               \
     ASKS(EXEC, command_exec, command_put_ok, NEVER_QUEUED, ANY, 1, NO_KEYS, "transactions",        \

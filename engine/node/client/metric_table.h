@@ -303,6 +303,8 @@
       "Set when a member's settings do not match this node's.")                                    \
     X("settings_outvoted", "dunlin_settings_outvoted", NODE(is_outvoted),                          \
       "1 while this node refuses clients because its settings differ.")                            \
+    X("differing_settings", "dunlin_member_setting_differs{member,setting}",                       \
+      BY(differing_settings), "Other settings in which a linked member differs from this node.")   \
     X("members", "dunlin_members", NUMBER(members_count(from->engine)), "Members of the cluster.") \
     X("members_up", "dunlin_members_up", BY(members_up),                                           \
       "Members that this node reaches, itself included.")                                          \

@@ -36,7 +36,8 @@ metric_value metric_write_release, metric_write_run_id, metric_write_port, metri
     metric_write_ready, metric_write_settings_problem, metric_write_members_up,
     metric_write_members_down, metric_write_members, metric_write_member_hints,
     metric_write_margins, metric_write_keys_held, metric_write_actor, metric_write_move_obstacle,
-    metric_write_read_obstacle, metric_write_phase_obstacle, metric_write_listed_keys;
+    metric_write_read_obstacle, metric_write_phase_obstacle, metric_write_listed_keys,
+    metric_write_differing_settings;
 
 /* metric_values_commands.c */
 metric_value metric_write_error_replies, metric_write_failed_logins, metric_write_command_calls,

@@ -198,6 +198,22 @@ void metric_write_settings_problem(struct metric_writer *out, struct metric_sour
     write_warning(out, from->node.settings_problem);
 }
 
+void metric_write_differing_settings(struct metric_writer *out, struct metric_sources *from) {
+    if (is_info(out)) {
+        settings_drift_append_names(from->engine, empty_scratch(from));
+        metric_text(out, buffer_bytes(&from->scratch));
+        return;
+    }
+    for (uint32_t member = 0; members_next(from->engine, &member); member++) {
+        struct bytes name;
+        for (size_t position = 0; settings_drift_next(from->engine, member, &position, &name);) {
+            label_member(out, from->engine, member);
+            metric_label(out, "setting", name);
+            metric_number(out, 1);
+        }
+    }
+}
+
 static uint32_t count_reached(struct node *node) {
     uint32_t reached = 0;
     for (uint32_t member = 0; members_next(node, &member); member++)

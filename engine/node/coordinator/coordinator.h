@@ -25,6 +25,7 @@
 #include "engine/node/coordinator/node_map.h"
 #include "engine/node/coordinator/node_probe.h"
 #include "engine/node/coordinator/relay.h"
+#include "engine/node/coordinator/relink.h"
 #include "engine/node/coordinator/request.h"
 #include "engine/node/coordinator/standstill.h"
 

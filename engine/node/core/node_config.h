@@ -189,6 +189,7 @@ struct node_config {
     struct bytes name;    /* which of the members this node is */
     struct bytes map;     /* of a node that joins a cluster: what a member gave; else empty */
     struct bytes release; /* the lines of INFO about the program; empty in the simulator */
+    struct bytes compared; /* with other members: setting_list.h. Empty in the simulator */
     /* The newest version of the peer protocol that the node speaks. 0: the program's. With a lower
      * one it behaves as the older program, for simulations of upgrades. */
     uint32_t protocol_newest;

@@ -19,6 +19,7 @@
 #include "engine/node/peers/clock_skew.h"
 #include "engine/node/peers/introduction.h"
 #include "engine/node/peers/node_link.h"
+#include "engine/node/peers/settings_drift.h"
 
 struct member_config;
 
@@ -59,6 +60,7 @@ struct peer {
     uint64_t floor_map;
     uint64_t incarnation, former_incarnation; /* the last two that it has greeted with */
     struct clock_skew skew;
+    struct member_settings settings;
     struct acquaintance acquaintance;
     uint64_t dials;  /* so far */
     bool dials_back; /* the last one was begun because a HELLO waited */

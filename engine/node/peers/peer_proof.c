@@ -175,7 +175,7 @@ enum proof_verdict peer_proof_take(struct node *node, struct node_link *link,
 
 /* --- new secrets ------------------------------------------------------------------------------ */
 
-static struct secrets keys_of_config(const struct node_config *config) {
+struct secrets peer_proof_keys(const struct node_config *config) {
     bool has_own = config->peer_secret.size > 0;
     struct secrets keys = {0};
     secrets_add(&keys, has_own ? config->peer_secret : config->password);
@@ -197,7 +197,7 @@ static void follow(struct node *node, struct node_link *link) {
 }
 
 void peer_proof_configure(struct node *node, const struct node_config *config) {
-    struct secrets keys = keys_of_config(config);
+    struct secrets keys = peer_proof_keys(config);
     if (memcmp(&keys, keys_of(node), sizeof keys) == 0)
         return;
     node->peers->secrets.keys = keys;

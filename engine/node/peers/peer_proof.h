@@ -54,6 +54,8 @@ enum proof_verdict {
 };
 
 void peer_proof_seed(struct node *node, struct bytes entropy);
+/* The digests of the secrets that a node with this configuration proves. */
+struct secrets peer_proof_keys(const struct node_config *config);
 /* At the start and after a reload. Closes the links whose ends no longer share a secret. */
 void peer_proof_configure(struct node *node, const struct node_config *config);
 /* On a link that this node dialled. Ends with greeting_say(). */

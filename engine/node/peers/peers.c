@@ -23,10 +23,12 @@ void peers_deinit(struct node *node) {
     links_deinit(node);
     unknown_peers_deinit(&node->peers->unknown);
     settings_match_deinit(&node->peers->settings_match);
+    settings_drift_deinit(&node->peers->drift);
     LIST_DEINIT(&node->peers->changes);
     for (uint32_t i = 0; i < node->member_places; i++) {
         buffer_deinit(&node->peers->members[i]->acquaintance.address);
         buffer_deinit(&node->peers->members[i]->acquaintance.client_address);
+        buffer_deinit(&node->peers->members[i]->settings.list);
         memory_release(node->peers->members[i]);
     }
     memory_release(node->peers->members);

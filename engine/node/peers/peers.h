@@ -12,6 +12,7 @@
  *     peer_input.h      the messages that a peer's link brings
  *     write_floor.h     how new a write must be, as members tell each other
  *     clock_skew.h      how far their clocks are apart
+ *     settings_drift.h  in which other settings they differ
  *     pace.h            how much may be under way on a link
  */
 #ifndef DUNLIN_NODE_PEERS_H
@@ -32,6 +33,7 @@ struct peers {
     struct peer_secrets secrets;
     struct protocol_range protocol;
     struct settings_match settings_match;
+    struct settings_drift drift;
     struct peer **members; /* by index; the one at self is unused */
     LIST_OF(struct peer_change) changes;
     uint32_t changes_told; /* of these, by peers_next_change() */

@@ -16,14 +16,13 @@ static bool is_source(const struct change_plan *plan, const struct plan_member *
 
 /* --- for people ------------------------------------------------------------------------------- */
 
-/* Each line of the text, after these words. */
-static void print_lines(const struct buffer *text, const char *before) {
+void change_print_lines(FILE *file, const struct buffer *text, const char *before) {
     const char *line = (const char *)text->data;
     size_t left = text->size;
     while (left > 0) {
         const char *end = memchr(line, '\n', left);
         size_t size = end == NULL ? left : (size_t)(end - line) + 1;
-        printf("%s%.*s", before, (int)size, line);
+        fprintf(file, "%s%.*s", before, (int)size, line);
         line += size;
         left -= size;
     }
@@ -34,12 +33,12 @@ static void print_changes(const struct change_plan *plan) {
     change_plan_describe(plan->now, &changes);
     if (changes.size > 0)
         puts("planned:");
-    print_lines(&changes, "  ");
+    change_print_lines(stdout, &changes, "  ");
     buffer_clear(&changes);
     change_keyspace_describe_changes(plan->now, &changes);
     if (changes.size > 0)
         puts("under way:");
-    print_lines(&changes, "  ");
+    change_print_lines(stdout, &changes, "  ");
     buffer_deinit(&changes);
 }
 
@@ -115,18 +114,18 @@ void change_print_plan(const struct change_plan *plan) {
         if (plan->members[i].to_get > 0)
             print_sources(plan, &plan->members[i]);
     }
-    print_lines(&plan->warnings, "warning: ");
+    change_print_lines(stdout, &plan->warnings, "warning: ");
 }
 
 void change_print_summary(const struct change_plan *plan) {
     print_changes(plan);
     print_moves(plan);
-    print_lines(&plan->warnings, "warning: ");
+    change_print_lines(stdout, &plan->warnings, "warning: ");
 }
 
 /* --- for programs ----------------------------------------------------------------------------- */
 
-static void print_list(const char *name, const struct buffer *lines) {
+void change_print_json_lines(const char *name, const struct buffer *lines) {
     const char *line = (const char *)lines->data;
     size_t left = lines->size;
     printf(",\"%s\":[", name);
@@ -166,8 +165,8 @@ void change_print_json(const struct change_plan *plan) {
     printf("{\"version\":%llu,\"partitions\":%u,\"partitions_to_move\":%u,\"copies_to_make\":%u",
            (unsigned long long)plan->now->version, plan->now->partition_count, plan->moving,
            plan->to_get);
-    print_list("planned", &changes);
-    print_list("warnings", &plan->warnings);
+    change_print_json_lines("planned", &changes);
+    change_print_json_lines("warnings", &plan->warnings);
     fputs(",\"nodes\":[", stdout);
     for (uint32_t i = 0; i < plan->member_count; i++) {
         const struct plan_member *row = &plan->members[i];

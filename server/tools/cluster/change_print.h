@@ -4,11 +4,17 @@
 
 #include "server/tools/cluster/change_plan.h"
 
+#include <stdio.h>
+
 /* What is planned, what each member has now and then, and the warnings. */
 void change_print_plan(const struct change_plan *plan);
 /* What is planned, and in one line what would move. */
 void change_print_summary(const struct change_plan *plan);
 /* The same as one object on one line: docs/topology.md lists its fields. */
 void change_print_json(const struct change_plan *plan);
+/* Each line of the text, after these words. */
+void change_print_lines(FILE *file, const struct buffer *text, const char *before);
+/* A further field of an object, with an array of the lines. */
+void change_print_json_lines(const char *name, const struct buffer *lines);
 
 #endif

@@ -10,6 +10,7 @@
 #include "server/tools/cluster/change_print.h"
 #include "server/tools/cluster/change_sizes.h"
 #include "server/tools/cluster/change_wait.h"
+#include "server/tools/cluster/differing_settings.h"
 
 #include <poll.h>
 #include <stdio.h>
@@ -41,6 +42,19 @@ static void mark_down_nodes(struct change_client *client, struct change_plan *pl
         freeReplyObject(reply);
 }
 
+static void warn_of_settings(struct change_plan *plan) {
+    struct buffer lines = {0};
+    for (uint32_t i = 0; i < plan->member_count; i++) {
+        const struct plan_member *row = &plan->members[i];
+        redisReply *answer =
+            row->is_down ? NULL : change_member_ask(row->member, DIFFERING_SETTINGS_QUESTION);
+        differing_settings_add(&lines, answer);
+        freeReplyObject(answer);
+    }
+    buffer_append(&plan->warnings, buffer_bytes(&lines));
+    buffer_deinit(&lines);
+}
+
 /* False when the plan has become impossible; then `problem` in the client says why. */
 static bool show(struct change_options *options, void (*print)(const struct change_plan *)) {
     struct change_plan plan;
@@ -52,6 +66,7 @@ static bool show(struct change_options *options, void (*print)(const struct chan
         change_sizes_ask(&plan);
         for (uint32_t i = 0; i < plan.member_count; i++)
             change_sizes_warn(&plan, &plan.members[i], &plan.warnings);
+        warn_of_settings(&plan);
         (options->common.json ? change_print_json : print)(&plan);
         fflush(stdout); /* before the progress, also in a pipe */
         change_plan_free(&plan);

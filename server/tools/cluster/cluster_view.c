@@ -2,6 +2,7 @@
 
 #include "server/tools/cluster/cluster_copies.h"
 #include "server/tools/cluster/cluster_versions.h"
+#include "server/tools/cluster/differing_settings.h"
 #include "server/tools/cluster/map_votes.h"
 
 #include <poll.h>
@@ -214,6 +215,7 @@ static void judge_nodes(struct cluster_view *view) {
             take_figures(view, i);
             node->state = own_state(node, answer->info);
             check_cluster_id(view, i);
+            differing_settings_add(&view->settings, answer->settings);
             continue;
         }
         node->state = answer->kind == NODE_REFUSED ? STATE_REFUSES : STATE_DOWN;
@@ -427,6 +429,7 @@ void cluster_view_free(struct cluster_view *view) {
     node_answer_free(&view->lists);
     cluster_copies_free(&view->copies);
     buffer_deinit(&view->moves_wait);
+    buffer_deinit(&view->settings);
     free(view->seed);
     free(view->nodes);
     free(view->by_name);

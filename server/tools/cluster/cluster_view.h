@@ -77,6 +77,7 @@ struct cluster_view {
     struct keyspace_view keyspaces[NODE_KEYSPACES_MAX];
     bool has_unit[FAILURE_UNITS]; /* there are several, and they are not the same as another unit */
     struct buffer moves_wait;     /* lines of change_wait.h; seeds_ask() fills them in */
+    struct buffer settings;       /* lines of differing_settings.h */
     struct copies copies;
     struct node_answer lists, *answers;
 };

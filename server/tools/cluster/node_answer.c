@@ -2,6 +2,7 @@
 
 #include "engine/base/check.h"
 #include "engine/data/slot.h"
+#include "server/tools/cluster/differing_settings.h"
 
 #include <poll.h>
 #include <pthread.h>
@@ -55,6 +56,9 @@ static bool ask_all(redisContext *connection, struct node_answer *answer, bool l
         return false;
     if (lists)
         return ask_pages(connection, answer, "PREFERENCES", &answer->preferences);
+    char first[2] = "";
+    if (info_text(answer->info, "differing_settings", first, sizeof first) && first[0] != 0)
+        answer->settings = ask(connection, answer, DIFFERING_SETTINGS_QUESTION);
     if (!ask_pages(connection, answer, "COPIES", &answer->copies[0]))
         return false;
     poll(NULL, 0, SAMPLE_MILLISECONDS);
@@ -88,6 +92,7 @@ void node_answer_free(struct node_answer *answer) {
     freeReplyObject(answer->info);
     freeReplyObject(answer->members);
     freeReplyObject(answer->keyspaces);
+    freeReplyObject(answer->settings);
     for (uint32_t i = 0; i < SAMPLES; i++)
         free_pages(&answer->copies[i]);
     free_pages(&answer->preferences);

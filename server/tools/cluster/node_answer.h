@@ -36,6 +36,7 @@ struct node_answer {
     enum answer_kind kind;
     struct client_problem problem; /* when it has not answered */
     redisReply *info, *members, *keyspaces;
+    redisReply *settings;         /* for differing_settings.h; null when none differs */
     struct pages copies[SAMPLES]; /* a moment apart: what has changed is being written */
     struct pages preferences;
 };

@@ -1,3 +1,4 @@
+#include "server/tools/cluster/change_print.h"
 #include "server/tools/cluster/cluster_versions.h"
 #include "server/tools/cluster/status_screen.h"
 
@@ -115,6 +116,7 @@ void status_json_print(const struct cluster_view *view) {
     client_print_json_figure("cluster_version", version != 0, version);
     fputs(",\"moves_wait\":", stdout);
     client_print_json((const char *)view->moves_wait.data, view->moves_wait.size);
+    change_print_json_lines("differing_settings", &view->settings);
     printf(",\"map_is_stuck\":%s", view->map_is_stuck ? "true" : "false");
     fputs(",\"keyspaces\":[", stdout);
     for (uint32_t i = 0; i < view->keyspace_count; i++) {

@@ -1,6 +1,7 @@
 #include "server/tools/cluster/status_screen.h"
 
 #include "server/tools/cluster/amounts.h"
+#include "server/tools/cluster/change_print.h"
 #include "server/tools/cluster/cluster_versions.h"
 
 #include <string.h>
@@ -224,6 +225,7 @@ void status_screen_print(const struct screen *screen, const struct cluster_view 
                                       : 1);
     print_problems(screen, view);
     print_expiry(screen, view);
+    change_print_lines(screen->file, &view->settings, "warning: ");
     if (view->moves_wait.size > 0)
         fprintf(screen->file, "\n%.*s", (int)view->moves_wait.size,
                 (const char *)view->moves_wait.data);

@@ -175,6 +175,7 @@ static void administration_needs_its_right(void **state) {
                                                     {"CONFIG", "GET", "*"},
                                                     {"DADDRESS"},
                                                     {"DMAP"},
+                                                    {"DSETTINGS", "DIFFERING"},
                                                     {"DPROBE", "PEERS"},
                                                     {"DCHECKPOINT", "LIST"},
                                                     {"LASTSAVE"},

@@ -6,6 +6,7 @@
 #include "engine/node/client/session_node.h"
 #include "engine/node/coordinator/reach.h"
 #include "engine/node/peers/clock_skew.h"
+#include "engine/node/peers/settings_drift.h"
 #include "engine/node/repair/filling.h"
 #include "engine/node/replica/horizon_progress.h"
 #include "engine/node/replica/readiness.h"
@@ -344,6 +345,26 @@ bool clock_skew_offset(struct node *node, uint32_t member, int64_t *milliseconds
 void clock_skew_explain(struct node *node, struct buffer *to) {
     (void)node;
     (void)to;
+}
+
+void settings_drift_meet_joiner(struct node *node, struct bytes name, struct bytes list,
+                                struct buffer *lines) {
+    (void)node, (void)name, (void)list, (void)lines;
+}
+
+/* NOLINTNEXTLINE(readability-non-const-parameter): the engine's declaration. */
+bool settings_drift_next(const struct node *node, uint32_t member, size_t *position,
+                         struct bytes *name) {
+    (void)node, (void)member, (void)position, (void)name;
+    return false;
+}
+
+void settings_drift_append_names(const struct node *node, struct buffer *to) {
+    (void)node, (void)to;
+}
+
+void settings_drift_explain(const struct node *node, struct buffer *lines) {
+    (void)node, (void)lines;
 }
 
 uint32_t node_cluster_version(const struct node *node) {

@@ -272,8 +272,8 @@ class Backup(ClusterTest):
         deep = f"{self.directory}/mount/below/n2"
         cluster.launch("n2", "--join", cluster.address, "--dir", deep)
         wait_until(lambda: "planned as a new member" in cluster.log("n2"), "n2 is planned")
-        self.assertIn("store.sync is interval here, and always on n1", cluster.log("n2"))
-        self.assertIn("limits.value is 1MiB here, and 2MiB on n1", cluster.log("n2"))
+        self.assertIn("differ in store.sync: always on n1; interval on n2", cluster.log("n2"))
+        self.assertIn("differ in limits.value: 2MiB on n1; 1MiB on n2", cluster.log("n2"))
         self.dunlin("cluster", "commit", "--wait", "--address", cluster.address)
         self.assertTrue(os.path.exists(f"{deep}/joined.map"))
         self.create(cluster)

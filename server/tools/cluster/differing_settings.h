@@ -1,0 +1,19 @@
+/* differing_settings: puts together what nodes say about settings that differ between them.
+ *
+ * Each node knows of the members that it is linked with, and of the joining nodes that talk to it.
+ * So all are asked, and of the lines about one setting the fullest is kept.
+ *
+ *     differing_settings_add(&lines, change_member_ask(member, DIFFERING_SETTINGS_QUESTION));
+ */
+#ifndef DUNLIN_SERVER_DIFFERING_SETTINGS_H
+#define DUNLIN_SERVER_DIFFERING_SETTINGS_H
+
+#include "server/tools/client.h"
+
+/* What to ask a node. */
+#define DIFFERING_SETTINGS_QUESTION 2, ((const char *[]){"DSETTINGS", "DIFFERING"})
+
+/* Adds a node's answer to the lines. Null is that of a silent node, or of release 0.3. */
+void differing_settings_add(struct buffer *lines, const redisReply *answer);
+
+#endif
