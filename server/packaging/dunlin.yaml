@@ -1,8 +1,8 @@
 # The node of dunlin.service. As it is, it runs a cluster of one that only this machine can reach.
 #
-# For a real cluster, `dunlin init HOST...` writes a file for each node. Put this machine's file in
-# place of this one, or beside it as NAME.yaml for dunlin@NAME.service. Do so before the first
-# start: the data remembers the names of its cluster and its node.
+# For a real cluster, `dunlin init HOST...` writes a file for each node, and with --join for later
+# ones. Put this machine's file in place of this one, or beside it as NAME.yaml for
+# dunlin@NAME.service. Do so before the first start: the data remembers its cluster and its node.
 #
 # `dunlin settings` lists all settings, and `dunlin serve --check --config FILE` checks a file. A
 # node reads its file when it starts. `systemctl reload dunlin` reloads certificates, users, secrets

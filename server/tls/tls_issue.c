@@ -2,6 +2,7 @@
 
 #include "server/text/quoting.h"
 
+#include <limits.h>
 #include <openssl/err.h>
 #include <openssl/pem.h>
 #include <openssl/rand.h>
@@ -16,8 +17,10 @@ void tls_identity_free(struct tls_identity *identity) {
     *identity = (struct tls_identity){0};
 }
 
-bool tls_read_authority(struct tls_identity *authority, const char *certificate_path,
-                        const char *key_path, struct buffer *why) {
+bool tls_read_authority(struct tls_identity *authority, const char *directory, struct buffer *why) {
+    char certificate_path[PATH_MAX + 8], key_path[PATH_MAX + 8];
+    (void)snprintf(certificate_path, sizeof certificate_path, "%s/ca.pem", directory);
+    (void)snprintf(key_path, sizeof key_path, "%s/ca.key", directory);
     *authority = (struct tls_identity){.certificate = tls_read_certificate(certificate_path, why)};
     if (authority->certificate != NULL)
         authority->key = tls_read_key(key_path, why);

@@ -18,9 +18,9 @@ struct tls_identity {
 };
 
 void tls_identity_free(struct tls_identity *identity);
-/* An authority that can sign today. False, with a sentence; free it in either case. */
-MUST_USE bool tls_read_authority(struct tls_identity *authority, const char *certificate_path,
-                                 const char *key_path, struct buffer *why);
+/* ca.pem and ca.key, if they can sign today. False, with a sentence; free it in either case. */
+MUST_USE bool tls_read_authority(struct tls_identity *authority, const char *directory,
+                                 struct buffer *why);
 
 struct tls_identity tls_issue_authority(int days);
 /* `name` has up to 63 ASCII characters. Hosts are names or numeric addresses; 127.0.0.1 is added,

@@ -2,7 +2,9 @@
 #include "engine/node/core/secret.h"
 
 #include "engine/base/text.h"
+#include "engine/cluster/member_address.h"
 #include "server/text/quoting.h"
+#include "server/tools/client.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -58,9 +60,9 @@ static bool parse_host(const char *text, struct init_node *node) {
 }
 
 static bool port_is_taken(const struct init_plan *plan, const struct init_node *node) {
-    for (uint32_t i = 0; i < plan->count; i++) {
-        int distance = abs(plan->nodes[i].port - node->port);
-        if (same_host(&plan->nodes[i], node) &&
+    for (uint32_t i = 0; i < plan->nodes.count; i++) {
+        int distance = abs(plan->nodes.items[i].port - node->port);
+        if (same_host(&plan->nodes.items[i], node) &&
             (distance == 0 || distance == INIT_PEER_PORT_DISTANCE))
             return true;
     }
@@ -70,24 +72,49 @@ static bool port_is_taken(const struct init_plan *plan, const struct init_node *
 static bool fits_in(const struct init_plan *plan, const struct init_node *node, const char *word) {
     if (strcmp(node->host, "0.0.0.0") == 0 || strcmp(node->host, "::") == 0)
         return refuse(word, "give an address at which the other nodes can reach this one");
-    if (plan->count > 0 && is_loopback(node) != is_loopback(&plan->nodes[0]))
+    if (plan->nodes.count > 0 && is_loopback(node) != is_loopback(&plan->nodes.items[0]))
         return refuse(word, "nodes on loopback and nodes on other hosts cannot reach each other");
     if (node->port < 1 || node->port > PORT_MAX - INIT_PEER_PORT_DISTANCE)
         return refuse(word, "a port is from 1 to 64535, as peers listen 1000 ports higher");
     if (port_is_taken(plan, node))
         return refuse(word, "another node on this host has that port, for clients or peers");
-    for (uint32_t i = 0; i < plan->count; i++) {
-        if (strcmp(plan->nodes[i].name, node->name) == 0)
+    for (uint32_t i = 0; i < plan->nodes.count; i++) {
+        if (strcmp(plan->nodes.items[i].name, node->name) == 0)
             return refuse(word, "another node has the same name");
     }
     return true;
 }
 
+void init_plan_know(struct init_plan *plan, const char *name, const char *address) {
+    struct init_node node = {0};
+    (void)snprintf(node.name, sizeof node.name, "%s", name);
+    for (uint32_t i = 0; i < plan->known; i++) {
+        if (strcmp(plan->nodes.items[i].name, node.name) == 0)
+            return;
+    }
+    if (address == NULL || member_address_is_wildcard(bytes_of_text(address)) ||
+        !address_split(address, node.host, &node.port))
+        node.port = 0;
+    *LIST_ADD(&plan->nodes) = node;
+    plan->known++;
+}
+
+/* A gap in the numbers may be a removed node, whose name is banned. */
+static uint32_t next_number(const struct init_plan *plan) {
+    uint64_t last = plan->nodes.count, number;
+    for (uint32_t i = 0; i < plan->nodes.count && plan->known > 0; i++) {
+        const char *name = plan->nodes.items[i].name;
+        if (name[0] == 'n' && text_parse_u64(bytes_of_text(name + 1), &number) && number > last)
+            last = number;
+    }
+    return (uint32_t)last + 1;
+}
+
 bool init_plan_add(struct init_plan *plan, const char *word) {
-    struct init_node *node = &plan->nodes[plan->count];
+    struct init_node *node = &(struct init_node){0};
     const char *equals = strchr(word, '=');
     int length = equals == NULL
-                     ? snprintf(node->name, sizeof node->name, "n%u", plan->count + 1)
+                     ? snprintf(node->name, sizeof node->name, "n%u", next_number(plan))
                      : snprintf(node->name, sizeof node->name, "%.*s", (int)(equals - word), word);
     if (length > NODE_NAME_MAX || !init_plan_is_name(node->name))
         return refuse(word, "a name has 1 to 63 letters, digits, '-', '_' or '.'");
@@ -100,17 +127,18 @@ bool init_plan_add(struct init_plan *plan, const char *word) {
     }
     if (!fits_in(plan, node, word))
         return false;
-    plan->count++;
+    *LIST_ADD(&plan->nodes) = *node;
     return true;
 }
 
 bool init_plan_check_tls(const struct init_plan *plan) {
-    for (uint32_t i = 0; i < plan->count; i++) {
-        const char *name = plan->nodes[i].name;
+    for (uint32_t i = 0; i < plan->nodes.count; i++) {
+        const char *name = plan->nodes.items[i].name;
         if (strcmp(name, "ca") == 0)
             return refuse(name, "that is the name of the authority's files");
-        for (uint32_t j = 0; j < plan->count; j++) {
-            if (j != i && strcmp(plan->nodes[j].host, name) == 0)
+        for (uint32_t j = 0; j < plan->nodes.count; j++) {
+            bool is_new = i >= plan->known || j >= plan->known;
+            if (j != i && is_new && strcmp(plan->nodes.items[j].host, name) == 0)
                 return refuse(name, "that is also the host of another node, whose certificate "
                                     "would pass as this one's: choose another name");
         }
@@ -133,9 +161,44 @@ static void append_address(struct buffer *to, const char *before, const char *ho
     append_text(to, before, address);
 }
 
+/* The nodes of one host take consecutive ports. Loopback and wildcards mean the same on any host,
+ * unless that is the model's own address. */
+static void append_metrics(const struct init_plan *plan, const struct init_node *node,
+                           const char *host, struct buffer *to) {
+    const char *given = plan->listen_metrics;
+    char given_host[ADDRESS_TEXT_SIZE];
+    int port = METRICS_PORT;
+    bool is_on = given != NULL && address_split(given, given_host, &port);
+    if (is_on && strcmp(given_host, plan->nodes.items[0].host) != 0 &&
+        (address_is_loopback(given) || member_address_is_wildcard(bytes_of_text(given))))
+        host = given_host;
+    for (const struct init_node *earlier = plan->nodes.items; earlier < node; earlier++)
+        port += same_host(earlier, node);
+    text_append(to, "# /metrics, /live and /ready, by plain HTTP and without a password.\n");
+    append_address(to, is_on ? "listen_metrics: " : "#listen_metrics: ", host, port);
+}
+
+static void append_tls(const struct init_plan *plan, const struct init_node *node,
+                       struct buffer *to) {
+    char certificate[sizeof node->name + 4], key[sizeof node->name + 4];
+    (void)snprintf(certificate, sizeof certificate, "%s.pem", node->name);
+    (void)snprintf(key, sizeof key, "%s.key", node->name);
+    struct tls_texts tls = plan->tls;
+    tls.certificate = certificate;
+    tls.key = key;
+    text_append(to, "# TLS on both ports. These files lie beside this one.\ntls:\n");
+#define APPEND_GIVEN(group, key, ...)                                                              \
+    if (tls.key != NULL) {                                                                         \
+        text_append(to, "  " #key ": ");                                                           \
+        append_yaml_text(to, tls.key);                                                             \
+        text_append(to, "\n");                                                                     \
+    }
+    TLS_SETTINGS(APPEND_GIVEN)
+}
+
 static void append_own_part(const struct init_plan *plan, const struct init_node *node,
                             struct buffer *to) {
-    append_text(to, "# Which of the members below this node is.\nnode: ", node->name);
+    append_text(to, "# Its name among the members.\nnode: ", node->name);
     struct buffer path = {0};
     bool has_slash = plan->data[strlen(plan->data) - 1] == '/';
     append_format(&path, "%s%s%s", plan->data, has_slash ? "" : "/", node->name);
@@ -150,23 +213,34 @@ static void append_own_part(const struct init_plan *plan, const struct init_node
     const char *host = is_exact ? node->host : "0.0.0.0";
     append_address(to, "listen: ", host, node->port);
     append_address(to, "listen_peers: ", host, node->port + INIT_PEER_PORT_DISTANCE);
-    int metrics_port = METRICS_PORT;
-    for (const struct init_node *earlier = plan->nodes; earlier < node; earlier++)
-        metrics_port += same_host(earlier, node);
-    text_append(to, "# /metrics, /live and /ready, by plain HTTP and without a password.\n");
-    append_address(to, "#listen_metrics: ", host, metrics_port);
+    if (!is_exact && plan->known > 0) {
+        text_append(to, "# Where they reach it.\n");
+        append_address(to, "advertise: ", node->host, node->port);
+        append_address(to, "advertise_peers: ", node->host, node->port + INIT_PEER_PORT_DISTANCE);
+    }
+    append_metrics(plan, node, host, to);
     if (plan->has_tls)
-        append_format(to,
-                      "# TLS on both ports. These files lie beside this one.\n"
-                      "tls:\n  certificate: %s.pem\n  key: %s.key\n  authority: ca.pem\n",
-                      node->name, node->name);
+        append_tls(plan, node, to);
+}
+
+static void append_join(const struct init_plan *plan, struct buffer *to) {
+    text_append(to,
+                "# With an empty directory, it asks the first of these nodes that answers for "
+                "the\n# members and keyspaces, and waits for `dunlin cluster commit`.\njoin:\n");
+    for (uint32_t i = 0, count = 0; i < plan->known && count < CLUSTER_ADDRESSES_MAX; i++) {
+        const struct init_node *node = &plan->nodes.items[i];
+        if (node->port == 0)
+            continue;
+        append_address(to, "  - ", node->host, node->port);
+        count++;
+    }
 }
 
 static uint32_t count_hosts(const struct init_plan *plan) {
     uint32_t hosts = 0;
-    for (uint32_t i = 0; i < plan->count; i++) {
+    for (uint32_t i = 0; i < plan->nodes.count; i++) {
         uint32_t first = 0;
-        while (!same_host(&plan->nodes[first], &plan->nodes[i]))
+        while (!same_host(&plan->nodes.items[first], &plan->nodes.items[i]))
             first++;
         hosts += first == i;
     }
@@ -174,13 +248,13 @@ static uint32_t count_hosts(const struct init_plan *plan) {
 }
 
 static void append_members(const struct init_plan *plan, struct buffer *to) {
-    text_append(to, "\n# The founding members; change them later with `dunlin cluster add` and "
-                    "`remove`.\n"
+    text_append(to, "\n# The founding members; change them later with `dunlin init --join` and "
+                    "`dunlin cluster`.\n"
                     "# Before the first start, give each its `rack` and `datacentre`, if they "
                     "differ:\n# the replicas of a key are spread over those.\nmembers:\n");
     uint32_t hosts = count_hosts(plan);
-    for (uint32_t i = 0; i < plan->count; i++) {
-        const struct init_node *node = &plan->nodes[i], *first = plan->nodes;
+    for (uint32_t i = 0; i < plan->nodes.count; i++) {
+        const struct init_node *node = &plan->nodes.items[i], *first = plan->nodes.items;
         append_text(to, "  - name: ", node->name);
         append_address(to, "    address: ", node->host, node->port + INIT_PEER_PORT_DISTANCE);
         append_address(to, "    client_address: ", node->host, node->port);
@@ -188,7 +262,7 @@ static void append_members(const struct init_plan *plan, struct buffer *to) {
          * machine is named after its first node, since an address may be too long for a name. */
         while (!same_host(first, node))
             first++;
-        if (hosts >= REPLICAS && hosts < plan->count)
+        if (hosts >= REPLICAS && hosts < plan->nodes.count)
             append_text(to, "    host: ", first->name);
     }
 }
@@ -211,12 +285,18 @@ static void append_secrets(const struct init_plan *plan, struct buffer *to) {
 void init_plan_append_file(const struct init_plan *plan, uint32_t index, struct buffer *to) {
     text_append(to, "# One node of a Dunlin cluster. `dunlin settings` lists all settings, and\n"
                     "# `dunlin serve --check --config FILE` checks this file.\n\n");
-    append_own_part(plan, &plan->nodes[index], to);
+    append_own_part(plan, &plan->nodes.items[index], to);
+    if (plan->known > 0)
+        append_join(plan, to);
     text_append(to, "\n# --- From here on, the files of all nodes are the same. ---\n\n");
+    if (plan->known > 0) {
+        buffer_append(to, plan->shared);
+        return;
+    }
     append_text(to, "# Nodes of another cluster are refused.\ncluster: ", plan->cluster);
     append_secrets(plan, to);
     append_members(plan, to);
-    uint32_t replicas = plan->count < REPLICAS ? plan->count : REPLICAS;
+    uint32_t replicas = plan->nodes.count < REPLICAS ? plan->nodes.count : REPLICAS;
     text_append(to, "\n# A key has n replicas. A read waits for r of them, a write for w.\n"
                     "keyspaces:\n");
     append_format(to, "  - {name: default, prefix: \"\", n: %u, r: %u, w: %u}\n", replicas,

@@ -7,8 +7,9 @@
 #ifndef DUNLIN_SERVER_INIT_PLAN_H
 #define DUNLIN_SERVER_INIT_PLAN_H
 
-#include "engine/node/node.h"
+#include "engine/base/list.h"
 #include "server/daemon/address.h"
+#include "server/yaml/config_file.h"
 
 enum init_secret { INIT_ADMIN_PASSWORD, INIT_APP_PASSWORD, INIT_PEER_SECRET, INIT_SECRETS };
 /* What suits a new cluster better than the defaults, which keep the meaning that was released. */
@@ -23,7 +24,7 @@ enum { INIT_PASSWORD_BYTES = 16, INIT_PEER_PORT_DISTANCE = 1000 };
 struct init_node {
     char name[NODE_NAME_MAX + 1];
     char host[ADDRESS_TEXT_SIZE]; /* an IPv6 address without its brackets */
-    int port;                     /* for clients */
+    int port;                     /* for clients; 0: a known node's address is not */
 };
 
 struct init_plan {
@@ -32,8 +33,12 @@ struct init_plan {
     int port;         /* of a host's first node, unless it is given */
     bool has_tls;
     char secrets[INIT_SECRETS][2 * INIT_PASSWORD_BYTES + 1];
-    struct init_node *nodes; /* the caller's, with room for all */
-    uint32_t count;
+    LIST_OF(struct init_node) nodes; /* the caller frees them */
+    /* Of nodes that join (init_model.h). The first `known` nodes are there already. */
+    uint32_t known;
+    struct tls_texts tls;
+    const char *listen_metrics;
+    struct bytes shared; /* YAML */
 };
 
 bool init_plan_is_name(const char *text);
@@ -41,6 +46,8 @@ bool init_plan_is_name(const char *text);
 bool init_plan_is_host(const char *host);
 /* `word` is [NAME=]HOST[:PORT]. */
 MUST_USE bool init_plan_add(struct init_plan *plan, const char *word);
+/* Before the new ones: a node that the cluster has. Its address for clients may be null. */
+void init_plan_know(struct init_plan *plan, const char *name, const char *address);
 /* Whether each node can have a certificate of its own. Says why not on standard error. */
 MUST_USE bool init_plan_check_tls(const struct init_plan *plan);
 /* The commented configuration of one node. */

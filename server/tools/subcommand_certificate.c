@@ -8,7 +8,6 @@
 
 #include <errno.h>
 #include <getopt.h>
-#include <limits.h>
 #include <openssl/x509.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -68,11 +67,8 @@ static bool complain(struct buffer *why) {
 }
 
 static bool read_authority(const struct order *order, struct tls_identity *authority) {
-    char certificate[PATH_MAX + 8], key[PATH_MAX + 8];
-    (void)snprintf(certificate, sizeof certificate, "%s/ca.pem", order->authority);
-    (void)snprintf(key, sizeof key, "%s/ca.key", order->authority);
     struct buffer why = {0};
-    return tls_read_authority(authority, certificate, key, &why) || complain(&why);
+    return tls_read_authority(authority, order->authority, &why) || complain(&why);
 }
 
 static void print_end(const char *path, const X509 *certificate) {

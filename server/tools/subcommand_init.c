@@ -1,16 +1,18 @@
-/* dunlin init: the configuration files of a new cluster. It writes all of them or none, and never
- * replaces a file: that might hold the only copy of a running cluster's password. */
+/* dunlin init: the configuration files of a new cluster, or of nodes that join one. It writes all
+ * of them or none, and never replaces a file: that might hold the only copy of a password. */
 #include "engine/base/text.h"
 #include "server/daemon/server_config.h"
 #include "server/subcommand.h"
 #include "server/text/quoting.h"
-#include "server/tools/init_plan.h"
+#include "server/tools/init_model.h"
 #include "server/tools/new_files.h"
 
 #include <getopt.h>
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/random.h>
+#include <unistd.h>
 
 static const char USAGE[] =
     "usage: dunlin init [NAME=]HOST[:PORT] ... [OPTIONS]\n"
@@ -24,11 +26,16 @@ static const char USAGE[] =
     "  --dir DIRECTORY  on the hosts: nodes keep their data below it (default /var/lib/dunlin)\n"
     "  --port PORT      for clients (default 7000). Peers listen 1000 ports higher\n"
     "  --tls            also makes an authority and the nodes' certificates, and requires TLS\n"
+    "  --join FILE      the nodes are to join the cluster of the member that has this file. They\n"
+    "                   get its secrets, users and settings, and certificates if it uses TLS.\n"
+    "                   The files go beside FILE, and the data where that member has it\n"
+    "  --authority DIRECTORY   for --join: has ca.pem and ca.key (default: that of FILE)\n"
     "\n"
     "exit code: 0 done, 1 a file exists or cannot be written, 2 wrong usage\n"
     "\n"
     "examples:\n"
     "  dunlin init 10.0.0.1 10.0.0.2 10.0.0.3 --cluster shop --out shop\n"
+    "  dunlin init 10.0.0.4 --join shop/n1.yaml\n"
     "  dunlin init east=db1.example west=db2.example north=db3.example:7100\n"
     "  dunlin init localhost localhost localhost --dir data\n";
 
@@ -38,6 +45,8 @@ static const struct option OPTIONS[] = {
     {"dir", required_argument, NULL, 'd'},
     {"port", required_argument, NULL, 'p'},
     {"tls", no_argument, NULL, 't'},
+    {"join", required_argument, NULL, 'j'},
+    {"authority", required_argument, NULL, 'a'},
     {"help", no_argument, NULL, 'h'},
     {NULL, 0, NULL, 0},
 };
@@ -84,68 +93,126 @@ static int check_file(const char *path) {
     return is_valid ? EXIT_DONE : EXIT_USAGE;
 }
 
-static bool write_certificates(const struct init_plan *plan, struct new_files *files) {
+/* --- certificates ----------------------------------------------------------------------------- */
+
+static bool write_certificate(const struct tls_identity *authority, const struct init_node *node,
+                              struct new_files *files) {
+    const char *host = node->host;
+    struct tls_identity own = tls_issue_node(authority, node->name, &host, 1, TLS_CERTIFICATE_DAYS);
+    bool is_written = new_files_write_identity(files, node->name, &own);
+    tls_identity_free(&own);
+    return is_written;
+}
+
+static bool write_new_authority(const struct init_plan *plan, struct new_files *files) {
     struct tls_identity authority = tls_issue_authority(TLS_AUTHORITY_DAYS);
     bool is_written = new_files_write_identity(files, "ca", &authority);
-    for (uint32_t i = 0; i < plan->count && is_written; i++) {
-        const char *name = plan->nodes[i].name, *host = plan->nodes[i].host;
-        struct tls_identity node = tls_issue_node(&authority, name, &host, 1, TLS_CERTIFICATE_DAYS);
-        is_written = new_files_write_identity(files, name, &node);
-        tls_identity_free(&node);
-    }
+    for (uint32_t i = 0; i < plan->nodes.count && is_written; i++)
+        is_written = write_certificate(&authority, &plan->nodes.items[i], files);
     tls_identity_free(&authority);
     return is_written;
 }
 
-static int write_files(const struct init_plan *plan, const char *out) {
-    struct new_files files = {.directory = out};
-    int code = !plan->has_tls || write_certificates(plan, &files) ? EXIT_DONE : EXIT_FAILED;
-    for (uint32_t i = 0; i < plan->count && code == EXIT_DONE; i++) {
-        struct buffer text = {0};
-        init_plan_append_file(plan, i, &text);
-        if (!new_files_write(&files, plan->nodes[i].name, ".yaml", buffer_bytes(&text), 0600))
-            code = EXIT_FAILED;
-        else if (i == 0)
-            code = check_file(files.paths.items[files.paths.count - 1]);
-        buffer_deinit(&text);
+static bool exists(const char *directory, const char *name, const char *ending) {
+    char path[PATH_MAX];
+    (void)snprintf(path, sizeof path, "%s/%s%s", directory, name, ending);
+    return access(path, F_OK) == 0;
+}
+
+/* A certificate that is there already is kept: it may have more names, or another issuer. */
+static bool certify(const struct init_node *node, const char *directory, struct new_files *files) {
+    if (exists(files->directory, node->name, ".pem") &&
+        exists(files->directory, node->name, ".key")) {
+        printf("%s/%s.pem  is there already, and is kept\n", files->directory, node->name);
+        return true;
     }
-    if (code == EXIT_DONE && !write_secrets(plan, &files))
+    struct tls_identity authority;
+    struct buffer why = {0};
+    bool is_written = tls_read_authority(&authority, directory, &why) &&
+                      write_certificate(&authority, node, files);
+    if (why.size > 0)
+        (void)fprintf(
+            stderr,
+            "dunlin: %.*s; nothing was written. Name the directory with ca.pem and ca.key "
+            "by --authority, or put %s.pem and %s.key of your own into %s\n",
+            (int)why.size, (const char *)why.data, node->name, node->name, files->directory);
+    tls_identity_free(&authority);
+    buffer_deinit(&why);
+    return is_written;
+}
+
+/* --- the whole -------------------------------------------------------------------------------- */
+
+struct places {
+    const char *out, *authority;
+};
+
+static int write_node(const struct init_plan *plan, uint32_t index, struct places places,
+                      struct new_files *files) {
+    const struct init_node *node = &plan->nodes.items[index];
+    struct buffer text = {0};
+    init_plan_append_file(plan, index, &text);
+    bool is_written =
+        new_files_write(files, node->name, ".yaml", buffer_bytes(&text), 0600) &&
+        (plan->known == 0 || !plan->has_tls || certify(node, places.authority, files));
+    buffer_deinit(&text);
+    if (!is_written)
+        return EXIT_FAILED;
+    /* Only a founder's file is checked: a model may name files that only the hosts have. */
+    return index == 0 ? check_file(files->paths.items[files->paths.count - 1]) : EXIT_DONE;
+}
+
+static int write_files(const struct init_plan *plan, struct places places) {
+    struct new_files files = {.directory = places.out};
+    bool founds = plan->known == 0;
+    int code = EXIT_DONE;
+    if (founds && plan->has_tls && !write_new_authority(plan, &files))
+        code = EXIT_FAILED;
+    for (uint32_t i = plan->known; i < plan->nodes.count && code == EXIT_DONE; i++)
+        code = write_node(plan, i, places, &files);
+    if (code == EXIT_DONE && founds && !write_secrets(plan, &files))
         code = EXIT_FAILED;
     new_files_close(&files, code == EXIT_DONE);
     return code;
 }
 
 static void print_next_steps(const struct init_plan *plan, const char *out) {
-    for (uint32_t i = 0; i < plan->count; i++)
-        printf("%s/%s.yaml  for %s, clients at port %d\n", out, plan->nodes[i].name,
-               plan->nodes[i].host, plan->nodes[i].port);
-    const char *name = plan->nodes[0].name;
-    printf("%s/admin.password  for you: dunlin cluster status --password-file admin.password\n"
-           "%s/app.password  for applications, which log in as `app`\n"
-           "%s/peers.secret  for nodes that join later: --peer-secret-file peers.secret\n",
-           out, out, out);
+    for (uint32_t i = plan->known; i < plan->nodes.count; i++)
+        printf("%s/%s.yaml  for %s, clients at port %d\n", out, plan->nodes.items[i].name,
+               plan->nodes.items[i].host, plan->nodes.items[i].port);
+    const char *name = plan->nodes.items[plan->known].name;
+    if (plan->known == 0)
+        printf("%s/admin.password  for you: dunlin cluster status --password-file admin.password\n"
+               "%s/app.password  for applications, which log in as `app`\n"
+               "%s/peers.secret  the secret of the nodes, which their files have too\n",
+               out, out, out);
+    if (plan->has_tls)
+        printf("\nEach node needs %s, its certificate and its key beside its file:\n"
+               "  install -m 640 -g dunlin %s %s.pem %s.key /etc/dunlin/\n"
+               "Clients need the first. Keep ca.key off the nodes: it signs new certificates.\n",
+               plan->tls.authority, plan->tls.authority, name, name);
     printf("\nCopy each node's file to its host, and start it there:\n"
            "  dunlin serve --config %s.yaml\n"
            "or, with the Debian package:\n"
            "  install -m 640 -g dunlin %s.yaml /etc/dunlin/ && systemctl enable --now dunlin@%s\n",
            name, name, name);
-    if (plan->has_tls)
-        printf("\nEach node needs ca.pem, its certificate and its key beside its file:\n"
-               "  install -m 640 -g dunlin ca.pem %s.pem %s.key /etc/dunlin/\n"
-               "Clients need ca.pem. Keep ca.key off the nodes: `dunlin certificate` signs with "
-               "it.\n",
-               name, name);
+    if (plan->known == 0)
+        printf("\nKeep these files. To add a machine: dunlin init HOST --join %s/%s.yaml\n", out,
+               name);
+    else
+        puts("\nThen review the change with `dunlin cluster plan`, and let the node in with\n"
+             "`dunlin cluster commit --wait`.");
 }
 
-static int init(struct init_plan *plan, const char *out, int count, char **hosts) {
+static int init(struct init_plan *plan, struct places places, int count, char **hosts) {
     if (count == 0 || count > RING_MEMBERS_MAX)
         return wrong_usage("give from 1 to 1024 hosts; ");
-    if (out[0] == 0 || plan->data[0] == 0)
+    plan->cluster = plan->cluster != NULL ? plan->cluster : "dunlin";
+    plan->data = plan->data != NULL ? plan->data : "/var/lib/dunlin";
+    if (places.out[0] == 0 || plan->data[0] == 0)
         return wrong_usage("the name of a directory is empty; ");
     if (!is_utf8(bytes_of_text(plan->cluster)) || !is_utf8(bytes_of_text(plan->data)))
         return wrong_usage("YAML holds only UTF-8, which --cluster or --dir is not; ");
-    plan->nodes = calloc((size_t)count, sizeof plan->nodes[0]);
-    CHECK(plan->nodes != NULL);
     int code = EXIT_DONE;
     for (int i = 0; i < count && code == EXIT_DONE; i++)
         code = init_plan_add(plan, hosts[i]) ? EXIT_DONE : EXIT_USAGE;
@@ -153,22 +220,48 @@ static int init(struct init_plan *plan, const char *out, int count, char **hosts
         code = EXIT_USAGE;
     draw_secrets(plan);
     if (code == EXIT_DONE)
-        code = write_files(plan, out);
+        code = write_files(plan, places);
     if (code == EXIT_DONE)
-        print_next_steps(plan, out);
-    free(plan->nodes);
+        print_next_steps(plan, places.out);
+    return code;
+}
+
+/* `path` is the model's; null for a new cluster. */
+static int init_after(const char *path, struct init_plan *plan, struct places places, int count,
+                      char **hosts) {
+    if (path == NULL && places.authority != NULL)
+        return wrong_usage("--authority goes with --join; ");
+    if (path != NULL && (plan->cluster != NULL || plan->has_tls))
+        return wrong_usage("with --join, the file says what --cluster and --tls would; ");
+    struct init_model model = {0};
+    int code = EXIT_USAGE;
+    if (path == NULL || init_model_read(&model, path, plan)) {
+        const char *here = path != NULL ? model.directory : ".";
+        places.out = places.out != NULL ? places.out : here;
+        places.authority = places.authority != NULL ? places.authority : here;
+        code = init(plan, places, count, hosts);
+    }
+    init_model_free(&model);
+    LIST_DEINIT(&plan->nodes);
     return code;
 }
 
 int subcommand_init(int argc, char **argv) {
-    struct init_plan plan = {.cluster = "dunlin", .data = "/var/lib/dunlin", .port = 7000};
-    const char *out = ".";
+    struct init_plan plan = {.port = 7000, .tls.authority = "ca.pem"};
+    struct places places = {0};
+    const char *model = NULL;
     uint64_t port;
     int option;
     while ((option = getopt_long(argc, argv, "", OPTIONS, NULL)) != -1) {
         switch (option) {
         case 'o':
-            out = optarg;
+            places.out = optarg;
+            break;
+        case 'j':
+            model = optarg;
+            break;
+        case 'a':
+            places.authority = optarg;
             break;
         case 'c':
             plan.cluster = optarg;
@@ -191,5 +284,5 @@ int subcommand_init(int argc, char **argv) {
             return wrong_usage("");
         }
     }
-    return init(&plan, out, argc - optind, argv + optind);
+    return init_after(model, &plan, places, argc - optind, argv + optind);
 }

@@ -15,14 +15,15 @@ PASSWORD = "correct-horse"
 class Client:
     """One connection; in plain text without a context."""
 
-    def __init__(self, port: int, context: ssl.SSLContext | None, logs_in: bool = True) -> None:
-        self.socket = socket.create_connection(("127.0.0.1", port), PATIENCE_SECONDS)
+    def __init__(self, port: int, context: ssl.SSLContext | None, logs_in: bool = True,
+                 host: str = "127.0.0.1", login: tuple[str, ...] = (PASSWORD,)) -> None:
+        self.socket = socket.create_connection((host, port), PATIENCE_SECONDS)
         if context is not None:
-            self.socket = context.wrap_socket(self.socket, server_hostname="127.0.0.1")
+            self.socket = context.wrap_socket(self.socket, server_hostname=host)
         self.replies = self.socket.makefile("rb")
         try:
             if logs_in:
-                self.ask("AUTH", PASSWORD)
+                self.ask("AUTH", *login)
         except (OSError, ReplyError):
             self.close()
             raise

@@ -1,0 +1,160 @@
+"""Machines that join a cluster of `dunlin init`, and settings that differ between members."""
+import hashlib
+import json
+import os
+import re
+import unittest
+
+import yaml
+
+from machines import MachinesTest
+from real_cluster import wait_until
+
+FEW_PARTITIONS = "partitions: 16\n"
+
+
+class Files(MachinesTest):
+    def load(self, name):
+        return yaml.safe_load((self.shop / name).read_text())
+
+    def test_a_new_node_gets_all_that_is_not_about_one_node(self):
+        model = {"node": "east", "directory": "/srv/data/east", "cluster": "shop: \"\u00e9\"",
+                 "listen": "0.0.0.0:7000", "advertise": "db1.example:7000",
+                 "listen_metrics": "127.0.0.1:9200", "password_env": "UNSET", "scan": "cluster",
+                 "users": [{"name": "007", "password": "# null", "allow": ["admin"]}],
+                 "store": {"compression": ["none", "zstd"]}, "keyspaces": [{"n": 1}]}
+        (self.shop / "east.yaml").write_text(json.dumps(model, ensure_ascii=False))
+        self.shell("dunlin init west=db2.example --join east.yaml")
+        del model["keyspaces"]
+        self.assertEqual(self.load("west.yaml"), {
+            **model, "node": "west", "directory": "/srv/data/west", "join": ["db1.example:7000"],
+            "listen_peers": "0.0.0.0:8000", "advertise": "db2.example:7000",
+            "advertise_peers": "db2.example:8000"})
+        self.assertEqual(os.stat(self.shop / "west.yaml").st_mode & 0o777, 0o600)
+        self.shell("UNSET=x dunlin serve --check --config west.yaml")
+
+    def test_names_and_ports_go_on_behind_those_of_earlier_nodes(self):
+        self.shell("dunlin init localhost n7=localhost --tls")
+        self.edit(self.shop / "n1.yaml", "ca.pem\n", "ca.pem\n  clients: certificate\n")
+        self.shell("dunlin init localhost --join n1.yaml && dunlin init localhost --join n8.yaml")
+        last = self.load("n9.yaml")
+        self.assertEqual(last["listen"], "localhost:7003")
+        self.assertEqual(last["tls"], {"certificate": "n9.pem", "key": "n9.key",
+                                       "authority": "ca.pem", "clients": "certificate"})
+        self.shell("dunlin serve --check --config n9.yaml")
+
+    def test_a_mistake_is_named_and_writes_nothing(self):
+        self.shell("dunlin init 10.0.0.1 10.0.0.2 --tls && mkdir safe && mv ca.key safe")
+        before = sorted(os.listdir(self.shop))
+        for words, code, cause in [("10.0.0.3 --join n1.yaml", 1, "--authority"),
+                                   ("n2=10.0.0.3 --join n1.yaml", 2, "the same name"),
+                                   ("10.0.0.2:7000 --join n1.yaml", 2, "has that port"),
+                                   ("10.0.0.3 --join 10.0.0.1:7000", 2, "No such file"),
+                                   ("10.0.0.3 --join ca.pem", 2, "ca.pem:1"),
+                                   ("10.0.0.3 --join n1.yaml --tls", 2, "the file says")]:
+            self.assertIn(cause, self.shell(f"dunlin init {words}", code))
+            self.assertEqual(sorted(os.listdir(self.shop)), before)
+        self.shell("cp ca.pem safe && dunlin init 10.0.0.3 --join n1.yaml --authority safe")
+        self.edit(self.shop / "n3.yaml", '"10.0.0.2:7000"', "db2")
+        self.assertRegex(self.shell("dunlin serve --check --config n3.yaml", 2),
+                         r"n3.yaml:\d+: join: 'db2' is not an address")
+
+    def test_a_certificate_that_is_there_already_is_kept(self):
+        self.shell("dunlin init 10.0.0.1 --tls && dunlin certificate node n2 10.0.0.2 db.example")
+        self.shell("rm ca.key && cp n2.pem before && dunlin init 10.0.0.2 --join n1.yaml")
+        self.shell("cmp n2.pem before && dunlin serve --check --config n2.yaml")
+
+
+class Joining(MachinesTest):
+    def test_a_machine_joins_from_its_unit_and_answers_like_the_others(self):
+        self.found(tls=False, settings=FEW_PARTITIONS)
+        with self.application("10.0.0.1") as client:
+            client.ask("MSET", *range(200))
+        self.shell("dunlin init 10.0.0.4 --join n1.yaml")
+        self.install("n4")
+        self.assertIn("Waiting for `dunlin cluster commit`", self.service("n4").status)
+        self.assertNotIn("warning", self.shell("dunlin cluster commit --wait $A"))
+        self.shell("systemctl stop dunlin@n1")
+        self.shell("systemctl restart dunlin@n4")
+        self.assertEqual(self.service("n4").status, "Serving")
+        with self.application("10.0.0.4") as client:
+            wait_until(lambda: client.ask("DBSIZE") == b"100", "n4 counts all keys")
+        self.assertNotIn("warning", self.service("n4").log())
+
+    def test_a_node_that_cannot_enter_the_plan_says_why_and_goes_on_later(self):
+        self.found(tls=False, settings=FEW_PARTITIONS)
+        self.shell("dunlin cluster weight n2 2 --now --wait $A")
+        self.shell("systemctl stop dunlin@n1")
+        self.shell("systemctl stop dunlin@n2")
+        self.shell("dunlin init 10.0.0.4 --join n1.yaml && cp n4.yaml /etc/dunlin/")
+        joiner = self.service("n4")
+        joiner.launch()
+        wait_until(lambda: joiner.hear() and "too few nodes can vote" in joiner.status, "n4 tells")
+        self.shell("systemctl start dunlin@n2")
+        wait_until(lambda: "READY=1" in joiner.hear(), "n4 is planned")
+
+
+class Drift(MachinesTest):
+    def await_warnings(self, command, *expected):
+        def warnings():
+            return re.findall("^warning: (.*differ.*)", self.shell(command, None), re.M)
+
+        wait_until(lambda: warnings() == list(expected), f"{command} says {expected}")
+
+    def test_a_node_with_a_short_file_is_named_before_and_after_it_joins(self):
+        self.found(tls=False, settings=FEW_PARTITIONS, count=2)
+        self.shell("dunlin init 10.0.0.3 --join n1.yaml")
+        self.edit(self.shop / "n3.yaml", "scan: cluster", "limits: {value: 2MiB, memory: 64MiB}")
+        self.edit(self.shop / "n3.yaml", "name: app", "name: shop")
+        self.install("n3")
+        self.await_warnings("dunlin cluster plan $A",
+                            "n3 would differ in users: app on n1; shop on n3",
+                            "n3 would differ in scan: cluster on n1; node on n3",
+                            "n3 would differ in limits.value: 1MiB on n1; 2MiB on n3")
+        self.assertIn("warning: n3 would differ in scan", self.service("n3").log())
+        self.shell("dunlin cluster commit --wait $A")
+        lines = ["members differ in users: app on n1, n2; shop on n3",
+                 "members differ in scan: cluster on n1, n2; node on n3",
+                 "members differ in limits.value: 1MiB on n1, n2; 2MiB on n3"]
+        self.await_warnings("dunlin cluster status $A", *lines)
+        self.assertEqual(json.loads(self.shell("dunlin cluster status --json $A", None))
+                         ["differing_settings"], lines)
+        self.assertIn(lines[1], self.shell("dunlin cluster plan $A"))
+        self.assertEqual(re.findall("^dunlin_member_setting_differs(.*) 1$",
+                                    self.metrics("10.0.0.2"), re.M),
+                         [f'{{member="n3",setting="{name}"}}'
+                          for name in ("users", "scan", "limits.value")])
+
+    def test_secrets_are_compared_as_they_are_in_force_and_never_shown(self):
+        self.found(tls=False, settings=FEW_PARTITIONS, count=2)
+        files = [self.etc / "n1.yaml", self.etc / "n2.yaml"]
+        digest = hashlib.sha256(b"weak").hexdigest()
+        self.edit(files[0], "    keys:", "    second_password: weak\n    keys:")
+        self.edit(files[0], "scan: cluster", "second_peer_secret: next")
+        self.shell("systemctl reload dunlin@n1")
+        self.await_warnings("dunlin cluster status $A",
+                            "members differ in users: app on n1; app (not the same) on n2",
+                            "members differ in peer_secret: two secrets on n1; one secret on n2")
+        with self.application("10.0.0.2") as client:
+            self.assertIn(b"\ndiffering_settings:users,peer_secret\r", client.ask("INFO"))
+        self.edit(files[1], "    keys:", f"    second_password_sha256: {digest}\n    keys:")
+        self.edit(files[1], "\npeer_secret:", "\npeer_secret: next\nsecond_peer_secret:")
+        self.shell("systemctl reload dunlin@n2")
+        self.await_warnings("dunlin cluster status $A")
+
+        self.edit(files[1], "keys:", "kees:")
+        self.shell("systemctl reload dunlin@n2", code=1)
+        wait_until(lambda: "\ndunlin_reload_failed 1" in self.metrics("10.0.0.2"), "n2 tells so")
+
+    def test_quorums_of_files_count_until_the_map_has_them(self):
+        self.found(tls=False, settings=FEW_PARTITIONS, count=2)
+        self.edit(self.etc / "n2.yaml", "r: 2", "r: 1")
+        self.shell("systemctl restart dunlin@n2")
+        self.await_warnings("dunlin cluster status $A",
+                            "members differ in keyspaces[*].r: 2 on n1; 1 on n2")
+        self.shell("dunlin cluster weight n2 2 --now --wait $A")
+        self.await_warnings("dunlin cluster status $A")
+
+
+if __name__ == "__main__":
+    unittest.main()
