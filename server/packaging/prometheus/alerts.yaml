@@ -60,12 +60,14 @@ groups:
           summary: "Keys of keyspace {{ $labels.keyspace }} have no {{ $labels.operation }} quorum"
           runbook_url: file:///usr/share/doc/dunlin/docs/runbook.md#dunlinquorumlost
 
+      # Both sides count commands, also those that were refused before any replica was asked.
       - alert: DunlinRequestsFail
         expr: |
-          (
-            rate(dunlin_reads_failed_total[5m]) + rate(dunlin_writes_failed_total[5m])
-            + rate(dunlin_writes_in_doubt_total[5m])
-          ) / (rate(dunlin_reads_total[5m]) + rate(dunlin_writes_total[5m])) > 0.01
+          sum by (job, instance) (
+            rate(dunlin_command_errors_total{error=~"UNAVAILABLE|INDOUBT|BUSY|FULL|REFUSED"}[5m])
+          ) / sum by (job, instance) (
+            rate(dunlin_command_duration_seconds_count{command!~"ping|info"}[5m])
+          ) > 0.01
         for: 5m
         labels: {severity: critical}
         annotations:
@@ -73,16 +75,19 @@ groups:
             "{{ $value | humanizePercentage }} of the requests to {{ $labels.instance }} fail"
           runbook_url: file:///usr/share/doc/dunlin/docs/runbook.md#dunlinrequestsfail
 
+      # Each command by itself, so that quick reads do not hide slow updates. Left out are those that
+      # take long by design.
       - alert: DunlinRequestsSlow
         expr: |
-          histogram_quantile(0.99, sum by (job, instance, le) (
-            rate(dunlin_command_duration_seconds_bucket{command=~"get|set|del|dget|dset|ddel"}[5m])
-          )) > 0.25
+          histogram_quantile(0.99, rate(dunlin_command_duration_seconds_bucket{
+            command!~"auth|hello|keys|dbsize|flushdb|flushall|save|dbackup|dcheckpoint|dmap|dprobe"
+          }[5m])) > 0.25
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary:
-            "One request in 100 to {{ $labels.instance }} takes {{ $value | humanizeDuration }}"
+          summary: >-
+            One {{ $labels.command }} in 100 at {{ $labels.instance }} takes
+            {{ $value | humanizeDuration }}
           runbook_url: file:///usr/share/doc/dunlin/docs/runbook.md#dunlinrequestsslow
 
       - alert: DunlinClientsWaitForMemory
@@ -185,6 +190,23 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} and another member have different settings"
           runbook_url: file:///usr/share/doc/dunlin/docs/runbook.md#dunlinsettingsdiffer
+
+      # An hour leaves time for a change that goes from node to node.
+      - alert: DunlinSettingsDrift
+        expr: group by (job, setting) (dunlin_member_setting_differs)
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "Members differ in {{ $labels.setting }}"
+          runbook_url: file:///usr/share/doc/dunlin/docs/runbook.md#dunlinsettingsdrift
+
+      - alert: DunlinReloadFailed
+        expr: dunlin_reload_failed == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} could not reload, and has its old settings"
+          runbook_url: file:///usr/share/doc/dunlin/docs/runbook.md#dunlinreloadfailed
 
       - alert: DunlinCertificateExpires
         expr: dunlin_certificate_expiry_seconds < 14 * 86400

@@ -12,7 +12,7 @@ import urllib.request
 
 import yaml
 
-from real_cluster import Cluster, ClusterTest, free_ports, wait_until
+from real_cluster import Cluster, ClusterTest, ReplyError, ask, free_ports, wait_until
 
 ROOT = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../..")
 ALERTS = f"{ROOT}/server/packaging/prometheus/alerts.yaml"
@@ -68,13 +68,38 @@ class Rules(WatchedTest):
             self.assertTrue(used)
             self.assertEqual(used - exported, set(), rule["alert"])
 
+    def test_refused_requests_count_as_failures_and_in_the_total(self):
+        self.watched_cluster(2)
+        self.nodes.kill("n2")
+        wait_until(lambda: self.nodes.info("n1")["members_down"] == "1", "n2 is missed")
+        for words in [("INCR", "a"), ("INCR", "a"), ("INCR", "a" * 5000)]:
+            self.assertRaises(ReplyError, ask, self.nodes.port, *words)
+        lines = fetch(self.metrics["n1"], "/metrics").splitlines()
+        for line in [f"{errors('UNAVAILABLE', 'incr')} 2", f"{errors('REFUSED', 'incr')} 1",
+                     f"{calls('incr')} 3"]:
+            self.assertIn(line, lines)
+
 
 def may_fail(operation):
     return f'dunlin_may_fail{{keyspace="default",operation="{operation}",unit="node"}}'
 
 
-def latency(bound):
-    return f'dunlin_command_duration_seconds_bucket{{command="get",le="{bound}"}}'
+def latency(bound, command="get"):
+    return f'dunlin_command_duration_seconds_bucket{{command="{command}",le="{bound}"}}'
+
+
+def slow(command):
+    """All calls of a command, which are a thousandth of the reads."""
+    return {latency("0.25", command): "0", latency("0.5", command): "0+1",
+            latency("+Inf", command): "0+1"}
+
+
+def calls(command):
+    return f'dunlin_command_duration_seconds_count{{command="{command}"}}'
+
+
+def errors(error, command="get"):
+    return f'dunlin_command_errors_total{{command="{command}",error="{error}"}}'
 
 
 # The series of one node, near their thresholds. "5" stays at 5, and "0+5" rises by 5 each minute.
@@ -82,9 +107,8 @@ HEALTHY = {
     "up": "1", "dunlin_ready": "1", "dunlin_members_down": "0",
     'dunlin_node_info{node="n1"}': "1", 'dunlin_member_up{member="n2"}': "1",
     may_fail("read"): "1", may_fail("write"): "0",
-    "dunlin_reads_total": "0+500", "dunlin_writes_total": "0+500",
-    "dunlin_reads_failed_total": "0+3", "dunlin_writes_failed_total": "0+3",
-    "dunlin_writes_in_doubt_total": "0+3",
+    calls("get"): "0+1000", calls("ping"): "0+9000", **slow("keys"),
+    errors("UNAVAILABLE"): "0+9", errors("NOPERM"): "0+100",
     latency("0.25"): "0+995", latency("0.5"): "0+1000", latency("+Inf"): "0+1000",
     "dunlin_blocked_clients": "0",
     "dunlin_connected_clients": "89", "dunlin_connected_clients_limit": "100",
@@ -95,7 +119,7 @@ HEALTHY = {
     "dunlin_partitions_not_in_sync": "1000-1",
     "dunlin_tombstones": "0", "dunlin_tombstone_gc_age_seconds": "90000",
     "dunlin_expiry_lag_seconds": "1800",
-    "dunlin_clock_wrong": "0", "dunlin_settings_differ": "0",
+    "dunlin_clock_wrong": "0", "dunlin_settings_differ": "0", "dunlin_reload_failed": "0",
     "dunlin_certificate_expiry_seconds": str(15 * 86400), "dunlin_failed_logins_total": "0+5",
 }
 N2_IS_MISSED = {'dunlin_member_up{member="n2"}': "0"}
@@ -107,7 +131,9 @@ CASES = [
     ("DunlinNodeNotReady", {"dunlin_ready": "0"}),
     ("DunlinNoFailureMargin", {"dunlin_members_down": "1"}),
     ("DunlinQuorumLost", {"dunlin_members_down": "2", may_fail("read"): "-1"}),
-    ("DunlinRequestsFail", {"dunlin_writes_in_doubt_total": "0+5"}),
+    ("DunlinRequestsFail", {errors("INDOUBT"): "0+2"}),
+    ("DunlinRequestsFail", {errors("BUSY"): "0+2"}),
+    ("DunlinRequestsSlow", slow("incr")),
     ("DunlinRequestsSlow", {latency("0.25"): "0+980"}),
     ("DunlinClientsWaitForMemory", {"dunlin_blocked_clients": "1"}),
     ("DunlinConnectionsRunOut", {"dunlin_connected_clients": "91"}),
@@ -121,6 +147,8 @@ CASES = [
     ("DunlinExpiredKeysPileUp", {"dunlin_expiry_lag_seconds": "1801"}),
     ("DunlinClockWrong", {"dunlin_clock_wrong": "1"}),
     ("DunlinSettingsDiffer", {"dunlin_settings_differ": "1"}),
+    ("DunlinSettingsDrift", {'dunlin_member_setting_differs{member="n2",setting="scan"}': "1"}),
+    ("DunlinReloadFailed", {"dunlin_reload_failed": "1"}),
     ("DunlinCertificateExpires", {"dunlin_certificate_expiry_seconds": str(13 * 86400)}),
     ("DunlinLoginsFail", {"dunlin_failed_logins_total": "0+7"}),
 ]
