@@ -45,7 +45,7 @@ enum event_kind {
     /* The node is to finish gracefully: it answers with EFFECT_HALT once all is durable. The host
      * accepts no more links. */
     EVENT_STOP,
-    /* config: a valid configuration. The node takes its users, secrets, log level and `compared`. */
+    /* config: a valid one. The node takes its users, secrets, log level and `compared`. */
     EVENT_RELOAD,
     /* link: one that the node has dialled. It is to dial again, once its requests allow that. */
     EVENT_LINK_OUTDATED,

@@ -9,7 +9,7 @@
 /* The zero value is a node without TLS. */
 struct tls_config {
     struct tls_context *context;
-    bool fails_handshakes; /* see tls_rehearsal.h */
+    bool fails_handshakes;        /* see tls_rehearsal.h */
     struct tls_settings settings; /* its names of files live only as long as their source */
 };
 

@@ -67,7 +67,7 @@ static void clean_switch(struct cleaner *cleaner, struct config_event event, str
 }
 
 bool config_takes_list(const char *key) {
-    static const char *const KEYS[] = {"compression", "nodes", "from", "to",
+    static const char *const KEYS[] = {"compression", "nodes", "from",  "to",
                                        "groups",      "files", "kinds", "join"};
     for (size_t i = 0; i < sizeof KEYS / sizeof KEYS[0]; i++) {
         if (strcmp(KEYS[i], key) == 0)

@@ -23,12 +23,18 @@ struct duration peer_greeting_time(const struct node *node) {
     return request.nanoseconds > least.nanoseconds ? request : least;
 }
 
+static void forget_dialled(struct node *node, struct peer *peer) {
+    node->peers->retired_links -= instant_before(peer->retired_at, INSTANT_NEVER);
+    peer->retired_at = INSTANT_NEVER;
+    peer->dialled = NULL;
+    peer->phase = PEER_AWAY;
+}
+
 static void dial(struct node *node, struct peer *peer) {
     CHECK(peer->phase == PEER_AWAY && peer->dialled == NULL);
     peer->dialled = link_dial(node, peer->member, node->members[peer->member].address);
     peer->phase = PEER_DIALLING;
     peer->stops = false;
-    peer->retired_at = INSTANT_NEVER;
     peer->dials++;
     peer->dials_back = false;
     deadlines_set(&node->deadlines, &peer->timer,
@@ -52,8 +58,7 @@ void peer_dial_back(struct node *node, uint32_t member) {
     /* A dial from before the member's machine came up may hang for seconds. */
     if (peer->phase == PEER_DIALLING) {
         link_close(node, peer->dialled);
-        peer->dialled = NULL;
-        peer->phase = PEER_AWAY;
+        forget_dialled(node, peer);
     }
     peer_has_come(node, member);
     peer->dials_back = true;
@@ -90,8 +95,7 @@ bool peers_next_change(struct node *node, struct peer_change *change) {
 /* The dialled link is gone. */
 static void lose(struct node *node, struct peer *peer) {
     bool was_ready = peer->phase == PEER_READY;
-    peer->dialled = NULL;
-    peer->phase = PEER_AWAY;
+    forget_dialled(node, peer);
     if (node->phase == NODE_SERVING)
         dial_later(node, peer);
     note_change(node, peer, was_ready ? PEER_LOST : PEER_NOT_REACHED);
@@ -107,6 +111,15 @@ void peer_drop(struct node *node, uint32_t member) {
         return;
     link_close(node, peer->dialled);
     lose(node, peer);
+}
+
+void peer_retire_link(struct node *node, uint32_t member) {
+    struct peer *peer = node->peers->members[member];
+    if (instant_before(peer->retired_at, INSTANT_NEVER))
+        return;
+    /* Requests of this very instant may have been sent already. */
+    peer->retired_at = instant_after(node->now, (struct duration){1});
+    node->peers->retired_links++;
 }
 
 void peer_dial_again(struct node *node, uint32_t member) {

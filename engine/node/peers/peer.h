@@ -105,6 +105,8 @@ void peer_on_closed(struct node *node, struct node_link *link);
 void peer_give_up(struct node *node, struct node_link *link);
 /* The failure detector gave it up: a link that hangs must not stand in the way of a new one. */
 void peer_drop(struct node *node, uint32_t member);
+/* Requests that begin after this instant do without the dialled link. */
+void peer_retire_link(struct node *node, uint32_t member);
 /* Gives the dialled link up for a new one, without a pause. */
 void peer_dial_again(struct node *node, uint32_t member);
 /* Whether the member answers has changed. A link on which it does not, although it lives, may be

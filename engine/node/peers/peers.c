@@ -6,6 +6,7 @@
 static struct peer *peer_create(uint32_t member) {
     struct peer *peer = memory_allocate_zeroed(1, sizeof *peer);
     peer->member = member;
+    peer->retired_at = INSTANT_NEVER;
     peer->timer = (struct deadline){.kind = TIMER_PEER, .owner = member};
     return peer;
 }

@@ -37,7 +37,7 @@ struct peers {
     struct peer **members; /* by index; the one at self is unused */
     LIST_OF(struct peer_change) changes;
     uint32_t changes_told; /* of these, by peers_next_change() */
-    bool has_retired_links;
+    uint32_t retired_links;
 };
 
 void peers_init(struct node *node);

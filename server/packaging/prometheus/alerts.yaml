@@ -75,8 +75,8 @@ groups:
             "{{ $value | humanizePercentage }} of the requests to {{ $labels.instance }} fail"
           runbook_url: file:///usr/share/doc/dunlin/docs/runbook.md#dunlinrequestsfail
 
-      # Each command by itself, so that quick reads do not hide slow updates. Left out are those that
-      # take long by design.
+      # Each command by itself, so that quick reads do not hide slow updates. Left out are those
+      # that take long by design.
       - alert: DunlinRequestsSlow
         expr: |
           histogram_quantile(0.99, rate(dunlin_command_duration_seconds_bucket{

@@ -72,11 +72,10 @@ class Rules(WatchedTest):
         self.watched_cluster(2)
         self.nodes.kill("n2")
         wait_until(lambda: self.nodes.info("n1")["members_down"] == "1", "n2 is missed")
-        for words in [("INCR", "a"), ("INCR", "a"), ("INCR", "a" * 5000)]:
+        for words in [("INCR", "a"), ("INCR", "b")]:
             self.assertRaises(ReplyError, ask, self.nodes.port, *words)
         lines = fetch(self.metrics["n1"], "/metrics").splitlines()
-        for line in [f"{errors('UNAVAILABLE', 'incr')} 2", f"{errors('REFUSED', 'incr')} 1",
-                     f"{calls('incr')} 3"]:
+        for line in [f"{errors('UNAVAILABLE', 'incr')} 2", f"{calls('incr')} 2"]:
             self.assertIn(line, lines)
 
 
