@@ -24,6 +24,8 @@ static const char HELP[] =
     "                        fails for want of load or time\n"
     "  --seconds S           processor time to spend at most (default 300); with more it also "
     "searches longer\n"
+    "  --repeatable          estimate processor time from events, so that every machine finds the "
+    "same case\n"
     "  --quiet               no progress\n\n"
     "Examples:\n"
     "  dunlin-sim shrink scenarios/hints_alone.yaml --seed 7 -o small.yaml\n"
@@ -34,7 +36,7 @@ static const char HELP[] =
 struct shrink_options {
     uint64_t seed, seconds;
     const char *out, *passes_with;
-    bool quiet;
+    bool quiet, is_repeatable;
 };
 
 static int usage(const char *why) {
@@ -73,6 +75,7 @@ static int shrink_scenario(const struct scenario *scenario, const struct shrink_
     struct shrinking shrinking = {.seed = options->seed,
                                   .passes_with = options->passes_with,
                                   .cpu_seconds_max = options->seconds,
+                                  .is_repeatable = options->is_repeatable,
                                   .tells = !options->quiet && isatty(STDERR_FILENO) != 0};
     struct buffer text = {0};
     bool fails = shrink_begin(&shrinking, scenario);
@@ -101,6 +104,7 @@ int sim_command_shrink(int count, char **arguments) {
                                             {"out", required_argument, NULL, 'o'},
                                             {"passes-with", required_argument, NULL, 'p'},
                                             {"seconds", required_argument, NULL, 't'},
+                                            {"repeatable", no_argument, NULL, 'r'},
                                             {"quiet", no_argument, NULL, 'q'},
                                             {"help", no_argument, NULL, 'h'},
                                             {NULL, 0, NULL, 0}};
@@ -121,6 +125,7 @@ int sim_command_shrink(int count, char **arguments) {
             options.out = optarg;
         if (option == 'p')
             options.passes_with = optarg;
+        options.is_repeatable |= option == 'r';
         options.quiet |= option == 'q';
     }
     if (optind + 1 != count)

@@ -40,9 +40,13 @@ static void tell(const struct shrinking *shrinking) {
 
 /* --- trying ----------------------------------------------------------------------------------- */
 
+/* What a repeatable search assumes, in nanoseconds. */
+enum { COST_OF_TREE = 100000, COST_OF_RUN = 1000000, COST_OF_EVENT = 4000, COST_OF_BYTE = 200 };
+
 void shrink_count_own_time(struct shrinking *shrinking) {
     uint64_t now = cpu_nanoseconds();
-    shrinking->cpu_nanoseconds += now - shrinking->own_cpu_nanoseconds;
+    shrinking->cpu_nanoseconds +=
+        shrinking->is_repeatable ? COST_OF_TREE : now - shrinking->own_cpu_nanoseconds;
     shrinking->own_cpu_nanoseconds = now;
 }
 
@@ -53,6 +57,21 @@ static uint64_t time_for_trial(const struct shrinking *shrinking) {
     return 4 * shrinking->outcome.cpu_nanoseconds + SECOND;
 }
 
+/* A trial whose estimate exceeds its time counts as given up. The clock only ends one that is so
+ * far beyond its time that the estimate would say the same. */
+static void run_repeatably(struct shrinking *shrinking, struct trial trial, struct bytes text,
+                           struct outcome *outcome) {
+    enum { MARGIN = 50 };
+    uint64_t most = trial.cpu_nanoseconds_max;
+    trial.cpu_nanoseconds_max = most < INT64_MAX / MARGIN ? MARGIN * most : 0;
+    trial_run(shrinking->laboratory, &trial, text, outcome);
+    bool was_ended = outcome->cpu_nanoseconds > trial.cpu_nanoseconds_max;
+    outcome->cpu_nanoseconds =
+        COST_OF_RUN + COST_OF_EVENT * outcome->result.events + COST_OF_BYTE * text.size;
+    if (trial.cpu_nanoseconds_max > 0 && (was_ended || outcome->cpu_nanoseconds > most))
+        *outcome = (struct outcome){.is_scenario = true, .cpu_nanoseconds = most};
+}
+
 static void run_text(struct shrinking *shrinking, struct bytes text, uint32_t change,
                      struct outcome *outcome) {
     struct trial trial = {.seed = shrinking->seed + (change > 1 ? change : 0),
@@ -60,7 +79,10 @@ static void run_text(struct shrinking *shrinking, struct bytes text, uint32_t ch
                           .patience = {shrinking->patience},
                           .cpu_nanoseconds_max = time_for_trial(shrinking)};
     uint64_t tenths = shrinking->cpu_nanoseconds / (SECOND / 10);
-    trial_run(shrinking->laboratory, &trial, text, outcome);
+    if (shrinking->is_repeatable)
+        run_repeatably(shrinking, trial, text, outcome);
+    else
+        trial_run(shrinking->laboratory, &trial, text, outcome);
     shrinking->runs++;
     shrinking->cpu_nanoseconds += outcome->cpu_nanoseconds;
     shrink_count_own_time(shrinking);
@@ -119,8 +141,12 @@ static bool others_pass(struct shrinking *shrinking, const struct tree *tree) {
     written = stream != NULL && fclose(stream) == 0 && written;
     buffer_deinit(&text);
     uint32_t seeds = shrink_limit_moves(shrinking) && count_asked(tree) > 0 ? 1 + SHRINK_WORLDS : 1;
-    return written && trial_passes_with(shrinking->passes_with, shrinking->path, shrinking->seed,
-                                        seeds, &shrinking->cpu_nanoseconds);
+    uint64_t cpu = 0;
+    bool passes = written && trial_passes_with(shrinking->passes_with, shrinking->path,
+                                               shrinking->seed, seeds, &cpu);
+    shrinking->cpu_nanoseconds +=
+        shrinking->is_repeatable ? seeds * shrinking->outcome.cpu_nanoseconds : cpu;
+    return passes;
 }
 
 static void add_reach(struct tree *tree, enum figure figure, uint64_t least) {

@@ -45,6 +45,9 @@ struct shrinking {
     uint64_t seed;
     const char *passes_with; /* a build of dunlin-sim that must pass; null: none is asked */
     uint64_t cpu_seconds_max;
+    /* All processor time is estimated from events and bytes, and not measured. So the search is the
+     * same on every machine, however busy, but it misjudges runs whose events are costly. */
+    bool is_repeatable;
     bool tells; /* progress, on stderr */
 
     struct tree *tree;

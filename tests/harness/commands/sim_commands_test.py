@@ -166,7 +166,7 @@ class Commands(unittest.TestCase):
 
     def test_shrink_writes_a_small_case_that_fails_for_the_same_reason(self):
         self.write("bad.yaml", BAD)
-        said = self.run_sim("shrink", "bad.yaml", "--seed", "1", "-o", "small.yaml", "--quiet")
+        said = self.run_sim("shrink", "bad.yaml", "--seed", "1", "-o", "small.yaml", "--repeatable")
         self.assertRegex(said, r"^[0-3] of \d\d operations, 1 of 1 faults")
         self.assertIn("name: small\n", text_of("small.yaml"))
         self.assertIn("restarts of the run is 1", self.run_sim("run", "small.yaml", code=1))
@@ -189,9 +189,9 @@ class Commands(unittest.TestCase):
         ran = map(json.loads, self.run_sim("run", "rare.yaml", "--seeds", "1..1000", "--jsonl",
                                            code=1).splitlines())
         seed = next(run["seed"] for run in ran if run["result"] != "passed" and run["seed"] > 1)
-        self.run_sim("shrink", "rare.yaml", "--seed", str(seed), "-o", "case.yaml", "--quiet")
+        self.run_sim("shrink", "rare.yaml", "--seed", str(seed), "-o", "case.yaml", "--repeatable")
         self.run_sim("run", "case.yaml", code=1)
-        self.run_sim("shrink", "case.yaml", "-o", "again.yaml", "--quiet")
+        self.run_sim("shrink", "case.yaml", "-o", "again.yaml", "--repeatable")
         self.run_sim("run", "again.yaml", code=1)
 
     def test_a_failure_is_certain_when_all_that_leads_to_it_was_replayed(self):

@@ -78,8 +78,8 @@ class Explore(unittest.TestCase):
 
     def test_a_failure_is_left_as_a_smaller_case_with_its_story(self):
         (self.folder / "fails.yaml").write_text(FAILS)
-        text = self.sim("explore fails.yaml --seconds 500 --jobs 1 --fail-fast --out out "
-                        "--shrink-seconds 1", code=1)
+        text = self.sim("explore fails.yaml --runs 100 --jobs 1 --fail-fast --out out "
+                        "--shrink-seconds 300", code=1)
         self.assertRegex(text, r"FAIL  run 1  [\d.]+ s cpu  figures: restarts")
         seen = json.loads((self.folder / "out/findings.jsonl").read_text())
         self.assertEqual((seen["run"], seen["property"], seen["from"]),

@@ -17,8 +17,8 @@ static void shrink_text(struct shrinking *shrinking, const char *text, const cha
     struct scenario *scenario = scenario_load_bytes(bytes_of_text(text), "test.yaml", &problem);
     assert_non_null(scenario);
     uint64_t seconds = passes_with == PASSES_NONE ? 1 : 60; /* that search finds nothing */
-    *shrinking =
-        (struct shrinking){.seed = 1, .cpu_seconds_max = seconds, .passes_with = passes_with};
+    *shrinking = (struct shrinking){
+        .seed = 1, .cpu_seconds_max = seconds, .is_repeatable = true, .passes_with = passes_with};
     assert_true(shrink_begin(shrinking, scenario));
     shrink(shrinking);
     scenario_destroy(scenario);

@@ -33,7 +33,7 @@ static struct scenario *load(const char *text) {
 static void a_failure_shrinks_to_what_it_needs_and_stays_the_same(void **state) {
     (void)state;
     struct scenario *scenario = load(STALE);
-    struct shrinking shrinking = {.seed = 3, .cpu_seconds_max = 60};
+    struct shrinking shrinking = {.seed = 3, .cpu_seconds_max = 60, .is_repeatable = true};
     assert_true(shrink_begin(&shrinking, scenario));
     assert_true(shrinking.before.operations > 100);
     struct reason reason = shrinking.outcome.reason;
@@ -48,13 +48,34 @@ static void a_failure_shrinks_to_what_it_needs_and_stays_the_same(void **state) 
     scenario_destroy(scenario);
 }
 
+/* With a second, the budget ends the search. */
+static void a_repeatable_search_is_the_same_each_time(void **state) {
+    (void)state;
+    struct scenario *scenario = load(STALE);
+    struct buffer texts[2] = {{0}};
+    uint64_t runs[2];
+    for (size_t i = 0; i < 2; i++) {
+        struct shrinking shrinking = {.seed = 3, .cpu_seconds_max = 1, .is_repeatable = true};
+        assert_true(shrink_begin(&shrinking, scenario));
+        shrink(&shrinking);
+        runs[i] = shrinking.runs;
+        tree_write(shrinking.tree, &texts[i]);
+        shrink_end(&shrinking);
+    }
+    assert_int_equal(runs[0], runs[1]);
+    assert_true(bytes_equal(buffer_bytes(&texts[0]), buffer_bytes(&texts[1])));
+    buffer_deinit(&texts[0]);
+    buffer_deinit(&texts[1]);
+    scenario_destroy(scenario);
+}
+
 /* No operation is needed, and a run without any would fail by `activity` when the bug is mended. */
 static void a_case_without_operations_passes_once_its_reason_is_gone(void **state) {
     (void)state;
     struct scenario *scenario = load("name: restarts\nduration: 500ms\nclients: [{rate: 50}]\n"
                                      "faults: [{at: 200ms, for: 100ms, kind: crash, nodes: n1}]\n"
                                      "expect: {figures: [{figure: restarts, at_most: 0}]}\n");
-    struct shrinking shrinking = {.seed = 1, .cpu_seconds_max = 60};
+    struct shrinking shrinking = {.seed = 1, .cpu_seconds_max = 60, .is_repeatable = true};
     assert_true(shrink_begin(&shrinking, scenario));
     shrink(&shrinking);
     assert_int_equal(shrink_size(&shrinking).operations, 0);
@@ -71,7 +92,7 @@ static void a_case_without_operations_passes_once_its_reason_is_gone(void **stat
 static void an_interrupt_leaves_a_case_that_still_fails(void **state) {
     (void)state;
     struct scenario *scenario = load(STALE);
-    struct shrinking shrinking = {.seed = 3, .cpu_seconds_max = 60};
+    struct shrinking shrinking = {.seed = 3, .cpu_seconds_max = 60, .is_repeatable = true};
     assert_true(shrink_begin(&shrinking, scenario));
     trial_obey_interrupts();
     assert_int_equal(raise(SIGINT), 0);
@@ -87,7 +108,7 @@ static void an_interrupt_leaves_a_case_that_still_fails(void **state) {
 static void a_run_that_passes_is_left_alone(void **state) {
     (void)state;
     struct scenario *scenario = load("name: passes\nduration: 1s\nclients: [{rate: 20}]\n");
-    struct shrinking shrinking = {.seed = 1, .cpu_seconds_max = 60};
+    struct shrinking shrinking = {.seed = 1, .cpu_seconds_max = 60, .is_repeatable = true};
     assert_false(shrink_begin(&shrinking, scenario));
     shrink_end(&shrinking);
     scenario_destroy(scenario);
@@ -156,6 +177,7 @@ static void wrong_operations_are_refused_with_their_place(void **state) {
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_failure_shrinks_to_what_it_needs_and_stays_the_same),
+        cmocka_unit_test(a_repeatable_search_is_the_same_each_time),
         cmocka_unit_test(a_case_without_operations_passes_once_its_reason_is_gone),
         cmocka_unit_test(a_run_that_passes_is_left_alone),
         cmocka_unit_test(clients_do_what_is_written_and_nothing_else),
