@@ -80,6 +80,12 @@ static void every_whole_command_runs_and_is_answered(void **state) {
     cluster_stop(&cluster);
 }
 
+/* Each answer takes a turn of the node's loop, so it has then read what other clients had sent. */
+static void await_turns(redisContext *client) {
+    for (unsigned i = 0; i < 3; i++)
+        expect(client, "PONG", "PING");
+}
+
 /* The second write waits for the first, which waits for a paused node. */
 static void no_write_begins_for_a_client_that_closed_after_waiting(void **state) {
     (void)state;
@@ -89,11 +95,10 @@ static void no_write_begins_for_a_client_that_closed_after_waiting(void **state)
     redisContext *client = cluster_connect(&cluster, 0), *other = cluster_connect(&cluster, 0);
     cluster_pause_node(&cluster, 1);
     send_all(client, bytes_of_text("SET key first\r\nSET key second\r\n"));
-    poll(NULL, 0, WAITED_MILLISECONDS);
+    await_turns(other);
+    poll(NULL, 0, WAITED_MILLISECONDS); /* the silence that the test is about */
     assert_int_equal(shutdown(client->fd, SHUT_WR), 0);
-    /* Each answer takes a turn of the node's loop, so it has read the end after these. */
-    for (unsigned i = 0; i < 3; i++)
-        expect(other, "PONG", "PING");
+    await_turns(other);
     cluster_resume_node(&cluster, 1);
     struct buffer replies = read_to_end(client);
     assert_non_null(strstr((const char *)replies.data, "+OK\r\n-BUSY"));

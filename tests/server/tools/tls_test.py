@@ -311,6 +311,7 @@ class Clients(Tls):
         self.await_sync(self.context())
         client = HalfCloser(self.connect(self.ports["n1"][0]), self.context())
         self.processes["n2"].send_signal(signal.SIGSTOP)
+        os.waitpid(self.processes["n2"].pid, os.WUNTRACED)
         self.addCleanup(self.processes["n2"].send_signal, signal.SIGCONT)
         client.session.write(encode("SET", "k", "first") + encode("GET", "k")
                              + encode("SET", "k", "late"))

@@ -235,6 +235,16 @@ static const char *expect_said(const struct test_cluster *cluster, char *const w
     return output;
 }
 
+/* On a busy machine the moves may need several such waits to come to where they are stuck. */
+static const char *await_stuck(const struct test_cluster *cluster, char *time, const char *why) {
+    const char *said = "";
+    for (uint64_t until = 0; strstr(said, why) == NULL && keeps_waiting(&until);)
+        said = expect_said(cluster, (char *[WORDS_MAX]){"commit", "--wait", time}, 3, "");
+    if (strstr(said, why) == NULL)
+        fail_msg("the command does not say '%s':\n%s", why, said);
+    return said;
+}
+
 static void start_with_dead_n4(struct test_cluster *cluster, const char *keyspaces) {
     char settings[256];
     snprintf(settings, sizeof settings,
@@ -256,8 +266,7 @@ static void the_removal_of_a_dead_node_ends_when_it_is_given_up(void **state) {
     start_with_dead_n4(&cluster, "[{name: default, n: 3, r: 1, w: 3}]");
     expect_said(&cluster, (char *[WORDS_MAX]){"remove", "n4"}, 0, why);
     expect_said(&cluster, (char *[WORDS_MAX]){"commit"}, 0, "`dunlin cluster give-up n4 --now`");
-    const char *said =
-        expect_said(&cluster, (char *[WORDS_MAX]){"commit", "--wait", "15s"}, 3, why);
+    const char *said = await_stuck(&cluster, "15s", why);
     assert_null(strstr(said, "go on by themselves"));
     expect_said(&cluster, (char *[WORDS_MAX]){"status"}, 4, why);
     expect_said(&cluster, (char *[WORDS_MAX]){"give-up", "n4", "--now", "--wait", "100s"}, 0, "");
@@ -300,8 +309,7 @@ static void a_plan_tells_that_an_owner_without_its_copy_waits_for_a_dead_leaver(
     expect_said(&cluster, (char *[WORDS_MAX]){"plan"}, 0,
                 "n4, which is down: n3 must compare with it after a start with an empty");
     expect_said(&cluster, (char *[WORDS_MAX]){"commit"}, 0, "committed");
-    expect_said(&cluster, (char *[WORDS_MAX]){"commit", "--wait", "5s"}, 3,
-                "with n4 (which it does not reach) after a start with an empty");
+    await_stuck(&cluster, "5s", "with n4 (which it does not reach) after a start with an empty");
     cluster_stop(&cluster);
 }
 

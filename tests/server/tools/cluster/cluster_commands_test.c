@@ -91,9 +91,9 @@ static void health_waits_until_another_node_may_fail(void **state) {
     await_state(&cluster, 0, HEALTHY, "");
     cluster_end_node(&cluster, 2, SIGKILL);
     write_keys(&cluster, "pear");
+    await_state(&cluster, 0, AT_RISK, " hints\n");
     assert_int_equal(ask(&cluster, 0, "health", "--wait", "1s"), AT_RISK);
     expect_words("No other node may fail");
-    await_state(&cluster, 0, AT_RISK, " hints\n");
     cluster_start_node(&cluster, 2);
     assert_int_equal(ask(&cluster, 2, "health", "--wait", NULL), HEALTHY);
     cluster_end_node(&cluster, 1, SIGKILL);
