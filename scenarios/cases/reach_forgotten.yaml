@@ -1,27 +1,33 @@
 # A write with a context forgets what the blind writes that it supersedes had taken the place of.
 #
-# Made by dunlin-sim shrink from scenarios/two_ways_to_delete.yaml, seed 1. It failed by
-# regular_reads: a read of k11 that began at 0.302669 s gave #1 and missed delete #2, which had
-# been acknowledged at 0.301137 s
+# Made by dunlin-sim shrink from scenarios/two_ways_to_delete.yaml, seed 5. It failed by
+# regular_reads: a read of k4 that began at 0.086600 s gave #1 and missed delete #2, which had
+# been acknowledged at 0.061260 s
 name: reach_forgotten
-duration: 320ms
-cluster: {nodes: 2, keyspace: {n: 2, w: 1, sloppy: false}}
+duration: 87ms
+cluster:
+  nodes: 2
+  keyspace: {n: 2, w: 1, sloppy: false}
+  read_repair: false
+  store: {log_segment: 256KiB}
 clients:
   - {name: plain, count: 1}
   - {name: causal, count: 1}
 operations:
-  - {at: 200ms, client: plain1, node: n2, set: k11}
-  - {at: 300ms, client: plain1, remove: k11}
-  - {at: 300ms, client: causal1, delete: k11}
-  - {at: 300ms, client: causal1, delete: k11}
+  - {at: 20ms, client: plain1, set: k4}
+  - {at: 60ms, client: plain1, node: n2, remove: k4}
+  - {at: 70ms, client: causal1, node: n1, delete: k4}
+  - {at: 86ms, client: causal1, read: k4}
 faults:
-  - {at: 150ms, kind: crash, nodes: n1, for: 10ms}
+  - {at: 20ms, kind: crash, nodes: n2, for: 10ms}
+  - {at: 59ms, kind: crash, nodes: n1, for: 1ms}
 disk:
-  read_latency: {low: 100us}
   write_latency: {low: 50us}
-  sync_latency: {low: 20ms}
   unsynced: lost
+  read_latency: {low: 100us}
+  sync_latency: {low: 1ms}
+network: {link: {latency: {low: 300us}}}
 reaches:
-  - {figure: writes, at_least: 4}
+  - {figure: writes, at_least: 3}
   - {figure: reads, at_least: 2}
-  - {figure: restarts, at_least: 1}
+  - {figure: restarts, at_least: 2}
