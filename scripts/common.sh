@@ -5,11 +5,31 @@ step() { # title
     printf '\n== %s (%d:%02d)\n' "$1" $((SECONDS / 60)) $((SECONDS % 60))
 }
 
+# A number from 1 to N that follows from the hash of the input.
+draw_from_input() { # N
+    local hash
+    hash=$(sha1sum)
+    echo $((16#${hash:0:7} % $1 + 1))
+}
+
+is_in_shard() { # name I/N
+    [ "$(draw_from_input "${2#*/}" <<<"$1")" = "${2%/*}" ]
+}
+
+# Objects are shared between build folders, and between copies of the sources. The depend mode
+# spares a second run of the preprocessor for what is not in the cache.
+use_ccache() { # root of the sources
+    command -v ccache >/dev/null || return 0
+    export CMAKE_C_COMPILER_LAUNCHER=${CMAKE_C_COMPILER_LAUNCHER-ccache}
+    export CCACHE_BASEDIR=$1 CCACHE_NOHASHDIR=1 CCACHE_DEPEND=1
+}
+
 # Builds quietly, and shows the compiler's words only when it fails.
 build() { # preset [target...]
     local preset=$1 log=build/$1.log
     shift
     mkdir -p build
+    use_ccache "$PWD"
     if ! { cmake --preset "$preset" && cmake --build --preset "$preset" ${1:+--target} "$@"; } \
         >"$log" 2>&1; then
         grep -v '^\[[0-9]*/' "$log" | tail -n 40 >&2

@@ -274,6 +274,7 @@ add_test(NAME library/check_exports
                  $<TARGET_FILE:dunlin_shared_library>)
 
 include(install/install_tests.cmake)
+include(checks.cmake)
 
 if(DUNLIN_FUZZ)
     add_subdirectory(fuzz)

@@ -24,7 +24,11 @@ completes() { # the expected word, then the words that are typed
 for program in dunlin dunlin-sim; do
     # shellcheck source=/dev/null
     source "$share/bash-completion/completions/$program"
-    ! command -v zsh >/dev/null || zsh -n "$share/zsh/site-functions/_$program"
+    if command -v zsh >/dev/null; then
+        zsh -n "$share/zsh/site-functions/_$program"
+    else
+        echo "SKIPPED: the completions for zsh (it is not installed)"
+    fi
     page=$(sed 's/\\-/-/g' "$share/man/man1/$program.1")
     for command in $("$program" --help | sed -n '/^[Ee]xamples:/q; s/^  \([a-z-]*\) .*/\1/p'); do
         completes "$command" "$program" "${command:0:2}"

@@ -43,6 +43,8 @@ if [ -z "$sanitizers" ]; then
     if command -v c++ >/dev/null; then
         c++ -std=c++17 -Wall -Werror "$here/example.cpp" $flags -o example_of_cpp
         ./example_of_cpp "$place/of_cpp"
+    else
+        echo "SKIPPED: the library's example in C++ (no compiler is installed)"
     fi
     if command -v python3 >/dev/null; then
         python3 "$here/example.py" "$place/of_python" >"$place/said"

@@ -149,7 +149,7 @@ static void the_raise_names_members_that_are_down_or_old(void **state) {
     struct small_cluster *cluster = create_ready();
     restart_with(cluster, 1, old_program);
     char obstacle[64];
-    snprintf(obstacle, sizeof obstacle, "n1 runs a program that speaks only %u", old_version);
+    (void)snprintf(obstacle, sizeof obstacle, "n1 runs a program that speaks only %u", old_version);
     assert_non_null(strstr(try_raise(cluster, 0), obstacle));
     restart_with(cluster, 1, new_program);
     small_cluster_stop(cluster, 2);

@@ -1,0 +1,39 @@
+# Lint and the sweeps of scripts/test. They only compute, so they start first and at a low priority,
+# and use the processors while other tests wait. Each has a job for every processor, so the sweeps
+# take turns. Their length depends on TEST_SEEDS and on what else runs, hence the long timeout.
+function(add_check name)
+    add_test(NAME checks/${name} COMMAND nice ${ARGN} WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
+    set_tests_properties(checks/${name} PROPERTIES COST 5000 TIMEOUT 86400)
+endfunction()
+
+function(add_sweep name)
+    add_check(${name} scripts/simulate $<TARGET_FILE:dunlin-sim> ${name} ${ARGN})
+    set_tests_properties(checks/${name} PROPERTIES RESOURCE_LOCK sweep)
+endfunction()
+
+add_sweep(cases)
+# Sanitizers would make the other sweeps too slow, and lint needs no second run.
+if(NOT DUNLIN_SANITIZE AND NOT DUNLIN_SANITIZE_THREADS)
+    add_sweep(search 400)
+    add_sweep(drawn 1..200)
+    add_sweep(scenarios 20000 4)
+    add_check(lint scripts/lint)
+    add_check(planted_bugs_apply scripts/check-planted-bugs --apply)
+endif()
+
+# Long sweeps in memory. They are left to the deep tests, and under sanitizers they rotate.
+set_tests_properties(cluster/agreement_chaos_test store/every_bit_test store/store_fault_test
+                     harness/draft_test harness/faults_meet_test harness/likelihood_test
+                     harness/scenario_choices_test harness/shrink_levers_test
+                     harness/written_faults_test reports/tradeoff_test PROPERTIES LABELS long)
+
+# A test that waits for real processes must not start last, when nothing is left to run beside it.
+get_property(names DIRECTORY PROPERTY TESTS)
+list(FILTER names INCLUDE REGEX "^(server|releases|install|docs)/")
+foreach(name ${names})
+    get_test_property(${name} COST cost)
+    if(NOT cost)
+        set_tests_properties(${name} PROPERTIES COST 1500)
+    endif()
+endforeach()
+set_tests_properties(server/cluster_change_test PROPERTIES COST 2000)
