@@ -40,10 +40,11 @@ static bool meets_all_partitions(const struct store_damage *damage) {
            meets_space(damage, ENTRY_DEADLINE);
 }
 
-/* The log's tallies end where the log does, and an empty store has none: there the trees say what
- * is there. */
+/* The log's tallies end where the log does: there the trees say what is there. Without a manifest,
+ * `dunlin store repair` replays logs that tables may already have counted. */
 static bool spoils_trees(const struct store_damage *damage) {
-    return damage->kind == STORE_DAMAGE_BLOCK || damage->kind == STORE_DAMAGE_TABLE;
+    return damage->kind == STORE_DAMAGE_BLOCK || damage->kind == STORE_DAMAGE_TABLE ||
+           damage->kind == STORE_DAMAGE_MANIFEST;
 }
 
 /* --- taking note ------------------------------------------------------------------------------ */
