@@ -229,6 +229,12 @@ add_test(NAME docs/example_client
 set_tests_properties(docs/example_client PROPERTIES LABELS deep)
 add_test(NAME server/join_test
          COMMAND ${run_tools_test} ${tools}/join_test.py $<TARGET_FILE:dunlin>)
+foreach(part Topology Runbook)
+    string(TOLOWER server/${part}_procedures_test name)
+    add_test(NAME ${name}
+             COMMAND ${run_tools_test} ${tools}/runbook_test.py $<TARGET_FILE:dunlin> ${part})
+    set_tests_properties(${name} PROPERTIES LABELS deep COST 2000)
+endforeach()
 add_test(NAME server/log_test COMMAND ${run_tools_test} ${tools}/log_test.py $<TARGET_FILE:dunlin>)
 set_tests_properties(releases/open_directories_test server/backup_test server/identity_test
                      PROPERTIES COST 2000)
