@@ -120,12 +120,13 @@ class Drift(MachinesTest):
         self.assertEqual(json.loads(self.shell("dunlin cluster status --json $A", None))
                          ["differing_settings"], lines)
         self.assertIn(lines[1], self.shell("dunlin cluster plan $A"))
+        wait_until(lambda: "_setting_differs{" in self.metrics("10.0.0.2"), "n2 has heard of it")
         self.assertEqual(re.findall("^dunlin_member_setting_differs(.*) 1$",
                                     self.metrics("10.0.0.2"), re.M),
                          [f'{{member="n3",setting="{name}"}}'
                           for name in ("users", "scan", "limits.value")])
 
-    def test_secrets_are_compared_as_they_are_in_force_and_never_shown(self):
+    def test_secrets_are_compared_as_they_are_in_force(self):
         self.found(tls=False, settings=FEW_PARTITIONS, count=2)
         files = [self.etc / "n1.yaml", self.etc / "n2.yaml"]
         digest = hashlib.sha256(b"weak").hexdigest()
@@ -136,7 +137,8 @@ class Drift(MachinesTest):
                             "members differ in users: app on n1; app (not the same) on n2",
                             "members differ in peer_secret: two secrets on n1; one secret on n2")
         with self.application("10.0.0.2") as client:
-            self.assertIn(b"\ndiffering_settings:users,peer_secret\r", client.ask("INFO"))
+            wait_until(lambda: b"\ndiffering_settings:users,peer_secret\r" in client.ask("INFO"),
+                       "n2 has heard of it")
         self.edit(files[1], "    keys:", f"    second_password_sha256: {digest}\n    keys:")
         self.edit(files[1], "\npeer_secret:", "\npeer_secret: next\nsecond_peer_secret:")
         self.shell("systemctl reload dunlin@n2")
