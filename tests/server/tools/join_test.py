@@ -126,7 +126,7 @@ class Drift(MachinesTest):
                          [f'{{member="n3",setting="{name}"}}'
                           for name in ("users", "scan", "limits.value")])
 
-    def test_secrets_are_compared_as_they_are_in_force(self):
+    def test_secrets_are_compared_as_they_are_in_force_and_never_shown(self):
         self.found(tls=False, settings=FEW_PARTITIONS, count=2)
         files = [self.etc / "n1.yaml", self.etc / "n2.yaml"]
         digest = hashlib.sha256(b"weak").hexdigest()
@@ -139,6 +139,9 @@ class Drift(MachinesTest):
         with self.application("10.0.0.2") as client:
             wait_until(lambda: b"\ndiffering_settings:users,peer_secret\r" in client.ask("INFO"),
                        "n2 has heard of it")
+        said = self.shell("dunlin cluster status --json $A", None) + self.metrics("10.0.0.2")
+        said += self.shell("dunlin cluster plan $A") + self.service("n2").log()
+        self.assertNotRegex(said, r"weak|[0-9a-f]{32}|\\x|\\u00")
         self.edit(files[1], "    keys:", f"    second_password_sha256: {digest}\n    keys:")
         self.edit(files[1], "\npeer_secret:", "\npeer_secret: next\nsecond_peer_secret:")
         self.shell("systemctl reload dunlin@n2")
