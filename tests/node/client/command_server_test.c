@@ -227,7 +227,7 @@ static void info_has_sections(void **state) {
 static void commands_describe_themselves(void **state) {
     (void)state;
     struct transcript client = transcript_open(&USUAL);
-    transcript_says(&client, "COMMAND COUNT\r\n", ":67\r\n");
+    transcript_says(&client, "COMMAND COUNT\r\n", ":68\r\n");
     transcript_says(&client, "COMMAND INFO get nosuch\r\n",
                     "*2\r\n*10\r\n$3\r\nget\r\n:2\r\n*1\r\n+readonly\r\n:1\r\n:1\r\n:1\r\n*1\r\n"
                     "+@read\r\n*0\r\n*0\r\n*0\r\n$-1\r\n");
