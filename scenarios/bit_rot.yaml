@@ -18,5 +18,7 @@ clients:
 faults:
   - {at: 5s..6s, kind: bit_rot, nodes: "pick:1", files: table, bits: 5}
   - {at: 7s..8s, kind: bit_rot, nodes: "pick:1", files: table, bits: 20}
+  # A backup has the nodes scrub their tables.
+  - {at: 7s..10s, kind: backup, nodes: random}
   - {at: 8s..9s, for: 3s, kind: disk, nodes: "pick:1", disk: {bit_rot: 1/20}}
   - {at: 12s..13s, for: 300ms, kind: crash, how: power, nodes: "pick:1"}

@@ -1,8 +1,18 @@
 #include "engine/store/store_pin.h"
 
+#include "engine/base/disk_status.h"
 #include "engine/base/list.h"
 #include "engine/store/log/log.h"
 #include "engine/store/work/work.h"
+
+struct scrub {
+    struct table_file *file; /* null: none is under way */
+    uint32_t position;
+    struct block_handle handle; /* of the block that is being read */
+    bool has_failed_once;
+    struct table_window window;
+    struct buffer index; /* that the window shows */
+};
 
 struct store_pin {
     struct store *store;
@@ -17,12 +27,89 @@ struct store_pin {
     enum disk_status status;
     uint64_t expected; /* bytes of the read */
     struct buffer bytes;
+    struct scrub scrub;
 };
+
+/* --- scrubbing -------------------------------------------------------------------------------- */
+
+/* Asks for the next block that is not known to be lost, or ends the scrub. */
+static void scrub_next(struct store_pin *pin, struct effects *effects) {
+    struct scrub *scrub = &pin->scrub;
+    const struct table *table = scrub->file->table;
+    enum table_answer answer;
+    while ((answer = table_block_at(table, &scrub->window, scrub->position, &scrub->handle)) !=
+           TABLE_NO_BLOCK) {
+        if (!table_file_lacks(scrub->file, scrub->handle.offset)) {
+            effects_read(effects, tickets_draw(&pin->store->tickets, &pin->wait),
+                         table_file_id(scrub->file), scrub->handle.offset, scrub->handle.size);
+            return;
+        }
+        scrub->position = answer == TABLE_HAS_BLOCK ? scrub->position + 1
+                                                    : table_partition_end(table, &scrub->handle);
+    }
+    scrub->file = NULL;
+}
+
+static bool scrub_take(struct store_pin *pin, const struct disk_done *done) {
+    struct scrub *scrub = &pin->scrub;
+    bool is_index = scrub->handle.kind == BLOCK_INDEX;
+    struct buffer *contents = is_index ? &scrub->index : &pin->bytes;
+    if (is_index)
+        scrub->window = (struct table_window){0};
+    buffer_clear(contents);
+    bool is_sound =
+        done->status == DISK_OK && done->bytes.size == scrub->handle.size &&
+        table_block_unpack(scrub->file->table, &scrub->handle, done->bytes, contents) == TABLE_OK;
+    if (is_sound && is_index)
+        table_window_set(&scrub->window, scrub->file->table, &scrub->handle,
+                         buffer_bytes(contents));
+    scrub->position += is_sound && !is_index;
+    buffer_clear(&pin->bytes);
+    return is_sound;
+}
+
+static void on_scrubbed(struct store_pin *pin, const struct disk_done *done,
+                        struct effects *effects) {
+    struct scrub *scrub = &pin->scrub;
+    const struct live *live = pin->store->live;
+    /* Of a table that compaction has replaced since, the store needs nothing. */
+    bool matters = live->phase == STORE_PHASE_SERVING && live->closing == CLOSE_NOT_ASKED &&
+                   version_table(live->version, scrub->file->number) != NULL;
+    if (disk_status_is_refusal(done->status))
+        pin->status = done->status;
+    if (!matters || pin->status != DISK_OK) {
+        scrub->file = NULL;
+        return;
+    }
+    bool is_sound = scrub_take(pin, done);
+    if (!is_sound && scrub->has_failed_once)
+        quarantine_block(pin->store, scrub->file, &scrub->handle, effects);
+    scrub->has_failed_once = !is_sound && !scrub->has_failed_once;
+    scrub_next(pin, effects);
+}
+
+bool store_pin_scrub(struct store_pin *pin, struct file_id file, struct effects *effects) {
+    CHECK(!pin->wait.pending);
+    struct table_file *table = version_table(pin->version, file.number);
+    if (table == NULL || !file_equal(table_file_id(table), file))
+        return false;
+    pin->scrub = (struct scrub){.file = table, .index = pin->scrub.index};
+    pin->status = DISK_OK;
+    buffer_clear(&pin->bytes);
+    scrub_next(pin, effects);
+    return true;
+}
+
+/* --- pinning and reading ---------------------------------------------------------------------- */
 
 static void on_read(struct store *store, struct disk_wait *wait, const struct disk_done *done,
                     struct effects *effects) {
-    (void)store, (void)effects;
+    (void)store;
     struct store_pin *pin = wait->owner;
+    if (pin->scrub.file != NULL) {
+        on_scrubbed(pin, done, effects);
+        return;
+    }
     bool is_short = done->status == DISK_OK && done->bytes.size != pin->expected;
     pin->status = is_short ? DISK_ERROR : done->status;
     if (pin->status == DISK_OK)
@@ -50,6 +137,7 @@ void store_pin_close(struct store_pin *pin) {
     LIST_DEINIT(&pin->files);
     buffer_deinit(&pin->frame);
     buffer_deinit(&pin->bytes);
+    buffer_deinit(&pin->scrub.index);
     memory_release(pin);
 }
 

@@ -36,6 +36,10 @@ struct file_entry store_pin_file(const struct store_pin *pin, uint32_t index);
  * the offset is past its end. */
 MUST_USE bool store_pin_read(struct store_pin *pin, struct file_id file, uint64_t offset,
                              uint64_t size, struct effects *effects);
+/* In place of a read: reads the table's index and data blocks from the disk, whatever is cached,
+ * and quarantines those that fail twice. Its outcome has no bytes. False when the pin has no such
+ * table. */
+MUST_USE bool store_pin_scrub(struct store_pin *pin, struct file_id file, struct effects *effects);
 /* False while the read is under way. The bytes are borrowed until the next read. */
 MUST_USE bool store_pin_outcome(const struct store_pin *pin, enum disk_status *status,
                                 struct bytes *bytes);

@@ -10,7 +10,7 @@ enum { SILENCE_SECONDS = 2 };
 /* Odd, and far above the archivist's own. */
 static const uint64_t FIRST_LINK = ((uint64_t)1 << 30) + 1;
 
-enum job_phase { JOB_IDLE, JOB_ASKED, JOB_MAP, JOB_INFO, JOB_PINNING, JOB_READING };
+enum job_phase { JOB_IDLE, JOB_ASKED, JOB_MAP, JOB_INFO, JOB_PINNING, JOB_READING, JOB_SCRUBBING };
 
 struct pin {
     uint32_t member;
@@ -131,6 +131,25 @@ static bool ask_for_chunk(struct backup_job *job) {
     return true;
 }
 
+/* The tool has a table scrubbed in which it finds damage. This asks it of every table that it has
+ * read to its end, once some disk may have done harm. False when it does not ask. */
+static bool ask_for_scrub(struct backup_job *job) {
+    const struct copied_checkpoint *checkpoint = &job->copy.checkpoints.items[job->at];
+    uint32_t last = checkpoint->contents.count - 1;
+    const struct file_entry *entry = &checkpoint->files.items[last];
+    if (entry->file.kind != FILE_TABLE || checkpoint->contents.items[last].size < entry->size ||
+        (!job->history->data_was_lost && job->history->harmful_disks == 0))
+        return false;
+    char name[FILE_NAME_SIZE];
+    file_name(entry->file, name);
+    buffer_clear(&job->command);
+    text_append(&job->command, "DBACKUP SCRUB ");
+    text_append(&job->command, name);
+    send_command(job);
+    job->phase = JOB_SCRUBBING;
+    return true;
+}
+
 static void read_next(struct backup_job *job) {
     for (; job->at < job->pins.count; job->at++) {
         if (ask_for_chunk(job))
@@ -205,7 +224,7 @@ static bool take_pin(struct backup_job *job, const struct bytes *parts) {
     return is_same;
 }
 
-/* `parts` are the reply's bulk strings. False when the backup cannot go on. */
+/* `parts` are the reply's strings. False when the backup cannot go on. */
 static bool take_reply(struct backup_job *job, const struct bytes *parts) {
     static const char NO_HINTS[] = "\nhints_pending:0\r";
     if (job->phase == JOB_MAP) {
@@ -227,10 +246,14 @@ static bool take_reply(struct backup_job *job, const struct bytes *parts) {
             return false;
         job->at++;
         pin_next(job);
+    } else if (job->phase == JOB_SCRUBBING) {
+        job->phase = JOB_READING;
+        read_next(job);
     } else {
         struct copied_checkpoint *checkpoint = &job->copy.checkpoints.items[job->at];
         buffer_append(&checkpoint->contents.items[checkpoint->contents.count - 1], parts[1]);
-        read_next(job);
+        if (!ask_for_scrub(job))
+            read_next(job);
     }
     return true;
 }
@@ -245,7 +268,7 @@ static void take_bytes(struct backup_job *job, const struct event *event) {
     struct bytes parts[BACKUP_PARTS] = {0};
     uint32_t count = 0;
     while (count < BACKUP_PARTS && reply_next(&reader, &reply) == REPLY_WHOLE) {
-        if (reply.kind == REPLY_BULK)
+        if (reply.kind == REPLY_BULK || reply.kind == REPLY_STATUS)
             parts[count++] = reply.text;
     }
     if (count == 0 || !take_reply(job, parts))

@@ -3,6 +3,7 @@
  *     DBACKUP BEGIN               -> [map, knowledge, list of files]
  *     DBACKUP READ file offset    -> [checksum, bytes] of one chunk
  *     DBACKUP SUM file offset     -> [checksum]
+ *     DBACKUP SCRUB table         -> OK
  *     DBACKUP RENEW               -> OK
  */
 #include "engine/base/hash.h"
@@ -18,6 +19,10 @@ void command_backup(struct session *session, const struct call *call) {
         call->slot->detail = REPLY_PARTS;
     } else if (call->count == 2 && command_word_is(what, "RENEW")) {
         operation.kind = OPERATION_BACKUP_RENEW;
+        call->slot->detail = REPLY_OK;
+    } else if (call->count == 3 && command_word_is(what, "SCRUB")) {
+        operation.kind = OPERATION_BACKUP_SCRUB;
+        operation.key = call->words[2];
         call->slot->detail = REPLY_OK;
     } else if (call->count == 4 && (reads || command_word_is(what, "SUM")) &&
                text_parse_u64(call->words[3], &operation.cursor)) {

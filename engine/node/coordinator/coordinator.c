@@ -271,6 +271,7 @@ void node_submit(struct node *node, const struct operation *operation) {
     case OPERATION_BACKUP_BEGIN:
     case OPERATION_BACKUP_READ:
     case OPERATION_BACKUP_RENEW:
+    case OPERATION_BACKUP_SCRUB:
         node_backup_submit(node, operation);
         return;
     case OPERATION_KINDS:

@@ -155,8 +155,12 @@ static void begin_read(struct node *node, struct node_backup *backup,
     struct file_id file;
     if (operation->key.size > 0 && operation->key.size < sizeof name)
         memcpy(name, operation->key.data, operation->key.size);
-    if (!file_parse(name, &file) ||
-        !store_pin_read(backup->pin, file, operation->cursor, BACKUP_CHUNK_BYTES, node->effects)) {
+    bool has_begun =
+        file_parse(name, &file) && (operation->kind == OPERATION_BACKUP_SCRUB
+                                        ? store_pin_scrub(backup->pin, file, node->effects)
+                                        : store_pin_read(backup->pin, file, operation->cursor,
+                                                         BACKUP_CHUNK_BYTES, node->effects));
+    if (!has_begun) {
         coordinator_fail_operation(node, operation, OPERATION_REFUSED,
                                    "the backup has no such file, or the offset is past its end");
         return;
@@ -196,7 +200,7 @@ void node_backup_submit(struct node *node, const struct operation *operation) {
                                    "this connection has begun no backup, or its lease has expired");
     } else {
         backup->tag = operation->tag;
-        if (operation->kind == OPERATION_BACKUP_READ)
+        if (operation->kind != OPERATION_BACKUP_RENEW)
             begin_read(node, backup, operation);
         else
             answer(node, backup, &(struct operation_result){.status = OPERATION_OK});

@@ -3,6 +3,7 @@
  *     begin    pins the store (store_pin.h); answers with the map, the node's knowledge
  *              (backup_merge.h) and a line "NAME SIZE" for each file
  *     read     one chunk of a file
+ *     scrub    verifies a table that the client found damaged, so that healing begins
  *     renew    does nothing but keep the lease
  *
  * A pin belongs to one connection. It is released when that closes, or has asked nothing for the
