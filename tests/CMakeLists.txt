@@ -193,7 +193,9 @@ add_test(NAME server/node_files_test
 set(run_tools_test /usr/bin/python3 -B)
 set(tools ${CMAKE_CURRENT_SOURCE_DIR}/server/tools)
 add_test(NAME server/backup_test
-         COMMAND ${run_tools_test} ${tools}/backup_test.py $<TARGET_FILE:dunlin>)
+         COMMAND ${run_tools_test} ${tools}/backup_test.py $<TARGET_FILE:dunlin> Backup)
+add_test(NAME server/backup_missing_data_test
+         COMMAND ${run_tools_test} ${tools}/backup_test.py $<TARGET_FILE:dunlin> MissingData)
 add_test(NAME server/secrets_test
          COMMAND ${run_tools_test} ${tools}/secrets_test.py $<TARGET_FILE:dunlin>)
 add_test(NAME server/refusals_test

@@ -15,6 +15,8 @@ struct backup_options {
     uint32_t without_count;
     /* Of a restore of one node. */
     const char *node, *directory;
+    const char *moved_to;
+    bool has_address;
 };
 
 int backup_create(const struct backup_options *options);
@@ -22,5 +24,6 @@ int backup_list(const struct backup_options *options);
 int backup_verify(const struct backup_options *options);
 int backup_restore_cluster(const struct backup_options *options);
 int backup_restore_node(const struct backup_options *options);
+int backup_restore_moved(const struct backup_options *options);
 
 #endif

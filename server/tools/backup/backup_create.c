@@ -147,6 +147,33 @@ static void find_earlier(struct backup_fetch *fetch, const char *directory,
     }
 }
 
+/* The backups that broke off. */
+static struct backup_entries list_partial(const char *directory) {
+    struct backup_entries entries;
+    uint32_t count = 0;
+    bool is_listed = backup_entries_list(&entries, directory);
+    for (uint32_t i = 0; is_listed && i < entries.count; i++) {
+        if (entries.items[i].is_partial)
+            entries.items[count++] = entries.items[i];
+    }
+    entries.count = count;
+    return entries;
+}
+
+static bool has_partial(const char *directory) {
+    struct backup_entries entries = list_partial(directory);
+    bool has = entries.count > 0;
+    LIST_DEINIT(&entries);
+    return has;
+}
+
+static void remove_partial(const char *directory) {
+    struct backup_entries entries = list_partial(directory);
+    for (uint32_t i = 0; i < entries.count; i++)
+        remove_tree(backup_entry_path(directory, entries.items[i]).text);
+    LIST_DEINIT(&entries);
+}
+
 static void describe_cluster(struct backup_index *index, const struct member_links *links) {
     struct buffer ignored = {0};
     index->map = cluster_map_decode(cluster_map_bytes(links->client.map), &ignored);
@@ -168,6 +195,8 @@ static bool fill(struct backup_fetch *fetch, const struct member_links *links) {
     for (uint32_t i = 0; is_filled && i < fetch->pins.count; i++)
         is_filled = backup_fetch_checkpoint(fetch, i);
     transfer_end(&fetch->progress);
+    if (is_filled)
+        fetch->index.lacking = backup_gaps_report(&fetch->gaps, &fetch->index);
     return is_filled && backup_index_write(&fetch->index);
 }
 
@@ -176,16 +205,18 @@ static void report(const struct backup_fetch *fetch, const char *path, bool json
     if (json) {
         (void)fputs("{\"path\":", stdout);
         client_print_json(path, strlen(path));
-        printf(",\"bytes\":%" PRIu64 ",\"copied_bytes\":%" PRIu64 "}\n", bytes,
-               fetch->copied_bytes);
+        printf(",\"bytes\":%" PRIu64 ",\"copied_bytes\":%" PRIu64, bytes, fetch->copied_bytes);
+        client_print_json_figure("lacking_partitions", true, fetch->index.lacking);
+        puts("}");
         return;
     }
-    printf("%s: complete, %s, of which %s copied, in %.1f s\n", path, amount_of_bytes(bytes).text,
+    printf("%s: %s, %s, of which %s copied, in %.1f s\n", path,
+           fetch->index.lacking == 0 ? "complete" : "damaged", amount_of_bytes(bytes).text,
            amount_of_bytes(fetch->copied_bytes).text, transfer_seconds(&fetch->progress));
 }
 
-static bool create_in(const struct backup_options *options, struct backup_fetch *fetch,
-                      const struct member_links *links) {
+static bool create_next(const struct backup_options *options, struct backup_fetch *fetch,
+                        const struct member_links *links) {
     const char *directory = options->path;
     struct backup_entries entries;
     if (!backup_entries_list(&entries, directory))
@@ -201,46 +232,68 @@ static bool create_in(const struct backup_options *options, struct backup_fetch 
         fill(fetch, links) &&
         (rename(fetch->index.path.text, complete.text) == 0 || transfer_say_errno(complete.text)) &&
         backup_sync_path(directory);
-    for (uint32_t i = 0; is_made && i < entries.count; i++) {
-        if (entries.items[i].is_partial)
-            remove_tree(backup_entry_path(directory, entries.items[i]).text);
-    }
     if (is_made)
         report(fetch, complete.text, options->common.json);
     LIST_DEINIT(&entries);
     return is_made;
 }
 
+static int attempt(const struct backup_options *options, const struct member_links *links,
+                   uint64_t began) {
+    struct backup_fetch fetch = {.index = {.began = began}};
+    bool is_made = create_next(options, &fetch, links);
+    int code = !is_made ? EXIT_FAILED : fetch.index.lacking > 0 ? EXIT_INCOMPLETE : EXIT_DONE;
+    for (uint32_t i = 0; i < fetch.pins.count; i++)
+        member_link_close(&fetch.pins.items[i]);
+    LIST_DEINIT(&fetch.pins);
+    LIST_DEINIT(&fetch.earlier);
+    backup_gaps_deinit(&fetch.gaps);
+    backup_index_deinit(&fetch.index);
+    backup_index_deinit(&fetch.previous);
+    return code;
+}
+
+/* What broke off is kept for its tables, but must never take the space that a backup needs. */
+static int create_in(const struct backup_options *options, const struct member_links *links,
+                     uint64_t began) {
+    for (bool may_repeat = has_partial(options->path);; may_repeat = false) {
+        int code = attempt(options, links, began);
+        bool is_full = code == EXIT_FAILED && transfer_has_run_out_of_space();
+        if (code != EXIT_FAILED || is_full)
+            remove_partial(options->path);
+        if (!is_full || !may_repeat)
+            return code;
+        (void)transfer_say("removed the incomplete backups to make room; trying again");
+    }
+}
+
 /* The lock keeps out a second backup, and a node whose directory was given by mistake. */
-static bool lock_and_create(const struct backup_options *options, struct backup_fetch *fetch,
-                            const struct member_links *links) {
+static int lock_and_create(const struct backup_options *options, const struct member_links *links,
+                           uint64_t began) {
     struct store_directory directory;
     struct buffer problem = {0};
     if (!store_directory_open(&directory, options->path, &problem)) {
         (void)transfer_say("%.*s", (int)problem.size, (const char *)problem.data);
         buffer_deinit(&problem);
-        return false;
+        return EXIT_FAILED;
     }
-    bool is_made = create_in(options, fetch, links);
+    int code = create_in(options, links, began);
     store_directory_close(&directory);
-    return is_made;
+    return code;
 }
 
 int backup_create(const struct backup_options *options) {
-    struct backup_fetch fetch = {.index = {.began = (uint64_t)time(NULL)}};
+    uint64_t began = (uint64_t)time(NULL);
     struct member_links links;
-    bool is_made = member_links_open(&links, &options->common.access) &&
-                   (member_links_connect_all(&links) ||
-                    transfer_say("a backup needs every member: start it, or remove it")) &&
-                   lock_and_create(options, &fetch, &links);
-    if (!is_made)
+    int code = EXIT_FAILED;
+    if (member_links_open(&links, &options->common.access) &&
+        (member_links_connect_all(&links) ||
+         transfer_say("a backup needs every member: start it, or remove it")))
+        code = lock_and_create(options, &links, began);
+    if (code == EXIT_FAILED)
         (void)transfer_say("no backup was made");
-    for (uint32_t i = 0; i < fetch.pins.count; i++)
-        member_link_close(&fetch.pins.items[i]);
-    LIST_DEINIT(&fetch.pins);
-    LIST_DEINIT(&fetch.earlier);
-    backup_index_deinit(&fetch.index);
-    backup_index_deinit(&fetch.previous);
+    if (code == EXIT_INCOMPLETE)
+        (void)transfer_say("the backup has all other keys. Keep the earlier backups");
     member_links_close(&links);
-    return is_made ? EXIT_DONE : EXIT_FAILED;
+    return code;
 }

@@ -1,6 +1,7 @@
 #include "server/tools/backup/backup_fetch.h"
 
 #include "engine/data/backup_protocol.h"
+#include "engine/data/entry_key.h"
 #include "server/files/store_directory.h"
 
 #include <fcntl.h>
@@ -95,11 +96,13 @@ static bool copy(const struct job *job) {
 
 /* --- tables that are here already ------------------------------------------------------------- */
 
-/* A node does not read the table again when the same run of it gave the previous backup. */
+/* A node does not read the table again when the same run of it gave the previous backup, unless
+ * that lacks keys: a read may have failed only once. */
 static bool learn_checksum(const struct job *job) {
     const struct backup_checkpoint *before =
         backup_index_checkpoint(&job->fetch->previous, job->checkpoint->folder);
-    bool is_same_run = before != NULL && strcmp(before->run_id, job->checkpoint->run_id) == 0;
+    bool is_same_run = before != NULL && strcmp(before->run_id, job->checkpoint->run_id) == 0 &&
+                       job->fetch->previous.lacking == 0;
     for (uint32_t i = 0; is_same_run && i < before->files.count; i++) {
         if (strcmp(before->files.items[i].name, job->file->name) == 0) {
             job->file->checksum = before->files.items[i].checksum;
@@ -142,6 +145,55 @@ static bool fetch_file(const struct job *job) {
     return reuse == REUSE_DONE || (reuse == REUSE_NONE && copy(job));
 }
 
+/* --- damage ----------------------------------------------------------------------------------- */
+
+/* Release 0.3 cannot scrub. It finds a damaged block of keys when a scan passes through it. */
+static bool scan_gaps(const struct backup_fetch *fetch, struct member_link *link, uint32_t first) {
+    bool is_told = true;
+    for (uint32_t i = first; i < fetch->gaps.count; i++) {
+        struct entry_key from;
+        if (!entry_key_decode(buffer_bytes(&fetch->gaps.items[i].from), &from) ||
+            from.space != ENTRY_DATA)
+            from = (struct entry_key){0};
+        unsigned long long cursor = 1 + ((unsigned)from.partition << 8 | from.leaf);
+        redisReply *reply = member_link_ask(link, "SCAN %llu COUNT 1000 HELD", cursor);
+        is_told = is_told && reply != NULL;
+        freeReplyObject(reply);
+    }
+    return is_told;
+}
+
+/* The gaps from `first` on are those of the survey's last table. */
+static void tell_node(const struct backup_fetch *fetch, struct member_link *link,
+                      const struct backup_survey *survey, uint32_t first) {
+    if (survey->finding == SURVEY_LOST_TABLE) {
+        (void)transfer_say("warning: %s cannot open %s again: restart it, so that it fetches these "
+                           "keys from other replicas",
+                           link->name, survey->name);
+        return;
+    }
+    redisReply *reply = member_link_ask(link, "DBACKUP SCRUB %s", survey->name);
+    bool is_old = reply == NULL && strstr(link->problem.sentence, "unknown subcommand") != NULL;
+    if (reply != NULL || (is_old && scan_gaps(fetch, link, first)))
+        (void)transfer_say("%s was told of the damage in its %s", link->name, survey->name);
+    else
+        (void)transfer_say("warning: %s was not told of the damage in its %s: %s", link->name,
+                           survey->name, link->problem.sentence);
+    freeReplyObject(reply);
+}
+
+static bool verify_blocks(struct backup_fetch *fetch, uint32_t place) {
+    struct backup_survey survey;
+    bool is_usable = backup_survey_open(&survey, &fetch->index, place, &fetch->gaps, NULL);
+    for (uint32_t first = fetch->gaps.count; is_usable && backup_survey_next(&survey);
+         first = fetch->gaps.count) {
+        if (survey.finding != SURVEY_SOUND)
+            tell_node(fetch, &fetch->pins.items[place], &survey, first);
+        is_usable = renew_leases(fetch, NULL);
+    }
+    return backup_survey_close(&survey) && is_usable;
+}
+
 bool backup_fetch_checkpoint(struct backup_fetch *fetch, uint32_t place) {
     struct backup_checkpoint *checkpoint = &fetch->index.checkpoints.items[place];
     struct backup_path folder = backup_path_of(fetch->index.path.text, checkpoint->folder);
@@ -153,6 +205,7 @@ bool backup_fetch_checkpoint(struct backup_fetch *fetch, uint32_t place) {
         if (!is_here && !(renew_leases(fetch, NULL) && fetch_file(&job)))
             return false;
     }
+    bool is_usable = verify_blocks(fetch, place);
     member_link_close(job.link);
-    return backup_sync_path(folder.text);
+    return is_usable && backup_sync_path(folder.text);
 }

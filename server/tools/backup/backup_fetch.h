@@ -7,7 +7,7 @@
 #ifndef DUNLIN_SERVER_BACKUP_FETCH_H
 #define DUNLIN_SERVER_BACKUP_FETCH_H
 
-#include "server/tools/backup/backup_files.h"
+#include "server/tools/backup/backup_survey.h"
 #include "server/tools/backup/member_links.h"
 
 struct backup_fetch {
@@ -19,10 +19,11 @@ struct backup_fetch {
     LIST_OF(struct backup_path) earlier; /* where candidates are looked for */
     struct transfer progress;
     uint64_t copied_bytes;
+    struct backup_gaps gaps;
 };
 
-/* Fetches one checkpoint of the index, fills in its checksums and releases its pin. False after a
- * message. */
+/* Fetches one checkpoint of the index, fills in its checksums, verifies its blocks, tells the node
+ * of damage, and releases the pin. False after a message. */
 MUST_USE bool backup_fetch_checkpoint(struct backup_fetch *fetch, uint32_t place);
 
 #endif

@@ -6,6 +6,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <inttypes.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 enum { WHOLE_BYTES_MAX = 256 << 20 };
@@ -61,21 +62,22 @@ bool backup_sync_path(const char *path) {
            transfer_say_errno(path);
 }
 
-bool backup_check_files(const struct backup_index *index,
-                        const struct backup_checkpoint *checkpoint, struct transfer *progress) {
-    struct backup_path folder = backup_path_of(index->path.text, checkpoint->folder);
-    bool is_sound = true;
-    for (uint32_t i = 0; i < checkpoint->files.count; i++) {
-        const struct backup_file *listed = &checkpoint->files.items[i];
-        struct backup_path path = backup_path_of(folder.text, listed->name);
-        struct backup_file found;
-        if (!backup_measure_file(path.text, &found, progress))
-            is_sound = transfer_say_errno(path.text);
-        else if (found.size != listed->size)
-            is_sound = transfer_say("%s is damaged: it has %" PRIu64 " bytes, not %" PRIu64,
-                                    path.text, found.size, listed->size);
-        else if (found.checksum != listed->checksum)
-            is_sound = transfer_say("%s is damaged: it fails its checksum", path.text);
-    }
-    return is_sound;
+bool backup_check_size(const char *folder, const struct backup_file *listed) {
+    struct backup_path path = backup_path_of(folder, listed->name);
+    struct stat status;
+    if (stat(path.text, &status) != 0)
+        return transfer_say_errno(path.text);
+    return (uint64_t)status.st_size == listed->size ||
+           transfer_say("%s is damaged: it has %" PRIu64 " bytes, not %" PRIu64, path.text,
+                        (uint64_t)status.st_size, listed->size);
+}
+
+bool backup_check_file(const char *folder, const struct backup_file *listed,
+                       struct transfer *progress) {
+    struct backup_path path = backup_path_of(folder, listed->name);
+    struct backup_file found;
+    return backup_check_size(folder, listed) &&
+           (backup_measure_file(path.text, &found, progress) || transfer_say_errno(path.text)) &&
+           (found.checksum == listed->checksum ||
+            transfer_say("%s is damaged: it fails its checksum", path.text));
 }

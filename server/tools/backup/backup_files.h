@@ -25,9 +25,9 @@ MUST_USE bool backup_read_whole(const char *path, struct buffer *to);
 /* A new file, synced. */
 MUST_USE bool backup_write_whole(const char *path, struct bytes bytes);
 MUST_USE bool backup_sync_path(const char *path);
-/* Compares the checkpoint's files with the index, and names each one that differs. */
-MUST_USE bool backup_check_files(const struct backup_index *index,
-                                 const struct backup_checkpoint *checkpoint,
-                                 struct transfer *progress);
+/* Both compare a file with its line in the index. The first does not read it. */
+MUST_USE bool backup_check_size(const char *folder, const struct backup_file *listed);
+MUST_USE bool backup_check_file(const char *folder, const struct backup_file *listed,
+                                struct transfer *progress);
 
 #endif

@@ -47,6 +47,18 @@ const struct backup_checkpoint *backup_index_checkpoint(const struct backup_inde
     return NULL;
 }
 
+const struct backup_checkpoint *backup_index_member(const struct backup_index *index,
+                                                    struct bytes name) {
+    char folder[BACKUP_FOLDER_SIZE];
+    backup_folder_of(name, folder);
+    return backup_index_checkpoint(index, folder);
+}
+
+bool backup_index_has_member(const struct backup_index *index, const char *name) {
+    return cluster_map_find(index->map, hash64(bytes_of_text(name))) != MAP_MEMBER_NONE ||
+           transfer_say("%s has no member '%s'", index->path.text, name);
+}
+
 uint64_t backup_checkpoint_bytes(const struct backup_checkpoint *checkpoint) {
     uint64_t bytes = 0;
     for (uint32_t i = 0; i < checkpoint->files.count; i++)
@@ -139,6 +151,10 @@ bool backup_index_write(const struct backup_index *index) {
                    index->cluster_id[0] != 0 ? index->cluster_id : "none");
     struct buffer text = {0};
     put_line(&text, HEADER, head);
+    if (index->lacking > 0) {
+        (void)snprintf(head, sizeof head, "%" PRIu64, index->lacking);
+        put_line(&text, "lacking ", head);
+    }
     for (uint32_t i = 0; i < index->checkpoints.count; i++)
         put_checkpoint(&text, &index->checkpoints.items[i]);
     put_end(&text, buffer_bytes(&text));
@@ -182,6 +198,8 @@ static bool take_line(struct backup_index *index, char *line, uint64_t *map_dige
         return text_parse_u64(bytes_of_text(words[1]), &index->began);
     if (strcmp(words[0], "keys") == 0)
         return text_parse_u64(bytes_of_text(words[1]), &index->keys);
+    if (strcmp(words[0], "lacking") == 0)
+        return text_parse_u64(bytes_of_text(words[1]), &index->lacking);
     if (strcmp(words[0], "cluster_id") == 0 && strcmp(words[1], "none") != 0)
         return take_name(index->cluster_id, sizeof index->cluster_id, words[1]);
     if (strcmp(words[0], "map") == 0)

@@ -46,7 +46,8 @@ struct backup_index {
     struct backup_path path;
     uint64_t began; /* seconds since 1970 */
     char cluster_id[BACKUP_ID_SIZE];
-    uint64_t keys; /* an estimate */
+    uint64_t keys;    /* an estimate */
+    uint64_t lacking; /* partitions in which some keys had no sound copy */
     struct cluster_map *map;
     LIST_OF(struct backup_checkpoint) checkpoints;
 };
@@ -77,6 +78,10 @@ void backup_index_deinit(struct backup_index *index);
 void backup_folder_of(struct bytes member, char folder[BACKUP_FOLDER_SIZE]);
 const struct backup_checkpoint *backup_index_checkpoint(const struct backup_index *index,
                                                         const char *folder);
+/* The member's last checkpoint; null when it had never started. */
+const struct backup_checkpoint *backup_index_member(const struct backup_index *index,
+                                                    struct bytes name);
+MUST_USE bool backup_index_has_member(const struct backup_index *index, const char *name);
 uint64_t backup_checkpoint_bytes(const struct backup_checkpoint *checkpoint);
 uint64_t backup_index_bytes(const struct backup_index *index);
 

@@ -47,6 +47,23 @@ static void print_row(const char *path, const char *state, const struct backup_i
     putchar('\n');
 }
 
+/* As far as that shows without reading the tables. It names the first fault of each folder. */
+static bool is_whole(const struct backup_index *index) {
+    bool has_all = index->lacking == 0 || transfer_say("%s lacks keys that were damaged on all "
+                                                       "their replicas",
+                                                       index->path.text);
+    for (uint32_t i = 0; i < index->checkpoints.count; i++) {
+        const struct backup_checkpoint *checkpoint = &index->checkpoints.items[i];
+        struct backup_path folder = backup_path_of(index->path.text, checkpoint->folder);
+        uint32_t found = 0;
+        while (found < checkpoint->files.count &&
+               backup_check_size(folder.text, &checkpoint->files.items[found]))
+            found++;
+        has_all = has_all && found == checkpoint->files.count;
+    }
+    return has_all;
+}
+
 int backup_list(const struct backup_options *options) {
     struct backup_entries entries;
     if (!backup_entries_list(&entries, options->path))
@@ -63,7 +80,8 @@ int backup_list(const struct backup_options *options) {
         struct backup_path path = backup_entry_path(options->path, entries.items[i]);
         struct backup_index index = {0};
         bool is_partial = entries.items[i].is_partial;
-        bool is_damaged = !is_partial && !backup_index_read(&index, path.text);
+        bool is_damaged =
+            !is_partial && !(backup_index_read(&index, path.text) && is_whole(&index));
         const char *state = is_partial ? "incomplete" : is_damaged ? "damaged" : "complete";
         if (json && i > 0)
             putchar(',');
@@ -77,7 +95,8 @@ int backup_list(const struct backup_options *options) {
     return is_sound ? EXIT_DONE : EXIT_FAILED;
 }
 
-/* Reads the backup as a restore does. This also finds what was damaged on the node already. */
+/* Reads the backup as a restore does. A file that has changed since fails it even when other
+ * replicas make up for that, because the medium cannot be trusted. */
 static bool count_keys(struct backup_index *index) {
     struct backup_reader *reader = backup_reader_open(index, NULL, 0);
     if (reader == NULL)
@@ -88,9 +107,10 @@ static bool count_keys(struct backup_index *index) {
     while ((step = backup_reader_next(reader, &key)) == BACKUP_KEY)
         transfer_advance(&progress, 1);
     transfer_end(&progress);
+    bool is_sound = backup_reader_has_all_keys(reader) && backup_reader_is_unchanged(reader);
     backup_reader_close(reader);
     index->keys = progress.done;
-    return step == BACKUP_END;
+    return step == BACKUP_END && is_sound;
 }
 
 int backup_verify(const struct backup_options *options) {

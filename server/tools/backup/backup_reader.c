@@ -3,14 +3,17 @@
 #include "engine/data/backup_merge.h"
 #include "engine/data/entry_key.h"
 #include "engine/data/generation.h"
+#include "server/tools/backup/backup_survey.h"
 #include "server/tools/store/store_view.h"
 #include "server/tools/store/subcommand_store.h"
 
 struct source {
+    uint32_t checkpoint;  /* its place in the index */
+    uint64_t last_damage; /* of the store's, that was compared with the gaps */
     struct backup_path path;
     struct stopped_store stopped;
     struct store_view *view;
-    struct timestamp *known; /* by tree; null when its absent keys prove nothing */
+    struct timestamp *known; /* by tree */
 };
 
 /* A checkpoint's data, or its hints for one member. */
@@ -28,6 +31,9 @@ struct backup_reader {
     struct source *sources; /* room for every checkpoint */
     uint32_t source_count;
     LIST_OF(struct stream) streams;
+    struct backup_gaps gaps;
+    bool lacks_keys, has_changed;
+    struct buffer entry_key; /* of the key that is being merged */
     struct backup_merge merge;
     struct bytes values[OBJECT_SIBLINGS_MAX];
     uint64_t deadlines[OBJECT_SIBLINGS_MAX];
@@ -65,13 +71,6 @@ static void add_streams(struct backup_reader *reader, struct source *source) {
 }
 
 static bool read_knowledge(const struct backup_reader *reader, struct source *source) {
-    struct store_damage damage;
-    if (store_next_damage(store_view_store(source->view), 0, &damage)) {
-        (void)transfer_say("warning: %s: the node had keys in quarantine, which only other "
-                           "replicas can supply",
-                           source->path.text);
-        return true;
-    }
     uint32_t trees = MAP_CLASSES_MAX * reader->map->partition_count;
     struct backup_path path = backup_path_of(source->path.text, BACKUP_KNOWLEDGE);
     struct buffer bytes = {0};
@@ -83,13 +82,18 @@ static bool read_knowledge(const struct backup_reader *reader, struct source *so
     return is_read;
 }
 
-static bool open_source(struct backup_reader *reader, struct backup_path path) {
+static bool open_source(struct backup_reader *reader, const struct backup_index *index,
+                        uint32_t place, struct transfer *progress) {
+    struct backup_path path =
+        backup_path_of(index->path.text, index->checkpoints.items[place].folder);
     struct source *source = &reader->sources[reader->source_count];
     struct buffer problem = {0};
-    *source = (struct source){.path = path};
+    if (!backup_survey_all(index, place, &reader->gaps, progress, &reader->has_changed))
+        return false;
+    *source = (struct source){.checkpoint = place, .path = path};
     if (stopped_store_open(&source->stopped, source->path.text, false, &problem)) {
         reader->source_count++;
-        source->view = store_view_open(&source->stopped, &problem);
+        source->view = store_view_salvage(&source->stopped, &problem);
     }
     if (source->view == NULL) {
         (void)transfer_say("%s: %.*s", path.text, (int)problem.size, (const char *)problem.data);
@@ -120,18 +124,27 @@ struct backup_reader *backup_reader_open(const struct backup_index *index,
     struct transfer progress = transfer_begin("checked", TRANSFER_BYTES, backup_index_bytes(index));
     bool is_sound = true;
     for (uint32_t i = 0; i < index->checkpoints.count; i++) {
-        const struct backup_checkpoint *checkpoint = &index->checkpoints.items[i];
-        if (!is_left_out(checkpoint, without, without_count) &&
-            !(backup_check_files(index, checkpoint, &progress) &&
-              open_source(reader, backup_path_of(index->path.text, checkpoint->folder))))
+        if (is_left_out(&index->checkpoints.items[i], without, without_count))
+            backup_gaps_add(&reader->gaps, i, &(struct store_damage){0}, false);
+        else if (!open_source(reader, index, i, &progress))
             is_sound = false;
     }
     transfer_end(&progress);
-    if (is_sound)
+    if (is_sound) {
+        reader->lacks_keys = backup_gaps_report(&reader->gaps, index) > 0;
         return reader;
+    }
     (void)transfer_say("%s is damaged: %s", index->path.text, ADVICE);
     backup_reader_close(reader);
     return NULL;
+}
+
+bool backup_reader_has_all_keys(const struct backup_reader *reader) {
+    return !reader->lacks_keys;
+}
+
+bool backup_reader_is_unchanged(const struct backup_reader *reader) {
+    return !reader->has_changed;
 }
 
 void backup_reader_close(struct backup_reader *reader) {
@@ -147,6 +160,8 @@ void backup_reader_close(struct backup_reader *reader) {
         memory_release(source->known);
     }
     LIST_DEINIT(&reader->streams);
+    backup_gaps_deinit(&reader->gaps);
+    buffer_deinit(&reader->entry_key);
     backup_merge_deinit(&reader->merge);
     memory_release(reader->sources);
     memory_release(reader);
@@ -158,13 +173,27 @@ static bool complain(const struct stream *stream, const char *what) {
     return transfer_say("%s is damaged (%s): %s", stream->source->path.text, what, ADVICE);
 }
 
-static bool advance(struct stream *stream) {
+/* The store passes over what it cannot read. That must not be more than the survey found. */
+static bool has_only_known_damage(const struct backup_reader *reader, struct source *source) {
+    struct store_damage damage;
+    while (store_next_damage(store_view_store(source->view), source->last_damage, &damage)) {
+        if (!backup_gaps_name_file(&reader->gaps, source->checkpoint, damage.file))
+            return false;
+        source->last_damage = damage.id;
+    }
+    return true;
+}
+
+static bool advance(const struct backup_reader *reader, struct stream *stream) {
     struct store_entry entry;
     enum store_status status = store_view_step(stream->source->view, stream->cursor, &entry);
     stream->is_taken = false;
     stream->has_ended = status != STORE_OK;
+    if ((stream->has_ended && status != STORE_ABSENT) ||
+        !has_only_known_damage(reader, stream->source))
+        return complain(stream, "a table cannot be read");
     if (stream->has_ended)
-        return status == STORE_ABSENT || complain(stream, "a table cannot be read");
+        return true;
     if (entry.key.size < stream->prefix_size + PLACE_KEY_AT)
         return complain(stream, "an entry is not a node's");
     buffer_clear(&stream->place);
@@ -179,11 +208,16 @@ static bool merge_copies(struct backup_reader *reader, struct bytes place, struc
     const struct map_contents *map = reader->map;
     uint32_t partition = (uint32_t)(place.data[0] << 8 | place.data[1]) % map->partition_count;
     uint32_t key_class = map_keyspace_of(map->keyspaces, map->keyspace_count, key)->key_class;
+    buffer_clear(&reader->entry_key);
+    buffer_put_u8(&reader->entry_key, ENTRY_DATA);
+    buffer_append(&reader->entry_key, place);
     backup_merge_begin(&reader->merge);
     for (uint32_t i = 0; i < reader->streams.count; i++) {
         struct stream *stream = &reader->streams.items[i];
         struct timestamp known = {0};
-        if (stream->is_data && stream->source->known != NULL)
+        /* In a gap, an absent key proves no delete. */
+        if (stream->is_data && !backup_gaps_cover(&reader->gaps, stream->source->checkpoint,
+                                                  buffer_bytes(&reader->entry_key)))
             known = stream->source->known[key_class * map->partition_count + partition];
         stream->is_taken = !stream->has_ended && bytes_equal(buffer_bytes(&stream->place), place);
         struct bytes copy = stream->is_taken ? buffer_bytes(&stream->value) : (struct bytes){0};
@@ -214,7 +248,7 @@ enum backup_step backup_reader_next(struct backup_reader *reader, struct backup_
         struct bytes least = {0};
         for (uint32_t i = 0; i < reader->streams.count; i++) {
             struct stream *stream = &reader->streams.items[i];
-            if (stream->is_taken && !advance(stream))
+            if (stream->is_taken && !advance(reader, stream))
                 return BACKUP_FAILED;
             struct bytes place = buffer_bytes(&stream->place);
             if (!stream->has_ended && (least.size == 0 || bytes_compare(place, least) < 0))

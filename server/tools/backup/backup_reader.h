@@ -27,11 +27,15 @@ struct backup_key {
 
 enum backup_step { BACKUP_KEY, BACKUP_END, BACKUP_FAILED /* after a message */ };
 
-/* Checks every file against the index first. The checkpoints of the members named in `without` are
- * not used. Null after a message. */
+/* Verifies every file and block first, and names what is damaged: other replicas make up for that.
+ * The checkpoints of the members named in `without` are not used. Null after a message. */
 struct backup_reader *backup_reader_open(const struct backup_index *index,
                                          const char *const *without, uint32_t without_count);
 MUST_USE enum backup_step backup_reader_next(struct backup_reader *reader, struct backup_key *key);
+/* False when some keys have no sound copy. Opening has said where. */
+bool backup_reader_has_all_keys(const struct backup_reader *reader);
+/* Whether all files that are used fit the index. */
+bool backup_reader_is_unchanged(const struct backup_reader *reader);
 void backup_reader_close(struct backup_reader *reader);
 
 #endif

@@ -1,8 +1,9 @@
-/* dunlin backup restore: into a running cluster, or into the directory of one node.
+/* dunlin backup restore, into a running cluster.
  *
  * A cluster is restored by writing the backup's keys into a new one. So that one has an identity,
  * addresses, members and partitions of its own, and nothing ties it to the original.
  */
+#include "engine/base/text.h"
 #include "engine/cluster/cluster_map_change.h"
 #include "engine/cluster/cluster_map_keyspaces.h"
 #include "engine/cluster/cluster_map_text.h"
@@ -12,14 +13,8 @@
 #include "server/tools/backup/key_loader.h"
 #include "server/tools/cluster/change_stage.h"
 #include "server/tools/cluster/change_wait.h"
-#include "server/tools/store/subcommand_store.h"
 
 #include <inttypes.h>
-
-static bool is_member(const struct backup_index *index, const char *name) {
-    return cluster_map_find(index->map, hash64(bytes_of_text(name))) != MAP_MEMBER_NONE ||
-           transfer_say("%s has no member '%s'", index->path.text, name);
-}
 
 /* --- keyspaces -------------------------------------------------------------------------------- */
 
@@ -42,6 +37,22 @@ static struct cluster_map *commit(const struct cluster_map *map, const void *wan
     return cluster_map_contents(map)->staged_count == 0 ? NULL : cluster_map_commit(map, problem);
 }
 
+/* As when the backup is that of a lone node. */
+static void warn_of_fewer_replicas(const struct map_contents *map,
+                                   const struct map_keyspace *saved) {
+    uint32_t count;
+    const struct map_keyspace *keyspaces = map_target_keyspaces(map, &count);
+    const struct map_keyspace *own = map_keyspace_of(keyspaces, count, saved->prefix);
+    if (saved->n >= own->n)
+        return;
+    struct buffer name = {0};
+    text_append_quoted(&name, saved->name, MAP_TEXT_MAX);
+    (void)transfer_say("warning: the backup lowers keyspace %.*s from n = %u to n = %u. Raise it "
+                       "again with `dunlin cluster keyspace`; --keep-keyspaces would have kept it",
+                       (int)name.size, (const char *)name.data, own->n, saved->n);
+    buffer_deinit(&name);
+}
+
 static bool stage_keyspaces(struct change_client *client, const struct map_contents *saved) {
     for (uint32_t i = 0; i < saved->keyspace_count; i++) {
         if (has_keyspace(cluster_map_contents(client->map), &saved->keyspaces[i]))
@@ -50,6 +61,7 @@ static bool stage_keyspaces(struct change_client *client, const struct map_conte
         map_describe_keyspace(&saved->keyspaces[i], &text);
         (void)transfer_say("restoring keyspace %.*s", (int)text.size, (const char *)text.data);
         buffer_deinit(&text);
+        warn_of_fewer_replicas(cluster_map_contents(client->map), &saved->keyspaces[i]);
         if (!change_client_edit(client, stage_keyspace, &saved->keyspaces[i]))
             return false;
     }
@@ -108,6 +120,7 @@ static bool load(struct backup_reader *reader, struct member_links *links,
 static int restore_keys(const struct backup_options *options, const struct backup_index *index,
                         struct backup_reader *reader) {
     struct transfer progress = transfer_begin("restored", TRANSFER_KEYS, index->keys);
+    progress.lacks_keys = !backup_reader_has_all_keys(reader);
     struct member_links links;
     bool is_done =
         member_links_open(&links, &options->common.access) && load(reader, &links, &progress);
@@ -127,7 +140,7 @@ int backup_restore_cluster(const struct backup_options *options) {
     struct backup_index index;
     bool is_ready = backup_index_find(&index, options->path);
     for (uint32_t i = 0; is_ready && i < options->without_count; i++)
-        is_ready = is_member(&index, options->without[i]);
+        is_ready = backup_index_has_member(&index, options->without[i]);
     struct backup_reader *reader = NULL;
     if (is_ready && may_write(options) && key_loader_await_cluster(&options->common.access))
         reader = backup_reader_open(&index, options->without, options->without_count);
@@ -139,27 +152,6 @@ int backup_restore_cluster(const struct backup_options *options) {
             restore_keyspaces(&options->common.access, cluster_map_contents(index.map)))
             code = restore_keys(options, &index, reader);
         backup_reader_close(reader);
-    }
-    backup_index_deinit(&index);
-    return code;
-}
-
-/* --- one node --------------------------------------------------------------------------------- */
-
-/* A member's folder is a checkpoint like any other. */
-int backup_restore_node(const struct backup_options *options) {
-    struct backup_index index;
-    int code = EXIT_FAILED;
-    if (backup_index_find(&index, options->path) && is_member(&index, options->node)) {
-        char folder[BACKUP_FOLDER_SIZE];
-        backup_folder_of(bytes_of_text(options->node), folder);
-        const struct backup_checkpoint *checkpoint = backup_index_checkpoint(&index, folder);
-        if (checkpoint == NULL)
-            (void)transfer_say("%s had never started, so the backup has no data of it",
-                               options->node);
-        else if (backup_check_files(&index, checkpoint, NULL))
-            code = store_restore(backup_path_of(index.path.text, folder).text, options->directory,
-                                 &(struct store_options){0});
     }
     backup_index_deinit(&index);
     return code;

@@ -7,6 +7,7 @@
 #include "engine/node/client/resp.h"
 #include "server/tools/backup/import_sources.h"
 #include "server/tools/cluster/change_plan.h"
+#include "server/tools/cluster/node_answer.h"
 
 #include <inttypes.h>
 
@@ -235,6 +236,76 @@ static bool is_at_rest(struct change_client *client, uint64_t version) {
                                       "again after `dunlin cluster commit --wait`");
 }
 
+/* --- damage ----------------------------------------------------------------------------------- */
+
+/* A member's list passes over keys that its disk has lost, and lacks those that it has yet to
+ * fetch. The lists together are whole if every key has a replica that did neither. */
+struct doubt {
+    uint64_t damages_found;
+    bool is_damaged, is_behind;
+};
+
+static void note_doubt(const struct member_link *link, struct doubt *doubt, bool is_first) {
+    uint64_t found = info_number(link->info, "damages_found");
+    doubt->is_damaged |=
+        info_number(link->info, "damages") > 0 || (!is_first && found != doubt->damages_found);
+    doubt->is_behind |= info_number(link->info, "partitions_not_held") > 0;
+    doubt->damages_found = found;
+}
+
+static bool note_doubts(struct member_links *links, struct doubt *doubts, bool is_first) {
+    for (uint32_t i = 0; !is_first && i < links->count; i++)
+        member_link_close(&links->items[i]); /* for a fresh INFO */
+    if (!member_links_connect_all(links))
+        return false;
+    for (uint32_t i = 0; i < links->count; i++) {
+        if (!links->items[i].is_absent)
+            note_doubt(&links->items[i], &doubts[i], is_first);
+    }
+    return true;
+}
+
+/* A damaged one of the first `n` owners if none of them is beyond doubt, else MAP_MEMBER_NONE. */
+static uint16_t damaged_owner(const struct map_owners *owners, uint32_t n,
+                              const struct doubt *doubts) {
+    uint16_t damaged = MAP_MEMBER_NONE;
+    for (uint32_t i = 0; i < n && i < owners->count; i++) {
+        const struct doubt *doubt = &doubts[owners->members[i]];
+        if (doubt->is_damaged)
+            damaged = owners->members[i];
+        else if (!doubt->is_behind)
+            return MAP_MEMBER_NONE;
+    }
+    return damaged;
+}
+
+static bool has_listed_all(const struct member_links *links, const struct doubt *doubts) {
+    const struct map_contents *map = cluster_map_contents(links->client.map);
+    if (map->member_count != links->count)
+        return transfer_say("keys may be missing: the members have changed. Export again");
+    for (uint32_t k = 0; k < map->keyspace_count; k++) {
+        for (uint32_t i = 0; i < map->partition_count; i++) {
+            uint16_t owner = damaged_owner(&map->partitions[i].owners, map->keyspaces[k].n, doubts);
+            if (owner != MAP_MEMBER_NONE)
+                return transfer_say("keys may be missing: the disk of %s has lost some, and no "
+                                    "other replica is known to be sound. Export again when no "
+                                    "member counts `damages` in INFO",
+                                    links->items[owner].name);
+        }
+    }
+    return true;
+}
+
+static bool export_and_judge(struct export *export) {
+    struct member_links *links = export->links;
+    struct doubt *doubts = memory_allocate_zeroed(links->count, sizeof *doubts);
+    bool is_done =
+        note_doubts(links, doubts, true) && export_all(export) && note_doubts(links, doubts, false);
+    export->progress->lacks_keys = is_done && !has_listed_all(links, doubts);
+    memory_release(doubts);
+    return is_done;
+}
+
 bool export_keys(struct member_links *links, FILE *stream, const char *name,
                  struct transfer *progress) {
     struct export export = {.links = links, .stream = stream, .name = name, .progress = progress};
@@ -242,7 +313,7 @@ bool export_keys(struct member_links *links, FILE *stream, const char *name,
     export.asks_expiry = member_links_have_expiry(links);
     uint64_t version = cluster_map_contents(links->client.map)->version;
     bool is_done = is_at_rest(&links->client, version) && write_echo(&export, EXPORT_BEGINS) &&
-                   export_all(&export) && is_at_rest(&links->client, version);
+                   export_and_judge(&export) && is_at_rest(&links->client, version);
     if (is_done && export.asks_expiry != member_links_have_expiry(links))
         is_done = transfer_say(
             "the cluster was upgraded meanwhile, so an expiry could be missed: export again");

@@ -3,12 +3,13 @@
 #include "server/tools/backup/import_sources.h"
 #include "server/tools/store/subcommand_store.h"
 
+#include <ctype.h>
 #include <fcntl.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <unistd.h>
 
-enum { READ_BYTES = 64 << 10, DETAIL_SIZE = 96, SHOWN_NAME_BYTES = 16 };
+enum { READ_BYTES = 64 << 10, LINE_END_BYTES = 2, DETAIL_SIZE = 96, SHOWN_NAME_BYTES = 16 };
 
 struct reading {
     struct import *import;
@@ -107,29 +108,56 @@ static bool malformed(const struct reading *reading) {
                         reading->name, reading->commands + 1);
 }
 
-static bool take_commands(struct reading *reading, redisReader *reader) {
-    for (;;) {
+/* Editors and `echo` add blank lines, and some a byte order mark. False when no byte is left. */
+static bool skip_blanks(redisReader *reader) {
+    static const char MARK[] = "\xef\xbb\xbf";
+    bool is_between_commands = reader->ridx == -1;
+    while (is_between_commands && reader->pos < reader->len) {
+        struct bytes rest = bytes_of(reader->buf + reader->pos, reader->len - reader->pos);
+        if (bytes_start_with(rest, bytes_of_text(MARK)))
+            reader->pos += strlen(MARK);
+        else if (isspace(rest.data[0]))
+            reader->pos++;
+        else
+            break;
+    }
+    return reader->pos < reader->len;
+}
+
+/* hiredis skips the two bytes after a value unseen. Without this, a value that is longer than its
+ * stated length would be cut, and its line end taken for a blank line. `end` is that of the bytes
+ * that the reader was fed last. */
+static bool has_ended_its_line(const redisReader *reader, const char *end) {
+    return memcmp(end - (reader->len - reader->pos) - LINE_END_BYTES, "\r\n", LINE_END_BYTES) == 0;
+}
+
+static bool take_commands(struct reading *reading, redisReader *reader, const char *end) {
+    while (skip_blanks(reader)) {
         void *command = NULL;
         if (redisReaderGetReply(reader, &command) != REDIS_OK)
             return malformed(reading);
         if (command == NULL)
             return true;
-        bool is_taken = reply_is_strings(command, 1) || malformed(reading);
+        bool is_taken =
+            (reply_is_strings(command, 1) && has_ended_its_line(reader, end)) || malformed(reading);
         reading->commands++;
         is_taken = is_taken && take_command(reading, command);
         freeReplyObject(command);
         if (!is_taken)
             return false;
     }
+    return true;
 }
 
 static bool read_all(struct reading *reading, int descriptor, redisReader *reader) {
-    char bytes[READ_BYTES];
+    char window[LINE_END_BYTES + READ_BYTES] = {0}; /* begins with the end of the last read */
+    char *bytes = window + LINE_END_BYTES;
     ssize_t size;
-    while ((size = read(descriptor, bytes, sizeof bytes)) > 0) {
+    while ((size = read(descriptor, bytes, READ_BYTES)) > 0) {
         CHECK(redisReaderFeed(reader, bytes, (size_t)size) == REDIS_OK);
-        if (!take_commands(reading, reader))
+        if (!take_commands(reading, reader, bytes + size))
             return false;
+        memmove(window, window + size, LINE_END_BYTES);
     }
     if (size < 0)
         return transfer_say_errno(reading->name);

@@ -1,64 +1,14 @@
 /* Import from a running Redis: SCAN, then the type, expiry and length of each key, then GET of
  * those that fit. Of a Redis Cluster, every master is scanned. Nothing is written to Redis. */
-#include "engine/base/list.h"
-#include "server/daemon/address.h"
 #include "server/tools/backup/import_sources.h"
-#include "server/tools/client_tls.h"
-#include "server/tools/cluster/node_answer.h"
+#include "server/tools/backup/redis_servers.h"
 #include "server/tools/store/subcommand_store.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 
-enum { SCAN_COUNT = 500, DETAIL_SIZE = 64, REDIS_CONNECT_SECONDS = 5, REDIS_ANSWER_SECONDS = 120 };
-
-/* Frees the reply. False after a message when there was none. */
-static bool check_reply(struct member_link *redis, redisReply *reply) {
-    freeReplyObject(reply);
-    return reply != NULL || member_link_complain(redis);
-}
-
-static bool begin_tls(struct member_link *redis, const char *host, const struct tls_files *files) {
-    struct setting_problem problem = {0};
-    struct tls_context *context = tls_context_open(files, &problem);
-    bool is_open = context != NULL && client_tls_begin(redis->connection, context, host,
-                                                       REDIS_ANSWER_SECONDS, &problem.why);
-    if (!is_open)
-        (void)transfer_say("TLS with Redis at %s fails: %.*s", redis->address,
-                           (int)problem.why.size, (const char *)problem.why.data);
-    buffer_deinit(&problem.why);
-    tls_context_close(context);
-    return is_open;
-}
-
-/* Not client_open(): the cluster's password and its other settings are not for this server. */
-static bool connect_to(struct member_link *redis, const struct redis_source *source) {
-    char host[ADDRESS_TEXT_SIZE];
-    int port;
-    (void)snprintf(redis->name, sizeof redis->name, "Redis");
-    if (!address_split(redis->address, host, &port))
-        return transfer_say("'%s' is not an address: write HOST:PORT", redis->address);
-    redis->connection =
-        redisConnectWithTimeout(host, port, (struct timeval){.tv_sec = REDIS_CONNECT_SECONDS});
-    CHECK(redis->connection != NULL);
-    if (redis->connection->err != 0)
-        return transfer_say("no Redis answers at %s (%s)", redis->address,
-                            redis->connection->errstr);
-    if (source->tls.authority != NULL && !begin_tls(redis, host, &source->tls))
-        return false;
-    (void)redisSetTimeout(redis->connection, (struct timeval){.tv_sec = REDIS_ANSWER_SECONDS});
-    if (source->password != NULL &&
-        !check_reply(redis,
-                     source->user != NULL
-                         ? member_link_ask(redis, "AUTH %s %s", source->user, source->password)
-                         : member_link_ask(redis, "AUTH %s", source->password)))
-        return false;
-    redis->info = member_link_ask(redis, "INFO");
-    if (redis->info == NULL && strncmp(redis->problem.sentence, "NOAUTH", 6) == 0)
-        return transfer_say("Redis asks for a password: give it with --redis-password");
-    return redis->info != NULL || member_link_complain(redis);
-}
+enum { SCAN_COUNT = 500, DETAIL_SIZE = 64 };
 
 /* --- one page of keys ------------------------------------------------------------------------- */
 
@@ -181,12 +131,13 @@ static bool scan_database(struct import *import, struct member_link *redis, uint
     char cursor[DETAIL_SIZE] = "0", detail[DETAIL_SIZE];
     (void)snprintf(detail, sizeof detail, "database %" PRIu64, database);
     bool is_done =
-        database == 0 ||
-        check_reply(redis, member_link_ask(redis, "SELECT %llu", (unsigned long long)database));
+        database == 0 || redis_check_reply(redis, member_link_ask(redis, "SELECT %llu",
+                                                                  (unsigned long long)database));
     for (bool has_more = true; is_done && has_more; has_more = strcmp(cursor, "0") != 0) {
         redisReply *reply = member_link_ask(redis, "SCAN %s COUNT %d", cursor, SCAN_COUNT);
         if (reply == NULL || !reply_is_scan(reply))
-            return check_reply(redis, reply) && transfer_say("Redis: unexpected reply to SCAN");
+            return redis_check_reply(redis, reply) &&
+                   transfer_say("Redis: unexpected reply to SCAN");
         (void)snprintf(cursor, sizeof cursor, "%s", reply->element[0]->str);
         const redisReply *keys = reply->element[1];
         if (database == import->database)
@@ -217,59 +168,17 @@ static bool import_server(struct import *import, struct member_link *redis) {
     return is_done;
 }
 
-/* A range of CLUSTER SLOTS is [first, last, [host, port, ...], replicas...]. An empty host is that
- * of the node that was asked. */
-static bool master_of(const redisReply *range, const char *asked, struct member_link *master) {
-    const redisReply *node = range->elements >= 3 ? range->element[2] : NULL;
-    char host[ADDRESS_TEXT_SIZE];
-    int port;
-    if (node == NULL || node->elements < 2 || !address_split(asked, host, &port))
-        return transfer_say("Redis: unexpected reply to CLUSTER SLOTS");
-    const char *name = node->element[0]->len > 0 ? node->element[0]->str : host;
-    *master = (struct member_link){0};
-    int size = snprintf(master->address, sizeof master->address,
-                        strchr(name, ':') != NULL ? "[%s]:%lld" : "%s:%lld", name,
-                        node->element[1]->integer);
-    return size < (int)sizeof master->address || transfer_say("Redis: %s is too long", name);
-}
-
-static bool import_cluster(struct import *import, struct member_link *seed,
-                           const struct redis_source *source) {
-    redisReply *ranges = member_link_ask(seed, "CLUSTER SLOTS");
-    if (ranges == NULL)
-        return member_link_complain(seed);
-    LIST_OF(struct member_link) done = {0};
-    bool is_done = ranges->elements > 0 || transfer_say("Redis: the cluster has no slots");
-    for (size_t i = 0; is_done && i < ranges->elements; i++) {
-        struct member_link master;
-        is_done = master_of(ranges->element[i], seed->address, &master);
-        bool is_new = is_done;
-        for (uint32_t j = 0; is_new && j < done.count; j++)
-            is_new = strcmp(done.items[j].address, master.address) != 0;
-        if (!is_new)
-            continue;
-        is_done = connect_to(&master, source) && import_server(import, &master);
-        member_link_close(&master);
-        *LIST_ADD(&done) = master;
-    }
-    LIST_DEINIT(&done);
-    freeReplyObject(ranges);
-    return is_done;
-}
-
+/* Every server is looked at before the first scan and after the last. A key that moves from one
+ * that is yet to be scanned to one that has been would be missed. */
 bool import_from_redis(struct import *import, const struct redis_source *source) {
-    struct member_link redis = {0};
-    char server[DETAIL_SIZE] = "";
-    (void)snprintf(redis.address, sizeof redis.address, "%s", source->address);
-    bool is_done = connect_to(&redis, source);
-    if (is_done && info_text(redis.info, "server_name", server, sizeof server) &&
-        strcmp(server, "dunlin") == 0)
-        is_done =
-            transfer_say("%s is a Dunlin node: use `dunlin export`, or a backup", source->address);
-    if (is_done)
-        is_done = info_number(redis.info, "cluster_enabled") == 1
-                      ? import_cluster(import, &redis, source)
-                      : import_server(import, &redis);
-    member_link_close(&redis);
+    struct redis_servers servers = {0};
+    bool is_done = redis_servers_find(&servers, source);
+    for (uint32_t i = 0; is_done && i < servers.count; i++) {
+        struct member_link *redis = &servers.items[i].link;
+        is_done = redis_connect(redis, source) && import_server(import, redis);
+        member_link_close(redis);
+    }
+    is_done = is_done && redis_servers_are_unchanged(&servers, source);
+    LIST_DEINIT(&servers);
     return is_done;
 }

@@ -7,7 +7,7 @@
 
 enum { BATCH_COMMANDS = 1024, BATCH_BYTES = 2 << 20, REDIAL_MILLISECONDS = 5000 };
 
-enum write_state { WRITE_DUE, WRITE_DONE, WRITE_REFUSED };
+enum write_state { WRITE_DUE, WRITE_DONE, WRITE_REFUSED, WRITE_NEEDLESS };
 
 /* All commands of one key. They begin with a SET, so they can be repeated as a whole. */
 struct write {
@@ -127,6 +127,7 @@ static enum write_state receive(struct key_loader *loader, const struct write *w
     for (uint32_t i = 0; i < write->commands; i++) {
         redisReply *reply = member_link_receive(link);
         if (reply != NULL) {
+            state = reply->type == REDIS_REPLY_NIL && write->commands == 1 ? WRITE_NEEDLESS : state;
             freeReplyObject(reply);
         } else if (strncmp(link->problem.sentence, "REFUSED ", 8) == 0) {
             refusal = link->problem;
@@ -211,8 +212,8 @@ static bool can_store(const struct key_loader *loader, const uint64_t *deadlines
     return any == 0 || member_links_have_expiry(loader->links);
 }
 
-bool key_loader_put(struct key_loader *loader, struct bytes key, const struct bytes *values,
-                    const uint64_t *deadlines, uint32_t count) {
+static bool put(struct key_loader *loader, struct bytes key, const struct bytes *values,
+                const uint64_t *deadlines, uint32_t count, bool if_absent) {
     if (!can_store(loader, deadlines, count)) {
         transfer_name_key(loader->progress, NAMED_EXPIRES, key,
                           "the cluster needs `dunlin cluster upgrade` for that");
@@ -221,7 +222,8 @@ bool key_loader_put(struct key_loader *loader, struct bytes key, const struct by
     struct batch *batch = &loader->filling;
     struct write write = {.from = batch->text.size, .key_size = key.size, .commands = count};
     for (uint32_t i = 0; i < count; i++) {
-        resp_put_array(&batch->text, (i == 0 ? 3u : 4u) + (deadlines[i] != 0 ? 2u : 0u));
+        resp_put_array(&batch->text,
+                       (i == 0 ? 3u : 4u) + (deadlines[i] != 0 ? 2u : 0u) + if_absent);
         resp_put_text(&batch->text, i == 0 ? "SET" : "DSET");
         resp_put_bulk(&batch->text, key);
         write.key_from = batch->text.size - key.size - 2;
@@ -230,12 +232,35 @@ bool key_loader_put(struct key_loader *loader, struct bytes key, const struct by
         resp_put_bulk(&batch->text, values[i]);
         if (deadlines[i] != 0)
             transfer_put_deadline(&batch->text, deadlines[i]);
+        if (if_absent)
+            resp_put_text(&batch->text, "NX");
     }
     write.size = batch->text.size - write.from;
     *LIST_ADD(&batch->writes) = write;
     batch->commands += count;
     return (batch->commands < BATCH_COMMANDS && batch->text.size < BATCH_BYTES) ||
            swap_batches(loader);
+}
+
+bool key_loader_put(struct key_loader *loader, struct bytes key, const struct bytes *values,
+                    const uint64_t *deadlines, uint32_t count) {
+    return put(loader, key, values, deadlines, count, false);
+}
+
+bool key_loader_add(struct key_loader *loader, struct bytes key, const struct bytes *values,
+                    const uint64_t *deadlines, uint32_t count) {
+    if (count == 1 && member_links_have_expiry(loader->links))
+        return put(loader, key, values, deadlines, 1, true);
+    /* Siblings have no conditional write, and nothing has in an older cluster. */
+    if (!swap_batches(loader) || !complete_batch(loader))
+        return false;
+    struct member_link *link = &loader->links->items[route(loader->links, key)];
+    redisReply *exists = member_link_ask(link, "EXISTS %b", key.data, key.size);
+    bool is_done = exists == NULL
+                       ? member_link_complain(link)
+                       : exists->integer > 0 || put(loader, key, values, deadlines, count, false);
+    freeReplyObject(exists);
+    return is_done;
 }
 
 bool key_loader_finish(struct key_loader *loader) {

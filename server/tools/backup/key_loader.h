@@ -27,6 +27,9 @@ struct key_loader *key_loader_open(struct member_links *links, struct transfer *
  * on. */
 MUST_USE bool key_loader_put(struct key_loader *loader, struct bytes key,
                              const struct bytes *values, const uint64_t *deadlines, uint32_t count);
+/* The same, but a key that exists is left alone, and not counted. */
+MUST_USE bool key_loader_add(struct key_loader *loader, struct bytes key,
+                             const struct bytes *values, const uint64_t *deadlines, uint32_t count);
 /* Waits for all writes, then has every reachable member sync its log. */
 MUST_USE bool key_loader_finish(struct key_loader *loader);
 void key_loader_close(struct key_loader *loader);

@@ -11,14 +11,16 @@ static const char USAGE[] =
     "       dunlin backup list DIR [--json]\n"
     "       dunlin backup verify BACKUP [--json]\n"
     "       dunlin backup restore BACKUP --address HOST:PORT [OPTIONS]\n"
-    "       dunlin backup restore BACKUP --node NAME --dir DIRECTORY\n"
+    "       dunlin backup restore BACKUP --node NAME --dir DIRECTORY [--address HOST:PORT]\n"
+    "       dunlin backup restore BACKUP --moved-to NAME --address HOST:PORT\n"
     "\n"
     "  create    saves a serving cluster as DIR/backup-00000N, with every write and delete that\n"
     "            was acknowledged before. Tables of the previous backup are linked, not copied\n"
     "  list      the backups in DIR\n"
     "  verify    checks every file, and reads every key as a restore would\n"
     "  restore   writes keyspaces and keys into a running, empty cluster of any size; with\n"
-    "            --node, makes the data directory of one member of the original cluster instead\n"
+    "            --node, makes the data directory of one member of the original cluster instead,\n"
+    "            and asks at --address whether keys with one replica have moved to it since\n"
     "\n"
     "BACKUP is DIR/backup-00000N, or DIR for the newest complete backup in it.\n"
     "\n"
@@ -30,8 +32,9 @@ static const char USAGE[] =
     "them\n"
     "  --keep-keyspaces     restore the keys only, and leave the cluster's keyspaces as they are\n"
     "  --without NAME       restore without this member's files, when they are damaged\n"
+    "  --moved-to NAME      restore only absent keys whose one replica has moved to this member\n"
     "\n"
-    "exit code: 0 done, 1 failed, 2 wrong usage, 3 restored, but the cluster refused some keys\n"
+    "exit code: 0 done, 1 failed, 2 wrong usage, 3 done, but some keys are missing\n"
     "\n"
     "examples:\n"
     "  dunlin backup create /backups/shop --address 10.0.0.1:7000\n"
@@ -44,6 +47,7 @@ enum {
     OPTION_WITHOUT,
     OPTION_NODE,
     OPTION_DIRECTORY,
+    OPTION_MOVED_TO,
 };
 
 static const struct option OPTIONS[] = {
@@ -53,6 +57,7 @@ static const struct option OPTIONS[] = {
     {"without", required_argument, NULL, OPTION_WITHOUT},
     {"node", required_argument, NULL, OPTION_NODE},
     {"dir", required_argument, NULL, OPTION_DIRECTORY},
+    {"moved-to", required_argument, NULL, OPTION_MOVED_TO},
     {NULL, 0, NULL, 0},
 };
 
@@ -72,26 +77,32 @@ static bool take_option(struct backup_options *options, int option, int argc, ch
         options->node = optarg;
     else if (option == OPTION_DIRECTORY)
         options->directory = optarg;
+    else if (option == OPTION_MOVED_TO)
+        options->moved_to = optarg;
     else
         return option != OPTION_WAIT && cluster_options_take(&options->common, option, argc, argv);
     return true;
 }
 
 static int run(const char *verb, struct backup_options *options) {
-    bool has_address = options->common.access.count > 0;
+    options->has_address = options->common.access.count > 0;
     bool of_cluster = options->overwrites || options->keeps_keyspaces || options->without_count > 0;
     bool of_node = options->node != NULL || options->directory != NULL;
     cluster_options_settle(&options->common);
     if (strcmp(verb, "restore") == 0) {
         if (options->common.json)
             return misuse("restore has no --json");
-        if (has_address && !of_node)
+        if (options->moved_to != NULL)
+            return options->has_address && !of_cluster && !of_node
+                       ? backup_restore_moved(options)
+                       : misuse("--moved-to goes with --address, and no other option of restore");
+        if (options->has_address && !of_node)
             return backup_restore_cluster(options);
-        if (options->node != NULL && options->directory != NULL && !of_cluster && !has_address)
+        if (options->node != NULL && options->directory != NULL && !of_cluster)
             return backup_restore_node(options);
         return misuse("restore needs either --address of the new cluster, or --node and --dir");
     }
-    if (of_cluster || of_node)
+    if (of_cluster || of_node || options->moved_to != NULL)
         return misuse("only restore takes these options");
     if (strcmp(verb, "create") == 0)
         return backup_create(options);

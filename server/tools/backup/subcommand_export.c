@@ -1,14 +1,11 @@
 /* dunlin export: all keys of a running cluster, into a file or a pipe. */
 #include "server/subcommand.h"
-#include "server/tools/backup/backup_index.h"
+#include "server/tools/backup/export_file.h"
 #include "server/tools/backup/export_keys.h"
 #include "server/tools/cluster/cluster_options.h"
 
-#include <fcntl.h>
 #include <getopt.h>
 #include <inttypes.h>
-#include <sys/stat.h>
-#include <unistd.h>
 
 static const char USAGE[] =
     "usage: dunlin export FILE [OPTIONS]\n"
@@ -22,7 +19,8 @@ static const char USAGE[] =
     "  --address HOST:PORT  a node's client port (default 127.0.0.1:7000); repeat it for members\n"
     "                       that cannot be reached at the address in the cluster "
     "map\n" CONNECT_USAGE "\n"
-    "exit code: 0 done, 1 failed, 2 wrong usage, 3 done, but siblings were left out\n"
+    "exit code: 0 done, 1 failed, 2 wrong usage, 3 done, but siblings or damaged keys were left "
+    "out\n"
     "\n"
     "examples:\n"
     "  dunlin export keys.resp --address 10.0.0.1:7000\n"
@@ -36,25 +34,10 @@ static bool to_stream(struct member_links *links, FILE *stream, const char *name
            (fflush(stream) == 0 || transfer_say_errno(name));
 }
 
-/* A regular file is replaced only by a complete export. A pipe or a device is written as it is. */
 static bool to_path(struct member_links *links, const char *path, struct transfer *progress) {
-    struct stat status;
-    bool is_direct = lstat(path, &status) == 0 && !S_ISREG(status.st_mode);
-    char written[PATH_MAX + sizeof BACKUP_PARTIAL];
-    (void)snprintf(written, sizeof written, "%s%s", path, is_direct ? "" : BACKUP_PARTIAL);
-    int descriptor = open(written, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0640);
-    FILE *stream = descriptor < 0 ? NULL : fdopen(descriptor, "wb");
-    if (stream == NULL)
-        return transfer_say_errno(path);
-    bool is_done = to_stream(links, stream, path, progress) &&
-                   (is_direct || fsync(descriptor) == 0 || transfer_say_errno(path));
-    if (fclose(stream) != 0 && is_done)
-        is_done = transfer_say_errno(path);
-    if (is_done && !is_direct && rename(written, path) != 0)
-        is_done = transfer_say_errno(path);
-    if (!is_done && !is_direct)
-        (void)unlink(written);
-    return is_done;
+    struct export_file file;
+    return export_file_open(&file, path) &&
+           export_file_close(&file, to_stream(links, file.stream, path, progress));
 }
 
 static int run(const struct cluster_access *access, const char *path) {

@@ -40,7 +40,16 @@ bool transfer_say(const char *format, ...) {
     return false;
 }
 
+static bool has_run_out_of_space;
+
+bool transfer_has_run_out_of_space(void) {
+    bool has = has_run_out_of_space;
+    has_run_out_of_space = false;
+    return has;
+}
+
 bool transfer_say_errno(const char *path) {
+    has_run_out_of_space = has_run_out_of_space || errno == ENOSPC || errno == EDQUOT;
     return transfer_say("%s: %s", path, strerror(errno));
 }
 
@@ -108,7 +117,7 @@ int transfer_exit_code(const struct transfer *transfer, bool is_done) {
         if (transfer->named[kind] > 0 && kind != NAMED_EXPIRY_DROPPED) /* that was asked for */
             return EXIT_INCOMPLETE;
     }
-    return EXIT_DONE;
+    return transfer->lacks_keys ? EXIT_INCOMPLETE : EXIT_DONE;
 }
 
 void transfer_put_deadline(struct buffer *to, uint64_t deadline) {

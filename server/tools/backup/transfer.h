@@ -36,12 +36,15 @@ struct transfer {
     uint64_t began, shown; /* milliseconds */
     bool line_is_open;
     uint64_t named[NAMED_KIND_COUNT];
+    bool lacks_keys; /* that cannot be named, because they cannot be read */
 };
 
 /* Prints "dunlin: ..." on a line of its own. Returns false, for `return transfer_say(...)`. */
 bool transfer_say(const char *format, ...) __attribute__((format(printf, 1, 2)));
 /* The same with "PATH: " and the text of errno. */
 bool transfer_say_errno(const char *path);
+/* Whether that has told of a full disk or quota since the last call. */
+bool transfer_has_run_out_of_space(void);
 
 struct transfer transfer_begin(const char *verb, enum transfer_unit unit, uint64_t total);
 void transfer_advance(struct transfer *transfer, uint64_t amount);

@@ -4,6 +4,7 @@
 #include "engine/data/entry_key.h"
 #include "engine/data/node_record.h"
 #include "engine/data/object.h"
+#include "engine/store/live/quarantine.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -26,6 +27,7 @@ struct store_view {
     size_t count, capacity;
     struct buffer from;
     bool began;
+    bool passes_new_damage;
 };
 
 static void take_effects(struct store_view *view) {
@@ -91,13 +93,15 @@ static bool knows_of_damage(const struct stopped_store *stopped) {
     return knows;
 }
 
-struct store_view *store_view_open(const struct stopped_store *stopped, struct buffer *problem) {
+static struct store_view *open_view(const struct stopped_store *stopped, bool passes_new_damage,
+                                    struct buffer *problem) {
     struct store_view *view = calloc(1, sizeof *view);
     CHECK(view != NULL);
     struct store_config config = store_config_default();
     config.tally_count = VIEW_TALLIES;
     config.cache_bytes = VIEW_CACHE_BYTES;
-    config.salvages = knows_of_damage(stopped);
+    config.salvages = passes_new_damage || knows_of_damage(stopped);
+    view->passes_new_damage = passes_new_damage;
     view->stopped = stopped;
     view->store = store_create(&config);
     store_start(view->store, (struct instant){0}, &view->effects);
@@ -109,6 +113,14 @@ struct store_view *store_view_open(const struct stopped_store *stopped, struct b
     buffer_append(problem, store_failure(view->store));
     store_view_close(view);
     return NULL;
+}
+
+struct store_view *store_view_open(const struct stopped_store *stopped, struct buffer *problem) {
+    return open_view(stopped, false, problem);
+}
+
+struct store_view *store_view_salvage(const struct stopped_store *stopped, struct buffer *problem) {
+    return open_view(stopped, true, problem);
 }
 
 void store_view_close(struct store_view *view) {
@@ -129,6 +141,9 @@ void store_view_rewind(struct store_view *view) {
 /* False when nothing is left that could end the wait. */
 static bool wait_for_block(struct store_view *view) {
     uint64_t waiter;
+    /* A cursor waits until the manifest has the damage. store_pump() would also compact. */
+    if (view->passes_new_damage)
+        quarantine_pump(view->store, &view->effects);
     take_effects(view);
     if (!step(view) && !store_next_ready(view->store, &waiter))
         return false;

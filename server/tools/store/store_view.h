@@ -20,6 +20,8 @@ struct store_view;
 
 /* Null with a sentence. */
 struct store_view *store_view_open(const struct stopped_store *stopped, struct buffer *problem);
+/* The same, but it passes over all that cannot be read. store_next_damage() lists that. */
+struct store_view *store_view_salvage(const struct stopped_store *stopped, struct buffer *problem);
 /* Null is allowed. */
 void store_view_close(struct store_view *view);
 /* The next live entry with this prefix, borrowed until the next call; STORE_ABSENT at the end. */

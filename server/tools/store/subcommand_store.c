@@ -75,6 +75,14 @@ static int fail(struct buffer *problem) {
     return EXIT_FAILED;
 }
 
+void store_warn_of_quarantine(const char *path, uint64_t ranges) {
+    if (ranges > 0)
+        fprintf(stderr,
+                "dunlin: warning: %s lacks the keys of %llu damaged range(s), which only other "
+                "replicas can supply: `dunlin store repair` lists them\n",
+                path, (unsigned long long)ranges);
+}
+
 static int check(const struct stopped_store *stopped, const struct store_options *options) {
     struct found_manifest found;
     struct store_report report;
@@ -82,6 +90,7 @@ static int check(const struct stopped_store *stopped, const struct store_options
     store_report_init(&report, options->json, false, stopped->file_count);
     store_check(stopped, &found, &report);
     store_report_finish(&report);
+    store_warn_of_quarantine(stopped->path, found.state.damages.count);
     int code = report.problems == 0 ? EXIT_DONE : EXIT_FAILED;
     store_report_deinit(&report);
     manifest_state_deinit(&found.state);
@@ -105,6 +114,10 @@ static int look(const char *what, const char *path, const struct store_options *
     else
         code = store_dump(&stopped, options);
     stopped_store_close(&stopped);
+    if (fflush(stdout) != 0 || ferror(stdout)) {
+        fputs("dunlin: the output is incomplete: standard output cannot be written\n", stderr);
+        code = EXIT_FAILED;
+    }
     return code;
 }
 

@@ -9,6 +9,7 @@
 
 struct store_options {
     bool json, raw, yes, give_up;
+    bool salvages;      /* of a checkpoint that is restored: damage goes into quarantine */
     const char *prefix; /* of keys; null: all */
     const char *file;   /* name of one file; null: the whole store */
 };
@@ -20,6 +21,8 @@ int store_stats(const struct stopped_store *stopped, const struct store_options 
 int store_repair(const char *path, const struct store_options *options);
 int store_restore(const char *from, const char *to, const struct store_options *options);
 
+/* Says on standard error that so many ranges of keys are lost, if any are. */
+void store_warn_of_quarantine(const char *path, uint64_t ranges);
 /* Writes bytes as text in quotes, with \xNN for what is not printable; raw: as they are. */
 void store_print_bytes(struct bytes bytes, const struct store_options *options);
 /* A key as the node names it: "data 17/203 cart:1", "hint for 00ab... 17/203 cart:1", "meta

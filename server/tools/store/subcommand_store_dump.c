@@ -214,9 +214,12 @@ int store_dump(const struct stopped_store *stopped, const struct store_options *
         if (is_wanted(entry.key, options))
             store_print_entry(&entry, options);
     }
+    struct store_figures figures;
+    store_figures(store_view_store(view), &figures);
     store_view_close(view);
+    store_warn_of_quarantine(stopped->path, figures.damages);
     if (status == STORE_ABSENT)
-        return EXIT_DONE;
+        return figures.damages == 0 ? EXIT_DONE : EXIT_FAILED;
     fputs("dunlin: the entries after this cannot be read: `dunlin store check` says why\n", stderr);
     return EXIT_FAILED;
 }

@@ -126,7 +126,11 @@ static int recheck(const char *path, struct repair_report *said) {
 static int carry_out(struct repair *repair, const struct store_options *options) {
     const char *path = repair->stopped->path;
     struct buffer problem = {0};
+    bool was_repaired = repair->found->state.facts.repaired;
     repair_plan(repair);
+    /* Its node must still see a checkpoint in it, since the cluster may be a restored one. */
+    if (options->salvages)
+        repair->state.facts.repaired = was_repaired;
     if (!is_confirmed(options))
         return isatty(STDIN_FILENO) ? EXIT_FAILED : EXIT_USAGE;
     bool done = write_manifest(repair) && rename_aside(repair);

@@ -61,7 +61,7 @@ static bool write_joined_map(int to, struct bytes saved) {
 /* With the checkpoint's map beside it, a node that starts with --join needs no member to ask. */
 static bool keep_map(const struct stopped_store *from, int to) {
     struct buffer key = {0}, ignored = {0};
-    struct store_view *view = store_view_open(from, &ignored);
+    struct store_view *view = store_view_salvage(from, &ignored);
     struct store_entry entry;
     node_record_key(NODE_RECORD_MAP, &key);
     bool has_map = view != NULL && store_view_next(view, buffer_bytes(&key), &entry) == STORE_OK &&
@@ -77,26 +77,27 @@ static bool keep_map(const struct stopped_store *from, int to) {
  * store. */
 static bool copy_all(const struct stopped_store *from, const struct found_manifest *found, int to) {
     for (uint32_t i = 0; i < found->state.table_count; i++) {
-        if (!copy_file(from, to, table_file_id(found->state.tables[i].file)))
+        struct file_id table = table_file_id(found->state.tables[i].file);
+        if (stopped_store_find(from, table) != NULL && !copy_file(from, to, table))
             return false;
     }
     return keep_map(from, to) && fsync(to) == 0 && copy_file(from, to, found->file) &&
            fsync(to) == 0;
 }
 
-/* True when every byte of what lies there is sound; else the problems have been printed. */
-static bool is_sound(const struct stopped_store *stopped, const struct found_manifest *found) {
+static bool check(const struct stopped_store *stopped, const struct found_manifest *found,
+                  bool is_quiet) {
     struct store_report report;
-    store_report_init(&report, false, true, stopped->file_count);
+    store_report_init(&report, false, is_quiet, stopped->file_count);
     store_check(stopped, found, &report);
     bool sound = report.problems == 0;
     store_report_deinit(&report);
-    if (sound)
-        return true;
-    store_report_init(&report, false, false, stopped->file_count);
-    store_check(stopped, found, &report);
-    store_report_deinit(&report);
-    return false;
+    return sound;
+}
+
+/* True when every byte of what lies there is sound; else the problems have been printed. */
+static bool is_sound(const struct stopped_store *stopped, const struct found_manifest *found) {
+    return check(stopped, found, true) || check(stopped, found, false);
 }
 
 static int verify_copy(const char *path) {
@@ -115,10 +116,11 @@ static int verify_copy(const char *path) {
 }
 
 static int restore(const struct stopped_store *from, const struct found_manifest *found,
-                   const char *to) {
+                   const char *to, bool salvages) {
     if (found->finding == MANIFEST_MISSING)
         return fail(from->path, "this is not a complete checkpoint: it has no manifest");
-    if (!is_sound(from, found))
+    bool is_damaged = salvages ? !check(from, found, true) : !is_sound(from, found);
+    if (is_damaged && !(salvages && found->finding == MANIFEST_HOLDS))
         return fail(from->path,
                     "the checkpoint is damaged, nothing was restored: take another one");
     if (!found->state.facts.rolled_back)
@@ -142,7 +144,9 @@ static int restore(const struct stopped_store *from, const struct found_manifest
     store_directory_close(&target);
     if (!copied)
         return fail(to, strerror(number));
-    int code = verify_copy(to);
+    int code = is_damaged ? store_repair(to, &(struct store_options){.yes = true, .salvages = true})
+                          : verify_copy(to);
+    store_warn_of_quarantine(to, found->state.damages.count);
     if (code == EXIT_DONE)
         printf("%s: restored %u tables; start the node with --dir %s: it takes part as one that "
                "lost what came after the checkpoint\n",
@@ -154,14 +158,13 @@ int store_restore(const char *from, const char *to, const struct store_options *
     struct stopped_store stopped;
     struct found_manifest found;
     struct buffer problem = {0};
-    (void)options;
     if (!stopped_store_open(&stopped, from, false, &problem)) {
         fprintf(stderr, "dunlin: %.*s\n", (int)problem.size, (const char *)problem.data);
         buffer_deinit(&problem);
         return EXIT_FAILED;
     }
     stopped_store_manifest(&stopped, &found);
-    int code = restore(&stopped, &found, to);
+    int code = restore(&stopped, &found, to, options->salvages);
     manifest_state_deinit(&found.state);
     stopped_store_close(&stopped);
     return code;

@@ -20,7 +20,8 @@ struct walk {
     uint64_t key_bytes, value_bytes;
     uint64_t expiring;
     uint64_t expiring_of[EXPIRY_STEPS_MAX]; /* of each step */
-    bool complete;                          /* every block could be read */
+    bool skips_entries;
+    bool complete; /* every block could be read */
 };
 
 struct table_file *table_check_open(const struct stopped_store *stopped,
@@ -154,7 +155,7 @@ static void count_expiry(struct walk *walk, const struct block_handle *handle) {
 
 static void check_block(struct walk *walk, uint32_t position, const struct block_handle *handle) {
     struct block_cursor *cursor = &walk->cursor;
-    if (!unpack(walk, handle, "data", &walk->contents))
+    if (!unpack(walk, handle, "data", &walk->contents) || walk->skips_entries)
         return;
     bool sound = block_cursor_open(cursor, buffer_bytes(&walk->contents)) == TABLE_OK;
     if (sound)
@@ -255,9 +256,9 @@ static void check_told(struct walk *walk) {
         store_report_problem(walk->report, 0, "the manifest tells other smallest or largest keys");
 }
 
-void table_check(const struct stopped_store *stopped, const struct file_entry *entry,
-                 const struct table_file *told, struct store_report *report,
-                 struct checked_table *checked) {
+static void check(const struct stopped_store *stopped, const struct file_entry *entry,
+                  const struct table_file *told, bool skips_entries, struct store_report *report,
+                  struct checked_table *checked) {
     const char *what;
     uint64_t offset;
     *checked = (struct checked_table){.context.pinned_bytes_max = UINT64_MAX};
@@ -271,6 +272,7 @@ void table_check(const struct stopped_store *stopped, const struct file_entry *e
                         .report = report,
                         .checked = checked,
                         .filter_at = UINT64_MAX,
+                        .skips_entries = skips_entries,
                         .complete = true};
     uint64_t before = report->file_problems;
     if (told != NULL) {
@@ -278,7 +280,7 @@ void table_check(const struct stopped_store *stopped, const struct file_entry *e
         buffer_append(&checked->file->largest, table_file_largest(told));
     }
     check_blocks(&walk);
-    if (walk.complete) {
+    if (walk.complete && !skips_entries) {
         check_properties(&walk);
         find_bounds(&walk);
         check_told(&walk);
@@ -291,6 +293,18 @@ void table_check(const struct stopped_store *stopped, const struct file_entry *e
     buffer_deinit(&walk.first);
     buffer_deinit(&walk.last);
     block_cursor_deinit(&walk.cursor);
+}
+
+void table_check(const struct stopped_store *stopped, const struct file_entry *entry,
+                 const struct table_file *told, struct store_report *report,
+                 struct checked_table *checked) {
+    check(stopped, entry, told, false, report, checked);
+}
+
+void table_check_blocks(const struct stopped_store *stopped, const struct file_entry *entry,
+                        const struct table_file *told, struct store_report *report,
+                        struct checked_table *checked) {
+    check(stopped, entry, told, true, report, checked);
 }
 
 void checked_table_deinit(struct checked_table *checked) {

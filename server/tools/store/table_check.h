@@ -34,6 +34,10 @@ struct checked_table {
 void table_check(const struct stopped_store *stopped, const struct file_entry *entry,
                  const struct table_file *told, struct store_report *report,
                  struct checked_table *checked);
+/* Much quicker: only the checksums of index and data blocks. It counts nothing. */
+void table_check_blocks(const struct stopped_store *stopped, const struct file_entry *entry,
+                        const struct table_file *told, struct store_report *report,
+                        struct checked_table *checked);
 void checked_table_deinit(struct checked_table *checked);
 
 /* Opens the table from its file; null with a sentence when it cannot be. */

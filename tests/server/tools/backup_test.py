@@ -26,14 +26,14 @@ ODD = {b"": b"empty key", b"empty value": b"", b"\x00\xff\r\n": bytes(range(256)
        b"large": os.urandom(700000)}
 
 
-class Backup(ClusterTest):
+class BackupTest(ClusterTest):
     def setUp(self):
         super().setUp()
         self.backups = f"{self.directory}/not/there/yet"
 
-    def create(self, cluster):
+    def create(self, cluster, code=0):
         return json.loads(self.dunlin("backup", "create", self.backups, "--address",
-                                      cluster.address, "--json").splitlines()[0])
+                                      cluster.address, "--json", code=code).splitlines()[0])
 
     def restore(self, cluster, *options, code=0):
         return self.dunlin("backup", "restore", self.backups, "--address", cluster.address,
@@ -44,10 +44,12 @@ class Backup(ClusterTest):
         self.restore(cluster)
         return cluster.contents()
 
-    def states(self):
-        return [row["state"]
-                for row in json.loads(self.dunlin("backup", "list", self.backups, "--json"))]
+    def states(self, code=0):
+        said = self.dunlin("backup", "list", self.backups, "--json", code=code)
+        return [row["state"] for row in json.loads(said.splitlines()[0])]
 
+
+class Backup(BackupTest):
     def test_deadlines_and_counters_are_restored(self):
         old, new, later = self.cluster(2), self.cluster(1), 32503680000000
         ask_all(old.port, [
@@ -159,6 +161,7 @@ class Backup(ClusterTest):
             file.seek(20)
             file.write(b"rot")
         self.assertIn(f"{table} is damaged", self.dunlin("backup", "verify", self.backups, code=1))
+        os.remove(*glob.glob(f"{self.backups}/*/n2/*.manifest"))
         self.assertIn("--without", self.restore(new, code=1))
         self.assertEqual(new.contents(), {})
         self.restore(new, "--without", "n2")
@@ -167,15 +170,6 @@ class Backup(ClusterTest):
         self.dunlin("backup", "verify", self.backups)
         os.truncate(f"{self.backups}/backup-000002/index", 120)
         self.assertIn("index is damaged", self.dunlin("backup", "list", self.backups, code=1))
-
-    def test_verify_finds_a_block_that_was_damaged_on_the_node(self):
-        cluster = self.cluster(1)
-        ask_all(cluster.port, [("SET", f"k{i}", os.urandom(500)) for i in range(200)] + [("SAVE",)])
-        with open(glob.glob(f"{cluster.data('n1')}/*.table")[0], "r+b") as table:
-            table.seek(50000)
-            table.write(b"rot")
-        self.create(cluster)
-        self.assertIn("n1 is damaged", self.dunlin("backup", "verify", self.backups, code=1))
 
     def test_a_backup_that_broke_off_never_looks_complete(self):
         cluster = self.cluster(2)
@@ -293,6 +287,157 @@ class Backup(ClusterTest):
         self.assertEqual(cluster.contents(), {b"key": [b"value"]})
         self.assertIn("not empty", self.dunlin("backup", "restore", self.backups, "--node", "n1",
                                                "--dir", cluster.data("n1"), code=1))
+
+
+def flip(folder, share):
+    """One bit of the largest table, at this share of its size."""
+    path = max(glob.glob(f"{folder}/*.table"), key=os.path.getsize)
+    with open(path, "r+b") as table:
+        at = table.seek(int((os.path.getsize(path) - 1) * share))
+        byte = table.read(1)[0]
+        table.seek(at)
+        table.write(bytes([byte ^ 1]))
+
+
+class MissingData(BackupTest):
+    """The exit code is 0 only with all the data."""
+
+    def filled(self, count, settings=""):
+        cluster = self.cluster(count, QUICK + settings)
+        values = {b"k%d" % i: os.urandom(500) for i in range(600)}
+        ask_all(cluster.port, [("SET", key, value) for key, value in values.items()])
+        self.expected = {key: [value] for key, value in values.items()}
+        return cluster
+
+    def settle(self, cluster):
+        for name, (port, _) in cluster.ports.items():
+            wait_until(lambda: ask(port, "DBSIZE", "HELD") == len(self.expected), f"{name} has all")
+            ask(port, "SAVE")
+
+    def restore_node(self, cluster, name, *options, code=0):
+        if name in cluster.processes:
+            cluster.kill(name)
+        shutil.rmtree(cluster.data(name))
+        return self.dunlin("backup", "restore", self.backups, "--node", name, "--dir",
+                           cluster.data(name), *options, code=code)
+
+    def test_a_bad_block_on_each_node_heals_and_costs_the_backup_no_key(self):
+        cluster = self.filled(3)
+        self.settle(cluster)
+        for i, name in enumerate(cluster.ports):
+            flip(cluster.data(name), (i + 1) / 5)
+        said = self.dunlin("backup", "create", self.backups, "--address", cluster.address)
+        for name in cluster.ports:
+            self.assertIn(f"{name} was told of the damage", said)
+            wait_until(lambda: cluster.info(name)["damages_healed"] == "1", f"{name} has healed")
+        self.assertIn("ok, 600 keys", self.dunlin("backup", "verify", self.backups))
+        self.assertEqual(self.restored(), self.expected)
+        self.restore_node(cluster, "n2")
+        cluster.launch("n2")
+        wait_until(lambda: cluster.info("n2")["damages_healed"] == "1", "n2 has healed again")
+        self.assertEqual(ask(cluster.ports["n2"][0], "DBSIZE", "HELD"), 600)
+        self.assertNotIn("warning", self.dunlin("backup", "create", self.backups, "--address",
+                                                cluster.address))
+
+    def test_a_bad_block_without_another_copy_is_never_passed_over_in_silence(self):
+        cluster, new = self.filled(1), self.cluster(1)
+        self.settle(cluster)
+        flip(cluster.data("n1"), 0.5)
+        for _ in ("the backup finds it", "the node knows of it"):
+            self.assertGreater(self.create(cluster, code=3)["lacking_partitions"], 0)
+        self.assertEqual(self.states(code=1), ["damaged"] * 2)
+        self.assertIn("may be missing", self.dunlin("backup", "verify", self.backups, code=1))
+        self.assertIn("may be missing", self.restore(new, code=3))
+        found = new.contents()
+        self.assertIn(len(found), range(550, 600))
+        self.assertLessEqual(found.items(), self.expected.items())
+        self.assertIn("may be missing", self.dunlin(
+            "export", f"{self.directory}/keys", "--address", cluster.address, code=3))
+        self.restore_node(cluster, "n1", code=3)
+        self.assertIn("lacks the keys", self.dunlin("store", "check", cluster.data("n1")))
+        self.assertIn("lacks the keys", self.dunlin("store", "dump", cluster.data("n1"),
+                                                    "--prefix", "none", code=1))
+
+    def test_a_backup_that_rots_gives_each_key_from_a_sound_copy(self):
+        cluster, new = self.filled(3), self.cluster(1)
+        self.settle(cluster)
+        self.create(cluster)
+        cluster.kill()
+        folder = f"{self.backups}/backup-000001"
+        for i, name in enumerate(cluster.ports):
+            flip(f"{folder}/{name}", (i + 1) / 5)
+        self.dunlin("backup", "verify", self.backups, code=1)
+        self.restore(new)
+        self.assertEqual(new.contents(), self.expected)
+        # Without its footer all of n1's table is lost, so two copies of some keys are: a quorum.
+        flip(f"{folder}/n1", 1)
+        ask(new.port, "DEL", *self.expected)
+        self.assertIn("may be missing or older", self.restore(new, "--overwrite", code=3))
+        self.assertEqual(new.contents(), self.expected)
+        self.restore(new, "--overwrite", *"--without n1 --without n2 --without n3".split(), code=3)
+
+    def test_keys_with_one_replica_come_back_after_they_have_moved(self):
+        cluster = self.filled(2, "keyspaces: [{name: default, n: 1}]\n")
+        pairs = [b"pair%d" % i for i in range(30)]
+        ask_all(cluster.port, [("DSET", key, "", value) for key in pairs for value in "ab"])
+        self.expected |= {key: [b"a", b"b"] for key in pairs}
+        self.create(cluster)
+        address = ("--address", cluster.address)
+        self.assertNotIn("warning", self.restore_node(cluster, "n2", *address))
+        cluster.launch("n2")
+        cluster.wait()
+        self.dunlin("cluster", "weight", "n2", "7", "--now", "--wait", *address)
+        self.assertRegex(self.restore_node(cluster, "n2"), "(?s)warning: if.*--moved-to n2")
+        self.assertIn("--moved-to n2", self.restore_node(cluster, "n2", *address, code=3))
+        cluster.launch("n2")
+        self.dunlin("cluster", "health", "--wait", "100s", *address)
+        absent = self.expected.keys() - cluster.contents().keys()
+        for key in (min(absent), max(absent)):  # one with siblings, and one without
+            ask(cluster.port, "SET", key, "newer")
+            self.expected[key] = [b"newer"]
+        for count in (len(absent) - 2, 0):
+            self.assertIn(f"restored {count} absent keys",
+                          self.restore(cluster, "--moved-to", "n2"))
+            self.assertEqual(cluster.contents(), self.expected)
+        self.assertIn("no member 'n9'", self.restore(cluster, "--moved-to", "n9", code=1))
+
+    def test_list_notices_a_missing_folder_and_a_short_file(self):
+        cluster = self.cluster(2)
+        for _ in range(3):
+            self.create(cluster)
+        shutil.rmtree(f"{self.backups}/backup-000001/n2")
+        os.truncate(*glob.glob(f"{self.backups}/backup-000002/n1/*.manifest"), 9)
+        self.assertEqual(self.states(code=1), ["damaged", "damaged", "complete"])
+
+    def test_what_broke_off_never_takes_the_space_of_the_next_backup(self):
+        def in_small_disk(script):
+            return subprocess.run(
+                ["unshare", "--map-root-user", "--mount", "sh", "-ec",
+                 'mount -t tmpfs -o size=600k none "$1"; cd "$1"; ' + script, DUNLIN, self.backups],
+                capture_output=True, text=True)
+
+        os.makedirs(self.backups)
+        if in_small_disk("true").returncode != 0:
+            self.skipTest("no file system can be mounted here")
+        cluster = self.filled(1)
+        create = f'"$0" backup create . --address {cluster.address}'
+        done = in_small_disk("mkdir backup-000001.partial; touch lock; "
+                             f"cat /dev/zero >backup-000001.partial/x || {create}; ls")
+        self.assertRegex(done.stdout, "complete.*\nbackup-000001\nlock\n$", done.stderr)
+        ask(cluster.port, "SET", "large", os.urandom(700000))
+        done = in_small_disk(f"{create} || ls")
+        self.assertEqual(done.stdout, "lock\n", done.stderr)
+
+    def test_a_restore_warns_when_it_lowers_the_number_of_replicas(self):
+        self.create(self.cluster(1, "keyspaces: [{name: default, n: 1}]\n"))
+        self.assertIn("lowers keyspace default from n = 3 to n = 1", self.restore(self.cluster(2)))
+
+    def test_a_dump_fails_when_its_output_does(self):
+        self.create(self.cluster(1))
+        with open("/dev/full", "w") as full:
+            done = subprocess.run([DUNLIN, "store", "dump", f"{self.backups}/backup-000001/n1"],
+                                  stdout=full, stderr=subprocess.PIPE)
+        self.assertEqual(done.returncode, 1, done.stderr)
 
 
 if __name__ == "__main__":

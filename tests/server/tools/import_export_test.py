@@ -3,7 +3,9 @@
 
     tests/server/tools/import_export_test.py build/release/bin/dunlin Files Redis
 """
+import fcntl
 import os
+import pathlib
 import re
 import resource
 import subprocess
@@ -57,10 +59,43 @@ class Files(ClusterTest):
             whole = file.read()
         cases = [whole[:size] for size in range(0, len(whole), 3)] + [
             whole.replace(encode("SET", "a", "1"), b""), whole.replace(b"\r\n", b"\n"),
-            whole[:whole.rindex(b"*2")] + whole, whole + b"*3\r\n", b"REDIS0010", b"SET a 1\n"]
+            whole[:whole.rindex(b"*2")] + whole, whole + b"*3\r\n", b"REDIS0010", b"SET a 1\n",
+            whole.replace(b"\n1\r", b"\n100\r")]
         for data in cases:
             self.assertIn("keys.resp", self.dunlin("import", self.write(data), "--address",
                                                    cluster.address, code=1), data)
+
+    def test_blank_lines_around_commands_are_passed_over(self):
+        cluster = self.cluster(1)
+        one, two = encode("SET", "a", "\n"), encode("SET", "b", "\r\n" * 50000)
+        for blank in (b"\n", b"\r\n\r\n", b" \t\n", b"\xef\xbb\xbf"):
+            path = self.write(blank + one + blank + two + blank)
+            self.assertIn("imported 2 keys",
+                          self.dunlin("import", path, "--address", cluster.address))
+        self.assertEqual(cluster.contents(), {b"a": [b"\n"], b"b": [b"\r\n" * 50000]})
+        self.assertIn("is empty", self.dunlin("import", self.write(b"\n"), "--address",
+                                              cluster.address, code=1))
+
+    def test_a_failed_export_through_a_link_leaves_the_earlier_one(self):
+        cluster, link = self.cluster(1), f"{self.directory}/latest"
+        target = pathlib.Path(self.directory, "keys.resp")
+        export = ("export", link, "--address", cluster.address)
+        os.symlink("keys.resp", link)
+        self.dunlin(*export)
+        earlier = target.read_bytes()
+        target.chmod(0o600)
+        ask_all(cluster.port, SETS)
+        done = subprocess.run(
+            [DUNLIN, *export], capture_output=True,
+            preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_FSIZE, (5000, 5000)))
+        self.assertEqual((done.returncode, target.read_bytes()), (1, earlier))
+        with open(f"{target}.partial", "w") as other:
+            fcntl.flock(other, fcntl.LOCK_EX)
+            self.assertIn("another export", self.dunlin(*export, code=1))
+        self.dunlin(*export)
+        self.assertTrue(os.path.islink(link))
+        self.assertIn(VALUES[b"large"], target.read_bytes())
+        self.assertEqual(target.stat().st_mode & 0o777, 0o600)
 
     def test_an_import_ends_when_the_cluster_is_full(self):
         cluster = self.cluster(1)
@@ -196,6 +231,47 @@ class Redis(ClusterTest):
         cluster = self.cluster(1)
         self.assertIn("imported 2 keys", self.take(cluster, one, code=0))
         self.assertEqual(cluster.contents(), {b"a": [b"1"], b"c": [b"2"]})
+
+    def test_a_slot_that_moves_fails_the_import(self):
+        (old, _), (new, bus) = [self.redis("--cluster-enabled", "yes") for _ in range(2)]
+        ask(old, "CLUSTER", "ADDSLOTSRANGE", 0, 16383)
+        ask(old, "CLUSTER", "MEET", "127.0.0.1", new, bus)
+        wait_until(lambda: all(b"cluster_state:ok" in ask(port, "CLUSTER", "INFO")
+                               for port in (old, new)), "they have met")
+        ask(old, "MSET", "{a}1", "x", "{a}2", "y")
+        cluster, slot = self.cluster(1), ask(old, "CLUSTER", "KEYSLOT", "a")
+        ids = {port: ask(port, "CLUSTER", "MYID") for port in (old, new)}
+        ask(new, "CLUSTER", "SETSLOT", slot, "IMPORTING", ids[old])
+        ask(old, "MIGRATE", "127.0.0.1", new, "{a}1", 0, 60000)
+        self.assertIn(f"{new} is migrating slot {slot},", self.take(cluster, old, code=1))
+        ask(old, "CLUSTER", "SETSLOT", slot, "MIGRATING", ids[new])
+        self.assertIn(f"{old} is migrating slot {slot},", self.take(cluster, old, code=1))
+        ask(old, "MIGRATE", "127.0.0.1", new, "", 0, 60000, "KEYS", "{a}2")
+        for port in (new, old):
+            ask(port, "CLUSTER", "SETSLOT", slot, "NODE", ids[new])
+        self.assertIn("imported 2 keys", self.take(cluster, old, code=0))
+
+    def test_a_replica_is_read_only_while_it_follows_its_master(self):
+        (master, _), cluster = self.redis("--repl-diskless-sync-delay", "0"), self.cluster(1)
+        replica, _ = self.redis("--replicaof", "127.0.0.1", str(free_ports(1)[0]))
+        ask(master, "SET", "key", "value")
+        self.assertIn("not in sync with its master", self.take(cluster, replica, code=1))
+        ask(replica, "REPLICAOF", "127.0.0.1", master)
+        wait_until(lambda: b"link_status:up" in ask(replica, "INFO"), "it is in sync")
+        self.assertIn("imported 1 keys", self.take(cluster, replica, code=0))
+
+    def test_a_change_of_role_during_the_import_fails_it(self):
+        (port, _), (master, _) = self.redis(), self.redis("--repl-diskless-sync-delay", "0")
+        cluster = self.cluster(1)
+        # Their names fill the pipe, so the import cannot end before the test reads them.
+        ask_all(port, [("LPUSH", f"{i:01000}", "v") for i in range(400)])
+        with subprocess.Popen([DUNLIN, "import", "--from-redis", f"127.0.0.1:{port}", "--address",
+                               cluster.address], stderr=subprocess.PIPE, text=True) as process:
+            self.assertIn("not a string", process.stderr.readline())
+            ask(port, "REPLICAOF", "127.0.0.1", master)
+            wait_until(lambda: b"link_status:up" in ask(port, "INFO"), "it has dropped its keys")
+            self.assertIn("keys may have been missed", process.stderr.read())
+        self.assertEqual(process.returncode, 1)
 
     def test_redis_cli_pipes_an_export_into_redis(self):
         (port, _), cluster = self.redis(), self.cluster(1)

@@ -1,0 +1,134 @@
+#include "server/tools/backup/backup_gaps.h"
+
+#include "engine/base/text.h"
+#include "engine/data/entry_key.h"
+#include "server/tools/backup/transfer.h"
+
+#include <inttypes.h>
+
+enum { PARTITIONS_NAMED_MAX = 10 };
+
+void backup_gaps_add(struct backup_gaps *gaps, uint32_t checkpoint,
+                     const struct store_damage *damage, bool is_later) {
+    struct backup_gap *gap = LIST_ADD(gaps);
+    *gap =
+        (struct backup_gap){.checkpoint = checkpoint, .file = damage->file, .is_later = is_later};
+    buffer_append(&gap->from, damage->from);
+    if (damage->after)
+        buffer_put_u8(&gap->from, 0);
+    buffer_append(&gap->to, damage->to);
+}
+
+void backup_gaps_deinit(struct backup_gaps *gaps) {
+    for (uint32_t i = 0; i < gaps->count; i++) {
+        buffer_deinit(&gaps->items[i].from);
+        buffer_deinit(&gaps->items[i].to);
+    }
+    LIST_DEINIT(gaps);
+}
+
+static bool has_key(const struct backup_gap *gap, struct bytes key) {
+    return bytes_compare(buffer_bytes(&gap->from), key) <= 0 &&
+           (gap->to.size == 0 || bytes_compare(key, buffer_bytes(&gap->to)) <= 0);
+}
+
+bool backup_gaps_cover(const struct backup_gaps *gaps, uint32_t checkpoint, struct bytes key) {
+    for (uint32_t i = 0; i < gaps->count; i++) {
+        if (gaps->items[i].checkpoint == checkpoint && has_key(&gaps->items[i], key))
+            return true;
+    }
+    return false;
+}
+
+bool backup_gaps_name_file(const struct backup_gaps *gaps, uint32_t checkpoint,
+                           struct file_id file) {
+    for (uint32_t i = 0; i < gaps->count; i++) {
+        if (gaps->items[i].checkpoint == checkpoint && file_equal(gaps->items[i].file, file))
+            return true;
+    }
+    return false;
+}
+
+/* --- what no replica has ---------------------------------------------------------------------- */
+
+/* The checkpoints of a partition's owners, in their order. */
+struct replicas {
+    uint32_t checkpoints[MAP_OWNERS_MAX];
+    uint32_t count;
+};
+
+static struct replicas replicas_of(const struct backup_index *index, uint32_t partition) {
+    const struct map_contents *map = cluster_map_contents(index->map);
+    const struct map_owners *owners = &map->partitions[partition].owners;
+    struct replicas replicas = {.count = owners->count};
+    for (uint32_t i = 0; i < owners->count; i++) {
+        const struct backup_checkpoint *checkpoint =
+            backup_index_member(index, map->members[owners->members[i]].name);
+        replicas.checkpoints[i] =
+            checkpoint == NULL ? UINT32_MAX : (uint32_t)(checkpoint - index->checkpoints.items);
+    }
+    return replicas;
+}
+
+/* The first keyspace that would lack a key at this place of the store; null when none would. */
+static const struct map_keyspace *lacking_at(const struct backup_gaps *gaps,
+                                             const struct map_contents *map,
+                                             const struct replicas *replicas, struct bytes key) {
+    unsigned damaged = 0, later = 0; /* a bit for each replica */
+    for (uint32_t i = 0; i < gaps->count; i++) {
+        for (uint32_t r = 0; r < replicas->count; r++) {
+            if (gaps->items[i].checkpoint != replicas->checkpoints[r] ||
+                !has_key(&gaps->items[i], key))
+                continue;
+            damaged |= 1u << r;
+            later |= (unsigned)gaps->items[i].is_later << r;
+        }
+    }
+    for (uint32_t i = 0; i < map->keyspace_count; i++) {
+        const struct map_keyspace *keyspace = &map->keyspaces[i];
+        unsigned own = (1u << (keyspace->n < replicas->count ? keyspace->n : replicas->count)) - 1;
+        if ((damaged & own) == own ||
+            ((later & own) != 0 && __builtin_popcount(damaged & own) >= keyspace->w))
+            return keyspace;
+    }
+    return NULL;
+}
+
+/* An overlap of gaps begins where the partition does, or where one of them does. */
+static const struct map_keyspace *lacking_in(const struct backup_gaps *gaps,
+                                             const struct backup_index *index, uint32_t partition) {
+    const struct map_contents *map = cluster_map_contents(index->map);
+    struct replicas replicas = replicas_of(index, partition);
+    struct buffer prefix = {0};
+    entry_key_partition_prefix((uint16_t)partition, &prefix);
+    const struct map_keyspace *lacking = lacking_at(gaps, map, &replicas, buffer_bytes(&prefix));
+    for (uint32_t i = 0; lacking == NULL && i < gaps->count; i++) {
+        struct bytes from = buffer_bytes(&gaps->items[i].from);
+        if (bytes_start_with(from, buffer_bytes(&prefix)))
+            lacking = lacking_at(gaps, map, &replicas, from);
+    }
+    buffer_deinit(&prefix);
+    return lacking;
+}
+
+uint32_t backup_gaps_report(const struct backup_gaps *gaps, const struct backup_index *index) {
+    uint32_t partitions = cluster_map_contents(index->map)->partition_count, count = 0;
+    if (gaps->count == 0)
+        return 0;
+    for (uint32_t i = 0; i < partitions; i++) {
+        const struct map_keyspace *keyspace = lacking_in(gaps, index, i);
+        if (keyspace == NULL || ++count > PARTITIONS_NAMED_MAX)
+            continue;
+        struct buffer name = {0};
+        text_append_quoted(&name, keyspace->name, MAP_TEXT_MAX);
+        (void)transfer_say("partition %" PRIu32 " has too few sound copies of keyspace %.*s", i,
+                           (int)name.size, (const char *)name.data);
+        buffer_deinit(&name);
+    }
+    if (count > 0)
+        (void)transfer_say("in %" PRIu32 " of %" PRIu32 " partitions, keys may be missing or older",
+                           count, partitions);
+    else
+        (void)transfer_say("other replicas have a sound copy of every key");
+    return count;
+}

@@ -1,0 +1,217 @@
+/* dunlin backup restore --node and --moved-to: one member of the original cluster.
+ *
+ * A member's folder is a checkpoint like any other. It lacks the partitions that the member has got
+ * since. Other replicas send those, but keys with one replica have none: they lie in the folder of
+ * their former owner, and are written through the client port once the node runs.
+ */
+#include "engine/data/slot.h"
+#include "server/subcommand.h"
+#include "server/tools/backup/backup_commands.h"
+#include "server/tools/backup/backup_reader.h"
+#include "server/tools/backup/backup_survey.h"
+#include "server/tools/backup/key_loader.h"
+#include "server/tools/cluster/change_plan.h"
+#include "server/tools/store/subcommand_store.h"
+
+#include <inttypes.h>
+
+/* --- what has moved --------------------------------------------------------------------------- */
+
+struct move {
+    const struct map_contents *saved, *present;
+    uint64_t member; /* its id */
+};
+
+/* A cluster with few hosts has fewer replicas than its keyspaces ask for. */
+static uint32_t n_of(const struct map_contents *map, uint32_t partition, struct bytes key) {
+    uint32_t n = map_keyspace_of(map->keyspaces, map->keyspace_count, key)->n;
+    return n < map->partitions[partition].owners.count ? n
+                                                       : map->partitions[partition].owners.count;
+}
+
+static bool owns(const struct map_contents *map, uint64_t member, uint32_t partition,
+                 struct bytes key) {
+    const struct map_owners *owners = &map->partitions[partition].owners;
+    for (uint32_t i = 0; i < n_of(map, partition, key); i++) {
+        if (map->members[owners->members[i]].id == member)
+            return true;
+    }
+    return false;
+}
+
+/* Whether the member is the key's only replica now, and was none in the backup. */
+static bool has_moved(const struct move *move, uint32_t partition, struct bytes key) {
+    return n_of(move->present, partition, key) == 1 &&
+           owns(move->present, move->member, partition, key) &&
+           !owns(move->saved, move->member, partition, key);
+}
+
+/* A prefix stands for the keys of its keyspace. */
+static bool has_moved_keyspace(const struct move *move, uint32_t partition,
+                               const struct map_contents *map) {
+    for (uint32_t i = 0; i < map->keyspace_count; i++) {
+        if (has_moved(move, partition, map->keyspaces[i].prefix))
+            return true;
+    }
+    return false;
+}
+
+static uint32_t count_moved(const struct move *move) {
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < move->present->partition_count; i++)
+        count +=
+            has_moved_keyspace(move, i, move->present) || has_moved_keyspace(move, i, move->saved);
+    return count;
+}
+
+static bool find_move(struct move *move, const struct backup_index *index,
+                      const struct cluster_map *present, const char *name) {
+    *move = (struct move){.saved = cluster_map_contents(index->map),
+                          .present = cluster_map_contents(present),
+                          .member = hash64(bytes_of_text(name))};
+    if (move->saved->birth != move->present->birth ||
+        move->saved->partition_count != move->present->partition_count)
+        return transfer_say("%s is the backup of another cluster", index->path.text);
+    return cluster_map_find(present, move->member) != MAP_MEMBER_NONE ||
+           transfer_say("the cluster has no member '%s'", name);
+}
+
+/* --- the keys that have moved ----------------------------------------------------------------- */
+
+static bool load_moved(const struct move *move, struct backup_reader *reader,
+                       struct member_links *links, struct transfer *progress) {
+    struct key_loader *loader = key_loader_open(links, progress);
+    struct backup_key key;
+    enum backup_step step = BACKUP_END;
+    bool is_done = true;
+    while (is_done && (step = backup_reader_next(reader, &key)) == BACKUP_KEY) {
+        uint16_t partition = partition_of_slot(slot_of_key(key.key), move->saved->partition_count);
+        if (has_moved(move, partition, key.key))
+            is_done = key_loader_add(loader, key.key, key.values, key.deadlines, key.value_count);
+    }
+    is_done = step == BACKUP_END && key_loader_finish(loader);
+    key_loader_close(loader);
+    return is_done;
+}
+
+static int restore_moved(const struct move *move, const struct backup_index *index,
+                         struct member_links *links) {
+    struct backup_reader *reader = backup_reader_open(index, NULL, 0);
+    if (reader == NULL)
+        return EXIT_FAILED;
+    struct transfer progress = transfer_begin("restored", TRANSFER_KEYS, 0);
+    progress.lacks_keys = !backup_reader_has_all_keys(reader);
+    bool is_done = load_moved(move, reader, links, &progress);
+    backup_reader_close(reader);
+    transfer_end(&progress);
+    if (is_done)
+        printf("%s: restored %" PRIu64 " absent keys of %" PRIu32 " partitions that had moved\n",
+               index->path.text, progress.done, count_moved(move));
+    else
+        (void)transfer_say("the restore failed; it is safe to run it again");
+    return transfer_exit_code(&progress, is_done);
+}
+
+int backup_restore_moved(const struct backup_options *options) {
+    struct backup_index index;
+    struct member_links links = {0};
+    struct move move;
+    int code = EXIT_FAILED;
+    if (backup_index_find(&index, options->path) &&
+        member_links_open(&links, &options->common.access) &&
+        find_move(&move, &index, links.client.map, options->moved_to) &&
+        (change_partitions_moving(move.present) == 0 ||
+         transfer_say("partitions are moving: try again after `dunlin cluster commit --wait`")))
+        code = restore_moved(&move, &index, &links);
+    member_links_close(&links);
+    backup_index_deinit(&index);
+    return code;
+}
+
+/* --- the directory ---------------------------------------------------------------------------- */
+
+static int restore_directory(const struct backup_options *options,
+                             const struct backup_index *index) {
+    const struct backup_checkpoint *checkpoint =
+        backup_index_member(index, bytes_of_text(options->node));
+    if (checkpoint == NULL) {
+        (void)transfer_say("%s had never started, so the backup has no data of it", options->node);
+        return EXIT_FAILED;
+    }
+    struct transfer progress =
+        transfer_begin("checked", TRANSFER_BYTES, backup_checkpoint_bytes(checkpoint));
+    struct backup_gaps gaps = {0};
+    bool has_changed = false;
+    bool is_usable = backup_survey_all(index, (uint32_t)(checkpoint - index->checkpoints.items),
+                                       &gaps, &progress, &has_changed);
+    transfer_end(&progress);
+    int code = EXIT_FAILED;
+    if (is_usable)
+        code = store_restore(backup_path_of(index->path.text, checkpoint->folder).text,
+                             options->directory, &(struct store_options){.salvages = true});
+    if (code == EXIT_DONE && backup_gaps_report(&gaps, index) > 0)
+        code = EXIT_INCOMPLETE;
+    backup_gaps_deinit(&gaps);
+    return code;
+}
+
+static bool others_had_only_copies(const struct map_contents *map) {
+    bool has_single = false;
+    for (uint32_t i = 0; i < map->keyspace_count; i++)
+        has_single = has_single || n_of(map, 0, map->keyspaces[i].prefix) == 1;
+    return has_single && map->member_count > 1;
+}
+
+static void advise(const char *node) {
+    (void)transfer_say("once %s runs, `dunlin backup restore BACKUP --moved-to %s --address "
+                       "HOST:PORT` brings them back",
+                       node, node);
+}
+
+static bool ask_what_moved(const struct backup_options *options, const struct backup_index *index,
+                           uint32_t *moved) {
+    struct change_client client = {.access = &options->common.access};
+    struct move move;
+    bool is_known = (change_client_read(&client) || transfer_say("%s", client.problem.sentence)) &&
+                    find_move(&move, index, client.map, options->node);
+    *moved = is_known ? count_moved(&move) : 0;
+    change_client_close(&client);
+    return is_known;
+}
+
+static int restore_node(const struct backup_options *options, const struct backup_index *index) {
+    uint32_t moved = 0;
+    if (!backup_index_has_member(index, options->node)) {
+        (void)transfer_say("if it has joined since, start it empty. It then lacks only keys with "
+                           "one replica");
+        advise(options->node);
+        return EXIT_FAILED;
+    }
+    if (options->has_address && !ask_what_moved(options, index, &moved))
+        return EXIT_FAILED;
+    int code = restore_directory(options, index);
+    if (code == EXIT_FAILED)
+        return code;
+    if (moved > 0) {
+        (void)transfer_say("warning: %s lacks the keys with one replica of %" PRIu32 " partitions "
+                           "that have moved to it since the backup",
+                           options->directory, moved);
+        advise(options->node);
+        return EXIT_INCOMPLETE;
+    }
+    if (!options->has_address && others_had_only_copies(cluster_map_contents(index->map))) {
+        (void)transfer_say("warning: if partitions have moved to %s since the backup, %s lacks "
+                           "their keys with one replica",
+                           options->node, options->directory);
+        advise(options->node);
+    }
+    return code;
+}
+
+int backup_restore_node(const struct backup_options *options) {
+    struct backup_index index;
+    int code =
+        backup_index_find(&index, options->path) ? restore_node(options, &index) : EXIT_FAILED;
+    backup_index_deinit(&index);
+    return code;
+}
