@@ -141,6 +141,7 @@ static void carry_out(struct node *node, const struct operation *operation,
     case OPERATION_BACKUP_BEGIN:
     case OPERATION_BACKUP_READ:
     case OPERATION_BACKUP_RENEW:
+    case OPERATION_BACKUP_SCRUB:
         break;
     case OPERATION_CHECKPOINT:
         result.cursor = 7;
