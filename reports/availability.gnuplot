@@ -2,6 +2,7 @@
 names = '@NAMES@'
 count = @COUNT@
 shown(i) = word(names, i).(i == @DEFAULT@ ? ' (default)' : '')
+quorum_name(q) = q eq 'sloppy' ? q : 'sloppy: false'
 columns = count < 3 ? count : 3
 rows = (count + columns - 1) / columns
 @FAULTS@
@@ -20,7 +21,7 @@ do for [kind in 'svg png'] {
              with filledcurves lc rgb (q eq 'sloppy' ? '#2457d6' : '#e6550d') notitle, \
          for [q in 'sloppy strict'] 'availability.csv' skip 1 \
              using ($1 == i && strcol(3) eq q ? $4 : NaN):(100 * $5) \
-             with lines lw 1.5 lc rgb (q eq 'sloppy' ? '#2457d6' : '#e6550d') title q
+             with lines lw 1.5 lc rgb (q eq 'sloppy' ? '#2457d6' : '#e6550d') title quorum_name(q)
   }
   unset multiplot
 }

@@ -2,6 +2,7 @@
 names = '@NAMES@'
 count = @COUNT@
 shown(i) = word(names, i).(i == @DEFAULT@ ? ' (default)' : '')
+quorum_name(q) = q eq 'sloppy' ? q : 'sloppy: false'
 columns = count < 3 ? count : 3
 rows = (count + columns - 1) / columns
 ink(q) = q eq 'sloppy' ? '#2457d6' : '#e6550d'
@@ -22,10 +23,10 @@ do for [kind in 'svg png'] {
     else { unset key }
     plot for [q in 'sloppy strict'] 'partition.csv' skip 1 \
              using ($1 == i && strcol(3) eq q ? $4 : NaN):(100 * $5) \
-             with lines lw 1.2 dt 2 lc rgb ink(q) title 'answered, '.q, \
+             with lines lw 1.2 dt 2 lc rgb ink(q) title 'answered, '.quorum_name(q), \
          for [q in 'sloppy strict'] 'partition.csv' skip 1 \
              using ($1 == i && strcol(3) eq q ? $4 : NaN):(100 * $8) \
-             with lines lw 2.2 lc rgb ink(q) title 'stale reads, '.q
+             with lines lw 2.2 lc rgb ink(q) title 'stale reads, '.quorum_name(q)
   }
   unset multiplot
 }

@@ -87,6 +87,10 @@ static struct split_figures sum_up_split(const struct tradeoff_row *row, enum qu
     return figures;
 }
 
+double traffic_per_request(struct traffic traffic) {
+    return traffic.requests == 0 ? 0 : (double)traffic.bytes / (double)traffic.requests;
+}
+
 double tradeoff_time_of(const struct tradeoff_row *row) {
     return row->reads[AT_999].value + row->writes[AT_999].value;
 }
@@ -157,46 +161,6 @@ static void sum_up_row(struct tradeoff_row *row) {
     }
 }
 
-/* --- which one is better ---------------------------------------------------------------------- */
-
-static struct interval exactly(double value) {
-    return (struct interval){.value = value, .low = value, .high = value};
-}
-
-/* Better in something, where the intervals do not meet, and worse in nothing, as far as they tell.
- * Of each pair less is better. What a setting promises counts too, and no measurement outweighs it.
- * A greater N buys durability with disk space, and neither is measured here. */
-static bool beats(const struct tradeoff_row *left, const struct tradeoff_row *right) {
-    const struct tradeoff_setting *one = &left->setting, *other = &right->setting;
-    if (one->n != other->n)
-        return false;
-    const struct interval pairs[][2] = {
-        {left->reads[AT_999], right->reads[AT_999]},
-        {left->writes[AT_999], right->writes[AT_999]},
-        {left->fresh_after, right->fresh_after},
-        {right->in_faults[SLOPPY].answered, left->in_faults[SLOPPY].answered},
-        {left->in_faults[SLOPPY].stale, right->in_faults[SLOPPY].stale},
-        {right->in_faults[STRICT].answered, left->in_faults[STRICT].answered},
-        {left->in_faults[STRICT].stale, right->in_faults[STRICT].stale},
-        {right->in_split[SLOPPY].answered, left->in_split[SLOPPY].answered},
-        {left->in_split[SLOPPY].stale, right->in_split[SLOPPY].stale},
-        {right->in_split[STRICT].answered, left->in_split[STRICT].answered},
-        {left->in_split[STRICT].stale, right->in_split[STRICT].stale},
-        {exactly(tradeoff_setting_overlaps(other)), exactly(tradeoff_setting_overlaps(one))},
-        {exactly(other->w), exactly(one->w)},
-        {exactly(other->dw), exactly(one->dw)},
-        {exactly(other->pr), exactly(one->pr)},
-        {exactly(other->pw), exactly(one->pw)}};
-    bool is_better = false;
-    for (size_t i = 0; i < sizeof pairs / sizeof pairs[0]; i++) {
-        struct interval less = pairs[i][0], more = pairs[i][1];
-        if (less.value > more.high || more.value < less.low)
-            return false;
-        is_better |= less.high < more.low;
-    }
-    return is_better;
-}
-
 /* --- how long to measure ---------------------------------------------------------------------- */
 
 static uint32_t runs_wanted(const struct tradeoff_row *row) {
@@ -232,13 +196,4 @@ void tradeoff_sum_up(struct tradeoff *tradeoff) {
         tradeoff->rows[i].wanted = runs_wanted(&tradeoff->rows[i]);
     }
     tradeoff_compare(tradeoff);
-}
-
-void tradeoff_compare(struct tradeoff *tradeoff) {
-    for (uint32_t i = 0; i < tradeoff->count; i++) {
-        struct tradeoff_row *row = &tradeoff->rows[i];
-        row->beaten_by = NULL;
-        for (uint32_t j = 0; j < tradeoff->count && row->beaten_by == NULL; j++)
-            row->beaten_by = beats(&tradeoff->rows[j], row) ? &tradeoff->rows[j] : NULL;
-    }
 }

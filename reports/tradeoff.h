@@ -1,7 +1,7 @@
 /* tradeoff: what each choice of N, R and W costs and buys, measured in simulated clusters.
  *
- *     each seed:   calm                     latency, and how soon a write shows in reads
- *                  calm, strict: true       latency, where that makes keys linearizable
+ *     each seed:   calm                     latency, traffic, and how soon a write shows in reads
+ *                  calm, strict: true, dw   latency, where that makes keys linearizable
  *                  faults, sloppy quorums   answers, and reads that miss a write
  *                  faults, strict quorums   the same
  *                  a split, with each       the same with clients on both sides (tradeoff_split.h)
@@ -39,6 +39,9 @@ enum {
 enum { TRADEOFF_RUNS_MAX = 200 }; /* of a setting, unless more are asked for */
 enum { RARE = 1000 }; /* a write counts as visible when only one read in so many misses it */
 
+/* A share of fewer requests says too little to be told, or to be compared. */
+enum { SHARE_REQUESTS_MIN = 30 };
+
 enum quorum { SLOPPY, STRICT, QUORUMS };
 enum request_kind { A_READ, A_WRITE, REQUEST_KINDS };
 
@@ -53,12 +56,18 @@ struct split_figures {
     uint64_t last_stale; /* of all runs: nanoseconds after the partition has healed */
 };
 
+/* Of runs without faults: what nodes have sent to each other and to clients. */
+struct traffic {
+    uint64_t bytes, requests;
+};
+
 struct tradeoff_row {
     struct tradeoff_setting setting;
     bool is_default; /* what a cluster does that is told nothing */
 
     struct series read_times, write_times, read_ages;
     struct series linearizable_times[REQUEST_KINDS];
+    struct traffic traffic, linearizable_traffic;
     LIST_OF(struct run_answers) answers[QUORUMS];
     LIST_OF(struct split_answers) splits[QUORUMS];
     uint64_t operations; /* of all runs */
@@ -73,7 +82,8 @@ struct tradeoff_row {
         struct interval answered, by_kind[REQUEST_KINDS], stale;
     } in_faults[QUORUMS];
     struct split_figures in_split[QUORUMS];
-    const struct tradeoff_row *beaten_by; /* better in something, worse in nothing; or null */
+    const struct tradeoff_row *beaten_by; /* better in something, as good in the rest; or null */
+    const char *beaten_in;                /* "has faster reads" */
 };
 
 struct tradeoff {
@@ -109,6 +119,8 @@ struct interval tradeoff_answered(const struct tradeoff_row *row, enum quorum qu
 bool tradeoff_has_split(const struct tradeoff *tradeoff);
 void tradeoff_split_at(const struct tradeoff_row *row, enum quorum quorum, uint32_t moment,
                        struct interval *answered, struct interval *stale);
+/* In bytes; 0 without requests. */
+double traffic_per_request(struct traffic traffic);
 /* Of a read and a write together. */
 double tradeoff_time_of(const struct tradeoff_row *row);
 

@@ -1,4 +1,4 @@
-/* What the measurements say about the keyspaces that the user has. */
+/* What the measurements say about the keyspaces that the user has, and advice as text. */
 #include "engine/base/text.h"
 #include "reports/tradeoff_files.h"
 #include "server/text/quoting.h"
@@ -38,11 +38,13 @@ static void tell_name(const struct subject *subject, struct buffer *to) {
 static void tell_setting(const struct subject *subject, struct buffer *to) {
     append_format(to, "N=%u ", subject->setting.n);
     tradeoff_setting_append(&subject->setting, "=", " ", to);
-    append_format(to, ", sloppy: %s.", subject->keyspace->sloppy ? "true" : "false");
+    append_format(to, ", sloppy: %s", subject->keyspace->sloppy ? "true" : "false");
 }
 
 static void tell_guarantee(const struct subject *subject, struct buffer *to) {
     const struct tradeoff_setting *setting = &subject->setting;
+    bool is_synced = setting->dw >= setting->w ||
+                     subject->tradeoff->scenario->cluster.node.store.sync == STORE_SYNC_ALWAYS;
     if (is_guaranteed(subject))
         text_append(to, "Reads see every acknowledged write.");
     else if (tradeoff_setting_overlaps(setting))
@@ -51,6 +53,8 @@ static void tell_guarantee(const struct subject *subject, struct buffer *to) {
         text_append(to, "Reads can be stale, even without faults.");
     text_append(to, setting->w > 1 ? " An acknowledged write survives the loss of one disk."
                                    : " An acknowledged write can be lost with one disk.");
+    if (!is_synced)
+        append_format(to, " A power loss can take it, unless you set dw: %u.", setting->w);
 }
 
 static void tell_figures(const struct tradeoff *tradeoff, const struct tradeoff_row *row,
@@ -78,7 +82,8 @@ static void tell_measured(const struct subject *subject, struct buffer *to) {
     if (subject->row == NULL || !subject->keyspace->strict || subject->keyspace->sloppy ||
         !tradeoff_setting_can_be_linearizable(&subject->setting))
         return;
-    text_append(to, " With strict: true, 99.9 % of reads take at most ");
+    append_format(to, " With strict: true and dw: %u, 99.9 %% of reads take at most ",
+                  tradeoff_setting_linearizable_dw(&subject->setting));
     tradeoff_append_time(to, subject->row->linearizable[A_READ][AT_999].value);
     text_append(to, ", of writes ");
     tradeoff_append_time(to, subject->row->linearizable[A_WRITE][AT_999].value);
@@ -92,8 +97,8 @@ static bool adds_guarantee(const struct tradeoff_setting *own,
 }
 
 /* The smallest change, or else the quickest of the settings that may answer most. */
-const struct tradeoff_row *tradeoff_choose_guarantee(const struct tradeoff *tradeoff,
-                                                     uint32_t keyspace) {
+static const struct tradeoff_row *choose_guarantee(const struct tradeoff *tradeoff,
+                                                   uint32_t keyspace) {
     struct subject subject = subject_of(tradeoff, keyspace);
     const struct tradeoff_row *best = NULL;
     struct interval most = {.value = -1};
@@ -118,12 +123,11 @@ const struct tradeoff_row *tradeoff_choose_guarantee(const struct tradeoff *trad
 static void tell_advice(const struct subject *subject, struct buffer *to) {
     const struct tradeoff *tradeoff = subject->tradeoff;
     uint32_t keyspace = (uint32_t)(subject->keyspace - tradeoff->scenario->cluster.keyspaces);
-    const struct tradeoff_row *fresh = tradeoff_choose_guarantee(tradeoff, keyspace);
+    const struct tradeoff_row *fresh = choose_guarantee(tradeoff, keyspace);
     if (subject->row != NULL && subject->row->beaten_by != NULL) {
-        tradeoff_append_name(tradeoff, subject->row->beaten_by, to);
-        text_append(to, " is better in something and worse in nothing.");
+        tradeoff_append_beaten(tradeoff, subject->row, to);
     } else if (subject->row != NULL) {
-        text_append(to, "No measured setting beats it.");
+        text_append(to, "No measured setting with this N beats it.");
     } else {
         text_append(to, "Leave out --n, --r and --w to measure it.");
     }
@@ -135,45 +139,86 @@ static void tell_advice(const struct subject *subject, struct buffer *to) {
     tell_figures(tradeoff, fresh, STRICT, to);
 }
 
-static const struct {
-    const char *heading;
-    void (*tell)(const struct subject *subject, struct buffer *to);
-} COLUMNS[] = {{"Keyspace", tell_name},
-               {"Setting", tell_setting},
-               {"Guaranteed", tell_guarantee},
-               {"Measured", tell_measured},
-               {"Advice", tell_advice}};
-enum { COLUMN_COUNT = sizeof COLUMNS / sizeof COLUMNS[0] };
-
-void tradeoff_append_advice_table(const struct tradeoff *tradeoff, struct buffer *to) {
-    struct buffer cell = {0};
-    text_append(to, "<div class=\"wide\"><table id=\"uses\">\n<thead><tr>");
-    for (uint32_t i = 0; i < COLUMN_COUNT; i++)
-        append_format(to, "<th>%s</th>", COLUMNS[i].heading);
-    text_append(to, "</tr></thead>\n<tbody>\n");
-    for (uint32_t i = 0; i < tradeoff->scenario->cluster.node.keyspace_count; i++) {
-        struct subject subject = subject_of(tradeoff, i);
-        text_append(to, "<tr>");
-        for (uint32_t j = 0; j < COLUMN_COUNT; j++) {
-            buffer_clear(&cell);
-            COLUMNS[j].tell(&subject, &cell);
-            text_append(to, j == 0 ? "<th>" : "<td>");
-            append_xml_text(to, buffer_bytes(&cell));
-            text_append(to, j == 0 ? "</th>" : "</td>");
-        }
-        text_append(to, "</tr>\n");
+static void advise_on_keyspace(const struct tradeoff *tradeoff, uint32_t keyspace,
+                               struct advice *advice) {
+    struct subject subject = subject_of(tradeoff, keyspace);
+    tell_name(&subject, &advice->subject);
+    tell_setting(&subject, advice_add(advice, "Setting"));
+    tell_guarantee(&subject, advice_add(advice, "Guaranteed"));
+    tell_measured(&subject, advice_add(advice, "Measured"));
+    if (subject.row != NULL) {
+        struct buffer *cost = advice_add(advice, "Cost");
+        tradeoff_append_cost(cost, subject.setting.n, subject.row->traffic);
+        text_append(cost, ".");
     }
-    text_append(to, "</tbody></table></div>\n");
-    buffer_deinit(&cell);
+    tell_advice(&subject, advice_add(advice, "Advice"));
 }
 
-void tradeoff_append_advice_lines(const struct tradeoff *tradeoff, struct buffer *to) {
+void tradeoff_append_mark(const struct tradeoff *tradeoff, const struct tradeoff_row *row,
+                          struct buffer *to) {
+    bool is_own = false, is_fresher = false;
+    if (!tradeoff_has_keyspaces(tradeoff->scenario)) {
+        tradeoff_append_uses_of(tradeoff, row, to);
+        return;
+    }
     for (uint32_t i = 0; i < tradeoff->scenario->cluster.node.keyspace_count; i++) {
-        struct subject subject = subject_of(tradeoff, i);
-        for (uint32_t j = 0; j < COLUMN_COUNT; j++) {
-            append_format(to, j == 0 ? "\n%s " : "\n  %s: ", COLUMNS[j].heading);
-            COLUMNS[j].tell(&subject, to);
-        }
-        text_append(to, "\n");
+        is_own |= subject_of(tradeoff, i).row == row;
+        is_fresher |= choose_guarantee(tradeoff, i) == row;
+    }
+    text_append(to, is_own ? "in use" : is_fresher ? "for fresh reads" : "");
+}
+
+/* --- as text ---------------------------------------------------------------------------------- */
+
+struct buffer *advice_add(struct advice *advice, const char *heading) {
+    CHECK(advice->count < ADVICE_PARTS_MAX);
+    advice->headings[advice->count] = heading;
+    return &advice->texts[advice->count++];
+}
+
+static void append_card(const struct advice *advice, struct buffer *to) {
+    text_append(to, "<article><h3>");
+    append_xml_text(to, buffer_bytes(&advice->subject));
+    text_append(to, "</h3><dl>\n");
+    for (uint32_t i = 0; i < advice->count; i++) {
+        append_format(to, "<dt>%s</dt><dd>", advice->headings[i]);
+        append_xml_text(to, buffer_bytes(&advice->texts[i]));
+        text_append(to, "</dd>\n");
+    }
+    text_append(to, "</dl></article>\n");
+}
+
+static void append_lines(const struct advice *advice, const char *kind, struct buffer *to) {
+    append_format(to, "\n%s", kind);
+    buffer_append(to, buffer_bytes(&advice->subject));
+    for (uint32_t i = 0; i < advice->count; i++) {
+        append_format(to, "\n  %s: ", advice->headings[i]);
+        buffer_append(to, buffer_bytes(&advice->texts[i]));
+    }
+    text_append(to, "\n");
+}
+
+void tradeoff_append_advice(const struct tradeoff *tradeoff, enum advice_form form,
+                            struct buffer *to) {
+    bool is_own = tradeoff_has_keyspaces(tradeoff->scenario);
+    uint32_t count = is_own ? tradeoff->scenario->cluster.node.keyspace_count : TRADEOFF_USES;
+    for (uint32_t i = 0; i < count; i++) {
+        struct advice advice = {0};
+        if (is_own)
+            advise_on_keyspace(tradeoff, i, &advice);
+        else
+            tradeoff_advise_on_use(tradeoff, i, &advice);
+        if (form == ADVICE_HTML)
+            append_card(&advice, to);
+        else
+            append_lines(&advice, is_own ? "Keyspace " : "", to);
+        buffer_deinit(&advice.subject);
+        for (uint32_t j = 0; j < advice.count; j++)
+            buffer_deinit(&advice.texts[j]);
+    }
+    if (!is_own && form == ADVICE_HTML) {
+        text_append(to, "<pre># In the file of every node:\n");
+        tradeoff_append_keyspaces(tradeoff, to);
+        text_append(to, "</pre>\n");
     }
 }

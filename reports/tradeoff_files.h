@@ -8,7 +8,7 @@
 #ifndef DUNLIN_REPORTS_TRADEOFF_FILES_H
 #define DUNLIN_REPORTS_TRADEOFF_FILES_H
 
-#include "reports/tradeoff.h"
+#include "reports/tradeoff_advice.h"
 
 /* False, with a sentence on stderr, when something cannot be written or drawn. */
 bool tradeoff_write(const struct tradeoff *tradeoff, const char *directory);
@@ -32,19 +32,19 @@ void tradeoff_staleness_table(const struct tradeoff *tradeoff, struct buffer *to
 void tradeoff_append_configuration(const struct tradeoff_row *row, struct buffer *to);
 /* A share and its interval as three columns, which are empty if no request counts for it. */
 void tradeoff_append_columns(struct buffer *to, struct interval share);
-/* The beginning of a row of the page's tables, and one of its cells. */
-void tradeoff_append_row_head(const struct tradeoff *tradeoff, const struct tradeoff_row *row,
-                              struct buffer *to);
-void tradeoff_append_cell(struct buffer *to, struct interval interval, double unit, int digits);
+/* Parts of the page: an R by W grid for each N, and the table of all figures. */
+void tradeoff_append_grids(const struct tradeoff *tradeoff, struct buffer *to);
+void tradeoff_append_table(const struct tradeoff *tradeoff, struct buffer *to);
 
-/* The partition with clients on both sides: what happens, what a setting makes of it, the rows of
- * its table on the page, and partition.csv. */
+/* The partition with clients on both sides: what happens, what a setting makes of it, how long
+ * reads stay stale after it, and partition.csv. */
 void tradeoff_append_split_about(const struct tradeoff *tradeoff, struct buffer *to);
 void tradeoff_append_split(const struct tradeoff *tradeoff, const struct tradeoff_row *row,
                            enum quorum quorum, struct buffer *to);
-void tradeoff_append_split_rows(const struct tradeoff *tradeoff, struct buffer *to);
+void tradeoff_append_last_stale(const struct tradeoff *tradeoff, uint64_t last, struct buffer *to);
 void tradeoff_split_table(const struct tradeoff *tradeoff, struct buffer *to);
 
+bool tradeoff_compares_n(const struct tradeoff *tradeoff);
 /* "R=2 W=2", and with N where settings differ in it. */
 void tradeoff_append_name(const struct tradeoff *tradeoff, const struct tradeoff_row *row,
                           struct buffer *to);
@@ -57,23 +57,15 @@ void tradeoff_append_sentence(const struct tradeoff *tradeoff, const struct trad
 /* "0.70 ms"; "99.8 %", rounded down. */
 void tradeoff_append_time(struct buffer *to, double nanoseconds);
 void tradeoff_append_share(struct buffer *to, double share);
+/* "1.2 kB"; "3 times the data on disk, 1.2 kB of traffic per request". */
+void tradeoff_append_traffic(struct buffer *to, struct traffic traffic);
+void tradeoff_append_cost(struct buffer *to, uint32_t n, struct traffic traffic);
+/* Which setting beats this one, and in what. */
+void tradeoff_append_beaten(const struct tradeoff *tradeoff, const struct tradeoff_row *row,
+                            struct buffer *to);
 /* What the faults are, after "while". */
 const char *tradeoff_faults_mean(const struct tradeoff *tradeoff);
 
-/* A shopping cart, sessions, an order book. */
-enum { USE_CART, USE_SESSIONS, USE_ORDERS, TRADEOFF_USES };
-/* The setting to begin with; null when none of those that were measured will do. */
-const struct tradeoff_row *tradeoff_choose(const struct tradeoff *tradeoff, uint32_t use);
-/* The same as a table, and as a node's file has them. */
-void tradeoff_append_uses(const struct tradeoff *tradeoff, struct buffer *to);
-
-/* The setting that gives one of the scenario's keyspaces fresh reads with `sloppy: false`, and
- * takes no copy away from its writes; null when none that was measured does. */
-const struct tradeoff_row *tradeoff_choose_guarantee(const struct tradeoff *tradeoff,
-                                                     uint32_t keyspace);
-/* On each of those keyspaces, for the page and for a terminal. */
-void tradeoff_append_advice_table(const struct tradeoff *tradeoff, struct buffer *to);
-void tradeoff_append_advice_lines(const struct tradeoff *tradeoff, struct buffer *to);
 /* Writes the text into a file of the directory. */
 bool tradeoff_write_file(const char *directory, const char *name, const struct buffer *text);
 

@@ -9,7 +9,7 @@
 
 #include <stdlib.h>
 
-/* What a run is for. Calm runs have sloppy quorums, or else `strict: true`. */
+/* What a run is for. Calm runs have sloppy quorums, or else are linearizable. */
 enum trial { TRIAL_CALM, TRIAL_FAULTS, TRIAL_SPLIT };
 
 /* One run of one setting. */
@@ -22,6 +22,7 @@ struct piece {
     struct buffer prefixes;
     struct split split;
     struct run *run;
+    uint64_t bytes_sent; /* by nodes */
 };
 
 /* --- one run ---------------------------------------------------------------------------------- */
@@ -51,8 +52,10 @@ static struct scenario *copy_for(const struct scenario *scenario, struct piece *
         struct keyspace_config *keyspace = &copy->cluster.keyspaces[i];
         tradeoff_setting_apply(&piece->row->setting, &scenario->cluster, keyspace);
         keyspace->sloppy = piece->quorum == SLOPPY;
-        if (piece->trial == TRIAL_CALM && piece->quorum == STRICT)
+        if (piece->trial == TRIAL_CALM && piece->quorum == STRICT) {
             keyspace->strict = true;
+            keyspace->dw = tradeoff_setting_linearizable_dw(&piece->row->setting);
+        }
     }
     for (uint32_t i = 0; i < copy->group_count; i++) {
         struct client_group *group = &copy->groups[i];
@@ -145,7 +148,7 @@ static void take_answers(const struct run *run, struct run_answers *answers) {
         if (!request->is_in_trouble)
             continue;
         tally_count(&answers->in_faults[operation->write != 0 ? A_WRITE : A_READ], is_answered);
-        if (operation->write == 0 && is_answered && operation->since_write != UINT64_MAX)
+        if (operation->write == 0 && is_answered)
             tally_count(&answers->stale, operation->is_stale);
     }
 }
@@ -159,6 +162,19 @@ struct plan {
     uint64_t done; /* runs, with those of earlier plans */
 };
 
+static void count_sent(void *context, struct instant at, uint32_t host,
+                       const struct effect *effect) {
+    struct piece *piece = context;
+    (void)at;
+    if (effect->kind == EFFECT_SEND && host < piece->scenario->cluster.node_count)
+        piece->bytes_sent += effect->bytes.size;
+}
+
+static void take_traffic(const struct piece *piece, struct traffic *traffic) {
+    traffic->bytes += piece->bytes_sent;
+    traffic->requests += run_history(piece->run)->log->count;
+}
+
 static void *simulate(void *context, uint32_t number) {
     const struct plan *plan = context;
     struct piece *piece = &plan->pieces.items[number];
@@ -166,6 +182,8 @@ static void *simulate(void *context, uint32_t number) {
     piece->scenario = copy_for(plan->scenario, piece);
     piece->run =
         run_create_with(piece->scenario, piece->seed, &(struct run_setup){.keeps_log = true});
+    world_observe(run_world(piece->run),
+                  &(struct world_observer){.context = piece, .effect = count_sent});
     run_execute(piece->run, (struct instant){piece->scenario->duration.nanoseconds}, &result);
     return piece;
 }
@@ -178,8 +196,10 @@ static void take(void *context, uint32_t number, void *result) {
     row->operations += run_history(piece->run)->log->count;
     if (piece->trial == TRIAL_CALM && piece->quorum == STRICT) {
         take_linearizable_times(run_history(piece->run)->log, row->linearizable_times);
+        take_traffic(piece, &row->linearizable_traffic);
     } else if (piece->trial == TRIAL_CALM) {
         take_times(run_history(piece->run)->log, row);
+        take_traffic(piece, &row->traffic);
         row->runs++;
     } else if (piece->trial == TRIAL_SPLIT) {
         split_take_answers(run_history(piece->run)->log, split_times_of(&plan->scenario->cluster),

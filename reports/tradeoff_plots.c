@@ -46,7 +46,7 @@ static void append_curves(const struct tradeoff *tradeoff, struct buffer *to) {
 static void append_until(const struct tradeoff *tradeoff, struct buffer *to) {
     double latest = 0.2;
     for (uint32_t i = 0; i < tradeoff->count; i++)
-        latest = fmax(latest, tradeoff->rows[i].fresh_after.high / 1e6);
+        latest = fmax(latest, tradeoff->rows[i].fresh_after.value / 1e6);
     append_format(to, "%g", 5 * latest);
 }
 

@@ -13,6 +13,10 @@ bool tradeoff_setting_can_be_linearizable(const struct tradeoff_setting *setting
            setting->r_place != QUORUM_LOCAL;
 }
 
+uint8_t tradeoff_setting_linearizable_dw(const struct tradeoff_setting *setting) {
+    return setting->dw > setting->w ? setting->dw : setting->w;
+}
+
 bool tradeoff_setting_equal(const struct tradeoff_setting *left,
                             const struct tradeoff_setting *right) {
     return left->n == right->n && left->r == right->r && left->w == right->w &&

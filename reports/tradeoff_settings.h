@@ -20,6 +20,8 @@ struct tradeoff_setting {
 bool tradeoff_setting_overlaps(const struct tradeoff_setting *setting);
 /* Whether `strict: true` and `sloppy: false` would make its keys linearizable. */
 bool tradeoff_setting_can_be_linearizable(const struct tradeoff_setting *setting);
+/* The `dw` with which they stay so through a power loss. */
+uint8_t tradeoff_setting_linearizable_dw(const struct tradeoff_setting *setting);
 bool tradeoff_setting_equal(const struct tradeoff_setting *left,
                             const struct tradeoff_setting *right);
 /* What the keyspace comes to in this cluster, which may have fewer machines than `n`. */

@@ -5,7 +5,9 @@
 #include <stdio.h>
 
 /* On each side. Many clients ask seldom, so that those who wait in vain still count. */
-enum { READERS = 42, WRITERS = 21, RATE_MILLIS = 500, KEYS = 60, VALUE_BYTES = 100 };
+enum { CLIENTS_PER_ROLE = 21, RATE_MILLIS = 500, KEYS = 60, QUIET_KEYS = 3000, VALUE_BYTES = 100 };
+enum role { READER, WRITER, QUIET_READER, ROLES };
+static const char *const ROLE_NAMES[ROLES] = {"reader", "writer", "quiet"};
 enum { PARTITION_SECONDS_MIN = 12 };
 
 static bool is_cut_off(const struct scenario_cluster *cluster, uint32_t node) {
@@ -35,22 +37,23 @@ struct split_times split_times_of(const struct scenario_cluster *cluster) {
 }
 
 /* The names have a colon, which no node's name has. */
-static void add_clients(struct scenario *copy, uint32_t side, const char *nodes, bool writes) {
+static void add_clients(struct scenario *copy, uint32_t side, const char *nodes, enum role role) {
+    bool writes = role == WRITER;
     struct client_group *group = &copy->groups[copy->group_count++];
     *group = (struct client_group){
-        .count = writes ? WRITERS : READERS,
+        .count = CLIENTS_PER_ROLE,
         .nodes = nodes,
         .choice = CHOICE_ANY,
         .rate_millis = RATE_MILLIS,
         .start = duration_of_seconds(1),
         .stop = {writes ? split_times_of(&copy->cluster).healed : 0},
         .timeout = {2 * copy->cluster.node.request_timeout.nanoseconds},
-        .key_prefix = "k",
-        .keys = KEYS,
+        .key_prefix = role == QUIET_READER ? "q" : "k",
+        .keys = role == QUIET_READER ? QUIET_KEYS : KEYS,
         .value_size = {VALUE_BYTES, VALUE_BYTES},
     };
     group->mix[writes ? ACTION_SET : ACTION_READ] = 1;
-    (void)snprintf(group->name, sizeof group->name, "%u:%s", side, writes ? "writer" : "reader");
+    (void)snprintf(group->name, sizeof group->name, "%u:%s", side, ROLE_NAMES[role]);
 }
 
 void split_arrange(struct split *split, struct scenario *copy) {
@@ -73,10 +76,13 @@ void split_arrange(struct split *split, struct scenario *copy) {
         }
         buffer_put_u8(&split->nodes[side], 0);
         const char *nodes = (const char *)split->nodes[side].data;
-        append_format(&split->sides[side], "%s%u:reader %u:writer%c", nodes, side, side, 0);
+        append_format(&split->sides[side], "%s", nodes);
+        for (int role = 0; role < ROLES; role++) {
+            add_clients(copy, side, nodes, (enum role)role);
+            append_format(&split->sides[side], " %s", copy->groups[copy->group_count - 1].name);
+        }
+        buffer_put_u8(&split->sides[side], 0);
         split->fault.groups[side] = (const char *)split->sides[side].data;
-        add_clients(copy, side, nodes, false);
-        add_clients(copy, side, nodes, true);
     }
 }
 
@@ -97,8 +103,10 @@ void split_take_answers(const struct operation_log *log, struct split_times time
         bool is_during = at >= times.cut && at < times.healed;
         if (operation->end == OPERATION_UNDER_WAY)
             continue;
-        tally_count(&answers->answered_at[moment], is_answered);
-        if (is_during)
+        bool tells_answers = operation->write != 0 || operation->key >= KEYS;
+        if (tells_answers)
+            tally_count(&answers->answered_at[moment], is_answered);
+        if (tells_answers && is_during)
             tally_count(&answers->answered, is_answered);
         if (!is_answered || operation->since_write == UINT64_MAX)
             continue;

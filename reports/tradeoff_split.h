@@ -8,6 +8,10 @@
  * The last data centre is cut off, or the last third of the nodes if there is only one. Half of the
  * clients are on each side. Writers stop when the partition heals, so that only repair makes reads
  * fresh again, and not a newer write.
+ *
+ * Readers of the few keys that are written tell how many reads are stale. They do not tell how many
+ * are answered, because a fallback can answer for a key that was just written. Other readers do,
+ * whose keys are many and quiet.
  */
 #ifndef DUNLIN_REPORTS_TRADEOFF_SPLIT_H
 #define DUNLIN_REPORTS_TRADEOFF_SPLIT_H

@@ -1,4 +1,4 @@
-/* The partition with clients on both sides, as a sentence, a table and a CSV file. */
+/* The partition with clients on both sides, as a sentence and a CSV file. */
 #include "engine/base/text.h"
 #include "reports/tradeoff_files.h"
 #include "server/text/quoting.h"
@@ -20,7 +20,7 @@ void tradeoff_append_split_about(const struct tradeoff *tradeoff, struct buffer 
 }
 
 /* If stale reads come close to the end of the run, later ones might have been stale too. */
-static void append_last_stale(const struct tradeoff *tradeoff, uint64_t last, struct buffer *to) {
+void tradeoff_append_last_stale(const struct tradeoff *tradeoff, uint64_t last, struct buffer *to) {
     uint64_t watched = times_of(tradeoff).end - times_of(tradeoff).healed;
     if (last > watched - watched / 8)
         append_format(to, "more than %.0f s", floor((double)last / SECOND));
@@ -33,34 +33,14 @@ void tradeoff_append_split(const struct tradeoff *tradeoff, const struct tradeof
     const struct split_figures *figures = &row->in_split[quorum];
     tradeoff_append_share(to, figures->answered.value);
     text_append(to, " of requests are answered");
-    if (figures->stale.requests > 0 && figures->stale.value > 0)
+    if (figures->stale.requests >= SHARE_REQUESTS_MIN && figures->stale.value > 0)
         append_format(to, " and %.1f %% of reads are stale", fmax(0.1, figures->stale.value * 100));
-    else if (figures->stale.requests > 0)
+    else if (figures->stale.requests >= SHARE_REQUESTS_MIN)
         text_append(to, " and no read was stale");
     if (figures->last_stale > 0) {
         text_append(to, ", with stale reads for ");
-        append_last_stale(tradeoff, figures->last_stale, to);
+        tradeoff_append_last_stale(tradeoff, figures->last_stale, to);
         text_append(to, " after it heals");
-    }
-}
-
-void tradeoff_append_split_rows(const struct tradeoff *tradeoff, struct buffer *to) {
-    for (uint32_t i = 0; i < tradeoff->count; i++) {
-        const struct tradeoff_row *row = &tradeoff->rows[i];
-        tradeoff_append_row_head(tradeoff, row, to);
-        for (int j = 0; j < QUORUMS; j++) {
-            tradeoff_append_cell(to, row->in_split[j].answered, 0.01, 1);
-            tradeoff_append_cell(to, row->in_split[j].stale, 0.01, 1);
-            text_append(to, "<td>");
-            if (row->in_split[j].last_stale > 0)
-                append_last_stale(tradeoff, row->in_split[j].last_stale, to);
-            else if (j == STRICT && tradeoff_setting_overlaps(&row->setting))
-                text_append(to, "<em>never: guaranteed</em>");
-            else
-                text_append(to, "none seen");
-            text_append(to, "</td>");
-        }
-        text_append(to, "</tr>\n");
     }
 }
 

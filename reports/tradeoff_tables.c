@@ -47,6 +47,16 @@ static void append_split_columns(const struct tradeoff_row *row, struct buffer *
     }
 }
 
+static void append_linearizable_columns(const struct tradeoff_row *row, struct buffer *to) {
+    for (int kind = 0; kind < REQUEST_KINDS; kind++) {
+        if (row->linearizable_times[kind].values.count == 0)
+            append_format(to, ",,");
+        else
+            append_format(to, ",%.6f,%.6f", row->linearizable[kind][AT_500].value / MILLISECOND,
+                          row->linearizable[kind][AT_999].value / MILLISECOND);
+    }
+}
+
 /* The row's place, from 1 on, and its name. */
 static void append_begin(const struct tradeoff *tradeoff, uint32_t row, struct buffer *to) {
     append_format(to, "%u,", row + 1);
@@ -63,7 +73,8 @@ static void settings_table(const struct tradeoff *tradeoff, struct buffer *to) {
         append_format(to, ",%s,%s_low,%s_high", NAMES[i], NAMES[i], NAMES[i]);
     append_format(to, ",strict_guaranteed");
     append_split_names(to);
-    append_format(to, "\n");
+    append_format(to, ",bytes_per_request,linearizable_read_p50_ms,linearizable_read_p999_ms,"
+                      "linearizable_write_p50_ms,linearizable_write_p999_ms\n");
     for (uint32_t i = 0; i < tradeoff->count; i++) {
         const struct tradeoff_row *row = &tradeoff->rows[i];
         tradeoff_append_name(tradeoff, row, to);
@@ -80,6 +91,8 @@ static void settings_table(const struct tradeoff *tradeoff, struct buffer *to) {
         }
         append_format(to, ",%d", tradeoff_setting_overlaps(&row->setting));
         append_split_columns(row, to);
+        append_format(to, ",%.0f", traffic_per_request(row->traffic));
+        append_linearizable_columns(row, to);
         append_format(to, "\n");
     }
 }
@@ -90,16 +103,16 @@ static struct interval sum(struct interval a, struct interval b) {
 }
 
 /* Parts of the picture that a name takes. */
-enum { NAME_HEIGHT = 22, NAME_WIDTH = 6 };
+enum { NAME_HEIGHT = 19, NAME_WIDTH = 2 };
 
 /* Names begin at their points, and move up where one would cover another. */
 static void place_names(const struct interval *x, const struct interval *y, uint32_t count,
                         double *names) {
-    double lowest = y[0].low, highest = y[0].high, widest = 0;
+    double lowest = y[0].value, highest = y[0].value, widest = 0;
     for (uint32_t i = 0; i < count; i++) {
-        lowest = y[i].low < lowest ? y[i].low : lowest;
-        highest = y[i].high > highest ? y[i].high : highest;
-        widest = x[i].high > widest ? x[i].high : widest;
+        lowest = y[i].value < lowest ? y[i].value : lowest;
+        highest = y[i].value > highest ? y[i].value : highest;
+        widest = x[i].value > widest ? x[i].value : widest;
         names[i] = -1;
     }
     for (uint32_t placed = 0; placed < count; placed++) {
@@ -128,7 +141,7 @@ static void choice_table(const struct tradeoff *tradeoff, struct buffer *to) {
     }
     place_names(x, y, tradeoff->count, names);
     append_format(to, "setting,fresh_after_ms,low,high,read_and_write_ms,low,high,name_at,"
-                      "frontier,strict_guaranteed\n");
+                      "frontier,strict_guaranteed,n,mark\n");
     for (uint32_t i = 0; i < tradeoff->count; i++) {
         double least = y[i].value; /* of all that are as fresh */
         for (uint32_t j = 0; j < tradeoff->count; j++)
@@ -136,8 +149,11 @@ static void choice_table(const struct tradeoff *tradeoff, struct buffer *to) {
         tradeoff_append_name(tradeoff, &tradeoff->rows[i], to);
         append_interval(to, x[i], MILLISECOND);
         append_interval(to, y[i], MILLISECOND);
-        append_format(to, ",%.6f,%.6f,%d\n", names[i] / MILLISECOND, least / MILLISECOND,
-                      tradeoff_setting_overlaps(&tradeoff->rows[i].setting));
+        append_format(to, ",%.6f,%.6f,%d,%u,", names[i] / MILLISECOND, least / MILLISECOND,
+                      tradeoff_setting_overlaps(&tradeoff->rows[i].setting),
+                      tradeoff->rows[i].setting.n);
+        tradeoff_append_mark(tradeoff, &tradeoff->rows[i], to);
+        append_format(to, "\n");
     }
 }
 

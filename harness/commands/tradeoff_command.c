@@ -143,8 +143,7 @@ static void print_sentences(const struct tradeoff *tradeoff) {
         tradeoff_append_sentence(tradeoff, row, &text);
         append_format(&text, " %s\n", tradeoff_guarantee(row));
     }
-    if (tradeoff_has_keyspaces(tradeoff->scenario))
-        tradeoff_append_advice_lines(tradeoff, &text);
+    tradeoff_append_advice(tradeoff, ADVICE_LINES, &text);
     fwrite(text.data, 1, text.size, stdout);
     buffer_deinit(&text);
 }

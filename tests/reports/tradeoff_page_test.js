@@ -27,64 +27,86 @@ function write() {
 }
 
 const address = write();
-const seen = page => page.locator("#settings li:visible b").allTextContents();
+const seen = page => page.locator("#figures tr[data-setting]:visible").evaluateAll(rows =>
+  rows.map(row => row.dataset.setting));
+const lit = page => page.locator("#broad g:not(.missed) > title").allTextContents().then(names =>
+  [...new Set(names.filter(name => name.startsWith("R=")))]);
+const column = (page, place) => page.locator("#figures tr[data-setting]:visible").evaluateAll((rows, at) =>
+  rows.map(row => +row.cells[at].dataset.value), place);
 const slide = (page, name, place) => page.locator(`input[name=${name}]`).evaluate((slider, to) => {
   slider.value = to === "last" ? slider.max : to;
   slider.dispatchEvent(new Event("input", {bubbles: true}));
 }, place);
 
 const claims = {
-  async "every setting has its sentence, and the default is marked"(page) {
+  async "a laptop's first screen has the plot and the grid, with the advised settings marked"(page) {
     await page.goto(address);
-    assert.equal((await seen(page)).length, 9);
-    assert.match(await page.textContent("body"), /: 4 simulated nodes, N=3; [0-9]+,[0-9]{3} requests in 3 runs/);
-    const marked = await page.locator("#settings li", {hasText: "(default)"}).textContent();
-    assert.match(marked, /^R=2 W=2 \(default\): 99.9 % of reads take at most [0-9.]+ ms/);
+    assert.match(await page.textContent("header"), /: 4 simulated nodes, N=3; [0-9]+,[0-9]{3} requests in 3 runs/);
+    for (const part of ["#broad svg", ".grid"]) {
+      const box = await page.locator(part).boundingBox();
+      assert.ok(box.y + box.height <= page.viewportSize().height, part);
+    }
+    assert.match(await page.textContent("#broad"), /R=2 W=2: cart \+ orders/);
+    assert.equal(await page.locator(".grid td[data-setting]").count(), 9);
+    assert.match(await page.textContent('.grid .advised[data-setting="R=1 W=2"]'), /^sessions/);
   },
 
-  async "a cart, sessions and an order book get a setting to begin with, whose writes have two copies"(page) {
-    const settings = await page.locator("#uses tbody b").allTextContents();
-    assert.equal(settings.length, 3);
-    assert.ok(settings.every(name => !name.includes("W=1")), settings.join());
-    assert.equal(settings[0], "R=2 W=2");
+  async "a cart, sessions and an order book each get a setting, with its cost"(page) {
+    assert.deepEqual(await page.locator("#advice dd:first-of-type").allTextContents(),
+      ["N=3 R=2 W=2", "N=3 R=1 W=2", "N=3 R=2 W=2 DW=2, strict: true, sloppy: false"]);
+    for (const card of await page.locator("#advice article").allTextContents())
+      assert.match(card, /3 times the data on disk, [0-9.]+ k?B of traffic/);
   },
 
-  async "sliders leave the settings that give what one needs, in the pictures too"(page) {
+  async "sliders leave the settings that give what one needs, in the table, the plot and the grid"(page) {
     await slide(page, "reads", 0);
     const left = await seen(page);
-    // Their reads wait for one copy each: what differs is chance.
-    assert.deepEqual(left, ["R=1 W=1", "R=1 W=2", "R=1 W=3"]);
+    assert.ok(left.length > 0 && left.every(name => name.startsWith("R=1 ")), left.join());
     assert.match(await page.textContent("#found"), new RegExp(`^${left.length} of 9 `));
-    assert.ok(await page.locator("svg g.missed").count() > 0);
+    assert.deepEqual(await lit(page), left);
+    assert.equal(await page.locator(".grid .missed").count(), 9 - left.length);
     await slide(page, "reads", "last");
     assert.equal((await seen(page)).length, 9);
-    assert.equal(await page.locator("svg g.missed").count(), 0);
+    assert.equal(await page.locator(".missed").count(), 0);
   },
 
-  async "a box leaves the settings whose quorums overlap"(page) {
-    await page.check("input[name=guaranteed]");
+  async "a guarantee is shown and filtered with the availability that it leaves"(page) {
+    await slide(page, "answered", 0);
+    assert.ok((await seen(page)).includes("R=1 W=3"));
+    await page.selectOption("select", "owners guaranteed");
+    assert.deepEqual(await seen(page), ["R=2 W=2"]);
+    await slide(page, "answered", "last");
     assert.deepEqual(await seen(page), ["R=1 W=3", "R=2 W=2", "R=2 W=3", "R=3 W=1", "R=3 W=2", "R=3 W=3"]);
-    await page.uncheck("input[name=guaranteed]");
+    await page.selectOption("select", "linearizable");
+    assert.deepEqual(await lit(page), ["R=1 W=3", "R=2 W=2", "R=2 W=3", "R=3 W=2", "R=3 W=3"]);
+    await page.selectOption("select", "sloppy");
   },
 
-  async "settings sort by speed and back"(page) {
-    const before = await seen(page);
-    await page.selectOption("select", "speed");
-    const sorted = await page.locator("#settings li").evaluateAll(all =>
-      all.map(one => +one.dataset.reads + +one.dataset.writes));
-    assert.deepEqual(sorted, [...sorted].sort((a, b) => a - b));
-    await page.selectOption("select", "");
+  async "a click on a column sorts by it, the best first, and another the other way"(page) {
+    const before = await seen(page), heads = page.locator("#heads button");
+    for (const [place, sign] of [[7, 1], [7, -1], [12, -1]]) {
+      await heads.nth(place).click();
+      const values = await column(page, place);
+      assert.ok(new Set(values).size > 1);
+      assert.deepEqual(values, [...values].sort((a, b) => sign * (a - b)));
+    }
+    await heads.first().click();
     assert.deepEqual(await seen(page), before);
   },
 
-  async "it reads well without script: all sentences, pictures and figures, and no dead controls"(page) {
+  async "a phone gets a plot of its own width, and the page does not scroll sideways"(page) {
+    await page.setViewportSize({width: 360, height: 740});
+    assert.ok(await page.isVisible("#narrow svg") && !await page.isVisible("#broad svg"));
+    assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 360);
+  },
+
+  async "it reads well without script: every kind of keyspace, and no dead controls"(page) {
     const context = await page.context().browser().newContext({javaScriptEnabled: false});
     const still = await context.newPage();
     await still.goto(address);
-    assert.equal(await still.locator("#settings li:visible").count(), 9);
-    assert.equal(await still.locator("svg:visible").count(), 5);
-    assert.equal(await still.locator("#figures tbody tr:visible").count(), 9);
-    assert.equal(await still.locator("#uses tbody tr:visible").count(), 3);
+    assert.equal(await still.locator("#figures tr[data-setting]:visible").count(), 9 + 9 + 5);
+    assert.equal(await still.locator("details svg").count(), 4);
+    assert.equal(await still.locator("#advice article:visible").count(), 3);
     assert.ok(!await still.isVisible("#needs"));
     await context.close();
   },
@@ -92,10 +114,11 @@ const claims = {
   async "paper gets no controls, and nothing is cut off at its side"(page) {
     await page.emulateMedia({media: "print"});
     await page.setViewportSize({width: 718, height: 1000}); // A4 within its margins
+    await page.evaluate(() => onbeforeprint());
     assert.ok(!await page.isVisible("#needs"));
     assert.ok(await page.evaluate(() =>
       [...document.querySelectorAll("svg, table")].every(one => one.getBoundingClientRect().right <= innerWidth)));
   },
 };
 
-tryClaims(claims, {width: 1200, height: 900});
+tryClaims(claims, {width: 1366, height: 700});

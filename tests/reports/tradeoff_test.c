@@ -1,10 +1,11 @@
 /* What small clusters cost and buy. */
-#include "engine/base/prng.h"
 #include "engine/base/text.h"
+#include "harness/run/run.h"
 #include "harness/sweep/progress.h"
 #include "reports/tradeoff_files.h"
 #include "server/text/quoting.h"
 
+#include <math.h>
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -14,6 +15,9 @@
 #include <string.h>
 
 #include <cmocka.h>
+
+/* scenarios/tradeoff.yaml */
+extern const char TRADEOFF_SCENARIO[];
 
 static const char SCENARIO[] =
     "name: small\n"
@@ -32,14 +36,20 @@ static const struct tradeoff_setting SETTINGS[] = {[FAST] = {.n = 3, .r = 1, .w 
 static struct scenario *scenario;
 static struct tradeoff *measured;
 
-static struct tradeoff *measure(uint32_t runs) {
+static struct tradeoff *measure_on(const struct scenario *on,
+                                   const struct tradeoff_setting *settings, uint32_t count,
+                                   uint32_t runs) {
     struct progress progress;
-    struct tradeoff *tradeoff = tradeoff_create(scenario, SETTINGS, SETTINGS_COUNT);
+    struct tradeoff *tradeoff = tradeoff_create(on, settings, count);
     progress_begin(&progress, 0);
     tradeoff_want(tradeoff, runs);
     tradeoff_measure(tradeoff, 1, &progress);
     tradeoff_sum_up(tradeoff);
     return tradeoff;
+}
+
+static struct tradeoff *measure(uint32_t runs) {
+    return measure_on(scenario, SETTINGS, SETTINGS_COUNT, runs);
 }
 
 static int set_up(void **state) {
@@ -121,6 +131,77 @@ static void no_measurement_outweighs_a_guarantee(void **state) {
     assert_false(quicker_beats(one, (struct tradeoff_setting){.n = 5, .r = 1, .w = 1}));
 }
 
+/* The first is quicker, and so few of its reads were seen that its interval covers everything. */
+static void a_wide_interval_does_not_pass_stale_reads_off_as_no_worse(void **state) {
+    (void)state;
+    struct tradeoff_row rows[] = {measured->rows[FAST], measured->rows[FAST]};
+    struct tradeoff pair = {.scenario = scenario, .rows = rows, .count = 2};
+    rows[1].reads[AT_999] = (struct interval){.value = 2e9, .low = 1e9, .high = 3e9};
+    rows[0].in_faults[SLOPPY].stale = rows[1].in_faults[SLOPPY].stale =
+        (struct interval){.high = 1, .requests = SHARE_REQUESTS_MIN};
+    tradeoff_compare(&pair);
+    assert_ptr_equal(rows[1].beaten_by, &rows[0]);
+    assert_string_equal(rows[1].beaten_in, "has faster reads");
+    rows[0].in_faults[SLOPPY].stale.value = 1;
+    tradeoff_compare(&pair);
+    assert_null(rows[1].beaten_by);
+    rows[0].in_faults[SLOPPY].stale.value = 0;
+    rows[0].traffic.bytes *= 2;
+    tradeoff_compare(&pair);
+    assert_null(rows[1].beaten_by);
+}
+
+static double ways(uint32_t of, uint32_t chosen) {
+    double count = 1;
+    for (uint32_t i = 0; i < chosen; i++)
+        count *= ((double)of - i) / (i + 1);
+    return count;
+}
+
+/* The share of keys that have a quorum on 4 of 6 nodes: the hypergeometric distribution. */
+static double share_with_quorum(uint32_t n, uint32_t quorum) {
+    double share = 0;
+    for (uint32_t near = quorum; near <= n; near++)
+        share += ways(4, near) * ways(2, n - near) / ways(6, n);
+    return share;
+}
+
+/* Four standard errors, of the requests and of how the 1,024 partitions fell on the nodes. */
+static void assert_share(struct interval share, double expected) {
+    double error = sqrt(expected * (1 - expected) * (1 / (double)share.requests + 1.0 / 1024));
+    assert_true(share.requests > 300);
+    if (fabs(share.value - expected) > 4 * error)
+        fail_msg("%.3f are answered, and the formula says %.3f", share.value, expected);
+}
+
+static void the_shipped_workload_is_answered_as_the_closed_formula_says(void **state) {
+    (void)state;
+    static const struct tradeoff_setting QUORUMS_TRIED[] = {
+        {.n = 3, .r = 3, .w = 1}, {.n = 3, .r = 2, .w = 1}, {.n = 5, .r = 1, .w = 4}};
+    struct buffer problem = {0};
+    struct scenario *shipped =
+        scenario_load_bytes(bytes_of_text(TRADEOFF_SCENARIO), "tradeoff.yaml", &problem);
+    assert_non_null(shipped);
+    struct tradeoff *tradeoff = measure_on(shipped, QUORUMS_TRIED, 3, 1);
+    for (uint32_t i = 0; i < tradeoff->count; i++) {
+        const struct tradeoff_row *row = &tradeoff->rows[i];
+        double reads = share_with_quorum(row->setting.n, row->setting.r);
+        assert_share(row->in_faults[STRICT].by_kind[A_READ], reads);
+        assert_share(row->in_faults[STRICT].by_kind[A_WRITE],
+                     share_with_quorum(row->setting.n, row->setting.w));
+        /* Half of the requests send 100 bytes to the other replicas. */
+        assert_true(traffic_per_request(row->traffic) > 50 * (row->setting.n - 1));
+        /* A fallback answers only for keys written during the fault: a seventh at most. */
+        assert_true(row->in_faults[SLOPPY].by_kind[A_READ].value <=
+                    row->in_faults[STRICT].by_kind[A_READ].value + (1 - reads) / 7);
+    }
+    /* With clients on both sides, R = N finds all replicas for a fifth of the keys, on one side. */
+    assert_true(tradeoff->rows[0].in_split[SLOPPY].answered.value < 0.6);
+    tradeoff_destroy(tradeoff);
+    scenario_destroy(shipped);
+    buffer_deinit(&problem);
+}
+
 static void with_clients_on_both_sides_a_setting_answers_or_is_fresh(void **state) {
     (void)state;
     const struct split_figures *fast = &measured->rows[FAST].in_split[SLOPPY];
@@ -136,18 +217,13 @@ static void with_clients_on_both_sides_a_setting_answers_or_is_fresh(void **stat
 
 static double answered_during(const char *fault, const char *failover) {
     struct buffer text = {0}, problem = {0};
-    struct progress progress;
     append_format(&text,
                   "name: down\nduration: 16s\nfaults: [{at: 2s, for: 12s, %s}]\n"
                   "clients: [{count: 20, node: any, rate: 10, start: 1s, failover: %s}]\n",
                   fault, failover);
     struct scenario *down = scenario_load_bytes(buffer_bytes(&text), "down.yaml", &problem);
     assert_non_null(down);
-    struct tradeoff *tradeoff = tradeoff_create(down, &SETTINGS[FAST], 1);
-    progress_begin(&progress, 0);
-    tradeoff_want(tradeoff, 1);
-    tradeoff_measure(tradeoff, 1, &progress);
-    tradeoff_sum_up(tradeoff);
+    struct tradeoff *tradeoff = measure_on(down, &SETTINGS[FAST], 1, 1);
     struct interval answered = tradeoff->rows[0].in_faults[SLOPPY].answered;
     assert_true(answered.requests >= 15);
     tradeoff_destroy(tradeoff);
@@ -174,48 +250,79 @@ static void each_use_gets_a_setting_whose_writes_have_two_copies(void **state) {
     assert_null(tradeoff_choose(&only_fast, USE_SESSIONS));
 }
 
-/* Of all settings with up to four copies, which answer as many requests as one another. */
-static void each_use_gets_the_quickest_setting_that_keeps_its_promise(void **state) {
-    (void)state;
-    enum { COPIES = 4, DRAWS = 200 };
-    struct tradeoff_row rows[COPIES * COPIES * COPIES];
-    struct prng prng;
-    prng_init(&prng, 1, 1);
-    for (uint32_t draw = 0; draw < DRAWS; draw++) {
-        struct tradeoff tradeoff = {.scenario = scenario, .rows = rows};
-        const struct tradeoff_row *quickest[TRADEOFF_USES] = {0};
-        for (uint8_t n = 1; n <= COPIES; n++) {
-            for (uint32_t i = 0; i < (uint32_t)n * n; i++) {
-                struct tradeoff_row *row = &rows[tradeoff.count++];
-                *row = (struct tradeoff_row){
-                    .setting = {.n = n, .r = (uint8_t)(1 + i / n), .w = (uint8_t)(1 + i % n)}};
-                row->reads[AT_999].value = prng_below(&prng, 1000000);
-                for (uint32_t use = 0; use < TRADEOFF_USES; use++) {
-                    bool keeps = use == USE_SESSIONS || row->setting.r + row->setting.w > n;
-                    if (keeps && row->setting.w > 1 &&
-                        (quickest[use] == NULL ||
-                         row->reads[AT_999].value < quickest[use]->reads[AT_999].value))
-                        quickest[use] = row;
-                }
-            }
-        }
-        for (uint32_t use = 0; use < TRADEOFF_USES; use++)
-            assert_ptr_equal(tradeoff_choose(&tradeoff, use), quickest[use]);
-    }
+static struct tradeoff_row answering_all(uint8_t n, uint8_t r, uint8_t w, double time) {
+    struct tradeoff_row row = {.setting = {.n = n, .r = r, .w = w}, .traffic = {500, 1}};
+    row.reads[AT_999].value = row.linearizable[A_READ][AT_999].value = time;
+    for (int i = 0; i < QUORUMS * REQUEST_KINDS; i++)
+        row.in_faults[i / 2].by_kind[i % 2] = (struct interval){1, 1, 1, 1000};
+    return row;
 }
 
-/* During a fault that leaves no quorum no read is answered, and none is stale. */
+static void each_use_gets_the_cheapest_setting_that_meets_its_need(void **state) {
+    (void)state;
+    enum { FIVE, MAJORITY, ONE_READ, WIDE_READ, ROWS };
+    struct tradeoff_row rows[ROWS] = {[FIVE] = answering_all(5, 3, 3, 2),
+                                      [MAJORITY] = answering_all(3, 2, 2, 4),
+                                      [ONE_READ] = answering_all(3, 1, 2, 3),
+                                      [WIDE_READ] = answering_all(5, 4, 2, 1)};
+    struct tradeoff tradeoff = {.scenario = scenario, .rows = rows, .count = ROWS};
+    /* Five copies are quicker, and not worth their disks. */
+    assert_ptr_equal(tradeoff_choose(&tradeoff, USE_CART), &rows[MAJORITY]);
+    assert_ptr_equal(tradeoff_choose(&tradeoff, USE_SESSIONS), &rows[ONE_READ]);
+    assert_ptr_equal(tradeoff_choose(&tradeoff, USE_ORDERS), &rows[MAJORITY]);
+    rows[ONE_READ].traffic.bytes *= 2;
+    assert_ptr_equal(tradeoff_choose(&tradeoff, USE_SESSIONS), &rows[MAJORITY]);
+    /* They are once three are shown to miss the need, and not before. */
+    struct interval *writes = &rows[MAJORITY].in_faults[SLOPPY].by_kind[A_WRITE];
+    *writes = (struct interval){0.98, 0.9, 0.995, 1000};
+    assert_ptr_equal(tradeoff_choose(&tradeoff, USE_CART), &rows[MAJORITY]);
+    writes->high = 0.985;
+    assert_ptr_equal(tradeoff_choose(&tradeoff, USE_CART), &rows[WIDE_READ]);
+    /* Two writes of two in five need not meet, so that is not linearizable. */
+    rows[MAJORITY].setting.w = 1;
+    assert_ptr_equal(tradeoff_choose(&tradeoff, USE_ORDERS), &rows[FIVE]);
+}
+
+static void the_advised_order_book_keeps_a_write_through_a_power_loss(void **state) {
+    (void)state;
+    struct buffer keyspaces = {0}, text = {0}, problem = {0};
+    struct run_result result;
+    tradeoff_append_keyspaces(measured, &keyspaces);
+    text_append(&text, "name: orders\nduration: 6s\ndisk: {unsynced: lost}\n"
+                       "clients: [{name: shop, key_prefix: \"order:\", retries: 3}]\n"
+                       "faults: [{at: 2210ms, for: 1s, kind: crash, how: power, nodes: all}]\n"
+                       "operations:\n"
+                       "  - {at: 2200ms, client: shop1, set: \"order:1\", reply: ok}\n"
+                       "  - {at: 5s, client: shop1, get: \"order:1\", reply: value}\n"
+                       "cluster:\n  keyspaces:\n");
+    buffer_put_u8(&keyspaces, 0);
+    text_append(&text, strstr((const char *)keyspaces.data, "  - {name: orders"));
+    struct scenario *orders = scenario_load_bytes(buffer_bytes(&text), "orders.yaml", &problem);
+    if (orders == NULL)
+        fail_msg("%.*s", (int)problem.size, (const char *)problem.data);
+    struct run *run = run_create(orders, 1);
+    run_execute(run, INSTANT_NEVER, &result);
+    if (result.status != RUN_PASSED)
+        fail_msg("%s", result.sentence);
+    run_destroy(run);
+    scenario_destroy(orders);
+    buffer_deinit(&keyspaces);
+    buffer_deinit(&text);
+    buffer_deinit(&problem);
+}
+
+/* During a fault that leaves no quorum hardly a read is answered, and one is not "100 %". */
 static void what_was_not_read_is_not_called_stale(void **state) {
     (void)state;
     struct tradeoff_row row = measured->rows[SAFE];
-    const struct tally tallies[] = {{.hits = 1, .all = 2}, {0}};
+    const struct tally tallies[] = {{.hits = 20, .all = 40}, {.hits = 1, .all = 1}};
     for (uint32_t i = 0; i < 2; i++) {
         struct buffer sentence = {0};
         row.in_faults[STRICT].stale = share_of(&tallies[i], 1);
         tradeoff_append_sentence(measured, &row, &sentence);
         buffer_put_u8(&sentence, 0);
         assert_int_equal(strstr((const char *)sentence.data, "of reads stale") != NULL,
-                         tallies[i].all > 0);
+                         i == 0);
         buffer_deinit(&sentence);
     }
 }
@@ -334,7 +441,10 @@ int main(void) {
         cmocka_unit_test(with_clients_on_both_sides_a_setting_answers_or_is_fresh),
         cmocka_unit_test(a_request_that_succeeds_after_failover_is_answered),
         cmocka_unit_test(each_use_gets_a_setting_whose_writes_have_two_copies),
-        cmocka_unit_test(each_use_gets_the_quickest_setting_that_keeps_its_promise),
+        cmocka_unit_test(each_use_gets_the_cheapest_setting_that_meets_its_need),
+        cmocka_unit_test(the_advised_order_book_keeps_a_write_through_a_power_loss),
+        cmocka_unit_test(a_wide_interval_does_not_pass_stale_reads_off_as_no_worse),
+        cmocka_unit_test(the_shipped_workload_is_answered_as_the_closed_formula_says),
         cmocka_unit_test(what_was_not_read_is_not_called_stale),
         cmocka_unit_test(each_column_has_what_its_name_says),
         cmocka_unit_test(the_same_seeds_give_the_same_figures),

@@ -212,7 +212,7 @@ class RealClusterFile(unittest.TestCase):
         self.assertIn("use N=3 R=2 W=2 with sloppy: false", advice["<i>fast"])
         self.assertIn("Reads see every acknowledged write", advice["sites"])
         page = text_of("out/page.html")
-        self.assertIn("<th>&#60;i&#62;fast (s:*)</th>", page)
+        self.assertIn("<h3>&#60;i&#62;fast (s:*)</h3>", page)
         self.assertIn("4 simulated nodes", page)
         self.assertNotIn("shopping cart", page)
         self.assert_no_secrets(said, *map(text_of, glob.glob("out/*")))
