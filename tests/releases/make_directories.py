@@ -1,22 +1,31 @@
 #!/usr/bin/env python3
 """Has the program of a release write the directories that open_directories_test.py opens.
 
-    tests/releases/make_directories.py path/to/that/dunlin tests/releases/0.3
+    tests/releases/make_directories.py path/to/that/dunlin tests/releases/0.3/at7
+    tests/releases/make_directories.py path/to/that/dunlin tests/releases/0.3/at6 tests/releases/0.2
 
-Run it once for each release, and commit what it leaves:
+A new cluster has the program's newest version. For an older one, name stored directories at that
+version last: the program starts on them and deletes their keys. Run it once for each release and
+cluster version, and commit what it leaves:
 
     single/n1       one node after kill -9: tables, a log that was not flushed, and a checkpoint
     cluster/n1..n4  n4 was killed first, so the others keep hints; n1 was stopped, the rest killed
-    keys.json       the values of every key, as that release read them
+    backups         one backup of that cluster, from before n4 was killed
+    keys.json       the values of every key, as that release read them; deadlines; the version
 """
 import json
 import os
 import shutil
 import signal
+import subprocess
 import sys
 import tempfile
+from typing import Any, Optional
 
-from nodes import Cluster, Node, until
+from nodes import TYPES_VERSION, YEAR_3000, Cluster, Node, until
+
+DEADLINES = {"typed:lasting": YEAR_3000, "typed:prolonged": YEAR_3000 + 1,
+             "typed:window": YEAR_3000 + 2}
 
 
 def write(node: Node, prefix: str, count: int) -> list[str]:
@@ -41,40 +50,96 @@ def read(node: Node, keys: list[str]) -> dict[str, list[str]]:
     return {key: node.values(key) for key in keys}
 
 
-def make_single(cluster: Cluster) -> dict[str, dict[str, list[str]]]:
+def await_sync(cluster: Cluster) -> None:
+    for figure in ("partitions_to_convert", "hints_pending", "partitions_not_held"):
+        until(f"{figure} is 0", lambda: cluster.total(figure) == 0)
+    for node in cluster.nodes:
+        until(f"{node.name} is ready", lambda: "serves_clients:yes" in node.ask("INFO"))
+
+
+def count(nodes: list[Node]) -> None:
+    for node in nodes:
+        if node.figure("cluster_version") >= TYPES_VERSION:
+            node.ask("INCRBY", "typed:hits", 5)
+            node.ask("DECR", "typed:hits")
+            node.ask("INCR", "typed:window")
+
+
+def write_in_several_lives(cluster: Cluster) -> list[str]:
+    """Keys that name several actors of one node; deadlines and counters where they exist."""
+    first = cluster.nodes[0]
+    for life in range(3):
+        first.stop()
+        cluster.start(first)
+        await_sync(cluster)
+        first.ask("DSET", "rewritten", first.ask("DGET", "rewritten")[0], f"life {life}")
+        count(cluster.nodes)
+    if first.figure("cluster_version") < TYPES_VERSION:
+        return ["rewritten"]
+    first.ask("SET", "typed:lasting", "v", "PXAT", DEADLINES["typed:lasting"])
+    first.ask("SET", "typed:prolonged", "v", "EX", 1000)
+    for key in ("typed:prolonged", "typed:window"):
+        first.ask("PEXPIREAT", key, DEADLINES[key])
+    first.ask("SET", "typed:persisted", "v", "EX", 1000)
+    first.ask("PERSIST", "typed:persisted")
+    first.ask("SET", "typed:expired", "v", "PX", 1)
+    until("it has expired", lambda: first.ask("GET", "typed:expired") is None)
+    return ["rewritten", "typed:hits", "typed:persisted", "typed:expired", *DEADLINES]
+
+
+def make_single(cluster: Cluster, _target: str) -> dict[str, Any]:
     node = cluster.nodes[0]
-    cluster.start()
-    early = read(node, write(node, "early", 60))
+    early = read(node, write_in_several_lives(cluster) + write(node, "early", 60))
     node.ask("DCHECKPOINT", "CREATE")
     late = write(node, "late", 20)
     node.ask("DEL", "early:1")
+    count([node])
     return {"checkpoint": early, "single": read(node, [*early, *late])}
 
 
-def make_cluster(cluster: Cluster) -> dict[str, dict[str, list[str]]]:
+def make_cluster(cluster: Cluster, target: str) -> dict[str, Any]:
     first, last = cluster.nodes[0], cluster.nodes[-1]
-    cluster.start()
-    until("all are in sync", lambda: cluster.total("partitions_not_held") == 0)
-    keys = write(first, "early", 60) + write(first, "log:early", 20)
+    keys = write_in_several_lives(cluster)
+    keys += write(first, "early", 60) + write(first, "log:early", 20)
+    subprocess.run([cluster.dunlin, "backup", "create", f"{target}/backups", "--address",
+                    first.clients], check=True)
+    os.remove(f"{target}/backups/lock")
+    facts = {"backup": read(first, keys), "version": first.figure("cluster_version"),
+             "deadlines": {key: DEADLINES[key] for key in keys if key in DEADLINES}}
     last.stop(signal.SIGKILL)
     until("n4 is missed", lambda: all("fail" in node.ask("CLUSTER", "NODES")
                                       for node in cluster.nodes[:-1]))
     keys += write(first, "late", 20)
     for i in (1, 2, 3, 4):
         first.ask("DEL", f"early:{i}")
+    count(cluster.nodes[:-1])
     until("there are hints", lambda: cluster.total("hints_pending") >= 10)
     values = read(first, keys)
     first.stop()
-    return {"cluster": values}
+    return {"cluster": values, **facts}
 
 
-def main(dunlin: str, target: str) -> None:
+def start_empty(cluster: Cluster, folder: str, earlier: Optional[str]) -> None:
+    if earlier is not None:
+        shutil.copytree(earlier, folder, dirs_exist_ok=True,
+                        ignore=shutil.ignore_patterns("checkpoint-*"))
+    cluster.start()
+    await_sync(cluster)
+    for node in cluster.nodes:
+        for key in node.ask("SCAN", 0, "COUNT", 10000)[1]:
+            node.ask("DEL", key)
+    until("no key is left", lambda: cluster.total("keys_held") + cluster.total("tombstones") == 0)
+
+
+def main(dunlin: str, target: str, earlier: Optional[str] = None) -> None:
     values = {}
-    for name, count, make in (("single", 1, make_single), ("cluster", 4, make_cluster)):
+    os.makedirs(target)
+    for name, size, make in (("single", 1, make_single), ("cluster", 4, make_cluster)):
         with tempfile.TemporaryDirectory() as folder:
-            cluster = Cluster(os.path.abspath(dunlin), folder, count)
+            cluster = Cluster(os.path.abspath(dunlin), folder, size)
             try:
-                values.update(make(cluster))
+                start_empty(cluster, folder, earlier and f"{earlier}/{name}")
+                values.update(make(cluster, target))
             finally:
                 cluster.close()
             shutil.copytree(folder, f"{target}/{name}",
@@ -85,6 +150,6 @@ def main(dunlin: str, target: str) -> None:
 
 
 if __name__ == "__main__":
-    if len(sys.argv) != 3:
+    if len(sys.argv) not in (3, 4):
         sys.exit(__doc__)
-    main(sys.argv[1], sys.argv[2])
+    main(*sys.argv[1:])

@@ -7,6 +7,8 @@ import time
 from typing import Any, Callable, Optional
 
 PATIENCE_SECONDS = 90
+TYPES_VERSION = 7  # of a cluster: the first with deadlines and counters
+YEAR_3000 = 32503680000000
 # The same text serves every release. Small files keep the stored directories small.
 SETTINGS = """\
 cluster: flock

@@ -6,6 +6,7 @@
 import glob
 import json
 import os
+import re
 import shutil
 import signal
 import subprocess
@@ -15,11 +16,11 @@ import time
 import unittest
 
 sys.dont_write_bytecode = True
-from nodes import PATIENCE_SECONDS, SETTINGS, Cluster, Node, Refused, until  # noqa: E402
+from nodes import (PATIENCE_SECONDS, SETTINGS, TYPES_VERSION, YEAR_3000, Cluster,  # noqa: E402
+                   Node, Refused, until)
 
 DUNLIN = os.path.abspath(sys.argv.pop(1))
 HERE = os.path.dirname(os.path.abspath(__file__))
-YEAR_3000 = 32503680000000
 
 
 def run(*words):
@@ -28,7 +29,7 @@ def run(*words):
 
 
 class Release:
-    """The claims for one release, whose folder is `stored`."""
+    """The claims for one release at one cluster version, whose folder is `stored`."""
 
     def setUp(self):
         folder = tempfile.TemporaryDirectory()
@@ -36,6 +37,7 @@ class Release:
         self.folder = folder.name
         with open(f"{self.stored}/keys.json") as file:
             self.keys = json.load(file)
+        self.version, self.deadlines = self.keys.get("version", 6), self.keys.get("deadlines", {})
 
     def open(self, name, count):
         shutil.copytree(f"{self.stored}/{name}", self.folder, dirs_exist_ok=True)
@@ -52,6 +54,15 @@ class Release:
 
     def assert_whole(self, node):
         self.assertEqual({key: node.values(key) for key in self.expected}, self.expected)
+        self.assertEqual({key: node.ask("PEXPIRETIME", key) for key in self.deadlines},
+                         self.deadlines)
+
+    def count_on(self, nodes):
+        for key in self.expected.keys() & {"typed:hits", "typed:window"}:
+            for node in nodes:
+                total = int(self.expected[key][0]) + 1
+                self.assertEqual(node.ask("INCR", key), total)
+                self.expected[key] = [str(total)]
 
     def write_over_old_keys(self, node):
         node.ask("SET", "early:10", "new")
@@ -61,6 +72,10 @@ class Release:
         node.ask("DSET", "early:18", "", "c")
         self.expected.update({"early:10": ["new"], "early:11": [], "early:16": ["back"],
                               "early:17": ["ab"], "early:18": ["a", "b", "c"]})
+        if "rewritten" in self.expected:
+            node.ask("DSET", "rewritten", node.ask("DGET", "rewritten")[0], "once more")
+            self.expected["rewritten"] = ["once more"]
+        self.count_on([node])
         self.assert_whole(node)
 
     def await_calm(self):
@@ -70,6 +85,8 @@ class Release:
         until("the cluster is healthy", lambda: run(*health).returncode == 0)
 
     def await_collection(self):
+        until("what has expired is removed",
+              lambda: not any(node.ask("DLOCAL", "typed:expired") for node in self.cluster.nodes))
         until("the tombstones are collected", lambda: self.cluster.total("tombstones") == 0
               and self.cluster.total("tombstones_removed") > 0)
 
@@ -117,20 +134,30 @@ class Release:
         self.assertEqual(done.returncode, code, done.stderr)
         return done.stderr
 
+    def assert_types_are_refused(self, node):
+        with self.assertRaisesRegex(Refused, "^UPGRADE .*`dunlin cluster upgrade`"):
+            node.ask("INCR", "number")
+        left_out = self.import_two_keys(node, code=3)
+        self.assertRegex(left_out, "has an expiry.*`dunlin cluster upgrade`.*: session\n")
+        self.assertEqual(node.ask("MGET", "number", "session"), ["40", None])
+
     def check_the_raise(self, nodes):
         self.cluster.start()
         until("the cluster takes writes", lambda: nodes[0].ask("SET", "number", 1))
-        with self.assertRaisesRegex(Refused, "^UPGRADE .*`dunlin cluster upgrade`"):
-            nodes[0].ask("INCR", "number")
         self.await_calm()
-        left_out = self.import_two_keys(nodes[0], code=3)
-        self.assertRegex(left_out, "has an expiry.*`dunlin cluster upgrade`.*: session\n")
-        self.assertEqual(nodes[0].ask("MGET", "number", "session"), ["40", None])
+        self.assertEqual(nodes[0].figure("cluster_version"), self.version)
+        if self.version < TYPES_VERSION:
+            self.assert_types_are_refused(nodes[0])
+        self.count_on(nodes)
         raised = run("cluster", "upgrade", "--wait", "80s", "--address", nodes[0].clients)
         self.assertEqual(raised.returncode, 0, raised.stdout + raised.stderr)
+        self.assertEqual(nodes[0].figure("cluster_version"),
+                         nodes[0].figure("cluster_version_supported"))
+        self.count_on(nodes)
+        self.write_over_old_keys(nodes[0])
         self.import_two_keys(nodes[0], code=0)
         self.expected["session"] = ["v"]
-        deadlines = self.update_old_keys(nodes) | {"session": YEAR_3000}
+        deadlines = self.update_old_keys(nodes) | {"session": YEAR_3000} | self.deadlines
         for node in nodes:
             node.stop(signal.SIGKILL)
         self.cluster.start()
@@ -156,9 +183,10 @@ class Release:
         self.assert_whole(node)
         self.write_over_old_keys(node)
         self.await_calm()
-        self.assertIn("has converted the data of an earlier release", node.notes())
-        self.assertEqual(node.ask("DBSIZE"), sum(map(bool, self.expected.values())))
+        if "version" not in self.keys:  # of 0.1 or 0.2
+            self.assertIn("has converted the data of an earlier release", node.notes())
         self.await_collection()
+        self.assertEqual(node.ask("DBSIZE"), sum(map(bool, self.expected.values())))
         node.stop(signal.SIGKILL)
         self.cluster.start()
         self.assert_whole(node)
@@ -168,8 +196,8 @@ class Release:
     def test_a_checkpoint_is_restored(self):
         [node] = self.open("single", 1)
         shutil.rmtree(node.directory)
-        restore = run("store", "restore", f"{self.stored}/single/n1/checkpoint-000001",
-                      node.directory)
+        [checkpoint] = glob.glob(f"{self.stored}/single/n1/checkpoint-*")
+        restore = run("store", "restore", checkpoint, node.directory)
         self.assertEqual(restore.returncode, 0, restore.stderr)
         self.expected = self.keys["checkpoint"]
         self.cluster.start()
@@ -217,10 +245,43 @@ class Release:
         self.stop_and_find_only_live_keys()
 
 
-for stored in sorted(glob.glob(f"{HERE}/*/keys.json")):
-    stored = os.path.dirname(stored)
-    name = "Release_" + os.path.basename(stored).replace(".", "_")
-    globals()[name] = type(name, (Release, unittest.TestCase), {"stored": stored})
+class ReleaseWithBackups(Release):
+    def open_backup(self, count):
+        self.cluster = Cluster(DUNLIN, self.folder, count)
+        self.addCleanup(self.cluster.close)
+        self.expected = self.keys["backup"]
+        self.backups = shutil.copytree(f"{self.stored}/backups", f"{self.folder}/backups")
+        self.backup_command("verify")
+        return self.cluster.nodes
+
+    def backup_command(self, command, *options):
+        done = run("backup", command, self.backups, *options)
+        self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+
+    def test_a_backup_is_restored_into_a_new_cluster_of_another_size(self):
+        nodes = self.open_backup(3)
+        self.cluster.start()
+        self.await_calm()
+        self.backup_command("restore", "--address", nodes[0].clients)
+        self.assert_whole(nodes[1])
+        self.write_over_old_keys(nodes[2])
+
+    def test_each_member_is_restored_from_a_backup(self):
+        nodes = self.open_backup(4)
+        for node in nodes:
+            self.backup_command("restore", "--node", node.name, "--dir", node.directory)
+        self.cluster.start()
+        self.await_calm()
+        self.assertEqual(nodes[0].figure("cluster_version"), self.version)
+        self.assert_whole(nodes[1])
+        self.write_over_old_keys(nodes[2])
+
+
+for stored in map(os.path.dirname, sorted(glob.glob(f"{HERE}/**/keys.json", recursive=True))):
+    name = "Release_" + re.sub(r"\W", "_", os.path.relpath(stored, HERE))
+    globals()[name] = type(name, (
+        ReleaseWithBackups if os.path.exists(f"{stored}/backups") else Release,
+        unittest.TestCase), {"stored": stored})
 
 if __name__ == "__main__":
     unittest.main()

@@ -1,4 +1,4 @@
-"""Three real nodes go from the old program to this one, under load.
+"""Real nodes go from the last release to this program and back, under load.
 
 usage: rolling_upgrade_test.py DUNLIN FOLDER
 
@@ -15,12 +15,13 @@ import tempfile
 import threading
 import unittest
 
-from nodes import PATIENCE_SECONDS, Cluster, Node, Refused, until
+from nodes import PATIENCE_SECONDS, TYPES_VERSION, YEAR_3000, Cluster, Node, Refused, until
 
 NEW, BUILD = os.path.abspath(sys.argv.pop(1)), os.path.abspath(sys.argv.pop(1))
-# The last commit that speaks only the version before this program's.
-OLD_COMMIT, OLD_VERSION, NEW_VERSION = "302e74b2", 6, 8
-SOURCE = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..")
+# The last release, the newest cluster version that it speaks, and this program's.
+OLD_COMMIT, OLD_VERSION, NEW_VERSION = "6f56ddd9", 7, 8
+HERE = os.path.dirname(os.path.abspath(__file__))
+SOURCE, STORED = f"{HERE}/../..", f"{HERE}/0.3"
 EXIT_SKIPPED = 77
 
 
@@ -48,10 +49,11 @@ OLD = os.environ.get("DUNLIN_OLD_PROGRAM") or build_old_program()
 
 
 class Load(threading.Thread):
-    """Writes, deletes and reads through the nodes that run, and knows what each key must hold."""
+    """Writes, counts and reads through the nodes that run, and knows what each key must hold."""
 
-    def __init__(self, nodes):
+    def __init__(self, nodes, has_types):
         super().__init__(daemon=True)
+        self.has_types = has_types
         self.links = {}
         for node in nodes:
             self.links[node.name] = link = Node.__new__(Node)
@@ -62,7 +64,22 @@ class Load(threading.Thread):
 
     def request(self, link, chance):
         key, what = f"k{chance.randrange(200)}", chance.random()
-        if what < 0.5:
+        if what < 0.1:
+            key = f"causal{chance.randrange(5)}"
+            context, *values = link.ask("DGET", key)
+            if values != ([self.expected[key]] if key in self.expected else []):
+                self.problems.append(f"{key} holds {values}, not {self.expected.get(key)}")
+            link.ask("DSET", key, context, self.count)
+            self.expected[key] = str(self.count)
+        elif what < 0.2 and self.has_types:
+            key = f"counter{chance.randrange(5)}"
+            self.expected[key] = str(int(self.expected.get(key, 0)) + 1)
+            if str(found := link.ask("INCR", key)) != self.expected[key]:
+                self.problems.append(f"{key} counts {found}, not {self.expected[key]}")
+        elif what < 0.3 and self.has_types:
+            link.ask("SET", key, self.count, "PXAT", YEAR_3000)
+            self.expected[key] = str(self.count)
+        elif what < 0.5:
             link.ask("SET", key, self.count)
             self.expected[key] = str(self.count)
         elif what < 0.6:
@@ -99,11 +116,13 @@ class Load(threading.Thread):
 
 
 class RollingUpgrade(unittest.TestCase):
-    def found(self, *programs):
+    def found(self, *programs, stored=None):
         folder = tempfile.TemporaryDirectory()
         self.addCleanup(folder.cleanup)
         self.folder = folder.name
-        self.cluster = Cluster(OLD, folder.name, 3)
+        if stored is not None:
+            shutil.copytree(stored, folder.name, dirs_exist_ok=True)
+        self.cluster = Cluster(OLD, folder.name, len(programs))
         self.addCleanup(self.cluster.close)
         # A loaded machine must not look like a dead node.
         self.cluster.settings = self.cluster.settings.replace(
@@ -138,49 +157,61 @@ class RollingUpgrade(unittest.TestCase):
         self.command("cluster", "health", "--wait", "80s")
         load.go_on()
 
-    def assert_expiry_is_refused(self, node):
-        with self.assertRaisesRegex(Refused, "^UPGRADE .*`dunlin cluster upgrade`"):
-            node.ask("SET", "session", "x", "EX", 1000)
-        self.assertIsNone(node.ask("GET", "session"))
-
     def assert_old_program_stops(self, node, *options, settings=None):
         node.launch(OLD, self.cluster.settings if settings is None else settings, *options)
         self.assertEqual(node.wait(), 1)
         self.assertIn("use the newer program", node.notes())
 
-    def test_nodes_are_upgraded_one_by_one_and_can_go_back_until_the_raise(self):
-        first, second, third = self.found(OLD, OLD, OLD)
-        load = Load(self.cluster.nodes)
+    def go_forth_and_back(self, version, load):
+        *others, last = self.cluster.nodes
+        for node in others:
+            self.restart(node, NEW, load)
+        for program in (OLD, NEW):
+            self.assertIn(f"Cluster version: {version}. Programs speak {NEW_VERSION} on n1, n2, "
+                          f"n3; {OLD_VERSION} on n4\n",
+                          self.command("cluster", "status", code=None, program=program))
+        self.assertIn(f"n4 runs a program that speaks only {OLD_VERSION}",
+                      self.command("cluster", "upgrade", code=3))
+        self.restart(last, NEW, load)
+        self.assertIn("can be raised", self.command("cluster", "upgrade", "--check"))
+        self.command("backup", "create", f"{self.folder}/backup")
+        self.tool(OLD, "backup", "verify", f"{self.folder}/backup")
+        for program in (OLD, NEW):
+            for node in self.cluster.nodes:
+                self.restart(node, program, load)
+                self.assertEqual(node.figure("cluster_version"), version)
+
+    def check_the_upgrade_from(self, version):
+        nodes = self.found(OLD, OLD, OLD, OLD, stored=f"{STORED}/at{version}/cluster")
+        load = Load(nodes, has_types=version >= TYPES_VERSION)
         load.start()
         self.addCleanup(load.end)
-        self.restart(first, NEW, load)
-        self.restart(second, NEW, load)
-        self.assertIn(f"Cluster version: {OLD_VERSION}. Programs speak {NEW_VERSION} on n1, n2; "
-                      f"{OLD_VERSION} on n3\n", self.command("cluster", "status", code=None))
-        self.assertIn(f"n3 runs a program that speaks only {OLD_VERSION}",
-                      self.command("cluster", "upgrade", code=3))
-        self.restart(third, NEW, load)
-        self.assertIn("can be raised", self.command("cluster", "upgrade", "--check"))
-        self.assert_expiry_is_refused(second)
-        self.restart(second, OLD, load)
-        self.restart(second, NEW, load)
-        self.assert_expiry_is_refused(first)
-
+        self.go_forth_and_back(version, load)
         raised = json.loads(self.command("cluster", "upgrade", "--json", "--wait", "80s"))
         self.assertEqual((raised["state"], raised["cluster_version"]), ("raised", NEW_VERSION))
-        for node in self.cluster.nodes:
-            self.assertEqual(node.ask("SET", "session", node.name, "EX", 1000), "OK")
-            self.assertGreater(first.ask("TTL", "session"), 0)
         self.assertIn("the newest", self.command("cluster", "upgrade"))
+        load.has_types = True
         load.go_on()
+        self.restart(nodes[0], NEW, load)
         load.end()
         self.assertEqual(load.problems, [])
-        for node in self.cluster.nodes:
+        with open(f"{STORED}/at{version}/keys.json") as file:
+            stored = json.load(file)["cluster"]
+        for node in nodes:
             self.assertEqual({key: node.ask("GET", key) for key in load.expected}, load.expected)
+            self.assertEqual({key: node.values(key) for key in stored}, stored)
+        nodes[0].stop()
+        self.assert_old_program_stops(nodes[0])
+
+    def test_a_cluster_at_6_is_upgraded_node_by_node_and_can_go_back_until_the_raise(self):
+        self.check_the_upgrade_from(6)
+
+    def test_a_cluster_at_7_is_upgraded_node_by_node_and_can_go_back_until_the_raise(self):
+        self.check_the_upgrade_from(7)
 
     def test_a_founder_with_the_old_program_keeps_a_new_cluster_at_its_version(self):
         first, _, third = self.found(NEW, NEW, OLD)
-        self.assert_expiry_is_refused(first)
+        self.assertEqual(first.figure("cluster_version"), OLD_VERSION)
         third.stop(signal.SIGKILL)
         self.assertIn(f"version {OLD_VERSION}: not every member is ready for {NEW_VERSION}.\n"
                       "n3 does not answer", self.command("cluster", "upgrade", code=3))
