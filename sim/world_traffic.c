@@ -30,3 +30,7 @@ struct instant world_last_completion(const struct world *world, uint32_t host) {
         last = instant_later(last, operation->done);
     return last;
 }
+
+uint64_t world_disk_used(const struct world *world, uint32_t host) {
+    return world->hosts[host]->disk.used_bytes;
+}

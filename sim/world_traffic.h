@@ -12,5 +12,7 @@
 struct instant world_last_arrival(const struct world *world);
 /* The same for the operations that the host's disk has under way. */
 struct instant world_last_completion(const struct world *world, uint32_t host);
+/* Bytes in the files of the host's disk. */
+uint64_t world_disk_used(const struct world *world, uint32_t host);
 
 #endif

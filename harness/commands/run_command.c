@@ -41,7 +41,8 @@ static const char HELP[] =
     "Ctrl-C ends the runs under way and sums up those that are over.\n\n"
     "Exit: 0 all passed, 1 a safety property failed, 2 usage or bad file, 3 did not converge,\n"
     "      4 the program itself failed, 5 none of these, and a run was cut short by --timeout,\n"
-    "      6 a case is out of date: nothing failed, but it did not reach what it is about\n";
+    "      6 a case is out of date: nothing failed, but it did not reach what it is about;\n"
+    "        or an oracle that the file asks for cannot judge\n";
 
 struct run_options {
     struct sweep sweep;

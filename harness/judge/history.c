@@ -78,7 +78,8 @@ struct history *history_create(const struct scenario *scenario) {
     history->clock_error = configured_clock_error(scenario);
     history->updates = scenario_has_updates(scenario) ? updates_create(history) : NULL;
     history->reads_stay = scenario->expect.modes[ORACLE_REGULAR_READS] == ORACLE_CHECKED;
-    history->expects_answers = oracle_expects_answers(scenario);
+    history->obstacle = oracle_obstacle(scenario);
+    history->slack = oracle_slack(scenario);
     history->keys_stay = scenario_keys_stay(scenario);
     history->serving_machines = scenario_count_machines(
         &scenario->cluster, UINT64_MAX >> (SCENARIO_NODES_MAX - scenario->cluster.founder_count));

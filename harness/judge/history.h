@@ -246,7 +246,8 @@ struct history {
     bool reads_stay;    /* every keyspace is strict: a read must not miss what an earlier one has
                       * shown */
     uint32_t faults_active;
-    bool expects_answers; /* while there is no fault */
+    const char *obstacle; /* why requests may fail even without a fault; null: they may not */
+    uint64_t slack;       /* nanoseconds that slow links, disks and steps add to a request */
     /* Since then nothing has been wrong, except that the same nodes have been down and the same
      * links blocked. UINT64_MAX: another fault goes on, or has done harm that lasts. */
     uint64_t calm_since;

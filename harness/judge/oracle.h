@@ -51,8 +51,12 @@ void oracle_check_failure(struct history *history, const struct failed_request *
 /* A node that was asked to stop at `asked` has ended, or still runs. */
 void oracle_check_stop(struct history *history, uint32_t node, struct instant asked, bool ended,
                        struct instant now);
-/* Whether the scenario's cluster could answer everything while there is no fault. */
-bool oracle_expects_answers(const struct scenario *scenario);
+/* What history->obstacle and history->slack begin with. */
+const char *oracle_obstacle(const struct scenario *scenario);
+uint64_t oracle_slack(const struct scenario *scenario);
+/* The obstacle that a node's disk is with so many bytes in use; null: none. */
+const char *oracle_space_obstacle(const struct scenario_cluster *cluster, uint32_t node,
+                                  uint64_t used);
 
 /* A node writes this value once more, with a later timestamp. */
 void oracle_note_repeat(struct history *history, uint32_t id);

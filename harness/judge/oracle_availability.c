@@ -4,77 +4,97 @@
  *     |--------------|--- settling ---|--------------------------------------> next fault
  *
  * A cluster that refuses every request loses nothing and shows nothing wrong: no other oracle
- * notices. Where the scenario itself makes the network bad, a disk small or a processor slow,
- * nothing is expected. */
+ * notices. Slow links, disks and processors make the oracles more patient. Where the scenario
+ * itself makes requests fail, nothing is expected, and the run says so. */
 #include "harness/judge/oracle.h"
 
 #include "harness/judge/reachable_quorum.h"
 
-enum { MILLISECOND = 1000000, START_SECONDS = 2, LATENCY_MAX = 50 * MILLISECOND };
+enum { MILLISECOND = 1000000, START_SECONDS = 2, LATENCY_MAX = 500 * MILLISECOND };
+/* The oracles' fixed times allow for this much. What is slower makes them more patient. */
+enum { LATENCY_USUAL = 50 * MILLISECOND, DISK_USUAL = 5 * MILLISECOND, STEP_USUAL = 20000 };
+static const uint64_t ENDLESS = 3600ull * 1000 * MILLISECOND;
 
 /* The journeys between nodes for one write, at most: to an owner that finds it below its floor, and
  * back; there again, then to the other owners, which hold something newer, and back; and all of
  * this once more with a later timestamp (engine/node/coordinator/coordinator.h). */
-enum { JOURNEYS_MAX = 10, DISKS_MILLISECONDS = 50 };
+enum { JOURNEYS_MAX = 10, STEPS_WAITING = 100, MEANS_MAX = 21 };
 
 /* --- what the scenario makes of its cluster --------------------------------------------------- */
 
-static bool is_quicker_than(const struct distribution *distribution, uint64_t limit) {
-    if (distribution->plus > limit)
-        return false;
-    limit -= distribution->plus;
-    switch (distribution->kind) {
-    case DISTRIBUTION_CONSTANT:
-        return distribution->low <= limit;
-    case DISTRIBUTION_UNIFORM:
-    case DISTRIBUTION_EXPONENTIAL:
-    case DISTRIBUTION_PARETO:
-        return distribution->high != 0 && distribution->high <= limit;
-    case DISTRIBUTION_MIXTURE:
-        for (uint32_t i = 0; i < distribution->count; i++) {
-            if (!is_quicker_than(&distribution->parts[i].distribution, limit))
-                return false;
-        }
-        return true;
-    case DISTRIBUTION_SAMPLES:
-        for (uint32_t i = 0; i < distribution->count; i++) {
-            if (distribution->samples[i] > limit)
-                return false;
-        }
-        return true;
-    }
-    CHECK_UNREACHABLE("a distribution has a known kind");
+static uint64_t greater(uint64_t left, uint64_t right) {
+    return left > right ? left : right;
 }
 
-/* How long one journey may take, if all of them are to fit into the time that a request has. */
-static uint64_t latency_limit(const struct node_config *config) {
-    uint64_t disks = DISKS_MILLISECONDS * (uint64_t)MILLISECOND;
-    uint64_t timeout = config->request_timeout.nanoseconds;
-    uint64_t limit = timeout < disks ? 0 : (timeout - disks) / JOURNEYS_MAX;
-    return limit < LATENCY_MAX ? limit : LATENCY_MAX;
+/* No sample is longer, but one in 10^9 of an exponential tail. At most ENDLESS. */
+static uint64_t longest(const struct distribution *of) {
+    uint64_t most = of->kind == DISTRIBUTION_CONSTANT ? of->low : of->high;
+    if (of->kind == DISTRIBUTION_EXPONENTIAL && of->high == 0)
+        most = of->mean < ENDLESS ? of->low + MEANS_MAX * of->mean : ENDLESS;
+    if (of->kind == DISTRIBUTION_PARETO && of->high == 0)
+        most = ENDLESS;
+    for (uint32_t i = 0; of->kind == DISTRIBUTION_MIXTURE && i < of->count; i++)
+        most = greater(most, longest(&of->parts[i].distribution));
+    for (uint32_t i = 0; of->kind == DISTRIBUTION_SAMPLES && i < of->count; i++)
+        most = greater(most, of->samples[i]);
+    return most < ENDLESS && of->plus < ENDLESS ? most + of->plus : ENDLESS;
 }
 
-static bool is_good_link(const struct link_settings *link, uint64_t limit) {
+/* The slowest of what the scenario has outside its faults, in nanoseconds. */
+struct pace {
+    uint64_t link, disk, step;
+    bool has_bad_link, has_bad_disk;
+};
+
+static void add_link(struct pace *pace, const struct link_settings *link) {
     enum { BANDWIDTH_MIN = 10 << 20 };
-    for (uint32_t i = 0; i < link->message_count; i++) {
-        if (!is_quicker_than(&link->messages[i].latency, limit))
-            return false;
-    }
-    return is_quicker_than(&link->latency, limit) && link->loss_per_million == 0 &&
-           link->stall_per_million == 0 && link->flip_per_million == 0 &&
-           (link->bandwidth == 0 || link->bandwidth >= BANDWIDTH_MIN);
+    pace->link = greater(pace->link, longest(&link->latency));
+    for (uint32_t i = 0; i < link->message_count; i++)
+        pace->link = greater(pace->link, longest(&link->messages[i].latency));
+    pace->has_bad_link |= link->loss_per_million > 0 || link->stall_per_million > 0 ||
+                          link->flip_per_million > 0 ||
+                          (link->bandwidth > 0 && link->bandwidth < BANDWIDTH_MIN);
 }
 
-static bool is_good_node(const struct scenario_node *node) {
-    enum { DISK_MAX = 5 * MILLISECOND, STEP_MAX = MILLISECOND / 50 };
+static void add_node(struct pace *pace, const struct scenario_node *node) {
     const struct disk_settings *disk = &node->disk;
-    return is_quicker_than(&disk->read_latency, DISK_MAX) &&
-           is_quicker_than(&disk->write_latency, DISK_MAX) &&
-           is_quicker_than(&disk->sync_latency, DISK_MAX) && disk->slow_factor <= 1 &&
-           disk->capacity == 0 && disk->refusal_per_million == 0 &&
-           disk->read_error_per_million == 0 && disk->write_error_per_million == 0 &&
-           disk->sync_error_per_million == 0 && !disk_settings_harm(disk) &&
-           is_quicker_than(&node->step_cost, STEP_MAX);
+    pace->disk = greater(greater(pace->disk, longest(&disk->read_latency)),
+                         greater(longest(&disk->write_latency), longest(&disk->sync_latency)));
+    pace->step = greater(pace->step, longest(&node->step_cost));
+    pace->has_bad_disk |= disk->slow_factor > 1 || disk->refusal_per_million > 0 ||
+                          disk->read_error_per_million > 0 || disk->write_error_per_million > 0 ||
+                          disk->sync_error_per_million > 0 || disk_settings_harm(disk);
+}
+
+static struct pace pace_of(const struct scenario *scenario) {
+    struct pace pace = {0};
+    uint32_t nodes = scenario->cluster.node_count;
+    add_link(&pace, &scenario->world.link);
+    for (uint32_t i = 0; i < scenario->datacentre_link_count; i++)
+        add_link(&pace, &scenario->datacentre_links[i].link);
+    for (uint32_t i = 0; scenario->measured_links != NULL && i < nodes * nodes; i++)
+        add_link(&pace, &scenario->measured_links[i]);
+    for (uint32_t i = 0; i < nodes; i++)
+        add_node(&pace, &scenario->cluster.nodes[i]);
+    return pace;
+}
+
+static uint64_t beyond(uint64_t time, uint64_t usual) {
+    return time > usual ? time - usual : 0;
+}
+
+/* What slow disks and processors add to each journey. A step may wait behind others. */
+static uint64_t delay_in_node(struct pace pace) {
+    return beyond(pace.disk, DISK_USUAL) + STEPS_WAITING * beyond(pace.step, STEP_USUAL);
+}
+
+uint64_t oracle_slack(const struct scenario *scenario) {
+    struct pace pace = pace_of(scenario);
+    return JOURNEYS_MAX * (beyond(pace.link, LATENCY_USUAL) + delay_in_node(pace));
+}
+
+static bool fits_timeout(uint64_t journey, const struct node_config *config) {
+    return JOURNEYS_MAX * (journey + DISK_USUAL) <= config->request_timeout.nanoseconds;
 }
 
 /* Whether no limit is lower than usual: a scenario that lowers one wants requests to be refused by
@@ -90,30 +110,44 @@ static bool has_usual_limits(const struct node_config *config) {
 }
 
 static bool has_good_links(const struct scenario *scenario, const struct node_config *config) {
-    uint64_t limit = latency_limit(config);
-    bool good = is_good_link(&scenario->world.link, limit);
-    for (uint32_t i = 0; i < scenario->datacentre_link_count; i++)
-        good = good && is_good_link(&scenario->datacentre_links[i].link, limit);
-    return good;
+    struct pace pace = pace_of(scenario);
+    return !pace.has_bad_link && pace.link <= LATENCY_USUAL && fits_timeout(pace.link, config);
 }
 
-static bool has_fair_settings(const struct scenario *scenario, const struct node_config *config) {
-    return has_good_links(scenario, config) && has_usual_limits(config);
+static const char *obstacle_in(struct pace pace, const struct node_config *config) {
+    if (!has_usual_limits(config))
+        return "limits are lowered, or request_timeout is below 200ms";
+    if (!fits_timeout(pace.link + delay_in_node(pace), config))
+        return "request_timeout is too short for the slowest links, disks and steps";
+    /* A handshake takes several round trips, and a heartbeat must come before the suspicion. */
+    if (pace.link > LATENCY_USUAL &&
+        (pace.link > LATENCY_MAX || 4 * pace.link > config->suspect_after_min.nanoseconds))
+        return "links are too slow for a handshake, or for suspect_after";
+    return NULL;
 }
 
-bool oracle_expects_answers(const struct scenario *scenario) {
-    if (!has_fair_settings(scenario, &scenario->cluster.node))
-        return false;
-    for (uint32_t i = 0; i < scenario->fault_count; i++) {
-        const struct scenario_cluster *changed = scenario->faults[i].cluster;
-        if (changed != NULL && !has_fair_settings(scenario, &changed->node))
-            return false;
+/* A store allocates a log segment at once, and wants room for a memtable and a compaction. */
+const char *oracle_space_obstacle(const struct scenario_cluster *cluster, uint32_t node,
+                                  uint64_t used) {
+    uint64_t capacity = cluster->nodes[node].disk.capacity;
+    bool is_tight = capacity > 0 && used + cluster->node.store.log_segment_bytes > capacity / 4;
+    return is_tight ? "a disk may be too small for its files" : NULL;
+}
+
+const char *oracle_obstacle(const struct scenario *scenario) {
+    struct pace pace = pace_of(scenario);
+    if (pace.has_bad_link)
+        return "links lose, damage or hold back bytes";
+    if (pace.has_bad_disk)
+        return "disks fail, or have slow spells";
+    const char *obstacle = obstacle_in(pace, &scenario->cluster.node);
+    for (uint32_t i = 0; obstacle == NULL && i < scenario->cluster.node_count; i++)
+        obstacle = oracle_space_obstacle(&scenario->cluster, i, 0);
+    for (uint32_t i = 0; obstacle == NULL && i < scenario->fault_count; i++) {
+        if (scenario->faults[i].cluster != NULL)
+            obstacle = obstacle_in(pace, &scenario->faults[i].cluster->node);
     }
-    for (uint32_t i = 0; i < scenario->cluster.node_count; i++) {
-        if (!is_good_node(&scenario->cluster.nodes[i]))
-            return false;
-    }
-    return true;
+    return obstacle;
 }
 
 /* --- each request ----------------------------------------------------------------------------- */
@@ -123,9 +157,9 @@ bool oracle_expects_answers(const struct scenario *scenario) {
 static uint64_t settling_time(const struct history *history) {
     const struct node_config *node = &history->scenario->cluster.node;
     if (history->figures[FIGURE_FAULTS] == 0)
-        return duration_of_seconds(START_SECONDS).nanoseconds;
+        return duration_of_seconds(START_SECONDS).nanoseconds + 2 * history->slack;
     return 2 * node->suspect_after_min.nanoseconds + node->request_timeout.nanoseconds +
-           2 * node->gossip_interval.nanoseconds;
+           2 * node->gossip_interval.nanoseconds + 2 * history->slack;
 }
 
 /* Members may leave, and a keyspace may get a lower n. */
@@ -192,7 +226,8 @@ static bool was_patient(const struct history *history, const struct client_group
                         const struct failed_request *failed, struct instant now) {
     uint64_t answered_within = history->scenario->cluster.node.request_timeout.nanoseconds;
     if (failed->is_unanswered)
-        return now.nanoseconds - failed->begun >= answered_within + 2 * (uint64_t)LATENCY_MAX;
+        return now.nanoseconds - failed->begun >=
+               answered_within + 2 * (uint64_t)LATENCY_USUAL + history->slack;
     return group->timeout.nanoseconds >= answered_within;
 }
 
@@ -221,7 +256,7 @@ void oracle_check_failure(struct history *history, const struct failed_request *
                      (const char *)failed->why.data);
         return;
     }
-    if (!was_calm || !was_patient(history, group, failed, now) || !history->expects_answers ||
+    if (!was_calm || !was_patient(history, group, failed, now) || history->obstacle != NULL ||
         !has_what_it_needs(history, group, failed))
         return;
     history_count(history, failed->client, FIGURE_FAILURES_WHEN_CALM, 1);
@@ -243,8 +278,8 @@ void oracle_check_stop(struct history *history, uint32_t node, struct instant as
     uint64_t lasted = now.nanoseconds - asked.nanoseconds;
     if (lasted / MILLISECOND > history->figures[FIGURE_STOP_MILLISECONDS_MAX])
         history->figures[FIGURE_STOP_MILLISECONDS_MAX] = lasted / MILLISECOND;
-    uint64_t limit = stop_limit(history->scenario).nanoseconds;
-    if (history->expects_answers && lasted > limit &&
+    uint64_t limit = stop_limit(history->scenario).nanoseconds + history->slack;
+    if (history->obstacle == NULL && lasted > limit &&
         now.nanoseconds > history->stop_hindered_at[node] + limit)
         history_fail(history, ORACLE_GRACEFUL_STOP, now,
                      "%s was asked to stop at %.6f s and %s %.3f s later",

@@ -109,7 +109,7 @@ void oracle_check_repair(struct history *history, const struct census *census, u
                          struct instant now) {
     uint64_t rate = history->scenario->cluster.node.repair_rate;
     uint64_t seconds = REFILL_SECONDS + (rate == 0 ? 0 : census->bytes * THROTTLED_BY / rate);
-    uint64_t refill = duration_of_seconds(seconds).nanoseconds;
+    uint64_t refill = duration_of_seconds(seconds).nanoseconds + SESSIONS * history->slack;
     uint64_t refilling = refilling_nodes(history);
     for (uint32_t id = 1; id < history->write_count && !history->verdict.failed; id++) {
         const struct write_record *write = &history->writes[id];

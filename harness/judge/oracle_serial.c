@@ -35,8 +35,8 @@ static void note_break(const struct history *history, const struct write_record 
 static bool is_unbroken_since(const struct history *history, uint32_t key, uint64_t since) {
     const struct key_series *series = &history->updates->series[key];
     uint64_t expired_at = history->updates->generations.keys[key].expired_at;
-    bool is_calm = history->figures[FIGURE_FAULTS] == 0 && history->expects_answers &&
-                   history->calm_since < since && since > START_NANOSECONDS;
+    bool is_calm = history->figures[FIGURE_FAULTS] == 0 && history->obstacle == NULL &&
+                   history->calm_since < since && since > START_NANOSECONDS + 2 * history->slack;
     return is_calm && series->breaks_under_way == 0 && series->broken_until < since &&
            (expired_at == 0 || expired_at + history->clock_error < since) &&
            updates_keyspace_of(history, key).w_place != QUORUM_LOCAL;

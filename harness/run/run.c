@@ -273,6 +273,7 @@ void run_execute(struct run *run, struct instant until, struct run_result *resul
     else if (!run->history->verdict.failed)
         check_reached(run, result);
     fill_result(run, result);
+    run_name_unjudged(run, result);
 }
 
 bool run_go_to(struct run *run, struct instant until) {

@@ -22,6 +22,7 @@ enum run_status {
     RUN_NOT_CONVERGED, /* the owners of a key still differ after converge_within */
     RUN_CUT_SHORT,     /* the caller asked to stop earlier */
     RUN_OUT_OF_DATE,   /* nothing failed, but the run did not reach what gives that a meaning */
+    RUN_NOT_JUDGED,    /* nothing failed, but an oracle that the file asks for could not judge */
 };
 
 struct run_result {
@@ -32,6 +33,7 @@ struct run_result {
     uint64_t violated_at;
     char sentence[1024];
     char fault_without_effect[128]; /* the first one, and why; empty: none */
+    char not_judged[256];           /* the oracles that could not judge, and why; empty: none */
     uint64_t figures[FIGURE_COUNT];
 };
 

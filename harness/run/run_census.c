@@ -72,12 +72,8 @@ static uint64_t quiet_since(const struct run *run) {
     const struct history *history = run->history;
     uint64_t since = run->census.last_action_at > history->last_loss ? run->census.last_action_at
                                                                      : history->last_loss;
-    bool can_repair = history->expects_answers && history->keys_stay &&
-                      run->cluster == &run->scenario->cluster &&
-                      run->cluster->node.anti_entropy_interval.nanoseconds > 0 &&
-                      run->scenario->expect.modes[ORACLE_CONVERGENCE] == ORACLE_CHECKED;
+    bool can_repair = run_repair_obstacle(run) == NULL;
     bool is_quiet = history->faults_active == 0 && history->nodes_down == 0 &&
-                    history->figures[FIGURE_HALTS] == 0 &&
                     world_now(run->world).nanoseconds - since >= oracle_repair_time_min(history);
     return can_repair && is_quiet ? since : UINT64_MAX;
 }

@@ -240,13 +240,14 @@ static bool may_be_asked(const struct run *run) {
     bool heals = cluster->node.anti_entropy_interval.nanoseconds > 0;
     for (uint32_t i = 0; i < cluster->node.keyspace_count; i++)
         heals &= cluster->keyspaces[i].n > 1 && run->history->serving_machines > 1;
-    return run->history->expects_answers && (heals || !run->history->data_was_lost);
+    return run->history->obstacle == NULL && (heals || !run->history->data_was_lost);
 }
 
 bool run_visit(struct run *run, struct instant until) {
     enum { VISIT_SECONDS_MAX = 30, EXCHANGES = 6 };
     uint64_t exchange = run->scenario->cluster.node.anti_entropy_interval.nanoseconds;
     struct duration patience = {duration_of_seconds(VISIT_SECONDS_MAX).nanoseconds +
+                                EXCHANGES * run->history->slack +
                                 (run->history->data_was_lost ? EXCHANGES * exchange : 0)};
     struct instant end = instant_after(injector_aftermath_end(run->injector), patience);
     if (!may_be_asked(run))

@@ -135,6 +135,11 @@ uint32_t run_node_of_member(const struct run *run, const struct node *node, uint
 void run_watch_voters(struct run *run);
 /* False, with the reason in why_not, while the map changes. When it rests, it places the keys. */
 bool run_map_rests(struct run *run);
+/* Why `repair` cannot judge; null: it can. */
+const char *run_repair_obstacle(const struct run *run);
+/* After each step of a node. */
+void run_watch_space(struct run *run, uint32_t host);
+void run_name_unjudged(const struct run *run, struct run_result *result);
 void run_begin_marks(struct run *run);
 void run_forget_marks(struct run *run);
 /* Before a node's first step; after each of its steps. */

@@ -15,6 +15,13 @@ static void judge_activity(struct run *run) {
     struct history *history = run->history;
     const uint64_t *figures = history->figures;
     struct instant now = world_now(run->world);
+    /* A case that misses what it is about is out of date, which says more. */
+    for (uint32_t i = 0; i < run->scenario->reach_count; i++) {
+        enum figure figure;
+        if (figure_find(run->scenario->reaches[i].figure, &figure) &&
+            figures[figure] < run->scenario->reaches[i].least)
+            return;
+    }
     if (run->client_count == 0)
         history_fail(history, ORACLE_ACTIVITY, now,
                      "nothing happened: the scenario has no clients, so nobody asked anything");

@@ -24,6 +24,8 @@ const char *run_report_verdict(const struct run_report *report) {
         return "cut_short";
     case RUN_OUT_OF_DATE:
         return "out_of_date";
+    case RUN_NOT_JUDGED:
+        return "not_judged";
     }
     CHECK_UNREACHABLE("a run ended in a known way");
 }
@@ -40,7 +42,7 @@ int run_report_exit_code(const struct run_report *report) {
         return EXIT_CUT_SHORT;
     if (report->result.status == RUN_FAILED)
         return EXIT_PROPERTY_FAILED;
-    if (report->result.status == RUN_OUT_OF_DATE)
+    if (report->result.status == RUN_OUT_OF_DATE || report->result.status == RUN_NOT_JUDGED)
         return EXIT_OUT_OF_DATE;
     return report->result.status == RUN_NOT_CONVERGED ? EXIT_NOT_CONVERGED : EXIT_PASSED;
 }
@@ -59,6 +61,8 @@ const char *run_report_reason(const struct run_report *report) {
 
 /* "  [3 of 90 requests failed (3.3%)]", or nothing. */
 static void append_caveats(const struct run_result *result, struct buffer *to) {
+    if (result->not_judged[0] != 0)
+        append_format(to, "  [not judged: %s]", result->not_judged);
     if (!caveats_exist(result->figures))
         return;
     text_append(to, "  [");
@@ -91,6 +95,7 @@ void run_report_append_line(const struct run_report *report, struct buffer *to) 
     append_format(to, "%s  %-28s seed %-6" PRIu64,
                   cut                                 ? "cut "
                   : result->status == RUN_OUT_OF_DATE ? "OLD "
+                  : result->status == RUN_NOT_JUDGED  ? "ERR "
                   : passed                            ? "pass"
                                                       : "FAIL",
                   report->scenario, report->seed);
@@ -103,6 +108,8 @@ void run_report_append_line(const struct run_report *report, struct buffer *to) 
         append_format(to, "  %s\n", crash_sentence(report));
     else if (result->status == RUN_OUT_OF_DATE)
         append_format(to, "  the case is out of date: %s\n", result->sentence);
+    else if (result->status == RUN_NOT_JUDGED)
+        append_format(to, "  %s\n", result->sentence);
     else if (!passed)
         append_fail(result, to);
     else
@@ -195,6 +202,10 @@ void run_report_append_json(const struct run_report *report, struct buffer *to) 
     append_json_field(to, "caveats", buffer_bytes(&caveats));
     buffer_deinit(&caveats);
     append_format(to, ", \"requests_failed\": %" PRIu64, caveats_failed_requests(result->figures));
+    if (result->not_judged[0] != 0)
+        append_json_field(to, "not_judged", bytes_of_text(result->not_judged));
+    if (result->status == RUN_NOT_JUDGED)
+        append_json_field(to, "because", bytes_of_text(result->sentence));
     if (result->fault_without_effect[0] != 0)
         append_json_field(to, "fault_without_effect", bytes_of_text(result->fault_without_effect));
     text_append(to, ", \"figures\": {");
@@ -206,9 +217,16 @@ void run_report_append_json(const struct run_report *report, struct buffer *to) 
 
 /* Build servers show a case's output also when it has passed. */
 static void append_junit_end(const struct run_result *result, struct buffer *to) {
-    if (caveats_exist(result->figures)) {
+    if (result->status == RUN_NOT_JUDGED) {
+        text_append(to, "    <error type=\"not_judged\" message=\"");
+        append_xml_text(to, bytes_of_text(result->sentence));
+        text_append(to, "\"/>\n");
+    }
+    if (caveats_exist(result->figures) || result->not_judged[0] != 0) {
         struct buffer caveats = {0};
         caveats_append(result->figures, result->fault_without_effect, &caveats);
+        if (result->not_judged[0] != 0)
+            append_format(&caveats, "; not judged: %s", result->not_judged);
         text_append(to, "    <system-out>");
         append_xml_text(to, buffer_bytes(&caveats));
         text_append(to, "</system-out>\n");
@@ -227,7 +245,8 @@ void run_report_append_junit_case(const struct run_report *report, struct buffer
         text_append(to, "><skipped message=\"ran out of real time\"/></testcase>\n");
         return;
     }
-    if (property == NULL && !caveats_exist(report->result.figures)) {
+    if (property == NULL && !caveats_exist(report->result.figures) &&
+        report->result.not_judged[0] == 0) {
         text_append(to, "/>\n");
         return;
     }

@@ -217,6 +217,7 @@ struct figure_limit {
 
 struct scenario_expectations {
     enum oracle_mode modes[ORACLE_COUNT];
+    bool is_asked_for[ORACLE_COUNT]; /* the file itself gives its mode */
     struct duration sample_every; /* how often a replica is asked what it holds; 0: never */
     bool check_each_step;         /* in a release build, too (node_check()) */
     uint32_t limit_count;

@@ -53,6 +53,8 @@ static void load_modes(struct loader *loader, const struct expect_file *file) {
     for (uint32_t i = 0; i < ORACLE_COUNT; i++)
         modes[i] = (enum oracle_mode)loader_choice(loader, ORACLE_NAMES[i], texts[i],
                                                    ORACLE_MODE_WORDS, modes[i]);
+    for (uint32_t i = 0; i < ORACLE_COUNT; i++)
+        loader->scenario->expect.is_asked_for[i] = texts[i] != NULL;
     if (file->oracles.regular_reads != NULL && modes[ORACLE_REGULAR_READS] == ORACLE_CHECKED &&
         !reads_are_regular(loader->scenario, true))
         loader_refuse(loader, "regular_reads",

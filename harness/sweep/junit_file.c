@@ -41,7 +41,7 @@ void junit_file_add(struct junit_file *junit, const struct run_report *report) {
     struct buffer text = {0};
     run_report_append_junit_case(report, &text);
     junit->tests++;
-    junit->errors += report->crashed;
+    junit->errors += report->crashed || report->result.status == RUN_NOT_JUDGED;
     junit->failures += !report->crashed && run_report_property(report) != NULL;
     junit->skipped += report->timed_out;
     fseek(junit->stream, junit->end, SEEK_SET);

@@ -41,6 +41,7 @@ void results_add(struct results *results, const struct run_report *report) {
     results->passed += code == EXIT_PASSED;
     results->cut_short += code == EXIT_CUT_SHORT;
     results->out_of_date += code == EXIT_OUT_OF_DATE;
+    results->not_judged += report->result.status == RUN_NOT_JUDGED;
     results->failed += code != EXIT_PASSED && code != EXIT_CUT_SHORT && code != EXIT_OUT_OF_DATE;
     results->worst = command_worse_exit(results->worst, code);
     for (uint32_t i = 0; i < FIGURE_COUNT; i++)
@@ -72,8 +73,11 @@ static void print_summary(const struct results *results) {
                   results->failed);
     if (results->cut_short > 0)
         append_format(&text, ", %" PRIu64 " cut short without a verdict", results->cut_short);
-    if (results->out_of_date > 0)
-        append_format(&text, ", %" PRIu64 " out of date", results->out_of_date);
+    if (results->out_of_date > results->not_judged)
+        append_format(&text, ", %" PRIu64 " out of date",
+                      results->out_of_date - results->not_judged);
+    if (results->not_judged > 0)
+        append_format(&text, ", %" PRIu64 " not judged", results->not_judged);
     if (done < results->total)
         append_format(&text, ", %" PRIu64 " not run", results->total - done);
     fprintf(stream, "%.*s\n", (int)text.size, (const char *)text.data);

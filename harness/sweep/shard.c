@@ -35,7 +35,7 @@ static const cyaml_schema_field_t FIGURE_FIELDS[] = {FIGURES(FIGURE_FIELD) CYAML
 /* What run_report_append_json() writes, but for what follows from the figures. */
 struct run_line {
     struct line_figures figures;
-    char *fault_without_effect;
+    char *fault_without_effect, *not_judged;
     char *scenario, *result, *hash, *property, *because, *crash, *story, *file, *directory;
     uint64_t seed, events, operations;
     double virtual_seconds, cpu_seconds, wall_seconds, *failed_at_seconds;
@@ -68,6 +68,7 @@ static const cyaml_schema_field_t LINE_FIELDS[] = {TEXT(scenario, CYAML_FLAG_DEF
                                                    FAILED_AT,
                                                    TEXT(directory, CYAML_FLAG_OPTIONAL),
                                                    TEXT(fault_without_effect, CYAML_FLAG_OPTIONAL),
+                                                   TEXT(not_judged, CYAML_FLAG_OPTIONAL),
                                                    ALL_FIGURES,
                                                    CYAML_FIELD_END};
 static const cyaml_schema_value_t LINE = {
@@ -153,7 +154,8 @@ static bool fill(const struct run_line *line, const char *directory, struct run_
                                           [RUN_FAILED] = "failed",
                                           [RUN_NOT_CONVERGED] = "not_converged",
                                           [RUN_CUT_SHORT] = "cut_short",
-                                          [RUN_OUT_OF_DATE] = "out_of_date"};
+                                          [RUN_OUT_OF_DATE] = "out_of_date",
+                                          [RUN_NOT_JUDGED] = "not_judged"};
     const char *property = or_empty(line->property);
     *report = (struct run_report){.scenario = line->scenario,
                                   .path = line->file,
@@ -174,6 +176,7 @@ static bool fill(const struct run_line *line, const char *directory, struct run_
     result->figures[FIGURE_OPERATIONS] = line->operations;
     snprintf(result->fault_without_effect, sizeof result->fault_without_effect, "%s",
              or_empty(line->fault_without_effect));
+    snprintf(result->not_judged, sizeof result->not_judged, "%s", or_empty(line->not_judged));
     if (line->failed_at_seconds != NULL)
         result->violated_at = nanoseconds_of(*line->failed_at_seconds);
     snprintf(result->sentence, sizeof result->sentence, "%s", or_empty(line->because));
@@ -184,7 +187,7 @@ static bool fill(const struct run_line *line, const char *directory, struct run_
         result->status = (enum run_status)i;
         if (strcmp(RESULTS[i], line->result) == 0)
             return result->status == RUN_PASSED || result->status == RUN_OUT_OF_DATE ||
-                   result->oracle != ORACLE_COUNT;
+                   result->status == RUN_NOT_JUDGED || result->oracle != ORACLE_COUNT;
     }
     return false;
 }

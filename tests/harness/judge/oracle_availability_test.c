@@ -24,6 +24,21 @@ static void a_request_that_fails_when_nothing_is_wrong_is_the_clusters_own_fault
     recorded_end(&recorded);
 }
 
+static void slow_links_make_it_patient_until_no_request_fits_its_timeout(void **state) {
+    (void)state;
+    struct recorded recorded;
+    recorded_begin(&recorded, RECORDED_PLAIN);
+    static struct scenario slow;
+    slow = *recorded.history->scenario;
+    slow.world.link.latency = (struct distribution){.low = 55000000};
+    slow.cluster.nodes[0].disk.capacity = 500ull << 30;
+    assert_null(oracle_obstacle(&slow));
+    assert_int_equal(oracle_slack(&slow), 50000000);
+    slow.world.link.latency.low = SECOND / 4;
+    assert_non_null(oracle_obstacle(&slow));
+    recorded_end(&recorded);
+}
+
 static void a_fault_excuses_what_fails_during_it_and_soon_after_it(void **state) {
     (void)state;
     struct recorded recorded;
@@ -271,6 +286,7 @@ static void copies_can_lie_on_no_more_racks_than_their_data_centres_have(void **
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_request_that_fails_when_nothing_is_wrong_is_the_clusters_own_fault),
+        cmocka_unit_test(slow_links_make_it_patient_until_no_request_fits_its_timeout),
         cmocka_unit_test(a_fault_excuses_what_fails_during_it_and_soon_after_it),
         cmocka_unit_test(a_removed_node_may_close_a_connection_but_not_answer_an_error),
         cmocka_unit_test(nobody_waits_for_a_node_that_was_removed),

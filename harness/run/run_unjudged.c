@@ -1,0 +1,65 @@
+/* The oracles that a scenario's conditions keep from judging. A run names them, and does not pass
+ * if its file has asked for one. */
+#include "harness/run/run_internal.h"
+
+#include "harness/judge/oracle.h"
+#include "sim/world_traffic.h"
+
+#include <stdio.h>
+
+void run_watch_space(struct run *run, uint32_t host) {
+    if (run->history->obstacle == NULL)
+        run->history->obstacle =
+            oracle_space_obstacle(&run->scenario->cluster, host, world_disk_used(run->world, host));
+}
+
+const char *run_repair_obstacle(const struct run *run) {
+    const struct history *history = run->history;
+    if (history->obstacle != NULL)
+        return history->obstacle;
+    if (!history->keys_stay || run->cluster != &run->scenario->cluster)
+        return "keys move, or settings change";
+    if (run->cluster->node.anti_entropy_interval.nanoseconds == 0)
+        return "anti-entropy is off";
+    if (run->scenario->expect.modes[ORACLE_CONVERGENCE] != ORACLE_CHECKED)
+        return "convergence is not checked";
+    return history->figures[FIGURE_HALTS] > 0 ? "a node has halted" : NULL;
+}
+
+/* "availability, repair (disks fail); in_sync (a node has lied)" */
+static void name(const struct run *run, const enum oracle *oracles, size_t count, const char *why,
+                 struct run_result *result) {
+    const struct scenario_expectations *expect = &run->scenario->expect;
+    char *text = result->not_judged;
+    size_t size = sizeof result->not_judged, begin = strlen(text);
+    for (size_t i = 0; why != NULL && i < count; i++) {
+        if (expect->modes[oracles[i]] != ORACLE_CHECKED)
+            continue;
+        size_t end = strlen(text);
+        const char *joint = end > begin ? ", " : "; ";
+        (void)snprintf(text + end, size - end, "%s%s", end == 0 ? "" : joint,
+                       oracle_name(oracles[i]));
+        if (expect->is_asked_for[oracles[i]] && result->status == RUN_PASSED) {
+            result->status = RUN_NOT_JUDGED;
+            (void)snprintf(result->sentence, sizeof result->sentence,
+                           "the file asks for %s, which cannot judge: %s", oracle_name(oracles[i]),
+                           why);
+        }
+    }
+    size_t end = strlen(text);
+    if (end > begin)
+        (void)snprintf(text + end, size - end, " (%s)", why);
+}
+
+#define AS_ENUMERATOR(enumerator, name, mode) ORACLE_##enumerator,
+
+void run_name_unjudged(const struct run *run, struct run_result *result) {
+    static const enum oracle LIVENESS[] = {ORACLE_REPAIR, ORACLE_AVAILABILITY, ORACLE_GRACEFUL_STOP,
+                                           ORACLE_SERIAL_UPDATES};
+    static const enum oracle CLAIMS[] = {CLAIM_ORACLES(AS_ENUMERATOR)};
+    size_t count = sizeof LIVENESS / sizeof LIVENESS[0] - (run->history->updates == NULL);
+    name(run, LIVENESS, run->history->obstacle == NULL ? 1 : count, run_repair_obstacle(run),
+         result);
+    name(run, CLAIMS, sizeof CLAIMS / sizeof CLAIMS[0],
+         run->versions.has_met_liar ? "a node has lied" : NULL, result);
+}
