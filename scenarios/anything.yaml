@@ -163,6 +163,8 @@ clients:
       retries: {one_of: [~, {between: 1..5}]}
       rate: {one_of: [{between: 5..40}, {between: 40..200}], weights: [3, 1]}
       gaps: {one_of: [~, even], weights: [6, 1]}
+      datacentre: {one_of: [~, west], weights: [8, 1]}
+      in_flight: {one_of: [~, {between: 1..3}], weights: [6, 1]}
       read_after: {one_of: [~, {high: {between: 1ms..50ms}}], weights: [6, 1]}
       start: {between: 0..2s}
       timeout: {one_of: [~, {between: 50ms..5s}]}

@@ -24,4 +24,4 @@ faults:
   - {at: 13s, for: 300ms, kind: crash, nodes: "pick:1"}
 expect:
   figures:
-    - {figure: availability_permille, at_least: 900}
+    - {figure: attempts_succeeded_permille, at_least: 900}

@@ -14,4 +14,4 @@ clients:
   - {name: client, count: 8, node: any, rate: 120, start: 1s, keys: 1, mix: {set: 2, remove: 1}}
 expect:
   figures:
-    - {figure: availability_permille, clients: client, at_least: 1000}
+    - {figure: attempts_succeeded_permille, clients: client, at_least: 1000}

@@ -21,5 +21,5 @@ faults:
   - {at: 10s..12s, for: 1s, kind: crash, nodes: random}
 expect:
   figures:
-    - {figure: availability_permille, at_least: 900}
+    - {figure: attempts_succeeded_permille, at_least: 900}
     - {figure: hints_delivered, at_least: 1}

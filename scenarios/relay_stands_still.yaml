@@ -26,4 +26,4 @@ expect:
   marks: [relay_bypassed]
   figures:
     - {figure: availability_permille, at_least: 1000}
-    - {figure: write_microseconds_p99, at_most: 250000}
+    - {figure: write_attempt_microseconds_p99, at_most: 250000}

@@ -17,5 +17,5 @@ faults:
   - {at: 5500ms, for: 400ms, kind: disk_wipe, nodes: n3}
 expect:
   figures:
-    - {figure: read_microseconds_p99, at_most: 6000, clients: reader}
+    - {figure: read_attempt_microseconds_p99, at_most: 6000, clients: reader}
     - {figure: tree_keys_synced, at_least: 2000}

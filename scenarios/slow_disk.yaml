@@ -29,5 +29,5 @@ faults:
   - {at: 6s..8s, for: 500ms, kind: crash, how: power, nodes: n4}
 expect:
   figures:
-    - {figure: availability_permille, at_least: 950}
+    - {figure: attempts_succeeded_permille, at_least: 950}
     - {figure: flushes, at_least: 10}

@@ -33,6 +33,7 @@ static void client_destroy(void *instance) {
     buffer_deinit(&client->context);
     buffer_deinit(&client->scratch);
     buffer_deinit(&client->command);
+    backlog_deinit(&client->backlog);
     walk_deinit(&client->walk);
     free(client);
 }
@@ -70,16 +71,9 @@ static void connect_to_node(struct client *client, struct effects *effects) {
 }
 
 static void wait_for_next(struct client *client, struct instant now) {
-    const struct client_group *group = client->group;
     client->phase = CLIENT_IDLE;
-    client->setup->is_idle = true;
     client->silent_nodes = 0;
-    client->due = client_draw_due(client, now);
-    struct duration active =
-        group->stop.nanoseconds != 0 ? group->stop : client->history->scenario->duration;
-    struct instant stop = instant_after(client->zero, active);
-    if (!instant_before(client->due, stop))
-        client->due = INSTANT_NEVER;
+    client->due = client_schedule_next(client, now);
 }
 
 static void log_attempt(struct client *client) {
@@ -128,9 +122,12 @@ static void finish(struct client *client, bool failed, struct instant now,
         close_link(&client->links[client->node], effects);
     if (failed && log != NULL && log->failed_count < WRITTEN_FAILURES_MAX)
         log->failed[log->failed_count++] = client->logged;
+    bool retries = failed && client->retries_left > 0;
+    if (!retries)
+        client_end_request(client, failed);
     if (failed && client->group->failover)
         client_change_node(client);
-    if (failed && client->retries_left > 0) {
+    if (retries) {
         client->retries_left--;
         operation_log_note_retry(client->history->log, client->setup->client);
         attempt(client, now, effects);
@@ -141,17 +138,11 @@ static void finish(struct client *client, bool failed, struct instant now,
     wait_for_next(client, now);
 }
 
-/* Whether the node has served ever since the client dialled it. */
-static bool has_kept_running(const struct client *client) {
-    uint32_t node = client->setup->nodes[client->node];
-    return world_host_is_up(client->setup->world, node) &&
-           instant_before(client->history->serves_since[node], client->links[client->node].dialled);
-}
-
 static void finish_unanswered(struct client *client, struct instant now, struct effects *effects) {
     uint32_t nodes = client->setup->node_count;
     history_count(client->history, client->setup->client, FIGURE_FAILURES_AT_RUNNING_NODES,
-                  has_kept_running(client));
+                  client_node_has_served(client));
+    client->request.failures += !client_is_early(client);
     if (!client->group->tries_each_node || ++client->silent_nodes >= nodes) {
         finish(client, true, now, effects);
         return;
@@ -165,8 +156,7 @@ static void on_timeout(struct client *client, struct instant now, struct effects
     if (!instant_reached(now, client->due))
         return;
     if (client->phase == CLIENT_IDLE) {
-        if (!client->reads_after)
-            client->scheduled = client->due;
+        client_begin_request(client);
         client_draw_operation(client);
         attempt(client, now, effects);
         return;
@@ -223,17 +213,18 @@ static void on_bytes(struct client *client, struct client_link *link, const stru
             continue;
         history_count(client->history, client->setup->client, FIGURE_FAILURES_AT_RUNNING_NODES,
                       failed);
+        client->request.failures += failed && !client_is_early(client);
         finish(client, failed, event->now, effects);
     }
 }
 
 static void begin(struct client *client, struct instant now) {
-    client->node = client->setup->client % client->setup->node_count;
+    client->node = client->setup->first_connection->client % client->setup->node_count;
     /* A monotonic clock begins anywhere; clients start with the world, so this is virtual time
      * zero. */
     client->zero = now;
-    client->scheduled = instant_after(now, client->group->start);
-    wait_for_next(client, client->scheduled);
+    client_begin_schedule(client);
+    wait_for_next(client, instant_after(now, client->group->start));
 }
 
 static void client_step(void *instance, const struct event *event, struct effects *effects) {
@@ -285,7 +276,8 @@ void client_hear_mark(struct client_setup *setup, uint32_t mark, uint32_t node) 
     if (client->phase != CLIENT_IDLE || client->due.nanoseconds != INSTANT_NEVER.nanoseconds)
         return;
     now = instant_after(client->zero, (struct duration){now.nanoseconds});
-    wait_for_next(client, instant_before(now, client->scheduled) ? client->scheduled : now);
+    struct instant start = instant_after(client->zero, client->group->start);
+    wait_for_next(client, instant_before(now, start) ? start : now);
     world_ask_deadline(setup->world, host);
 }
 

@@ -37,6 +37,10 @@ struct client_setup {
     uint32_t client; /* among all clients */
     uint32_t node_count;
     uint32_t nodes[SCENARIO_NODES_MAX]; /* the ones that it speaks to */
+    /* The connections of a client with `in_flight` share what follows: that of the first counts. */
+    struct client_setup *first_connection;
+    uint64_t scheduled; /* virtual time from which the next gap of a rate counts */
+    uint32_t sequence;  /* of sequential keys */
     struct written_operations *log;     /* null: nobody wants to know */
     struct prng *prng;                  /* what the client draws from, once it is there */
     bool is_idle;                       /* told to whoever waits for the last operation to end */

@@ -82,13 +82,35 @@ static uint32_t draw_key(struct client *client) {
     case KEYS_ZIPF:
         return first + draw_zipf(&client->prng, group->keys);
     case KEYS_SEQUENTIAL:
-        return first + client->sequence++ % group->keys;
+        return first + client->setup->first_connection->sequence++ % group->keys;
     }
     CHECK_UNREACHABLE("keys have a known distribution");
 }
 
 static enum client_action reading(enum client_action write) {
     return action_is(write, ACTION_BLIND | ACTION_ADDS | ACTION_DATES) ? ACTION_GET : ACTION_READ;
+}
+
+/* A client with a data centre keeps to the nodes there that have not failed it lately. False when
+ * there is none. `any`: it draws again even if its node is one of them. */
+static bool choose_near_node(struct client *client, bool any) {
+    enum { AVOIDED_TIMEOUTS = 5 };
+    const struct client_setup *setup = client->setup;
+    const struct scenario_node *nodes = client->history->scenario->cluster.nodes;
+    uint64_t avoided = AVOIDED_TIMEOUTS * client->group->timeout.nanoseconds;
+    uint32_t near[SCENARIO_NODES_MAX], count = 0;
+    for (uint32_t i = 0; client->group->datacentre != NULL && i < setup->node_count; i++) {
+        uint64_t failed_at = client->links[i].failed_at;
+        if (strcmp(nodes[setup->nodes[i]].datacentre, client->group->datacentre) != 0 ||
+            (failed_at != 0 && client_now(client).nanoseconds - failed_at < avoided))
+            continue;
+        if (i == client->node && !any)
+            return true;
+        near[count++] = i;
+    }
+    if (count > 0)
+        client->node = near[prng_below(&client->prng, count)];
+    return count > 0;
 }
 
 void client_draw_operation(struct client *client) {
@@ -100,16 +122,24 @@ void client_draw_operation(struct client *client) {
     client->key = client->reads_after ? client->key : draw_key(client);
     client->reads_after = false;
     client->retries_left = client->group->retries;
-    if (client->group->choice == CHOICE_ANY)
+    bool any = client->group->choice == CHOICE_ANY;
+    if (!choose_near_node(client, any) && any)
         client->node = prng_below(&client->prng, client->setup->node_count);
 }
 
-/* Up to the client's next turn, when those of a group take turns. */
-static uint64_t even_gap(const struct client *client, uint64_t mean) {
-    const struct client_group *group = client->group;
-    uint64_t turn = mean / group->count * (client->setup->client % group->count);
-    uint64_t since = duration_between(client->zero, client->scheduled).nanoseconds;
-    return mean - (since + mean - turn) % mean;
+uint64_t client_mean_gap(const struct client_group *group) {
+    return duration_of_seconds(THOUSAND_SECONDS).nanoseconds / group->rate_millis;
+}
+
+/* Gaps lie between nothing and twice the mean, so that clients do not march in step, or clients
+ * take turns. */
+uint64_t client_draw_gap(struct client *client, uint64_t at) {
+    uint64_t mean = client_mean_gap(client->group);
+    if (client->group->gaps == GAPS_RANDOM)
+        return 1 + prng_below_u64(&client->prng, 2 * mean);
+    uint32_t count = client_group_owners(client->group);
+    uint64_t turn = mean / count * (client->setup->first_connection->client % count);
+    return mean - (at + mean - turn) % mean;
 }
 
 static struct instant later_by(struct instant now, const struct distribution *distribution,
@@ -118,27 +148,20 @@ static struct instant later_by(struct instant now, const struct distribution *di
     return instant_after(now, (struct duration){drawn > 0 ? drawn : 1});
 }
 
-/* At a rate, gaps lie between nothing and twice the mean, so that clients do not march in step, or
- * clients take turns. */
 struct instant client_draw_due(struct client *client, struct instant now) {
     const struct client_group *group = client->group;
     if (client->reads_after)
         return later_by(now, &group->read_after, &client->prng);
     if (client->history->scenario->operation_count > 0)
         return due_as_written(client, now);
-    if (group->rate_millis == 0)
-        return later_by(now, &group->think_time, &client->prng);
-    uint64_t mean = duration_of_seconds(THOUSAND_SECONDS).nanoseconds / group->rate_millis;
-    struct duration gap = {group->gaps == GAPS_EVEN ? even_gap(client, mean)
-                                                    : 1 + prng_below_u64(&client->prng, 2 * mean)};
-    struct instant due = instant_after(client->scheduled, gap);
-    /* After a long wait the client does not catch up on all operations at once. */
-    return instant_before(due, now) ? instant_after(now, (struct duration){1}) : due;
+    return later_by(now, &group->think_time, &client->prng);
 }
 
 void client_change_node(struct client *client) {
     uint32_t count = client->setup->node_count;
-    if (count > 1)
+    if (!client_is_early(client))
+        client->links[client->node].failed_at = client_now(client).nanoseconds;
+    if (!choose_near_node(client, true) && count > 1)
         client->node = (client->node + 1 + prng_below(&client->prng, count - 1)) % count;
 }
 

@@ -2,6 +2,7 @@
  *
  *     simulated_client.c            links, timers, the order of things
  *     simulated_client_draw.c       what to do next: action, key, node, size
+ *     simulated_client_schedule.c   when requests are due, and what the application saw of them
  *     simulated_client_requests.c   a request begins, and the history is told what it asks for
  *     simulated_client_commands.c   its words
  *     simulated_client_replies.c    its reply or its failure, and what the history is told of that
@@ -12,6 +13,7 @@
 #define DUNLIN_HARNESS_SIMULATED_CLIENT_INTERNAL_H
 
 #include "engine/base/event.h"
+#include "harness/clients/backlog.h"
 #include "harness/clients/simulated_client.h"
 #include "harness/judge/oracle_walks.h"
 
@@ -32,6 +34,7 @@ struct client_link {
     struct link_id id;
     struct link_id beyond;             /* what the node calls it */
     struct instant dialled, connected; /* virtual time */
+    uint64_t failed_at;                /* when the client last failed over from here; 0: never */
     struct buffer input;
 };
 
@@ -47,10 +50,13 @@ struct client {
     enum client_phase phase;
     struct instant zero;      /* what its clock said when the world began */
     struct instant due;       /* of the next operation, or of this one's end */
-    struct instant scheduled; /* when the last one was to begin: at a rate, gaps count from there */
+    struct request_record request, latest; /* this one or the next; the last that has ended */
+    struct backlog backlog;
+    uint64_t slipped;         /* time that it has lost, and that is no whole request yet */
+    bool has_read;            /* in this attempt */
     bool reads_after;         /* the next operation reads what the last one wrote */
     enum client_action action;
-    uint32_t key, retries_left, sequence;
+    uint32_t key, retries_left;
     uint32_t silent_nodes; /* that have left this request unanswered */
     uint32_t operation;  /* of the scenario's, when it writes them out: the next to look at */
     uint32_t wait;       /* the next of the setup's waits */
@@ -75,8 +81,11 @@ struct client {
 /* --- simulated_client_draw.c ------------------------------------------------------------------ */
 
 void client_draw_operation(struct client *client);
-/* When the next operation begins, seen from `now`. */
+/* When the next operation begins, seen from `now`, unless a rate says that. */
 struct instant client_draw_due(struct client *client, struct instant now);
+/* At a rate: nanoseconds between two requests; from one that is due `at` to the next. */
+uint64_t client_mean_gap(const struct client_group *group);
+uint64_t client_draw_gap(struct client *client, uint64_t at);
 void client_change_node(struct client *client);
 uint32_t client_draw_value_size(struct client *client);
 /* Milliseconds; 0: the action sets no deadline. */
@@ -85,6 +94,18 @@ enum ttl_form client_draw_ttl_form(struct client *client);
 enum expire_if client_draw_expire_if(struct client *client, enum client_action action);
 /* What the action adds. Drawn increments all differ, so that a sum tells which ones it holds. */
 int64_t client_draw_amount(const struct client *client, enum client_action action);
+
+/* --- simulated_client_schedule.c -------------------------------------------------------------- */
+
+void client_begin_schedule(struct client *client);
+/* When the client, which is idle from `now` on, begins its next request. */
+struct instant client_schedule_next(struct client *client, struct instant now);
+void client_begin_request(struct client *client);
+/* After its last attempt. */
+void client_end_request(struct client *client, bool failed);
+/* Whether the attempt that has failed only came before the cluster had formed. A run begins with
+ * the start of its cluster, which is no outage. */
+bool client_is_early(const struct client *client);
 
 /* --- simulated_client_requests.c -------------------------------------------------------------- */
 
@@ -100,6 +121,13 @@ void client_send_command(struct client *client, struct effects *effects);
 
 static inline struct instant client_now(const struct client *client) {
     return world_now(client->setup->world);
+}
+
+/* Whether the node has served ever since the client dialled it. */
+static inline bool client_node_has_served(const struct client *client) {
+    uint32_t node = client->setup->nodes[client->node];
+    return world_host_is_up(client->setup->world, node) &&
+           instant_before(client->history->serves_since[node], client->links[client->node].dialled);
 }
 
 /* Whether the read shows one value at most, and takes no options. */

@@ -253,7 +253,10 @@ void client_give_up(struct client *client) {
         return;
     case CLIENT_CONNECTING:
         client_begin_read(client);
-        history_read_failed(history, &client->read, now);
+        if (client_is_early(client))
+            operation_log_end(history->log, client->setup->client, OPERATION_FAILED, NULL, now);
+        else
+            history_read_failed(history, &client->read, now);
         note_failure(client, now.nanoseconds, 0, bytes_of_text("no connection was made"));
         return;
     case CLIENT_READING:

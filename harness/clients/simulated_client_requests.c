@@ -144,6 +144,12 @@ void client_send_write(struct client *client, struct effects *effects) {
     client_send_command(client, effects);
 }
 
+static bool reads_first(const struct client *client) {
+    bool causal = client->action == ACTION_PUT || client->action == ACTION_DELETE;
+    return !action_is(client->action, ACTION_WRITES) || client->action == ACTION_MERGE ||
+           (causal && client->group->context == CONTEXT_FRESH);
+}
+
 void client_send_first(struct client *client, struct effects *effects) {
     client->seen.count = 0;
     client->context_at = 0;
@@ -156,11 +162,10 @@ void client_send_first(struct client *client, struct effects *effects) {
         buffer_append(&client->context, buffer_bytes(&known->context));
         client->context_at = known->given_at;
     }
-    bool reads = !action_is(client->action, ACTION_WRITES) || client->action == ACTION_MERGE ||
-                 (causal && client->group->context == CONTEXT_FRESH);
+    client->has_read = reads_first(client);
     if (action_is(client->action, ACTION_WALKS))
         client_send_walk(client, effects);
-    else if (reads)
+    else if (client->has_read)
         send_read(client, effects);
     else
         client_send_write(client, effects);

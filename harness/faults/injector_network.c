@@ -63,17 +63,24 @@ void injector_heal(struct injector *injector, const struct action *action) {
 static const struct link_settings GOOD_LINK = {
     .latency = {.kind = DISTRIBUTION_CONSTANT, .low = 100000}};
 
+/* Null: a client that stands nowhere. */
+static const char *datacentre_of(const struct scenario *scenario, uint32_t host) {
+    uint32_t nodes = scenario->cluster.node_count;
+    return host < nodes ? scenario->cluster.nodes[host].datacentre
+                        : scenario_group_of(scenario, host - nodes)->datacentre;
+}
+
 const struct link_settings *injector_configured_link(const struct scenario *scenario, uint32_t from,
                                                      uint32_t to) {
     const struct scenario_cluster *cluster = &scenario->cluster;
     uint32_t judges = cluster->node_count + scenario_client_count(scenario);
     if (from >= judges || to >= judges)
         return &GOOD_LINK;
-    if (from >= cluster->node_count || to >= cluster->node_count)
-        return &scenario->world.link;
-    if (scenario->measured_links != NULL)
+    if (scenario->measured_links != NULL && from < cluster->node_count && to < cluster->node_count)
         return &scenario->measured_links[from * cluster->node_count + to];
-    const char *there = cluster->nodes[from].datacentre, *here = cluster->nodes[to].datacentre;
+    const char *there = datacentre_of(scenario, from), *here = datacentre_of(scenario, to);
+    if (there == NULL || here == NULL)
+        return &scenario->world.link;
     for (uint32_t i = 0; i < scenario->datacentre_link_count; i++) {
         const struct datacentre_link *link = &scenario->datacentre_links[i];
         bool forth = strcmp(link->from, there) == 0 && strcmp(link->to, here) == 0;

@@ -36,6 +36,15 @@
     X(READ_MICROSECONDS_P99, read_microseconds_p99)                                                \
     X(WRITE_MICROSECONDS_P50, write_microseconds_p50)                                              \
     X(WRITE_MICROSECONDS_P99, write_microseconds_p99)                                              \
+    X(READ_ATTEMPT_MICROSECONDS_P99, read_attempt_microseconds_p99)                                \
+    X(WRITE_ATTEMPT_MICROSECONDS_P99, write_attempt_microseconds_p99)                              \
+    X(ATTEMPTS_SUCCEEDED_PERMILLE, attempts_succeeded_permille)                                    \
+    X(REQUESTS_DUE, requests_due)                                                                  \
+    X(REQUESTS_UNANSWERED, requests_unanswered)                                                    \
+    X(REQUESTS_UNSENT, requests_unsent)                                                            \
+    X(ANSWERED_PERMILLE, answered_permille)                                                        \
+    X(RATE_REACHED_PERMILLE, rate_reached_permille)                                                \
+    X(OUTAGE_MILLISECONDS_MAX, outage_milliseconds_max)                                            \
     X(KEYS, keys)                                                                                  \
     X(SIBLINGS_AT_END_MAX, siblings_at_end_max)                                                    \
     X(KEYS_LINEARIZABLE, keys_linearizable)                                                        \

@@ -170,13 +170,9 @@ void history_raise(struct history *history, uint32_t client, enum figure figure,
     history->figures[figure] = value > history->figures[figure] ? value : history->figures[figure];
 }
 
-void history_count_attempt(struct history *history, uint32_t client, bool writes, bool failed) {
-    uint32_t group = history->client_group[client];
+void history_count_attempt(struct history *history, uint32_t client) {
     history_count(history, client, FIGURE_OPERATIONS, 1);
-    if (history->faults_active == 0)
-        return;
-    history->attempts_in_faults[group][writes]++;
-    history->failures_in_faults[group][writes] += failed;
+    history_count(history, client, FIGURE_OPERATIONS_IN_FAULTS, history->faults_active > 0);
 }
 
 struct session_record *history_session_of(const struct history *history, uint32_t client,

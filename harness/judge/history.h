@@ -212,12 +212,14 @@ struct verdict {
 };
 
 struct replica_samples;
+struct request_log;
 struct updates;
 
 struct history {
     const struct scenario *scenario;
     struct replica_samples *samples; /* borrowed; null: nobody looks into replicas */
     struct operation_log *log;       /* null: nobody wants it; see history_keep_log() */
+    struct request_log *requests;    /* borrowed: request_log.h */
     struct updates *updates;         /* oracle_updates.h; null: the scenario has none */
     struct write_record *writes;     /* [0] is not a write */
     uint32_t write_count, write_capacity;
@@ -271,8 +273,7 @@ struct history {
     struct verdict verdict;
     uint64_t figures[FIGURE_COUNT];
     uint64_t group_figures[SCENARIO_GROUPS_MAX][FIGURE_GROUP_COUNT];
-    /* While a fault was active: [group][0 reads, 1 writes]. */
-    uint64_t attempts_in_faults[SCENARIO_GROUPS_MAX][2], failures_in_faults[SCENARIO_GROUPS_MAX][2];
+    /* Of single attempts. */
     struct histogram read_latency[SCENARIO_GROUPS_MAX], write_latency[SCENARIO_GROUPS_MAX];
     uint16_t client_group[SCENARIO_CLIENTS_MAX];
     uint32_t

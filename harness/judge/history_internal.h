@@ -4,7 +4,7 @@
 
 #include "harness/judge/history.h"
 
-void history_count_attempt(struct history *history, uint32_t client, bool writes, bool failed);
+void history_count_attempt(struct history *history, uint32_t client);
 /* The place of this client and key. Another pair may have it. */
 struct session_record *history_session_of(const struct history *history, uint32_t client,
                                           uint32_t key);

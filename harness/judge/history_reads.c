@@ -36,21 +36,21 @@ void history_begin_read(const struct history *history, struct read_record *read,
 void history_read_failed(struct history *history, const struct read_record *read,
                          struct instant now) {
     operation_log_end(history->log, read->client, OPERATION_FAILED, NULL, now);
-    history_count_attempt(history, read->client, false, true);
+    history_count_attempt(history, read->client);
     history_count(history, read->client, FIGURE_READS_FAILED, 1);
 }
 
 void history_end_read_unseen(struct history *history, const struct read_record *read,
                              struct instant now) {
     operation_log_end(history->log, read->client, OPERATION_FAILED, NULL, now);
-    history_count_attempt(history, read->client, false, false);
+    history_count_attempt(history, read->client);
     history_count(history, read->client, FIGURE_READS, 1);
 }
 
 void history_end_ttl_read(struct history *history, const struct read_record *read, int64_t ttl,
                           struct instant now) {
     operation_log_end(history->log, read->client, OPERATION_DONE, NULL, now);
-    history_count_attempt(history, read->client, false, false);
+    history_count_attempt(history, read->client);
     history_count(history, read->client, FIGURE_READS, 1);
     histogram_add(&history->read_latency[history->client_group[read->client]],
                   now.nanoseconds - read->begun);
@@ -69,7 +69,7 @@ static void remember_read(struct history *history, const struct read_record *rea
 void history_end_read(struct history *history, const struct read_record *read,
                       const struct id_set *ids, struct instant now) {
     operation_log_end(history->log, read->client, OPERATION_DONE, ids, now);
-    history_count_attempt(history, read->client, false, false);
+    history_count_attempt(history, read->client);
     history_count(history, read->client, FIGURE_READS, 1);
     histogram_add(&history->read_latency[history->client_group[read->client]],
                   now.nanoseconds - read->begun);

@@ -175,7 +175,7 @@ static void end_write(struct history *history, uint32_t id, enum write_outcome o
     write->adrift = write->is_update && outcome == WRITE_IN_DOUBT;
     write->ended = now.nanoseconds;
     operation_log_end(history->log, write->client, end_of(outcome), NULL, now);
-    history_count_attempt(history, write->client, true, outcome != WRITE_ACKNOWLEDGED);
+    history_count_attempt(history, write->client);
     if (outcome == WRITE_NOT_WRITTEN)
         history_count(history, write->client, FIGURE_WRITES_REFUSED, 1);
     if (outcome == WRITE_IN_DOUBT)

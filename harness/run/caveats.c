@@ -26,11 +26,18 @@ uint64_t caveats_failed_requests(const uint64_t figures[FIGURE_COUNT]) {
            figures[FIGURE_WRITES_IN_DOUBT];
 }
 
+/* Random gaps make any client a little late now and then. */
+static bool misses_rate(const uint64_t figures[FIGURE_COUNT]) {
+    enum { RATE_REACHED_PERMILLE = 990 };
+    return figures[FIGURE_REQUESTS_DUE] > 0 &&
+           figures[FIGURE_RATE_REACHED_PERMILLE] < RATE_REACHED_PERMILLE;
+}
+
 bool caveats_exist(const uint64_t figures[FIGURE_COUNT]) {
     bool exist = figures[FIGURE_WRITES_LOST] > 0 || caveats_failed_requests(figures) > 0;
     for (uint32_t i = 0; i < RARE_COUNT; i++)
         exist |= figures[RARE[i].figure] > 0;
-    return exist;
+    return exist || misses_rate(figures) || figures[FIGURE_REQUESTS_UNANSWERED] > 0;
 }
 
 static void append_losses(const uint64_t figures[FIGURE_COUNT], struct buffer *to) {
@@ -66,9 +73,24 @@ static void append_failures(const uint64_t figures[FIGURE_COUNT], struct buffer 
                   failed, all, permille / 10, permille % 10);
 }
 
+/* What the application saw, where that is not what the attempts say. */
+static void append_application(const uint64_t figures[FIGURE_COUNT], struct buffer *to) {
+    uint64_t due = figures[FIGURE_REQUESTS_DUE], unanswered = figures[FIGURE_REQUESTS_UNANSWERED];
+    uint64_t reached = figures[FIGURE_RATE_REACHED_PERMILLE];
+    if (due > 0 && unanswered != caveats_failed_requests(figures))
+        append_format(to,
+                      "; after retries %" PRIu64 " of %" PRIu64
+                      " that were due had no answer, longest outage %" PRIu64 " ms",
+                      unanswered, due, figures[FIGURE_OUTAGE_MILLISECONDS_MAX]);
+    if (misses_rate(figures))
+        append_format(to, "; rate not reached: %" PRIu64 ".%" PRIu64 "%% sent (raise in_flight)",
+                      reached / 10, reached % 10);
+}
+
 void caveats_append(const uint64_t figures[FIGURE_COUNT], const char *fault, struct buffer *to) {
     append_losses(figures, to);
     append_failures(figures, to);
+    append_application(figures, to);
     for (uint32_t i = 0; i < RARE_COUNT; i++) {
         uint64_t count = figures[RARE[i].figure];
         if (count > 0)

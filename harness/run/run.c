@@ -1,5 +1,6 @@
 #include "harness/run/run.h"
 
+#include "harness/judge/request_log.h"
 #include "harness/run/run_claims.h"
 #include "harness/run/run_internal.h"
 #include "harness/run/survey.h"
@@ -12,7 +13,7 @@ enum { SLICE_MILLISECONDS = 250 };
 /* --- clients ---------------------------------------------------------------------------------- */
 
 static void set_up_client(struct run *run, struct client_setup *setup, uint32_t group,
-                          uint32_t client) {
+                          uint32_t client, uint32_t first_connection) {
     struct prng prng;
     struct host_set set;
     struct buffer problem = {0};
@@ -22,7 +23,9 @@ static void set_up_client(struct run *run, struct client_setup *setup, uint32_t 
     setup->group_index = group;
     setup->client = client;
     setup->is_idle = true;
-    world_stream(run->world, run->scenario->cluster.node_count + client, "nodes", &prng);
+    setup->first_connection = &run->clients[first_connection];
+    setup->scheduled = setup->group->start.nanoseconds;
+    world_stream(run->world, run->scenario->cluster.node_count + first_connection, "nodes", &prng);
     bool named = name_set_resolve(run->scenario, setup->group->nodes, &prng, run->schedule.order,
                                   &set, &problem);
     CHECK(named);
@@ -73,7 +76,8 @@ static void add_clients(struct run *run) {
     uint32_t client = 0;
     for (uint32_t i = 0; i < run->scenario->group_count; i++) {
         for (uint32_t j = 0; j < run->scenario->groups[i].count; j++, client++) {
-            set_up_client(run, &run->clients[client], i, client);
+            uint32_t owner = j % client_group_owners(&run->scenario->groups[i]);
+            set_up_client(run, &run->clients[client], i, client, client - j + owner);
             struct program program = client_program(&run->clients[client]);
             add_observing_host(run, nodes + client, &program);
         }
@@ -126,6 +130,7 @@ struct run *run_create_with(const struct scenario *scenario, uint64_t seed,
     run->history = history_create(scenario);
     if (setup->keeps_log)
         history_keep_log(run->history);
+    run->history->requests = request_log_create(scenario, setup->keeps_log);
     run->samples =
         replica_samples_create(scenario->cluster.node_count, run->history->key_count + 1);
     run->history->samples = run->samples;
@@ -164,12 +169,14 @@ void run_destroy(struct run *run) {
     schedule_deinit(&run->schedule);
     replica_samples_destroy(run->samples);
     run_forget_claims(run);
+    request_log_destroy(run->history->requests);
     history_destroy(run->history);
     run_forget_nodes(run);
     survey_forget(run);
     run_forget_marks(run);
     run_forget_waits(run);
     run_forget_left_hints(run);
+    LIST_DEINIT(&run->agreement.differing);
     free(run->clients);
     free(run->owners);
     free(run);
@@ -189,6 +196,9 @@ static void perform_due(struct run *run) {
         }
         run_census_before(run, action);
         injector_perform(run->injector, action);
+        run_note_fault(run);
+        request_log_note_faults(run->history->requests, run->history->faults_active > 0,
+                                world_now(run->world));
     }
 }
 
@@ -206,6 +216,7 @@ static bool run_workload(struct run *run, struct instant until) {
         run_on(run, next);
         perform_due(run);
         injector_watch(run->injector);
+        run_watch_agreement(run);
     }
     return !run->history->verdict.failed &&
            !instant_before(end, (struct instant){run->scenario->duration.nanoseconds});
@@ -260,7 +271,11 @@ void run_execute(struct run *run, struct instant until, struct run_result *resul
     if (whole) {
         injector_count_ineffective(run->injector);
         run_census_at_end(run);
+        /* What still goes on ends now. Without faults, the time counts from the end of the load. */
+        if (run->history->faults_active > 0 || run->history->figures[FIGURE_FAULTS] == 0)
+            run_note_fault(run);
         injector_end_all(run->injector);
+        request_log_note_faults(run->history->requests, false, world_now(run->world));
         whole = run_converge(run, until) && run_visit(run, until);
     }
     run_finish_figures(run);

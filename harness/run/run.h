@@ -43,7 +43,7 @@ struct run *run_create(const struct scenario *scenario, uint64_t seed);
 struct run_setup {
     enum sabotage sabotage; /* planted into every node: the test of the tests */
     bool tells_entries;     /* nodes tell what they give to their stores, as a recorder needs it */
-    bool keeps_log;         /* the history has every operation */
+    bool keeps_log;         /* the history has every operation and request */
     bool tracks_states;     /* run_coverage() has the cluster's states, too */
 };
 struct run *run_create_with(const struct scenario *scenario, uint64_t seed,

@@ -49,6 +49,11 @@ static bool nodes_serve(struct run *run, bool is_over) {
     return true;
 }
 
+bool run_nodes_rest(struct run *run) {
+    return nodes_serve(run, false) && run_any_member(run) != NULL &&
+           (run->roll == NULL || !run_map_is_changing(run));
+}
+
 /* A member with another identity is refused by the others, also if it owns nothing. */
 static bool are_one_cluster(struct run *run) {
     uint64_t identity = 0;
@@ -205,12 +210,13 @@ bool run_converge(struct run *run, struct instant until) {
             !run_keeps_nothing_expired(run))
             continue;
         uint64_t agreed_at = world_now(run->world).nanoseconds;
-        if (!inspect(run, until))
+        if (!inspect(run, until)) {
+            run_doubt_agreement(run);
             continue;
+        }
         run->counts_wrongly = !run_counts_keys(run);
         if (!run->counts_wrongly) {
-            run->history->figures[FIGURE_CONVERGED_AFTER_MILLISECONDS] =
-                (agreed_at - run->scenario->duration.nanoseconds) / 1000000;
+            run_confirm_agreement(run, agreed_at);
             return !run->history->verdict.failed;
         }
     }

@@ -11,6 +11,7 @@
  *     run_waits.c      faults and operations that wait for a mark
  *     run_map.c        who owns which key, and whether the map has come to rest
  *     run_converge.c   after healing: do all owners agree?
+ *     run_agreement.c  when they first did
  *     run_rest.c       what must be true when the cluster rests
  *     run_expired.c    expired values leave the stores
  *     run_left_hints.c the hints that are still undelivered at the end
@@ -74,6 +75,12 @@ struct version_watch {
     bool has_met_liar;
 };
 
+struct agreement_watch {
+    uint64_t faults_ended, found_at; /* 0: they have not agreed since */
+    LIST_OF(uint16_t) differing;     /* partitions, at every look so far; empty: no look yet */
+    bool is_confirmed;               /* by the inspection at the end */
+};
+
 struct layout;
 
 struct run {
@@ -103,9 +110,10 @@ struct run {
     uint32_t client_count;
     struct written_operations *log; /* null: nobody wants one */
     uint8_t *owners; /* [key][NODE_REPLICAS_MAX] */
-    uint64_t converged_at;
+    struct agreement_watch agreement;
     uint64_t expired_by; /* deadlines up to this wall time are waited for; 0: not yet */
     uint64_t happenings; /* so far: what run_on() counts */
+    bool has_stopped_node, has_moved; /* gracefully; partitions */
     bool map_is_changing; /* at the last look: `owners` may be out of date */
     bool counts_wrongly; /* the owners agree, but see run_counts_keys() */
     char why_not[512];   /* the last reason for not having converged */
@@ -171,6 +179,17 @@ void run_on(struct run *run, struct instant until);
 /* Runs on from the end of the faults until the owners agree or the time is over. False when there
  * is nothing more to judge: the run has failed, or was to stop earlier. */
 bool run_converge(struct run *run, struct instant until);
+/* All members serve, keep no hints, and go by one map by which nothing moves. It only looks. */
+bool run_nodes_rest(struct run *run);
+bool run_map_is_changing(struct run *run);
+/* After each step of a node. */
+void run_watch_forming(struct run *run);
+/* A fault begins or ends: the time to converge counts from here. */
+void run_note_fault(struct run *run);
+void run_watch_agreement(struct run *run);
+/* The inspection has found a difference that the trees did not show; it has found none. */
+void run_doubt_agreement(struct run *run);
+void run_confirm_agreement(struct run *run, uint64_t at);
 /* False, with the reason in why_not, while a node holds anything for operations. */
 bool run_holds_nothing(struct run *run);
 /* The same while a node has keys of which the map gives it no copy. */

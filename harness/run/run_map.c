@@ -130,7 +130,7 @@ static bool members_change(struct run *run) {
 
 /* The cluster changes for as long as somebody wants it to, a member has yet to hear of a map, or
  * partitions move. */
-static bool map_is_changing(struct run *run) {
+bool run_map_is_changing(struct run *run) {
     if (roll_is_stuck(run->roll)) {
         snprintf(run->why_not, sizeof run->why_not,
                  "most voters have lost their disks, and no map could be forced");
@@ -181,7 +181,7 @@ bool run_map_rests(struct run *run) {
     }
     const struct scenario_cluster *cluster = administrator_last_keyspaces(run->administrators[0]);
     run->cluster = cluster == NULL ? run->cluster : cluster;
-    if (map_is_changing(run))
+    if (run_map_is_changing(run))
         return false;
     run_place_keys(run);
     return true;

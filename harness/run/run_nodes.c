@@ -53,6 +53,7 @@ static void time_move(struct node_host *node_host, struct instant now) {
     uint64_t milliseconds = duration_between(node_host->moves_since, now).nanoseconds / 1000000;
     *longest = milliseconds > *longest ? milliseconds : *longest;
     node_host->moves = node_moves(node_host->node);
+    node_host->run->has_moved |= node_host->moves;
 }
 
 /* The newest map that a running node had before `host` left `former`. */
@@ -130,6 +131,7 @@ static void node_host_step(void *instance, const struct event *event, struct eff
     struct node_host *node_host = instance;
     uint32_t host = (uint32_t)(node_host - node_host->run->nodes);
     uint64_t map = node_map_version(node_host->node);
+    node_host->run->has_stopped_node |= event->kind == EVENT_STOP;
     if (event->kind == EVENT_RELOAD)
         reload(node_host, *event, effects);
     else if (event->kind == EVENT_LINK_OUTDATED)
@@ -143,6 +145,7 @@ static void node_host_step(void *instance, const struct event *event, struct eff
     if (node_map_version(node_host->node) != map)
         note_map(node_host->run, host, map);
     run_check_lost_keys(node_host->run, host);
+    run_watch_forming(node_host->run);
     injector_note_phase(node_host->run->injector, host,
                         node_phase(node_host->node) == NODE_SERVING);
     if (++node_host->steps % STEPS_PER_CHECK == 0 ||

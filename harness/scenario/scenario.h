@@ -117,7 +117,11 @@ enum gap_choice { GAPS_RANDOM, GAPS_EVEN };
 
 struct client_group {
     char name[SCENARIO_NAME_MAX + 1];
-    uint32_t count;
+    uint32_t count; /* each connection of a client with `in_flight` counts as a client */
+    /* Requests that a client has under way at most, each on a connection of its own. It queues the
+     * others. 0: it has one, and skips the others. */
+    uint32_t in_flight;
+    const char *datacentre; /* null: it has none */
     const char *nodes; /* which nodes it speaks to, as a set of names (name_set.h) */
     enum node_choice choice;
     bool half_closes;     /* a connection for each operation, closed for sending behind it */
@@ -143,6 +147,11 @@ struct client_group {
     enum context_policy context;
     uint8_t r, w, dw, pr, pw; /* 0: as the keyspace has it */
 };
+
+/* How many clients the file names. They come first; their further connections follow in turn. */
+static inline uint32_t client_group_owners(const struct client_group *group) {
+    return group->in_flight == 0 ? group->count : group->count / group->in_flight;
+}
 
 /* One operation that is written out: then clients draw none. */
 struct scenario_operation {
@@ -272,6 +281,8 @@ struct scenario *scenario_load_bytes(struct bytes text, const char *path, struct
 void scenario_destroy(struct scenario *scenario);
 /* Whether any client uses expiry, counters, conditional writes or transactions. */
 bool scenario_has_updates(const struct scenario *scenario);
+/* When the group's last request is due at the latest. */
+struct duration scenario_stop_of(const struct scenario *scenario, const struct client_group *group);
 /* Clients are numbered through all groups, from 0. */
 const struct client_group *scenario_group_of(const struct scenario *scenario, uint32_t client);
 

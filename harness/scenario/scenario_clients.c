@@ -96,6 +96,30 @@ static void load_when(struct loader *loader, const struct client_file *file,
         loader_refuse(loader, "gaps", "goes with a rate; in a closed loop there is think_time");
 }
 
+/* After the rate, which the connections of a client share. */
+static void load_in_flight(struct loader *loader, const struct client_file *file,
+                           struct client_group *group) {
+    loader_number(loader, "in_flight", file->in_flight, 1, SCENARIO_CLIENTS_MAX, &group->in_flight);
+    if (group->in_flight == 0 || loader->failed)
+        return;
+    if (file->rate == NULL)
+        loader_refuse(loader, "in_flight", "goes with a rate; in a closed loop raise count");
+    group->count *= group->in_flight;
+    if (scenario_client_count(loader->scenario) + group->count > SCENARIO_CLIENTS_MAX)
+        loader_refuse(loader, "in_flight", "times count is above %d in all groups together",
+                      SCENARIO_CLIENTS_MAX);
+}
+
+static void load_datacentre(struct loader *loader, const char *name, struct client_group *group) {
+    const struct scenario_cluster *cluster = &loader->scenario->cluster;
+    bool is_known = name == NULL;
+    for (uint32_t i = 0; !is_known && i < cluster->node_count; i++)
+        is_known = name[0] != 0 && strcmp(cluster->nodes[i].datacentre, name) == 0;
+    if (!is_known)
+        loader_refuse(loader, "datacentre", "no node stands in this data centre");
+    group->datacentre = name;
+}
+
 /* After the mix. */
 static void load_read_after(struct loader *loader, const struct client_file *file,
                             struct client_group *group) {
@@ -138,6 +162,8 @@ static void load_group(struct loader *loader, const struct client_file *file,
     group->context = (enum context_policy)loader_choice(loader, "context", file->context,
                                                         CONTEXT_WORDS, CONTEXT_FRESH);
     load_when(loader, file, group);
+    load_in_flight(loader, file, group);
+    load_datacentre(loader, file->datacentre, group);
     load_sizes(loader, file, group);
     loader_ttl(loader, file->ttl, &group->ttl);
     group->ttl_form =
@@ -193,6 +219,11 @@ static void check_nodes(struct loader *loader) {
         if (name_set_has_term(scenario->groups[i].nodes, "rest"))
             loader_refuse(loader, "nodes", "'rest' belongs into the groups of a partition");
     }
+}
+
+struct duration scenario_stop_of(const struct scenario *scenario,
+                                 const struct client_group *group) {
+    return group->stop.nanoseconds != 0 ? group->stop : scenario->duration;
 }
 
 void scenario_load_clients(struct loader *loader, const struct scenario_file *file) {

@@ -131,9 +131,10 @@ static void check_rates(struct loader *loader) {
     const struct scenario *scenario = loader->scenario;
     uint64_t round_trip = 2 * distribution_least(&scenario->world.link.latency);
     for (uint32_t i = 0; round_trip > 0 && i < scenario->group_count; i++) {
-        uint64_t most = 1000000000u / round_trip;
+        const struct client_group *group = &scenario->groups[i];
+        uint64_t most = 1000000000u / round_trip * (group->count / client_group_owners(group));
         loader_enter(loader, "clients[%u]", i);
-        if (scenario->groups[i].rate_millis / 1000 > most)
+        if (group->rate_millis / 1000 > most)
             loader_refuse(loader, "rate",
                           "cannot be reached: a client does at most %llu operations a second over "
                           "these links, so take more clients",

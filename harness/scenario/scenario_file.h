@@ -117,8 +117,8 @@ struct request_file {
 
 struct client_file {
     char *name, *nodes, *node, *rate, *start, *stop, *timeout, *key_prefix, *distribution,
-        *value_size, *context, *gaps, *ttl, *ttl_form, *expire_if;
-    uint32_t *count, *keys, *retries;
+        *value_size, *context, *gaps, *ttl, *ttl_form, *expire_if, *datacentre;
+    uint32_t *count, *keys, *retries, *in_flight;
     bool *failover, *half_close;
     struct distribution_file *think_time, *read_after;
     struct mix_file *mix;

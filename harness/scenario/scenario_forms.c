@@ -87,6 +87,7 @@ static const struct {
     {"disk", "lost_write", A_CHANCE, NULL},
     {"disk", "misdirected_write", A_CHANCE, NULL},
     {"clients.entry", "name", "\"type\": \"string\", " ONE("[a-z_-]+"), NULL},
+    {"clients.entry", "datacentre", ANY_TEXT, NULL},
     {"clients.entry", "node", NULL, NODE_CHOICE_WORDS},
     {"clients.entry", "rate", A_RATE, NULL},
     {"clients.entry", "gaps", NULL, GAP_WORDS},

@@ -99,7 +99,8 @@ static void note_reason(struct outcome *outcome) {
     const char *figure = strstr(result->sentence, " is ");
     const char *most = strstr(result->sentence, "at most ");
     snprintf(outcome->reason.what, REASON_MAX, "%.*s %s", (int)strcspn(result->sentence, " "),
-             result->sentence, most == NULL ? "least" : "most");
+             result->sentence,
+             figure == NULL ? "samples" : most == NULL ? "least" : "most");
     if (figure != NULL && most != NULL)
         outcome->excess = (struct excess){.figure = strtoull(figure + strlen(" is "), NULL, 10),
                                           .limit = strtoull(most + strlen("at most "), NULL, 10)};

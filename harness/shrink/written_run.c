@@ -39,7 +39,8 @@ void tree_set_number(struct tree *tree, const char *key, uint64_t number) {
 /* What a client is, without what it drew its operations from. */
 static void write_clients(const struct scenario *scenario, const struct tree *from,
                           struct tree *to) {
-    static const char *const KEPT[] = {"timeout", "key_prefix", "keys", "context", "request"};
+    static const char *const KEPT[] = {"timeout", "key_prefix", "keys",
+                                       "context", "request",    "datacentre"};
     for (uint32_t i = 0; i < scenario->group_count; i++) {
         struct tree *group = tree_new(TREE_MAPPING, NULL, NULL);
         tree_set(group, "name", scenario->groups[i].name);

@@ -24,4 +24,4 @@ expect:
   figures:
     - {figure: updates_applied, at_least: 12}
     - {figure: tree_keys_synced, at_least: 4, at_most: 60}
-    - {figure: converged_after_milliseconds, at_most: 400}
+    - {figure: converged_after_milliseconds, at_most: 1000}

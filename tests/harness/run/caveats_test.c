@@ -132,6 +132,7 @@ static void a_limit_on_a_maximum_holds_for_its_group_alone(void **state) {
                        "clients: [{name: w, count: 1}, {name: r, count: 1}]\n"
                        "operations: [{at: 500ms, client: w1, node: n1, set: k0},\n"
                        "             {at: 1100ms, client: w1, node: n1, set: k0},\n"
+                       "             {at: 1200ms, client: w1, node: n1, read: k1},\n"
                        "             {at: 1500ms, client: r1, node: n3, read: k0}]\n"
                        "faults: [{at: 1s, kind: partition, groups: [n3, rest]}]\n"
                        "expect: {figures: [{figure: %s, clients: %s, at_most: 0}]}\n",

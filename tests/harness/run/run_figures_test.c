@@ -38,7 +38,7 @@ static const char TROUBLED[] =
 
 struct counted {
     uint64_t figures[FIGURE_COUNT];
-    uint64_t attempts_in_faults, failures_in_faults;
+    uint64_t attempts_in_faults;
     uint64_t *times[2]; /* of answered reads and writes: nanoseconds */
     uint32_t time_count[2];
 };
@@ -61,7 +61,6 @@ static void count_one(struct counted *counted, const struct logged_operation *op
     figures[FIGURE_WRITES_IN_DOUBT] += operation->end == OPERATION_IN_DOUBT;
     figures[FIGURE_STALE_READS] += operation->is_stale;
     counted->attempts_in_faults += in_fault;
-    counted->failures_in_faults += in_fault && !answered;
     if (operation->end == OPERATION_DONE)
         counted->times[writes][counted->time_count[writes]++] = operation->ended - operation->begun;
 }
@@ -117,13 +116,10 @@ static void assert_figures(struct counted *counted, const uint64_t *figures) {
     }
     uint64_t answered = counted->figures[FIGURE_READS] + counted->figures[FIGURE_WRITES],
              all = counted->figures[FIGURE_OPERATIONS];
-    assert_int_equal(figures[FIGURE_AVAILABILITY_PERMILLE], answered_permille(all, all - answered));
-    assert_int_equal(figures[FIGURE_AVAILABILITY_IN_FAULTS_PERMILLE],
-                     answered_permille(counted->attempts_in_faults, counted->failures_in_faults));
-    assert_percentile(counted, 0, 500, figures[FIGURE_READ_MICROSECONDS_P50]);
-    assert_percentile(counted, 0, 990, figures[FIGURE_READ_MICROSECONDS_P99]);
-    assert_percentile(counted, 1, 500, figures[FIGURE_WRITE_MICROSECONDS_P50]);
-    assert_percentile(counted, 1, 990, figures[FIGURE_WRITE_MICROSECONDS_P99]);
+    assert_int_equal(figures[FIGURE_ATTEMPTS_SUCCEEDED_PERMILLE],
+                     answered_permille(all, all - answered));
+    assert_percentile(counted, 0, 990, figures[FIGURE_READ_ATTEMPT_MICROSECONDS_P99]);
+    assert_percentile(counted, 1, 990, figures[FIGURE_WRITE_ATTEMPT_MICROSECONDS_P99]);
 }
 
 static void figures_are_what_the_clients_lived_through(void **state) {

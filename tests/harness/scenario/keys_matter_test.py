@@ -83,6 +83,7 @@ CHANGES = """
 - [network, network, {}, {link: {latency: {low: 2ms}}, connection_timeout: 1s}]
 - [network, network, {cluster: &places {node_settings: [{nodes: n1 n2, datacentre: east}, {nodes: n3, datacentre: west},
     {nodes: n4 n5, datacentre: north}]}}, {datacentres: [{from: east, to: west, link: {latency: {low: 5ms}}}]}]
+- [clients.entry, clients.0, {cluster: *places}, {datacentre: west}]
 - [datacentres.entry, network.datacentres.0,
     {cluster: *places, network: {datacentres: [{from: east, to: west, link: {latency: {low: 5ms}}}]}},
     {one_way: true, from: north, to: north, link: {latency: {low: 6ms}}}]
@@ -113,6 +114,7 @@ CHANGES = """
     scan: 1, keys: 1, flush: 1, keepttl: 1, getex: 1, getpersist: 1}]
 - [clients.entry, clients.0, {}, {nodes: n1 n2, node: any, rate: 50, start: 1s, stop: 3s, timeout: 20ms, key_prefix: q,
     distribution: zipf, value_size: 60, context: none, count: 2, keys: 3, retries: 5, failover: false, gaps: even,
+    in_flight: 2,
     ttl: 1s, half_close: true, read_after: {low: 5ms}, mix: {put: 1}, request: {r: 1}}]
 - [clients.entry, clients.0, {clients: [{mix: {expire: 1}}]}, {ttl_form: pxat, expire_if: gt}]
 - [clients.entry, clients.0, {clients: [{}]}, {think_time: {low: 20ms}}]

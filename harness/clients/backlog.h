@@ -1,0 +1,46 @@
+/* backlog: what becomes of the requests that a client skips.
+ *
+ * A client without `in_flight` sends one request at a time and never catches up, so most of what
+ * falls due in an outage is not sent. To leave that out would hide the outage: coordinated
+ * omission. To call all of it failed would blame the cluster for one slow answer. So the skipped
+ * requests are played through on paper, as if the client had queued them:
+ *
+ *     due        1  2  3  4        5          6
+ *     sent       |----- 1 ----|-2-|  |-5-|    |-6-|
+ *     on paper                     |3|   |4|              in the client's idle time
+ *
+ * Each ends as the client's latest real request did, and takes as long. One that cannot begin
+ * within the client's patience is dropped. So a client that is never idle drops all that it skips.
+ *
+ *     backlog_skip(&backlog, first_due, count);
+ *     backlog_work(&backlog, &latest, idle_from, idle_until);      // tells the request log
+ */
+#ifndef DUNLIN_HARNESS_BACKLOG_H
+#define DUNLIN_HARNESS_BACKLOG_H
+
+#include "harness/judge/request_log.h"
+
+struct skipped_requests {
+    uint64_t due, count; /* the first one; the others follow at the backlog's `gap` */
+};
+
+/* Times are nanoseconds of virtual time. The first five members are the caller's to set. */
+struct backlog {
+    struct request_log *log;
+    uint32_t group, client;
+    uint64_t gap, patience;
+    LIST_OF(struct skipped_requests) skipped;
+    uint32_t first; /* those before it are done */
+    /* Idle time that has gone into the first request, and when that began. */
+    uint64_t worked, begun;
+};
+
+void backlog_deinit(struct backlog *backlog);
+void backlog_skip(struct backlog *backlog, uint64_t due, uint64_t count);
+/* The client has ended `latest`, and is idle in this time. `until` UINT64_MAX: for good. */
+void backlog_work(struct backlog *backlog, const struct request_record *latest, uint64_t from,
+                  uint64_t until);
+/* Tells the log of a request for which the patience has run out. */
+void backlog_drop(const struct backlog *backlog, uint64_t due);
+
+#endif

@@ -1,0 +1,134 @@
+/* When a client's requests are due, and what the request log is told of them. */
+#include "harness/clients/simulated_client_internal.h"
+
+static uint64_t virtual_time(const struct client *client, struct instant at) {
+    return duration_between(client->zero, at).nanoseconds;
+}
+
+static struct instant own_time(const struct client *client, uint64_t at) {
+    return instant_after(client->zero, (struct duration){at});
+}
+
+static uint64_t stop_of(const struct client *client) {
+    return scenario_stop_of(client->history->scenario, client->group).nanoseconds;
+}
+
+void client_begin_schedule(struct client *client) {
+    const struct client_group *group = client->group;
+    client->backlog =
+        (struct backlog){.log = client->history->requests,
+                         .group = client->setup->group_index,
+                         .client = client->setup->client,
+                         .gap = group->rate_millis == 0 ? 0 : client_mean_gap(group),
+                         .patience = group->timeout.nanoseconds * (group->retries + 1)};
+}
+
+/* The connections of a client take its requests in turn, each as soon as it is free. */
+static uint64_t take_from_queue(struct client *client, uint64_t now) {
+    uint64_t *scheduled = &client->setup->first_connection->scheduled;
+    for (;;) {
+        *scheduled += client_draw_gap(client, *scheduled);
+        if (*scheduled >= stop_of(client))
+            return UINT64_MAX;
+        if (now <= *scheduled + client->backlog.patience)
+            break;
+        backlog_drop(&client->backlog, *scheduled);
+    }
+    client->request.due = *scheduled;
+    return *scheduled < now ? now + 1 : *scheduled;
+}
+
+/* The schedule slips from `due` to `until`. Random gaps go on from there, so small slips add up to
+ * whole requests. Even gaps go on at the client's next turn. */
+static void skip(struct client *client, uint64_t due, uint64_t until) {
+    uint64_t gap = client->backlog.gap, first = due + gap - client->slipped;
+    uint64_t slipped = client->slipped + until - due;
+    backlog_skip(&client->backlog, first, slipped / gap);
+    client->slipped = client->group->gaps == GAPS_EVEN ? 0 : slipped % gap;
+}
+
+/* A client that is late sends one request at once, and skips the others. */
+static uint64_t take_or_skip(struct client *client, uint64_t now) {
+    uint64_t *scheduled = &client->setup->scheduled, stop = stop_of(client);
+    uint64_t due = *scheduled + client_draw_gap(client, *scheduled);
+    *scheduled = due < now ? now + 1 : due;
+    client->request.due = due;
+    if (due < now && due < stop) {
+        backlog_skip(&client->backlog, due, *scheduled >= stop);
+        skip(client, due, now < stop ? now : stop - 1);
+    }
+    return *scheduled < stop ? *scheduled : UINT64_MAX;
+}
+
+static uint64_t next_begin(struct client *client, struct instant now) {
+    const struct client_group *group = client->group;
+    if (!client->reads_after && group->rate_millis != 0 &&
+        client->history->scenario->operation_count == 0)
+        return group->in_flight != 0 ? take_from_queue(client, virtual_time(client, now))
+                                     : take_or_skip(client, virtual_time(client, now));
+    client->request.due = virtual_time(client, client_draw_due(client, now));
+    return client->request.due < stop_of(client) ? client->request.due : UINT64_MAX;
+}
+
+struct instant client_schedule_next(struct client *client, struct instant now) {
+    uint64_t begin = next_begin(client, now);
+    /* The read that would have followed a write lies beyond the stop. The queue may not. */
+    if (begin == UINT64_MAX && client->reads_after && client->group->in_flight != 0) {
+        client->reads_after = false;
+        begin = next_begin(client, now);
+    }
+    if (client->latest.was_sent)
+        backlog_work(&client->backlog, &client->latest, virtual_time(client, now), begin);
+    client->setup->is_idle = begin == UINT64_MAX || begin < stop_of(client);
+    return begin == UINT64_MAX ? INSTANT_NEVER : own_time(client, begin);
+}
+
+void client_begin_request(struct client *client) {
+    client->request = (struct request_record){.due = client->request.due,
+                                              .begun = client_now(client).nanoseconds,
+                                              .count = 1,
+                                              .client = client->setup->client,
+                                              .was_sent = true};
+    request_log_begin(client->history->requests, client->setup->group_index, client->request.due);
+}
+
+/* A walk is neither a read nor a write: its time grows with the number of keys. */
+static void time_commands(const struct client *client, struct request_record *request) {
+    if (action_is(client->action, ACTION_WALKS))
+        return;
+    bool wrote = client->phase == CLIENT_WRITING;
+    uint64_t read_until = wrote ? client->history->writes[client->write].begun : request->ended;
+    if (client->has_read)
+        request->read_took = read_until - client->read.begun;
+    request->write_took = request->ended - read_until;
+}
+
+void client_end_request(struct client *client, bool failed) {
+    struct request_record *request = &client->request;
+    const struct operation_log *operations = client->history->log;
+    if (failed && client_is_early(client)) {
+        request_log_forget(client->history->requests, client->setup->group_index);
+        return;
+    }
+    request->ended = client_now(client).nanoseconds;
+    request->outcome = failed ? REQUEST_FAILED : REQUEST_ANSWERED;
+    request->operation =
+        operations == NULL ? REQUEST_NO_OPERATION : operations->latest[request->client];
+    if (!failed)
+        time_commands(client, request);
+    request_log_add(client->history->requests, client->setup->group_index, request);
+    client->latest = *request;
+}
+
+bool client_is_early(const struct client *client) {
+    const struct history *history = client->history;
+    uint32_t node = client->setup->nodes[client->node];
+    if (history->figures[FIGURE_FAULTS] > 0 || history->figures[FIGURE_HALTS] > 0 ||
+        client->request.begun > FORMING_NANOSECONDS_MAX)
+        return false;
+    if (client->phase != CLIENT_CONNECTING)
+        return client->request.begun <= history->requests->formed_at &&
+               strcmp(client->answer, "UNAVAILABLE") == 0;
+    return node < history->scenario->cluster.founder_count &&
+           world_host_is_up(client->setup->world, node) && !client_node_has_served(client);
+}
