@@ -3,6 +3,7 @@
 #include "engine/base/text.h"
 #include "harness/explain/claim_notes.h"
 #include "harness/explain/turning_points.h"
+#include "harness/judge/request_log.h"
 #include "harness/run/run_report.h"
 #include "harness/scenario/name_set.h"
 
@@ -70,6 +71,22 @@ static void append_writes(const struct recording *recording, struct buffer *to) 
     text_append(to, "]");
 }
 
+/* [due, latency, count] in microseconds; a latency of -1: they were not answered. */
+static void append_requests(const struct recording *recording, struct buffer *to) {
+    const struct request_log *log = recording->history->requests;
+    text_append(to, ",\"requests\":[");
+    for (uint32_t i = 0; log != NULL && i < log->records.count; i++) {
+        const struct request_record *request = &log->records.items[i];
+        bool is_answered = request->outcome == REQUEST_ANSWERED;
+        text_append(to, i == 0 ? "[" : ",[");
+        append_microseconds(to, request->due);
+        text_append(to, ",");
+        append_microseconds(to, is_answered ? request->ended - request->due : NOT_YET);
+        append_format(to, ",%u]", request->count);
+    }
+    text_append(to, "]");
+}
+
 /* [at, until, kind, host, other, key, ids, text, turning point] in microseconds; -1: none. */
 static void append_fact(const struct recording *recording, const struct fact *fact,
                         const char *turn, struct buffer *to) {
@@ -119,6 +136,7 @@ void page_append_data(const struct recording *recording, struct buffer *to) {
     text_append(to, ",");
     append_hosts(recording, to);
     append_writes(recording, to);
+    append_requests(recording, to);
     text_append(to, ",\"facts\":[\n");
     const char *between = "";
     for (uint32_t i = 0; i < recording->count; i++) {

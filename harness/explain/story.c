@@ -321,6 +321,8 @@ void story_append_failure(const struct recording *recording, struct buffer *to) 
     options.subject = &told;
     struct teller teller = {
         .recording = recording, .options = &options, .points = points, .verdict = &subject};
+    if (recording->result.status == RUN_FAILED && recording->result.oracle == ORACLE_FIGURES)
+        told.since = story_add_requests(recording, &teller.lines);
     gather_lines(&teller);
     story_lines_append(&teller.lines, FAILURE_LINES_MAX, to);
     story_lines_deinit(&teller.lines);

@@ -34,5 +34,8 @@ bool story_is_found(const struct teller *teller, const struct fact *fact);
 bool story_tells(const struct teller *teller, const struct fact *fact);
 /* Whether it is about the writes that the verdict names, and not only mentions them. */
 bool story_is_about_verdict(const struct teller *teller, const struct fact *fact);
+/* Lines on the requests that failed, and on the slowest answer. Returns from when on the rest
+ * of the story matters: a moment before the first failure, or 0. */
+uint64_t story_add_requests(const struct recording *recording, struct story_lines *lines);
 
 #endif

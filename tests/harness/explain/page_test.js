@@ -83,6 +83,28 @@ const claims = {
     assert.notEqual(await picture(page), near);
   },
 
+  async "a broken bound shows the requests that failed, in its story and over time"(page) {
+    const scenario = path.join(directory, "outage.yaml"), file = path.resolve(directory, "outage.html");
+    fs.writeFileSync(scenario, `name: outage
+duration: 12s
+clients: [{count: 4, rate: 100, start: 1s, timeout: 500ms}]
+faults: [{at: 4s, for: 4s, kind: partition, groups: [all, client]}]
+expect: {figures: [{figure: availability_permille, at_least: 999}]}
+`);
+    const run = spawnSync(program, ["replay", scenario, "--seed", "1", "--html", file], {encoding: "utf8"});
+    assert.match(run.stdout, /\[ +[34]\.\d+\] client\d > .* fails after .*<== \d{3} requests fail from here to [78]\./);
+    await page.goto("file://" + file);
+    const [before, during, after] = await page.evaluate(() => {
+      lookAt(1e6, 12e6);
+      const seconds = countRequests(11);
+      return [seconds[1], seconds[4], seconds[9]];
+    });
+    assert.ok(before.answered > 50 && before.failed === 0 && before.latencies.length === before.answered);
+    assert.ok(during.answered === 0 && during.failed > 50);
+    assert.ok(after.answered > 50 && after.failed === 0);
+    assert.ok(Math.abs(parseFloat(await current(page)) - 4) < 0.6);
+  },
+
   async "a run of 100,000 events can be walked through, too"(page) {
     await page.goto(write("long", 60));
     assert.ok(await page.evaluate(() => facts.length) > 100000);
