@@ -159,6 +159,11 @@ add_test(NAME harness/sim_commands_test
                  ${CMAKE_CURRENT_SOURCE_DIR}/harness/commands/sim_commands_test.py
                  $<TARGET_FILE:dunlin-sim>)
 
+# A key through hundreds of restarts.
+add_test(NAME harness/many_restarts_test
+         COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/harness/run/many_restarts_test.py
+                 $<TARGET_FILE:dunlin-sim>)
+
 # The search, as people call it.
 add_test(NAME harness/explore_command_test
          COMMAND /usr/bin/python3

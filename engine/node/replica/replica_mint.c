@@ -194,6 +194,22 @@ enum mint_outcome replica_mint_load(struct node *node, const struct replica_mint
     return MINT_FAILED;
 }
 
+/* A context is pruned like the vector that it was read from. Otherwise each write would bring back
+ * the actors that were left out, until no new one fits. */
+static enum mint_outcome mint_with_context(struct node *node, struct replica_mint *mint,
+                                           const struct placement *place, struct object *object,
+                                           size_t old_size) {
+    const struct version_vector *given = mint->context;
+    struct object seen;
+    object_clear(&seen);
+    vector_copy(&seen.vector, given);
+    horizon_make_room(node, &seen, object);
+    mint->context = &seen.vector;
+    enum mint_outcome outcome = replica_mint_over(node, mint, place, object, old_size);
+    mint->context = given;
+    return outcome;
+}
+
 enum mint_outcome replica_mint(struct node *node, struct replica_mint *mint) {
     struct placement place = placement_of(node, mint->key);
     CHECK(mint->blind == (mint->context == NULL));
@@ -204,5 +220,7 @@ enum mint_outcome replica_mint(struct node *node, struct replica_mint *mint) {
     struct object object;
     if (!replica_decode(stored, &object))
         return MINT_CORRUPT;
+    if (!mint->blind)
+        return mint_with_context(node, mint, &place, &object, stored.size);
     return replica_mint_over(node, mint, &place, &object, stored.size);
 }
