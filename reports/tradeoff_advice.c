@@ -102,6 +102,7 @@ static const struct tradeoff_row *choose_guarantee(const struct tradeoff *tradeo
     struct subject subject = subject_of(tradeoff, keyspace);
     const struct tradeoff_row *best = NULL;
     struct interval most = {.value = -1};
+    CHECK(tradeoff->rows != NULL);
     if (subject.row != NULL && tradeoff_setting_overlaps(&subject.setting))
         return subject.row;
     for (uint32_t i = 0; i < tradeoff->count; i++) {
