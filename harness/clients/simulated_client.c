@@ -107,10 +107,12 @@ static void check_answer(struct client *client) {
     if (written == NULL || written->reply == NULL ||
         expected_reply_matches(written->reply, client->answer))
         return;
-    history_fail(client->history, ORACLE_REPLIES, world_now(client->setup->world),
-                 "operations[%td] on %s%u must be answered %s, and its answer is %s",
-                 written - client->history->scenario->operations, client->group->key_prefix,
-                 written->key, written->reply, client->answer);
+    history_fail(
+        client->history,
+        VIOLATION(ORACLE_REPLIES, world_now(client->setup->world), .key = named(client->key)),
+        "operations[%td] on %s%u must be answered %s, and its answer is %s",
+        written - client->history->scenario->operations, client->group->key_prefix, written->key,
+        written->reply, client->answer);
 }
 
 /* After a failure: again while retries are left, elsewhere when that is allowed. A retried write is
@@ -200,7 +202,8 @@ static void on_bytes(struct client *client, struct client_link *link, const stru
         bool expected = link == &client->links[client->node] &&
                         (client->phase == CLIENT_READING || client->phase == CLIENT_WRITING);
         if (state == REPLY_MALFORMED || !expected) {
-            history_fail(client->history, ORACLE_PHANTOM_VALUES, world_now(client->setup->world),
+            history_fail(client->history,
+                         VIOLATION(ORACLE_PHANTOM_VALUES, world_now(client->setup->world)),
                          "a client got bytes that are no reply to anything it had asked");
             effects_close(effects, link->id);
             drop_link(link);

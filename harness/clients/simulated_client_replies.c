@@ -137,8 +137,10 @@ static bool take_read(struct client *client, struct bytes reply, struct effects 
         history_end_read_unseen(client->history, &client->read, client_now(client));
         operation_log_explain(client->history->log, client->setup->client,
                               bytes_of_text("what came is no reply to it"));
-        history_fail(client->history, ORACLE_PHANTOM_VALUES, client_now(client),
-                     "a read was answered with what is no reply to it");
+        history_fail(
+            client->history,
+            VIOLATION(ORACLE_PHANTOM_VALUES, client_now(client), .key = named(client->read.key)),
+            "a read was answered with what is no reply to it");
         return true;
     }
     history_end_read(client->history, &client->read, &client->ids, client_now(client));

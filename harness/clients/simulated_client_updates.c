@@ -10,8 +10,8 @@
 
 static void complain(struct client *client, uint32_t id, enum oracle oracle, const char *what) {
     const struct write_record *write = &client->history->writes[id];
-    history_fail(client->history, oracle, client_now(client), "%s #%u %s",
-                 action_command(write->action), id, what);
+    history_fail(client->history, VIOLATION(oracle, client_now(client), .writes = {id}),
+                 "%s #%u %s", action_command(write->action), id, what);
 }
 
 /* An answer like any other: the key holds a text, or several. As in Redis, the other commands of a
@@ -119,7 +119,8 @@ void client_take_ttl(struct client *client, struct bytes bytes) {
     struct instant now = client_now(client);
     struct reply reply = {0};
     if (reply_next(&reader, &reply) != REPLY_WHOLE || reply.kind != REPLY_INTEGER)
-        history_fail(client->history, ORACLE_PHANTOM_VALUES, now,
+        history_fail(client->history,
+                     VIOLATION(ORACLE_PHANTOM_VALUES, now, .key = named(client->read.key)),
                      "%s was answered with what is no reply to it",
                      ttl_spelling_of(client->read.ttl_form)->ask);
     history_end_ttl_read(client->history, &client->read, reply.integer, now);

@@ -120,7 +120,7 @@ bool client_take_walk(struct client *client, struct bytes reply, struct effects 
         history_read_failed(history, &client->read, client_now(client));
     } else {
         if (!take_keys(client, reply, &cursor))
-            history_fail(history, ORACLE_PHANTOM_VALUES, client_now(client),
+            history_fail(history, VIOLATION(ORACLE_PHANTOM_VALUES, client_now(client)),
                          "%s was answered with what is no reply to it", client->walk.command);
         if (!bytes_equal(cursor, bytes_of_text("0"))) {
             go_on(client, cursor, effects);

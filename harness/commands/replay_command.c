@@ -98,10 +98,12 @@ static bool choose_story(const struct recording *recording, const struct replay_
                                     .from = options->from.nanoseconds,
                                     .until = options->until.nanoseconds,
                                     .messages = options->messages};
-    if (options->key != NULL)
-        story->key = recording_find_key(recording, bytes_of_text(options->key));
-    else if (recording->history->key_count == 1)
+    if (options->key != NULL) {
+        struct named key = history_find_key(recording->history, bytes_of_text(options->key));
+        story->key = key.is_named ? key.id : KEY_NONE;
+    } else if (recording->history->key_count == 1) {
         story->key = 0;
+    }
     const struct scenario_cluster *cluster = &recording->scenario->cluster;
     for (uint32_t i = 0; options->node != NULL && i < cluster->node_count; i++) {
         if (strcmp(cluster->nodes[i].name, options->node) == 0)

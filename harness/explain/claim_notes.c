@@ -170,7 +170,7 @@ static bool is_ordered_by_time(const struct history *history, const struct subje
 
 void claim_choice_init(struct claim_choice *choice, const struct recording *recording, uint32_t key,
                        const struct subject *subject) {
-    enum oracle oracle = recording->result.oracle;
+    enum oracle oracle = recording->result.violation.oracle;
     *choice = (struct claim_choice){.recording = recording,
                                     .subject = subject,
                                     .key = key,

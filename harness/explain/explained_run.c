@@ -23,7 +23,7 @@ void explained_run_stop(struct explained_run *explained) {
     struct run_result result = {.status = RUN_CUT_SHORT,
                                 .events = world_event_count(world),
                                 .ended = world_now(world),
-                                .violated_at = world_now(world).nanoseconds};
+                                .violation.at.nanoseconds = world_now(world).nanoseconds};
     recorder_tell_step(explained->recorder);
     recorder_finish(explained->recorder, &result, &explained->recording);
 }

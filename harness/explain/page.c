@@ -127,10 +127,11 @@ void page_append_data(const struct recording *recording, struct buffer *to) {
     text_append(to, "{\"scenario\":");
     append_json_text(to, recording->scenario->name);
     append_format(to, ",\"seed\":%" PRIu64 ",\"property\":\"%s\",\"because\":", recording->seed,
-                  has_failed ? oracle_name(result->oracle) : "");
+                  has_failed ? oracle_name(result->violation.oracle) : "");
     append_json_text(to, has_failed ? result->sentence : "");
     text_append(to, ",\"end\":");
-    append_microseconds(to, has_failed ? result->violated_at : result->ended.nanoseconds);
+    append_microseconds(to,
+                        has_failed ? result->violation.at.nanoseconds : result->ended.nanoseconds);
     append_format(to, ",\"key\":%d,\"ids\":", (int)subject.key);
     append_ids(to, subject.ids, subject.id_count);
     text_append(to, ",");

@@ -228,7 +228,7 @@ void recorder_finish(struct recorder *recorder, const struct run_result *result,
     run_watch_marks(recorder->run, NULL, NULL);
     end_faults(recorder, result->ended);
     add_operations(recorder);
-    claim_watch_finish(&recorder->claims, result->violated_at);
+    claim_watch_finish(&recorder->claims, result->violation.at.nanoseconds);
     recording_sort(&recorder->recording);
     *recording = recorder->recording;
     recording->result = *result;

@@ -65,19 +65,6 @@ bool fact_has_id(const struct recording *recording, const struct fact *fact, uin
     return false;
 }
 
-uint32_t recording_find_key(const struct recording *recording, struct bytes name) {
-    struct buffer text = {0};
-    uint32_t found = KEY_NONE;
-    for (uint32_t key = 0; key < recording->history->key_count && found == KEY_NONE; key++) {
-        buffer_clear(&text);
-        history_key_text(recording->history, key, &text);
-        if (bytes_equal(buffer_bytes(&text), name))
-            found = key;
-    }
-    buffer_deinit(&text);
-    return found;
-}
-
 uint32_t recording_partition(const struct recording *recording, uint32_t key) {
     struct buffer name = {0};
     if (key == KEY_NONE)

@@ -92,8 +92,6 @@ void recording_sort(struct recording *recording);
 void recording_deinit(struct recording *recording);
 
 bool fact_has_id(const struct recording *recording, const struct fact *fact, uint32_t id);
-/* KEY_NONE when no client has a key of this name. */
-uint32_t recording_find_key(const struct recording *recording, struct bytes name);
 /* As facts have it: the number, and one. 0 for KEY_NONE. */
 uint32_t recording_partition(const struct recording *recording, uint32_t key);
 

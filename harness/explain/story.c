@@ -313,7 +313,7 @@ void story_append(const struct recording *recording, const struct story_options 
 void story_append_failure(const struct recording *recording, struct buffer *to) {
     struct subject subject = subject_of(recording);
     struct story_options options = {
-        .key = subject.key, .node = HOST_NONE, .until = recording->result.violated_at};
+        .key = subject.key, .node = HOST_NONE, .until = recording->result.violation.at.nanoseconds};
     struct turning_points *points = turning_points_find(recording, &subject);
     struct subject told = subject;
     turning_points_add_culprits(points, &told);
@@ -321,7 +321,8 @@ void story_append_failure(const struct recording *recording, struct buffer *to) 
     options.subject = &told;
     struct teller teller = {
         .recording = recording, .options = &options, .points = points, .verdict = &subject};
-    if (recording->result.status == RUN_FAILED && recording->result.oracle == ORACLE_FIGURES)
+    if (recording->result.status == RUN_FAILED &&
+        recording->result.violation.oracle == ORACLE_FIGURES)
         told.since = story_add_requests(recording, &teller.lines);
     gather_lines(&teller);
     story_lines_append(&teller.lines, FAILURE_LINES_MAX, to);

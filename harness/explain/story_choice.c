@@ -22,7 +22,7 @@ static bool is_about_subject(const struct teller *teller, const struct fact *fac
         return true;
     if (fact->kind == FACT_HOLDS && teller->holds[fact->host] != NULL)
         return subject_meets(subject, recording, teller->holds[fact->host]);
-    return fact->kind == FACT_READ && fact->until == recording->result.violated_at;
+    return fact->kind == FACT_READ && fact->until == recording->result.violation.at.nanoseconds;
 }
 
 static bool carries_write(const struct fact *fact) {

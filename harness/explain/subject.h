@@ -1,9 +1,5 @@
-/* subject: what a verdict is about: the writes and the key that its sentence names.
- *
- *     "write #121 to k3 was acknowledged at 2.1 s and is gone"  ->  k3, {#121}
- *
- * The sentence is where the reader starts, so the story follows what stands there, whichever oracle
- * has said it.
+/* subject: what a story follows: the writes, key and node of the violation (violation.h), and the
+ * writes that explain them.
  */
 #ifndef DUNLIN_HARNESS_SUBJECT_H
 #define DUNLIN_HARNESS_SUBJECT_H
@@ -14,8 +10,8 @@ enum { SUBJECT_IDS_MAX = 8 };
 
 struct subject {
     uint32_t key;   /* KEY_NONE: the verdict is about no key */
-    uint32_t partition; /* that the sentence names, or else the key's; as facts have it */
-    uint32_t node;  /* the only one that the sentence names; else HOST_NONE */
+    uint32_t partition; /* that the violation names, or else the key's; as facts have it */
+    uint32_t node;      /* that the violation names; else HOST_NONE */
     uint64_t since; /* when the first of the writes was begun; 0: none is named */
     uint32_t id_count;
     uint32_t ids[SUBJECT_IDS_MAX];

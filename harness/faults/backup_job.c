@@ -103,7 +103,7 @@ static void finish(struct backup_job *job) {
     struct instant now = world_now(job->world);
     bool is_sound = backup_copy_judge(&job->copy, history, now);
     if (!is_sound && !history->data_was_lost && history->harmful_disks == 0)
-        history_fail(history, ORACLE_LOST_WRITES, now,
+        history_fail(history, VIOLATION(ORACLE_LOST_WRITES, now),
                      "the backup cannot be read, although no disk has damaged anything");
     end(job, is_sound);
 }

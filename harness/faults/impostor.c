@@ -136,7 +136,9 @@ static void judge_frames(const struct impostor *impostor, struct bytes sent) {
         if (is_proof || (is_greeting && !impostor->is_outsider) ||
             (message.kind == PEER_WELCOME && message.status != PEER_OK))
             continue;
-        history_fail(history, ORACLE_ISOLATION, world_now(impostor->injector->world),
+        history_fail(history,
+                     VIOLATION(ORACLE_ISOLATION, world_now(impostor->injector->world),
+                               .node = named(impostor->member)),
                      "%s %s has linked with a member, and sends it \"%s\"",
                      impostor->is_outsider  ? "with a wrong secret,"
                      : impostor->is_foreign ? "another cluster's"

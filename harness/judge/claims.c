@@ -140,10 +140,17 @@ struct falsehood *claims_refute(struct claims *claims, enum oracle oracle, uint3
     return &claims->falsehood;
 }
 
-void claims_fail(struct claims *claims, enum oracle oracle) {
+void claims_fail_rule(struct claims *claims, enum oracle oracle, const char *rule) {
     const struct falsehood *falsehood = &claims->falsehood;
     claims->has_failed = true;
-    history_fail(claims->history, oracle, (struct instant){claims_now(claims)}, "%s %.*s, but %.*s",
+    struct violation *violation =
+        VIOLATION(oracle, {claims_now(claims)}, .node = named(falsehood->node));
+    violation_take_rule(violation, rule);
+    if (falsehood->version != NULL) {
+        violation->key = named(falsehood->version->key);
+        violation->writes[0] = falsehood->version->write;
+    }
+    history_fail(claims->history, violation, "%s %.*s, but %.*s",
                  claims_name(claims, falsehood->node), (int)falsehood->claim.size,
                  (const char *)falsehood->claim.data, (int)falsehood->truth.size,
                  (const char *)falsehood->truth.data);

@@ -89,7 +89,9 @@ void claims_append_move(const struct claims *claims, const struct roles *roles, 
  * the oracle is not checked, or the run has failed already. */
 struct falsehood *claims_refute(struct claims *claims, enum oracle oracle, uint32_t node,
                                 const struct version *version);
-void claims_fail(struct claims *claims, enum oracle oracle);
+/* Each function that refutes a claim is a rule of its own (violation.h). */
+#define claims_fail(claims, oracle) claims_fail_rule(claims, oracle, __func__)
+void claims_fail_rule(struct claims *claims, enum oracle oracle, const char *rule);
 
 /* --- what claims_copies.c asks before a copy changes, and after */
 

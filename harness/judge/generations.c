@@ -114,8 +114,12 @@ struct reading {
 static void refute(const struct reading *reading, enum oracle oracle,
                    const struct generation *generation, struct buffer *what) {
     struct buffer name = {0};
+    struct named node = reading->stored == NULL ? (struct named){0} : named(reading->stored->node);
     generation_append(reading->history, generation, &name);
-    history_fail(reading->history, oracle, reading->now, "%s stores %.*s with %.*s",
+    history_fail(reading->history,
+                 VIOLATION(oracle, reading->now, .key = named(generation->key), .node = node,
+                           .writes = {generation->write}),
+                 "%s stores %.*s with %.*s",
                  reading->stored == NULL
                      ? "a backup"
                      : reading->history->scenario->cluster.nodes[reading->stored->node].name,

@@ -144,13 +144,42 @@ void history_key_text(const struct history *history, uint32_t key, struct buffer
     text_append_u64(to, key - history->group_key_first[found]);
 }
 
-void history_fail(struct history *history, enum oracle oracle, struct instant now,
-                  const char *format, ...) {
-    if (history->verdict.failed || history->scenario->expect.modes[oracle] != ORACLE_CHECKED)
+struct named history_find_key(const struct history *history, struct bytes name) {
+    const struct scenario *scenario = history->scenario;
+    for (uint32_t i = 0; i < scenario->group_count; i++) {
+        struct bytes prefix = bytes_of_text(scenario->groups[i].key_prefix);
+        uint64_t number;
+        if (bytes_start_with(name, prefix) &&
+            text_parse_u64(bytes_slice(name, prefix.size, name.size - prefix.size), &number) &&
+            number < scenario->groups[i].keys)
+            return named(history->group_key_first[i] + (uint32_t)number);
+    }
+    return (struct named){0};
+}
+
+static void name_key(const struct history *history, struct violation *violation) {
+    for (uint32_t i = 0; i < VIOLATION_WRITES_MAX && !violation->key.is_named; i++) {
+        if (violation->writes[i] != 0 && violation->writes[i] < history->write_count)
+            violation->key = named(history->writes[violation->writes[i]].key);
+    }
+    if (!violation->key.is_named)
+        return;
+    struct buffer name = {0};
+    history_key_text(history, violation->key.id, &name);
+    snprintf(violation->key_name, sizeof violation->key_name, "%.*s", (int)name.size,
+             (const char *)name.data);
+    buffer_deinit(&name);
+}
+
+void history_fail(struct history *history, const struct violation *violation, const char *format,
+                  ...) {
+    if (history->verdict.failed ||
+        history->scenario->expect.modes[violation->oracle] != ORACLE_CHECKED)
         return;
     history->verdict.failed = true;
-    history->verdict.oracle = oracle;
-    history->verdict.at = now.nanoseconds;
+    history->verdict.violation = *violation;
+    violation_take_rule(&history->verdict.violation, format);
+    name_key(history, &history->verdict.violation);
     va_list arguments;
     va_start(arguments, format);
     vsnprintf(history->verdict.sentence, sizeof history->verdict.sentence, format, arguments);

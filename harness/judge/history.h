@@ -30,6 +30,7 @@
 #include "harness/judge/histogram.h"
 #include "harness/judge/id_set.h"
 #include "harness/judge/operation_log.h"
+#include "harness/judge/violation.h"
 #include "harness/scenario/scenario.h"
 #include "sim/world.h"
 
@@ -206,8 +207,7 @@ struct departure_record {
 
 struct verdict {
     bool failed;
-    enum oracle oracle;
-    uint64_t at;
+    struct violation violation;
     char sentence[512];
 };
 
@@ -292,6 +292,8 @@ const char *history_command(const struct history *history,
 void history_append_terms(const struct history *history, uint32_t id, struct buffer *to);
 /* The key's bytes: the prefix of its group and a number. */
 void history_key_text(const struct history *history, uint32_t key, struct buffer *to);
+
+struct named history_find_key(const struct history *history, struct bytes name);
 
 static inline bool history_was_written(const struct history *history, uint32_t key) {
     return history->keys[key].last_write != 0 || history->keys[key].last_update != 0;
@@ -402,9 +404,8 @@ uint32_t history_guess_delete(const struct history *history, uint32_t key, uint3
 uint64_t history_effective_end(const struct history *history, uint32_t id);
 
 /* Records the first violation of an oracle that the scenario checks. */
-__attribute__((format(printf, 4, 5))) void history_fail(struct history *history, enum oracle oracle,
-                                                        struct instant now, const char *format,
-                                                        ...);
+__attribute__((format(printf, 3, 4))) void
+history_fail(struct history *history, const struct violation *violation, const char *format, ...);
 void history_count(struct history *history, uint32_t client, enum figure figure, uint64_t more);
 /* For a figure that is a maximum. */
 void history_raise(struct history *history, uint32_t client, enum figure figure, uint64_t value);

@@ -92,7 +92,7 @@ void history_saw_phantom(struct history *history, uint32_t key, struct bytes val
     history_key_text(history, key, &shown);
     text_append(&shown, ": '");
     text_append_quoted(&shown, value, 60);
-    history_fail(history, ORACLE_PHANTOM_VALUES, now,
+    history_fail(history, VIOLATION(ORACLE_PHANTOM_VALUES, now, .key = named(key)),
                  "nobody wrote the value that came back for %.*s'", (int)shown.size,
                  (const char *)shown.data);
     buffer_deinit(&shown);
@@ -105,13 +105,13 @@ bool history_admit(struct history *history, uint32_t key, const struct id_set *i
         struct write_record *write = id < history->write_count ? &history->writes[id] : NULL;
         if (id == 0 || write == NULL || write->key != key ||
             !action_is(write->action, ACTION_VALUE)) {
-            history_fail(history, ORACLE_PHANTOM_VALUES, now,
+            history_fail(history, VIOLATION(ORACLE_PHANTOM_VALUES, now, .key = named(key)),
                          "write #%u came back for key %u, and no such write was ever issued", id,
                          key);
             return false;
         }
         if (write->outcome == WRITE_NOT_WRITTEN) {
-            history_fail(history, ORACLE_PHANTOM_VALUES, now,
+            history_fail(history, VIOLATION(ORACLE_PHANTOM_VALUES, now, .writes = {id}),
                          "write #%u to key %u is there although its client was told that nothing "
                          "was written",
                          id, key);

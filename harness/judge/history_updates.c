@@ -130,7 +130,7 @@ void oracle_check_told(struct history *history, const struct read_record *read, 
     }
     struct buffer key = {0};
     history_key_text(history, read->key, &key);
-    history_fail(history, ORACLE_DEADLINES, now,
+    history_fail(history, VIOLATION(ORACLE_DEADLINES, now, .key = named(read->key)),
                  "a %s of %.*s gives %" PRId64 ", which fits no deadline that the key has had",
                  ttl_spelling_of(read->ttl_form)->ask, (int)key.size, (const char *)key.data, told);
     buffer_deinit(&key);
@@ -198,13 +198,17 @@ void oracle_check_shown(struct history *history, const struct read_record *read,
     struct buffer text = {0};
     if (source == NULL) {
         history_key_text(history, read->key, &text);
-        history_fail(history, ORACLE_PHANTOM_VALUES, now, "%.*s shows a counter that none founded",
-                     (int)text.size, (const char *)text.data);
+        history_fail(history, VIOLATION(ORACLE_PHANTOM_VALUES, now, .key = named(read->key)),
+                     "%.*s shows a counter that none founded", (int)text.size,
+                     (const char *)text.data);
     } else {
         generation_append(history, source, &text);
         text_append(&text, ", which had ");
         deadline_append(history, source->latest_deadline, &text);
-        history_fail(history, ORACLE_EXPIRY, now, "%s shows %.*s, when its clock is %.3f s past it",
+        history_fail(history,
+                     VIOLATION(ORACLE_EXPIRY, now, .key = named(read->key),
+                               .node = named(read->node), .writes = {source->write}),
+                     "%s shows %.*s, when its clock is %.3f s past it",
                      history->scenario->cluster.nodes[read->node].name, (int)text.size,
                      (const char *)text.data, (double)(clock - source->latest_deadline) / 1e3);
     }

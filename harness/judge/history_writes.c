@@ -181,7 +181,7 @@ static void end_write(struct history *history, uint32_t id, enum write_outcome o
     if (outcome == WRITE_IN_DOUBT)
         history_count(history, write->client, FIGURE_WRITES_IN_DOUBT, 1);
     if (write->outcome == WRITE_NOT_WRITTEN && write->visible != UINT64_MAX)
-        history_fail(history, ORACLE_PHANTOM_VALUES, now,
+        history_fail(history, VIOLATION(ORACLE_PHANTOM_VALUES, now, .writes = {id}),
                      "write #%u was seen by a reader, and then its own client was told that "
                      "nothing had been written",
                      id);

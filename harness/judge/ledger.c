@@ -195,7 +195,8 @@ static struct version *read_siblings(struct ledger *ledger, const struct stored 
         if (version == NULL)
             version = minted = add_version(ledger, stored, sibling, now);
         if (sibling->at.value != version->at.value && stored->sequence != 0)
-            history_fail(ledger->history, ORACLE_WRITE_ORDER, now,
+            history_fail(ledger->history,
+                         VIOLATION(ORACLE_WRITE_ORDER, now, .writes = {version->write}),
                          "a stored timestamp of write #%u has changed", version->write);
         const struct held_sibling *held = copy_sibling(before, version);
         bool stays = held != NULL && held->at.value == sibling->at.value;

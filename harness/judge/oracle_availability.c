@@ -209,15 +209,17 @@ static void report_failure(struct history *history, const struct failed_request 
                            struct instant now) {
     struct buffer key = {0};
     history_key_text(history, failed->key, &key);
-    history_fail(history, ORACLE_AVAILABILITY, now,
-                 "a %s of %.*s through %s, begun at %.6f s, failed although %s for %.3f s: %.*s",
-                 failed->writes ? "write" : "read", (int)key.size, (const char *)key.data,
-                 history->scenario->cluster.nodes[failed->node].name, (double)failed->begun / 1e9,
-                 history->is_partitioned      ? "a quorum had been within its reach"
-                 : history->nodes_missed == 0 ? "nothing had been wrong"
-                                              : "enough owners had been there",
-                 (double)(failed->begun - history->calm_since) / 1e9, (int)failed->why.size,
-                 (const char *)failed->why.data);
+    history_fail(
+        history,
+        VIOLATION(ORACLE_AVAILABILITY, now, .key = named(failed->key), .node = named(failed->node)),
+        "a %s of %.*s through %s, begun at %.6f s, failed although %s for %.3f s: %.*s",
+        failed->writes ? "write" : "read", (int)key.size, (const char *)key.data,
+        history->scenario->cluster.nodes[failed->node].name, (double)failed->begun / 1e9,
+        history->is_partitioned      ? "a quorum had been within its reach"
+        : history->nodes_missed == 0 ? "nothing had been wrong"
+                                     : "enough owners had been there",
+        (double)(failed->begun - history->calm_since) / 1e9, (int)failed->why.size,
+        (const char *)failed->why.data);
     buffer_deinit(&key);
 }
 
@@ -250,7 +252,7 @@ void oracle_check_failure(struct history *history, const struct failed_request *
     bool was_calm = history->calm_since < failed->begun &&
                     failed->begun - history->calm_since > settling_time(history);
     if (refuses_own_context(history, failed, was_calm && !history->is_partitioned)) {
-        history_fail(history, ORACLE_AVAILABILITY, now,
+        history_fail(history, VIOLATION(ORACLE_AVAILABILITY, now, .node = named(failed->node)),
                      "%s refuses a context that a node had given: %.*s",
                      history->scenario->cluster.nodes[failed->node].name, (int)failed->why.size,
                      (const char *)failed->why.data);
@@ -281,7 +283,7 @@ void oracle_check_stop(struct history *history, uint32_t node, struct instant as
     uint64_t limit = stop_limit(history->scenario).nanoseconds + history->slack;
     if (history->obstacle == NULL && lasted > limit &&
         now.nanoseconds > history->stop_hindered_at[node] + limit)
-        history_fail(history, ORACLE_GRACEFUL_STOP, now,
+        history_fail(history, VIOLATION(ORACLE_GRACEFUL_STOP, now, .node = named(node)),
                      "%s was asked to stop at %.6f s and %s %.3f s later",
                      history->scenario->cluster.nodes[node].name, (double)asked.nanoseconds / 1e9,
                      ended ? "ended" : "still runs", (double)lasted / 1e9);

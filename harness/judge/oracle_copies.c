@@ -97,7 +97,7 @@ static void report_missing(struct history *history, uint32_t id, uint64_t missin
     struct buffer key = {0};
     history_key_text(history, history->writes[id].key, &key);
     const struct scenario_node *nodes = history->scenario->cluster.nodes;
-    history_fail(history, ORACLE_REPAIR, now,
+    history_fail(history, VIOLATION(ORACLE_REPAIR, now, .writes = {id}),
                  "%s still lacks write #%u to %.*s, which %s has, although nothing has been "
                  "wrong for %.3f s",
                  nodes[__builtin_ctzll(missing)].name, id, (int)key.size, (const char *)key.data,

@@ -102,17 +102,17 @@ static void report_lost(struct history *history, uint32_t id, const struct id_se
                         const char *key, struct instant now) {
     const struct write_record *write = &history->writes[id];
     if (live->count > 0 && !history_saw(history, id, live->ids[0])) {
-        history_fail(history, ORACLE_LOST_CONCURRENCY, now,
+        history_fail(history, VIOLATION(ORACLE_LOST_CONCURRENCY, now, .writes = {id, live->ids[0]}),
                      "write #%u to %s (acknowledged at %.6f s) is gone, and #%u, whose writer had "
                      "not seen it, is there alone",
                      id, key, (double)write->completed / 1e9, live->ids[0]);
         /* Not every scenario tells the two apart. */
-        history_fail(history, ORACLE_LOST_WRITES, now,
+        history_fail(history, VIOLATION(ORACLE_LOST_WRITES, now, .writes = {id}),
                      "write #%u to %s was acknowledged and is gone", id, key);
         return;
     }
     history_fail(
-        history, ORACLE_LOST_WRITES, now,
+        history, VIOLATION(ORACLE_LOST_WRITES, now, .writes = {id}),
         "write #%u to %s was acknowledged at %.6f s and is gone, and nothing superseded it", id,
         key, (double)write->completed / 1e9);
 }
@@ -125,10 +125,10 @@ static void count_lost(struct history *history, uint32_t id, const char *key, st
     history->figures[FIGURE_WRITES_LOST_EXCUSED] += is_excused;
     history->figures[FIGURE_WRITES_LOST_UNSYNCED] += was_unsynced;
     if (despite != NULL)
-        history_fail(history, ORACLE_LOST_WRITES, now,
+        history_fail(history, VIOLATION(ORACLE_LOST_WRITES, now, .writes = {id}),
                      "write #%u to %s was acknowledged at %.6f s and is gone, although %s", id, key,
                      (double)history->writes[id].completed / 1e9, despite);
-    history_fail(history, ORACLE_DURABILITY, now,
+    history_fail(history, VIOLATION(ORACLE_DURABILITY, now, .writes = {id}),
                  "write #%u to %s was acknowledged at %.6f s and is gone: %s", id, key,
                  (double)history->writes[id].completed / 1e9,
                  history->writes[id].is_below_floor ? "an old disk gave it too early a timestamp"
@@ -186,7 +186,7 @@ static void count_lost_deletes(struct history *history, uint32_t key, const stru
         if (!is_undone)
             continue;
         history->figures[FIGURE_DELETES_LOST_EXCUSED]++;
-        history_fail(history, ORACLE_DURABILITY, now,
+        history_fail(history, VIOLATION(ORACLE_DURABILITY, now, .writes = {id}),
                      "delete #%u of %s was acknowledged at %.6f s, and the value is back: faults "
                      "destroyed the copies of the delete",
                      id, name, (double)write->completed / 1e9);
@@ -204,7 +204,8 @@ static void check_resurrected(struct history *history, uint32_t key, const struc
         for (uint32_t i = 0; i < live->count; i++) {
             if (history_supersedes(history, id, live->ids[i]))
                 history_fail(
-                    history, ORACLE_RESURRECTED_DELETES, now,
+                    history,
+                    VIOLATION(ORACLE_RESURRECTED_DELETES, now, .writes = {live->ids[i], id}),
                     "#%u is back under %s although %s #%u, acknowledged at %.6f s, had seen it",
                     live->ids[i], name, write->deletes ? "delete" : "the expired value", id,
                     (double)write->completed / 1e9);
@@ -223,7 +224,7 @@ static void check_order(struct history *history, uint32_t key, const struct id_s
             if (!write->blind || !is_acknowledged(write, before) ||
                 !history_came_before(history, live->ids[i], id) || history_is_excused(history, id))
                 continue;
-            history_fail(history, ORACLE_WRITE_ORDER, now,
+            history_fail(history, VIOLATION(ORACLE_WRITE_ORDER, now, .writes = {live->ids[i], id}),
                          "#%u is there under %s, although %s #%u came after it: begun at %.6f s, "
                          "when #%u had ended, and acknowledged at %.6f s",
                          live->ids[i], name, write->deletes ? "delete" : "write", id,
@@ -240,7 +241,9 @@ static void check_antichain(struct history *history, const struct id_set *live, 
             if (live->ids[i] > live->ids[j] &&
                 history_supersedes(history, live->ids[i], live->ids[j]))
                 history_fail(
-                    history, ORACLE_FALSE_CONCURRENCY, now,
+                    history,
+                    VIOLATION(ORACLE_FALSE_CONCURRENCY, now,
+                              .writes = {live->ids[j], live->ids[i]}),
                     "%s ended with #%u and #%u as siblings, but #%u was written with #%u seen",
                     name, live->ids[j], live->ids[i], live->ids[i], live->ids[j]);
         }

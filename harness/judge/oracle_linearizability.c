@@ -136,18 +136,24 @@ static void report(struct history *history, uint32_t key, const struct register_
     if (conflict->other != 0)
         snprintf(other, sizeof other, "#%u came", conflict->other);
     if (conflict->kind == CONFLICT_BETWEEN)
-        history_fail(history, ORACLE_LINEARIZABILITY, now,
+        history_fail(history,
+                     VIOLATION(ORACLE_LINEARIZABILITY, now, .key = named(key),
+                               .writes = {conflict->value, conflict->other}),
                      "%s went back: #%u was there by %.6f s and again at %.6f s, and %s in between",
                      (const char *)name.data, conflict->value, known, asked, other);
     else if (conflict->kind == CONFLICT_ABSENT)
-        history_fail(history, ORACLE_LINEARIZABILITY, now,
-                     "%s was absent in a read that ended at %.6f s: #%u was there by %.6f s, and "
-                     "no delete can stand between",
-                     (const char *)name.data, asked, conflict->value, known);
+        history_fail(
+            history,
+            VIOLATION(ORACLE_LINEARIZABILITY, now, .key = named(key), .writes = {conflict->value}),
+            "%s was absent in a read that ended at %.6f s: #%u was there by %.6f s, and "
+            "no delete can stand between",
+            (const char *)name.data, asked, conflict->value, known);
     else
-        history_fail(history, ORACLE_LINEARIZABILITY, now,
-                     "a read of %s gave #%u and ended at %.6f s, before that was written",
-                     (const char *)name.data, conflict->value, known);
+        history_fail(
+            history,
+            VIOLATION(ORACLE_LINEARIZABILITY, now, .key = named(key), .writes = {conflict->value}),
+            "a read of %s gave #%u and ended at %.6f s, before that was written",
+            (const char *)name.data, conflict->value, known);
     buffer_deinit(&name);
 }
 

@@ -58,7 +58,7 @@ void oracle_check_map(struct history *history, const struct cluster_map *map, st
         else if (place != MAP_MEMBER_NONE && version > record->stayed)
             record->stayed = version;
         if (record->left != 0 && record->left < record->stayed)
-            history_fail(history, ORACLE_REMOVED_MEMBERS, now,
+            history_fail(history, VIOLATION(ORACLE_REMOVED_MEMBERS, now, .node = named(i)),
                          "%s was removed by map %llu, and is a member again by map %llu",
                          history->scenario->cluster.nodes[i].name, (unsigned long long)record->left,
                          (unsigned long long)record->stayed);

@@ -80,8 +80,10 @@ static void refute(struct history *history, struct buffer *text, uint32_t key, s
         text_append(text, " with ");
         deadline_append(history, met->deadline.least, text);
     }
-    history_fail(history, ORACLE_REDIS_MODEL, now, "%.*s", (int)text->size,
-                 (const char *)text->data);
+    history_fail(history,
+                 VIOLATION(ORACLE_REDIS_MODEL, now, .key = named(key), .writes = {met->value.write},
+                           .rule = "a reply differs from that of Redis"),
+                 "%.*s", (int)text->size, (const char *)text->data);
     buffer_deinit(text);
 }
 

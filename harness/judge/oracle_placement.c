@@ -99,7 +99,7 @@ static void check_centres(struct history *history, uint32_t key, const uint8_t *
             continue;
         struct buffer name = {0};
         history_key_text(history, key, &name);
-        history_fail(history, ORACLE_PLACEMENT, now,
+        history_fail(history, VIOLATION(ORACLE_PLACEMENT, now, .key = named(key)),
                      "data centre %.*s has %u copies of %.*s, and is to have %u",
                      (int)centre->name.size, (const char *)centre->name.data, copies,
                      (int)name.size, (const char *)name.data, wanted);
@@ -130,7 +130,7 @@ void oracle_check_placement(struct history *history, uint32_t key, const uint8_t
         uint32_t used = count_places(scenario, owners, owner_count, level);
         if (used == wanted)
             continue;
-        history_fail(history, ORACLE_PLACEMENT, now,
+        history_fail(history, VIOLATION(ORACLE_PLACEMENT, now, .key = named(key)),
                      "the %u copies of %.*s lie on %u %s, and could lie on %u", owner_count,
                      (int)name.size, (const char *)name.data, used, LEVELS[level], wanted);
     }

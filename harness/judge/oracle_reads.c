@@ -21,7 +21,8 @@ static void check_concurrency(struct history *history, const struct read_record 
                 continue;
             struct buffer key = {0};
             history_fail(
-                history, ORACLE_FALSE_CONCURRENCY, now,
+                history,
+                VIOLATION(ORACLE_FALSE_CONCURRENCY, now, .writes = {ids->ids[j], ids->ids[i]}),
                 "a read of %s gave #%u and #%u as siblings, but #%u was written with #%u seen",
                 key_name(history, read->key, &key), ids->ids[j], ids->ids[i], ids->ids[i],
                 ids->ids[j]);
@@ -92,12 +93,13 @@ static void report_stale(struct history *history, const struct read_record *read
                          const struct id_set *ids, uint32_t missed, struct instant now) {
     struct buffer key = {0};
     const struct write_record *write = &history->writes[missed];
+    uint32_t first = ids->count == 0 ? 0 : ids->ids[0];
     char shown[64];
-    snprintf(shown, sizeof shown, ids->count == 0 ? "nothing" : "#%u%s",
-             ids->count == 0 ? 0 : ids->ids[0], ids->count > 1 ? " and siblings" : "");
+    snprintf(shown, sizeof shown, ids->count == 0 ? "nothing" : "#%u%s", first,
+             ids->count > 1 ? " and siblings" : "");
     bool is_acknowledged = write->outcome == WRITE_ACKNOWLEDGED;
     if (!history_may_miss(history, missed, read->unasked))
-        history_fail(history, ORACLE_REGULAR_READS, now,
+        history_fail(history, VIOLATION(ORACLE_REGULAR_READS, now, .writes = {first, missed}),
                      "a read of %s that began at %.6f s gave %s and missed %s #%u, which %s at "
                      "%.6f s",
                      key_name(history, read->key, &key), (double)read->begun / 1e9, shown,
@@ -105,7 +107,7 @@ static void report_stale(struct history *history, const struct read_record *read
                      is_acknowledged ? "had been acknowledged" : "an earlier read had shown",
                      (double)history_effective_end(history, missed) / 1e9);
     history_fail(
-        history, ORACLE_STALE_READS, now,
+        history, VIOLATION(ORACLE_STALE_READS, now, .writes = {first, missed}),
         "a read of %s gave %s and missed %s #%u, which had been acknowledged before it began",
         key_name(history, read->key, &key), shown, write->deletes ? "delete" : "write", missed);
     buffer_deinit(&key);
@@ -142,7 +144,7 @@ static void note_session(struct history *history, const struct read_record *read
         history_may_miss(history, id, read->unasked))
         return;
     struct buffer key = {0};
-    history_fail(history, oracle, now, "a client read %s and %s #%u",
+    history_fail(history, VIOLATION(oracle, now, .writes = {id}), "a client read %s and %s #%u",
                  key_name(history, read->key, &key), what, id);
     buffer_deinit(&key);
 }

@@ -120,7 +120,9 @@ static void report_loss(struct history *history, uint32_t node, uint32_t id,
         text_append(&present, i == 0 ? "#" : " and #");
         text_append_u64(&present, live->ids[i]);
     }
-    history_fail(history, ORACLE_REPLICA_MONOTONE, now,
+    history_fail(history,
+                 VIOLATION(ORACLE_REPLICA_MONOTONE, now, .node = named(node),
+                           .writes = {id, live->count == 0 ? 0 : live->ids[0]}),
                  "%s held #%u of %.*s, and holds neither it nor what superseded it any more, "
                  "but %.*s",
                  history->scenario->cluster.nodes[node].name, id, (int)name.size,
@@ -202,7 +204,7 @@ void oracle_check_absence(struct history *history, const struct read_record *rea
         return;
     struct buffer name = {0};
     history_key_text(history, read->key, &name);
-    history_fail(history, ORACLE_FALSE_ABSENCE, now,
+    history_fail(history, VIOLATION(ORACLE_FALSE_ABSENCE, now, .key = named(read->key)),
                  "a read of %.*s that began at %.6f s gave nothing, but %u of its owners hold a "
                  "value that nobody deleted",
                  (int)name.size, (const char *)name.data, (double)read->begun / 1e9, holders);

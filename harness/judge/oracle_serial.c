@@ -50,7 +50,7 @@ static void check_pair(struct history *history, uint32_t first, uint32_t second,
         return;
     struct buffer key = {0};
     history_key_text(history, one->key, &key);
-    history_fail(history, ORACLE_SERIAL_UPDATES, now,
+    history_fail(history, VIOLATION(ORACLE_SERIAL_UPDATES, now, .writes = {first, second}),
                  "#%u and #%u %s %.*s, although nothing was wrong", first, second, what,
                  (int)key.size, (const char *)key.data);
     buffer_deinit(&key);
@@ -80,7 +80,8 @@ static void check_majority(struct history *history, uint32_t id, struct instant 
         return;
     struct buffer key = {0};
     history_key_text(history, write->key, &key);
-    history_fail(history, ORACLE_SERIAL_UPDATES, now,
+    history_fail(history,
+                 VIOLATION(ORACLE_SERIAL_UPDATES, now, .writes = {id}, .node = named(write->node)),
                  "%s #%u of %.*s was granted through %s, on the side of a partition that lacks "
                  "a majority of the key's owners",
                  action_command(write->action), id, (int)key.size, (const char *)key.data,
@@ -95,7 +96,7 @@ static void check_denial(struct history *history, uint32_t id, struct instant no
         return;
     struct buffer name = {0};
     history_key_text(history, key, &name);
-    history_fail(history, ORACLE_SERIAL_UPDATES, now,
+    history_fail(history, VIOLATION(ORACLE_SERIAL_UPDATES, now, .writes = {id}),
                  "SET NX #%u was declined, and %.*s has never had a value", id, (int)name.size,
                  (const char *)name.data);
     buffer_deinit(&name);

@@ -162,11 +162,11 @@ static void pair_up(struct audit *audit) {
 
 /* --- verdicts --------------------------------------------------------------------------------- */
 
-static void fail(struct audit *audit, enum oracle oracle, struct buffer *text) {
+static void fail(struct audit *audit, struct violation *violation, struct buffer *text) {
+    violation->key = named(audit->key);
     if (audit->backup != NULL)
         append_format(text, " (in the backup begun at %.6f s)", (double)audit->before / 1e9);
-    history_fail(audit->history, oracle, audit->now, "%.*s", (int)text->size,
-                 (const char *)text->data);
+    history_fail(audit->history, violation, "%.*s", (int)text->size, (const char *)text->data);
     buffer_deinit(text);
 }
 
@@ -187,7 +187,12 @@ static void report_uncaused(struct audit *audit, uint32_t place) {
     else
         text_append(&text, ", and no command that was open then asked for just that");
     bool is_misdated = seeker->fits.count == 0 && effect->amount == 0;
-    fail(audit, is_misdated ? ORACLE_DEADLINES : ORACLE_UPDATES, &text);
+    uint32_t asked = seeker->fits.count == 0 ? 0 : audit->commands.items[seeker->fits.items[0] - 1];
+    fail(audit,
+         VIOLATION(is_misdated ? ORACLE_DEADLINES : ORACLE_UPDATES, audit->now,
+                   .rule = "an update has no command", .node = named(effect->node),
+                   .writes = {effect->steps->generation->write, asked}),
+         &text);
 }
 
 static void report_lost(struct audit *audit, uint32_t id) {
@@ -207,7 +212,10 @@ static void report_lost(struct audit *audit, uint32_t id) {
     append_format(&text, " was acknowledged at %.6f s and is gone: %s",
                   (double)write->completed / 1e9,
                   is_excused ? "faults destroyed its copies" : "its generation has not ended");
-    fail(audit, is_excused ? ORACLE_DURABILITY : ORACLE_UPDATES, &text);
+    fail(audit,
+         VIOLATION(is_excused ? ORACLE_DURABILITY : ORACLE_UPDATES, audit->now,
+                   .rule = "an acknowledged update is gone", .writes = {id}),
+         &text);
 }
 
 /* For generations that began with a write, oracle_end.c asks the same. */
@@ -228,7 +236,10 @@ static void check_replaced(struct audit *audit, const struct generation *generat
         generation_append(history, generation, &text);
         append_format(&text, " is there, although %s #%u came after it",
                       action_command(write->action), id);
-        fail(audit, ORACLE_WRITE_ORDER, &text);
+        fail(audit,
+             VIOLATION(ORACLE_WRITE_ORDER, audit->now, .rule = "a counter outlives a later write",
+                       .writes = {id}),
+             &text);
     }
 }
 

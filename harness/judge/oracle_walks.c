@@ -46,20 +46,6 @@ void walk_deinit(struct walk_record *walk) {
     walk->keys = NULL;
 }
 
-/* The number of the key with this text, or the count of keys. */
-static uint32_t find_key(const struct history *history, struct bytes text) {
-    const struct scenario *scenario = history->scenario;
-    for (uint32_t i = 0; i < scenario->group_count; i++) {
-        struct bytes prefix = bytes_of_text(scenario->groups[i].key_prefix);
-        uint64_t number;
-        if (bytes_start_with(text, prefix) &&
-            text_parse_u64(bytes_slice(text, prefix.size, text.size - prefix.size), &number) &&
-            number < scenario->groups[i].keys)
-            return history->group_key_first[i] + (uint32_t)number;
-    }
-    return history->key_count;
-}
-
 /* Whether some write may have given the key a value that `deletion` (0: none) has not removed. */
 static bool may_have_value(struct history *history, uint32_t key, uint32_t deletion) {
     if (history->keys[key].last_update != 0)
@@ -79,21 +65,22 @@ static bool may_have_value(struct history *history, uint32_t key, uint32_t delet
 
 void walk_show(struct history *history, struct walk_record *walk, struct bytes text,
                struct instant now) {
-    uint32_t key = find_key(history, text);
+    struct named found = history_find_key(history, text);
+    uint32_t key = found.id;
     int size = (int)text.size;
     const char *name = (const char *)text.data;
-    if (key == history->key_count || !may_have_value(history, key, 0)) {
-        history_fail(history, ORACLE_PHANTOM_VALUES, now,
+    if (!found.is_named || !may_have_value(history, key, 0)) {
+        history_fail(history, VIOLATION(ORACLE_PHANTOM_VALUES, now),
                      "%s showed %.*s, which nobody has written", walk->command, size, name);
         return;
     }
     struct walked_key *walked = &walk->keys[key];
     if (walked->is_shown && !walk->may_repeat)
-        history_fail(history, ORACLE_PHANTOM_VALUES, now, "%s showed %.*s twice", walk->command,
-                     size, name);
+        history_fail(history, VIOLATION(ORACLE_PHANTOM_VALUES, now, .key = named(key)),
+                     "%s showed %.*s twice", walk->command, size, name);
     walked->is_shown = true;
     if (must_be_met(history, walked->deletion) && !may_have_value(history, key, walked->deletion))
-        history_fail(history, ORACLE_REGULAR_READS, now,
+        history_fail(history, VIOLATION(ORACLE_REGULAR_READS, now, .writes = {walked->deletion}),
                      "a %s that began at %.6f s showed %.*s, which #%u had deleted before",
                      walk->command, (double)walk->begun / 1e9, size, name, walked->deletion);
 }
@@ -106,7 +93,7 @@ void walk_end(struct history *history, const struct walk_record *walk, struct in
             continue;
         struct buffer text = {0};
         history_key_text(history, key, &text);
-        history_fail(history, ORACLE_REGULAR_READS, now,
+        history_fail(history, VIOLATION(ORACLE_REGULAR_READS, now, .writes = {walked->value}),
                      "a %s that began at %.6f s skipped %.*s, which #%u had written before and "
                      "nobody has deleted",
                      walk->command, (double)walk->begun / 1e9, (int)text.size,

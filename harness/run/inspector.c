@@ -171,9 +171,11 @@ static void take_answer(struct inspector *inspector, uint32_t node, struct bytes
         return;
     }
     if (!decode_state(inspector, bytes, question.key)) {
-        history_fail(inspector->setup.history, ORACLE_PHANTOM_VALUES, now,
-                     "%s answered DLOCAL with what is no reply to it",
-                     inspector->setup.history->scenario->cluster.nodes[node].name);
+        history_fail(
+            inspector->setup.history,
+            VIOLATION(ORACLE_PHANTOM_VALUES, now, .node = named(node), .key = named(question.key)),
+            "%s answered DLOCAL with what is no reply to it",
+            inspector->setup.history->scenario->cluster.nodes[node].name);
         return;
     }
     if (!inspector->setup.has_given_away(inspector->setup.context, node, question.key))
@@ -193,8 +195,9 @@ static void on_bytes(struct inspector *inspector, uint32_t node, struct bytes by
         if (state == REPLY_CUT)
             break;
         if (state == REPLY_MALFORMED || link->count == 0) {
-            history_fail(inspector->setup.history, ORACLE_PHANTOM_VALUES,
-                         world_now(inspector->setup.world),
+            history_fail(inspector->setup.history,
+                         VIOLATION(ORACLE_PHANTOM_VALUES, world_now(inspector->setup.world),
+                                   .node = named(node)),
                          "%s sent the inspector bytes that are no reply to anything",
                          inspector->setup.history->scenario->cluster.nodes[node].name);
             effects_close(effects, link->id);

@@ -251,9 +251,9 @@ static void fill_result(const struct run *run, struct run_result *result) {
     memcpy(result->figures, run->history->figures, sizeof result->figures);
     if (!verdict->failed)
         return;
-    result->status = verdict->oracle == ORACLE_CONVERGENCE ? RUN_NOT_CONVERGED : RUN_FAILED;
-    result->oracle = verdict->oracle;
-    result->violated_at = verdict->at;
+    result->violation = verdict->violation;
+    result->status =
+        result->violation.oracle == ORACLE_CONVERGENCE ? RUN_NOT_CONVERGED : RUN_FAILED;
     snprintf(result->sentence, sizeof result->sentence, "%s", verdict->sentence);
 }
 

@@ -29,8 +29,7 @@ struct run_result {
     enum run_status status;
     uint64_t hash, events;
     struct instant ended;
-    enum oracle oracle; /* of a run that failed */
-    uint64_t violated_at;
+    struct violation violation; /* of a run that failed */
     char sentence[1024];
     char fault_without_effect[128]; /* the first one, and why; empty: none */
     char not_judged[256];           /* the oracles that could not judge, and why; empty: none */

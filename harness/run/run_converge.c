@@ -4,19 +4,32 @@
 #include "harness/run/run_report.h"
 #include "sim/world_traffic.h"
 
+#include <stdarg.h>
 #include <stdio.h>
 
 enum { LOOK_EVERY_MILLISECONDS = 200, INSPECTION_SILENCE_SECONDS = 30 };
 
+struct violation *run_note_obstacle(struct run *run, const char *format, ...) {
+    va_list arguments;
+    va_start(arguments, format);
+    vsnprintf(run->why_not, sizeof run->why_not, format, arguments);
+    va_end(arguments);
+    run->obstacle = (struct violation){.oracle = ORACLE_CONVERGENCE};
+    violation_take_rule(&run->obstacle, format);
+    return &run->obstacle;
+}
+
 /* Their keys are named only when the time is over, because that takes a look at the disk. */
 static void complain_of_hints(struct run *run, uint32_t node, uint64_t count, bool is_over) {
-    struct buffer text = {0};
-    append_format(&text, "%s still keeps %llu hint%s", run->scenario->cluster.nodes[node].name,
-                  (unsigned long long)count, count == 1 ? "" : "s");
-    if (is_over)
-        run_name_hints(run, node, &text);
-    snprintf(run->why_not, sizeof run->why_not, "%.*s", (int)text.size, (const char *)text.data);
-    buffer_deinit(&text);
+    struct buffer keys = {0};
+    struct named key = is_over ? run_name_hints(run, node, &keys) : (struct named){0};
+    buffer_put_u8(&keys, 0);
+    struct violation *obstacle = run_note_obstacle(
+        run, "%s still keeps %llu hint%s%s", run->scenario->cluster.nodes[node].name,
+        (unsigned long long)count, count == 1 ? "" : "s", (const char *)keys.data);
+    obstacle->node = named(node);
+    obstacle->key = key;
+    buffer_deinit(&keys);
 }
 
 static bool nodes_serve(struct run *run, bool is_over) {
@@ -26,14 +39,14 @@ static bool nodes_serve(struct run *run, bool is_over) {
             continue;
         if (node == NULL) {
             struct bytes reason = world_host_halt_reason(run->world, i);
-            snprintf(run->why_not, sizeof run->why_not, "%s has given up: %.*s",
-                     run->scenario->cluster.nodes[i].name, (int)reason.size,
-                     (const char *)reason.data);
+            run_note_obstacle(run, "%s has given up: %.*s", run->scenario->cluster.nodes[i].name,
+                              (int)reason.size, (const char *)reason.data)
+                ->node = named(i);
             return false;
         }
         if (node_phase(node) != NODE_SERVING) {
-            snprintf(run->why_not, sizeof run->why_not, "%s does not serve yet",
-                     run->scenario->cluster.nodes[i].name);
+            run_note_obstacle(run, "%s does not serve yet", run->scenario->cluster.nodes[i].name)
+                ->node = named(i);
             return false;
         }
         struct node_figures figures;
@@ -67,9 +80,9 @@ static bool are_one_cluster(struct run *run) {
             identity = figures.cluster_id;
             first = i;
         } else if (figures.cluster_id != 0 && figures.cluster_id != identity) {
-            snprintf(run->why_not, sizeof run->why_not, "%s and %s belong to different clusters",
-                     run->scenario->cluster.nodes[first].name,
-                     run->scenario->cluster.nodes[i].name);
+            run_note_obstacle(run, "%s and %s belong to different clusters",
+                              run->scenario->cluster.nodes[first].name,
+                              run->scenario->cluster.nodes[i].name);
             return false;
         }
     }
@@ -93,16 +106,17 @@ static bool trees_agree(struct run *run) {
         for (uint32_t i = 0; i < cluster->keyspaces[0].n && i < ring->owners; i++) {
             uint32_t node = run_node_of_member(run, run_any_member(run), list[i]);
             if (run->nodes[node].node == NULL) {
-                snprintf(run->why_not, sizeof run->why_not, "%s owns partition %u and is down",
-                         run->scenario->cluster.nodes[node].name, partition);
+                run_note_obstacle(run, "%s owns partition %u and is down",
+                                  run->scenario->cluster.nodes[node].name, partition)
+                    ->partition = named(partition);
                 return false;
             }
             uint64_t root = node_partition_root(run->nodes[node].node, (uint16_t)partition);
             if (i > 0 && root != first) {
-                snprintf(run->why_not, sizeof run->why_not,
-                         "%s and %s have different trees over partition %u",
-                         run->scenario->cluster.nodes[first_node].name,
-                         run->scenario->cluster.nodes[node].name, partition);
+                run_note_obstacle(run, "%s and %s have different trees over partition %u",
+                                  run->scenario->cluster.nodes[first_node].name,
+                                  run->scenario->cluster.nodes[node].name, partition)
+                    ->partition = named(partition);
                 run->unlike_nodes[0] = first_node;
                 run->unlike_nodes[1] = node;
                 run->unlike_partition = partition;
@@ -118,7 +132,7 @@ static bool trees_agree(struct run *run) {
 static bool clients_rest(struct run *run) {
     for (uint32_t i = 0; i < run->client_count; i++) {
         if (!run->clients[i].is_idle) {
-            snprintf(run->why_not, sizeof run->why_not, "a client still waits for an answer");
+            run_note_obstacle(run, "a client still waits for an answer");
             return false;
         }
     }
@@ -140,14 +154,15 @@ static bool inspect(struct run *run, struct instant until) {
     }
     uint32_t key;
     if (!inspector_is_done(run->inspector)) {
-        snprintf(run->why_not, sizeof run->why_not, "not every owner said what it holds");
+        run_note_obstacle(run, "not every owner said what it holds");
         return false;
     }
     if (inspector_agrees(run->inspector, &key))
         return true;
     struct buffer text = {0};
     inspector_describe(run->inspector, key, &text);
-    snprintf(run->why_not, sizeof run->why_not, "%.*s", (int)text.size, (const char *)text.data);
+    run_note_obstacle(run, "owners differ on %.*s", (int)text.size, (const char *)text.data)->key =
+        named(key);
     buffer_deinit(&text);
     return false;
 }
@@ -158,12 +173,15 @@ static void name_keys(struct run *run, struct instant until) {
     if (!nodes_serve(run, true) || trees_agree(run))
         return;
     struct buffer text = {0};
+    struct violation trees = run->obstacle;
     text_append(&text, run->why_not);
     uint32_t count = 0;
     bool agree = inspect(run, until);
     for (uint32_t key = 0; !agree && key < run->history->key_count; key++) {
         if (!inspector_is_done(run->inspector) || inspector_agrees_on(run->inspector, key))
             continue;
+        if (!trees.key.is_named)
+            trees.key = named(key);
         if (count < NAMED_MAX) {
             text_append(&text, count == 0 ? "; their owners differ on " : ", ");
             history_key_text(run->history, key, &text);
@@ -176,7 +194,9 @@ static void name_keys(struct run *run, struct instant until) {
         if (run->nodes[run->unlike_nodes[i]].node != NULL)
             run_name_unsummed(run, run->unlike_nodes[i], run->unlike_partition, &text);
     }
-    snprintf(run->why_not, sizeof run->why_not, "%.*s", (int)text.size, (const char *)text.data);
+    run_note_obstacle(run, "%.*s", (int)text.size, (const char *)text.data);
+    trees.partition.is_named = !trees.key.is_named;
+    run->obstacle = trees;
     buffer_deinit(&text);
 }
 
@@ -228,7 +248,9 @@ bool run_converge(struct run *run, struct instant until) {
         return true;
     struct instant late = world_now(run->world);
     name_keys(run, until);
-    history_fail(run->history, ORACLE_CONVERGENCE, late,
+    run->obstacle.oracle = ORACLE_CONVERGENCE;
+    run->obstacle.at = late;
+    history_fail(run->history, &run->obstacle,
                  "the cluster did not converge within %.3f s after the last fault: %s",
                  (double)run->scenario->converge_within.nanoseconds / 1e9, run->why_not);
     /* Where agreement in time is not expected, everything else is judged all the same. */
@@ -273,7 +295,7 @@ bool run_visit(struct run *run, struct instant until) {
     visitor_complaint(run->visitor, &text);
     if (!instant_before(world_now(run->world), end))
         history_fail(
-            run->history, ORACLE_AVAILABILITY, world_now(run->world),
+            run->history, VIOLATION(ORACLE_AVAILABILITY, world_now(run->world)),
             "nothing has been wrong for %.3f s, and requests still fail %.*s",
             (double)(world_now(run->world).nanoseconds - run->scenario->duration.nanoseconds) / 1e9,
             (int)text.size, (const char *)text.data);

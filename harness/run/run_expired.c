@@ -65,8 +65,10 @@ static void refute_entry(const struct index_audit *audit, uint32_t node, const c
                          uint32_t key, uint64_t due) {
     struct buffer text = {0};
     tell_entry(audit, node, what, key, due, &text);
-    history_fail(audit->run->history, ORACLE_EXPIRY, world_now(audit->run->world), "%.*s",
-                 (int)text.size, (const char *)text.data);
+    history_fail(audit->run->history,
+                 VIOLATION(ORACLE_EXPIRY, world_now(audit->run->world), .key = named(key),
+                           .node = named(node), .rule = "an index of deadlines is wrong"),
+                 "%.*s", (int)text.size, (const char *)text.data);
     buffer_deinit(&text);
 }
 
@@ -126,8 +128,8 @@ bool run_keeps_nothing_expired(struct run *run) {
         audit_indexes(run, &text);
     bool keeps = text.size > 0;
     if (keeps)
-        (void)snprintf(run->why_not, sizeof run->why_not, "%.*s", (int)text.size,
-                       (const char *)text.data);
+        run_note_obstacle(run, "something expired stays: %.*s", (int)text.size,
+                          (const char *)text.data);
     buffer_deinit(&text);
     return !keeps;
 }

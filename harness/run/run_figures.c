@@ -3,6 +3,7 @@
 #include "engine/store/store.h"
 #include "harness/judge/request_log.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 
 void run_collect_node(struct run *run, const struct node *node) {
@@ -138,6 +139,22 @@ static bool has_samples(const struct run *run, enum figure figure, const char *c
     return !lacks[figure];
 }
 
+/* Into `violation`, which it returns. */
+static struct violation *broken(const struct figure_limit *limit, enum broken_bound bound,
+                                uint64_t value, struct violation *violation) {
+    static const char *const BOUNDS[] = {[BOUND_NO_SAMPLES] = "has no samples",
+                                         [BOUND_AT_LEAST] = "is too low",
+                                         [BOUND_AT_MOST] = "is too high"};
+    struct broken_limit *to = &violation->limit;
+    *to = (struct broken_limit){.bound = bound,
+                                .value = value,
+                                .limit = bound == BOUND_AT_MOST ? limit->most : limit->least};
+    snprintf(to->figure, sizeof to->figure, "%s", limit->figure);
+    snprintf(to->clients, sizeof to->clients, "%s", limit->clients == NULL ? "" : limit->clients);
+    snprintf(violation->rule, sizeof violation->rule, "%s %s", limit->figure, BOUNDS[bound]);
+    return violation;
+}
+
 void run_check_limits(struct run *run) {
     struct history *history = run->history;
     const struct scenario *scenario = run->scenario;
@@ -153,16 +170,17 @@ void run_check_limits(struct run *run) {
         }
         const char *whose = limit->clients != NULL ? limit->clients : "the run";
         uint64_t value = own[figure];
+        struct violation *violation = VIOLATION(ORACLE_FIGURES, world_now(run->world));
         if (!has_samples(run, figure, limit->clients, own))
-            history_fail(history, ORACLE_FIGURES, world_now(run->world),
+            history_fail(history, broken(limit, BOUND_NO_SAMPLES, value, violation),
                          "%s of %s has no samples, so its bound proves nothing", limit->figure,
                          whose);
         if (limit->has_least && value < limit->least)
-            history_fail(history, ORACLE_FIGURES, world_now(run->world),
+            history_fail(history, broken(limit, BOUND_AT_LEAST, value, violation),
                          "%s of %s is %llu, and at least %llu is expected", limit->figure, whose,
                          (unsigned long long)value, (unsigned long long)limit->least);
         if (limit->has_most && value > limit->most)
-            history_fail(history, ORACLE_FIGURES, world_now(run->world),
+            history_fail(history, broken(limit, BOUND_AT_MOST, value, violation),
                          "%s of %s is %llu, and at most %llu is expected", limit->figure, whose,
                          (unsigned long long)value, (unsigned long long)limit->most);
     }

@@ -117,6 +117,7 @@ struct run {
     bool map_is_changing; /* at the last look: `owners` may be out of date */
     bool counts_wrongly; /* the owners agree, but see run_counts_keys() */
     char why_not[512];   /* the last reason for not having converged */
+    struct violation obstacle; /* the same as data */
     /* Where trees differ, that is the reason: whose, and over which partition. */
     uint32_t unlike_nodes[2], unlike_partition;
     void *watch_context;
@@ -141,6 +142,9 @@ struct node *run_any_member(const struct run *run);
 uint32_t run_node_of_member(const struct run *run, const struct node *node, uint32_t member);
 /* Tells the administrators whether only a forced map can follow. */
 void run_watch_voters(struct run *run);
+/* Sets why_not. Returns the obstacle, in which the caller may name what it is about. */
+__attribute__((format(printf, 2, 3))) struct violation *run_note_obstacle(struct run *run,
+                                                                          const char *format, ...);
 /* False, with the reason in why_not, while the map changes. When it rests, it places the keys. */
 bool run_map_rests(struct run *run);
 /* Why `repair` cannot judge; null: it can. */
@@ -205,7 +209,8 @@ void run_add_left_hints(const struct run *run, uint32_t key, struct key_end *end
 void run_forget_left_hints(struct run *run);
 /* Appends the keys of the hints that a running node has on its disk, and for whom it keeps them: ":
  * k4 for n1, k9 for n2". */
-void run_name_hints(struct run *run, uint32_t node, struct buffer *to);
+/* Returns the key of the first. */
+struct named run_name_hints(struct run *run, uint32_t node, struct buffer *to);
 /* Appends the keys of which a running node has something else than its tree over the partition sums
  * up. */
 void run_name_unsummed(struct run *run, uint32_t node, uint32_t partition, struct buffer *to);

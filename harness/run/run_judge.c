@@ -23,14 +23,14 @@ static void judge_activity(struct run *run) {
             return;
     }
     if (run->client_count == 0)
-        history_fail(history, ORACLE_ACTIVITY, now,
+        history_fail(history, VIOLATION(ORACLE_ACTIVITY, now),
                      "nothing happened: the scenario has no clients, so nobody asked anything");
     else if (figures[FIGURE_OPERATIONS] == 0)
-        history_fail(history, ORACLE_ACTIVITY, now,
+        history_fail(history, VIOLATION(ORACLE_ACTIVITY, now),
                      "nothing happened: no client came to send anything before %.3f s",
                      (double)run->scenario->duration.nanoseconds / 1e9);
     else if (figures[FIGURE_READS] + figures[FIGURE_WRITES] == 0)
-        history_fail(history, ORACLE_ACTIVITY, now,
+        history_fail(history, VIOLATION(ORACLE_ACTIVITY, now),
                      "nothing happened: clients tried %llu operations, and not one was answered",
                      (unsigned long long)figures[FIGURE_OPERATIONS]);
 }
@@ -74,11 +74,11 @@ static void judge_agreement(struct run *run, uint32_t key) {
         return;
     struct buffer text = {0};
     inspector_describe(run->inspector, key, &text);
-    history_fail(run->history, ORACLE_AGREEMENT, world_now(run->world),
-                 "owners differ at the end, and %s: %.*s",
-                 had_exchanges_enough(run) ? "had time enough to find out"
-                                           : "nothing had gone wrong",
-                 (int)text.size, (const char *)text.data);
+    history_fail(
+        run->history, VIOLATION(ORACLE_AGREEMENT, world_now(run->world), .key = named(key)),
+        "owners differ at the end, and %s: %.*s",
+        had_exchanges_enough(run) ? "had time enough to find out" : "nothing had gone wrong",
+        (int)text.size, (const char *)text.data);
     buffer_deinit(&text);
 }
 
@@ -129,7 +129,7 @@ void run_judge(struct run *run) {
             judge_placement(run, key);
     }
     if (run->counts_wrongly)
-        history_fail(history, ORACLE_CONVERGENCE, world_now(run->world),
+        history_fail(history, VIOLATION(ORACLE_CONVERGENCE, world_now(run->world)),
                      "the owners of every key agree, but %s", run->why_not);
     run_check_limits(run);
 }

@@ -62,7 +62,9 @@ void run_check_lost_keys(struct run *run, uint32_t host) {
     struct placement place = place_key(run, node, lost->key, &text);
     lost->map = node_map_version(node);
     if (place.replicas != 1 || !place.self_is_reader)
-        history_fail(run->history, ORACLE_FALSE_ABSENCE, world_now(run->world),
+        history_fail(run->history,
+                     VIOLATION(ORACLE_FALSE_ABSENCE, world_now(run->world), .key = named(lost->key),
+                               .node = named(host)),
                      "%s may have lost the only copy of %.*s, and nobody gave it up, but by map "
                      "%llu other replicas answer for it",
                      run->scenario->cluster.nodes[host].name, (int)text.size,

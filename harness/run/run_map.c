@@ -121,8 +121,9 @@ static bool members_change(struct run *run) {
         const struct map_member *member = &cluster_map_contents(map)->members[i];
         if (member->standing == STANDING_SERVING)
             continue;
-        snprintf(run->why_not, sizeof run->why_not, "%.*s still %s", (int)member->name.size,
-                 (const char *)member->name.data, map_member_leaves(member) ? "leaves" : "joins");
+        run_note_obstacle(run, "%.*s still %s", (int)member->name.size,
+                          (const char *)member->name.data,
+                          map_member_leaves(member) ? "leaves" : "joins");
         return true;
     }
     return false;
@@ -132,8 +133,7 @@ static bool members_change(struct run *run) {
  * partitions move. */
 bool run_map_is_changing(struct run *run) {
     if (roll_is_stuck(run->roll)) {
-        snprintf(run->why_not, sizeof run->why_not,
-                 "most voters have lost their disks, and no map could be forced");
+        run_note_obstacle(run, "most voters have lost their disks, and no map could be forced");
         return true;
     }
     for (uint32_t i = 0; i < ADMINISTRATORS; i++) {
@@ -141,32 +141,31 @@ bool run_map_is_changing(struct run *run) {
             continue;
         struct buffer wish = {0};
         administrator_describe(run->administrators[i], &wish);
-        snprintf(run->why_not, sizeof run->why_not, "an administrator still asks %.*s",
-                 (int)wish.size, (const char *)wish.data);
+        run_note_obstacle(run, "an administrator still asks %.*s", (int)wish.size,
+                          (const char *)wish.data);
         buffer_deinit(&wish);
         return true;
     }
     uint64_t version = node_map_version(run_any_member(run));
     if (version < roll_version(run->roll)) {
-        snprintf(run->why_not, sizeof run->why_not, "map %llu was agreed on, and is not in force",
-                 (unsigned long long)roll_version(run->roll));
+        run_note_obstacle(run, "map %llu was agreed on, and is not in force",
+                          (unsigned long long)roll_version(run->roll));
         return true;
     }
     for (uint32_t i = 0; i < run->scenario->cluster.node_count; i++) {
         if (!run_has_node(run, i))
             continue;
         if (run->nodes[i].node == NULL) {
-            snprintf(run->why_not, sizeof run->why_not, "%s has yet to start",
-                     run->scenario->cluster.nodes[i].name);
+            run_note_obstacle(run, "%s has yet to start", run->scenario->cluster.nodes[i].name);
             return true;
         }
         uint64_t own = node_map_version(run->nodes[i].node);
         if (own == version && !node_moves(run->nodes[i].node))
             continue;
-        snprintf(run->why_not, sizeof run->why_not,
-                 own == version ? "partitions still move, by map %llu of %s"
-                                : "others do not go by map %llu of %s",
-                 (unsigned long long)own, run->scenario->cluster.nodes[i].name);
+        run_note_obstacle(run,
+                          own == version ? "partitions still move, by map %llu of %s"
+                                         : "others do not go by map %llu of %s",
+                          (unsigned long long)own, run->scenario->cluster.nodes[i].name);
         return true;
     }
     return members_change(run);
@@ -176,7 +175,7 @@ bool run_map_rests(struct run *run) {
     if (run->roll == NULL)
         return true;
     if (run_any_member(run) == NULL) {
-        snprintf(run->why_not, sizeof run->why_not, "no member runs");
+        run_note_obstacle(run, "no member runs");
         return false;
     }
     const struct scenario_cluster *cluster = administrator_last_keyspaces(run->administrators[0]);

@@ -43,7 +43,7 @@ void run_on(struct run *run, struct instant until) {
     bool whole = world_run_within(run->world, until, &left);
     run->happenings += before - left;
     if (!whole)
-        history_fail(run->history, ORACLE_PROGRESS, world_now(run->world),
+        history_fail(run->history, VIOLATION(ORACLE_PROGRESS, world_now(run->world)),
                      "the run makes no progress: %llu things have happened by %.6f s, for %llu "
                      "operations of clients",
                      (unsigned long long)run->happenings,

@@ -52,7 +52,7 @@ const char *run_report_property(const struct run_report *report) {
         return report->engine_checked ? "check" : "crash";
     bool has_failed =
         report->result.status == RUN_FAILED || report->result.status == RUN_NOT_CONVERGED;
-    return has_failed && !report->timed_out ? oracle_name(report->result.oracle) : NULL;
+    return has_failed && !report->timed_out ? oracle_name(report->result.violation.oracle) : NULL;
 }
 
 const char *run_report_reason(const struct run_report *report) {
@@ -82,8 +82,8 @@ static void append_pass(const struct run_report *report, struct buffer *to) {
 }
 
 static void append_fail(const struct run_result *result, struct buffer *to) {
-    append_format(to, "  %s at %.6f s", oracle_name(result->oracle),
-                  (double)result->violated_at / 1e9);
+    append_format(to, "  %s at %.6f s", oracle_name(result->violation.oracle),
+                  (double)result->violation.at.nanoseconds / 1e9);
     append_caveats(result, to);
     text_append(to, "\n");
 }
@@ -187,8 +187,10 @@ void run_report_append_json(const struct run_report *report, struct buffer *to) 
         run_report_append_replay(report, &replay);
         if (report->out != NULL)
             run_report_append_place(report, &place);
-        append_format(to, ", \"failed_at_seconds\": %.6f", (double)result->violated_at / 1e9);
+        append_format(to, ", \"failed_at_seconds\": %.6f",
+                      (double)result->violation.at.nanoseconds / 1e9);
         append_json_field(to, "property", bytes_of_text(property));
+        append_json_field(to, "rule", bytes_of_text(result->violation.rule));
         append_json_field(to, "because", bytes_of_text(run_report_reason(report)));
         append_json_field(to, "crash", report->crash);
         append_json_field(to, "story", report->story);

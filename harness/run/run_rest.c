@@ -37,9 +37,9 @@ static bool keeps_no_orphan_hints(struct run *run, uint32_t node) {
         run->cluster->node.handoff_interval.nanoseconds > 0)
         survey_disk(run, node, &search, note_orphan);
     if (search.target != UINT32_MAX)
-        snprintf(run->why_not, sizeof run->why_not, "%s keeps a hint for %s, which was removed",
-                 run->scenario->cluster.nodes[node].name,
-                 run->scenario->cluster.nodes[search.target].name);
+        run_note_obstacle(run, "%s keeps a hint for %s, which was removed",
+                          run->scenario->cluster.nodes[node].name,
+                          run->scenario->cluster.nodes[search.target].name);
     return search.target == UINT32_MAX;
 }
 
@@ -50,20 +50,19 @@ bool run_holds_nothing(struct run *run) {
             continue;
         node_figures(run->nodes[i].node, &figures);
         if (figures.hints_pending == 0 && figures.hint_bytes > 0) {
-            snprintf(run->why_not, sizeof run->why_not,
-                     "%s keeps no hint, and counts %llu bytes of hints",
-                     run->scenario->cluster.nodes[i].name, (unsigned long long)figures.hint_bytes);
+            run_note_obstacle(run, "%s keeps no hint, and counts %llu bytes of hints",
+                              run->scenario->cluster.nodes[i].name,
+                              (unsigned long long)figures.hint_bytes);
             return false;
         }
         if (!keeps_no_orphan_hints(run, i))
             return false;
         if (figures.requests_under_way == 0 && figures.operation_bytes == 0)
             continue;
-        snprintf(run->why_not, sizeof run->why_not,
-                 "%s still has %llu requests under way, and keeps %llu bytes for operations",
-                 run->scenario->cluster.nodes[i].name,
-                 (unsigned long long)figures.requests_under_way,
-                 (unsigned long long)figures.operation_bytes);
+        run_note_obstacle(
+            run, "%s still has %llu requests under way, and keeps %llu bytes for operations",
+            run->scenario->cluster.nodes[i].name, (unsigned long long)figures.requests_under_way,
+            (unsigned long long)figures.operation_bytes);
         return false;
     }
     return true;
@@ -88,9 +87,8 @@ bool run_keeps_no_moved_keys(struct run *run) {
         for (uint32_t partition = 0; partition < node_ring(node)->partition_count; partition++) {
             if (left_over(node, (uint16_t)partition) == 0)
                 continue;
-            snprintf(run->why_not, sizeof run->why_not,
-                     "%s keeps keys of partition %u that are not its own any more",
-                     run->scenario->cluster.nodes[i].name, partition);
+            run_note_obstacle(run, "%s keeps keys of partition %u that are not its own any more",
+                              run->scenario->cluster.nodes[i].name, partition);
             return false;
         }
     }
@@ -112,8 +110,7 @@ bool run_counts_keys(struct run *run) {
     }
     if (told == there)
         return true;
-    snprintf(run->why_not, sizeof run->why_not,
-             "DBSIZE of all nodes together is %llu, and there are %llu keys",
-             (unsigned long long)told, (unsigned long long)there);
+    run_note_obstacle(run, "DBSIZE of all nodes together is %llu, and there are %llu keys",
+                      (unsigned long long)told, (unsigned long long)there);
     return false;
 }

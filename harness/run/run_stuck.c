@@ -19,6 +19,7 @@ struct hint_names {
     const struct run *run;
     struct buffer *text;
     uint32_t count;
+    struct named first;
 };
 
 uint32_t run_node_of_id(const struct run *run, uint64_t id) {
@@ -39,6 +40,8 @@ static void name_hint(void *context, struct instant at, uint32_t host, struct by
     (void)value;
     if (!entry_key_decode(name, &entry) || entry.space != ENTRY_HINT || names->count++ >= NAMED_MAX)
         return;
+    if (!names->first.is_named)
+        names->first = history_find_key(names->run->history, entry.key);
     text_append(names->text, names->count == 1 ? ": " : ", ");
     buffer_append(names->text, entry.key);
     uint32_t target = run_node_of_id(names->run, entry.target);
@@ -46,11 +49,12 @@ static void name_hint(void *context, struct instant at, uint32_t host, struct by
         append_format(names->text, " for %s", names->run->scenario->cluster.nodes[target].name);
 }
 
-void run_name_hints(struct run *run, uint32_t node, struct buffer *to) {
+struct named run_name_hints(struct run *run, uint32_t node, struct buffer *to) {
     struct hint_names names = {.run = run, .text = to};
     survey_disk(run, node, &names, name_hint);
     if (names.count > NAMED_MAX)
         append_format(to, " and %u more", names.count - NAMED_MAX);
+    return names.first;
 }
 
 /* --- what a tree lacks ------------------------------------------------------------------------ */

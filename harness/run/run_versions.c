@@ -16,7 +16,8 @@
 #include <string.h>
 
 static void fail(struct run *run, uint32_t host, const char *what, const char *detail) {
-    history_fail(run->history, ORACLE_VERSIONS, world_now(run->world),
+    history_fail(run->history,
+                 VIOLATION(ORACLE_VERSIONS, world_now(run->world), .node = named(host)),
                  "%s %s%s before the cluster's version was raised",
                  run->scenario->cluster.nodes[host].name, what, detail);
 }

@@ -15,17 +15,16 @@ static const char *key_at(const struct source *source, uint32_t place) {
     return shrink_key_of(source->operations->children[place])->text;
 }
 
-/* "reads_failed of reader is 1" names the group of reader1. */
-static bool is_of_named_group(const struct tree *operation, const char *sentence) {
-    char words[2 * SCENARIO_NAME_MAX];
+/* The client reader1 is of the group reader. */
+static bool is_of_group(const struct tree *operation, const char *group) {
     const char *client = tree_text(operation, "client");
-    snprintf(words, sizeof words, "of %.*s is", (int)strcspn(client, "0123456789"), client);
-    return shrink_says(sentence, words);
+    return strcspn(client, "0123456789") == strlen(group) &&
+           strncmp(client, group, strlen(group)) == 0;
 }
 
 /* Suspects are the operations that failed, and those whose key or group the verdict names. */
 void source_init(struct source *source, const struct tree *tree,
-                 const struct written_operations *log, const char *sentence) {
+                 const struct written_operations *log, const struct violation *violation) {
     *source = (struct source){.frame = tree_copy(tree)};
     source->operations = tree_new(TREE_LIST, "operations", NULL);
     struct tree *in_frame = tree_find(source->frame, "operations");
@@ -39,8 +38,8 @@ void source_init(struct source *source, const struct tree *tree,
             *LIST_ADD(&source->suspects) = log->failed[i];
     }
     for (uint32_t i = 0; i < source->operations->count; i++) {
-        if (shrink_says(sentence, key_at(source, i)) ||
-            is_of_named_group(source->operations->children[i], sentence))
+        if (strcmp(violation->key_name, key_at(source, i)) == 0 ||
+            is_of_group(source->operations->children[i], violation->limit.clients))
             *LIST_ADD(&source->suspects) = i;
     }
 }

@@ -7,7 +7,7 @@
  *     most        k1 k7 k3       k2 k5 k3 k8 k1     all but a share
  *
  *     struct source source;
- *     source_init(&source, written, log, sentence);
+ *     source_init(&source, written, log, violation);
  *     variation.tree = tree_copy(source.frame);
  *     guess_focused(&source, &variation);
  *     source_deinit(&source);
@@ -25,9 +25,9 @@ struct source {
     LIST_OF(uint32_t) suspects; /* places of operations */
 };
 
-/* The log and the sentence of the verdict are those of the tree's trial. */
+/* The log and the violation are those of the tree's trial. */
 void source_init(struct source *source, const struct tree *tree,
-                 const struct written_operations *log, const char *sentence);
+                 const struct written_operations *log, const struct violation *violation);
 void source_deinit(struct source *source);
 
 /* Each adds operations to the variation's tree, which is a copy of the frame. The first four need

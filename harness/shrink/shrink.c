@@ -315,7 +315,7 @@ static struct tree *write_first_run(struct shrinking *shrinking, const struct sc
     shrinking->before = size_of(written, outcome);
     shrinking->first_run = malloc(sizeof *shrinking->first_run);
     CHECK(shrinking->first_run != NULL);
-    source_init(shrinking->first_run, written, log, outcome->sentence);
+    source_init(shrinking->first_run, written, log, &outcome->result.violation);
     return written;
 }
 

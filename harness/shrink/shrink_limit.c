@@ -17,14 +17,13 @@ bool shrink_is_about_a_limit(const struct shrinking *shrinking) {
 
 /* Whether the verdict is about this entry of expect.figures, and this bound of it. */
 static bool is_broken(const struct shrinking *shrinking, const struct tree *limit,
-                      const char *bound) {
+                      enum broken_bound bound) {
+    const struct broken_limit *broken = &shrinking->outcome.result.violation.limit;
     const char *clients = tree_text(limit, "clients");
-    char begin[sizeof shrinking->outcome.sentence];
-    snprintf(begin, sizeof begin, "%s of %s is ", tree_text(limit, "figure"),
-             clients == NULL ? "the run" : clients);
-    return shrink_is_about_a_limit(shrinking) && tree_text(limit, bound) != NULL &&
-           strncmp(shrinking->outcome.sentence, begin, strlen(begin)) == 0 &&
-           shrink_says(shrinking->outcome.reason.what, bound + strlen("at_"));
+    return shrink_is_about_a_limit(shrinking) && broken->bound == bound &&
+           strcmp(broken->figure, tree_text(limit, "figure")) == 0 &&
+           strcmp(broken->clients, clients == NULL ? "" : clients) == 0 &&
+           tree_text(limit, bound == BOUND_AT_MOST ? "at_most" : "at_least") != NULL;
 }
 
 /* A limit that asks for so many operations would be broken first, and hide the failure. */
@@ -33,9 +32,9 @@ void shrink_drop_other_limits(const struct shrinking *shrinking, struct tree *tr
     if (limits == NULL)
         return;
     for (uint32_t i = limits->count; i-- > 0;) {
-        if (is_broken(shrinking, limits->children[i], "at_most"))
+        if (is_broken(shrinking, limits->children[i], BOUND_AT_MOST))
             tree_set(limits->children[i], "at_least", NULL);
-        else if (is_broken(shrinking, limits->children[i], "at_least"))
+        else if (is_broken(shrinking, limits->children[i], BOUND_AT_LEAST))
             tree_set(limits->children[i], "at_most", NULL);
         else
             tree_remove(limits, i);
@@ -46,7 +45,8 @@ void shrink_drop_other_limits(const struct shrinking *shrinking, struct tree *tr
 
 bool shrink_limit_moves(const struct shrinking *shrinking) {
     return shrinking->passes_with != NULL && shrink_is_about_a_limit(shrinking) &&
-           shrink_says(shrinking->outcome.reason.what, "most") && shrinking->first.limit > 0;
+           shrinking->outcome.result.violation.limit.bound == BOUND_AT_MOST &&
+           shrinking->first.limit > 0;
 }
 
 /* A figure that breaks the first limit needs no other. A smaller one must be as far above its limit

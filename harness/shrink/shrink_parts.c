@@ -127,13 +127,14 @@ bool shrink_says(const char *text, const char *word) {
     return false;
 }
 
-/* One guess that often spares most of the work: nothing matters but the keys of the verdict. */
+/* One guess that often spares most of the work: nothing matters but the key of the verdict. */
 void shrink_to_named_keys(struct shrinking *shrinking) {
     struct tree *less = tree_copy(shrinking->tree);
     struct tree *operations = tree_find(less, "operations");
     uint32_t before = operations == NULL ? 0 : operations->count;
     for (uint32_t i = before; i > 0; i--) {
-        if (!shrink_says(shrinking->outcome.sentence, key_of(operations->children[i - 1])))
+        if (strcmp(shrinking->outcome.result.violation.key_name,
+                   key_of(operations->children[i - 1])) != 0)
             tree_remove(operations, i - 1);
     }
     if (before > 0 && operations->count > 0 && operations->count < before)

@@ -86,7 +86,7 @@ static void stand_on(struct search *search, const struct tree *tree,
                                : tree_copy(tree);
     source_deinit(&search->foothold);
     source_init(&search->foothold, written, trial_operations(shrinking->laboratory),
-                outcome->sentence);
+                &outcome->result.violation);
     search->seed = shrinking->seed;
     search->entries = entry_count(tree);
     tree_free(written);

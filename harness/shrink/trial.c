@@ -73,37 +73,17 @@ static void slow_down(struct scenario *scenario, struct duration more) {
     }
 }
 
-/* "...after the last fault: n3 still keeps 2 hints" is "still keeps": its first words that name no
- * node, key or number. */
-static void note_obstacle(const char *sentence, char what[REASON_MAX]) {
-    const char *at = sentence + strcspn(sentence, ":");
-    size_t size = 0;
-    for (uint32_t words = 0; words < 2 && *(at += strspn(at, ": ")) != 0; at += strcspn(at, " ")) {
-        int length = (int)strcspn(at, " ");
-        if (strcspn(at, "0123456789") < (size_t)length || length >= REASON_MAX / 4)
-            continue;
-        size += (size_t)snprintf(what + size, REASON_MAX - size, "%.*s ", length, at);
-        words++;
-    }
-}
-
 static void note_reason(struct outcome *outcome) {
     const struct run_result *result = &outcome->result;
     outcome->fails = result->status == RUN_FAILED || result->status == RUN_NOT_CONVERGED;
-    outcome->reason.oracle = result->oracle;
+    outcome->reason.oracle = result->violation.oracle;
     memcpy(outcome->sentence, result->sentence, sizeof outcome->sentence);
-    if (outcome->fails && result->oracle == ORACLE_CONVERGENCE)
-        note_obstacle(result->sentence, outcome->reason.what);
-    if (!outcome->fails || result->oracle != ORACLE_FIGURES)
-        return;
-    const char *figure = strstr(result->sentence, " is ");
-    const char *most = strstr(result->sentence, "at most ");
-    snprintf(outcome->reason.what, REASON_MAX, "%.*s %s", (int)strcspn(result->sentence, " "),
-             result->sentence,
-             figure == NULL ? "samples" : most == NULL ? "least" : "most");
-    if (figure != NULL && most != NULL)
-        outcome->excess = (struct excess){.figure = strtoull(figure + strlen(" is "), NULL, 10),
-                                          .limit = strtoull(most + strlen("at most "), NULL, 10)};
+    /* These two oracles have rules that are not the same failure in another shape. */
+    if (outcome->reason.oracle == ORACLE_CONVERGENCE || outcome->reason.oracle == ORACLE_FIGURES)
+        snprintf(outcome->reason.what, REASON_MAX, "%s", result->violation.rule);
+    const struct broken_limit *limit = &result->violation.limit;
+    if (limit->bound == BOUND_AT_MOST)
+        outcome->excess = (struct excess){.figure = limit->value, .limit = limit->limit};
 }
 
 /* The child's part. */

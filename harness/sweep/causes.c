@@ -21,29 +21,15 @@ static struct bytes take_word(struct bytes *sentence) {
     return word;
 }
 
-/* Ids, keys, hosts and numbers all have digits, and so have a few figures in their names. What a
- * read found may also be nothing, or siblings. */
-static bool is_value(struct bytes word) {
-    char text[64];
-    enum figure figure;
-    snprintf(text, sizeof text, "%.*s", (int)word.size, (const char *)word.data);
-    return strcmp(text, "nothing") == 0 || strcmp(text, "siblings") == 0 ||
-           (strpbrk(text, "0123456789") != NULL && !figure_find(text, &figure));
-}
-
-/* A list of values, "#1, #2 and #3", counts as one. */
-static void append_shape(struct bytes sentence, struct buffer *to) {
-    bool was_value = false;
-    while (sentence.size > 0) {
-        struct bytes word = take_word(&sentence), rest = sentence;
-        bool joins = was_value && bytes_equal(word, bytes_of_text("and")) && rest.size > 0 &&
-                     is_value(take_word(&rest));
-        bool goes_on = joins || (was_value && is_value(word));
-        was_value = goes_on || is_value(word);
-        if (goes_on)
-            continue;
+/* Its words, but for those with digits: addresses, numbers of processes and the like. */
+static void append_shape(struct bytes line, struct buffer *to) {
+    while (line.size > 0) {
+        struct bytes word = take_word(&line);
+        bool has_digit = false;
+        for (size_t i = 0; i < word.size; i++)
+            has_digit |= word.data[i] >= '0' && word.data[i] <= '9';
         text_append(to, " ");
-        buffer_append(to, was_value ? bytes_of_text(ANYTHING) : word);
+        buffer_append(to, has_digit ? bytes_of_text(ANYTHING) : word);
     }
 }
 
@@ -80,7 +66,7 @@ void cause_shape(const struct run_report *report, struct buffer *to) {
     if (report->crashed)
         append_crash_shape(report->crash, to);
     else
-        append_shape(bytes_of_text(report->result.sentence), to);
+        append_format(to, " %s", report->result.violation.rule);
 }
 
 static struct cause *find(const struct causes *causes, struct bytes shape) {

@@ -4,8 +4,8 @@
  *     seed 17   lost_writes   write #8 to cart:1 is gone        /  the shorter run
  *     seed 20   convergence   the cluster did not converge ...     another cause
  *
- * A cause is what was violated and the shape of the sentence about it: its words but for ids, keys,
- * hosts and numbers. A check is known by its text and place.
+ * A cause is what was violated and by which rule of that oracle (violation.h). A check
+ * is known by its text and place.
  *
  *     struct causes causes = {0};
  *     causes_add(&causes, &report);       // of any run; one that has not failed changes nothing

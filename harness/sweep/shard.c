@@ -36,7 +36,7 @@ static const cyaml_schema_field_t FIGURE_FIELDS[] = {FIGURES(FIGURE_FIELD) CYAML
 struct run_line {
     struct line_figures figures;
     char *fault_without_effect, *not_judged;
-    char *scenario, *result, *hash, *property, *because, *crash, *story, *file, *directory;
+    char *scenario, *result, *hash, *property, *rule, *because, *crash, *story, *file, *directory;
     uint64_t seed, events, operations;
     double virtual_seconds, cpu_seconds, wall_seconds, *failed_at_seconds;
 };
@@ -62,6 +62,7 @@ static const cyaml_schema_field_t LINE_FIELDS[] = {TEXT(scenario, CYAML_FLAG_DEF
                                                    SECONDS(cpu_seconds),
                                                    SECONDS(wall_seconds),
                                                    TEXT(property, CYAML_FLAG_OPTIONAL),
+                                                   TEXT(rule, CYAML_FLAG_OPTIONAL),
                                                    TEXT(because, CYAML_FLAG_OPTIONAL),
                                                    TEXT(crash, CYAML_FLAG_OPTIONAL),
                                                    TEXT(story, CYAML_FLAG_OPTIONAL),
@@ -178,16 +179,17 @@ static bool fill(const struct run_line *line, const char *directory, struct run_
              or_empty(line->fault_without_effect));
     snprintf(result->not_judged, sizeof result->not_judged, "%s", or_empty(line->not_judged));
     if (line->failed_at_seconds != NULL)
-        result->violated_at = nanoseconds_of(*line->failed_at_seconds);
+        result->violation.at.nanoseconds = nanoseconds_of(*line->failed_at_seconds);
+    snprintf(result->violation.rule, sizeof result->violation.rule, "%s", or_empty(line->rule));
     snprintf(result->sentence, sizeof result->sentence, "%s", or_empty(line->because));
     if (report->crashed || report->timed_out)
         return true;
-    result->oracle = oracle_of(property);
+    result->violation.oracle = oracle_of(property);
     for (size_t i = 0; i < sizeof RESULTS / sizeof RESULTS[0]; i++) {
         result->status = (enum run_status)i;
         if (strcmp(RESULTS[i], line->result) == 0)
             return result->status == RUN_PASSED || result->status == RUN_OUT_OF_DATE ||
-                   result->status == RUN_NOT_JUDGED || result->oracle != ORACLE_COUNT;
+                   result->status == RUN_NOT_JUDGED || result->violation.oracle != ORACLE_COUNT;
     }
     return false;
 }

@@ -55,11 +55,10 @@ static bool tells(struct told *told, const char *sentence) {
     return found;
 }
 
-static void fail_with(struct told *told, const char *sentence, uint64_t milliseconds) {
+static void fail_with(struct told *told, struct violation violation, uint64_t milliseconds) {
     told->recording.result.status = RUN_FAILED;
-    told->recording.result.violated_at = milliseconds * 1000000;
-    snprintf(told->recording.result.sentence, sizeof told->recording.result.sentence, "%s",
-             sentence);
+    told->recording.result.violation = violation;
+    told->recording.result.violation.at.nanoseconds = milliseconds * 1000000;
     recording_sort(&told->recording);
     story_append_failure(&told->recording, &told->text);
 }
@@ -74,7 +73,7 @@ static void the_story_names_the_moment_at_which_the_last_copy_vanished(void **st
     add(&told, 30, FACT_UP, 0, KEY_NONE, 0);
     add(&told, 40, FACT_UP, 1, KEY_NONE, 0);
     add(&told, 50, FACT_UP, 2, KEY_NONE, 0);
-    fail_with(&told, "write #1 to k2 was acknowledged and is gone", 90);
+    fail_with(&told, (struct violation){.writes = {1}}, 90);
     assert_true(tells(&told, "[    0.040000] n2 > starts     <== no node has #1 any more\n"));
     end(&told);
 }
@@ -111,7 +110,7 @@ static void timestamps_are_told_where_a_write_was_discarded_for_its_age(void **s
         if (discards)
             add_claim(&told, 60, CLAIM_DISCARD, id, 0, "discards #1 as already deleted");
         add_claim(&told, 90, CLAIM_FALSE, id, 0, "is in sync");
-        fail_with(&told, "n1 is in sync, but it lacks #1 of k2", 90);
+        fail_with(&told, (struct violation){.writes = {1}, .node = named(0)}, 90);
         assert_true(mentions(&told, "n1 > is in sync     <== false: it lacks #1\n"));
         assert_true(mentions(&told, "has its quorum"));
         assert_int_equal(mentions(&told, "timestamp 100"), discards);
@@ -125,17 +124,12 @@ static void timestamps_are_told_where_a_write_was_discarded_for_its_age(void **s
 static void a_story_stays_in_the_partition_of_its_verdict(void **state) {
     (void)state;
     struct told told;
-    char sentence[128];
     begin(&told);
     uint32_t partition = recording_partition(&told.recording, 2);
     assert_int_not_equal(partition, recording_partition(&told.recording, 1));
     add(&told, 11, FACT_HOLDS, 0, 1, recorded_set(&told.recorded, 0, 1, 10, 20));
     add(&told, 31, FACT_HOLDS, 0, 2, recorded_set(&told.recorded, 0, 2, 30, 40));
-    (void)snprintf(sentence, sizeof sentence,
-                   "n1 and n2 have different trees over partition %u; "
-                   "their owners differ on k1, k2",
-                   partition - 1);
-    fail_with(&told, sentence, 90);
+    fail_with(&told, (struct violation){.key = named(2)}, 90);
     assert_true(mentions(&told, "holds #2"));
     assert_false(mentions(&told, "holds #1"));
     end(&told);
@@ -147,7 +141,7 @@ static void nothing_turns_after_the_violation(void **state) {
     begin(&told);
     add(&told, 11, FACT_HOLDS, 0, 2, recorded_set(&told.recorded, 0, 2, 10, 20));
     add(&told, 95, FACT_UP, 0, KEY_NONE, 0);
-    fail_with(&told, "a read of k2 missed #1", 90);
+    fail_with(&told, (struct violation){.writes = {1}}, 90);
     page_append_data(&told.recording, &told.text);
     assert_false(mentions(&told, "any more"));
     end(&told);
@@ -161,7 +155,7 @@ static void a_copy_that_one_node_finds_again_has_not_vanished(void **state) {
     add(&told, 11, FACT_HOLDS, 0, 2, id);
     add(&told, 30, FACT_UP, 0, KEY_NONE, 0);
     add(&told, 30, FACT_HOLDS, 0, 2, id);
-    fail_with(&told, "a read of k2 missed #1", 90);
+    fail_with(&told, (struct violation){.writes = {1}}, 90);
     buffer_put_u8(&told.text, 0);
     assert_null(strstr((const char *)told.text.data, "<=="));
     end(&told);
@@ -176,7 +170,7 @@ static void the_story_names_the_moment_at_which_an_older_write_came_back(void **
     add(&told, 11, FACT_HOLDS, 0, 2, older);
     add(&told, 31, FACT_HOLDS, 0, 2, newer);
     add(&told, 60, FACT_HOLDS, 0, 2, older);
-    fail_with(&told, "#1 is there under k2, although write #2 came after it", 90);
+    fail_with(&told, (struct violation){.writes = {1, 2}}, 90);
     assert_true(tells(&told, "<== #1, which is older, takes the place of #2\n"));
     end(&told);
 }
@@ -189,7 +183,7 @@ static void a_story_of_a_failure_leaves_other_keys_out(void **state) {
     uint32_t other = recorded_set(&told.recorded, 0, 3, 10, 20);
     add(&told, 11, FACT_HOLDS, 0, 2, id);
     add(&told, 12, FACT_HOLDS, 1, 3, other);
-    fail_with(&told, "k2 is absent, and nobody deleted it", 90);
+    fail_with(&told, (struct violation){.key = named(2)}, 90);
     assert_true(tells(&told, "n1 > holds #1\n"));
     assert_null(strstr((const char *)told.text.data, "#2"));
     end(&told);
@@ -202,7 +196,7 @@ static void nothing_is_told_that_came_after_the_violation(void **state) {
     uint32_t id = recorded_set(&told.recorded, 0, 2, 10, 20);
     add(&told, 11, FACT_HOLDS, 0, 2, id);
     add(&told, 95, FACT_HOLDS, 1, 2, id);
-    fail_with(&told, "write #1 to k2 is gone", 90);
+    fail_with(&told, (struct violation){.writes = {1}}, 90);
     assert_true(tells(&told, "n1 > holds #1\n"));
     assert_null(strstr((const char *)told.text.data, "n2 >"));
     end(&told);
@@ -218,7 +212,7 @@ static void a_node_that_starts_without_a_write_has_lost_it(void **state) {
     add(&told, 32, FACT_HOLDS, 1, 2, newer);
     add(&told, 50, FACT_UP, 0, KEY_NONE, 0);
     add(&told, 50, FACT_HOLDS, 0, 2, older);
-    fail_with(&told, "a read of k2 missed #2", 90);
+    fail_with(&told, (struct violation){.writes = {2}}, 90);
     assert_true(tells(&told, "n1 > has #1, and had before it ended #2     <== it has lost #2\n"));
     end(&told);
 }
@@ -232,7 +226,7 @@ static void a_write_that_supersedes_what_its_writer_had_not_seen_is_a_turning_po
     add(&told, 11, FACT_HOLDS, 0, 2, first);
     add(&told, 12, FACT_HOLDS, 1, 2, first);
     add(&told, 31, FACT_HOLDS, 0, 2, second);
-    fail_with(&told, "write #1 to k2 is gone", 90);
+    fail_with(&told, (struct violation){.writes = {1}}, 90);
     assert_true(tells(&told, "<== #2, whose writer had not seen #1, takes its place\n"));
     end(&told);
 }
@@ -267,7 +261,7 @@ static void a_long_story_keeps_its_turning_point_and_what_came_right_before(void
         add(&told, 400 + i, FACT_FAULT, HOST_NONE, KEY_NONE, 0);
     }
     add(&told, 350, FACT_UP, 0, KEY_NONE, 0);
-    fail_with(&told, "write #1 to k2 is gone", 900);
+    fail_with(&told, (struct violation){.writes = {1}}, 900);
     assert_true(tells(&told, "n1 > starts     <== no node has #1 any more\n"));
     assert_true(tells(&told, "[    0.299000]"));
     assert_true(tells(&told, " lines more ...\n"));
@@ -283,7 +277,7 @@ static void the_story_has_the_write_with_which_a_writer_got_its_context(void **s
     uint32_t before = recorded_put(&told.recorded, 1, 2, NULL, 0, 30, 40);
     recorded_put(&told.recorded, 1, 2, &before, 1, 50, 60);
     add(&told, 30, FACT_WRITE, 0, 2, before);
-    fail_with(&told, "a read of k2 gave #3 and missed #1", 90);
+    fail_with(&told, (struct violation){.writes = {3, 1}}, 90);
     assert_true(tells(&told, "sets k2 to #2"));
     end(&told);
 }

@@ -39,8 +39,8 @@ static uint64_t first_failing_seed(const char *name, enum sabotage sabotage) {
         run_execute(run, INSTANT_NEVER, &result);
         run_destroy(run);
         if (result.status == RUN_FAILED || result.status == RUN_NOT_CONVERGED) {
-            print_message("%s, seed %u: %s: %s\n", name, (unsigned)seed, oracle_name(result.oracle),
-                          result.sentence);
+            print_message("%s, seed %u: %s: %s\n", name, (unsigned)seed,
+                          oracle_name(result.violation.oracle), result.sentence);
             failing = seed;
         }
     }

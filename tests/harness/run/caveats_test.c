@@ -65,7 +65,7 @@ static void a_loss_is_told_with_its_excuse_and_can_be_forbidden(void **state) {
                        CASES[i].scenario);
         result = run_text(demanding);
         assert_int_equal(result.status, RUN_FAILED);
-        assert_int_equal(result.oracle, ORACLE_DURABILITY);
+        assert_int_equal(result.violation.oracle, ORACLE_DURABILITY);
     }
 }
 

@@ -59,7 +59,7 @@ static struct run_result run_trial(struct trial trial) {
 }
 
 static void assert_fails(struct run_result result, enum oracle oracle, const char *words) {
-    if (result.status != RUN_FAILED || result.oracle != oracle ||
+    if (result.status != RUN_FAILED || result.violation.oracle != oracle ||
         strstr(result.sentence, words) == NULL)
         fail_msg("'%s' was expected, and not '%s'", words, result.sentence);
 }

@@ -153,7 +153,7 @@ static void replicas_that_cannot_agree_are_not_converged(void **state) {
         "faults: [{at: 1s, for: 3s, kind: partition, groups: [n3, rest]}]\n");
     struct run_result result = run_once(scenario, 1);
     assert_true(result.status == RUN_NOT_CONVERGED);
-    assert_true(result.oracle == ORACLE_CONVERGENCE);
+    assert_true(result.violation.oracle == ORACLE_CONVERGENCE);
     assert_non_null(strstr(result.sentence, "their owners differ on k"));
     scenario_destroy(scenario);
 }
@@ -202,7 +202,7 @@ static void assert_run_fails(const char *text, enum oracle oracle, const char *s
     struct scenario *scenario = load(text);
     struct run_result result = run_once(scenario, 1);
     assert_true(result.status == RUN_FAILED);
-    assert_string_equal(oracle_name(result.oracle), oracle_name(oracle));
+    assert_string_equal(oracle_name(result.violation.oracle), oracle_name(oracle));
     if (strstr(result.sentence, says) == NULL)
         print_error("%s\n", result.sentence);
     assert_non_null(strstr(result.sentence, says));

@@ -70,7 +70,8 @@ static struct tree *varied(uint64_t seed, enum oracle oracle) {
     struct source source;
     struct prng prng;
     prng_init(&prng, seed, 0);
-    source_init(&source, tree, &(struct written_operations){0}, "k0 is gone");
+    source_init(&source, tree, &(struct written_operations){0},
+                &(struct violation){.key_name = "k0"});
     struct variation variation = {&shrinking, &prng, tree_copy(source.frame), source.operations};
     GUESSES[seed % 5](&source, &variation);
     if (seed % 2 == 0)

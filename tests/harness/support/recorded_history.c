@@ -92,13 +92,13 @@ void recorded_finish(struct recorded *recorded, uint32_t key, const uint32_t *id
 void assert_oracle_speaks(const struct recorded *recorded, enum oracle oracle) {
     const struct verdict *verdict = &recorded->history->verdict;
     assert_true(verdict->failed);
-    assert_string_equal(oracle_name(verdict->oracle), oracle_name(oracle));
+    assert_string_equal(oracle_name(verdict->violation.oracle), oracle_name(oracle));
     assert_true(verdict->sentence[0] != 0);
 }
 
 void assert_oracle_silent(const struct recorded *recorded) {
     if (recorded->history->verdict.failed)
-        print_error("%s: %s\n", oracle_name(recorded->history->verdict.oracle),
+        print_error("%s: %s\n", oracle_name(recorded->history->verdict.violation.oracle),
                     recorded->history->verdict.sentence);
     assert_false(recorded->history->verdict.failed);
 }
