@@ -30,6 +30,7 @@
 #include "harness/judge/histogram.h"
 #include "harness/judge/id_set.h"
 #include "harness/judge/operation_log.h"
+#include "harness/judge/truth.h"
 #include "harness/judge/violation.h"
 #include "harness/scenario/scenario.h"
 #include "sim/world.h"
@@ -217,6 +218,7 @@ struct updates;
 
 struct history {
     const struct scenario *scenario;
+    struct truth truth;
     struct replica_samples *samples; /* borrowed; null: nobody looks into replicas */
     struct operation_log *log;       /* null: nobody wants it; see history_keep_log() */
     struct request_log *requests;    /* borrowed: request_log.h */

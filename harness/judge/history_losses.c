@@ -247,3 +247,30 @@ bool history_may_be_lost(const struct history *history, uint32_t id) {
     struct losers losers = find_losers(history, write);
     return write->outcome != WRITE_NOT_WRITTEN && (losers.total | losers.unsynced) != 0;
 }
+
+bool truth_may_miss(const struct history *history, uint32_t id, uint32_t unasked,
+                    struct span read) {
+    (void)read;
+    return history_may_miss(history, id, unasked);
+}
+
+uint64_t truth_data_lost_at(const struct history *history, uint32_t node) {
+    if ((history->harmful_disks >> node & 1) != 0)
+        return UINT64_MAX;
+    for (uint32_t i = history->loss_count; i-- > 0;) {
+        if (history->losses[i].host == node && history->losses[i].kind != LOSS_UNSYNCED)
+            return history->losses[i].at;
+    }
+    return 0;
+}
+
+bool truth_key_has_lost(const struct history *history, uint32_t key, struct span span) {
+    return history_was_written(history, key) &&
+           (history->harmful_disks != 0 ||
+            (history->loss_count > 0 && history->losses[0].at <= span.until));
+}
+
+uint64_t truth_clock_skew(const struct history *history, struct span span) {
+    (void)span;
+    return history->clock_error;
+}
