@@ -25,6 +25,7 @@ struct delivery {
     uint64_t ticket;
     struct chunk *chunk;     /* may be null; link bytes without one are the end of the input */
     struct duration silence; /* before that end */
+    struct instant lined_up; /* on the host's monotonic clock; zero: not seen in a client_line */
     uint32_t offset, size;
     uint32_t file_count; /* of a list: the chunk holds file entries */
 };

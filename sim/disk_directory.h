@@ -32,6 +32,7 @@ struct directory_entry {
     struct simulated_file *current, *durable; /* one reference each, or null */
     uint64_t users;                           /* operations and changes that refer to this entry */
     struct instant busy_until;                /* when the last write issued to it completes */
+    struct instant stored_at;                 /* and when it has left the cache, at a bandwidth */
     uint64_t stopped_at_crash; /* at the crash with this number, no further change of it happens */
 };
 

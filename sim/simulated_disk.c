@@ -150,10 +150,12 @@ void simulated_disk_submit(struct simulated_disk *disk, const struct effect *eff
         operation->entry = disk_directory_acquire(&disk->directory, effect->file);
     if (effect->kind == EFFECT_RENAME || effect->kind == EFFECT_LINK)
         operation->to = disk_directory_acquire(&disk->directory, effect->to);
-    struct instant done = completion_time(disk, effect->kind, at);
+    if (effect->kind == EFFECT_WRITE)
+        operation->size = effect->bytes.size;
+    struct instant done =
+        instant_later(completion_time(disk, effect->kind, at), disk_transfer(disk, operation, at));
     if (effect->kind == EFFECT_WRITE) {
         operation->chunk = chunk_of_bytes(&disk->timeline->chunks, effect->bytes);
-        operation->size = effect->bytes.size;
         done = instant_later(done, operation->entry->busy_until);
         operation->entry->busy_until = done;
     }

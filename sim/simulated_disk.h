@@ -58,6 +58,7 @@ struct simulated_disk {
     struct object_pool operation_pool;
     struct disk_operation *first, *last;
     uint64_t used_bytes; /* lengths of all current files, each once however many names it has */
+    struct instant transfers_until, reads_until; /* its bandwidth is taken: by all; by reads */
     uint64_t crashes, counts;
     struct disk_snapshot snapshot, checkpoint;
     struct moment_stream latency_stream, read_error_stream, write_error_stream, sync_error_stream;

@@ -29,4 +29,8 @@ bool disk_flip_bit(struct simulated_disk *disk, struct directory_entry *entry, u
 /* Loses or misdirects a write that the program was told had succeeded, if chance wants it. */
 void disk_write_goes_astray(struct simulated_disk *disk, const struct disk_operation *operation);
 
+/* disk_bandwidth.c: the operation takes its share. It is not complete before the time returned. */
+struct instant disk_transfer(struct simulated_disk *disk, struct disk_operation *operation,
+                             struct instant at);
+
 #endif

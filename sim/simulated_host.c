@@ -44,6 +44,7 @@ void simulated_host_deinit(struct simulated_host *host) {
         simulated_host_end(host);
     simulated_disk_deinit(&host->disk);
     delivery_queue_deinit(&host->inbox);
+    delivery_queue_deinit(&host->clients.waiting);
     buffer_deinit(&host->halt_reason);
     free(host->name);
 }
@@ -79,17 +80,22 @@ void simulated_host_end(struct simulated_host *host) {
     host->boot++;
     host->paused = host->halting = false;
     delivery_queue_clear(&host->inbox, &host->timeline->chunks);
+    client_line_clear(&host->clients, &host->timeline->chunks);
     host->wake_scheduled = host->timeout_waits = false;
     host->deadline = host->due = host->timer_at = host->later_timer_at = INSTANT_NEVER;
 }
 
 void simulated_host_defer(struct simulated_host *host, const struct delivery *delivery) {
-    delivery_queue_push(&host->inbox, delivery);
+    if (simulated_host_lines_up(host, delivery))
+        client_line_add(&host->clients, delivery);
+    else
+        delivery_queue_push(&host->inbox, delivery);
     simulated_host_wake(host);
 }
 
 void simulated_host_wake(struct simulated_host *host) {
-    if (host->wake_scheduled || host->paused || (host->inbox.count == 0 && !host->is_interrupted))
+    if (host->wake_scheduled || host->paused ||
+        (simulated_host_waiting(host) == 0 && !host->is_interrupted))
         return;
     host->wake_scheduled = true;
     event_queue_push(&host->timeline->queue, instant_later(host->timeline->now, host->busy_until),
@@ -126,6 +132,8 @@ void simulated_host_fill_event(struct simulated_host *host, const struct deliver
     event->kind = delivery->kind;
     event->now = host_clock_monotonic(&host->clock, host->timeline->now);
     event->wall = host_clock_wall(&host->clock, host->timeline->now);
+    event->memory_is_short = host->memory_is_short;
+    client_line_notice(&host->clients, event->now);
     host->last_now = event->now;
     host->last_wall = event->wall;
     const struct chunk *chunk = delivery->chunk;
@@ -135,6 +143,8 @@ void simulated_host_fill_event(struct simulated_host *host, const struct deliver
         event->bytes = bytes;
         event->ends_input = chunk == NULL;
         event->silence = delivery->silence;
+        if (delivery->lined_up.nanoseconds != 0)
+            event->waited = duration_between(delivery->lined_up, event->now);
     } else if (delivery->kind == EVENT_TIMEOUT) {
         event->disk_free_bytes = free_bytes(host);
     } else if (delivery->kind == EVENT_DISK_DONE) {
@@ -165,7 +175,8 @@ static bool asks_others(const struct effects *effects) {
 
 void simulated_host_spend(struct simulated_host *host, const struct effects *effects) {
     struct prng *prng = moment_stream_at(&host->cost_stream, host->timeline->now);
-    uint64_t cost = distribution_sample(&host->step_cost, prng);
+    uint64_t cost = distribution_sample(&host->step_cost, prng) + host->spent.nanoseconds;
+    host->spent = (struct duration){0};
     if (!distribution_is_zero(&host->asking_cost) && asks_others(effects))
         cost += distribution_sample(&host->asking_cost, prng);
     uint64_t limit = (uint64_t)1 << 60;

@@ -11,6 +11,7 @@
 #ifndef DUNLIN_SIM_SIMULATED_HOST_H
 #define DUNLIN_SIM_SIMULATED_HOST_H
 
+#include "sim/client_line.h"
 #include "sim/host_clock.h"
 #include "sim/simulated_disk.h"
 #include "sim/timeline.h"
@@ -41,9 +42,12 @@ struct simulated_host {
     struct chunk *held_chunk;
 
     struct delivery_queue inbox;
+    struct client_line clients; /* empty without flow control */
     struct instant busy_until;
     bool wake_scheduled;
     struct distribution step_cost, asking_cost;
+    struct duration spent; /* by the step under way, beyond those */
+    bool memory_is_short;
 
     struct instant deadline;       /* the last one that the program told, on its monotonic clock */
     struct instant due;            /* the same in virtual time */
@@ -71,10 +75,18 @@ void simulated_host_end(struct simulated_host *host);
 /* The effects of an interrupted step are performed, or lost. */
 void simulated_host_end_interruption(struct simulated_host *host);
 
+static inline uint32_t simulated_host_waiting(const struct simulated_host *host) {
+    return host->inbox.count + host->clients.waiting.count;
+}
 /* Whether the program can take an event at once. */
 static inline bool simulated_host_is_free(const struct simulated_host *host) {
-    return !host->paused && host->inbox.count == 0 && !host->is_interrupted &&
+    return !host->paused && simulated_host_waiting(host) == 0 && !host->is_interrupted &&
            !instant_before(host->timeline->now, host->busy_until);
+}
+/* Whether the delivery goes through the line of clients, even if the program is free. */
+static inline bool simulated_host_lines_up(const struct simulated_host *host,
+                                           const struct delivery *delivery) {
+    return host->program.wants_bytes != NULL && client_line_is_for(delivery);
 }
 /* Keeps a delivery for later. */
 void simulated_host_defer(struct simulated_host *host, const struct delivery *delivery);

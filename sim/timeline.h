@@ -17,6 +17,7 @@
 struct timeline {
     uint64_t seed;
     struct instant now;
+    struct instant unlimited_until; /* as in world_defaults */
     struct event_queue queue;
     struct chunk_pool chunks;
     struct delivery_queue deliveries;

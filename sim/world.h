@@ -43,6 +43,9 @@ struct program {
     /* When a client closes its side, the program hears that the input has ended, and may still
      * send. Otherwise it hears that the link is closed. */
     bool serves_half_closed;
+    /* How many bytes of a client's link the program takes now (client_line.h). Null: the host has
+     * no flow control, and gives it all events in the order of their coming. */
+    uint64_t (*wants_bytes)(const void *instance, struct link_id link);
 };
 
 /* --- network: per directed pair of hosts ------------------------------------------------------ */
@@ -93,6 +96,7 @@ struct disk_settings {
     struct distribution slow_every, slow_lasting; /* nanoseconds */
     uint32_t slow_factor;
     uint64_t capacity; /* bytes; an operation that needs more gets DISK_FULL; 0 is unlimited */
+    uint64_t bandwidth; /* bytes per second, read and written together; 0 is unlimited */
     uint32_t read_error_per_million, write_error_per_million, sync_error_per_million;
     enum sync_error_aftermath sync_error_aftermath;
     /* Per operation: the system refuses it, as for want of permission, and nothing is done. */
@@ -133,6 +137,7 @@ struct world_defaults {
      * wait. */
     struct distribution step_cost;
     struct wall_time epoch; /* wall time at virtual time zero */
+    struct instant unlimited_until; /* before this, the bandwidth of disks does not count */
     /* The kind of the message that these bytes of a peer begin with, and its size. 0: none that is
      * known, and the size stays. Null: nothing tells messages apart. Otherwise those of peers
      * arrive whole, whatever cuts other bytes. */

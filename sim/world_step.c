@@ -167,7 +167,7 @@ void world_deliver(struct world *world, const struct delivery *delivery) {
     if (host->instance == NULL) {
         if (delivery->chunk != NULL)
             chunk_release(&world->timeline.chunks, delivery->chunk);
-    } else if (simulated_host_is_free(host)) {
+    } else if (simulated_host_is_free(host) && !simulated_host_lines_up(host, delivery)) {
         (void)step(world, host, delivery);
     } else {
         simulated_host_defer(host, delivery);
@@ -181,10 +181,11 @@ void world_wake_host(struct world *world, struct simulated_host *host) {
     if (host->is_interrupted)
         finish_held_step(world, host);
     bool stepped = false;
-    while (!stepped && host->inbox.count > 0) {
-        struct delivery delivery = delivery_queue_pop(&host->inbox);
+    struct delivery delivery;
+    while (!stepped && client_line_next(&host->clients, &host->inbox, &host->program,
+                                        host->instance, world->timeline.now, &delivery))
         stepped = step(world, host, &delivery);
-    }
-    if (host->instance != NULL)
+    /* Otherwise nothing waits but bytes that the program does not want. */
+    if (stepped && host->instance != NULL)
         simulated_host_wake(host);
 }

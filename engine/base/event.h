@@ -32,8 +32,8 @@ enum event_kind {
     /* link, bytes: an EFFECT_CONNECT succeeded, or TLS is set up on an accepted peer link. `bytes`
      * has the names in the certificate of the other side. */
     EVENT_LINK_OPENED,
-    /* link, bytes. Or link, ends_input, silence, and no bytes: a client has closed its sending
-     * side or its whole connection, and the link stays open for replies. */
+    /* link, bytes, waited. Or link, ends_input, silence, and no bytes: a client has closed its
+     * sending side or its whole connection, and the link stays open for replies. */
     EVENT_LINK_BYTES,
     /* link, left: of all that was sent so far, only `left` bytes are still in the host's queue */
     EVENT_LINK_DRAINED,
@@ -98,6 +98,7 @@ struct event {
     enum link_role role; /* of an accepted link: by the port that it came in on */
     struct bytes remote; /* of an accepted link: the other side's address as text */
     struct bytes bytes;
+    struct duration waited; /* the host has put off reading these bytes of a client for so long */
     bool ends_input;
     struct duration silence; /* before the input ended: no bytes passed in either direction */
     uint64_t left;           /* of a drained link; 0: everything has left */

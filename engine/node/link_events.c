@@ -69,7 +69,8 @@ static void receive(struct node *node, const struct event *event) {
     else if (link->role == LINK_PEER && knows_peers)
         switch_peer_bytes(node, link, event->bytes);
     else if (link->session != NULL)
-        session_receive(link->session, event->bytes);
+        session_receive_late(link->session, event->bytes,
+                             (struct instant){node->now.nanoseconds - event->waited.nanoseconds});
     else
         keep_early_bytes(node, link, event->bytes);
 }

@@ -137,6 +137,7 @@ enum store_status store_write(struct store *store, const struct store_batch *bat
     if (status != STORE_OK)
         return status;
     uint64_t backlog = log_writer_backlog(store->log);
+    store->figures.entries_touched += batch->count;
     *sequence = log_writer_append(store->log, batch);
     uint64_t logged = log_writer_backlog(store->log) - backlog;
     bool applied = memtables_apply(store->memtables, batch, *sequence, logged);

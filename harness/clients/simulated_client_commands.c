@@ -95,7 +95,10 @@ static void add_value(struct command *command, uint32_t id) {
         written_number_encode(id, &client->scratch);
     } else {
         uint32_t size = client_draw_value_size(client);
-        written_value_encode(id, client->key, size, &client->scratch);
+        if (client->group->has_random_values)
+            written_value_encode_random(id, client->key, size, &client->scratch);
+        else
+            written_value_encode(id, client->key, size, &client->scratch);
         if (client->setup->log != NULL)
             client->setup->log->operations[client->logged].value_size = size;
     }

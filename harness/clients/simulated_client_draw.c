@@ -73,9 +73,20 @@ static uint32_t draw_zipf(struct prng *prng, uint32_t keys) {
     }
 }
 
+/* The clients of a group that preloads take its keys in turn. Their numbers follow each other. */
+static uint64_t next_to_preload(const struct client *client) {
+    uint32_t count = client->group->count;
+    return client->setup->client % count + (uint64_t)client->setup->sequence * count;
+}
+
 static uint32_t draw_key(struct client *client) {
     const struct client_group *group = client->group;
     uint32_t first = client->history->group_key_first[client->setup->group_index];
+    if (group->preloads) {
+        uint32_t key = (uint32_t)next_to_preload(client);
+        client->setup->sequence++;
+        return first + key;
+    }
     switch (group->distribution) {
     case KEYS_UNIFORM:
         return first + prng_below(&client->prng, group->keys);
@@ -154,6 +165,8 @@ struct instant client_draw_due(struct client *client, struct instant now) {
         return later_by(now, &group->read_after, &client->prng);
     if (client->history->scenario->operation_count > 0)
         return due_as_written(client, now);
+    if (group->preloads && next_to_preload(client) >= group->keys)
+        return INSTANT_NEVER;
     return later_by(now, &group->think_time, &client->prng);
 }
 

@@ -42,6 +42,33 @@ void written_value_encode(uint32_t id, uint32_t key, size_t size, struct buffer 
     to->size += size;
 }
 
+/* Eight bytes of the filler that does not compress. */
+static void put_random(uint8_t to[8], uint32_t id, size_t at) {
+    uint64_t word = hash_mix(id, at);
+    for (int i = 0; i < 8; i++)
+        to[i] = (uint8_t)(word >> 8 * i);
+}
+
+void written_value_encode_random(uint32_t id, uint32_t key, size_t size, struct buffer *to) {
+    written_value_encode(id, key, size, to);
+    uint8_t *bytes = to->data + to->size - size, word[8];
+    for (size_t done = WRITTEN_VALUE_MIN; done < size; done += sizeof word) {
+        put_random(word, id, done);
+        memcpy(bytes + done, word, size - done < sizeof word ? size - done : sizeof word);
+    }
+}
+
+static bool has_random_filler(struct bytes value, uint32_t id) {
+    uint8_t word[8];
+    for (size_t done = WRITTEN_VALUE_MIN; done < value.size; done += sizeof word) {
+        size_t left = value.size - done;
+        put_random(word, id, done);
+        if (memcmp(value.data + done, word, left < sizeof word ? left : sizeof word) != 0)
+            return false;
+    }
+    return true;
+}
+
 void written_number_encode(uint32_t id, struct buffer *to) {
     CHECK(id < INT64_MAX / WRITTEN_NUMBER_UNIT);
     text_append_i64(to, id * WRITTEN_NUMBER_UNIT);
@@ -74,6 +101,8 @@ bool written_value_decode(struct bytes value, uint32_t key, uint32_t *id) {
     if (value.size < WRITTEN_VALUE_MIN || !take_hex(value.data, id) ||
         !take_hex(value.data + HEX_DIGITS, &sealed) || sealed != seal(*id, key, value.size))
         return false;
+    if (has_random_filler(value, *id))
+        return true;
     const char *alphabet = alphabet_of(*id);
     struct bytes filler = bytes_slice(value, WRITTEN_VALUE_MIN, value.size - WRITTEN_VALUE_MIN);
     if (filler.size <= LETTERS)

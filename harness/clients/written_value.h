@@ -19,6 +19,8 @@ enum { WRITTEN_VALUE_MIN = 16 };
 
 /* Appends `size` bytes, at least WRITTEN_VALUE_MIN. */
 void written_value_encode(uint32_t id, uint32_t key, size_t size, struct buffer *to);
+/* The same with a filler that does not compress. */
+void written_value_encode_random(uint32_t id, uint32_t key, size_t size, struct buffer *to);
 void written_number_encode(uint32_t id, struct buffer *to);
 /* The write that a number began with; 0: it began with an increment. `sum` has been added since. */
 uint32_t written_number_split(int64_t number, int64_t *sum);

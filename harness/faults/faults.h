@@ -85,6 +85,7 @@ enum fault_key {
     X(DOWNGRADE, downgrade, KEY_NODES, KEY_FOR | IS_DRAWN, DO_WHILE_DOWN(DOWNGRADE))               \
     X(RAISE_VERSION, raise_version, 0, 0, PLAN(raise_version))                                     \
     X(RELINK, relink, KEY_NODES, 0, DO(RELINK, RELINK))                                            \
+    X(SHORT_MEMORY, short_memory, KEY_NODES, KEY_FOR, DO(SHORT_MEMORY, MEMORY_BACK))               \
     X(RANDOM, random, KEY_FOR | KEY_RANDOM, KEY_DISK | KEY_FILES | KEY_BITS, DRAWS)
 
 enum fault_kind {
@@ -124,6 +125,8 @@ enum action_trait {
     X(RESUME, pause_node, AT_ONCE, "resumes {from}")                                               \
     X(STEP_COST, set_step_cost, 0, "slows the processor of {from}")                                \
     X(STEP_COST_BACK, set_step_cost, 0, "gives its processor back to {from}")                      \
+    X(SHORT_MEMORY, shorten_memory, 0, "leaves {from} short of memory")                            \
+    X(MEMORY_BACK, shorten_memory, 0, "gives its memory back to {from}")                           \
     X(WIPE, wipe_disk, ERASES, "wipes the disk of {from}")                                         \
     X(SNAPSHOT, copy_disk, 0, "copies the disk of {from}")                                         \
     X(ROLLBACK, roll_back_disk, ERASES, "puts the old copy of its disk into {from}")               \

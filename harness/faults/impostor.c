@@ -53,8 +53,11 @@ static struct instant founder_deadline(const void *node) {
 static bool take_foreign_disk(struct impostor *impostor, uint32_t node) {
     struct injector *injector = impostor->injector;
     const struct scenario_cluster *cluster = &injector->scenario->cluster;
-    const struct program founder = {injector,     founder_create,   founder_destroy,
-                                    founder_step, founder_deadline, false};
+    const struct program founder = {.context = injector,
+                                    .create = founder_create,
+                                    .destroy = founder_destroy,
+                                    .step = founder_step,
+                                    .deadline = founder_deadline};
     struct world_defaults defaults;
     struct node_figures figures = {0};
     world_defaults_fill(&defaults);

@@ -2,6 +2,7 @@
 
 #include "engine/cluster/agreement.h"
 #include "engine/node/core/core.h"
+#include "sim/world_load.h"
 
 #include <stdlib.h>
 
@@ -290,6 +291,7 @@ void injector_end_all(struct injector *injector) {
         const struct scenario_node *node = &scenario->cluster.nodes[i];
         injector_set_disk(injector, i, &node->disk);
         world_set_step_cost(injector->world, i, &node->step_cost);
+        world_set_memory_short(injector->world, i, false);
         world_set_clock(injector->world, i, &node->clock);
         world_freeze_wall_clock(injector->world, i, false);
         injector_pause(injector, i, false);

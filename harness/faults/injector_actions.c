@@ -1,6 +1,8 @@
 /* What the injector does to nodes: the functions that the rows of NODE_ACTIONS name. */
 #include "harness/faults/injector_internal.h"
 
+#include "sim/world_load.h"
+
 enum { MILLION = 1000000 };
 
 /* --- processes -------------------------------------------------------------------------------- */
@@ -137,6 +139,10 @@ static void set_step_cost(struct injector *injector, const struct action *action
     if (action->kind == ACT_STEP_COST)
         cost = action->settings->kind == FAULT_RANDOM ? &CRAWL : &action->settings->step_cost;
     world_set_step_cost(injector->world, node, cost);
+}
+
+static void shorten_memory(struct injector *injector, const struct action *action, uint32_t node) {
+    world_set_memory_short(injector->world, node, action->kind == ACT_SHORT_MEMORY);
 }
 
 static void let_lie(struct injector *injector, const struct action *action, uint32_t node) {

@@ -17,7 +17,7 @@ static const struct undoing {
     {ACT_SUSPEND, ACT_RESUME, false}, {ACT_FREEZE, ACT_UNFREEZE, false},
     {ACT_LIE, ACT_LIE_BACK, false},   {ACT_STEP_COST, ACT_STEP_COST_BACK, true},
     {ACT_DISK, ACT_DISK_BACK, true},  {ACT_CLOCK_DRIFT, ACT_CLOCK_DRIFT_BACK, true},
-    {ACT_LINK, ACT_LINK_BACK, true},
+    {ACT_LINK, ACT_LINK_BACK, true},  {ACT_SHORT_MEMORY, ACT_MEMORY_BACK, false},
 };
 
 static const struct undoing *undoing_of(enum action_kind kind) {

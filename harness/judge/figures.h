@@ -77,6 +77,9 @@
     X(TOMBSTONES_REMOVED, tombstones_removed)                                                      \
     X(FLUSHES, flushes)                                                                            \
     X(COMPACTIONS, compactions)                                                                    \
+    X(STEP_MICROSECONDS_MAX, step_microseconds_max)                                                \
+    X(DISK_BYTES_MAX, disk_bytes_max)                                                              \
+    X(SUSPICIONS, suspicions)                                                                      \
     X(DISK_ERRORS, disk_errors)                                                                    \
     X(LOG_RESTARTS, log_restarts)                                                                  \
     X(WRITES_REFUSED_FOR_SPACE, writes_refused_for_space)                                          \

@@ -33,6 +33,8 @@
     X(AVAILABILITY, availability, CHECKED)   /* while nothing is wrong, requests are answered */   \
     X(GRACEFUL_STOP, graceful_stop, CHECKED) /* a node that is asked to stop does so in time */    \
     X(ACTIVITY, activity, CHECKED)           /* something was asked, and something answered */     \
+    X(STEP_TIME, step_time, CHECKED)         /* no step works for longer than `longest_step` */    \
+    X(BACKLOGS, backlogs, OFF)               /* they level off under a steady load */              \
     X(AGREEMENT, agreement, CHECKED)         /* owners that differ at the end have an excuse */    \
     X(REDIS_MODEL, redis_model, CHECKED)     /* replies equal those of one Redis server */         \
     X(SERIAL_UPDATES, serial_updates, CHECKED) /* distinct increments, one winner of NX */         \

@@ -131,6 +131,7 @@ static bool has_samples(const struct run *run, enum figure figure, const char *c
         [FIGURE_SIBLINGS_MAX] = own[FIGURE_READS] == 0,
         [FIGURE_SIBLINGS_AT_END_MAX] = all[FIGURE_KEYS] == 0,
         [FIGURE_STOP_MILLISECONDS_MAX] = !run->has_stopped_node,
+        [FIGURE_STEP_MICROSECONDS_MAX] = all[FIGURE_STEP_MICROSECONDS_MAX] == 0,
         [FIGURE_MOVE_MILLISECONDS_MAX] = !run->has_moved,
         [FIGURE_CONVERGED_AFTER_MILLISECONDS] = !run->agreement.is_confirmed,
         [FIGURE_TREE_BYTES_PER_KEY] = all[FIGURE_TREE_KEYS_SYNCED] == 0,

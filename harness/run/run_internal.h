@@ -3,6 +3,8 @@
  *     run.c            clients, the main loop
  *     run_nodes.c      nodes, and what settings they are started with
  *     run_progress.c   lets time go on, and notices when it does not
+ *     run_work.c       a step takes the time of its work
+ *     run_backlogs.c   what nodes have yet to do must level off
  *     run_census.c     looks at all disks around each fault that destroys data
  *     run_marks.c      the marks that nodes pass, and the states of the cluster
  *     run_claims.c     tells the oracles of claims what nodes store and say
@@ -37,6 +39,10 @@ struct lost_key {
     uint64_t map; /* by which the node was last seen to be its only replica */
 };
 
+struct work_done {
+    uint64_t entries, bytes;
+};
+
 struct node_host {
     struct run *run;
     struct node_config config;
@@ -47,6 +53,7 @@ struct node_host {
     struct buffer surveyed;
     uint64_t surveyed_stamp;
     uint64_t steps;
+    struct work_done work; /* of its store, in this life */
     struct lost_key lost;
     bool moves; /* partitions, by the last map that it took; then since when: */
     struct instant moves_since;
@@ -102,6 +109,7 @@ struct run {
     struct left_hints left_hints;
     struct version_watch versions;
     struct run_marks *marks;
+    struct run_backlogs *backlogs; /* null: they are not watched */
     struct run_claims *claims; /* null: none is checked */
     struct node_host nodes[SCENARIO_NODES_MAX];
     const struct scenario_cluster *cluster; /* as it was last configured */
@@ -152,6 +160,13 @@ const char *run_repair_obstacle(const struct run *run);
 /* After each step of a node. */
 void run_watch_space(struct run *run, uint32_t host);
 void run_name_unjudged(const struct run *run, struct run_result *result);
+/* After each step of a node. */
+void run_charge_step(struct run *run, uint32_t host, const struct event *event,
+                     const struct effects *effects);
+/* Whenever time has gone on. */
+void run_watch_backlogs(struct run *run);
+/* Why `backlogs` cannot judge; null: it can. */
+const char *run_backlogs_obstacle(const struct run *run);
 void run_begin_marks(struct run *run);
 void run_forget_marks(struct run *run);
 /* Before a node's first step; after each of its steps. */

@@ -85,6 +85,7 @@ static void take_hit(struct run *run, uint32_t host, const struct mark_hit *hit)
     struct instant now = world_now(run->world);
     coverage_note_hit(&marks->coverage, hit->mark, host, now.nanoseconds);
     run_end_waits(run, hit->mark, host);
+    run->history->figures[FIGURE_SUSPICIONS] += hit->mark == MARK_MEMBER_SUSPECTED;
     if (hit->mark == MARK_WRITE_REPEATED)
         oracle_note_repeat(run->history, written_value_claimed_id(hit->value));
     if (hit->mark == MARK_DAMAGE_NOTICED) {

@@ -138,6 +138,7 @@ static void node_host_step(void *instance, const struct event *event, struct eff
         outdate_link(node_host->node, *event, effects);
     else
         node_step(node_host->node, event, effects);
+    run_charge_step(node_host->run, host, event, effects);
     updates_note_step(node_host->run->history, host, event->wall,
                       world_now(node_host->run->world));
     run_take_marks(node_host->run, host, effects);
@@ -159,6 +160,10 @@ static void node_host_step(void *instance, const struct event *event, struct eff
 
 static struct instant node_host_deadline(const void *instance) {
     return node_deadline(((const struct node_host *)instance)->node);
+}
+
+static uint64_t node_host_wants_bytes(const void *instance, struct link_id link) {
+    return node_wants_bytes(((const struct node_host *)instance)->node, link);
 }
 
 /* --- settings --------------------------------------------------------------------------------- */
@@ -224,6 +229,8 @@ void run_add_nodes(struct run *run) {
                                   .step = node_host_step,
                                   .deadline = node_host_deadline,
                                   .serves_half_closed = true};
+        if (cluster->has_flow_control)
+            program.wants_bytes = node_host_wants_bytes;
         uint32_t host = world_add_host(run->world, cluster->nodes[i].name, &program);
         CHECK(host == i);
         world_stream(run->world, i, "lies", &node_host->liar.prng);
@@ -245,6 +252,7 @@ void run_start_newcomers(struct run *run) {
 }
 
 void run_forget_nodes(struct run *run) {
+    memory_release(run->backlogs);
     for (uint32_t i = 0; i < run->scenario->cluster.node_count; i++) {
         liar_deinit(&run->nodes[i].liar);
         buffer_deinit(&run->nodes[i].map);

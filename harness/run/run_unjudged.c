@@ -8,9 +8,11 @@
 #include <stdio.h>
 
 void run_watch_space(struct run *run, uint32_t host) {
+    uint64_t used = world_disk_used(run->world, host);
+    if (used > run->history->figures[FIGURE_DISK_BYTES_MAX])
+        run->history->figures[FIGURE_DISK_BYTES_MAX] = used;
     if (run->history->obstacle == NULL)
-        run->history->obstacle =
-            oracle_space_obstacle(&run->scenario->cluster, host, world_disk_used(run->world, host));
+        run->history->obstacle = oracle_space_obstacle(&run->scenario->cluster, host, used);
 }
 
 const char *run_repair_obstacle(const struct run *run) {
@@ -62,4 +64,5 @@ void run_name_unjudged(const struct run *run, struct run_result *result) {
          result);
     name(run, CLAIMS, sizeof CLAIMS / sizeof CLAIMS[0],
          run->versions.has_met_liar ? "a node has lied" : NULL, result);
+    name(run, &(enum oracle){ORACLE_BACKLOGS}, 1, run_backlogs_obstacle(run), result);
 }

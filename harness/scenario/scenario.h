@@ -38,6 +38,15 @@ struct value_range {
     uint64_t low, high;
 };
 
+/* What a step costs for the work in it (run_work.c). */
+struct work_cost {
+    struct duration entry, kibibyte;
+};
+
+static inline bool work_is_free(const struct work_cost *cost) {
+    return cost->entry.nanoseconds == 0 && cost->kibibyte.nanoseconds == 0;
+}
+
 struct scenario_node {
     char name[SCENARIO_NAME_MAX + 1];
     const char *datacentre, *rack, *host; /* empty when not given */
@@ -48,6 +57,7 @@ struct scenario_node {
     struct clock_settings clock;
     struct disk_settings disk;
     struct distribution step_cost, asking_cost;
+    struct work_cost work_cost;
 };
 
 struct datacentre_link {
@@ -63,6 +73,7 @@ struct scenario_cluster {
     uint32_t founder_count; /* the others come by the fault `join` */
     /* a key has no more copies than there are machines, whatever n says */
     uint32_t machine_count;
+    bool has_flow_control; /* sim/client_line.h */
     struct scenario_node nodes[SCENARIO_NODES_MAX];
     struct keyspace_config keyspaces[NODE_KEYSPACES_MAX];
     struct node_config node; /* members, name and keyspaces are set per node by the run */
@@ -141,6 +152,8 @@ struct client_group {
     enum key_distribution distribution;
     uint32_t mix[ACTION_COUNT]; /* weights */
     struct value_range value_size;
+    bool has_random_values; /* which do not compress */
+    bool preloads;          /* it writes each of its keys once, and stops */
     struct value_range ttl; /* milliseconds; 0: values do not expire */
     enum ttl_form ttl_form;
     enum expire_if expire_if;
@@ -229,6 +242,7 @@ struct scenario_expectations {
     bool is_asked_for[ORACLE_COUNT]; /* the file itself gives its mode */
     struct duration sample_every; /* how often a replica is asked what it holds; 0: never */
     bool check_each_step;         /* in a release build, too (node_check()) */
+    struct duration longest_step; /* of the work in it; 0: any */
     uint32_t limit_count;
     struct figure_limit limits[SCENARIO_LIMITS_MAX];
     uint32_t *marks, mark_count; /* that each run must reach: enum mark */

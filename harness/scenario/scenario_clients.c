@@ -68,6 +68,7 @@ static void load_sizes(struct loader *loader, const struct client_file *file,
         loader_refuse(loader, "value_size", "is below %d bytes: a value carries its id", VALUE_MIN);
     if (group->value_size.high > loader->scenario->cluster.node.value_bytes_max)
         loader_refuse(loader, "value_size", "is above cluster.limits.value");
+    group->has_random_values = loader_choice(loader, "values", file->values, VALUE_WORDS, 0) != 0;
     loader_number(loader, "keys", file->keys, 1, SCENARIO_KEYS_MAX, &group->keys);
     if (group->key_prefix[strspn(group->key_prefix,
                                  "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVW"
@@ -132,6 +133,36 @@ static void load_read_after(struct loader *loader, const struct client_file *fil
         loader_refuse(loader, "read_after", "follows a write, and the mix has none");
 }
 
+/* Last, because it changes defaults: it goes on until each key is written. */
+static void load_preload(struct loader *loader, const struct client_file *file,
+                         struct client_group *group) {
+    group->preloads = file->preload != NULL && *file->preload;
+    if (!group->preloads)
+        return;
+    if (file->rate != NULL || file->distribution != NULL || file->mix != NULL)
+        loader_refuse(loader, "preload",
+                      "is one SET of each key, in order: it takes no rate, distribution or mix");
+    memset(group->mix, 0, sizeof group->mix);
+    group->mix[ACTION_SET] = 1;
+    group->retries = file->retries != NULL ? group->retries : RETRIES_MAX;
+    if (file->think_time == NULL)
+        group->think_time.low = 0;
+}
+
+/* Data is preloaded on machines without limits, until the workload begins. */
+static void lift_limits(struct scenario *scenario) {
+    struct instant until = {scenario->duration.nanoseconds};
+    bool preloads = false;
+    for (uint32_t i = 0; i < scenario->group_count; i++) {
+        const struct client_group *group = &scenario->groups[i];
+        preloads |= group->preloads;
+        if (!group->preloads)
+            until = instant_earlier(until, (struct instant){group->start.nanoseconds});
+    }
+    if (preloads && until.nanoseconds < scenario->duration.nanoseconds)
+        scenario->world.unlimited_until = until;
+}
+
 /* Groups without a name are called client, client_b, client_c, ... */
 static void load_group(struct loader *loader, const struct client_file *file,
                        uint32_t unnamed_before, struct client_group *group) {
@@ -173,6 +204,7 @@ static void load_group(struct loader *loader, const struct client_file *file,
     load_mix(loader, file->mix, group);
     load_read_after(loader, file, group);
     load_request(loader, file->request, group);
+    load_preload(loader, file, group);
 }
 
 /* More replicas than there are: such requests would be refused. */
@@ -245,4 +277,5 @@ void scenario_load_clients(struct loader *loader, const struct scenario_file *fi
     check_names(loader);
     check_requests(loader);
     check_nodes(loader);
+    lift_limits(scenario);
 }

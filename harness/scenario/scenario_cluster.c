@@ -44,6 +44,17 @@ static void load_keyspaces(struct loader *loader, const char *path,
         cluster->node.keyspace_count = count;
 }
 
+static void load_work_cost(struct loader *loader, const struct work_cost_file *file,
+                           struct work_cost *to) {
+    uint64_t most = duration_of_seconds(1).nanoseconds;
+    if (file == NULL)
+        return;
+    loader_duration(loader, "work_cost.entry", file->entry, &to->entry);
+    loader_duration(loader, "work_cost.kibibyte", file->kibibyte, &to->kibibyte);
+    if (to->entry.nanoseconds > most || to->kibibyte.nanoseconds > most)
+        loader_refuse(loader, "work_cost", "is above 1s");
+}
+
 static void apply_node_settings(struct loader *loader, const struct node_settings_file *file,
                                 struct scenario_node *node) {
     if (file->datacentre != NULL)
@@ -62,6 +73,7 @@ static void apply_node_settings(struct loader *loader, const struct node_setting
     loader_clock(loader, "clock", file->clock, &node->clock);
     loader_disk(loader, "disk", file->disk, &node->disk);
     loader_distribution(loader, "step_cost", file->step_cost, &node->step_cost);
+    load_work_cost(loader, file->work_cost, &node->work_cost);
 }
 
 static void name_nodes(struct scenario *scenario) {
@@ -219,6 +231,8 @@ struct scenario_cluster *scenario_change_cluster(struct loader *loader, const ch
     if (changes->nodes != NULL || changes->resizes != NULL || changes->clock != NULL ||
         changes->step_cost != NULL)
         loader_refuse(loader, "", "nodes, resizes, clock and step_cost are no settings of a node");
+    if (changes->work_cost != NULL || changes->flow_control != NULL)
+        loader_refuse(loader, "", "work_cost and flow_control are no settings of a node");
     if (changes->config != NULL || changes->names_count > 0)
         loader_refuse(loader, "", "config and names belong to the scenario's own cluster");
     load_settings(loader, path, changes);
@@ -286,6 +300,9 @@ void scenario_load_cluster(struct loader *loader, const struct scenario_file *fi
     }
     name_nodes(scenario);
     if (from != NULL) {
+        cluster->has_flow_control = from->flow_control != NULL && *from->flow_control;
+        for (uint32_t i = 0; i < cluster->node_count; i++)
+            load_work_cost(loader, from->work_cost, &cluster->nodes[i].work_cost);
         scenario_load_names(loader, from);
         load_settings(loader, "cluster", from);
     }

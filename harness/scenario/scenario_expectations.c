@@ -90,6 +90,19 @@ static void load_limit(struct loader *loader, const struct limit_file *file, uin
         .most = loader_bound(loader, "at_most", file->at_most, file->figure)};
 }
 
+static void load_longest_step(struct loader *loader, const struct expect_file *file) {
+    struct scenario *scenario = loader->scenario;
+    bool counts_work = false;
+    for (uint32_t i = 0; i < scenario->cluster.node_count; i++)
+        counts_work |= !work_is_free(&scenario->cluster.nodes[i].work_cost);
+    loader_duration(loader, "longest_step", file->longest_step, &scenario->expect.longest_step);
+    if (file->longest_step != NULL && !counts_work)
+        loader_refuse(loader, "longest_step", "needs cluster.work_cost: work takes no time");
+    if (file->longest_step == NULL && scenario->expect.is_asked_for[ORACLE_STEP_TIME] &&
+        scenario->expect.modes[ORACLE_STEP_TIME] == ORACLE_CHECKED)
+        loader_refuse(loader, "step_time", "needs longest_step: its bound");
+}
+
 static void load_tradeoff(struct loader *loader, const struct tradeoff_file *file) {
     struct scenario_tradeoff *to = &loader->scenario->tradeoff;
     if (file == NULL)
@@ -129,6 +142,7 @@ void scenario_load_expectations(struct loader *loader, const struct scenario_fil
         return;
     loader_enter(loader, "expect");
     load_modes(loader, expect);
+    load_longest_step(loader, expect);
     loader_expected_marks(loader, expect);
     loader_duration(loader, "sample_every", expect->sample_every, &scenario->expect.sample_every);
     scenario->expect.check_each_step = expect->check_each_step != NULL && *expect->check_each_step;

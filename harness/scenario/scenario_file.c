@@ -60,6 +60,7 @@ static const cyaml_schema_field_t DISK[] = {PART(disk_file, read_latency, DISTRI
                                             PART(disk_file, write_latency, DISTRIBUTION),
                                             PART(disk_file, sync_latency, DISTRIBUTION),
                                             TEXT(disk_file, capacity),
+                                            TEXT(disk_file, bandwidth),
                                             TEXT(disk_file, sector),
                                             TEXT(disk_file, read_error),
                                             TEXT(disk_file, write_error),
@@ -80,6 +81,9 @@ static const cyaml_schema_field_t DISK[] = {PART(disk_file, read_latency, DISTRI
 static const cyaml_schema_field_t CLOCK[] = {
     TEXT(clock_file, offset), SIGNED(clock_file, drift_per_million), CYAML_FIELD_END};
 
+static const cyaml_schema_field_t WORK_COST[] = {TEXT(work_cost_file, entry),
+                                                 TEXT(work_cost_file, kibibyte), CYAML_FIELD_END};
+
 static const cyaml_schema_field_t NODE_SETTINGS[] = {
     TEXT(node_settings_file, nodes),
     TEXT(node_settings_file, datacentre),
@@ -92,6 +96,7 @@ static const cyaml_schema_field_t NODE_SETTINGS[] = {
     PART(node_settings_file, clock, CLOCK),
     PART(node_settings_file, disk, DISK),
     PART(node_settings_file, step_cost, DISTRIBUTION),
+    PART(node_settings_file, work_cost, WORK_COST),
     CYAML_FIELD_END};
 static const cyaml_schema_value_t NODE_SETTINGS_ENTRY = ENTRY(node_settings_file, NODE_SETTINGS);
 
@@ -114,6 +119,8 @@ static const cyaml_schema_field_t CLUSTER[] = {
     TEXT(cluster_file, restart_after_halt),
     PART(cluster_file, clock, CLOCK),
     PART(cluster_file, step_cost, DISTRIBUTION),
+    PART(cluster_file, work_cost, WORK_COST),
+    SWITCH(cluster_file, flow_control),
     GENERAL_SETTINGS(CLUSTER_SETTING) TIMING_SETTINGS(CLUSTER_SETTING) CYAML_FIELD_END};
 
 static const cyaml_schema_field_t DATACENTRE_LINK[] = {
@@ -159,6 +166,8 @@ static const cyaml_schema_field_t CLIENT[] = {TEXT(client_file, name),
                                               TEXT(client_file, key_prefix),
                                               TEXT(client_file, distribution),
                                               TEXT(client_file, value_size),
+                                              TEXT(client_file, values),
+                                              SWITCH(client_file, preload),
                                               TEXT(client_file, ttl),
                                               TEXT(client_file, ttl_form),
                                               TEXT(client_file, expire_if),
@@ -235,6 +244,7 @@ static const cyaml_schema_value_t LIMIT_ENTRY = ENTRY(limit_file, LIMIT);
 static const cyaml_schema_field_t EXPECT[] = {
     TEXT(expect_file, sample_every), SWITCH(expect_file, check_each_step),
     LIST(expect_file, figures, LIMIT_ENTRY), LIST(expect_file, marks, TEXT_ENTRY),
+    TEXT(expect_file, longest_step),
     ORACLES(ORACLE_FIELD) CYAML_FIELD_END};
 
 static const cyaml_schema_field_t TRADEOFF[] = {

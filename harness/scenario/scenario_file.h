@@ -37,7 +37,7 @@ struct disk_file {
     struct distribution_file *read_latency, *write_latency, *sync_latency, *slow_every,
         *slow_lasting, *rot_every;
     char *capacity, *sector, *read_error, *write_error, *sync_error, *after_sync_error, *unsynced,
-        *bit_rot, *lost_write, *misdirected_write, *refusal;
+        *bit_rot, *lost_write, *misdirected_write, *refusal, *bandwidth;
     bool *reports_free_space;
     uint32_t *slow_factor;
 };
@@ -47,6 +47,10 @@ struct clock_file {
     int32_t *drift_per_million;
 };
 
+struct work_cost_file {
+    char *entry, *kibibyte;
+};
+
 struct node_settings_file {
     char *nodes, *datacentre, *rack, *host;
     uint32_t *weight, *old_version;
@@ -54,6 +58,7 @@ struct node_settings_file {
     struct clock_file *clock;
     struct disk_file *disk;
     struct distribution_file *step_cost;
+    struct work_cost_file *work_cost;
 };
 
 struct cluster_file {
@@ -74,6 +79,8 @@ struct cluster_file {
     char *restart_after_halt;
     struct clock_file *clock;
     struct distribution_file *step_cost;
+    struct work_cost_file *work_cost;
+    bool *flow_control;
 };
 
 struct datacentre_link_file {
@@ -117,9 +124,9 @@ struct request_file {
 
 struct client_file {
     char *name, *nodes, *node, *rate, *start, *stop, *timeout, *key_prefix, *distribution,
-        *value_size, *context, *gaps, *ttl, *ttl_form, *expire_if, *datacentre;
+        *value_size, *context, *gaps, *ttl, *ttl_form, *expire_if, *datacentre, *values;
     uint32_t *count, *keys, *retries, *in_flight;
-    bool *failover, *half_close;
+    bool *failover, *half_close, *preload;
     struct distribution_file *think_time, *read_after;
     struct mix_file *mix;
     struct request_file *request;
@@ -167,7 +174,7 @@ struct oracle_texts {
 
 struct expect_file {
     struct oracle_texts oracles;
-    char *sample_every;
+    char *sample_every, *longest_step;
     bool *check_each_step;
     struct limit_file *figures;
     uint32_t figures_count;

@@ -59,6 +59,7 @@ void loader_disk(struct loader *loader, const char *key, const struct disk_file 
     loader_distribution(loader, INSIDE("write_latency"), file->write_latency, &to->write_latency);
     loader_distribution(loader, INSIDE("sync_latency"), file->sync_latency, &to->sync_latency);
     loader_size(loader, INSIDE("capacity"), file->capacity, &to->capacity);
+    loader_size(loader, INSIDE("bandwidth"), file->bandwidth, &to->bandwidth);
     loader_size(loader, INSIDE("sector"), file->sector, &sector);
     if (sector < 64 || sector > 65536)
         loader_refuse(loader, INSIDE("sector"), "is not from 64 to 64KiB");

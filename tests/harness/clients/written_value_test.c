@@ -23,10 +23,11 @@ static void a_value_names_its_write(void **state) {
     }
 }
 
-static void check_every_change(size_t size) {
+static void check_every_change(size_t size, bool is_random) {
     struct buffer value = {0};
     uint32_t id;
-    written_value_encode(77, 5, size, &value);
+    (is_random ? written_value_encode_random : written_value_encode)(77, 5, size, &value);
+    assert_true(written_value_decode(buffer_bytes(&value), 5, &id));
     for (size_t i = 0; i < value.size; i++) {
         for (uint32_t bit = 0; bit < 8; bit++) {
             value.data[i] ^= (uint8_t)(1u << bit);
@@ -40,8 +41,9 @@ static void check_every_change(size_t size) {
 
 static void a_value_that_was_changed_or_cut_is_nobodys(void **state) {
     (void)state;
-    check_every_change(30); /* the filler is shorter than the alphabet that it repeats */
-    check_every_change(120);
+    check_every_change(30, false); /* the filler is shorter than the alphabet that it repeats */
+    check_every_change(120, false);
+    check_every_change(45, true);
 }
 
 static void percentiles_are_right_to_a_fiftieth(void **state) {

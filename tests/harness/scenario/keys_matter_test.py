@@ -50,6 +50,11 @@ CHANGES = """
     node_settings: [{nodes: n1, weight: 3}], store: {sync: always}, limits: {requests: 1}, clock: {offset: 1s},
     step_cost: {low: 1ms}}]
 - [cluster, cluster, {clients: [{mix: {scan: 1, set: 1}}]}, {scan: cluster}]
+- [cluster, cluster, {cluster: {step_cost: {low: 1ms}}}, {work_cost: {entry: 9us}, flow_control: true}]
+- [node_settings.entry, cluster.node_settings.0, {cluster: {node_settings: [{nodes: n1}]}}, {work_cost: {entry: 9us}}]
+- [work_cost, cluster.work_cost, {}, {entry: 9us, kibibyte: 9us}]
+- [disk, disk, {}, {bandwidth: 100KiB}]
+- [clients.entry, clients.0, {clients: [{}]}, {values: random, preload: true}]
 - [cluster, cluster, {}, {client_idle_timeout: 1ms}]
 - [cluster, cluster, {cluster: {read_repair: false}}, {ask_all: true}]
 - [cluster, cluster, {measured: &measured {clients: {low: 1ms}, step_cost: {low: 9us},

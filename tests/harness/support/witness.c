@@ -105,6 +105,7 @@ static void on_event(void *context, struct instant instant, uint32_t host,
     seen->boot = event->kind == EVENT_START ? event->boot : seen->boot;
     seen->stops += event->kind == EVENT_STOP;
     seen->reloads += event->kind == EVENT_RELOAD;
+    seen->short_of_memory += event->memory_is_short;
     if (event->kind == EVENT_LINK_ACCEPTED)
         remember_peer(witness, host, event->link, event->remote);
     uint32_t peer = peer_of(witness, host, event->link);

@@ -1,0 +1,51 @@
+/* A node's step takes the time of the work in it, and the oracle `step_time` bounds that.
+ *
+ * The work is what passes the node's door, and what its store has counted. So no module above the
+ * store can do much without being seen, and none reports on itself. */
+#include "harness/run/run_internal.h"
+
+#include "sim/world_load.h"
+
+static uint64_t bytes_at_door(const struct event *event, const struct effects *effects) {
+    uint64_t bytes = event->bytes.size + event->disk.bytes.size;
+    for (size_t i = 0; i < effects->count; i++)
+        bytes += effects->items[i].kind == EFFECT_NOTE ? 0 : effects->items[i].bytes.size;
+    return bytes;
+}
+
+static void judge(struct run *run, uint32_t host, struct work_done work, struct duration time) {
+    uint64_t *longest = &run->history->figures[FIGURE_STEP_MICROSECONDS_MAX];
+    uint64_t bound = run->scenario->expect.longest_step.nanoseconds;
+    if (time.nanoseconds / 1000 > *longest)
+        *longest = time.nanoseconds / 1000;
+    if (bound != 0 && time.nanoseconds > bound)
+        history_fail(
+            run->history, VIOLATION(ORACLE_STEP_TIME, world_now(run->world), .node = named(host)),
+            "a step of %s works for %.3f ms, on %llu entries and %llu bytes, and none may "
+            "take more than %.3f ms",
+            run->scenario->cluster.nodes[host].name, (double)time.nanoseconds / 1e6,
+            (unsigned long long)work.entries, (unsigned long long)work.bytes, (double)bound / 1e6);
+}
+
+void run_charge_step(struct run *run, uint32_t host, const struct event *event,
+                     const struct effects *effects) {
+    const struct work_cost *cost = &run->scenario->cluster.nodes[host].work_cost;
+    struct node_host *node_host = &run->nodes[host];
+    if (work_is_free(cost))
+        return;
+    struct store_figures stored;
+    store_figures(node_store(node_host->node), &stored);
+    struct work_done before = event->kind == EVENT_START ? (struct work_done){0} : node_host->work;
+    node_host->work = (struct work_done){stored.entries_touched, stored.worked_bytes};
+    if (instant_before(world_now(run->world), run->scenario->world.unlimited_until))
+        return;
+    struct work_done work = {.entries = stored.entries_touched - before.entries,
+                             .bytes = stored.worked_bytes - before.bytes +
+                                      bytes_at_door(event, effects)};
+    struct duration time = {work.entries * cost->entry.nanoseconds +
+                            work.bytes * cost->kibibyte.nanoseconds / 1024};
+    world_spend(run->world, host, time);
+    /* Nobody waits for a node that recovers. */
+    if (node_phase(node_host->node) == NODE_SERVING)
+        judge(run, host, work, time);
+}

@@ -1,0 +1,83 @@
+#include "sim/client_line.h"
+
+#include "sim/connection.h"
+
+bool client_line_is_for(const struct delivery *delivery) {
+    return (delivery->kind == EVENT_LINK_BYTES || delivery->kind == EVENT_LINK_CLOSED) &&
+           delivery->end->side == 1 && delivery->end->connection->role == LINK_CLIENT;
+}
+
+void client_line_add(struct client_line *line, const struct delivery *delivery) {
+    delivery_queue_push(&line->waiting, delivery);
+}
+
+void client_line_notice(struct client_line *line, struct instant monotonic) {
+    for (uint32_t i = line->waiting.count; i > 0; i--) {
+        struct delivery *delivery = delivery_queue_at(&line->waiting, i - 1);
+        if (delivery->lined_up.nanoseconds != 0)
+            return;
+        delivery->lined_up = monotonic;
+    }
+}
+
+/* A link that has died is closed with its bytes unread, and those are dropped. */
+static uint64_t wanted_of(const struct delivery *delivery, const struct program *program,
+                          const void *instance) {
+    const struct link_end *end = delivery->end;
+    bool is_gone = end->connection->generation != delivery->generation || !end->known;
+    return is_gone || delivery->kind == EVENT_LINK_CLOSED
+               ? UINT64_MAX
+               : program->wants_bytes(instance, end->link);
+}
+
+static void take_out(struct delivery_queue *queue, uint32_t index) {
+    for (; index > 0; index--)
+        *delivery_queue_at(queue, index) = *delivery_queue_at(queue, index - 1);
+    (void)delivery_queue_pop(queue);
+}
+
+static bool take_wanted(struct delivery_queue *waiting, const struct program *program,
+                        const void *instance, struct delivery *next) {
+    for (uint32_t i = 0; i < waiting->count; i++) {
+        struct delivery *delivery = delivery_queue_at(waiting, i);
+        uint64_t wanted = wanted_of(delivery, program, instance);
+        if (wanted == 0)
+            continue;
+        *next = *delivery;
+        if (wanted >= delivery->size) {
+            take_out(waiting, i);
+            return true;
+        }
+        next->size = (uint32_t)wanted;
+        chunk_acquire(delivery->chunk);
+        delivery->offset += next->size;
+        delivery->size -= next->size;
+        return true;
+    }
+    return false;
+}
+
+bool client_line_next(struct client_line *line, struct delivery_queue *inbox,
+                      const struct program *program, const void *instance, struct instant now,
+                      struct delivery *next) {
+    if (line->others_left == 0) {
+        if (line->turn_ends.nanoseconds == 0)
+            line->turn_ends = instant_after(now, CLIENT_LINE_TURN);
+        bool is_their_turn = inbox->count == 0 || instant_before(now, line->turn_ends);
+        if (is_their_turn && take_wanted(&line->waiting, program, instance, next))
+            return true;
+        line->turn_ends = (struct instant){0};
+        line->others_left = inbox->count;
+    }
+    if (line->others_left == 0)
+        return false;
+    line->others_left--;
+    *next = delivery_queue_pop(inbox);
+    return true;
+}
+
+void client_line_clear(struct client_line *line, struct chunk_pool *chunks) {
+    delivery_queue_clear(&line->waiting, chunks);
+    line->others_left = 0;
+    line->turn_ends = (struct instant){0};
+}
