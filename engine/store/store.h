@@ -186,6 +186,27 @@ struct instant store_deadline(const struct store *store);
  * to do. */
 struct instant store_work_deadline(const struct store *store);
 
+/* --- for an owner that schedules flush and compaction among work of its own
+ *
+ *     store_leave_jobs_to_owner(store);
+ *     if (instant_reached(now, store_job_due(store, job)))
+ *         store_job_run(store, job, slice_for(store_job_backlog(store, job)), now, effects);
+ *     store_pump(store, now, effects);
+ */
+enum store_job { STORE_JOB_FLUSH, STORE_JOB_COMPACTION };
+enum { STORE_BACKLOG_FULL = 1000 };
+/* From now on store_pump() begins and ends these jobs but runs none of their slices, and
+ * store_deadline() leaves the slices out. store_close() takes them back. */
+void store_leave_jobs_to_owner(struct store *store);
+/* When a slice would make progress. INSTANT_NEVER while the job is idle or waits for the disk. */
+struct instant store_job_due(const struct store *store, enum store_job job);
+/* Runs a slice that writes about `bytes` at most, if one is due; compaction reads as much again.
+ * Returns the bytes worked off. store_pump() follows in the same step. */
+uint64_t store_job_run(struct store *store, enum store_job job, uint64_t bytes, struct instant now,
+                       struct effects *effects);
+/* From 0, the job keeps up, to STORE_BACKLOG_FULL, where writers begin to wait for it. */
+uint32_t store_job_backlog(const struct store *store, enum store_job job);
+
 /* Applies the batch to the memtable and the log buffer. STORE_BUSY while too many frozen memtables
  * wait for their flush or the log is being made anew: nothing was done, ask again after the next
  * disk event. STORE_FULL while the disk has no space: nothing was done either. */

@@ -196,13 +196,12 @@ static void take_entry(struct store *store, uint64_t *bytes) {
 }
 
 /* Returns how many bytes were worked off. */
-static uint64_t merge_slice(struct store *store) {
+static uint64_t merge_slice(struct store *store, uint64_t slice) {
     struct compaction *compaction = &store->work->compaction;
     uint64_t bytes = 0;
+    table_output_set_write_bytes(&compaction->output, slice);
     /* Reading and writing both count, an entry at the least as one byte. */
-    uint64_t slice = 2 * pacing_slice_bytes(store);
-    table_output_set_write_bytes(&compaction->output, slice / 2);
-    while (bytes < slice) {
+    while (bytes < 2 * slice) {
         if (compaction->step == MERGE_NEEDS_BLOCK) {
             if (!feed(compaction, &bytes))
                 return bytes;
@@ -349,8 +348,7 @@ static void begin_install(struct store *store, struct effects *effects) {
     compaction->phase = COMPACTION_INSTALLING;
 }
 
-/* True when the next slice need not wait for a file operation. */
-static bool slice_is_left(const struct compaction *compaction) {
+bool compaction_slice_is_left(const struct compaction *compaction) {
     if (compaction->phase != COMPACTION_MERGING || compaction->moves || compaction->output.done ||
         table_output_waits(&compaction->output))
         return false;
@@ -369,7 +367,8 @@ struct instant compaction_deadline(const struct store *store) {
     return held ? store->work->merge_due : INSTANT_NEVER;
 }
 
-bool compaction_pump(struct store *store, struct instant now, struct effects *effects) {
+bool compaction_pump(struct store *store, uint64_t slice, struct instant now,
+                     struct effects *effects) {
     struct compaction *compaction = &store->work->compaction;
     if (compaction->phase == COMPACTION_IDLE && !begin(store, effects))
         return false;
@@ -382,10 +381,11 @@ bool compaction_pump(struct store *store, struct instant now, struct effects *ef
                      effects);
         compaction->phase = COMPACTION_ABANDONING;
     }
-    if (compaction->phase == COMPACTION_MERGING && !compaction->moves && !compaction->output.done) {
+    if (compaction->phase == COMPACTION_MERGING && !compaction->moves && !compaction->output.done &&
+        slice > 0) {
         if (!pacing_may_merge(store, now))
             return false;
-        pacing_note_merged(store, merge_slice(store), now);
+        pacing_note_merged(store, merge_slice(store, slice), now);
         const struct table_file *damaged = failed_input(store, effects);
         if (damaged != NULL)
             abandon(compaction, damaged, effects);
@@ -405,7 +405,7 @@ bool compaction_pump(struct store *store, struct instant now, struct effects *ef
         drop_outputs(store);
         return true;
     }
-    return slice_is_left(compaction);
+    return slice > 0 && compaction_slice_is_left(compaction);
 }
 
 void compaction_deinit(struct store *store) {

@@ -49,8 +49,12 @@ struct compaction {
     struct wall_time expiry_due; /* until then */
 };
 
-/* Does a slice. True when work is left that waits for no I/O. */
-bool compaction_pump(struct store *store, struct instant now, struct effects *effects);
+/* Does a slice that reads and writes so many bytes each; with 0, only what comes before and after
+ * the slices. True when another such call would make progress without I/O. */
+bool compaction_pump(struct store *store, uint64_t slice, struct instant now,
+                     struct effects *effects);
+/* True when the next slice need not wait for a file operation. */
+bool compaction_slice_is_left(const struct compaction *compaction);
 /* When a merge that is held back may go on; INSTANT_NEVER when none is. */
 struct instant compaction_deadline(const struct store *store);
 /* Something has changed that may make a compaction due. */

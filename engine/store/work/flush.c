@@ -61,11 +61,10 @@ static void begin(struct store *store) {
     flush->phase = FLUSH_BUILDING;
 }
 
-static void build_slice(struct store *store, struct effects *effects) {
+static void build_slice(struct store *store, uint64_t slice, struct effects *effects) {
     struct flush *flush = &store->work->flush;
     struct merge *merge = &flush->merge;
     size_t bytes = 0;
-    uint64_t slice = pacing_slice_bytes(store);
     table_output_set_write_bytes(&flush->output, slice);
     while (flush->step == MERGE_ENTRY && bytes < slice && table_output_has_room(&flush->output)) {
         if (!merge->removed || !flush->hides_nothing)
@@ -128,16 +127,20 @@ static void begin_install(struct store *store, struct effects *effects) {
     store->work->flush.phase = FLUSH_INSTALLING;
 }
 
-bool flush_pump(struct store *store, struct effects *effects) {
+bool flush_slice_is_left(const struct flush *flush) {
+    return flush->phase == FLUSH_BUILDING && !flush->output.done &&
+           !table_output_waits(&flush->output);
+}
+
+bool flush_pump(struct store *store, uint64_t slice, struct effects *effects) {
     struct flush *flush = &store->work->flush;
     if (flush->phase == FLUSH_IDLE && may_begin(store))
         begin(store);
     if (flush->phase != FLUSH_BUILDING)
         return false;
-    if (!flush->output.done)
-        build_slice(store, effects);
+    if (!flush->output.done && slice > 0)
+        build_slice(store, slice, effects);
     if (flush->output.done)
         begin_install(store, effects);
-    return flush->phase == FLUSH_BUILDING && !flush->output.done &&
-           !table_output_waits(&flush->output);
+    return slice > 0 && flush_slice_is_left(flush);
 }

@@ -23,8 +23,11 @@ struct flush {
     struct table_output output;
 };
 
-/* Does a slice. True when work is left that waits for no I/O. */
-bool flush_pump(struct store *store, struct effects *effects);
+/* Does a slice of so many bytes; with 0, only what comes before and after the slices. True when
+ * another such call would make progress without I/O. */
+bool flush_pump(struct store *store, uint64_t slice, struct effects *effects);
+/* True when the next slice need not wait for a file operation. */
+bool flush_slice_is_left(const struct flush *flush);
 void flush_deinit(struct flush *flush);
 
 #endif

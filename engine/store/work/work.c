@@ -20,13 +20,18 @@ void work_destroy(struct store *store) {
     memory_release(store->work);
 }
 
+bool work_is_left_to_owner(const struct store *store) {
+    return store->work->is_left_to_owner && store->live->closing == CLOSE_NOT_ASKED;
+}
+
 bool work_pump(struct store *store, struct instant now, struct effects *effects) {
     pacing_note_time(store, now);
     reclaim_pump(store);
-    bool works = !pacing_pauses(store);
-    bool flush_left = works && flush_pump(store, effects);
-    bool compaction_left =
-        works && store->live->closing == CLOSE_NOT_ASKED && compaction_pump(store, now, effects);
+    uint64_t slice = work_is_left_to_owner(store) ? 0 : pacing_slice_bytes(store);
+    bool works = slice == 0 || !pacing_pauses(store);
+    bool flush_left = works && flush_pump(store, slice, effects);
+    bool compaction_left = works && store->live->closing == CLOSE_NOT_ASKED &&
+                           compaction_pump(store, slice, now, effects);
     bool memory_left = !memtable_queue_release_some(&store->memtables->unheld);
     memory_left |= !live_destroy_dead_tables(store, DEAD_TABLES_PER_STEP);
     checkpoint_pump(store, effects);
@@ -34,6 +39,8 @@ bool work_pump(struct store *store, struct instant now, struct effects *effects)
 }
 
 struct instant work_deadline(const struct store *store) {
+    if (work_is_left_to_owner(store))
+        return pacing_rest_due(store);
     if (pacing_pauses(store))
         return store->work->turn_ends;
     return instant_earlier(pacing_rest_due(store), compaction_deadline(store));

@@ -30,12 +30,15 @@ struct work {
     struct instant gives_way_until;
     struct instant turn_ends; /* while it gives way, a turn has room for one slice */
     uint64_t turn_bytes;
+    bool is_left_to_owner; /* store_leave_jobs_to_owner() */
 };
 
 struct work *work_create(void);
 void work_destroy(struct store *store);
 /* True when work is left that waits for no I/O. */
 bool work_pump(struct store *store, struct instant now, struct effects *effects);
+/* True while the slices of flush and compaction come from store_job_run(). */
+bool work_is_left_to_owner(const struct store *store);
 /* When the next slice is due although no event will bring a step, but for entries that are to
  * expire; INSTANT_NEVER when none is. */
 struct instant work_deadline(const struct store *store);
