@@ -267,21 +267,43 @@ static struct instant client_deadline(const void *instance) {
     return ((const struct client *)instance)->due;
 }
 
+static uint32_t host_of(const struct client_setup *setup) {
+    return setup->history->scenario->cluster.node_count + setup->client;
+}
+
+static struct instant own_now(const struct client *client) {
+    return instant_after(client->zero, (struct duration){client_now(client).nanoseconds});
+}
+
+static void schedule_again(struct client *client) {
+    struct instant now = own_now(client), start = instant_after(client->zero, client->group->start);
+    wait_for_next(client, instant_before(now, start) ? start : now);
+    world_ask_deadline(client->setup->world, host_of(client->setup));
+}
+
+void client_wake(struct client_setup *setup) {
+    struct client *client = world_program(setup->world, host_of(setup));
+    if (client->phase == CLIENT_IDLE && client->due.nanoseconds == INSTANT_NEVER.nanoseconds)
+        schedule_again(client);
+}
+
 void client_hear_mark(struct client_setup *setup, uint32_t mark, uint32_t node) {
-    struct instant now = world_now(setup->world);
     bool any = false;
     for (uint32_t i = 0; i < setup->wait_count; i++)
-        any |= mark_wait_hear(&setup->waits[i], mark, node, now.nanoseconds);
-    if (!any)
+        any |= mark_wait_hear(&setup->waits[i], mark, node, world_now(setup->world).nanoseconds);
+    if (any)
+        client_wake(setup);
+}
+
+void client_hear_change(struct client_setup *setup) {
+    struct client *client = world_program(setup->world, host_of(setup));
+    struct duration soon = setup->group->after_changes;
+    if (soon.nanoseconds == 0 || !client_draws(client))
         return;
-    uint32_t host = setup->history->scenario->cluster.node_count + setup->client;
-    struct client *client = world_program(setup->world, host);
-    if (client->phase != CLIENT_IDLE || client->due.nanoseconds != INSTANT_NEVER.nanoseconds)
-        return;
-    now = instant_after(client->zero, (struct duration){now.nanoseconds});
-    struct instant start = instant_after(client->zero, client->group->start);
-    wait_for_next(client, instant_before(now, start) ? start : now);
-    world_ask_deadline(setup->world, host);
+    client->changed_at = client_now(client).nanoseconds;
+    if (client->phase == CLIENT_IDLE && !client->reads_after &&
+        instant_before(instant_after(own_now(client), soon), client->due))
+        schedule_again(client);
 }
 
 struct program client_program(struct client_setup *setup) {

@@ -14,6 +14,7 @@
 #ifndef DUNLIN_HARNESS_SIMULATED_CLIENT_H
 #define DUNLIN_HARNESS_SIMULATED_CLIENT_H
 
+#include "engine/base/list.h"
 #include "harness/judge/history.h"
 #include "harness/scenario/mark_wait.h"
 #include "sim/world.h"
@@ -29,6 +30,13 @@ struct written_operations {
     uint64_t anchors[WRITTEN_ANCHORS_MAX];
 };
 
+/* Operations that the auditors take one after the other, as far as `limit`. Their keys are
+ * numbered as in the history. The world is interrupted when the last one has ended. */
+struct audit_queue {
+    LIST_OF(struct scenario_operation) operations;
+    uint32_t taken, limit, under_way;
+};
+
 struct client_setup {
     struct history *history;
     struct world *world;
@@ -41,6 +49,8 @@ struct client_setup {
     struct client_setup *first_connection;
     uint64_t scheduled; /* virtual time from which the next gap of a rate counts */
     uint32_t sequence;  /* of sequential keys */
+    struct client_setup *first_of_group; /* its `sequence` counts the fresh keys that are used */
+    struct audit_queue *audit;           /* null: it is no auditor */
     struct written_operations *log;     /* null: nobody wants to know */
     struct prng *prng;                  /* what the client draws from, once it is there */
     bool is_idle;                       /* told to whoever waits for the last operation to end */
@@ -52,5 +62,9 @@ struct client_setup {
 struct program client_program(struct client_setup *setup);
 /* Lets the operations begin that have waited for this hit. */
 void client_hear_mark(struct client_setup *setup, uint32_t mark, uint32_t node);
+/* A client that waits for nothing else looks for its next operation. */
+void client_wake(struct client_setup *setup);
+/* A fault has begun or ended, or a map has changed: see `after_changes`. */
+void client_hear_change(struct client_setup *setup);
 
 #endif

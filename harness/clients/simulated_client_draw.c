@@ -14,7 +14,8 @@ static const struct scenario_operation *next_operation(struct client *client) {
 }
 
 static void take_operation(struct client *client) {
-    const struct scenario_operation *next = next_operation(client);
+    const struct scenario_operation *next =
+        client->is_auditing ? &client->audited : next_operation(client);
     const struct client_setup *setup = client->setup;
     client->operation++;
     client->written = next;
@@ -44,6 +45,22 @@ static struct instant due_as_written(struct client *client, struct instant now) 
     }
     struct instant due = instant_after(client->zero, at);
     return instant_before(due, now) ? now : due;
+}
+
+/* The operation is taken at once, so that no other auditor waits for the same one. */
+static struct instant due_in_audit(struct client *client, struct instant now) {
+    struct audit_queue *queue = client->setup->audit;
+    bool has_ended_one = client->is_auditing;
+    queue->under_way -= has_ended_one;
+    client->is_auditing = queue->taken < queue->limit;
+    if (client->is_auditing) {
+        client->audited = queue->operations.items[queue->taken++];
+        queue->under_way++;
+        return now;
+    }
+    if (has_ended_one && queue->under_way == 0)
+        world_interrupt(client->setup->world);
+    return INSTANT_NEVER;
 }
 
 /* --- operations that are drawn ---------------------------------------------------------------- */
@@ -79,6 +96,19 @@ static uint64_t next_to_preload(const struct client *client) {
     return client->setup->client % count + (uint64_t)client->setup->sequence * count;
 }
 
+/* Most operations that can create a key take the next unused one. The others go back to a used
+ * one, the newest most often. */
+static uint32_t draw_fresh(struct client *client) {
+    enum { ONE_OLD_IN = 4 };
+    uint32_t *used = &client->setup->first_of_group->sequence;
+    bool creates =
+        action_is(client->action, ACTION_VALUE | ACTION_ADDS) && client->action != ACTION_SETXX;
+    if (*used == 0 ||
+        (creates && *used < client->group->keys && prng_below(&client->prng, ONE_OLD_IN) != 0))
+        return (*used)++;
+    return *used - 1 - draw_zipf(&client->prng, *used);
+}
+
 static uint32_t draw_key(struct client *client) {
     const struct client_group *group = client->group;
     uint32_t first = client->history->group_key_first[client->setup->group_index];
@@ -94,6 +124,8 @@ static uint32_t draw_key(struct client *client) {
         return first + draw_zipf(&client->prng, group->keys);
     case KEYS_SEQUENTIAL:
         return first + client->setup->first_connection->sequence++ % group->keys;
+    case KEYS_FRESH:
+        return first + draw_fresh(client);
     }
     CHECK_UNREACHABLE("keys have a known distribution");
 }
@@ -124,8 +156,13 @@ static bool choose_near_node(struct client *client, bool any) {
     return count > 0;
 }
 
+bool client_draws(const struct client *client) {
+    return !client->group->audits && (client->history->scenario->operation_count == 0 ||
+                                      client->group->distribution == KEYS_FRESH);
+}
+
 void client_draw_operation(struct client *client) {
-    if (client->history->scenario->operation_count > 0) {
+    if (!client_draws(client)) {
         take_operation(client);
         return;
     }
@@ -159,15 +196,29 @@ static struct instant later_by(struct instant now, const struct distribution *di
     return instant_after(now, (struct duration){drawn > 0 ? drawn : 1});
 }
 
+/* Pauses grow with the time since the last change, so each time scale after it gets about as many
+ * operations, and a long rest costs few. */
+static struct instant due_after_change(struct client *client, struct instant now) {
+    enum { GROWTH = 4 };
+    uint64_t since = client_now(client).nanoseconds - client->changed_at;
+    uint64_t most = client->group->after_changes.nanoseconds + GROWTH * since;
+    return instant_after(now, (struct duration){1 + prng_below_u64(&client->prng, most)});
+}
+
 struct instant client_draw_due(struct client *client, struct instant now) {
     const struct client_group *group = client->group;
     if (client->reads_after)
         return later_by(now, &group->read_after, &client->prng);
-    if (client->history->scenario->operation_count > 0)
+    if (group->audits)
+        return due_in_audit(client, now);
+    if (!client_draws(client))
         return due_as_written(client, now);
     if (group->preloads && next_to_preload(client) >= group->keys)
         return INSTANT_NEVER;
-    return later_by(now, &group->think_time, &client->prng);
+    struct instant due = later_by(now, &group->think_time, &client->prng);
+    return group->after_changes.nanoseconds == 0
+               ? due
+               : instant_earlier(due, due_after_change(client, now));
 }
 
 void client_change_node(struct client *client) {

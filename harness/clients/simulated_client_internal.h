@@ -68,6 +68,9 @@ struct client {
     uint32_t second_write; /* of a batch; 0: there is none */
     uint32_t replies_due;  /* of a transaction, only the last one counts */
     const struct scenario_operation *written; /* null: this operation was drawn */
+    struct scenario_operation audited;        /* taken from the audit's queue, if `is_auditing` */
+    bool is_auditing;
+    uint64_t changed_at;                      /* see client_hear_change() */
     char answer[24];                          /* the last one, as expected_reply.h sums it up */
     struct shown shown;                       /* by the last read */
     struct id_set seen;
@@ -80,6 +83,8 @@ struct client {
 
 /* --- simulated_client_draw.c ------------------------------------------------------------------ */
 
+/* False when its operations are written out, or come from an audit. */
+bool client_draws(const struct client *client);
 void client_draw_operation(struct client *client);
 /* When the next operation begins, seen from `now`, unless a rate says that. */
 struct instant client_draw_due(struct client *client, struct instant now);

@@ -62,8 +62,7 @@ static uint64_t take_or_skip(struct client *client, uint64_t now) {
 
 static uint64_t next_begin(struct client *client, struct instant now) {
     const struct client_group *group = client->group;
-    if (!client->reads_after && group->rate_millis != 0 &&
-        client->history->scenario->operation_count == 0)
+    if (!client->reads_after && group->rate_millis != 0 && client_draws(client))
         return group->in_flight != 0 ? take_from_queue(client, virtual_time(client, now))
                                      : take_or_skip(client, virtual_time(client, now));
     client->request.due = virtual_time(client, client_draw_due(client, now));

@@ -31,7 +31,8 @@ enum fault_key {
     KEY_FILES = 1 << 15,
     KEY_BITS = 1 << 16,
     KEY_CLUSTER = 1 << 17,
-    IS_DRAWN = 1 << 18, /* no key: `kind: random` may draw this one */
+    KEY_OPERATION = 1 << 18,
+    IS_DRAWN = 1 << 19, /* no key: `kind: random` may draw this one */
 };
 
 /* X(enumerator, name, keys it needs, keys it may have, the actions that it becomes)
@@ -86,6 +87,8 @@ enum fault_key {
     X(RAISE_VERSION, raise_version, 0, 0, PLAN(raise_version))                                     \
     X(RELINK, relink, KEY_NODES, 0, DO(RELINK, RELINK))                                            \
     X(SHORT_MEMORY, short_memory, KEY_NODES, KEY_FOR, DO(SHORT_MEMORY, MEMORY_BACK))               \
+    X(AUDIT, audit, 0, KEY_OPERATION, PLAN(audit))                                                 \
+    X(TOLERABLE_LOSS, tolerable_loss, 0, KEY_FOR, PLAN(tolerable_loss))                            \
     X(RANDOM, random, KEY_FOR | KEY_RANDOM, KEY_DISK | KEY_FILES | KEY_BITS, DRAWS)
 
 enum fault_kind {
@@ -111,6 +114,7 @@ enum action_trait {
     X(SWAP, swap_disks, 0, "swaps the disks of {from}")                                            \
     X(RESTORE, injector_restore, 0, "puts the last checkpoint into {from}")                        \
     X(RAISE_VERSION, injector_raise_version, AT_ONCE, "asks to raise the cluster's version")       \
+    X(AUDIT, NULL, AT_ONCE, "begins an audit of every key") /* run_audit.c */                      \
     X(KEYSPACES, change_keyspaces, AT_ONCE, "asks for other promises of keyspaces")
 
 /* The same for what is done to each node of `from`, by itself. */

@@ -175,7 +175,7 @@ static bool is_planned_change(const struct action *action) {
     enum fault_kind kind = action->settings->kind;
     return kind == FAULT_JOIN || kind == FAULT_LEAVE || kind == FAULT_REWEIGH ||
            kind == FAULT_KEYSPACES || kind == FAULT_CHECKPOINT || kind == FAULT_BACKUP ||
-           kind == FAULT_CHANGE_SECRET || kind == FAULT_RAISE_VERSION;
+           kind == FAULT_CHANGE_SECRET || kind == FAULT_RAISE_VERSION || action->kind == ACT_AUDIT;
 }
 
 void injector_perform(struct injector *injector, const struct action *action) {

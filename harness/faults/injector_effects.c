@@ -57,7 +57,8 @@ static const char *why_not_to_node(const struct injector *injector, enum action_
 
 static const char *why_not(const struct injector *injector, const struct action *action) {
     const char *why = "it names no node";
-    if (action->kind == ACT_KEYSPACES || action->kind == ACT_RAISE_VERSION)
+    if (action->kind == ACT_KEYSPACES || action->kind == ACT_RAISE_VERSION ||
+        action->kind == ACT_AUDIT)
         return NULL;
     if (action->kind == ACT_HEAL)
         return injector->blocks.count > 0 ? NULL : "nothing was blocked";

@@ -163,8 +163,9 @@ static void plan_outage(struct planner *planner, const struct fault_instance *in
                    ACT_START);
         return;
     }
-    for (uint32_t i = 0; i < scenario_client_count(scenario); i++)
-        host_set_add(&outside, scenario->cluster.node_count + i);
+    struct host_set clients = planner_hosts(planner, "clients");
+    for (uint32_t i = 0; i < HOST_SET_WORDS; i++)
+        outside.words[i] |= clients.words[i];
     planner_block(planner, instance, instance->at, &inside, &outside, false);
     unblock_at_end(planner, instance);
 }
@@ -229,6 +230,10 @@ static void plan_keyspaces(struct planner *planner, const struct fault_instance 
 
 static void plan_raise_version(struct planner *planner, const struct fault_instance *instance) {
     planner_add(planner, instance, instance->at, ACT_RAISE_VERSION);
+}
+
+static void plan_audit(struct planner *planner, const struct fault_instance *instance) {
+    planner_add(planner, instance, instance->at, ACT_AUDIT);
 }
 
 static void plan_cut(struct planner *planner, const struct fault_instance *instance) {

@@ -29,6 +29,10 @@ struct fault_instance planner_begin(struct planner *planner, const struct scenar
 void planner_expand(struct planner *planner, const struct fault_instance *instance);
 void planner_expand_random(struct planner *planner, const struct scenario_fault *fault, uint64_t at,
                            uint64_t until);
+/* Becomes a disk_wipe and a crash (schedule_loss.c). */
+void plan_tolerable_loss(struct planner *planner, const struct fault_instance *instance);
+/* The fewest copies that any acknowledgement of this scenario stands for. */
+uint32_t schedule_fewest_copies(const struct scenario *scenario);
 
 /* Moves the actions of faults that wait for a mark to `waiting`. */
 void schedule_set_aside(struct schedule *schedule);

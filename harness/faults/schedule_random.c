@@ -16,8 +16,7 @@ struct draw {
     bool stays[SCENARIO_NODES_MAX], has_left[SCENARIO_NODES_MAX]; /* by what was drawn */
 };
 
-/* The fewest copies that any acknowledgement of this scenario stands for. */
-static uint32_t fewest_copies(const struct scenario *scenario) {
+uint32_t schedule_fewest_copies(const struct scenario *scenario) {
     uint32_t fewest = NODE_REPLICAS_MAX;
     for (uint32_t i = 0; i < scenario->cluster.node.keyspace_count; i++) {
         uint8_t w = scenario->cluster.keyspaces[i].w;
@@ -206,7 +205,7 @@ void planner_expand_random(struct planner *planner, const struct scenario_fault 
         if ((fault->kinds >> i & 1) != 0)
             kinds[kind_count++] = (enum fault_kind)i;
     }
-    draw.victims = fewest_copies(planner->scenario) - 1;
+    draw.victims = schedule_fewest_copies(planner->scenario) - 1;
     for (uint32_t i = 0; i < planner->scenario->cluster.founder_count; i++)
         draw.stays[i] = true;
     at += planner_draw(planner, fault->every);

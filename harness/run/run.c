@@ -23,6 +23,7 @@ static void set_up_client(struct run *run, struct client_setup *setup, uint32_t 
     setup->group_index = group;
     setup->client = client;
     setup->is_idle = true;
+    setup->audit = setup->group->audits ? &run->audit.queue : NULL;
     setup->first_connection = &run->clients[first_connection];
     setup->scheduled = setup->group->start.nanoseconds;
     world_stream(run->world, run->scenario->cluster.node_count + first_connection, "nodes", &prng);
@@ -78,6 +79,7 @@ static void add_clients(struct run *run) {
         for (uint32_t j = 0; j < run->scenario->groups[i].count; j++, client++) {
             uint32_t owner = j % client_group_owners(&run->scenario->groups[i]);
             set_up_client(run, &run->clients[client], i, client, client - j + owner);
+            run->clients[client].first_of_group = &run->clients[client - j];
             struct program program = client_program(&run->clients[client]);
             add_observing_host(run, nodes + client, &program);
         }
@@ -140,6 +142,7 @@ struct run *run_create_with(const struct scenario *scenario, uint64_t seed,
     struct prng prng;
     world_stream(run->world, 0, "faults", &prng);
     schedule_make(&run->schedule, scenario, &prng);
+    world_stream(run->world, 0, "audits", &run->audit.prng);
     run_place_keys(run);
     run->history->owners = run->owners;
     run->injector = injector_create(scenario, run->world, run->history, run->samples);
@@ -175,6 +178,7 @@ void run_destroy(struct run *run) {
     survey_forget(run);
     run_forget_marks(run);
     run_forget_waits(run);
+    run_forget_audit(run);
     run_forget_left_hints(run);
     LIST_DEINIT(&run->agreement.differing);
     free(run->clients);
@@ -184,22 +188,36 @@ void run_destroy(struct run *run) {
 
 /* --- the main loop ---------------------------------------------------------------------------- */
 
+void run_note_change(struct run *run) {
+    for (uint32_t i = 0; i < run->client_count; i++)
+        client_hear_change(&run->clients[i]);
+}
+
+void run_perform(struct run *run, const struct action *action) {
+    if (run->watch != NULL) {
+        struct action performed = injector_without_held(run->injector, action);
+        run->watch(run->watch_context, world_now(run->world), &performed);
+    }
+    run_census_before(run, action);
+    injector_perform(run->injector, action);
+    run_note_fault(run);
+    request_log_note_faults(run->history->requests, run->history->faults_active > 0,
+                            world_now(run->world));
+}
+
 static void perform_due(struct run *run) {
     run_start_newcomers(run);
     uint64_t now = world_now(run->world).nanoseconds;
     while (run->next_action < run->schedule.count &&
            run->schedule.items[run->next_action].at <= now) {
         const struct action *action = &run->schedule.items[run->next_action++];
-        if (run->watch != NULL) {
-            struct action performed = injector_without_held(run->injector, action);
-            run->watch(run->watch_context, world_now(run->world), &performed);
-        }
-        run_census_before(run, action);
-        injector_perform(run->injector, action);
-        run_note_fault(run);
-        request_log_note_faults(run->history->requests, run->history->faults_active > 0,
-                                world_now(run->world));
+        run_perform(run, action);
+        if (action->kind == ACT_AUDIT)
+            run_begin_audit(run, action);
+        else
+            run_note_change(run);
     }
+    run_continue_audit(run);
 }
 
 /* The workload with its faults; false when the run must not go on. */
@@ -213,6 +231,8 @@ static bool run_workload(struct run *run, struct instant until) {
         if (run->next_action < run->schedule.count)
             next =
                 instant_earlier(next, (struct instant){run->schedule.items[run->next_action].at});
+        if (run->audit.held_until != 0)
+            next = instant_earlier(next, (struct instant){run->audit.held_until});
         run_on(run, next);
         perform_due(run);
         injector_watch(run->injector);
@@ -315,8 +335,9 @@ void run_draw_anew(struct run *run, uint64_t seed) {
 
 void run_log_operations(struct run *run, struct written_operations *log) {
     run->log = log;
+    /* A run that is written out keeps its audits, which ask again. */
     for (uint32_t i = 0; i < run->client_count; i++)
-        run->clients[i].log = log;
+        run->clients[i].log = run->clients[i].group->audits ? NULL : log;
 }
 
 const struct schedule *run_schedule(const struct run *run) {

@@ -11,6 +11,7 @@
  *     run_versions.c   nothing new is sent or stored before the cluster's version is raised
  *     run_lost_keys.c  no move passes over a key whose only copy may be lost
  *     run_waits.c      faults and operations that wait for a mark
+ *     run_audit.c      asks for every key through the replicas that know least
  *     run_map.c        who owns which key, and whether the map has come to rest
  *     run_converge.c   after healing: do all owners agree?
  *     run_agreement.c  when they first did
@@ -88,6 +89,14 @@ struct agreement_watch {
     bool is_confirmed;               /* by the inspection at the end */
 };
 
+struct audit {
+    struct audit_queue queue;
+    LIST_OF(struct host_set) held; /* for each operation of the queue: who answers last */
+    struct action hold;            /* that was begun last; its settings are the audit's */
+    uint64_t held_until;           /* 0: nobody is held back */
+    struct prng prng;
+};
+
 struct layout;
 
 struct run {
@@ -106,6 +115,7 @@ struct run {
     struct schedule schedule;
     uint32_t next_action;
     struct census_state census;
+    struct audit audit;
     struct left_hints left_hints;
     struct version_watch versions;
     struct run_marks *marks;
@@ -178,6 +188,15 @@ void run_check_versions(struct run *run, uint32_t host, const struct mark_log *l
 /* When a node has noticed damage; after each of its steps. */
 void run_note_lost_keys(struct run *run, uint32_t host);
 void run_check_lost_keys(struct run *run, uint32_t host);
+/* Does it to the world, and tells all who watch. */
+void run_perform(struct run *run, const struct action *action);
+/* Tells the clients that follow changes of the cluster. */
+void run_note_change(struct run *run);
+/* An audit takes the place of one that is still under way. */
+void run_begin_audit(struct run *run, const struct action *action);
+/* Whenever the workload stands still, and at `held_until`. */
+void run_continue_audit(struct run *run);
+void run_forget_audit(struct run *run);
 void run_begin_waits(struct run *run, struct client_setup *client);
 void run_forget_waits(struct run *run);
 /* Of a hit: starts what has waited for it. The world is interrupted for a fault. */

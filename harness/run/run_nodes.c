@@ -84,6 +84,7 @@ static void note_map(struct run *run, uint32_t host, uint64_t former) {
     struct instant now = world_now(run->world);
     replica_samples_forget(run->samples, host, now);
     run_census_note_map(run, host);
+    run_note_change(run);
     time_move(&run->nodes[host], now);
     const struct cluster_map *map = agreement_map(node_agreement(run->nodes[host].node));
     if (run->roll != NULL)

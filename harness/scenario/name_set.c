@@ -151,7 +151,7 @@ static bool add_third(const struct scenario *scenario, uint64_t third, struct ho
 static bool add_clients(const struct scenario *scenario, struct bytes term, struct host_set *set) {
     uint32_t host = scenario->cluster.node_count;
     bool found = false;
-    for (uint32_t i = 0; i < scenario->group_count; i++) {
+    for (uint32_t i = 0; i < scenario->group_count && !scenario->groups[i].audits; i++) {
         const struct client_group *group = &scenario->groups[i];
         bool whole = bytes_equal(term, bytes_of_text("clients")) ||
                      bytes_equal(term, bytes_of_text(group->name));

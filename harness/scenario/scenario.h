@@ -122,7 +122,7 @@ enum context_policy {
     CONTEXT_LAST,  /* the one of the client's last reply about this key, if any */
     CONTEXT_NONE,  /* the empty context: concurrent with everything */
 };
-enum key_distribution { KEYS_UNIFORM, KEYS_ZIPF, KEYS_SEQUENTIAL };
+enum key_distribution { KEYS_UNIFORM, KEYS_ZIPF, KEYS_SEQUENTIAL, KEYS_FRESH };
 enum node_choice { CHOICE_STICKY, CHOICE_ANY };
 enum gap_choice { GAPS_RANDOM, GAPS_EVEN };
 
@@ -141,6 +141,8 @@ struct client_group {
     uint64_t rate_millis; /* operations per 1,000 seconds of one client; 0: closed loop */
     enum gap_choice gaps; /* between operations at a rate */
     struct distribution think_time;
+    /* What the pause falls to when a fault begins or ends, or a map changes. 0: it stays. */
+    struct duration after_changes;
     /* After each acknowledged write the client reads the key again, so long after the answer. */
     struct distribution read_after;
     bool reads_after;
@@ -159,6 +161,7 @@ struct client_group {
     enum expire_if expire_if;
     enum context_policy context;
     uint8_t r, w, dw, pr, pw; /* 0: as the keyspace has it */
+    bool audits; /* the last group of a scenario with an `audit`; no file lists or names it */
 };
 
 /* How many clients the file names. They come first; their further connections follow in turn. */
@@ -219,6 +222,7 @@ struct scenario_fault {
     struct disk_settings disk;
     bool stops;                /* of settings: gracefully, not `how` */
     uint32_t file_kinds, bits; /* of bit rot: 1 << FILE_LOG ..., and how many flip */
+    enum client_action operation; /* of an audit; ACTION_COUNT: the read that suits each key */
     struct link_settings link;
     struct scenario_cluster *cluster; /* the whole of other settings; owned */
     const char *datacentre;

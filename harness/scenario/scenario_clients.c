@@ -91,6 +91,9 @@ static void load_when(struct loader *loader, const struct client_file *file,
     loader_distribution(loader, "think_time", file->think_time, &group->think_time);
     if (file->rate != NULL && file->think_time != NULL)
         loader_refuse(loader, "think_time", "goes with a closed loop; there is a rate");
+    loader_duration(loader, "after_changes", file->after_changes, &group->after_changes);
+    if (file->rate != NULL && file->after_changes != NULL)
+        loader_refuse(loader, "after_changes", "goes with a closed loop; there is a rate");
     group->gaps =
         (enum gap_choice)loader_choice(loader, "gaps", file->gaps, GAP_WORDS, GAPS_RANDOM);
     if (file->rate == NULL && file->gaps != NULL)
@@ -251,6 +254,40 @@ static void check_nodes(struct loader *loader) {
         if (name_set_has_term(scenario->groups[i].nodes, "rest"))
             loader_refuse(loader, "nodes", "'rest' belongs into the groups of a partition");
     }
+}
+
+/* They get the first group's prefix, so that they bring no keys of their own. */
+void scenario_add_auditors(struct loader *loader) {
+    enum { AUDITORS = 4 };
+    struct scenario *scenario = loader->scenario;
+    struct client_group auditors = {.audits = true};
+    struct client_file file = {.name = "auditor"};
+    uint32_t mix[ACTION_COUNT + 1] = {[ACTION_GET] = 1};
+    bool has_audit = false;
+    for (uint32_t i = 0; i < scenario->fault_count && !loader->failed; i++) {
+        if (scenario->faults[i].kind != FAULT_AUDIT)
+            continue;
+        loader_enter(loader, "faults[%u]", i);
+        mix[scenario->faults[i].operation] = 1;
+        has_audit = true;
+    }
+    if (!has_audit || scenario->group_count == 0 || loader->failed)
+        return;
+    bool is_taken = false;
+    for (uint32_t i = 0; i < scenario->group_count; i++)
+        is_taken |= strcmp(scenario->groups[i].name, file.name) == 0;
+    if (is_taken || scenario->group_count == SCENARIO_GROUPS_MAX ||
+        scenario_client_count(scenario) + AUDITORS > SCENARIO_CLIENTS_MAX) {
+        loader_refuse(loader, "", "an audit adds the group '%s' of %d clients, and %s", file.name,
+                      AUDITORS, is_taken ? "that name is taken" : "there is no room for them");
+        return;
+    }
+    load_group(loader, &file, 0, &auditors);
+    auditors.count = AUDITORS;
+    auditors.key_prefix = scenario->groups[0].key_prefix;
+    auditors.keys = scenario->groups[0].keys;
+    memcpy(auditors.mix, mix, sizeof auditors.mix);
+    scenario->groups[scenario->group_count++] = auditors;
 }
 
 struct duration scenario_stop_of(const struct scenario *scenario,

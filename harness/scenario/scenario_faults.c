@@ -42,6 +42,7 @@ static const struct {
     KEY("datacentre", datacentre, KEY_DATACENTRE, false),
     KEY("files", files, KEY_FILES, false),
     KEY("bits", bits, KEY_BITS, false),
+    KEY("operation", operation, KEY_OPERATION, false),
     KEY("period", period, KEY_PERIOD, false),
     KEY("kinds", kinds, KEY_RANDOM, false),
     KEY("every", every, KEY_RANDOM, false),
@@ -201,6 +202,8 @@ static void load_fault(struct loader *loader, const struct fault_file *file,
     fault->to = file->to;
     fault->datacentre = file->datacentre;
     fault->one_way = file->one_way != NULL && *file->one_way;
+    fault->operation = (enum client_action)loader_choice(loader, "operation", file->operation,
+                                                         ACTION_WORDS, ACTION_COUNT);
     load_manner(loader, file, fault);
     load_settings(loader, file, fault);
     load_rot(loader, file, fault);

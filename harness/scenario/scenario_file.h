@@ -124,7 +124,8 @@ struct request_file {
 
 struct client_file {
     char *name, *nodes, *node, *rate, *start, *stop, *timeout, *key_prefix, *distribution,
-        *value_size, *context, *gaps, *ttl, *ttl_form, *expire_if, *datacentre, *values;
+        *value_size, *context, *gaps, *ttl, *ttl_form, *expire_if, *datacentre, *values,
+        *after_changes;
     uint32_t *count, *keys, *retries, *in_flight;
     bool *failover, *half_close, *preload;
     struct distribution_file *think_time, *read_after;
@@ -145,7 +146,7 @@ struct operation_file {
 
 struct fault_file {
     char *kind, *at, *last, *nodes, *from, *to, *shape, *how, *by, *datacentre, *period, *every,
-        *lasting, *files;
+        *lasting, *files, *operation;
     struct trigger_file *when;
     char **groups;
     uint32_t groups_count;

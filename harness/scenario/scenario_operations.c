@@ -140,6 +140,8 @@ static void load_operation(struct loader *loader, const struct operation_file *f
     if (loader->failed)
         return;
     to->client = host - nodes;
+    if (scenario_group_of(scenario, to->client)->distribution == KEYS_FRESH)
+        loader_refuse(loader, "client", "draws its own operations, because its keys are fresh");
     to->value_size = (uint32_t)size;
     load_key(loader, file, to);
     load_terms(loader, file, to);
@@ -177,7 +179,7 @@ void scenario_load_operations(struct loader *loader, const struct scenario_file 
     scenario->operation_count = file->operations_count;
     for (uint32_t i = 0; i < scenario->group_count && file->operations_count > 0; i++) {
         loader_enter(loader, "clients[%u]", i);
-        if (scenario->groups[i].reads_after)
+        if (scenario->groups[i].reads_after && scenario->groups[i].distribution != KEYS_FRESH)
             loader_refuse(loader, "read_after",
                           "goes with operations that clients draw; here they "
                           "are written out");

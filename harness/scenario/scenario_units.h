@@ -95,6 +95,8 @@ void scenario_load_measured(struct loader *loader, const struct scenario_file *f
 /* How many members the links were measured between; 0: none, or their numbers make no sense. */
 uint32_t scenario_measured_members(const struct scenario_file *file);
 void scenario_load_clients(struct loader *loader, const struct scenario_file *file);
+/* After the faults, which must not name these clients. */
+void scenario_add_auditors(struct loader *loader);
 void scenario_load_operations(struct loader *loader, const struct scenario_file *file);
 void scenario_load_faults(struct loader *loader, const struct scenario_file *file);
 void scenario_load_expectations(struct loader *loader, const struct scenario_file *file);

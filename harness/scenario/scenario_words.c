@@ -16,7 +16,7 @@ const char *const UNSYNCED_WORDS[] = {"drawn", "lost", NULL};
 const char *const ACTION_WORDS[ACTION_COUNT + 1] = {CLIENT_ACTIONS(ACTION_WORD)};
 const char *const DISTRIBUTION_WORDS[] = {"constant", "uniform", "exponential", "pareto",
                                           "mixture",  "samples", NULL};
-const char *const KEY_DISTRIBUTION_WORDS[] = {"uniform", "zipf", "sequential", NULL};
+const char *const KEY_DISTRIBUTION_WORDS[] = {"uniform", "zipf", "sequential", "fresh", NULL};
 const char *const CONTEXT_WORDS[] = {"fresh", "last", "none", NULL};
 const char *const TTL_FORM_WORDS[] = {"px", "ex", "pxat", "exat", "psetex", "setex", "any", NULL};
 const char *const EXPIRE_IF_WORDS[] = {"always", "nx", "xx", "gt", "lt", "any", NULL};

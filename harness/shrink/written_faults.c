@@ -135,7 +135,8 @@ static struct tree *write_on_nodes(const struct instance *instance) {
 /* What the file says of the fault, and nothing draws. */
 static void copy_settings(const struct tree *from, enum fault_kind kind, struct tree *fault) {
     static const char *const KEPT[] = {"how",  "drift_per_million", "step_cost", "disk",
-                                       "link", "cluster",           "files",     "bits"};
+                                       "link", "cluster",           "files",     "bits",
+                                       "operation"};
     for (size_t i = 0; i < sizeof KEPT / sizeof KEPT[0]; i++) {
         const struct tree *kept = tree_find(from, KEPT[i]);
         if (kept != NULL && tree_find(fault, KEPT[i]) == NULL &&

@@ -122,7 +122,7 @@ CHANGES = """
     in_flight: 2,
     ttl: 1s, half_close: true, read_after: {low: 5ms}, mix: {put: 1}, request: {r: 1}}]
 - [clients.entry, clients.0, {clients: [{mix: {expire: 1}}]}, {ttl_form: pxat, expire_if: gt}]
-- [clients.entry, clients.0, {clients: [{}]}, {think_time: {low: 20ms}}]
+- [clients.entry, clients.0, {clients: [{}]}, {think_time: {low: 20ms}, after_changes: 1ms}]
 - [request, clients.0.request, {}, {r: 1, w: 3, dw: 2, pr: 2, pw: 2}]
 - [faults.entry, faults.0, {<<: *much, faults: [{at: 3s, kind: bit_rot, nodes: n1, files: table, bits: 9000}]}, {files: log, bits: 9}]
 - [faults.entry, faults.0, {cluster: *places, faults: [{at: 2s, for: 1s, kind: datacentre_outage, datacentre: east}]}, {datacentre: west}]
@@ -152,6 +152,7 @@ FAULTS = """
 - [{at: 2s, for: 1s, kind: settings, nodes: n1, cluster: {read_repair: false}}, {cluster: {store: {sync: always}}, how: power}]
 - [{at: 1s, for: 1s, kind: slow, nodes: n1, step_cost: {low: 1ms}}, {step_cost: {low: 2ms}}]
 - [{at: 1s, for: 1s, kind: disk, nodes: n1, disk: {sync_latency: {low: 9ms}}}, {disk: {sync_latency: {low: 8ms}}}]
+- [{at: 1s, kind: audit}, {operation: set}]
 - [{at: 1s, kind: clock_step, nodes: n1, by: 2s}, {by: 3s}]
 - [{at: 1s, kind: clock_drift, nodes: n1, drift_per_million: 9000}, {drift_per_million: 8000}]
 - [{at: 1s, for: 4s, kind: random, kinds: [crash, pause], every: 500ms},
