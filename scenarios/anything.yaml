@@ -279,6 +279,8 @@ faults:
                   kinds: {some_of: [partition, cut, crash, stop, pause, slow, clock_step, clock_freeze, flap, link, disk_wipe, bit_rot, join, leave, reweigh, lose, upgrade, downgrade]}
           - {kind: cut, from: random, to: all}
           - {kind: heal}
+          - {kind: replace, from: random, to: {one_of: [n3, n4, n5]}}
+          - {kind: rolling_restart, nodes: all, how: {one_of: [~, kill, power]}, for: {between: 10ms..200ms}, period: {between: 20ms..400ms}}
           - {kind: {one_of: [change_secret, relink]}, nodes: {one_of: [random, all]}}
           - {kind: {one_of: [join, leave, reweigh, lose]}, nodes: {one_of: [random, "random:2"]}}
           - {kind: clock_step, nodes: {one_of: [random, all]}, by: {one_of: [{between: -2s..2s}, {between: -2m..2m}, {between: -72h..72h}]}}
@@ -311,7 +313,7 @@ faults:
                   r: {between: 1..n}
                   w: {between: 1..n}
                   sloppy: {one_of: [~, true, false]}
-        weights: [12, 1, 1, 2, 2, 1, 1, 1, 1, 1, 1, 3, 1, 1, 1, 1]
+        weights: [12, 1, 1, 1, 1, 2, 2, 1, 1, 1, 1, 1, 1, 3, 1, 1, 1, 1]
   # Late in the run, when deletes have moved the GC watermark: clocks go back, and one or two nodes
   # return empty, perhaps with nobody but each other to meet.
   - one_of:

@@ -28,6 +28,7 @@ enum administrator_state {
 struct order {
     enum map_change_kind kind;
     uint32_t node, weight;
+    uint32_t replaced;                      /* by `node` */
     const struct scenario_cluster *cluster; /* of a keyspace: it is that number in there */
     uint32_t keyspace;
     bool is_refused; /* the keyspace cannot have its copies: too few members are left, perhaps */
@@ -80,6 +81,12 @@ void administrator_ask(struct administrator *administrator, enum map_change_kind
         (struct order){.kind = kind, .node = node, .weight = weight};
 }
 
+void administrator_ask_replace(struct administrator *administrator, uint32_t old,
+                               uint32_t newcomer) {
+    *LIST_ADD(&administrator->orders) =
+        (struct order){.kind = MAP_REPLACE, .node = newcomer, .replaced = old};
+}
+
 void administrator_ask_upgrade(struct administrator *administrator) {
     *LIST_ADD(&administrator->orders) = (struct order){.upgrade_tries = UPGRADE_TRIES};
 }
@@ -129,7 +136,10 @@ static bool has_copies(const struct cluster_map *map, const struct order *order)
 /* `map` is the one that has what the present order asked for, or one that refuses it for good. */
 static void note_done(struct administrator *administrator, const struct cluster_map *map) {
     const struct order *order = &administrator->orders.items[administrator->done++];
-    roll_note(administrator->roll, order->kind, order->node, map);
+    if (order->kind == MAP_REPLACE)
+        roll_note(administrator->roll, MAP_REMOVE, order->replaced, map);
+    roll_note(administrator->roll, order->kind == MAP_REPLACE ? MAP_ADD : order->kind, order->node,
+              map);
     buffer_clear(&administrator->refusal);
 }
 
@@ -140,7 +150,7 @@ bool administrator_is_done(const struct administrator *administrator) {
 void administrator_describe(const struct administrator *administrator, struct buffer *to) {
     static const char *const WISHES[] = {[MAP_ADD] = "to add ",
                                          [MAP_REMOVE] = "to remove ",
-                                         [MAP_REPLACE] = "to replace ",
+                                         [MAP_REPLACE] = "to replace a node by ",
                                          [MAP_WEIGHT] = "for another weight of ",
                                          [MAP_PLACE] = "for another place of ",
                                          [MAP_KEYSPACE] = "for other promises of keyspaces",
@@ -212,14 +222,17 @@ static struct map_change change_of(const struct administrator *administrator,
     struct bytes name = bytes_of_text(node->name);
     return (struct map_change){
         .kind = order->kind,
-        .name = name,
+        .name = order->kind == MAP_REPLACE
+                    ? bytes_of_text(administrator->scenario->cluster.nodes[order->replaced].name)
+                    : name,
         .member = {.name = name,
                    .address = bytes_of(both.data, strlen(address)),
                    .client_address = bytes_of(both.data + strlen(address), strlen(client_address)),
                    .host = bytes_of_text(node->host),
                    .rack = bytes_of_text(node->rack),
                    .datacentre = bytes_of_text(node->datacentre),
-                   .weight = order->kind == MAP_ADD ? node->weight : order->weight}};
+                   .weight = order->kind == MAP_ADD || order->kind == MAP_REPLACE ? node->weight
+                                                                                  : order->weight}};
 }
 
 /* What was staged by another one, or before an answer got lost. A plan that has become impossible

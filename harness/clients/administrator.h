@@ -23,6 +23,8 @@ void administrator_destroy(struct administrator *administrator);
 struct program administrator_program(struct administrator *administrator);
 void administrator_ask(struct administrator *administrator, enum map_change_kind kind,
                        uint32_t node);
+void administrator_ask_replace(struct administrator *administrator, uint32_t old,
+                               uint32_t newcomer);
 /* As `dunlin cluster upgrade --wait` with little patience: it gives up while some member is down or
  * runs the old program. */
 void administrator_ask_upgrade(struct administrator *administrator);

@@ -26,6 +26,9 @@ static const char HELP[] =
     "holds,\n"
     "and the verdict.\n\n"
     "  --seed N         the seed (default 1)\n"
+    "  --made-by STAMP  the release and commit that reported the seed: if this is another "
+    "program,\n"
+    "                   it says so\n"
     "  --key NAME       the story of this key: operations, replicas, hints and messages (told\n"
     "                   anyway when there is only one)\n"
     "  --node NAME      only what concerns this node\n"
@@ -59,6 +62,7 @@ struct replay_options {
     struct instant from, until;
     const char *key, *node;
     const char *files[EXPORTS]; /* null: not asked for */
+    struct release_stamp made_by;
     bool messages, verbose, print;
 };
 
@@ -256,6 +260,18 @@ static void print_scenario(const struct scenario *scenario, const char *before) 
     }
 }
 
+static void tell_of_other_release(const struct scenario_source *source,
+                                  const struct replay_options *options) {
+    struct buffer notice = {0};
+    struct release_stamp stamp = options->made_by.release[0] != 0
+                                     ? options->made_by
+                                     : release_stamp_find(scenario_source_text(source));
+    release_stamp_append_notice(&stamp, &notice);
+    if (notice.size > 0)
+        fwrite(notice.data, 1, notice.size, stderr);
+    buffer_deinit(&notice);
+}
+
 static int replay_file(const char *path, const struct replay_options *options) {
     struct buffer problem = {0};
     struct scenario_source *source = scenario_source_open(path, &problem);
@@ -274,6 +290,7 @@ static int replay_file(const char *path, const struct replay_options *options) {
             printf("\n");
         }
         code = replay(scenario, options);
+        tell_of_other_release(source, options);
     }
     buffer_deinit(&problem);
     scenario_destroy(scenario);
@@ -305,6 +322,7 @@ int sim_command_replay(int count, char **arguments) {
         {"node", required_argument, NULL, 'n'},
         {"messages", no_argument, NULL, 'm'},
         {"verbose", no_argument, NULL, 'v'},
+        {"made-by", required_argument, NULL, 'b'},
         {"print", no_argument, NULL, 'p'},
         {"help", no_argument, NULL, 'h'},
         {NULL, 0, NULL, 0}};
@@ -327,6 +345,8 @@ int sim_command_replay(int count, char **arguments) {
         options.node = option == 'n' ? optarg : options.node;
         if (option >= FIRST_FILE)
             options.files[option - FIRST_FILE] = optarg;
+        if (option == 'b')
+            options.made_by = release_stamp_parse(bytes_of_text(optarg));
         options.messages |= option == 'm';
         options.verbose |= option == 'v';
         options.print |= option == 'p';

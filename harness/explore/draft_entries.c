@@ -125,7 +125,8 @@ void draft_choose_kinds(struct draft *draft) {
         for (uint32_t kind = 0; kind < FAULT_KINDS; kind++) {
             uint32_t weight = own == NULL ? 1 + MORE[kind] : count_word(own, FAULT_WORDS[kind]);
             /* No promise covers what a liar writes, and drafts spell their faults out. */
-            bool is_in = kind != FAULT_LIE && kind != FAULT_RANDOM && !draft_one_in(draft, 3);
+            bool is_in = kind != FAULT_LIE && kind != FAULT_RANDOM &&
+                         kind != FAULT_ROLLING_RESTART && !draft_one_in(draft, 3);
             draft->kind_weights[kind] = is_in ? weight : 0;
             sum += draft->kind_weights[kind];
         }

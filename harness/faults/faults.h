@@ -89,6 +89,9 @@ enum fault_key {
     X(SHORT_MEMORY, short_memory, KEY_NODES, KEY_FOR, DO(SHORT_MEMORY, MEMORY_BACK))               \
     X(AUDIT, audit, 0, KEY_OPERATION, PLAN(audit))                                                 \
     X(TOLERABLE_LOSS, tolerable_loss, 0, KEY_FOR, PLAN(tolerable_loss))                            \
+    X(ROLLING_RESTART, rolling_restart, KEY_NODES | KEY_PERIOD, KEY_FOR | KEY_HOW,                 \
+      PLAN(rolling_restart))                                                                       \
+    X(REPLACE, replace, KEY_FROM_TO, 0, PLAN(replace))                                             \
     X(RANDOM, random, KEY_FOR | KEY_RANDOM, KEY_DISK | KEY_FILES | KEY_BITS, DRAWS)
 
 enum fault_kind {
@@ -115,6 +118,7 @@ enum action_trait {
     X(RESTORE, injector_restore, 0, "puts the last checkpoint into {from}")                        \
     X(RAISE_VERSION, injector_raise_version, AT_ONCE, "asks to raise the cluster's version")       \
     X(AUDIT, NULL, AT_ONCE, "begins an audit of every key") /* run_audit.c */                      \
+    X(REPLACE, replace_node, AT_ONCE, "asks to replace {from} by {to}")                            \
     X(KEYSPACES, change_keyspaces, AT_ONCE, "asks for other promises of keyspaces")
 
 /* The same for what is done to each node of `from`, by itself. */

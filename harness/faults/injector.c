@@ -164,18 +164,19 @@ static void note_trouble(struct injector *injector) {
 /* Whether the fault at most ends nodes or cuts them off, and does nothing else to them. */
 static bool is_absence(const struct action *action) {
     enum fault_kind kind = action->settings->kind;
-    return kind == FAULT_CRASH || kind == FAULT_STOP || kind == FAULT_COPY ||
-           kind == FAULT_UPGRADE || kind == FAULT_DOWNGRADE || kind == FAULT_DATACENTRE_OUTAGE ||
-           action->kind == ACT_BLOCK ||
+    return kind == FAULT_CRASH || kind == FAULT_ROLLING_RESTART || kind == FAULT_STOP ||
+           kind == FAULT_COPY || kind == FAULT_UPGRADE || kind == FAULT_DOWNGRADE ||
+           kind == FAULT_DATACENTRE_OUTAGE || action->kind == ACT_BLOCK ||
            action->kind == ACT_UNBLOCK;
 }
 
 /* Whether operators ask for it, and clients are to notice nothing. */
 static bool is_planned_change(const struct action *action) {
     enum fault_kind kind = action->settings->kind;
-    return kind == FAULT_JOIN || kind == FAULT_LEAVE || kind == FAULT_REWEIGH ||
-           kind == FAULT_KEYSPACES || kind == FAULT_CHECKPOINT || kind == FAULT_BACKUP ||
-           kind == FAULT_CHANGE_SECRET || kind == FAULT_RAISE_VERSION || action->kind == ACT_AUDIT;
+    return kind == FAULT_JOIN || kind == FAULT_LEAVE || kind == FAULT_REPLACE ||
+           kind == FAULT_REWEIGH || kind == FAULT_KEYSPACES || kind == FAULT_CHECKPOINT ||
+           kind == FAULT_BACKUP || kind == FAULT_CHANGE_SECRET || kind == FAULT_RAISE_VERSION ||
+           action->kind == ACT_AUDIT;
 }
 
 void injector_perform(struct injector *injector, const struct action *action) {

@@ -103,6 +103,17 @@ static void change_map(struct injector *injector, const struct action *action, u
     administrator_ask(injector->administrators[injector->orders++ % ADMINISTRATORS], kind, node);
 }
 
+static void replace_node(struct injector *injector, const struct action *action) {
+    uint32_t count = injector->scenario->cluster.node_count, old = 0, newcomer = 0;
+    while (old < count && !host_set_has(&action->from, old))
+        old++;
+    while (newcomer < count && !host_set_has(&action->to, newcomer))
+        newcomer++;
+    if (old < count && newcomer < count)
+        administrator_ask_replace(injector->administrators[injector->orders++ % ADMINISTRATORS],
+                                  old, newcomer);
+}
+
 /* One administrator has all of these, so they come in their order. */
 static void change_keyspaces(struct injector *injector, const struct action *action) {
     administrator_ask_keyspaces(injector->administrators[0], action->settings->cluster);

@@ -55,11 +55,24 @@ static const char *why_not_to_node(const struct injector *injector, enum action_
     return NULL;
 }
 
+static const char *why_no_replacement(const struct injector *injector,
+                                      const struct action *action) {
+    for (uint32_t i = 0; i < injector->scenario->cluster.node_count; i++) {
+        if (host_set_has(&action->from, i) && !roll_has_member(injector->roll, i))
+            return "the old node was no member";
+        if (host_set_has(&action->to, i) && roll_has_member(injector->roll, i))
+            return "the new node was a member already";
+    }
+    return has_pair(injector, action) ? NULL : "it names no two nodes";
+}
+
 static const char *why_not(const struct injector *injector, const struct action *action) {
     const char *why = "it names no node";
     if (action->kind == ACT_KEYSPACES || action->kind == ACT_RAISE_VERSION ||
         action->kind == ACT_AUDIT)
         return NULL;
+    if (action->kind == ACT_REPLACE)
+        return why_no_replacement(injector, action);
     if (action->kind == ACT_HEAL)
         return injector->blocks.count > 0 ? NULL : "nothing was blocked";
     if (action->kind == ACT_UNBLOCK || action->kind == ACT_LINK_BACK)

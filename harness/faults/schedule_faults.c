@@ -62,6 +62,10 @@ static void do_while_down(struct planner *planner, const struct fault_instance *
     planner_add(planner, instance, back, ACT_START)->from = *hosts;
 }
 
+static enum action_kind end_of_process(const struct scenario_fault *fault) {
+    return fault->stops ? ACT_STOP : fault->how == OUTAGE_POWER ? ACT_POWER : ACT_KILL;
+}
+
 /* The settings stay, so nothing undoes them. */
 static void plan_settings(struct planner *planner, const struct fault_instance *instance) {
     struct host_set hosts = planner_hosts(planner, instance->fault->nodes);
@@ -69,10 +73,7 @@ static void plan_settings(struct planner *planner, const struct fault_instance *
         instance->until != 0
             ? instance->until
             : instance->at + duration_of_milliseconds(BACK_AFTER_MILLISECONDS).nanoseconds;
-    enum action_kind end = instance->fault->stops                 ? ACT_STOP
-                           : instance->fault->how == OUTAGE_POWER ? ACT_POWER
-                                                                  : ACT_KILL;
-    planner_add(planner, instance, instance->at, end)->from = hosts;
+    planner_add(planner, instance, instance->at, end_of_process(instance->fault))->from = hosts;
     planner_add(planner, instance, back, ACT_SETTINGS)->from = hosts;
     planner_add(planner, instance, back, ACT_START)->from = hosts;
 }
@@ -246,6 +247,32 @@ static void plan_crash(struct planner *planner, const struct fault_instance *ins
     struct host_set nodes = planner_hosts(planner, instance->fault->nodes);
     planner_do(planner, instance, &nodes,
                instance->fault->how == OUTAGE_KILL ? ACT_KILL : ACT_POWER, ACT_START);
+}
+
+/* Each node's turn is a fault of its own, as if the scenario had written them out. */
+static void plan_rolling_restart(struct planner *planner, const struct fault_instance *instance) {
+    const struct scenario_fault *fault = instance->fault;
+    struct host_set nodes = planner_hosts(planner, fault->nodes);
+    uint64_t at = instance->at;
+    uint64_t down = instance->until != 0
+                        ? instance->until - at
+                        : duration_of_milliseconds(BACK_AFTER_MILLISECONDS).nanoseconds;
+    for (uint32_t i = 0; i < planner->scenario->cluster.node_count; i++) {
+        if (!host_set_has(&nodes, i))
+            continue;
+        struct fault_instance turn = planner_begin(planner, fault, at, down);
+        struct host_set node = {0};
+        host_set_add(&node, i);
+        turn.kind = fault->stops ? FAULT_STOP : FAULT_CRASH;
+        planner_do(planner, &turn, &node, end_of_process(fault), ACT_START);
+        at += planner_draw(planner, fault->period);
+    }
+}
+
+static void plan_replace(struct planner *planner, const struct fault_instance *instance) {
+    struct action *replace = planner_add(planner, instance, instance->at, ACT_REPLACE);
+    replace->from = planner_hosts(planner, instance->fault->from);
+    replace->to = planner_hosts(planner, instance->fault->to);
 }
 
 static void plan_clock_step(struct planner *planner, const struct fault_instance *instance) {

@@ -278,8 +278,6 @@ static struct duration stop_limit(const struct scenario *scenario) {
 void oracle_check_stop(struct history *history, uint32_t node, struct instant asked, bool ended,
                        struct instant now) {
     uint64_t lasted = now.nanoseconds - asked.nanoseconds;
-    if (lasted / MILLISECOND > history->figures[FIGURE_STOP_MILLISECONDS_MAX])
-        history->figures[FIGURE_STOP_MILLISECONDS_MAX] = lasted / MILLISECOND;
     uint64_t limit = stop_limit(history->scenario).nanoseconds + history->slack;
     if (history->obstacle == NULL && lasted > limit &&
         now.nanoseconds > history->stop_hindered_at[node] + limit)

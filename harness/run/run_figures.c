@@ -190,8 +190,10 @@ void run_check_limits(struct run *run) {
 void run_finish_figures(struct run *run) {
     struct history *history = run->history;
     for (uint32_t i = 0; i < run->scenario->cluster.node_count; i++) {
-        if (run->nodes[i].node != NULL)
-            run_collect_node(run, run->nodes[i].node);
+        if (run->nodes[i].node == NULL)
+            continue;
+        run_collect_node(run, run->nodes[i].node);
+        run_time_node(&run->nodes[i]);
     }
     fill_cost_of_repair(history->figures);
     for (uint32_t i = 0; i < run->scenario->group_count; i++)

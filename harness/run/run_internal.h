@@ -58,6 +58,8 @@ struct node_host {
     struct lost_key lost;
     bool moves; /* partitions, by the last map that it took; then since when: */
     struct instant moves_since;
+    bool stops; /* its process has been asked to */
+    struct instant stops_since;
 };
 
 struct census_state {
@@ -160,6 +162,8 @@ struct node *run_any_member(const struct run *run);
 uint32_t run_node_of_member(const struct run *run, const struct node *node, uint32_t member);
 /* Tells the administrators whether only a forced map can follow. */
 void run_watch_voters(struct run *run);
+/* Counts a move or a stop that is under way, up to now. */
+void run_time_node(const struct node_host *node_host);
 /* Sets why_not. Returns the obstacle, in which the caller may name what it is about. */
 __attribute__((format(printf, 2, 3))) struct violation *run_note_obstacle(struct run *run,
                                                                           const char *format, ...);

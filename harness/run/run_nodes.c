@@ -36,8 +36,23 @@ static void *node_host_create(void *context, uint32_t host) {
     return node_host;
 }
 
+static void time_since(struct run *run, enum figure figure, struct instant since) {
+    uint64_t milliseconds = duration_between(since, world_now(run->world)).nanoseconds / 1000000;
+    if (milliseconds > run->history->figures[figure])
+        run->history->figures[figure] = milliseconds;
+}
+
+void run_time_node(const struct node_host *node_host) {
+    if (node_host->moves)
+        time_since(node_host->run, FIGURE_MOVE_MILLISECONDS_MAX, node_host->moves_since);
+    if (node_host->stops)
+        time_since(node_host->run, FIGURE_STOP_MILLISECONDS_MAX, node_host->stops_since);
+}
+
 static void node_host_destroy(void *instance) {
     struct node_host *node_host = instance;
+    run_time_node(node_host);
+    node_host->stops = false;
     run_collect_node(node_host->run, node_host->node);
     history_note_node_ended(node_host->run->history, (uint32_t)(node_host - node_host->run->nodes),
                             world_now(node_host->run->world));
@@ -47,11 +62,9 @@ static void node_host_destroy(void *instance) {
 }
 
 static void time_move(struct node_host *node_host, struct instant now) {
-    uint64_t *longest = &node_host->run->history->figures[FIGURE_MOVE_MILLISECONDS_MAX];
+    run_time_node(node_host);
     if (!node_host->moves)
         node_host->moves_since = now;
-    uint64_t milliseconds = duration_between(node_host->moves_since, now).nanoseconds / 1000000;
-    *longest = milliseconds > *longest ? milliseconds : *longest;
     node_host->moves = node_moves(node_host->node);
     node_host->run->has_moved |= node_host->moves;
 }
@@ -132,7 +145,10 @@ static void node_host_step(void *instance, const struct event *event, struct eff
     struct node_host *node_host = instance;
     uint32_t host = (uint32_t)(node_host - node_host->run->nodes);
     uint64_t map = node_map_version(node_host->node);
-    node_host->run->has_stopped_node |= event->kind == EVENT_STOP;
+    if (event->kind == EVENT_STOP && !node_host->stops) {
+        node_host->stops = node_host->run->has_stopped_node = true;
+        node_host->stops_since = world_now(node_host->run->world);
+    }
     if (event->kind == EVENT_RELOAD)
         reload(node_host, *event, effects);
     else if (event->kind == EVENT_LINK_OUTDATED)

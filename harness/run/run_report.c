@@ -55,6 +55,10 @@ const char *run_report_property(const struct run_report *report) {
     return has_failed && !report->timed_out ? oracle_name(report->result.violation.oracle) : NULL;
 }
 
+struct release_stamp run_report_stamp(const struct run_report *report) {
+    return report->stamp.release[0] != 0 ? report->stamp : release_stamp_own();
+}
+
 const char *run_report_reason(const struct run_report *report) {
     return report->crashed ? crash_sentence(report) : report->result.sentence;
 }
@@ -128,7 +132,10 @@ static void append_indented(struct bytes lines, const char *before, struct buffe
 
 void run_report_append_replay(const struct run_report *report, struct buffer *to) {
     append_shell_word(to, program_invocation_name);
-    text_append(to, " replay ");
+    struct release_stamp stamp = run_report_stamp(report);
+    text_append(to, " replay --made-by ");
+    release_stamp_append(&stamp, to);
+    text_append(to, " ");
     struct buffer path = {0};
     /* What begins with a dash would be taken for an option. */
     append_format(&path, "%s%s", report->path[0] == '-' ? "./" : "", report->path);
@@ -174,6 +181,8 @@ void run_report_append_json(const struct run_report *report, struct buffer *to) 
     text_append(to, "{\"scenario\": ");
     append_json_text(to, report->scenario);
     append_json_field(to, "file", bytes_of_text(report->path));
+    struct release_stamp stamp = run_report_stamp(report);
+    append_format(to, ", \"release\": \"%s\", \"commit\": \"%s\"", stamp.release, stamp.commit);
     append_format(to, ", \"seed\": %" PRIu64 ", \"result\": \"%s\"", report->seed,
                   run_report_verdict(report));
     append_format(
@@ -206,7 +215,7 @@ void run_report_append_json(const struct run_report *report, struct buffer *to) 
     append_format(to, ", \"requests_failed\": %" PRIu64, caveats_failed_requests(result->figures));
     if (result->not_judged[0] != 0)
         append_json_field(to, "not_judged", bytes_of_text(result->not_judged));
-    if (result->status == RUN_NOT_JUDGED)
+    if (result->status == RUN_NOT_JUDGED || result->status == RUN_OUT_OF_DATE)
         append_json_field(to, "because", bytes_of_text(result->sentence));
     if (result->fault_without_effect[0] != 0)
         append_json_field(to, "fault_without_effect", bytes_of_text(result->fault_without_effect));
@@ -219,8 +228,9 @@ void run_report_append_json(const struct run_report *report, struct buffer *to) 
 
 /* Build servers show a case's output also when it has passed. */
 static void append_junit_end(const struct run_result *result, struct buffer *to) {
-    if (result->status == RUN_NOT_JUDGED) {
-        text_append(to, "    <error type=\"not_judged\" message=\"");
+    if (result->status == RUN_NOT_JUDGED || result->status == RUN_OUT_OF_DATE) {
+        append_format(to, "    <error type=\"%s\" message=\"",
+                      result->status == RUN_NOT_JUDGED ? "not_judged" : "out_of_date");
         append_xml_text(to, bytes_of_text(result->sentence));
         text_append(to, "\"/>\n");
     }
@@ -247,7 +257,7 @@ void run_report_append_junit_case(const struct run_report *report, struct buffer
         text_append(to, "><skipped message=\"ran out of real time\"/></testcase>\n");
         return;
     }
-    if (property == NULL && !caveats_exist(report->result.figures) &&
+    if (run_report_exit_code(report) == EXIT_PASSED && !caveats_exist(report->result.figures) &&
         report->result.not_judged[0] == 0) {
         text_append(to, "/>\n");
         return;

@@ -6,10 +6,12 @@
 #ifndef DUNLIN_HARNESS_RUN_REPORT_H
 #define DUNLIN_HARNESS_RUN_REPORT_H
 
+#include "harness/run/release_stamp.h"
 #include "harness/run/run.h"
 #include "server/text/quoting.h"
 
 struct run_report {
+    struct release_stamp stamp; /* of a result that was read from a file: run_report_stamp() */
     const char *scenario, *path;
     uint64_t seed;
     struct run_result result;
@@ -25,6 +27,8 @@ struct run_report {
 };
 
 const char *run_report_verdict(const struct run_report *report);
+/* Of the program that made the run. */
+struct release_stamp run_report_stamp(const struct run_report *report);
 void run_report_append_line(const struct run_report *report, struct buffer *to);
 /* What a failure adds below its line: the reason, the story, the command that replays it. */
 void run_report_append_failure(const struct run_report *report, struct buffer *to);

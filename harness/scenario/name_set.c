@@ -49,8 +49,9 @@ bool scenario_has_secret(const struct scenario *scenario) {
 
 bool scenario_has_administrators(const struct scenario *scenario) {
     return has_fault(scenario, FAULT_REWEIGH) || has_fault(scenario, FAULT_JOIN) ||
-           has_fault(scenario, FAULT_LEAVE) || has_fault(scenario, FAULT_LOSE) ||
-           has_fault(scenario, FAULT_KEYSPACES) || has_fault(scenario, FAULT_RAISE_VERSION) ||
+           has_fault(scenario, FAULT_LEAVE) || has_fault(scenario, FAULT_REPLACE) ||
+           has_fault(scenario, FAULT_LOSE) || has_fault(scenario, FAULT_KEYSPACES) ||
+           has_fault(scenario, FAULT_RAISE_VERSION) ||
            scenario->cluster.founder_count < scenario->cluster.node_count;
 }
 

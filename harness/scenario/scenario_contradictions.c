@@ -137,7 +137,7 @@ static void check_rates(struct loader *loader) {
         if (group->rate_millis / 1000 > most)
             loader_refuse(loader, "rate",
                           "cannot be reached: a client does at most %llu operations a second over "
-                          "these links, so take more clients",
+                          "these links, so take more clients or in_flight",
                           (unsigned long long)most);
     }
 }

@@ -156,10 +156,24 @@ static void load_weights(struct loader *loader, const char *key,
     free(weights);
 }
 
+/* `1ms..5ms` in the place of the mapping. */
+static bool is_range(const struct distribution_file *file) {
+    return file->low != NULL && strstr(file->low, "..") != NULL && file->kind == NULL &&
+           file->high == NULL && file->mean == NULL && file->plus == NULL &&
+           file->shape_hundredths == NULL && file->parts_count + file->samples_count == 0;
+}
+
 void loader_distribution(struct loader *loader, const char *key,
                          const struct distribution_file *file, struct distribution *to) {
     if (file == NULL)
         return;
+    if (is_range(file)) {
+        struct value_range range = {0};
+        loader_duration_range(loader, key, file->low, &range);
+        *to = (struct distribution){
+            .kind = DISTRIBUTION_UNIFORM, .low = range.low, .high = range.high};
+        return;
+    }
     enum distribution_kind kind = kind_of(loader, key, file);
     struct distribution made = load_plain(loader, key, file, kind);
     if (kind == DISTRIBUTION_MIXTURE && !loader->failed) {

@@ -177,6 +177,24 @@ static void load_settings(struct loader *loader, const struct fault_file *file,
         loader_refuse(loader, "drift_per_million", "is beyond half the speed of time");
 }
 
+static void check_turns(struct loader *loader, const struct scenario_fault *fault, uint32_t nodes) {
+    uint64_t duration = loader->scenario->duration.nanoseconds;
+    if (nodes > 1 && fault->period.high > (duration - fault->at.high - 1) / (nodes - 1))
+        loader_refuse(loader, "period", "puts the last node's turn beyond the scenario's duration");
+}
+
+static void check_replacement(struct loader *loader, const struct fault_file *file) {
+    const char *const keys[] = {"from", "to"}, *const sets[] = {file->from, file->to};
+    for (size_t i = 0; i < 2 && !loader->failed; i++) {
+        struct host_set hosts = loader_hosts(loader, keys[i], sets[i]);
+        uint32_t nodes = host_set_has(&hosts, HOST_MARKED);
+        for (uint32_t j = 0; j < loader->scenario->cluster.node_count; j++)
+            nodes += host_set_has(&hosts, j);
+        if (nodes != 1 || host_set_count(&hosts) > 1)
+            loader_refuse(loader, keys[i], "must name one node: one replaces another");
+    }
+}
+
 static void load_fault(struct loader *loader, const struct fault_file *file,
                        struct scenario_fault *fault) {
     if (file->kind == NULL || (file->at == NULL && file->when == NULL))
@@ -212,6 +230,10 @@ static void load_fault(struct loader *loader, const struct fault_file *file,
     if (fault->kind == FAULT_DISK_SWAP && fault->when.is_set && !loader->failed &&
         name_set_has_term(file->nodes, "marked"))
         loader_refuse(loader, "nodes", "'marked' may be the other node: name both, and when.node");
+    if (fault->kind == FAULT_ROLLING_RESTART && !loader->failed)
+        check_turns(loader, fault, node_count);
+    if (fault->kind == FAULT_REPLACE)
+        check_replacement(loader, file);
     if (fault->kind == FAULT_PARTITION)
         load_partition(loader, file, fault);
     if (fault->kind == FAULT_RANDOM)

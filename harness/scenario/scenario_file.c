@@ -31,8 +31,11 @@ static const cyaml_schema_value_t TEXT_ENTRY = {
     CYAML_VALUE_STRING(CYAML_FLAG_POINTER, char, 0, CONFIG_TEXT_MAX)};
 static const cyaml_schema_value_t NUMBER_ENTRY = {CYAML_VALUE_UINT(CYAML_FLAG_DEFAULT, uint32_t)};
 
+#define LOW                                                                                        \
+    CYAML_FIELD_STRING_PTR("low", CYAML_FLAG_POINTER | CYAML_FLAG_OPTIONAL | CONFIG_STANDS_ALONE,  \
+                           struct distribution_file, low, 0, CONFIG_TEXT_MAX)
 #define DISTRIBUTION_FIELDS                                                                        \
-    TEXT(distribution_file, kind), TEXT(distribution_file, low), TEXT(distribution_file, high),    \
+    TEXT(distribution_file, kind), LOW, TEXT(distribution_file, high),                             \
         TEXT(distribution_file, mean), TEXT(distribution_file, plus),                              \
         NUMBER(distribution_file, shape_hundredths), LIST(distribution_file, samples, TEXT_ENTRY)
 static const cyaml_schema_field_t DISTRIBUTION_PART[] = {

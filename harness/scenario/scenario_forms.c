@@ -258,6 +258,10 @@ static void append_besides(struct buffer *to, const char *besides) {
     text_append(to, "}]");
 }
 
+void scenario_forms_append_lone_value(struct buffer *to) {
+    append_format(to, "\"if\": {\"type\": \"object\"}, \"else\": {%s}", DURATIONS);
+}
+
 void scenario_forms_append_switch(struct buffer *to) {
     append_setting_words(to, SETTING_SWITCH_WORDS);
 }

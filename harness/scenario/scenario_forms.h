@@ -12,6 +12,8 @@ struct setting_row;
 
 /* Of a key whose value is a text. It needs a row in TEXTS, unless it names an oracle. */
 void scenario_forms_append_text(const char *mapping, const char *key, struct buffer *to);
+/* Of a distribution: a mapping, or a duration or range in its place. */
+void scenario_forms_append_lone_value(struct buffer *to);
 void scenario_forms_append_switch(struct buffer *to);
 void scenario_forms_append_integer(bool is_signed, struct buffer *to);
 /* Null when the key is no setting. */

@@ -51,10 +51,13 @@ static void define(struct writer *writer, const char *name, const char *is_choic
 static void define_mapping(struct writer *writer, const char *name,
                            const cyaml_schema_field_t *fields) {
     struct buffer plain = {0};
-    append_format(&plain,
-                  ",\n\"%s\": {\"type\": \"object\", \"properties\": {\"<<\": " REFERENCE
-                  ", " ALTERNATIVES,
-                  name, name, "left_out", name, "weights");
+    append_format(&plain, ",\n\"%s\": {", name);
+    if (config_lone_field(fields) != NULL)
+        scenario_forms_append_lone_value(&plain);
+    else
+        text_append(&plain, "\"type\": \"object\"");
+    append_format(&plain, ", \"properties\": {\"<<\": " REFERENCE ", " ALTERNATIVES, name,
+                  "left_out", name, "weights");
     for (; fields->key != NULL; fields++) {
         char value[NAME_SIZE];
         define_value(writer, name, fields->key, &fields->value, value);

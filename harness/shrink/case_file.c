@@ -1,6 +1,7 @@
 #include "harness/shrink/case_file.h"
 
 #include "engine/base/text.h"
+#include "harness/run/release_stamp.h"
 #include "server/text/quoting.h"
 
 #include <inttypes.h>
@@ -54,4 +55,5 @@ void case_file_append(struct shrinking *shrinking, const char *path, const char 
                    origin, reason_name(&shrinking->outcome.reason), shrinking->outcome.sentence);
     append_comment(comment, to);
     tree_write(shrinking->tree, to);
+    release_stamp_append_line(to);
 }

@@ -158,6 +158,7 @@ static void write_instance(const struct instance *instance, const struct tree *f
         write_blocks(instance, to);
         break;
     case ACT_CUT:
+    case ACT_REPLACE:
     case ACT_LINK:
         tree_append(to, write_between(instance));
         break;

@@ -1,20 +1,24 @@
 #include "harness/sweep/junit_file.h"
 
 #include "harness/commands/output.h"
+#include "harness/commands/sim_command.h"
 
 #include <inttypes.h>
 
 /* The counts are written in place, so the head must not grow: it ends in blanks. */
-enum { HEAD_SIZE = 200 };
+enum { HEAD_SIZE = 400 };
 
 static void write_head(const struct junit_file *junit) {
     char head[HEAD_SIZE];
     snprintf(head, sizeof head,
              "<testsuite name=\"dunlin-sim\" tests=\"%" PRIu64 "\" failures=\"%" PRIu64
-             "\" errors=\"%" PRIu64 "\" skipped=\"%" PRIu64 "\"",
-             junit->tests, junit->failures, junit->errors, junit->skipped);
+             "\" errors=\"%" PRIu64 "\" skipped=\"%" PRIu64
+             "\">\n  <properties><property name=\"release\" value=\"%s\"/>"
+             "<property name=\"commit\" value=\"%s\"/></properties>",
+             junit->tests, junit->failures, junit->errors, junit->skipped, junit->stamp.release,
+             junit->stamp.commit);
     rewind(junit->stream);
-    fprintf(junit->stream, "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n%-*s>\n", HEAD_SIZE, head);
+    fprintf(junit->stream, "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n%-*s\n", HEAD_SIZE, head);
 }
 
 static void write_end(const struct junit_file *junit) {
@@ -23,7 +27,8 @@ static void write_end(const struct junit_file *junit) {
 }
 
 bool junit_file_open(struct junit_file *junit, const char *path) {
-    *junit = (struct junit_file){.path = path, .stream = output_file_open(path)};
+    *junit = (struct junit_file){
+        .path = path, .stamp = release_stamp_own(), .stream = output_file_open(path)};
     if (junit->stream == NULL)
         return false;
     write_head(junit);
@@ -41,7 +46,8 @@ void junit_file_add(struct junit_file *junit, const struct run_report *report) {
     struct buffer text = {0};
     run_report_append_junit_case(report, &text);
     junit->tests++;
-    junit->errors += report->crashed || report->result.status == RUN_NOT_JUDGED;
+    junit->errors += report->crashed || run_report_exit_code(report) == EXIT_OUT_OF_DATE;
+    junit->stamp = run_report_stamp(report);
     junit->failures += !report->crashed && run_report_property(report) != NULL;
     junit->skipped += report->timed_out;
     fseek(junit->stream, junit->end, SEEK_SET);

@@ -21,6 +21,7 @@
 struct junit_file {
     FILE *stream;
     const char *path;
+    struct release_stamp stamp; /* of the last run */
     long end; /* where the next case goes */
     uint64_t tests, failures, errors, skipped;
 };

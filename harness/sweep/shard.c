@@ -36,7 +36,8 @@ static const cyaml_schema_field_t FIGURE_FIELDS[] = {FIGURES(FIGURE_FIELD) CYAML
 struct run_line {
     struct line_figures figures;
     char *fault_without_effect, *not_judged;
-    char *scenario, *result, *hash, *property, *rule, *because, *crash, *story, *file, *directory;
+    char *scenario, *result, *hash, *release, *commit;
+    char *property, *rule, *because, *crash, *story, *file, *directory;
     uint64_t seed, events, operations;
     double virtual_seconds, cpu_seconds, wall_seconds, *failed_at_seconds;
 };
@@ -62,6 +63,8 @@ static const cyaml_schema_field_t LINE_FIELDS[] = {TEXT(scenario, CYAML_FLAG_DEF
                                                    SECONDS(cpu_seconds),
                                                    SECONDS(wall_seconds),
                                                    TEXT(property, CYAML_FLAG_OPTIONAL),
+                                                   TEXT(release, CYAML_FLAG_OPTIONAL),
+                                                   TEXT(commit, CYAML_FLAG_OPTIONAL),
                                                    TEXT(rule, CYAML_FLAG_OPTIONAL),
                                                    TEXT(because, CYAML_FLAG_OPTIONAL),
                                                    TEXT(crash, CYAML_FLAG_OPTIONAL),
@@ -169,6 +172,9 @@ static bool fill(const struct run_line *line, const char *directory, struct run_
                                   .engine_checked = strcmp(property, "check") == 0,
                                   .story = bytes_of_text(or_empty(line->story)),
                                   .out = *or_empty(line->directory) != 0 ? directory : NULL};
+    report->stamp =
+        release_stamp_of(bytes_of_text(line->release == NULL ? RELEASE_UNSTAMPED : line->release),
+                         bytes_of_text(or_empty(line->commit)));
     struct run_result *result = &report->result;
     result->hash = strtoull(line->hash, NULL, 16);
     result->events = line->events;

@@ -80,8 +80,10 @@ static bool leave_directory(const struct assignment *work, const struct run_repo
     run_report_append_place(report, &directory);
     buffer_put_u8(&directory, 0);
     const char *place = (const char *)directory.data;
-    bool is_left =
-        output_directory_make(place) && write_file(place, "scenario.yaml", &work->scenario->text);
+    buffer_append(&text, buffer_bytes(&work->scenario->text));
+    release_stamp_append_line(&text);
+    bool is_left = output_directory_make(place) && write_file(place, "scenario.yaml", &text);
+    buffer_clear(&text);
     story_append(recording, &whole, &text);
     is_left = is_left && write_file(place, "story.txt", &text);
     buffer_clear(&text);

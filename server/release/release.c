@@ -29,21 +29,25 @@ static const struct {
 };
 enum { FORMAT_COUNT = sizeof FORMATS / sizeof FORMATS[0] };
 
-static const char *or_unknown(const char *text) {
-    return text != NULL ? text : "unknown";
+const char *release_version(void) {
+    return RELEASE_VERSION != NULL ? RELEASE_VERSION : "unknown";
+}
+
+const char *release_commit(void) {
+    return RELEASE_COMMIT != NULL ? RELEASE_COMMIT : "unknown";
 }
 
 void release_print(const char *program) {
-    printf("%s %s\ncommit %s\n", program, or_unknown(RELEASE_VERSION), or_unknown(RELEASE_COMMIT));
+    printf("%s %s\ncommit %s\n", program, release_version(), release_commit());
     for (size_t i = 0; i < FORMAT_COUNT; i++)
         printf("format %s %u\n", FORMATS[i].name, FORMATS[i].version);
 }
 
 void release_append_info(struct buffer *to) {
     text_append(to, "dunlin_version:");
-    text_append(to, or_unknown(RELEASE_VERSION));
+    text_append(to, release_version());
     text_append(to, "\r\ndunlin_commit:");
-    text_append(to, or_unknown(RELEASE_COMMIT));
+    text_append(to, release_commit());
     text_append(to, "\r\n");
     for (size_t i = 0; i < FORMAT_COUNT; i++) {
         text_append(to, "format_");

@@ -2,6 +2,7 @@
 add_library(dunlin_release STATIC ${CMAKE_CURRENT_LIST_DIR}/release.c)
 target_link_libraries(dunlin_release PUBLIC dunlin_base)
 target_link_libraries(dunlin_server PUBLIC dunlin_release)
+target_link_libraries(dunlin_harness PUBLIC dunlin_release)
 
 set(commit_source ${PROJECT_BINARY_DIR}/release_commit.c)
 add_custom_target(dunlin_find_commit BYPRODUCTS ${commit_source} COMMENT "Looking up the commit"

@@ -12,6 +12,9 @@
 
 #include "engine/base/bytes.h"
 
+/* "unknown" in a program that has none, such as a test. */
+const char *release_version(void);
+const char *release_commit(void);
 /* The left column above, on standard output. */
 void release_print(const char *program);
 /* The right column, with the line ends of INFO. */

@@ -271,11 +271,24 @@ static void clean_mapping(struct cleaner *cleaner, const cyaml_schema_field_t *f
     }
 }
 
+const cyaml_schema_field_t *config_lone_field(const cyaml_schema_field_t *fields) {
+    while (fields->key != NULL && (fields->value.flags & CONFIG_STANDS_ALONE) == 0)
+        fields++;
+    return fields->key != NULL ? fields : NULL;
+}
+
 static void clean_value(struct cleaner *cleaner, const char *key,
                         const cyaml_schema_value_t *schema, struct config_event event,
                         struct buffer *to) {
     refuse_null(cleaner, event);
-    if (schema->type == CYAML_MAPPING) {
+    const cyaml_schema_field_t *lone = schema->type == CYAML_MAPPING && event.kind == CONFIG_SCALAR
+                                           ? config_lone_field(schema->mapping.fields)
+                                           : NULL;
+    if (lone != NULL) {
+        append_format(to, "{\"%s\": ", lone->key);
+        clean_text(cleaner, lone->key, &lone->value, event, to);
+        text_append(to, "}");
+    } else if (schema->type == CYAML_MAPPING) {
         if (strstr(event.text, CONFIG_NO_BREAK_SPACE) != NULL)
             REFUSE(cleaner, event.line, CONFIG_PLAIN_SPACE);
         if (event.kind != CONFIG_MAPPING)

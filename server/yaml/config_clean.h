@@ -20,6 +20,12 @@
  * ignores this flag on texts. */
 #define CONFIG_NOT_NULL CYAML_FLAG_STRICT
 
+/* A flag for a text: where a single value stands in the place of its mapping, it is this key's.
+ * `latency: 40ms` means `latency: {low: 40ms}`. libcyaml ignores this flag on texts too. */
+#define CONFIG_STANDS_ALONE CYAML_FLAG_CASE_SENSITIVE
+/* Null when the mapping has no such key. */
+const cyaml_schema_field_t *config_lone_field(const cyaml_schema_field_t *fields);
+
 /* What becomes of `n: {east: 3, west: 2}`: libcyaml needs the text "east: 3, west: 2". */
 enum config_mappings { CONFIG_FOLD_MAPPINGS, CONFIG_KEEP_MAPPINGS };
 

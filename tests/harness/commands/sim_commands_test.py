@@ -97,6 +97,26 @@ class Commands(unittest.TestCase):
             file.write(text)
         return name
 
+    def test_a_replay_says_when_another_program_made_the_result(self):
+        def notice(*words):
+            return subprocess.run([SIM, "replay", *words], capture_output=True, text=True).stderr
+
+        self.run_sim("run", self.write("bad.yaml", BAD), "--out", "out", "--junit", "j.xml", code=1)
+        result = json.loads(text_of("out/results.jsonl"))
+        stamp = f"{result['release']}+{result['commit']}"
+        self.assertIn(f"{result['release']}\ncommit {result['commit']}\n", self.run_sim("--version"))
+        self.assertIn(f'name="commit" value="{result["commit"]}"', text_of("j.xml"))
+        self.assertIn(f"--made-by {stamp} ", result["replay"])
+        self.assertEqual(notice("bad.yaml", "--made-by", stamp), "")
+        self.assertIn("made by dunlin-sim 0.1.0+abc,", notice("bad.yaml", "--made-by", "0.1.0+abc"))
+        self.run_sim("shrink", "bad.yaml", "--seed", "1", "-o", "case.yaml")
+        for path in "case.yaml", "out/bad-seed1/scenario.yaml":
+            self.assertEqual(notice(path), "")
+            self.write("other.yaml", text_of(path).replace(stamp, "0.1.0+abc"))
+            self.assertIn("made by dunlin-sim 0.1.0+abc,", notice("other.yaml"))
+        self.write("old.yaml", text_of("case.yaml").replace(f"# release: {stamp}", ""))
+        self.assertIn("0.3-or-before", notice("old.yaml"))
+
     def story(self, *words):
         """(seconds, who, what) of each line."""
         told = self.run_sim("replay", "good.yaml", "--seed", "3", *words)

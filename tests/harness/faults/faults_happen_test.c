@@ -69,6 +69,15 @@ static void check_stopped(const struct story *story) {
     assert_true(story->beginning.hosts[N1].stops == 1 && story->beginning.hosts[N1].halts == 1);
 }
 
+static void check_restarted_in_turn(const struct story *story) {
+    assert_int_equal(story->beginning.hosts[N1].stops, 1);
+    assert_int_equal(story->during.hosts[N1].starts, 1);
+    assert_int_equal(story->beginning.hosts[N2].stops, 0);
+    assert_int_equal(story->during.hosts[N2].stops + story->end.hosts[N2].stops, 1);
+    assert_int_equal(story->end.hosts[N2].starts, 1);
+    assert_int_equal(story->end.hosts[N3].stops, 0);
+}
+
 /* With other partitions than its data has, a node ends at once. */
 static void check_reconfigured(const struct story *story) {
     assert_int_equal(story->beginning.hosts[N1].stops, 1);
@@ -387,6 +396,8 @@ static const struct fault_case CASES[] = {
     {FAULT_UPGRADE, "{at: 4s, for: 3s, kind: upgrade, nodes: n1}", check_stopped},
     {FAULT_DOWNGRADE, "{at: 4s, for: 1s, kind: downgrade, nodes: n1}", check_outdated},
     {FAULT_LIE, "{at: 4s, for: 3s, kind: lie, nodes: n1}", check_lying},
+    {FAULT_ROLLING_RESTART, "{at: 4s, for: 2s, kind: rolling_restart, nodes: n1 n2, period: 3s}",
+     check_restarted_in_turn},
     {FAULT_RANDOM,
      "{at: 4s, for: 3s, kind: random, kinds: [crash], every: 300ms, lasting: 200ms..500ms}",
      check_random},
@@ -400,7 +411,7 @@ static void each_kind_of_fault_takes_place_and_is_undone(void **state) {
     (void)state;
     uint64_t tried = 1ull << FAULT_REWEIGH | 1ull << FAULT_JOIN | 1ull << FAULT_LEAVE |
                      1ull << FAULT_LOSE | 1ull << FAULT_KEYSPACES | 1ull << FAULT_RAISE_VERSION |
-                     1ull << FAULT_AUDIT | 1ull << FAULT_TOLERABLE_LOSS;
+                     1ull << FAULT_AUDIT | 1ull << FAULT_TOLERABLE_LOSS | 1ull << FAULT_REPLACE;
     for (size_t i = 0; i < sizeof CASES / sizeof CASES[0]; i++) {
         fault_trial_run(&CASES[i], "{}");
         tried |= 1ull << CASES[i].kind;

@@ -172,9 +172,61 @@ static void a_newcomer_starts_although_its_disk_was_copied_before(void **state) 
                       "  - {at: 7990ms, kind: join, nodes: n4}\n");
 }
 
+static struct run_result run_text(const char *text, struct scenario **scenario, struct run **run) {
+    struct buffer problem = {0};
+    struct run_result result;
+    *scenario = scenario_load_bytes(bytes_of_text(text), "changes.yaml", &problem);
+    assert_non_null(*scenario);
+    *run = run_create(*scenario, 1);
+    run_execute(*run, INSTANT_NEVER, &result);
+    return result;
+}
+
+static void a_new_node_takes_the_partitions_of_a_dead_one(void **state) {
+    (void)state;
+    struct scenario *scenario;
+    struct run *run;
+    struct run_result result = run_text("name: replace\nduration: 12s\n"
+                                        "cluster: {nodes: 4, founders: 3}\n"
+                                        "network: {link: {latency: 1ms..2ms}}\n"
+                                        "clients: [{rate: 60}]\n"
+                                        "faults: [{at: 1s, kind: crash, nodes: n1},\n"
+                                        "         {at: 2s, kind: replace, from: n1, to: n4}]\n",
+                                        &scenario, &run);
+    assert_int_equal(result.status, RUN_PASSED);
+    assert_int_equal(result.figures[FIGURE_FAULTS_WITHOUT_EFFECT], 0);
+    assert_int_equal(partitions_of(run, "n1"), 0);
+    assert_true(partitions_of(run, "n4") > 0);
+    run_destroy(run);
+    scenario_destroy(scenario);
+}
+
+/* The newcomer stands still until the end, and a stop takes a few syncs. */
+static void moves_and_stops_are_timed_to_their_true_ends(void **state) {
+    (void)state;
+    struct scenario *scenario;
+    struct run *run;
+    struct run_result result =
+        run_text("name: timed\nduration: 9s\nconverge_within: 1ms\n"
+                 "cluster: {nodes: 4, founders: 3}\n"
+                 "disk: {sync_latency: 1ms}\n"
+                 "clients: [{rate: 60, stop: 2s}]\n"
+                 "faults: [{at: 1500ms, for: 100ms, kind: stop, nodes: n1},\n"
+                 "  {at: 2s, kind: join, nodes: n4},\n"
+                 "  {when: {mark: streamed_not_synced}, kind: pause, nodes: n4}]\n"
+                 "expect: {convergence: off}\n",
+                 &scenario, &run);
+    assert_in_range(result.figures[FIGURE_STOP_MILLISECONDS_MAX], 1, 50);
+    assert_true(result.figures[FIGURE_MOVE_MILLISECONDS_MAX] > 6000);
+    run_destroy(run);
+    scenario_destroy(scenario);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(members_join_leave_and_get_other_weights_and_keyspaces_other_promises),
+        cmocka_unit_test(a_new_node_takes_the_partitions_of_a_dead_one),
+        cmocka_unit_test(moves_and_stops_are_timed_to_their_true_ends),
         cmocka_unit_test(a_newcomer_that_never_comes_holds_up_no_other),
         cmocka_unit_test(a_lost_member_is_given_up_or_replaced),
         cmocka_unit_test(the_last_member_serves_although_a_removed_one_comes_back),

@@ -239,7 +239,6 @@ static void a_stop_that_does_not_end_is_noticed(void **state) {
     struct instant asked = {5 * (uint64_t)SECOND};
     oracle_check_stop(recorded.history, 0, asked, true, (struct instant){6 * (uint64_t)SECOND});
     assert_oracle_silent(&recorded);
-    assert_int_equal(recorded.history->figures[FIGURE_STOP_MILLISECONDS_MAX], 1000);
     oracle_check_stop(recorded.history, 0, asked, false, (struct instant){30 * (uint64_t)SECOND});
     assert_oracle_speaks(&recorded, ORACLE_GRACEFUL_STOP);
     recorded_end(&recorded);

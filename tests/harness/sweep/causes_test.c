@@ -87,7 +87,7 @@ static void a_cause_is_shown_by_its_shortest_run(void **state) {
     const char *shown = (const char *)text.data;
     assert_non_null(strstr(shown, "lost_writes: 9 failures (one 9). The shortest is one, seed 5:"));
     assert_non_null(strstr(shown, "write #5 is gone"));
-    assert_non_null(strstr(shown, "replay one.yaml --seed 5"));
+    assert_non_null(strstr(shown, " one.yaml --seed 5"));
     assert_null(strstr(shown, "#1"));
     buffer_deinit(&text);
     causes_deinit(&causes);

@@ -15,9 +15,9 @@ enum { TEXT_SIZE = 1 << 14 };
 
 static const struct run_report REPORTS[] = {
     {.result = {.status = RUN_PASSED}},
-    {.result = {.status = RUN_FAILED, .oracle = ORACLE_LOST_WRITES}},
-    {.result = {.status = RUN_FAILED, .oracle = ORACLE_PLACEMENT}},
-    {.result = {.status = RUN_NOT_CONVERGED, .oracle = ORACLE_CONVERGENCE}},
+    {.result = {.status = RUN_FAILED, .violation.oracle = ORACLE_LOST_WRITES}},
+    {.result = {.status = RUN_FAILED, .violation.oracle = ORACLE_PLACEMENT}},
+    {.result = {.status = RUN_NOT_CONVERGED, .violation.oracle = ORACLE_CONVERGENCE}},
     {.result = {.status = RUN_OUT_OF_DATE}},
     {.result = {.status = RUN_PASSED}, .timed_out = true},
     {.crashed = true},
@@ -67,7 +67,7 @@ static void the_head_counts_what_the_file_has(void **state) {
         assert_int_equal(count(text, "</testsuite>"), 1);
     }
     assert_int_equal(count(text, "<failure "), 3);
-    assert_int_equal(count(text, "<error "), 2);
+    assert_int_equal(count(text, "<error "), 3);
     assert_int_equal(count(text, "<skipped "), 1);
     assert_true(junit_file_close(&junit));
     unlink(path);
