@@ -137,7 +137,7 @@ enum store_status store_write(struct store *store, const struct store_batch *bat
     if (status != STORE_OK)
         return status;
     uint64_t backlog = log_writer_backlog(store->log);
-    store->figures.entries_touched += batch->count;
+    store->entries_touched += batch->count;
     *sequence = log_writer_append(store->log, batch);
     uint64_t logged = log_writer_backlog(store->log) - backlog;
     bool applied = memtables_apply(store->memtables, batch, *sequence, logged);
@@ -303,6 +303,10 @@ void store_figures(const struct store *store, struct store_figures *figures) {
         if (store->live->version->levels[level].count > 0)
             figures->level_count = level + 1;
     }
+}
+
+uint64_t store_entries_touched(const struct store *store) {
+    return store->entries_touched;
 }
 
 void store_check_rooms(const struct store *store) {

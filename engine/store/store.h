@@ -394,7 +394,6 @@ struct store_figures {
     uint64_t table_bytes_written, table_count, table_bytes, level_count;
     uint64_t worked_bytes;    /* that flush and compaction have worked off, read and written */
     uint64_t slice_bytes_max; /* the most of them in one step */
-    uint64_t entries_touched; /* looked up, passed by a cursor, or written */
     uint64_t memtable_bytes, frozen_count, frozen_bytes;
     uint64_t pinned_bytes, cache_bytes; /* together at most the cache's budget */
     uint64_t block_count, block_bytes;  /* in memory: in the cache, just read, or held by cursors */
@@ -409,6 +408,8 @@ struct store_figures {
     uint64_t damages_found, damages_healed;
 };
 void store_figures(const struct store *store, struct store_figures *figures);
+/* Entries that were looked up, passed by a cursor, or written. */
+uint64_t store_entries_touched(const struct store *store);
 
 /* Fails a check when the state of the store's rooms contradicts itself. For tests and simulations,
  * after a step: it walks over all that is in memory, but for the entries. */

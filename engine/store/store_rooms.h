@@ -25,6 +25,7 @@ struct store {
     struct instant now;               /* of the last call that came with a time */
     struct wall_time wall, wall_told; /* the latest that the store was told, and the last */
     struct store_figures figures;     /* each room counts what it does */
+    uint64_t entries_touched;
     struct mark_log *marks;           /* null: nobody wants them */
     bool step_wanted; /* by any room, although no event will bring one; each step begins without */
 

@@ -33,13 +33,14 @@ void run_charge_step(struct run *run, uint32_t host, const struct event *event,
     struct node_host *node_host = &run->nodes[host];
     if (work_is_free(cost))
         return;
+    const struct store *store = node_store(node_host->node);
     struct store_figures stored;
-    store_figures(node_store(node_host->node), &stored);
+    store_figures(store, &stored);
     struct work_done before = event->kind == EVENT_START ? (struct work_done){0} : node_host->work;
-    node_host->work = (struct work_done){stored.entries_touched, stored.worked_bytes};
+    node_host->work = (struct work_done){store_entries_touched(store), stored.worked_bytes};
     if (instant_before(world_now(run->world), run->scenario->world.unlimited_until))
         return;
-    struct work_done work = {.entries = stored.entries_touched - before.entries,
+    struct work_done work = {.entries = node_host->work.entries - before.entries,
                              .bytes = stored.worked_bytes - before.bytes +
                                       bytes_at_door(event, effects)};
     struct duration time = {work.entries * cost->entry.nanoseconds +

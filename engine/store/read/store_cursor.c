@@ -208,7 +208,7 @@ static struct wall_time wall_of(const struct store_cursor *cursor) {
 static enum store_status walk(struct store_cursor *cursor, enum merge_result result,
                               uint64_t waiter, struct effects *effects) {
     for (uint32_t skipped = 0;; skipped++) {
-        cursor->store->figures.entries_touched++;
+        cursor->store->entries_touched++;
         if (result != MERGE_ENTRY) {
             enum store_status status = feed(cursor, &result, waiter, effects);
             if (status != STORE_OK)

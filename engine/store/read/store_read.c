@@ -310,7 +310,7 @@ static enum store_status look_into(struct store *store, const struct store_view 
     if (store->live->phase != STORE_PHASE_SERVING)
         return store->live->phase == STORE_PHASE_FAILED ? STORE_FAILED : STORE_BUSY;
     store->read->count++;
-    store->figures.entries_touched++;
+    store->entries_touched++;
     struct query query = {
         .key = key, .wall = view->wall, .hash = hash64(key), .waiter = waiter, .effects = effects};
     query.note = lookup_notes_find(&store->read->lookups, waiter, query.hash);
