@@ -3,8 +3,10 @@
 #include "sim/connection.h"
 
 bool client_line_is_for(const struct delivery *delivery) {
-    return (delivery->kind == EVENT_LINK_BYTES || delivery->kind == EVENT_LINK_CLOSED) &&
-           delivery->end->side == 1 && delivery->end->connection->role == LINK_CLIENT;
+    bool keeps_order = delivery->kind == EVENT_LINK_ACCEPTED ||
+                       delivery->kind == EVENT_LINK_BYTES || delivery->kind == EVENT_LINK_CLOSED;
+    return keeps_order && delivery->end->side == 1 &&
+           delivery->end->connection->role == LINK_CLIENT;
 }
 
 void client_line_add(struct client_line *line, const struct delivery *delivery) {
@@ -25,7 +27,7 @@ static uint64_t wanted_of(const struct delivery *delivery, const struct program 
                           const void *instance) {
     const struct link_end *end = delivery->end;
     bool is_gone = end->connection->generation != delivery->generation || !end->known;
-    return is_gone || delivery->kind == EVENT_LINK_CLOSED
+    return is_gone || delivery->kind != EVENT_LINK_BYTES
                ? UINT64_MAX
                : program->wants_bytes(instance, end->link);
 }

@@ -24,7 +24,7 @@ struct client_line {
     struct instant turn_ends; /* zero: it has not begun */
 };
 
-/* Whether these are bytes of a client, or what must follow them. */
+/* Whether these are bytes of a client, or what must keep its order with them. */
 bool client_line_is_for(const struct delivery *delivery);
 void client_line_add(struct client_line *line, const struct delivery *delivery);
 /* The host runs, and sees what has come. It cannot tell for how long that lay there before. */
