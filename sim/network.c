@@ -393,6 +393,11 @@ void network_close(struct network *network, uint32_t host, struct link_id link, 
     network_settle_connection(network, end->connection);
 }
 
+uint32_t network_host_beyond(const struct network *network, uint32_t host, struct link_id link) {
+    const struct link_end *end = id_map_get(&network->ports[host].links, link.value);
+    return end == NULL ? WORLD_NO_HOST : end->connection->ends[1 - end->side].host;
+}
+
 struct link_id network_link_beyond(const struct network *network, uint32_t host,
                                    struct link_id link) {
     const struct link_end *end = id_map_get(&network->ports[host].links, link.value);

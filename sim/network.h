@@ -71,6 +71,8 @@ void network_send(struct network *network, uint32_t host, struct link_id link, s
                   struct instant at);
 void network_close(struct network *network, uint32_t host, struct link_id link, struct instant at);
 
+/* WORLD_NO_HOST when the host has no such link. */
+uint32_t network_host_beyond(const struct network *network, uint32_t host, struct link_id link);
 /* The id that the other host uses for this link; 0 when no program there has accepted it yet. */
 struct link_id network_link_beyond(const struct network *network, uint32_t host,
                                    struct link_id link);

@@ -34,3 +34,7 @@ struct instant world_last_completion(const struct world *world, uint32_t host) {
 uint64_t world_disk_used(const struct world *world, uint32_t host) {
     return world->hosts[host]->disk.used_bytes;
 }
+
+uint32_t world_host_beyond(const struct world *world, uint32_t host, struct link_id link) {
+    return network_host_beyond(&world->network, host, link);
+}

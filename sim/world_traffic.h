@@ -12,6 +12,8 @@
 struct instant world_last_arrival(const struct world *world);
 /* The same for the operations that the host's disk has under way. */
 struct instant world_last_completion(const struct world *world, uint32_t host);
+/* The host at the other end of a link that this host's program knows; else WORLD_NO_HOST. */
+uint32_t world_host_beyond(const struct world *world, uint32_t host, struct link_id link);
 /* Bytes in the files of the host's disk. */
 uint64_t world_disk_used(const struct world *world, uint32_t host);
 

@@ -10,6 +10,7 @@
     /* Paxos on the cluster map */                                                                 \
     X(PAXOS_PREPARE_SENT, "a proposer begins an attempt; its round is not synced yet")             \
     X(PAXOS_ATTEMPT_REPEATED, "a proposer begins a second or later attempt")                       \
+    X(PAXOS_PROPOSAL_MADE, "a node proposes a map, for an operator or by itself")                  \
     X(PAXOS_ACCEPT_SENT, "a proposer has enough promises, and asks the voters to accept")          \
     X(PAXOS_FORCED_MAP_SENT, "a proposer asks all members to accept a forced map")                 \
     X(PAXOS_PROPOSER_OUTBID, "a proposer hears of a greater ballot: two propose at once")          \
@@ -132,6 +133,7 @@
     X(WRITE_RESTAMPED, "a write gets a later timestamp, because something newer is stored")        \
     X(WRITE_MINTED, "a write has its dot, and is in no log yet")                                   \
     X(DELETE_MINTED, "a delete has its dot, and is in no log yet")                                 \
+    X(REPLICA_ANSWERS, "a replica or a fallback tells a read or a query what it has")              \
     X(READ_OUT_OF_SYNC, "a replica refuses a read of a partition that is not in sync")             \
     X(READ_OF_UNLOGGED, "a replica answers a read with what its log may lack")                     \
     X(READ_MEETS_DAMAGE, "a read meets a key that the disk may have lost")                         \
@@ -173,6 +175,7 @@
     X(REPEAT_ABANDONED, "a write has met a newer one, and its client may be gone")                 \
     X(REPEAT_REFUSED, "a write that may be stored fails its next try")                             \
     X(QUERY_RAISES_TIMESTAMP, "a strict write finds a timestamp later than its own")               \
+    X(QUERY_ANSWERED, "a quorum has told a strict write its timestamps")                           \
     X(QUERY_FORWARDED, "a node reaches no quorum, and lets an owner ask for timestamps")           \
     X(QUERY_FAILED, "too few replicas tell a strict write their timestamps")                       \
     X(QUERY_RESTARTED, "a key gets other replicas during the query of a strict write")             \
@@ -190,10 +193,12 @@
     X(UPDATE_OWNER_LOST, "the link to the owner that has an update closes")                        \
     X(UPDATE_MEETS_OTHER_MAP, "an owner with another map refuses an update")                       \
     X(UPDATE_REPLANNED, "a key gets other replicas before its update is applied")                  \
+    X(UPDATE_HAS_READ, "the read of an update has its quorum")                                     \
     X(UPDATE_MERGES_READ, "an update has read something else than its owner stores")               \
     X(UPDATE_WAITS_FOR_STORE, "an update has read, and waits for a block or for room")             \
     X(UPDATE_APPLIED, "an update is in its owner's store, and in no log yet")                      \
     X(UPDATE_CHANGES_NOTHING, "an update leaves its key as it is")                                 \
+    X(UPDATE_ACKNOWLEDGED, "the write of an update has its quorum")                                \
     X(WRITE_FORWARDED, "a node forwards a write to a replica")                                     \
     X(FORWARD_REPEATED, "a forwarded write has met a newer one")                                   \
     X(FORWARD_BELOW_FLOOR, "a forwarded write comes back, because it is too old")                  \
@@ -207,6 +212,7 @@
     X(MAP_REFUSALS_EXHAUSTED, "a replica keeps refusing a request for its map")                    \
     X(QUORUM_SHRUNK, "a write asked for more replicas than its key has now")                       \
     X(READ_ASKS_FALLBACK, "a read asks a fallback for its hint")                                   \
+    X(READ_ANSWERED, "a read has its quorum, and the client is answered")                          \
     X(READ_ANSWERED_BY_HINT, "a read's quorum needs a fallback")                                   \
     X(READ_ANSWERED_IN_MOVE, "a read is answered while partitions move")                           \
     X(READ_QUORUM_LOCAL, "a read is answered in a keyspace with r: local")                         \
@@ -219,6 +225,8 @@
     X(READ_REPAIRS_FIRST, "a strict read repairs a replica before it answers")                     \
     /* Listing the keys of the cluster */                                                          \
     X(LISTED_KEY_DIFFERS, "the replicas that have listed their keys differ in one")                \
+    X(REPLICA_LISTS, "a replica begins a list, and says which partitions are in sync")             \
+    X(PAGE_LISTED, "enough replicas have listed their keys for a page")                            \
     X(LISTING_UNAVAILABLE, "a listing fails, because too few replicas in sync have answered")      \
     X(LISTING_WITHOUT_SLOW_REPLICA, "a listing ends although a replica has not answered")          \
     X(LISTING_IN_MOVE, "a page of keys is listed while partitions move")                           \

@@ -92,7 +92,8 @@ static void ask_to_accept(struct agreement *agreement) {
     proposal->votes = proposal->answered = 0;
     memset(proposal->consents, 0, sizeof proposal->consents);
     proposal->own_was_sent |= proposal->adopted == NULL;
-    MARK(agreement, PAXOS_ACCEPT_SENT);
+    MARK(agreement, PAXOS_ACCEPT_SENT, .number = proposal->ballot.round,
+         .other = proposal->adopted_with.round, .value = cluster_map_bytes(value_of(proposal)));
     MARK_IF(agreement, force_is_proposed(agreement), PAXOS_FORCED_MAP_SENT);
     ask(agreement);
 }
@@ -254,7 +255,8 @@ void proposal_on_accepted(struct agreement *agreement, uint64_t from,
     if (force_is_proposed(agreement) ? !force_count(agreement, from, message->life)
                                      : !suffices(agreement, accepted))
         return;
-    MARK(agreement, PAXOS_MAP_CHOSEN);
+    MARK(agreement, PAXOS_MAP_CHOSEN, .number = agreement->proposal.ballot.round,
+         .value = cluster_map_bytes(value_of(&agreement->proposal)));
     struct voters before = agreement->voters;
     agreement_learn(agreement, agreement_copy(agreement, value_of(&agreement->proposal)));
     tell_voters(agreement, &before);
@@ -270,6 +272,8 @@ bool agreement_propose(struct agreement *agreement, const struct cluster_map *ne
     struct cluster_map *own = agreement_successor(agreement, cluster_map_bytes(next));
     if (own == NULL)
         return false;
+    MARK(agreement, PAXOS_PROPOSAL_MADE, .other = agreement->life,
+         .key = cluster_map_bytes(agreement->map), .value = cluster_map_bytes(own));
     proposal->own = own;
     proposal->heirs = agreement_voters_of(own);
     proposal->phase = PROPOSAL_RESTING;

@@ -22,10 +22,13 @@ void injector_pause(struct injector *injector, uint32_t node, bool paused) {
     if (!injector->killed[node])
         history_note_pause(injector->history, node, paused, world_now(injector->world));
     if (paused) {
+        injector->nodes[node].paused_at = world_now(injector->world);
         world_pause_host(injector->world, node);
         return;
     }
-    history_note_woken(injector->history, injector->world, node);
+    history_note_woken(
+        injector->history, injector->world, node,
+        duration_between(injector->nodes[node].paused_at, world_now(injector->world)));
     world_resume_host(injector->world, node);
 }
 

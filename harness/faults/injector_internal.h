@@ -59,6 +59,7 @@ struct injector {
         struct node *const *running;
         bool had_old_disk; /* by a rollback or a restore */
         bool has_snapshot;
+        struct instant paused_at;
         struct old_copy old_copy;
         /* As the node last served: */
         uint64_t member_id, incarnation;

@@ -359,7 +359,8 @@ void history_note_link_closed(struct history *history, uint32_t node, struct lin
                               struct instant now);
 /* The node wakes from a pause. After a long one it refuses the writes that it finds in its sockets.
  * So a write whose client has left by then ended when the client gave up. */
-void history_note_woken(struct history *history, const struct world *world, uint32_t node);
+void history_note_woken(struct history *history, const struct world *world, uint32_t node,
+                        struct duration paused_for);
 /* The node's process has ended, and with it every operation that it had under way. */
 void history_note_node_ended(struct history *history, uint32_t node, struct instant now);
 /* True when all that a host has shown from `since` to `at` was on its disk by then, and the disk

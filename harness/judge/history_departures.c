@@ -36,18 +36,11 @@ void history_note_link_closed(struct history *history, uint32_t node, struct lin
     }
 }
 
-static bool stood_still_for_long(const struct history *history, uint32_t node) {
-    uint64_t patience = history->scenario->cluster.node.request_timeout.nanoseconds;
-    for (uint32_t i = history->pause_count; i-- > 0;) {
-        const struct pause_record *pause = &history->pauses[i];
-        if (pause->host == node)
-            return pause->to - pause->from >= patience;
-    }
-    return false;
-}
-
-void history_note_woken(struct history *history, const struct world *world, uint32_t node) {
-    for (uint32_t i = history->departure_count; i-- > 0 && stood_still_for_long(history, node);) {
+void history_note_woken(struct history *history, const struct world *world, uint32_t node,
+                        struct duration paused_for) {
+    if (paused_for.nanoseconds < history->scenario->cluster.node.request_timeout.nanoseconds)
+        return;
+    for (uint32_t i = history->departure_count; i-- > 0;) {
         const struct departure_record *departure = &history->departures[i];
         if (departure->node == node && world_has_news_of_end(world, node, departure->link))
             settle(history, i, history->writes[departure->write].ended);

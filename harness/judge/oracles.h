@@ -51,6 +51,9 @@
     X(WATERMARK, watermark, CHECKED)                                                               \
     X(ACKNOWLEDGEMENTS, acknowledgements, CHECKED)                                                 \
     X(HANDOVER, handover, CHECKED)                                                                 \
+    X(QUORUMS, quorums, CHECKED)                                                                   \
+    X(WRITE_FLOOR, write_floor, CHECKED)                                                           \
+    X(MAP_CHANGES, map_changes, CHECKED)                                                           \
     X(DURABLE_MAP, durable_map, CHECKED)
 
 enum oracle {

@@ -2,6 +2,7 @@
 
 #include "harness/judge/request_log.h"
 #include "harness/run/run_claims.h"
+#include "harness/run/run_decisions.h"
 #include "harness/run/run_internal.h"
 #include "harness/run/survey.h"
 
@@ -138,6 +139,7 @@ struct run *run_create_with(const struct scenario *scenario, uint64_t seed,
     run->history->samples = run->samples;
     run_begin_marks(run);
     run_begin_claims(run);
+    run_begin_decisions(run);
     run_add_nodes(run);
     struct prng prng;
     world_stream(run->world, 0, "faults", &prng);
@@ -171,6 +173,7 @@ void run_destroy(struct run *run) {
     injector_destroy(run->injector);
     schedule_deinit(&run->schedule);
     replica_samples_destroy(run->samples);
+    run_forget_decisions(run);
     run_forget_claims(run);
     request_log_destroy(run->history->requests);
     history_destroy(run->history);

@@ -8,6 +8,7 @@
  *     run_census.c     looks at all disks around each fault that destroys data
  *     run_marks.c      the marks that nodes pass, and the states of the cluster
  *     run_claims.c     tells the oracles of claims what nodes store and say
+ *     run_decisions.c  tells the oracles of decisions what nodes hear and decide
  *     run_versions.c   nothing new is sent or stored before the cluster's version is raised
  *     run_lost_keys.c  no move passes over a key whose only copy may be lost
  *     run_waits.c      faults and operations that wait for a mark
@@ -123,6 +124,7 @@ struct run {
     struct run_marks *marks;
     struct run_backlogs *backlogs; /* null: they are not watched */
     struct run_claims *claims; /* null: none is checked */
+    struct decisions *decisions;
     struct node_host nodes[SCENARIO_NODES_MAX];
     const struct scenario_cluster *cluster; /* as it was last configured */
     struct layout *layouts;

@@ -6,6 +6,7 @@
 #include "harness/run/cluster_state.h"
 #include "harness/run/coverage.h"
 #include "harness/run/run_claims.h"
+#include "harness/run/run_decisions.h"
 #include "harness/run/run_internal.h"
 
 #include <stdlib.h>
@@ -102,6 +103,7 @@ void run_take_marks(struct run *run, uint32_t host, const struct effects *effect
     run_watch_space(run, host);
     run_check_versions(run, host, log, effects);
     run_check_claims(run, host, log);
+    run_check_decisions(run, host, log, effects);
     if (log->count == 0)
         return;
     for (uint32_t i = 0; i < log->count; i++)

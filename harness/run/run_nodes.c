@@ -5,6 +5,7 @@
 #include "engine/node/peers/node_link.h"
 #include "harness/judge/oracle_updates.h"
 #include "harness/run/run_claims.h"
+#include "harness/run/run_decisions.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -31,6 +32,7 @@ static void *node_host_create(void *context, uint32_t host) {
     struct member_config members[SCENARIO_NODES_MAX];
     injector_prepare_start(node_host->run->injector, host, &config, members);
     run_note_start(node_host->run, host);
+    run_decisions_note_start(node_host->run, host);
     node_host->node = node_create(&config);
     run_lend_marks(node_host->run, node_host->node);
     return node_host;
@@ -149,6 +151,7 @@ static void node_host_step(void *instance, const struct event *event, struct eff
         node_host->stops = node_host->run->has_stopped_node = true;
         node_host->stops_since = world_now(node_host->run->world);
     }
+    run_decisions_hear(node_host->run, host, event);
     if (event->kind == EVENT_RELOAD)
         reload(node_host, *event, effects);
     else if (event->kind == EVENT_LINK_OUTDATED)

@@ -81,6 +81,9 @@ static bool ask_another(struct node *node, struct request *request, uint8_t for_
 }
 
 static void answer(struct node *node, struct request *request) {
+    MARK(node, READ_ANSWERED, .key = buffer_bytes(&request->key), .number = request->number,
+         .other = (uint64_t)request->wished.pr << 8 | request->wished.r,
+         .value = buffer_bytes(&request->object));
     MARK_IF(node, request->primary_answers < request->answers, READ_ANSWERED_BY_HINT);
     MARK_IF(node, node->moving.phase != MOVING_NOT, READ_ANSWERED_IN_MOVE);
     MARK_IF(node, request->keyspace->config.r_place == QUORUM_LOCAL, READ_QUORUM_LOCAL);
@@ -387,6 +390,8 @@ void coordinator_get(struct node *node, const struct operation *operation) {
     if (!coordinator_prepare(node, operation, &plan))
         return;
     if (is_answered_here(node, &plan)) {
+        MARK(node, READ_ANSWERED, .key = operation->key,
+             .other = (uint64_t)operation->pr << 8 | operation->r);
         plan.must_hold = true;
         node->figures.reads++;
         coordinator_local_read(node, operation, &plan);

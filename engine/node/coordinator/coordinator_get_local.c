@@ -1,5 +1,7 @@
 #include "engine/node/coordinator/coordinator_internal.h"
 
+#include "engine/base/mark.h"
+
 /* DLOCAL shows what is stored, whatever the clock says. */
 static void complete_read(struct node *node, struct link_id link, uint64_t tag,
                           struct bytes encoded, bool as_stored) {
@@ -59,6 +61,7 @@ static bool answer_locally(struct node *node, const struct operation *operation,
         return true;
     }
     if (known) {
+        MARK_IF(node, request->must_hold, REPLICA_ANSWERS, .key = key);
         complete_read(node, operation->link, operation->tag,
                       status == STORE_ABSENT ? (struct bytes){0} : value, !request->must_hold);
         return true;

@@ -36,6 +36,9 @@ static void answer(struct node *node, struct request *request) {
         .number = request->dot.actor, .other = request->dot.counter,
         .value =
             bytes_of((uint8_t[]){request->wished.w, request->wished.dw, request->wished.pw}, 3));
+    MARK_IF(node, request_is_update(request), UPDATE_ACKNOWLEDGED,
+            .key = buffer_bytes(&request->key), .number = request->number,
+            .value = buffer_bytes(&request->value));
     MARK_IF(node, request->primary_answers < request->answers, WRITE_ACKNOWLEDGED_BY_HINTS);
     MARK_IF(node, node->moving.phase != MOVING_NOT, WRITE_ACKNOWLEDGED_IN_MOVE);
     MARK_IF(node, request->keyspace->config.w_place == QUORUM_LOCAL, WRITE_QUORUM_LOCAL);

@@ -89,6 +89,8 @@ static void judge(struct node *node, struct request *request) {
     if (ends_by_new_map(node, request) || (listing->awaited > 0 && listing->phase != LISTING_LATE))
         return;
     if (listing_merge_page(node, &listing->merge, &page)) {
+        MARK(node, PAGE_LISTED, .partition = listing->merge.from.position / MERKLE_LEAVES,
+             .number = request->number, .other = page.next_position);
         MARK_IF(node, listing->awaited > 0, LISTING_WITHOUT_SLOW_REPLICA);
         MARK_IF(node, node->moving.phase != MOVING_NOT, LISTING_IN_MOVE);
         MARK_IF(node, page.next_key.size > 0, LISTING_ENDS_WITHIN_LEAF);
@@ -183,6 +185,8 @@ void listing_wake(struct node *node, struct request *request) {
 static void list_own(struct node *node, struct request *request, const struct key_range *range) {
     request->listing->damage_before = node->repair->healing.last_taken;
     key_range_begin(node, &request->listing->own, range);
+    MARK(node, REPLICA_LISTS, .partition = range->from.position / MERKLE_LEAVES,
+         .number = request->number, .value = buffer_bytes(&request->listing->own.list));
     listing_wake(node, request);
 }
 

@@ -195,6 +195,8 @@ void update_apply(struct node *node, struct request *request) {
 }
 
 void update_has_read(struct node *node, struct request *request) {
+    MARK(node, UPDATE_HAS_READ, .key = buffer_bytes(&request->key), .number = request->number,
+         .value = buffer_bytes(&request->value));
     request->kind = REQUEST_UPDATE;
     request_move(node, request, REQUEST_APPLYING);
     request_restart(node, request);

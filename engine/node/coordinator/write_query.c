@@ -83,6 +83,8 @@ static bool waits_for_first_sync(struct node *node, struct request *request) {
 static void judge(struct node *node, struct request *request) {
     CHECK(request->phase == REQUEST_QUERYING && request->stage == STAGE_UNORDERED);
     if (has_quorum(request)) {
+        MARK(node, QUERY_ANSWERED, .key = buffer_bytes(&request->key), .number = request->number,
+             .other = request->wished.w);
         write_query_finish(node, request);
     } else if (request_asked_count(request) > 0) {
         return;

@@ -162,6 +162,9 @@ static void answer_read(struct node *node, const struct replica_read *read, enum
                                   .status = status,
                                   .object = object,
                                   .known = known};
+    MARK_IF(node, status == PEER_OK || status == PEER_UNWRITTEN, REPLICA_ANSWERS, .key = read->key,
+            .number = read->origin.kind == ORIGIN_PEER ? 0 : read->origin.number,
+            .other = read->target);
     if (read->timestamp_only)
         reduce_to_timestamp(&made);
     if (read->origin.kind == ORIGIN_PEER)
