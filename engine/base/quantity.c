@@ -62,9 +62,28 @@ static bool take_term(struct bytes *text, const struct unit **units, uint64_t *v
     return (*units)->worth != 0 && fraction_scale(number, (*units)++->worth, value);
 }
 
+/* Digits and a unit, as append() writes them. The search reads thousands of these for each run. */
+static bool parse_as_written(struct bytes text, const struct unit *unit, uint64_t *value) {
+    enum { DIGITS_MAX = 19 };
+    uint64_t number = 0;
+    size_t size = 0;
+    for (; size < text.size && size < DIGITS_MAX && text.data[size] - (unsigned)'0' <= 9; size++)
+        number = 10 * number + (text.data[size] - (unsigned)'0');
+    struct bytes name = bytes_slice(text, size, text.size - size);
+    for (; size > 0 && unit->worth != 0; unit++) {
+        if (unit->name != NULL && bytes_equal(bytes_of_text(unit->name), name))
+            return !__builtin_mul_overflow(number, unit->worth, value);
+    }
+    return false;
+}
+
 bool quantity_parse_duration(struct bytes text, struct duration *duration) {
     const struct unit *units = DURATION_UNITS;
     uint64_t sum = 0, term = 0;
+    if (parse_as_written(text, units, &term)) {
+        duration->nanoseconds = term;
+        return true;
+    }
     text = decimal_trim(text);
     if (decimal_parse_whole(text, &term)) {
         duration->nanoseconds = 0;

@@ -130,9 +130,8 @@ bool injector_founding_is_stalled(const struct injector *injector) {
 }
 
 static bool repair_is_throttled(const struct node_config *config) {
-    struct node_config usual;
-    node_config_default(&usual);
-    return config->repair_rate != 0 && config->repair_rate < usual.repair_rate;
+    const struct node_config *usual = scenario_default_node();
+    return config->repair_rate != 0 && config->repair_rate < usual->repair_rate;
 }
 
 bool injector_first_repair_is_hindered(const struct injector *injector) {

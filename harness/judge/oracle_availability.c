@@ -100,12 +100,11 @@ static bool fits_timeout(uint64_t journey, const struct node_config *config) {
 /* Whether no limit is lower than usual: a scenario that lowers one wants requests to be refused by
  * it. */
 static bool has_usual_limits(const struct node_config *config) {
-    struct node_config usual;
-    node_config_default(&usual);
-    return config->requests_max >= usual.requests_max && config->clients_max >= usual.clients_max &&
-           config->pipeline_max >= usual.pipeline_max &&
-           config->client_output_bytes_max >= usual.client_output_bytes_max &&
-           config->peer_output_bytes_max >= usual.peer_output_bytes_max &&
+    const struct node_config *usual = scenario_default_node();
+    return config->requests_max >= usual->requests_max && config->clients_max >= usual->clients_max &&
+           config->pipeline_max >= usual->pipeline_max &&
+           config->client_output_bytes_max >= usual->client_output_bytes_max &&
+           config->peer_output_bytes_max >= usual->peer_output_bytes_max &&
            config->request_timeout.nanoseconds >= 200 * (uint64_t)MILLISECOND;
 }
 

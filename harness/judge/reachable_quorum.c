@@ -50,12 +50,11 @@ static bool centres_have_most(const struct need *need, enum quorum_place place, 
 /* Whether any node can be a fallback for any owner, and has room for its hints. */
 static bool all_may_stand_in(const struct need *need) {
     const struct scenario_cluster *cluster = &need->history->scenario->cluster;
-    struct node_config usual;
-    node_config_default(&usual);
+    const struct node_config *usual = scenario_default_node();
     return need->keyspace->sloppy && need->keyspace->centres.count == 0 &&
            cluster->machine_count == cluster->node_count && cluster->node_count <= RING_LIST_MAX &&
            count_of(need->replicas) == need->keyspace->n &&
-           cluster->node.hint_bytes_max >= usual.hint_bytes_max;
+           cluster->node.hint_bytes_max >= usual->hint_bytes_max;
 }
 
 /* SET and DEL go by the keyspace, DSET and DDEL by what the client names. */

@@ -299,6 +299,8 @@ struct scenario *scenario_load_bytes(struct bytes text, const char *path, struct
 void scenario_destroy(struct scenario *scenario);
 /* Whether any client uses expiry, counters, conditional writes or transactions. */
 bool scenario_has_updates(const struct scenario *scenario);
+/* As node_config_default(), which parses every setting, but only the first time. */
+const struct node_config *scenario_default_node(void);
 /* When the group's last request is due at the latest. */
 struct duration scenario_stop_of(const struct scenario *scenario, const struct client_group *group);
 /* Clients are numbered through all groups, from 0. */

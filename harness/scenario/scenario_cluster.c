@@ -271,11 +271,18 @@ uint32_t scenario_count_machines(const struct scenario_cluster *cluster, uint64_
     return count;
 }
 
+const struct node_config *scenario_default_node(void) {
+    static struct node_config defaults;
+    if (defaults.partition_count == 0)
+        node_config_default(&defaults);
+    return &defaults;
+}
+
 void scenario_load_cluster(struct loader *loader, const struct scenario_file *file) {
     struct scenario *scenario = loader->scenario;
     struct scenario_cluster *cluster = &scenario->cluster;
     const struct cluster_file *from = file->cluster;
-    node_config_default(&cluster->node);
+    cluster->node = *scenario_default_node();
     cluster->node_count = cluster->founder_count = 3;
     cluster->restart_after_halt = duration_of_seconds(2);
     cluster->node.partition_count = PARTITIONS_DEFAULT;

@@ -9,7 +9,7 @@
 #include <stdio.h>
 #include <strings.h>
 
-enum { FIELDS_MAX = 128 };
+enum { FIELDS_MAX = 128, PART_MAX = 100 };
 
 struct cleaner {
     struct config_events *events;
@@ -22,11 +22,16 @@ struct cleaner {
 #define REFUSE(cleaner, line, ...)                                                                 \
     config_refuse_at((cleaner)->problem, line, (cleaner)->path, __VA_ARGS__)
 
-/* Returns the length of the path before, at which the caller cuts it again. */
+/* Returns the length of the path before, at which the caller cuts it again. It runs for every key,
+ * for which snprintf() is too slow. */
 static size_t enter(struct cleaner *cleaner, const char *part) {
     size_t size = strlen(cleaner->path);
-    (void)snprintf(cleaner->path + size, sizeof cleaner->path - size, "%s%.100s",
-                   size > 0 && part[0] != '[' ? "." : "", part);
+    size_t at = size, last = sizeof cleaner->path - 1;
+    if (at > 0 && at < last && part[0] != '[')
+        cleaner->path[at++] = '.';
+    for (size_t i = 0; at < last && i < PART_MAX && part[i] != 0; i++)
+        cleaner->path[at++] = part[i];
+    cleaner->path[at] = 0;
     return size;
 }
 
