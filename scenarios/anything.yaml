@@ -241,6 +241,22 @@ clients:
         keys: 1
         mix: {one_of: [{scan: 2, keys: 1}, {scan: 2, keys: 1, flush: 1}], weights: [3, 1]}
     weights: [3, 1]
+  # Writes to new keys through every node, most of them just after something has changed.
+  - one_of:
+      - ~
+      - name: flow
+        count: {between: 3..6}
+        failover: {one_of: [false, true], weights: [2, 1]}
+        distribution: fresh
+        key_prefix: {one_of: [f, "other:f", "r:f"], weights: [4, 1, 2]}
+        keys: {between: 50..200}
+        value_size: 16
+        think_time: {low: {between: 300ms..1s}}
+        after_changes: {between: 2ms..50ms}
+        mix:
+          one_of: [{set: 4, get: 1}, {set: 4, remove: 1, get: 1}, {put: 4, delete: 1, read: 1}, {setnx: 1}]
+          weights: [3, 2, 2, 1]
+    weights: [1, 7]
 
 faults:
   - repeat: 0..5
@@ -341,6 +357,16 @@ faults:
           - {at: {between: 1s..3500ms}, kind: raise_version}
           - {at: {between: 2s..3900ms}, kind: raise_version}
           - {at: {between: 1s..3900ms}, for: {between: 10ms..1s}, kind: downgrade, nodes: random}
+  # Every key through the replicas that know least of it, while faults go on; then as much loss as
+  # the guarantees permit, and every key again.
+  - repeat: 0..2
+    of:
+      at: {between: 1s..3900ms}
+      kind: audit
+      operation: {one_of: [~, set, remove, setnx, incr, keys, scan], weights: [6, 2, 1, 1, 1, 1, 1]}
+  - {one_of: [~, {at: {between: 3s..3300ms}, kind: audit}], weights: [1, 7]}
+  - {one_of: [~, {at: 3500ms, for: {between: 10ms..200ms}, kind: tolerable_loss}]}
+  - {one_of: [~, {at: {between: 3750ms..3900ms}, kind: audit}], weights: [1, 7]}
   # One node pauses again and again.
   - one_of:
       - ~

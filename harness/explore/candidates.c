@@ -139,6 +139,8 @@ static bool next_cut_down(struct candidates *candidates, uint64_t turn,
         return false;
     struct draft draft = draft_of_scenario(&candidates->prng, scenario, seed);
     scenario_destroy(scenario);
+    draft_add_flow(&draft);
+    draft_add_ending(&draft);
     return finish(&draft, candidate);
 }
 

@@ -4,7 +4,7 @@
 #include "harness/explore/draft.h"
 #include "harness/scenario/scenario_words.h"
 
-enum { FAULTS_KEPT = DRAFT_FAULTS_MAX / 2, KEYS_KEPT = 20 };
+enum { FAULTS_KEPT = 12, KEYS_KEPT = 20 };
 
 /* Disks and links that never recover, and limits that were chosen for one workload. */
 static const char *const HARDSHIPS[] = {"capacity",

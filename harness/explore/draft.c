@@ -104,6 +104,30 @@ struct tree *draft_pick(const struct draft *draft, const struct tree *tree, cons
                                             : list->children[draft_below(draft, list->count)];
 }
 
+struct tree *draft_add_entry(const struct draft *draft, const char *path,
+                             const char *alternatives) {
+    struct tree *holder = tree_new(TREE_MAPPING, NULL, NULL), *entry = NULL;
+    draft_set(draft, holder, "entry", alternatives);
+    if (holder->count > 0) {
+        entry = tree_new(TREE_MAPPING, NULL, NULL);
+        for (uint32_t i = 0; i < holder->children[0]->count; i++)
+            tree_append(entry, tree_copy(holder->children[0]->children[i]));
+        tree_append(draft_list(draft->tree, path), entry);
+    }
+    tree_free(holder);
+    return entry;
+}
+
+const struct tree *draft_pick_group(const struct draft *draft) {
+    const struct tree *groups = tree_find(draft->tree, "clients"), *picked = NULL;
+    for (uint32_t i = 0, count = 0; groups != NULL && i < groups->count; i++) {
+        const char *keys = tree_text(groups->children[i], "distribution");
+        if ((keys == NULL || strcmp(keys, "fresh") != 0) && draft_one_in(draft, ++count))
+            picked = groups->children[i];
+    }
+    return picked;
+}
+
 uint32_t draft_node(const struct draft *draft) {
     return draft_below(draft, shrink_node_count(draft->tree));
 }
@@ -152,7 +176,7 @@ static uint64_t draw_gap(const struct draft *draft) {
 }
 
 uint64_t draft_gap(const struct draft *draft) {
-    uint64_t gap = draw_gap(draft), most = draft->theme->gap_milliseconds_max * MILLISECOND;
+    uint64_t gap = draw_gap(draft), most = draft->gap_max;
     return most == 0 || gap <= most ? gap : draft_span(draft, most / 8, most);
 }
 
@@ -170,7 +194,7 @@ uint64_t draft_moment(const struct draft *draft) {
     const struct tree *near = draft_pick(draft, draft->tree, lot < 10 ? "faults" : "operations");
     if (lot == 0)
         return draft_span(draft, 100 * MICROSECOND, 50 * MILLISECOND);
-    if (lot == 1 && draft->theme->gap_milliseconds_max == 0 && draft_one_in(draft, 2))
+    if (lot == 1 && draft->gap_max == 0 && draft_one_in(draft, 2))
         return draft_last_moment(draft) + draft_long_gap(draft);
     if (lot < 5 && draft->sighting_count > 0)
         return draft->sightings[draft_below(draft, draft->sighting_count)].at +
@@ -190,24 +214,12 @@ uint64_t draft_moment_within(const struct draft *draft, uint64_t end) {
 
 /* --- beginning and end ------------------------------------------------------------------------ */
 
-const struct theme *draft_theme(const struct draft *draft) {
-    uint32_t sum = 0;
-    const struct theme *theme = THEMES;
-    for (uint32_t i = 0; i < THEME_COUNT; i++)
-        sum += THEMES[i].weight;
-    for (uint32_t lot = draft_below(draft, sum); lot >= theme->weight; theme++)
-        lot -= theme->weight;
-    return theme;
-}
-
 struct draft draft_begin(struct prng *prng, struct tree *tree) {
     struct draft draft = {.prng = prng,
                           .tree = tree != NULL ? tree : tree_new(TREE_MAPPING, NULL, NULL)};
     draft.focus = draft_node(&draft);
-    draft.theme = draft_theme(&draft);
-    draft.has_updates = tree != NULL ? draft_has_updates(tree)
-                                     : draft.theme->has_updates || draft_one_in(&draft, 8);
-    draft_choose_kinds(&draft);
+    draft_choose_themes(&draft);
+    draft.has_updates = tree != NULL ? draft_has_updates(tree) : draft_wants(&draft, THEME_UPDATES);
     return draft;
 }
 

@@ -22,12 +22,13 @@
 #include "harness/shrink/timeline.h"
 #include "harness/shrink/written_run.h"
 
-enum { DRAFT_OPERATIONS_MAX = 200, DRAFT_FAULTS_MAX = 24, DRAFT_NODES_MAX = 7 };
+enum { DRAFT_OPERATIONS_MAX = 200, DRAFT_FAULTS_MAX = 40, DRAFT_NODES_MAX = 7 };
 
 struct draft {
     struct prng *prng;
     struct tree *tree;
-    const struct theme *theme;
+    uint64_t themes;                    /* bits, by their places in THEMES */
+    uint64_t gap_max;                   /* nanoseconds between two steps; 0: no limit */
     uint32_t focus;                     /* the node that most new faults hit */
     uint32_t kind_weights[FAULT_KINDS]; /* swarm testing: each draft leaves many kinds out */
     const struct sighting *sightings;   /* marks that the run of the parent reached */
@@ -63,7 +64,10 @@ struct tree *draft_list(struct tree *tree, const char *path);
 /* A child of the list under this key; null when there is none. */
 struct tree *draft_pick(const struct draft *draft, const struct tree *tree, const char *path);
 uint32_t draft_node(const struct draft *draft);
-const struct theme *draft_theme(const struct draft *draft);
+/* Adds one of the alternatives to the list under this key. Null when `~` was drawn. */
+struct tree *draft_add_entry(const struct draft *draft, const char *path, const char *alternatives);
+/* A group of clients whose operations are written out; null when there is none. */
+const struct tree *draft_pick_group(const struct draft *draft);
 
 /* A duration among the cluster's settings, or its default. */
 uint64_t draft_timing(const struct draft *draft, const char *key);
@@ -76,11 +80,32 @@ uint64_t draft_moment(const struct draft *draft);
 uint64_t draft_moment_within(const struct draft *draft, uint64_t end);
 uint64_t draft_last_moment(const struct draft *draft);
 
+/* --- themes (draft_themes.c) ------------------------------------------------------------------ */
+
+/* Also the kinds of faults, and the pace. */
+void draft_choose_themes(struct draft *draft);
+/* Whether a theme of the draft has any of these traits. */
+bool draft_wants(const struct draft *draft, unsigned traits);
+/* That text of one of the draft's themes; `otherwise` when none has it. */
+#define DRAFT_THEME_TEXT(draft, member, otherwise)                                                 \
+    draft_theme_text(draft, offsetof(struct theme, member), otherwise)
+const char *draft_theme_text(const struct draft *draft, size_t member, const char *otherwise);
+/* Null when none of them has a history. */
+const char *draft_theme_history(const struct draft *draft);
+/* The settings of all its themes; of any one theme that there is. */
+void draft_apply_themes(struct draft *draft);
+void draft_apply_theme(struct draft *draft);
+enum fault_kind draft_kind(const struct draft *draft);
+/* FAULT_KINDS when the word names none. */
+enum fault_kind draft_kind_of_word(struct bytes word);
+
 /* --- settings (draft_settings.c) -------------------------------------------------------------- */
 
 /* Nodes, keyspaces, timing, network, disks and clients of a new scenario. */
 void draft_cluster(struct draft *draft);
-void draft_apply_theme(struct draft *draft);
+/* Mostly adds clients that write to fresh keys, unless there are some. */
+void draft_add_flow(struct draft *draft);
+bool draft_has_flow(const struct tree *tree);
 void draft_change_setting(struct draft *draft);
 void draft_change_keyspace(struct draft *draft);
 /* The `cluster` of a fault of kind `keyspaces` or `settings`. */
@@ -104,8 +129,6 @@ void draft_add_burst(struct draft *draft, uint64_t at);
 /* Writes to many keys, so that stores flush and compact, and trees grow. Returns when they end. */
 uint64_t draft_add_load(struct draft *draft, uint64_t at);
 
-void draft_choose_kinds(struct draft *draft);
-enum fault_kind draft_kind(const struct draft *draft);
 /* With what it needs before it, such as a snapshot for a rollback. */
 struct tree *draft_add_fault(struct draft *draft, uint64_t at, enum fault_kind kind, uint32_t node);
 /* A node that is no founder, which is added if there is none. */
@@ -126,13 +149,15 @@ void draft_add_terms(const struct draft *draft, struct tree *operation);
 void draft_add_fault_at_mark(struct draft *draft, const struct sighting *seen);
 /* A few on one key, half of them through the node that reached the mark. */
 void draft_add_operations_at_mark(struct draft *draft, const struct sighting *seen);
-/* A fault, operations or both, at a mark that the theme is likely to reach. */
+/* A fault, operations or both, at a mark that its themes are likely to reach. */
 void draft_add_waits_of_theme(struct draft *draft);
 
 /* --- whole scenarios -------------------------------------------------------------------------- */
 
-/* Several steps that belong together (draft_histories.c). Returns the time of the last one. */
+/* Several steps whose faults overlap (draft_histories.c). Returns the time of the last one. */
 uint64_t draft_add_history(struct draft *draft, uint64_t at);
+/* Audits behind all else, and mostly a tolerable loss between them. */
+void draft_add_ending(struct draft *draft);
 /* A tiny scenario in which much happens at once. */
 void draft_dense(struct draft *draft);
 /* A few random changes (mutation.c). Some take a part of `donor`, another scenario. */

@@ -49,7 +49,7 @@ static const char *draw_action(const struct draft *draft, const struct tree *mod
 }
 
 struct tree *draft_add_operation(struct draft *draft, uint64_t at, struct operation_wish wish) {
-    const struct tree *group = draft_pick(draft, draft->tree, "clients");
+    const struct tree *group = draft_pick_group(draft);
     const struct tree *model =
         wish.key_of != NULL ? wish.key_of : draft_pick(draft, draft->tree, "operations");
     struct tree *operation = tree_new(TREE_MAPPING, NULL, NULL);
@@ -98,50 +98,6 @@ uint64_t draft_add_load(struct draft *draft, uint64_t at) {
     return at;
 }
 
-/* --- kinds of faults -------------------------------------------------------------------------- */
-
-static uint32_t count_word(const char *words, const char *word) {
-    uint32_t count = 0;
-    for (; *words != 0; words += strspn(words, " ")) {
-        size_t size = strcspn(words, " ");
-        count += bytes_equal(bytes_of(words, size), bytes_of_text(word));
-        words += size;
-    }
-    return count;
-}
-
-void draft_choose_kinds(struct draft *draft) {
-    /* Beyond the weight of 1 that every kind has. */
-    static const uint32_t MORE[FAULT_KINDS] = {
-        [FAULT_CRASH] = 11,       [FAULT_PARTITION] = 9, [FAULT_PAUSE] = 4,
-        [FAULT_DISK_WIPE] = 5,    [FAULT_STOP] = 2,      [FAULT_JOIN] = 3,
-        [FAULT_LEAVE] = 4,        [FAULT_LOSE] = 2,      [FAULT_KEYSPACES] = 3,
-        [FAULT_CLOCK_STEP] = 3,   [FAULT_LINK] = 3,      [FAULT_DISK] = 3,
-        [FAULT_CUT] = 1,          [FAULT_REWEIGH] = 1,   [FAULT_BIT_ROT] = 1,
-        [FAULT_DISK_ROLLBACK] = 1};
-    const char *own = draft_one_in(draft, 6) ? NULL : draft->theme->kinds;
-    uint32_t sum = 0;
-    while (sum == 0) {
-        for (uint32_t kind = 0; kind < FAULT_KINDS; kind++) {
-            uint32_t weight = own == NULL ? 1 + MORE[kind] : count_word(own, FAULT_WORDS[kind]);
-            /* No promise covers what a liar writes, and drafts spell their faults out. */
-            bool is_in = kind != FAULT_LIE && kind != FAULT_RANDOM &&
-                         kind != FAULT_ROLLING_RESTART && !draft_one_in(draft, 3);
-            draft->kind_weights[kind] = is_in ? weight : 0;
-            sum += draft->kind_weights[kind];
-        }
-    }
-}
-
-enum fault_kind draft_kind(const struct draft *draft) {
-    uint32_t sum = 0, kind = 0;
-    for (uint32_t i = 0; i < FAULT_KINDS; i++)
-        sum += draft->kind_weights[i];
-    for (uint32_t lot = draft_below(draft, sum); lot >= draft->kind_weights[kind]; kind++)
-        lot -= draft->kind_weights[kind];
-    return (enum fault_kind)kind;
-}
-
 /* --- whom a fault hits ------------------------------------------------------------------------ */
 
 static struct node_name other_than(const struct draft *draft, uint32_t node) {
@@ -183,8 +139,9 @@ uint32_t draft_spare_node(struct draft *draft) {
     uint32_t count = shrink_node_count(draft->tree);
     uint32_t founders = (uint32_t)tree_number(draft->tree, "cluster.founders", count);
     for (uint32_t node = founders; node < count; node++) {
-        if (!tree_has_entry(draft->tree, "faults", "nodes",
-                            shrink_node_name(draft->tree, node).text))
+        struct node_name name = shrink_node_name(draft->tree, node);
+        if (!tree_has_entry(draft->tree, "faults", "nodes", name.text) &&
+            !tree_has_entry(draft->tree, "faults", "to", name.text))
             return node;
     }
     if (count >= DRAFT_NODES_MAX || tree_count(draft->tree, "cluster.names") > 0)
@@ -274,6 +231,11 @@ struct tree *draft_add_fault(struct draft *draft, uint64_t at, enum fault_kind k
     tree_set_nanoseconds(fault, "at", at);
     tree_set(fault, "kind", fault_kind_name(kind));
     set_hosts(draft, fault, kind, node);
+    if (kind == FAULT_REPLACE) {
+        tree_set(fault, "from", shrink_node_name(draft->tree, node).text);
+        draft->focus = draft_spare_node(draft);
+        tree_set(fault, "to", shrink_node_name(draft->tree, draft->focus).text);
+    }
     if (fault_kind_need(kind, "for") != FAULT_HAS_NO)
         set_lasting(draft, fault, kind);
     for (size_t i = 0; i < sizeof VALUES / sizeof VALUES[0]; i++) {
@@ -282,6 +244,8 @@ struct tree *draft_add_fault(struct draft *draft, uint64_t at, enum fault_kind k
     }
     if (fault_kind_need(kind, "by") != FAULT_HAS_NO)
         set_clock_step(draft, fault);
+    if (fault_kind_need(kind, "operation") != FAULT_HAS_NO && !draft_one_in(draft, 3))
+        draft_set(draft, fault, "operation", DRAFT_THEME_TEXT(draft, audits, "set|set|remove|~"));
     if (fault_kind_need(kind, "cluster") != FAULT_HAS_NO)
         draft_fault_cluster(draft, fault, kind);
     if (kind == FAULT_DISK_ROLLBACK || kind == FAULT_RESTORE)

@@ -1,19 +1,39 @@
-/* Histories of several steps (themes.h), which independent draws would hardly ever put together,
- * and the dense scenarios that are made of them. */
+/* Histories of several steps (themes.h), and the dense scenarios that are made of them. A history
+ * is a random walk whose faults overlap, or one of a theme with random steps in between. */
 #include "harness/explore/draft.h"
-#include "harness/scenario/scenario_words.h"
+
+#include <stdio.h>
 
 /* Keys have different replicas, so each further one is another chance, for much less than a run. */
-enum { KEYS_MAX = 4, OPEN_MAX = 4 };
+enum { KEYS_MAX = 4, OPEN_MAX = 4, LOOSE_MAX = 3, LOOSE_STEPS_MAX = 5 };
+
+/* The steps of a walk, beside those of the themes. */
+static const char STEPS[] = "(any:A (any:A (any:B (any any:A any:B +any:A +any:L write write "
+                            "write|erase +write look look audit end|wait|-|-";
+
+/* The last faults may still last during the first audit, the loss, or neither. */
+static const char *const ENDINGS[] = {
+    "reread )",
+    "audit ) reread",
+    "reread ) +tolerable_loss end reread",
+    "audit|- tolerable_loss end reread )",
+    ") +tolerable_loss end audit|- reread",
+};
+
+struct open_fault {
+    struct tree *fault;
+    uint32_t node, steps_left;
+};
 
 struct telling {
     struct draft *draft;
     uint64_t now, faults_end;
-    uint32_t a, b, joiner;
+    uint32_t a, b, joiner, last;
     uint32_t key_count;
     const struct tree *keys[KEYS_MAX]; /* an operation on each; null: the key is yet to be drawn */
-    uint32_t open_count;
-    struct tree *open[OPEN_MAX]; /* faults that last until their `]` */
+    uint32_t open_count, loose_count;
+    struct open_fault open[OPEN_MAX];   /* last until their `]` */
+    struct open_fault loose[LOOSE_MAX]; /* last for some steps */
 };
 
 static bool is(struct bytes word, const char *text) {
@@ -44,6 +64,14 @@ static void write_large_values(struct telling *telling, const char *node) {
         tree_set_number(entry_at(telling->draft->tree, first + i), "size", size);
 }
 
+/* The next step may come while the audit still goes on. */
+static struct tree *audit(struct telling *telling) {
+    struct tree *fault = draft_add_fault(telling->draft, telling->now, FAULT_AUDIT, 0);
+    uint64_t timeout = draft_timing(telling->draft, "request_timeout");
+    telling->now += draft_span(telling->draft, 1 + timeout / 16, timeout);
+    return fault;
+}
+
 static void look(struct telling *telling, const char *node) {
     for (uint32_t left = 1 + draft_below(telling->draft, 2); left > 0; left--) {
         operate(telling, "get", "read", node);
@@ -54,37 +82,75 @@ static void look(struct telling *telling, const char *node) {
         (void)draft_add_operation(telling->draft, telling->now,
                                   (struct operation_wish){.action = walk, .node = node});
     }
+    if (draft_one_in(telling->draft, 4))
+        (void)audit(telling);
 }
 
-static struct tree *add_fault(struct telling *telling, struct bytes word, uint32_t node) {
-    uint32_t kind = 0;
-    while (kind < FAULT_KINDS && !is(word, FAULT_WORDS[kind]))
-        kind++;
-    CHECK(kind < FAULT_KINDS || is(word, "any"));
-    struct tree *fault = draft_add_fault(
-        telling->draft, telling->now,
-        kind < FAULT_KINDS ? (enum fault_kind)kind : draft_kind(telling->draft), node);
-    if (entry_last_moment(fault) > telling->faults_end)
-        telling->faults_end = entry_last_moment(fault);
-    return fault;
+/* --- faults ----------------------------------------------------------------------------------- */
+
+static void close_fault(struct telling *telling, struct open_fault open) {
+    if (tree_text(open.fault, "for") != NULL)
+        tree_set_nanoseconds(open.fault, "for", telling->now - tree_nanoseconds(open.fault, "at"));
+    telling->last = open.node;
 }
 
-static void close_fault(struct telling *telling) {
-    struct tree *fault = telling->open[--telling->open_count];
-    if (tree_text(fault, "for") != NULL)
-        tree_set_nanoseconds(fault, "for", telling->now - tree_nanoseconds(fault, "at"));
+static void close_loose_faults(struct telling *telling, bool all) {
+    for (uint32_t i = telling->loose_count; i-- > 0;) {
+        if (!all && telling->loose[i].steps_left-- > 0)
+            continue;
+        telling->now += all ? 0 : draft_gap(telling->draft);
+        close_fault(telling, telling->loose[i]);
+        telling->loose[i] = telling->loose[--telling->loose_count];
+    }
 }
+
+static void name_all_but(const struct draft *draft, struct tree *fault, uint32_t spared) {
+    char names[SCENARIO_NODES_MAX * sizeof(struct node_name)] = "";
+    size_t size = 0;
+    for (uint32_t i = 0; i < shrink_node_count(draft->tree); i++) {
+        if (i != spared)
+            size += (size_t)snprintf(names + size, sizeof names - size, "%s%s", size > 0 ? " " : "",
+                                     shrink_node_name(draft->tree, i).text);
+    }
+    tree_set(fault, "nodes", names);
+}
+
+/* `manner` is the character before the step's words. */
+static struct tree *add_fault(struct telling *telling, struct bytes word, uint32_t node,
+                              uint8_t manner) {
+    struct draft *draft = telling->draft;
+    enum fault_kind kind = is(word, "any") ? draft_kind(draft) : draft_kind_of_word(word);
+    CHECK(kind < FAULT_KINDS);
+    struct open_fault open = {.fault = draft_add_fault(draft, telling->now, kind, node),
+                              .node = node,
+                              .steps_left = 1 + draft_below(draft, LOOSE_STEPS_MAX)};
+    if (manner == '[') {
+        telling->open[telling->open_count++] = open;
+    } else if (manner == '(' && telling->loose_count < LOOSE_MAX &&
+               tree_text(open.fault, "for") != NULL) {
+        telling->loose[telling->loose_count++] = open;
+    } else {
+        telling->last = node;
+        if (entry_last_moment(open.fault) > telling->faults_end)
+            telling->faults_end = entry_last_moment(open.fault);
+    }
+    return open.fault;
+}
+
+/* --- steps ------------------------------------------------------------------------------------ */
 
 static uint32_t node_of(struct telling *telling, uint8_t letter) {
     if (letter == 'J' && telling->joiner == UINT32_MAX)
         telling->joiner = draft_spare_node(telling->draft);
+    if (letter == 'L')
+        return telling->last;
     if (letter == 'A' || letter == 'B')
         return letter == 'A' ? telling->a : telling->b;
     return letter == 'J' ? telling->joiner : draft_node(telling->draft);
 }
 
 /* `letter` says through or on which node; 0: any. */
-static void tell_word(struct telling *telling, struct bytes word, uint8_t letter, bool opens) {
+static void tell_word(struct telling *telling, struct bytes word, uint8_t letter, uint8_t manner) {
     uint32_t node = node_of(telling, letter);
     struct node_name name = shrink_node_name(telling->draft->tree, node);
     const char *through = letter == 0 ? NULL : name.text;
@@ -98,6 +164,10 @@ static void tell_word(struct telling *telling, struct bytes word, uint8_t letter
         write_large_values(telling, through);
     } else if (is(word, "look")) {
         look(telling, through);
+    } else if (is(word, "audit")) {
+        (void)audit(telling);
+    } else if (is(word, "reread")) {
+        tree_set(audit(telling), "operation", NULL);
     } else if (is(word, "load")) {
         telling->now = draft_add_load(telling->draft, telling->now);
     } else if (is(word, "wait")) {
@@ -105,50 +175,110 @@ static void tell_word(struct telling *telling, struct bytes word, uint8_t letter
     } else if (is(word, "end")) {
         telling->now = telling->faults_end > telling->now ? telling->faults_end : telling->now;
     } else if (is(word, "]")) {
-        close_fault(telling);
+        close_fault(telling, telling->open[--telling->open_count]);
+    } else if (is(word, ")")) {
+        close_loose_faults(telling, true);
     } else if (!is(word, "-")) {
-        struct tree *fault = add_fault(telling, word, node);
+        struct tree *fault = add_fault(telling, word, node, manner);
         if (letter == '*')
             tree_set(fault, "nodes", "all");
-        if (opens)
-            telling->open[telling->open_count++] = fault;
+        if (letter == 'R')
+            name_all_but(telling->draft, fault, telling->a);
     }
 }
 
 static void tell_step(struct telling *telling, struct bytes step) {
     struct draft *draft = telling->draft;
-    bool is_soon = step.data[0] == '+', opens = step.data[0] == '[';
+    uint8_t manner = strchr("+[(", step.data[0]) != NULL ? step.data[0] : 0;
     bool is_named = step.size > 2 && step.data[step.size - 2] == ':';
     uint8_t letter = is_named ? step.data[step.size - 1] : 0;
-    size_t begin = is_soon || opens, end = step.size - (is_named ? 2 : 0);
+    size_t begin = manner != 0, end = step.size - (is_named ? 2 : 0);
+    /* What is done to the last victim waits until that is back. */
+    if (letter == 'L' && telling->now < telling->faults_end)
+        telling->now = telling->faults_end;
     telling->now +=
-        is_soon ? draft_span(draft, MILLISECOND / 16, 8 * MILLISECOND) : draft_gap(draft);
+        manner == '+' ? draft_span(draft, MILLISECOND / 16, 8 * MILLISECOND) : draft_gap(draft);
     tell_word(telling, draft_alternative(draft, bytes_slice(step, begin, end - begin)), letter,
-              opens);
+              manner);
 }
 
-static const char *draw_history(const struct draft *draft) {
-    const struct theme *theme = draft_one_in(draft, 8) ? draft_theme(draft) : draft->theme;
-    uint32_t count = 1;
-    while (count < THEME_HISTORIES_MAX && theme->histories[count] != NULL)
-        count++;
-    return theme->histories[draft_below(draft, count)];
+/* Takes the first step off the text. */
+static struct bytes next_step(const char **steps) {
+    struct bytes step = bytes_of(*steps, strcspn(*steps, " "));
+    *steps += step.size + strspn(*steps + step.size, " ");
+    return step;
 }
 
-uint64_t draft_add_history(struct draft *draft, uint64_t at) {
-    const char *steps = draw_history(draft);
+static void tell_random_step(struct telling *telling) {
+    const struct draft *draft = telling->draft;
+    const char *steps = draft_one_in(draft, 2) ? STEPS : DRAFT_THEME_TEXT(draft, steps, STEPS);
+    struct bytes drawn = next_step(&steps);
+    for (uint32_t count = 2; *steps != 0; count++) {
+        struct bytes step = next_step(&steps);
+        drawn = draft_one_in(draft, count) ? step : drawn;
+    }
+    close_loose_faults(telling, false);
+    tell_step(telling, drawn);
+}
+
+/* A random step comes before so many eighths of these, unless they must follow at once. */
+static void tell_steps(struct telling *telling, const char *steps, uint32_t eighths) {
+    while (*steps != 0) {
+        if (*steps != '+' && draft_below(telling->draft, 8) < eighths)
+            tell_random_step(telling);
+        tell_step(telling, next_step(&steps));
+    }
+}
+
+/* --- histories -------------------------------------------------------------------------------- */
+
+static struct telling begin_telling(struct draft *draft, uint64_t at) {
     uint32_t nodes = shrink_node_count(draft->tree);
     struct telling telling = {.draft = draft, .now = at, .joiner = UINT32_MAX};
-    telling.a = draft_one_in(draft, 2) ? draft->focus : draft_node(draft);
+    telling.last = telling.a = draft_one_in(draft, 2) ? draft->focus : draft_node(draft);
     telling.b = nodes < 2 ? 0 : (telling.a + 1 + draft_below(draft, nodes - 1)) % nodes;
     telling.key_count = 1 + draft_below(draft, KEYS_MAX);
     telling.keys[0] = draft_one_in(draft, 2) ? draft_pick(draft, draft->tree, "operations") : NULL;
-    for (; *steps != 0; steps += strspn(steps, " ")) {
-        size_t size = strcspn(steps, " ");
-        tell_step(&telling, bytes_of(steps, size));
-        steps += size;
+    return telling;
+}
+
+static void tell_history(struct telling *telling) {
+    const char *steps =
+        draft_one_in(telling->draft, 3) ? NULL : draft_theme_history(telling->draft);
+    if (steps != NULL) {
+        tell_steps(telling, steps, draft_below(telling->draft, 5));
+        return;
     }
+    tell_steps(telling, "write", 0);
+    for (uint64_t left = draft_span(telling->draft, 4, 16); left > 0; left--)
+        tell_random_step(telling);
+}
+
+/* Without anti-entropy a wiped node would never answer again. */
+static void tell_ending(struct telling *telling) {
+    enum { WITHOUT_LOSS = 2 };
+    struct draft *draft = telling->draft;
+    bool repairs = draft_timing(draft, "anti_entropy_interval") > 0;
+    uint32_t count = repairs ? sizeof ENDINGS / sizeof ENDINGS[0] : WITHOUT_LOSS;
+    tell_steps(telling, ENDINGS[draft_below(draft, count)], 0);
+    /* It needs every member, so few of those within a history succeed. */
+    if (draft_wants(draft, THEME_BACKUPS))
+        tell_steps(telling, "end backup", 0);
+    uint64_t end = telling->now + draft_timing(draft, "request_timeout");
+    if (tree_nanoseconds(draft->tree, "duration") < end)
+        tree_set_nanoseconds(draft->tree, "duration", end);
+}
+
+uint64_t draft_add_history(struct draft *draft, uint64_t at) {
+    struct telling telling = begin_telling(draft, at);
+    tell_history(&telling);
+    tell_steps(&telling, "look|- )", 0);
     return telling.now;
+}
+
+void draft_add_ending(struct draft *draft) {
+    struct telling telling = begin_telling(draft, draft_last_moment(draft));
+    tell_ending(&telling);
 }
 
 void draft_dense(struct draft *draft) {
@@ -161,21 +291,20 @@ void draft_dense(struct draft *draft) {
             draft, now,
             (struct operation_wish){.action = draft_one_in(draft, 2) ? "set" : "put",
                                     .wants_any_key = true});
-    /* Histories mostly overlap, which makes them meet and keeps the run short. */
-    for (uint32_t left = (draft_below(draft, 8) + 4) / 5; left > 0; left--) {
+    /* A second history mostly overlaps, which makes them meet and keeps the run short. */
+    if (draft_one_in(draft, 5)) {
         uint64_t end = draft_add_history(draft, now);
         now = draft_one_in(draft, 4) ? end : now;
     }
-    uint32_t faults = draft_below(draft, draft->theme->faults + 1);
-    faults += tree_count(draft->tree, "faults") == 0 ? 2 : 0;
-    for (; faults > 0; faults--)
-        draft_add_fault(draft, draft_moment(draft), draft_kind(draft),
+    struct telling telling = begin_telling(draft, now);
+    tell_history(&telling);
+    for (uint32_t left = draft_below(draft, 3); left > 0; left--)
+        draft_add_fault(draft, draft_moment_within(draft, telling.now), draft_kind(draft),
                         draft_one_in(draft, 2) ? draft->focus : draft_node(draft));
-    uint64_t end = draft_last_moment(draft) + draft_gap(draft);
-    for (uint64_t left = draft_span(draft, draft->theme->bursts / 4, draft->theme->bursts);
-         left > 0; left--)
-        draft_add_burst(draft, draft_moment_within(draft, end));
+    uint64_t bursts = draft_wants(draft, THEME_BURSTS) ? 48 : 8;
+    for (uint64_t left = draft_span(draft, bursts / 4, bursts); left > 0; left--)
+        draft_add_burst(draft, draft_moment_within(draft, telling.now));
     for (uint32_t left = draft_below(draft, 3); left > 0; left--)
         draft_add_waits_of_theme(draft);
-    tree_set_nanoseconds(draft->tree, "duration", end);
+    tell_ending(&telling);
 }

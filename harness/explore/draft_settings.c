@@ -24,7 +24,7 @@ static const struct knob KNOBS[] = {
     {"cluster.suspect_after", 1, "200ms..400ms|200ms..400ms|200ms..800ms|200ms..3s"},
     {"cluster.dead_after", 1, "200ms..800ms|200ms..3s"},
     {"cluster.reconnect_after", 2, "20ms..640ms"},
-    {"cluster.hedge_after", 3, "0|1ms..128ms"},
+    {"cluster.hedge_after", 1, "1ms..8ms|1ms..16ms|1ms..16ms|8ms..128ms|~|0"},
     {"cluster.handoff_interval", 1, "100ms..400ms|100ms..800ms|100ms..800ms|1s..8s"},
     {"cluster.anti_entropy_interval", 1,
      "200ms..400ms|200ms..400ms|200ms..800ms|200ms..800ms|100ms..200ms|1s..4s|2s..16s"},
@@ -127,9 +127,11 @@ bool draft_has_datacentres(const struct draft *draft) {
  * that, because the weakest promise of a run holds for all of it. */
 static bool wants_overlap(const struct draft *draft) {
     const char *sloppy = tree_text(draft->tree, "cluster.keyspace.sloppy");
-    if (sloppy == NULL && draft->theme->quorums == QUORUMS_SLOPPY)
+    if (sloppy == NULL && draft_wants(draft, THEME_STRICT))
+        return true;
+    if (sloppy == NULL && draft_wants(draft, THEME_SLOPPY))
         return false;
-    if (sloppy == NULL && draft->theme->quorums == QUORUMS_OVERLAP)
+    if (sloppy == NULL && draft_wants(draft, THEME_OVERLAP))
         return !draft_one_in(draft, 6);
     if (sloppy == NULL || draft_one_in(draft, 4))
         return draft_one_in(draft, 2);
@@ -142,17 +144,23 @@ static void draw_keyspace(const struct draft *draft, struct tree *keyspace) {
     uint32_t n = REPLICAS[draft_below(draft, sizeof REPLICAS / sizeof REPLICAS[0])];
     n = n < nodes ? n : nodes;
     bool overlaps = wants_overlap(draft);
-    uint32_t w = draft_one_in(draft, 2) ? n / 2 + 1 : 1 + draft_below(draft, n);
+    bool is_strict = overlaps && (draft_wants(draft, THEME_STRICT) || draft_one_in(draft, 4));
+    bool is_majority = !draft_one_in(draft, is_strict ? 5 : 2);
+    uint32_t w = is_majority ? n / 2 + 1 : 1 + draft_below(draft, n);
     uint32_t r = overlaps ? n - w + 1 : 1 + draft_below(draft, n);
     tree_set_number(keyspace, "n", n);
     tree_set_number(keyspace, "r", r);
     tree_set_number(keyspace, "w", w);
-    bool is_durable = draft_one_in(draft, draft->theme->quorums == QUORUMS_DURABLE ? 2 : 5);
-    tree_set_number(keyspace, "dw", is_durable ? 1 + draft_below(draft, w) : 0);
+    bool is_durable = draft_one_in(draft, draft_wants(draft, THEME_DURABLE) || is_strict ? 2 : 5);
+    uint32_t dw = draft_one_in(draft, 2) ? w : 1 + draft_below(draft, w);
+    tree_set_number(keyspace, "dw", is_durable ? dw : 0);
     tree_set_number(keyspace, "pr", draft_one_in(draft, 8) ? 1 + draft_below(draft, r) : 0);
     tree_set_number(keyspace, "pw", draft_one_in(draft, 8) ? 1 + draft_below(draft, w) : 0);
-    draft_set(draft, keyspace, "sloppy", overlaps ? "false" : "true|true|true|false");
-    draft_set(draft, keyspace, "strict", overlaps ? "true|true|false" : "false|false|false|true");
+    draft_set(draft, keyspace, "sloppy", overlaps ? "false" : "true|true|false");
+    bool is_strict_in_vain = !overlaps && draft_one_in(draft, 8);
+    tree_set(keyspace, "strict", is_strict || is_strict_in_vain ? "true" : "false");
+    if (draft->has_updates && !draft_one_in(draft, 6))
+        tree_set(keyspace, "atomicity", "best_effort");
     draft_set(draft, keyspace, "siblings", "~|~|~|~|winner|error");
     if (!draft_has_datacentres(draft) || draft_one_in(draft, 4))
         return;
@@ -172,7 +180,7 @@ static void draw_keyspace_in(const struct draft *draft, struct tree *parent, boo
     const struct tree *known = draft_pick(draft, draft->tree, "cluster.keyspaces");
     if (is_second) {
         char prefix[PREFIX_SIZE];
-        const char *keys = tree_text(draft_pick(draft, draft->tree, "clients"), "key_prefix");
+        const char *keys = tree_text(draft_pick_group(draft), "key_prefix");
         (void)snprintf(prefix, sizeof prefix, "%s1", keys == NULL ? "k" : keys);
         tree_set(keyspace, "name", known == NULL ? "second" : tree_text(known, "name"));
         tree_set(keyspace, "prefix", known == NULL ? prefix : tree_text(known, "prefix"));
@@ -280,6 +288,35 @@ static void add_clients(const struct draft *draft) {
     }
 }
 
+bool draft_has_flow(const struct tree *tree) {
+    return tree_has_entry(tree, "clients", "distribution", "fresh");
+}
+
+/* Each node gets a client, which mostly stays with it, so both sides of a partition take writes.
+ * The keys begin like those of the other clients, and in a second keyspace like its prefix. */
+void draft_add_flow(struct draft *draft) {
+    if (draft_has_flow(draft->tree) || draft_one_in(draft, 8))
+        return;
+    const struct tree *second = draft_pick(draft, draft->tree, "cluster.keyspaces");
+    const char *known = second != NULL && draft_one_in(draft, 2)
+                            ? tree_text(second, "prefix")
+                            : tree_text(draft_pick_group(draft), "key_prefix");
+    char prefix[PREFIX_SIZE];
+    (void)snprintf(prefix, sizeof prefix, "%sf", known == NULL ? "k" : known);
+    struct tree *flow = draft_add_entry(
+        draft, "clients", DRAFT_THEME_TEXT(draft, flow, "{mix: {set: 4, get: 1}}"));
+    tree_set(flow, "name", "flow");
+    tree_set_number(flow, "count", shrink_node_count(draft->tree));
+    draft_set(draft, flow, "failover", "false|false|true");
+    tree_set(flow, "distribution", "fresh");
+    tree_set(flow, "key_prefix", prefix);
+    tree_set(flow, "value_size", "16");
+    if (tree_text(flow, "keys") == NULL)
+        draft_set(draft, flow, "keys", "60|100|100|200");
+    draft_set(draft, flow, "after_changes", "2ms..128ms");
+    draft_set(draft, flow, "think_time.low", "400ms..3s");
+}
+
 static void add_datacentres(const struct draft *draft) {
     tree_set(add_node_settings(draft, "all"), "datacentre", "west");
     tree_set(add_node_settings(draft, "n1 n3"), "datacentre", "east");
@@ -291,28 +328,23 @@ static void add_datacentres(const struct draft *draft) {
 }
 
 static void add_nodes(const struct draft *draft) {
-    uint32_t lot = draft->theme->layout == LAYOUT_DATACENTRES ? 0 : 1 + draft_below(draft, 12);
-    draft_set(draft, draft->tree, "cluster.nodes", lot < 3 ? "4|4|5|6" : "2|3|3|3|3|3|4|4|4|5");
-    if (lot < 2) {
+    bool has_centres = draft_wants(draft, THEME_DATACENTRES), has_racks = draft_one_in(draft, 12);
+    draft_set(draft, draft->tree, "cluster.nodes",
+              has_centres || has_racks ? "4|4|5|6" : "2|3|3|3|3|3|4|4|4|4|5");
+    if (has_centres) {
         add_datacentres(draft);
-    } else if (lot == 2) {
+    } else if (has_racks) {
         tree_set(add_node_settings(draft, "all"), "rack", "r1");
         tree_set(add_node_settings(draft, "n2"), "rack", "r2");
         draft_set(draft, add_node_settings(draft, "n1 n3"), "host", "h1|~|~");
     }
 }
 
-void draft_apply_theme(struct draft *draft) {
-    const struct theme_setting *settings = draft->theme->settings;
-    for (uint32_t i = 0; i < THEME_SETTINGS_MAX && settings[i].path != NULL; i++)
-        draft_set(draft, draft->tree, settings[i].path, settings[i].alternatives);
-}
-
 void draft_cluster(struct draft *draft) {
     add_nodes(draft);
     add_clients(draft);
     draw_keyspace_in(draft, draft->tree, false);
-    if (draft->theme->layout == LAYOUT_TWO_KEYSPACES || draft_one_in(draft, 6))
+    if (draft_wants(draft, THEME_TWO_KEYSPACES) || draft_one_in(draft, 12))
         draw_keyspace_in(draft, draft->tree, true);
     for (uint32_t i = 0; i < KNOB_COUNT; i++) {
         if (draft_one_in(draft, KNOBS[i].rarity))
@@ -324,6 +356,7 @@ void draft_cluster(struct draft *draft) {
         delay_messages(draft);
     if (draft_one_in(draft, 3))
         change_unlisted_setting(draft);
-    draft_apply_theme(draft);
+    draft_apply_themes(draft);
+    draft_add_flow(draft);
     draft->focus = draft_node(draft);
 }

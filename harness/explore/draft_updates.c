@@ -27,6 +27,10 @@ const char *draft_update_for(const struct draft *draft, const char *action, uint
         "setnx", "setnx", "setxx", "getset", "put",    "keepttl", "getex",  "getpersist"};
     static const char *const ERASING[] = {"remove", "remove", "getdel", "expire"};
     static const char *const LOOKING[] = {"get", "get", "get", "pttl", "read"};
+    static const char *const CONDITIONAL[] = {"setnx", "setnx", "setnx", "setxx", "getset"};
+    if (strcmp(action, "set") == 0 && draft_wants(draft, THEME_CONDITIONS) &&
+        !draft_one_in(draft, 4))
+        return pick(draft, CONDITIONAL, sizeof CONDITIONAL);
     bool is_counter = (key % 2 == 0) != draft_one_in(draft, 16);
     if (strcmp(action, "set") == 0)
         return is_counter ? pick(draft, COUNTER, sizeof COUNTER)

@@ -1,5 +1,5 @@
 /* Faults and operations that wait for a mark. They stay with their mark when later mutations move
- * it. A mutant knows which marks its parent reached; a dense scenario guesses from its theme. */
+ * it. A mutant knows which marks its parent reached; a dense scenario guesses from its themes. */
 #include "harness/explore/draft.h"
 #include "harness/scenario/mark_names.h"
 
@@ -88,8 +88,8 @@ void draft_add_waits_of_theme(struct draft *draft) {
     const struct tree *cause =
         draft_pick(draft, draft->tree, draft_one_in(draft, 2) ? "faults" : "operations");
     enum mark mark = 0;
-    if (cause == NULL ||
-        !draw_mark(draft, draft_alternative(draft, bytes_of_text(draft->theme->marks)), &mark))
+    const char *marks = DRAFT_THEME_TEXT(draft, marks, "write_");
+    if (cause == NULL || !draw_mark(draft, draft_alternative(draft, bytes_of_text(marks)), &mark))
         return;
     struct sighting guess = {.at = tree_nanoseconds(cause, "at"), .mark = (uint16_t)mark};
     guess.node = (uint16_t)draft_node(draft);

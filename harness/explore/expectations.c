@@ -7,6 +7,8 @@
 static uint64_t writes_over(const struct draft *draft, uint64_t at) {
     uint64_t timeout = draft_timing(draft, "request_timeout"), over = 0;
     uint64_t ends[DRAFT_OPERATIONS_MAX];
+    if (draft_has_flow(draft->tree) || tree_has_entry(draft->tree, "faults", "kind", "audit"))
+        return UINT64_MAX;
     const struct tree *operations = tree_find(draft->tree, "operations");
     for (uint32_t i = 0; i < operations->count; i++) {
         const struct tree *operation = operations->children[i];
@@ -58,7 +60,7 @@ static bool hints_suffice(const struct draft *draft) {
         if (is_crash && (sync == NULL || strcmp(sync, "always") != 0 ||
                          tree_find(fault, "when") != NULL || writes_over(draft, at) > at))
             return false;
-        if (!is_crash && !shrink_says("partition heal cut flap link pause", kind))
+        if (!is_crash && !shrink_says("partition heal cut flap link pause audit", kind))
             return false;
         has_crashes |= is_crash;
         has_delays |= shrink_says("link pause", kind);
@@ -72,7 +74,7 @@ static void let_moves_end(const struct draft *draft) {
     const struct tree *faults = tree_find(draft->tree, "faults");
     bool moves = false;
     for (uint32_t i = 0; faults != NULL && i < faults->count; i++)
-        moves |= shrink_says("join leave lose reweigh keyspaces",
+        moves |= shrink_says("join leave lose reweigh keyspaces replace",
                              tree_text(faults->children[i], "kind"));
     for (size_t i = 0; moves && i < sizeof REPAIRS / sizeof REPAIRS[0]; i++) {
         if (draft_timing(draft, REPAIRS[i]) == 0)

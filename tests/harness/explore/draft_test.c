@@ -88,7 +88,8 @@ static bool begins_a_mark(struct bytes beginning) {
 static void themes_wait_for_marks_that_exist(void **state) {
     (void)state;
     for (uint32_t i = 0; i < THEME_COUNT; i++) {
-        for (const char *marks = THEMES[i].marks; *marks != 0; marks += strspn(marks, "|")) {
+        for (const char *marks = THEMES[i].marks; marks != NULL && *marks != 0;
+             marks += strspn(marks, "|")) {
             size_t size = strcspn(marks, "|");
             if (!begins_a_mark(bytes_of(marks, size)))
                 fail_msg("no mark begins with %.*s", (int)size, marks);
@@ -103,21 +104,21 @@ static void every_theme_makes_scenarios_of_its_layout(void **state) {
     enum { EACH = 30 };
     struct prng prng;
     prng_init(&prng, 3, 1);
-    for (const struct theme *theme = THEMES; theme < THEMES + THEME_COUNT; theme++) {
+    for (uint32_t theme = 0; theme < THEME_COUNT; theme++) {
         uint32_t valid = 0;
         for (uint32_t i = 0; i < EACH; i++) {
             struct draft draft = draft_begin(&prng, NULL);
-            draft.theme = theme;
+            draft.themes = (uint64_t)1 << theme;
             draft_dense(&draft);
-            assert_true(theme->layout != LAYOUT_DATACENTRES || draft_has_datacentres(&draft));
-            assert_true(theme->layout != LAYOUT_TWO_KEYSPACES ||
+            assert_true(!draft_wants(&draft, THEME_DATACENTRES) || draft_has_datacentres(&draft));
+            assert_true(!draft_wants(&draft, THEME_TWO_KEYSPACES) ||
                         tree_count(draft.tree, "cluster.keyspaces") > 0);
             struct scenario *scenario = finish(&draft);
             valid += scenario != NULL;
             scenario_destroy(scenario);
             tree_free(draft.tree);
         }
-        assert_in_range(valid, EACH / 2, EACH);
+        assert_in_range(valid, EACH * 3 / 4, EACH);
     }
 }
 
