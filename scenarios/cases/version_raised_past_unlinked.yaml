@@ -1,0 +1,12 @@
+# All members have the new program, but one is down when the operator asks to raise the version.
+# The others cannot know which program it will start with.
+name: version_raised_past_unlinked
+duration: 6s
+cluster:
+  nodes: 3
+  node_settings: [{nodes: all, old_program: true}]
+clients: [{rate: 5, keys: 2, nodes: n1}]
+faults:
+  - {at: 500ms, for: 100ms, kind: upgrade, nodes: all}
+  - {at: 1500ms, for: 4s, kind: crash, nodes: n3, how: kill}
+  - {at: 2s, kind: raise_version}
