@@ -87,31 +87,47 @@ static void sum_up_failure(struct client *client, struct bytes why) {
         (void)snprintf(client->answer, sizeof client->answer, "error");
 }
 
-/* Tells the oracle of availability about a request that failed: a write, or with id 0 a read. A
- * connection from before a fault may have been dead since, and nobody knows before a request goes
- * unanswered on it. */
-static void note_failure(struct client *client, uint64_t begun, uint32_t id, struct bytes why) {
+/* Tells the oracle of availability about a write, or with id 0 about a read. */
+static void note_end(struct client *client, uint64_t begun, uint32_t id, enum request_end end,
+                     struct bytes why) {
     const struct write_record *write = &client->history->writes[id];
-    bool writes = id != 0;
-    bool was_answered = why.data[0] == '-';
-    operation_log_explain(client->history->log, client->setup->client, why);
-    sum_up_failure(client, why);
-    if (wishes_too_much(why) || reply_begins_with(why, "-UPGRADE") || (writes && is_refusal(why)))
-        return;
-    if (!was_answered && client->phase != CLIENT_CONNECTING &&
-        client->links[client->node].connected.nanoseconds < client->history->calm_since)
-        return;
-    struct failed_request failed = {
+    bool is_connected = end != REQUEST_END_NO_CONNECTION;
+    struct ended_request request = {
         .begun = begun,
+        .connected = is_connected ? client->links[client->node].connected.nanoseconds : begun,
         .client = client->setup->client,
-        .key = writes ? write->key : client->key,
+        .key = id != 0 ? write->key : client->key,
         .node = client->setup->nodes[client->node],
-        .writes = writes,
+        .writes = id != 0,
         .is_update = write->is_update,
         .is_conditional = action_is(write->action, ACTION_CONDITIONAL) || write->as_delete != 0,
-        .is_unanswered = !was_answered && client->phase != CLIENT_CONNECTING,
+        .end = end,
         .why = why};
-    oracle_check_failure(client->history, &failed, client_now(client));
+    oracle_check_request(client->history, &request, client_now(client));
+}
+
+static void note_success(struct client *client) {
+    uint32_t id = client->phase == CLIENT_READING ? 0 : client->write;
+    note_end(client, id == 0 ? client->read.begun : client->history->writes[id].begun, id,
+             REQUEST_END_SUCCESS, (struct bytes){0});
+}
+
+static void note_failure(struct client *client, uint64_t begun, uint32_t id, struct bytes why) {
+    operation_log_explain(client->history->log, client->setup->client, why);
+    sum_up_failure(client, why);
+    if (wishes_too_much(why) || reply_begins_with(why, "-UPGRADE") || (id != 0 && is_refusal(why)))
+        return;
+    note_end(client, begun, id,
+             why.data[0] == '-'                   ? REQUEST_END_ERROR
+             : client->phase == CLIENT_CONNECTING ? REQUEST_END_NO_CONNECTION
+                                                  : REQUEST_END_SILENCE,
+             why);
+}
+
+/* The client has tried to connect for no longer than its timeout. */
+static uint64_t dialled_at(const struct client *client) {
+    uint64_t now = client_now(client).nanoseconds, timeout = client->group->timeout.nanoseconds;
+    return now > timeout ? now - timeout : 0;
 }
 
 static bool take_read(struct client *client, struct bytes reply, struct effects *effects,
@@ -207,6 +223,8 @@ bool client_take_reply(struct client *client, struct bytes reply, struct effects
     *failed = false;
     if (action_is(client->action, ACTION_WALKS))
         return client_take_walk(client, reply, effects, failed);
+    if (reply.data[0] != '-')
+        note_success(client);
     if (client->phase == CLIENT_READING)
         return take_read(client, reply, effects, failed);
     if (client->action >= ACTION_FIRST_OF_TYPES)
@@ -259,7 +277,7 @@ void client_give_up(struct client *client) {
             operation_log_end(history->log, client->setup->client, OPERATION_FAILED, NULL, now);
         else
             history_read_failed(history, &client->read, now);
-        note_failure(client, now.nanoseconds, 0, bytes_of_text("no connection was made"));
+        note_failure(client, dialled_at(client), 0, bytes_of_text("no connection was made"));
         return;
     case CLIENT_READING:
         history_read_failed(history, &client->read, now);

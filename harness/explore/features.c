@@ -27,7 +27,7 @@ static uint64_t kind_of_quorum(const struct scenario *scenario) {
     const struct keyspace_config *keyspace = &scenario->cluster.keyspaces[0];
     if (keyspace->centres.count > 0)
         return 16 + 4 * (uint64_t)keyspace->r_place + (uint64_t)keyspace->w_place;
-    if (scenario->expect.modes[ORACLE_REGULAR_READS] == ORACLE_CHECKED)
+    if (!keyspace->sloppy && keyspace->r + keyspace->w > keyspace->n)
         return 8 + 2 * (uint64_t)keyspace->strict + (keyspace->w == 1);
     return 4 * (uint64_t)keyspace->sloppy + (keyspace->n == 1 ? 2 : keyspace->w == 1);
 }

@@ -104,6 +104,8 @@ static void finish_job(struct search *search, struct job *job) {
         return;
     }
     search->log.runs++;
+    for (uint32_t i = 0; i < FIGURE_COUNT; i++)
+        search->log.figures[i] += outcome.result.figures[i];
     search->log.digest = hash_mix(search->log.digest, outcome.result.hash);
     if (!outcome.reason.is_check)
         corpus_count_marks(search->corpus, job->features);

@@ -1,6 +1,7 @@
 #include "harness/explore/search_log.h"
 
 #include "harness/commands/output.h"
+#include "harness/judge/shares.h"
 #include "harness/shrink/timeline.h"
 #include "harness/sweep/worker.h"
 #include "reports/plot.h"
@@ -62,6 +63,22 @@ static void name_missing_marks(const struct search_log *log) {
     }
 }
 
+static void tell_shares(const struct search_log *log) {
+    char path[PATH_MAX];
+    struct buffer line = {0}, json = {0};
+    shares_append(log->figures, &line);
+    (void)printf("%.*s", (int)line.size, line.size == 0 ? "" : (const char *)line.data);
+    shares_append_json(log->figures, &json);
+    (void)snprintf(path, sizeof path, "%s/judged.json", log->settings->directory);
+    FILE *file = output_file_open(path);
+    if (file != NULL) {
+        (void)fprintf(file, "%.*s\n", (int)json.size, (const char *)json.data);
+        (void)output_file_end(file, "judged.json");
+    }
+    buffer_deinit(&line);
+    buffer_deinit(&json);
+}
+
 /* A search is worth as much without its picture. */
 static void plot(const struct search_log *log) {
     char title[64], marks[16];
@@ -77,6 +94,7 @@ bool search_log_end(struct search_log *log, uint64_t cpu, uint32_t kinds_of_fail
     add_row(log, cpu);
     bool is_written = output_file_end(log->rows, "coverage.csv");
     name_missing_marks(log);
+    tell_shares(log);
     if (log->unreadable > 0)
         (void)printf("%u kept entries were skipped: they are damaged, or of another release\n",
                      log->unreadable);

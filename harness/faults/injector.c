@@ -2,6 +2,7 @@
 
 #include "engine/cluster/agreement.h"
 #include "engine/node/core/core.h"
+#include "harness/judge/uptime.h"
 #include "sim/world_load.h"
 
 #include <stdlib.h>
@@ -69,11 +70,9 @@ static void watch_stop(struct injector *injector, uint32_t node) {
     bool ended = !world_host_is_up(injector->world, node);
     if (asked.nanoseconds == INSTANT_NEVER.nanoseconds)
         return;
-    /* The stop itself is a fault, for as long as the node is meant to be down. */
-    if (injector->history->faults_active > (injector->meant_down[node] ? 1U : 0U))
-        injector->history->stop_hindered_at[node] = world_now(injector->world).nanoseconds;
-    if (injector->aftermath_until > injector->history->stop_hindered_at[node])
-        injector->history->stop_hindered_at[node] = injector->aftermath_until;
+    struct node_uptime *record = &injector->history->truth.uptime->nodes[node];
+    if (injector_is_impaired(injector, node))
+        record->impaired_until = world_now(injector->world).nanoseconds;
     oracle_check_stop(injector->history, node, asked, ended, world_now(injector->world));
     if (!ended)
         return;
@@ -96,106 +95,18 @@ void injector_note_halt(struct injector *injector, uint32_t node) {
         injector_note_killed(injector, node, true);
 }
 
-static uint64_t nodes_down(const struct injector *injector) {
-    uint64_t down = 0;
-    for (uint32_t i = 0; i < injector->scenario->cluster.node_count; i++)
-        down |= (uint64_t)!world_host_is_up(injector->world, i) << i;
-    return down;
-}
-
-/* The nodes that are down and should not be. A newcomer is not missed before it is let in, nor a
- * member after it was removed. */
-static uint64_t nodes_missed(const struct injector *injector) {
-    uint64_t missed = nodes_down(injector);
-    for (uint32_t i = 0; injector->roll != NULL && i < injector->scenario->cluster.node_count;
-         i++) {
-        if (!roll_needs(injector->roll, i) && !roll_has_lost(injector->roll, i))
-            missed &= ~(1ull << i);
-    }
-    return missed;
-}
-
-static void note_partitions(struct injector *injector) {
-    struct history *history = injector->history;
-    uint32_t nodes = injector->scenario->cluster.node_count;
-    memset(history->cut_off_from, 0, sizeof history->cut_off_from);
-    history->is_partitioned = false;
-    for (uint32_t i = 0; i < injector->blocks.count; i++) {
-        const struct block *block = &injector->blocks.items[i];
-        uint32_t low = block->from < block->to ? block->from : block->to;
-        uint32_t high = block->from < block->to ? block->to : block->from;
-        if (low >= nodes || high >= nodes + scenario_client_count(injector->scenario))
-            continue;
-        history->cut_off_from[high] |= 1ull << low;
-        history->cut_off_from[low] |= high < nodes ? 1ull << high : 0;
-        history->is_partitioned |= high < nodes;
-    }
-}
-
-/* Of the time since the last note_trouble(). */
-static void note_calm(struct injector *injector) {
-    const struct history *history = injector->history;
-    struct duration calm =
-        duration_between((struct instant){history->calm_since}, world_now(injector->world));
-    injector->had_calm_second |= history->nodes_missed == 0 && !history->is_partitioned &&
-                                 calm.nanoseconds >= duration_of_seconds(1).nanoseconds;
-}
-
-/* It is calm when no fault goes on but the absence of nodes and partitions, and no node has lost
- * what it held. */
-static void note_trouble(struct injector *injector) {
-    struct history *history = injector->history;
-    note_calm(injector);
-    bool is_wrong = history->faults_active > injector->absences || history->data_was_lost;
-    injector->was_moving = injector->mover != NULL && mover_is_busy(injector->mover);
-    note_partitions(injector);
-    injector->was_hindered = injector_first_repair_is_hindered(injector);
-    is_wrong |=
-        injector->was_moving || injector->was_hindered || injector_founding_is_stalled(injector);
-    history->nodes_down = nodes_down(injector);
-    history->nodes_missed = nodes_missed(injector);
-    for (uint32_t i = 0; i < injector->scenario->cluster.node_count; i++)
-        is_wrong |= has_halted(injector, i);
-    uint64_t now = world_now(injector->world).nanoseconds;
-    uint64_t since = injector->aftermath_until > now ? injector->aftermath_until : now;
-    history->calm_since = is_wrong ? UINT64_MAX : since;
-}
-
-/* Whether the fault at most ends nodes or cuts them off, and does nothing else to them. */
-static bool is_absence(const struct action *action) {
-    enum fault_kind kind = action->settings->kind;
-    return kind == FAULT_CRASH || kind == FAULT_ROLLING_RESTART || kind == FAULT_STOP ||
-           kind == FAULT_COPY || kind == FAULT_UPGRADE || kind == FAULT_DOWNGRADE ||
-           kind == FAULT_DATACENTRE_OUTAGE || action->kind == ACT_BLOCK ||
-           action->kind == ACT_UNBLOCK;
-}
-
-/* Whether operators ask for it, and clients are to notice nothing. */
-static bool is_planned_change(const struct action *action) {
-    enum fault_kind kind = action->settings->kind;
-    return kind == FAULT_JOIN || kind == FAULT_LEAVE || kind == FAULT_REPLACE ||
-           kind == FAULT_REWEIGH || kind == FAULT_KEYSPACES || kind == FAULT_CHECKPOINT ||
-           kind == FAULT_BACKUP || kind == FAULT_CHANGE_SECRET || kind == FAULT_RAISE_VERSION ||
-           action->kind == ACT_AUDIT;
-}
-
 void injector_perform(struct injector *injector, const struct action *action) {
     if (action->begins) {
         injector->history->figures[FIGURE_FAULTS]++;
         injector->history->faults_active++;
-        injector->absences += is_absence(action);
     }
     if (injector_note_effect(injector, action)) {
         injector_note_old_disks(injector, action);
         injector_apply_among_others(injector, action);
         injector_note_aftermath(injector, action);
     }
-    if (action->ends && injector->history->faults_active > 0) {
+    if (action->ends && injector->history->faults_active > 0)
         injector->history->faults_active--;
-        injector->absences -= is_absence(action);
-    }
-    if (!is_planned_change(action))
-        note_trouble(injector);
 }
 
 void injector_watch(struct injector *injector) {
@@ -209,25 +120,16 @@ void injector_watch(struct injector *injector) {
             injector->halted_at[i] = now;
             injector_note_halt(injector, i);
             injector->history->figures[FIGURE_HALTS]++;
-            note_trouble(injector);
         }
-        if (injector_restart_outdated(injector, i)) {
-            note_trouble(injector);
-        } else if (after != 0 && now - injector->halted_at[i] >= after) {
+        if (!injector_restart_outdated(injector, i) && after != 0 &&
+            now - injector->halted_at[i] >= after)
             injector_start(injector, i);
-            note_trouble(injector);
-        }
     }
-    if (injector_give_up_lost_keys(injector))
-        note_trouble(injector);
-    if (injector_empty_refused_disks(injector) ||
-        injector_first_repair_is_hindered(injector) != injector->was_hindered ||
-        (injector->mover != NULL && mover_is_busy(injector->mover) != injector->was_moving))
-        note_trouble(injector);
-    /* A node that was asked to stop has done so. */
-    if (nodes_missed(injector) != injector->history->nodes_missed)
-        note_trouble(injector);
-    injector->history->nodes_down = nodes_down(injector);
+    injector_give_up_lost_keys(injector);
+    injector_empty_refused_disks(injector);
+    injector_grade_nodes(injector);
+    if (injector->mover != NULL && mover_is_busy(injector->mover) != injector->was_moving)
+        injector_grade_links(injector);
 }
 
 void injector_let_in(struct injector *injector, uint32_t node) {
@@ -236,8 +138,6 @@ void injector_let_in(struct injector *injector, uint32_t node) {
         return;
     injector->started_at[node] = world_now(injector->world);
     world_start_host(injector->world, node);
-    /* The others have yet to be linked with it. */
-    note_trouble(injector);
 }
 
 static void note_synced_map(struct injector *injector, const struct node *running) {
@@ -296,12 +196,9 @@ void injector_end_all(struct injector *injector) {
         world_set_clock(injector->world, i, &node->clock);
         world_freeze_wall_clock(injector->world, i, false);
         injector_pause(injector, i, false);
-        injector->lies[i] = false;
+        injector->lies[i] = injector->nodes[i].is_slowed = injector->nodes[i].lacks_memory = false;
         injector_start(injector, i);
     }
-    /* Requests that are still under way have met neither the faults alone nor a calm cluster. */
-    if (injector->history->faults_active > 0)
-        injector->history->calm_since = UINT64_MAX;
-    note_partitions(injector);
+    injector_note_end_of_faults(injector);
     injector->history->faults_active = 0;
 }

@@ -152,11 +152,13 @@ static void set_step_cost(struct injector *injector, const struct action *action
     const struct distribution *cost = &injector->scenario->cluster.nodes[node].step_cost;
     if (action->kind == ACT_STEP_COST)
         cost = action->settings->kind == FAULT_RANDOM ? &CRAWL : &action->settings->step_cost;
+    injector->nodes[node].is_slowed = action->kind == ACT_STEP_COST;
     world_set_step_cost(injector->world, node, cost);
 }
 
 static void shorten_memory(struct injector *injector, const struct action *action, uint32_t node) {
-    world_set_memory_short(injector->world, node, action->kind == ACT_SHORT_MEMORY);
+    injector->nodes[node].lacks_memory = action->kind == ACT_SHORT_MEMORY;
+    world_set_memory_short(injector->world, node, injector->nodes[node].lacks_memory);
 }
 
 static void let_lie(struct injector *injector, const struct action *action, uint32_t node) {

@@ -80,7 +80,7 @@ static void note_lost_map(struct injector *injector, const struct action *action
             action->kind == ACT_ROLLBACK ? injector->nodes[node].map_at_snapshot : 0;
 }
 
-void injector_note_aftermath(struct injector *injector, const struct action *action) {
+static void note_remains(struct injector *injector, const struct action *action) {
     if (action->kind == ACT_LINK_BACK)
         last_until(injector, world_last_arrival(injector->world).nanoseconds);
     if (action->kind == ACT_LINK_BACK && action->settings->link.loss_per_million > 0)
@@ -107,49 +107,12 @@ void injector_note_aftermath(struct injector *injector, const struct action *act
     }
 }
 
-/* docs/deploy.md, "Placement": it refuses some keys until it has met all members. */
-static bool guesses_placement(const struct node *node) {
-    return node->peers->settings_match.first_placement.certainty == PLACEMENT_GUESSED_FROM_SETTINGS;
-}
-
-/* docs/deploy.md, "The first start". A founder that has served for a while excuses nothing, unless
- * faults have kept the founders from comparing all that time. */
-bool injector_founding_is_stalled(const struct injector *injector) {
-    bool is_missing = false, is_awaited = false;
-    for (uint32_t i = 0; i < injector->scenario->cluster.founder_count; i++) {
-        const struct node *node = *injector->nodes[i].running;
-        struct node_figures figures = {0};
-        is_missing |= (injector->blank[i] || !injector->had_calm_second) && injector->meant_down[i];
-        bool serves = node != NULL && node_phase(node) == NODE_SERVING;
-        if (serves)
-            node_figures(node, &figures);
-        is_awaited |= serves ? figures.partitions_not_held > 0 || guesses_placement(node)
-                             : node != NULL && (injector->blank[i] || !injector->had_calm_second);
-    }
-    return is_missing && is_awaited;
-}
-
-static bool repair_is_throttled(const struct node_config *config) {
-    const struct node_config *usual = scenario_default_node();
-    return config->repair_rate != 0 && config->repair_rate < usual->repair_rate;
-}
-
-bool injector_first_repair_is_hindered(const struct injector *injector) {
-    bool is_partitioned = injector->history->is_partitioned;
-    if (!is_partitioned && !repair_is_throttled(&injector->scenario->cluster.node))
-        return false;
-    for (uint32_t i = 0; i < injector->scenario->cluster.node_count; i++) {
-        const struct node *node = *injector->nodes[i].running;
-        struct node_figures figures;
-        /* However slowly partitions stream, their current replicas serve meanwhile. */
-        if (node == NULL || node_phase(node) != NODE_SERVING ||
-            (!is_partitioned && node_moves(node)))
-            continue;
-        node_figures(node, &figures);
-        if (figures.partitions_not_held > 0 || !figures.floor_is_valid)
-            return true;
-    }
-    return false;
+void injector_note_aftermath(struct injector *injector, const struct action *action) {
+    uint64_t of_earlier_actions = injector->aftermath_until;
+    injector->aftermath_until = world_now(injector->world).nanoseconds;
+    note_remains(injector, action);
+    injector_note_disturbance(injector, action, injector->aftermath_until);
+    last_until(injector, of_earlier_actions);
 }
 
 /* Whether a member has told it of a newer map than its own. */

@@ -139,7 +139,7 @@ static bool is_refused(const struct injector *injector, uint32_t node, uint64_t 
  * that were put back, and those of removed nodes, which cannot learn of their removal then. The log
  * tells the operator to empty them. All go at once, or an emptied node could take the former
  * identity again. Any other refusal stays, and the run does not converge. */
-bool injector_empty_refused_disks(struct injector *injector) {
+void injector_empty_refused_disks(struct injector *injector) {
     enum { PATIENCE_SECONDS = 10 }; /* enough to take the identity in a healed network */
     static const enum action_kind STEPS[] = {ACT_POWER, ACT_WIPE, ACT_START};
     struct instant now = world_now(injector->world);
@@ -155,7 +155,7 @@ bool injector_empty_refused_disks(struct injector *injector) {
         injector->refusals_since = now;
     if (!instant_reached(
             now, instant_after(injector->refusals_since, duration_of_seconds(PATIENCE_SECONDS))))
-        return false;
+        return;
     for (size_t i = 0; i < sizeof STEPS / sizeof STEPS[0]; i++) {
         action.kind = STEPS[i];
         injector_apply(injector, &action);
@@ -164,5 +164,4 @@ bool injector_empty_refused_disks(struct injector *injector) {
     for (uint32_t node = 0; node < injector->scenario->cluster.node_count; node++)
         injector->nodes[node].had_old_disk &= !host_set_has(&action.from, node);
     injector->refusals_since = now;
-    return true;
 }

@@ -52,13 +52,13 @@ struct injector {
     struct mover *mover; /* null: no fault needs these two */
     struct impostor *impostor;
     bool was_moving; /* at the last look the mover was busy */
-    bool had_calm_second; /* with all members up and within reach */
-    bool was_hindered; /* the same of injector_first_repair_is_hindered() */
     struct {
         const struct node_config *config;
         struct node *const *running;
         bool had_old_disk; /* by a rollback or a restore */
         bool has_snapshot;
+        const struct scenario_cluster *settings; /* that a fault has given it; null: none */
+        bool is_slowed, lacks_memory, has_moved;
         struct instant paused_at;
         struct old_copy old_copy;
         /* As the node last served: */
@@ -89,7 +89,6 @@ struct injector {
     bool meant_down[SCENARIO_NODES_MAX], paused[SCENARIO_NODES_MAX];
     bool killed[SCENARIO_NODES_MAX]; /* until it serves again, nothing syncs what it had written */
     struct instant stop_asked[SCENARIO_NODES_MAX]; /* INSTANT_NEVER: not, or it has ended */
-    uint32_t absences; /* of the active faults: those that only keep nodes down or apart */
     uint64_t halted_at[SCENARIO_NODES_MAX]; /* 0: it has not given up */
     bool lies[SCENARIO_NODES_MAX];
     struct clock_settings clocks[SCENARIO_NODES_MAX];
@@ -110,17 +109,12 @@ void injector_apply_among_others(struct injector *injector, const struct action 
 /* injector_effects.c: before each action. False when it must be left out. */
 bool injector_note_effect(struct injector *injector, const struct action *action);
 
-/* injector_lost_keys.c: true when the operator has done something. */
-bool injector_give_up_lost_keys(struct injector *injector);
+/* injector_lost_keys.c */
+void injector_give_up_lost_keys(struct injector *injector);
 
 /* injector_aftermath.c: what outlasts a fault. */
 /* After each action. */
 void injector_note_aftermath(struct injector *injector, const struct action *action);
-/* Whether a founder is down that another one has yet to compare its empty disk with. */
-bool injector_founding_is_stalled(const struct injector *injector);
-/* Whether a partition or a lowered repair_rate keeps a node from its first comparison with all
- * others. */
-bool injector_first_repair_is_hindered(const struct injector *injector);
 void injector_note_rollback(struct injector *injector, uint32_t node);
 /* Before a node starts. */
 void injector_note_start(struct injector *injector, uint32_t node);
@@ -128,6 +122,15 @@ void injector_note_start(struct injector *injector, uint32_t node);
 void injector_watch_old_copy(struct injector *injector, uint32_t node);
 /* The same for a cluster map that it has lost. */
 void injector_watch_lost_map(struct injector *injector, uint32_t node);
+
+/* injector_uptime.c */
+/* After each action, whose effects last until then. */
+void injector_note_disturbance(struct injector *injector, const struct action *action,
+                               uint64_t until);
+void injector_note_end_of_faults(struct injector *injector);
+void injector_grade_links(struct injector *injector);
+/* Whether a fault or a setting slows the node itself, or makes its disk fail. */
+bool injector_is_impaired(const struct injector *injector, uint32_t node);
 
 /* injector.c: a node that has given up has synced no more than one that was killed. */
 void injector_note_halt(struct injector *injector, uint32_t node);
@@ -153,8 +156,7 @@ void injector_other_cluster(struct injector *injector, const struct action *acti
 void injector_note_old_disks(struct injector *injector, const struct action *action);
 /* After each step. */
 void injector_note_identity(struct injector *injector, uint32_t node);
-/* True when it has emptied one. */
-bool injector_empty_refused_disks(struct injector *injector);
+void injector_empty_refused_disks(struct injector *injector);
 
 /* injector_programs.c */
 void injector_install(struct injector *injector, const struct action *action, uint32_t node);

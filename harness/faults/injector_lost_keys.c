@@ -34,7 +34,7 @@ static void restart(struct injector *injector, uint32_t index) {
     injector->nodes[index].gives_up = false;
 }
 
-static bool watch_node(struct injector *injector, uint32_t index) {
+static void watch_node(struct injector *injector, uint32_t index) {
     struct node *node = *injector->nodes[index].running;
     struct instant now = world_now(injector->world);
     struct instant *since = &injector->nodes[index].waits_since;
@@ -42,24 +42,20 @@ static bool watch_node(struct injector *injector, uint32_t index) {
                       injector->history->faults_active == 0 && !injector->meant_down[index];
     if (!is_at_hand || !waits_for_operator(node)) {
         *since = now;
-        if (!is_at_hand || !injector->nodes[index].gives_up)
-            return false;
-        restart(injector, index);
-        return true;
+        if (is_at_hand && injector->nodes[index].gives_up)
+            restart(injector, index);
+        return;
     }
     if (!instant_reached(now, instant_after(*since, duration_of_seconds(PATIENCE_SECONDS))) ||
         !may_give_up(node))
-        return false;
+        return;
     replica_samples_forget(injector->samples, index, now);
     give_up(injector, index, node);
-    return true;
 }
 
-bool injector_give_up_lost_keys(struct injector *injector) {
-    bool has_acted = false;
+void injector_give_up_lost_keys(struct injector *injector) {
     for (uint32_t i = 0; i < injector->scenario->cluster.node_count; i++)
-        has_acted |= watch_node(injector, i);
-    return has_acted;
+        watch_node(injector, i);
 }
 
 bool injector_node_gives_up(const struct injector *injector, uint32_t node) {

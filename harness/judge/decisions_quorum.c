@@ -8,6 +8,7 @@
 #include "engine/data/update.h"
 #include "engine/node/replica/trees.h"
 #include "harness/judge/claims_internal.h"
+#include "harness/judge/key_promises.h"
 #include "harness/judge/quorum_rule.h"
 #include "server/text/quoting.h"
 
@@ -236,6 +237,7 @@ void decisions_check_query(struct decisions *decisions, const struct decision *d
     struct matter matter;
     if (!take_up(decisions, decision, &matter))
         return;
+    decisions->history->keys[matter.key].queried_at = claims_now(decisions->claims);
     struct quorum_rule by_w = rule_of(
         &matter, matter.readers, w <= NODE_REPLICAS_MAX ? w : matter.keyspace->w, QUORUM_ANYWHERE);
     if (!node_set_equal(SET(matter.roles.was), SET(matter.roles.will)) ||
@@ -319,13 +321,31 @@ void decisions_check_page(struct decisions *decisions, const struct decision *de
     }
 }
 
-/* --- the write floor -------------------------------------------------------------------------- */
+/* --- minting ---------------------------------------------------------------------------------- */
+
+/* A tombstone does not say which delete it is, so only SET is followed. */
+static void demand_query(const struct matter *matter) {
+    const struct history *history = matter->decisions->history;
+    const struct version *minted = matter->decisions->claims->ledger.keys[matter->key].newest;
+    if (minted == NULL || minted->deletes || minted->write == 0)
+        return;
+    const struct write_record *write = &history->writes[minted->write];
+    if (write->action != ACTION_SET || history->keys[matter->key].queried_at > write->begun ||
+        promises_order_until(history, matter->key) != UINT64_MAX)
+        return;
+    struct buffer truth = {0};
+    text_append(&truth, "no quorum was asked for its timestamp");
+    refute(matter, ORACLE_QUORUMS, "takes a strict write of", &truth);
+}
 
 /* A replica that leaves may have been given up, and then judges no write any more. */
 void decisions_check_mint(struct decisions *decisions, const struct decision *decision) {
     const struct decider *decider = &decisions->nodes[decision->node];
     struct matter matter;
-    if (!decider->lacks_floor || !take_up(decisions, decision, &matter))
+    if (!take_up(decisions, decision, &matter))
+        return;
+    demand_query(&matter);
+    if (!decider->lacks_floor)
         return;
     struct node_set unmet = node_set_minus(SET(matter.roles.owners), SET(matter.roles.leaving));
     for (uint32_t node = 0; node < decisions->claims->ledger.node_count; node++) {

@@ -49,6 +49,17 @@
     X(SIBLINGS_AT_END_MAX, siblings_at_end_max)                                                    \
     X(KEYS_LINEARIZABLE, keys_linearizable)                                                        \
     X(KEYS_NOT_LINEARIZABLE, keys_not_linearizable)                                                \
+    X(REQUESTS_WITH_QUORUM, requests_with_quorum)                                                  \
+    X(REQUESTS_JUDGED, requests_judged)                                                            \
+    X(READS_AFTER_WRITES, reads_after_writes)                                                      \
+    X(READS_JUDGED, reads_judged)                                                                  \
+    X(KEYS_SCANNED, keys_scanned)                                                                  \
+    X(KEYS_SCANNED_JUDGED, keys_scanned_judged)                                                    \
+    X(STRICT_KEYS, strict_keys)                                                                    \
+    X(STRICT_KEYS_JUDGED, strict_keys_judged)                                                      \
+    X(SERIAL_REPLIES, serial_replies)                                                              \
+    X(SERIAL_REPLIES_JUDGED, serial_replies_judged)                                                \
+    X(REPLIES_FOR_MODEL, replies_for_model)                                                        \
     X(REPLIES_MODELLED, replies_modelled)                                                          \
     X(UPDATES_APPLIED, updates_applied)                                                            \
     X(EXPIRED_REMOVED, expired_removed)                                                            \

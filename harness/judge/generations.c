@@ -302,7 +302,6 @@ void generations_store(struct history *history, struct ledger *ledger, const str
                               .stored = stored,
                               .now = now,
                               .effect = {.at = now.nanoseconds, .node = stored->node}};
-    updates->has_hints |= stored->target != AS_DATA;
     /* Hidden siblings first, because one of them may be the twin of one that shows. */
     for (int shows = 0; shows < 2; shows++) {
         for (uint32_t i = 0; i < object->sibling_count; i++) {

@@ -1,8 +1,11 @@
 #include "harness/judge/history_internal.h"
 
 #include "engine/base/text.h"
+#include "harness/judge/key_promises.h"
+#include "harness/judge/obstacles.h"
 #include "harness/judge/oracle.h"
 #include "harness/judge/oracle_updates.h"
+#include "harness/judge/uptime.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -49,14 +52,6 @@ static uint64_t configured_clock_error(const struct scenario *scenario) {
     return (uint64_t)(most - least + 2) * MILLION;
 }
 
-/* Whether no read may miss what an earlier one has shown. Local reads promise that only within a
- * data centre. Where writes are local too, reads are judged only if all clients speak to one data
- * centre, so the promise holds there. */
-static bool keeps_what_was_shown(const struct keyspace_config *keyspace) {
-    return keyspace->strict &&
-           (keyspace->r_place != QUORUM_LOCAL || keyspace->w_place == QUORUM_LOCAL);
-}
-
 struct history *history_create(const struct scenario *scenario) {
     struct history *history = calloc(1, sizeof *history);
     CHECK(history != NULL);
@@ -77,24 +72,17 @@ struct history *history_create(const struct scenario *scenario) {
           history->writes != NULL && history->seen != NULL && history->stack != NULL);
     history->clock_error = configured_clock_error(scenario);
     history->updates = scenario_has_updates(scenario) ? updates_create(history) : NULL;
-    history->reads_stay = scenario->expect.modes[ORACLE_REGULAR_READS] == ORACLE_CHECKED;
-    history->obstacle = oracle_obstacle(scenario);
-    history->slack = oracle_slack(scenario);
+    history->truth.uptime = uptime_create(scenario);
+    promises_note_settings(history, &scenario->cluster, (struct instant){0});
+    history->obstacle = obstacle_of_scenario(scenario);
+    history->slack = obstacles_slack(scenario);
     history->keys_stay = scenario_keys_stay(scenario);
     history->serving_machines = scenario_count_machines(
         &scenario->cluster, UINT64_MAX >> (SCENARIO_NODES_MAX - scenario->cluster.founder_count));
     for (uint32_t i = 0; i < scenario->cluster.node.keyspace_count; i++) {
-        history->reads_stay =
-            history->reads_stay && keeps_what_was_shown(&scenario->cluster.keyspaces[i]);
         if (scenario->cluster.keyspaces[i].strict &&
             scenario->expect.modes[ORACLE_LINEARIZABILITY] != ORACLE_OFF)
             history_keep_log(history);
-    }
-    for (uint32_t i = 0; i < scenario->fault_count; i++) {
-        const struct scenario_cluster *changed = scenario->faults[i].cluster;
-        for (uint32_t j = 0; changed != NULL && j < changed->node.keyspace_count; j++)
-            history->reads_stay =
-                history->reads_stay && keeps_what_was_shown(&changed->keyspaces[j]);
     }
     return history;
 }
@@ -103,6 +91,8 @@ void history_destroy(struct history *history) {
     if (history == NULL)
         return;
     updates_destroy(history);
+    uptime_destroy(history->truth.uptime);
+    LIST_DEINIT(&history->given);
     free(history->keys);
     free(history->sessions);
     free(history->losses);

@@ -26,6 +26,7 @@
 #ifndef DUNLIN_HARNESS_HISTORY_H
 #define DUNLIN_HARNESS_HISTORY_H
 
+#include "engine/base/list.h"
 #include "harness/judge/figures.h"
 #include "harness/judge/histogram.h"
 #include "harness/judge/id_set.h"
@@ -96,6 +97,7 @@ struct write_record {
     bool is_update;   /* an owner reads first, and then draws the timestamp */
     bool has_expired; /* by some node's clock */
     bool is_below_floor; /* see history_may_lack_floor() */
+    bool met_fallback; /* a hint of its key was stored before its acknowledgement */
     bool is_declined; /* it was answered, and its condition did not hold: WRITE_NOT_WRITTEN */
     bool met_text;    /* its increment was declined */
     bool leaves_deadline; /* as its answer says */
@@ -140,6 +142,8 @@ struct read_request {
  * can tell. */
 struct key_record {
     uint32_t last_write, last_delete, last_update;
+    uint64_t hinted_at, fallback_asked_at; /* when a hint was last stored, or read; 0: never */
+    uint64_t queried_at;                   /* when a strict write last had its timestamp */
     uint32_t write_count;
     uint32_t frontier_count;
     uint32_t frontier[FRONTIER_MAX];
@@ -206,6 +210,11 @@ struct departure_record {
     uint32_t node, write;
 };
 
+struct given_settings {
+    const struct scenario_cluster *cluster;
+    uint64_t at;
+};
+
 struct verdict {
     bool failed;
     struct violation violation;
@@ -247,24 +256,14 @@ struct history {
     /* When each disk last refused writes; UINT64_MAX: it does so now. */
     uint64_t refused_until[SCENARIO_NODES_MAX];
     bool data_was_lost; /* more than what had not been synced */
-    bool reads_stay;    /* every keyspace is strict: a read must not miss what an earlier one has
-                      * shown */
+    /* The scenario's own, and those that faults have given to the cluster so far. */
+    LIST_OF(struct given_settings) given;
     uint32_t faults_active;
-    const char *obstacle; /* why requests may fail even without a fault; null: they may not */
+    const char *obstacle; /* the first of obstacles.h that the run has met; null: none */
     uint64_t slack;       /* nanoseconds that slow links, disks and steps add to a request */
-    /* Since then nothing has been wrong, except that the same nodes have been down and the same
-     * links blocked. UINT64_MAX: another fault goes on, or has done harm that lasts. */
-    uint64_t calm_since;
-    /* By host, nodes first and then clients. Bits: the nodes to or from which it is blocked. */
-    uint64_t cut_off_from[SCENARIO_NODES_MAX + SCENARIO_CLIENTS_MAX];
-    bool is_partitioned; /* some node from another */
     /* When each node last lost its power, and with it its connections; 0: never. */
     uint64_t power_lost_at[SCENARIO_NODES_MAX];
     struct instant serves_since[SCENARIO_NODES_MAX]; /* INSTANT_NEVER: it starts or stops */
-    /* When another fault last went on while each node was stopping. */
-    uint64_t stop_hindered_at[SCENARIO_NODES_MAX];
-    uint64_t nodes_down;    /* bits */
-    uint64_t nodes_missed;  /* of them those that have a part in the cluster */
     uint64_t nodes_removed; /* that are members by no map any more */
     uint64_t strangers;     /* by bit: nodes that are no members when the run is judged */
     struct membership_record members[SCENARIO_NODES_MAX];

@@ -5,6 +5,8 @@
  */
 #include "harness/judge/history.h"
 
+#include "harness/judge/uptime.h"
+
 #include <stdlib.h>
 
 void history_note_departure(struct history *history, uint32_t id, uint32_t node,
@@ -48,11 +50,7 @@ void history_note_woken(struct history *history, const struct world *world, uint
 }
 
 void history_note_node_ended(struct history *history, uint32_t node, struct instant now) {
-    uint64_t ended = 1ull << node;
-    history->nodes_down |= ended;
-    history->nodes_missed |= ended & ~history->nodes_removed;
-    if (history->calm_since < now.nanoseconds && (history->nodes_removed & ended) == 0)
-        history->calm_since = now.nanoseconds;
+    uptime_set_node(history, node, CONDITION_ABSENT, now);
     for (uint32_t i = history->departure_count; i-- > 0;) {
         if (history->departures[i].node == node)
             settle(history, i, now.nanoseconds);

@@ -2,6 +2,7 @@
 #include "harness/judge/history_internal.h"
 
 #include "engine/base/text.h"
+#include "harness/judge/key_promises.h"
 #include "harness/judge/oracle.h"
 #include "harness/judge/oracle_updates.h"
 
@@ -80,8 +81,8 @@ void history_end_read(struct history *history, const struct read_record *read,
     remember_read(history, read, ids);
     /* Strict reads repair before they answer, so a read must not miss what an earlier one has
      * shown. */
-    if (history->reads_stay && !read->one_winner) {
-        for (uint32_t i = 0; i < ids->count; i++)
+    for (uint32_t i = 0; !read->one_winner && i < ids->count; i++) {
+        if (promises_lasting_read(history, read, ids->ids[i]))
             history_join_frontier(history, ids->ids[i]);
     }
 }

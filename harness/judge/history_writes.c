@@ -197,6 +197,7 @@ static void end_write(struct history *history, uint32_t id, enum write_outcome o
     if (write->outcome != WRITE_ACKNOWLEDGED)
         return;
     write->completed = now.nanoseconds;
+    write->met_fallback = history->keys[write->key].hinted_at > write->begun;
     if (!action_is(write->action, ACTION_MINTS))
         return;
     struct session_record *session = history_claim_session(history, write->client, write->key);

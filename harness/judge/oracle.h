@@ -6,7 +6,7 @@
  *     oracle_copies.c     what all disks hold: whether faults destroyed a write; timely repair
  *     oracle_placement.c  where the copies of a key lie
  *     oracle_members.c    who is a member
- *     oracle_availability.c   each failure: whether anything was wrong at all
+ *     oracle_availability.c   each failure: whether the request had its quorum within reach
  *     oracle_linearizability.c   after the run: whether there is an order that explains all of it
  *     oracle_updates.h    expiry, counters, conditional writes and transactions
  *
@@ -37,26 +37,27 @@ void oracle_check_end(struct history *history, uint32_t key, const struct key_en
 void oracle_check_backup(struct history *history, uint32_t key, const struct id_set *live,
                          struct instant began, struct instant now);
 
-/* A request that got no answer, or an error. */
-struct failed_request {
-    uint64_t begun;
-    uint32_t client, key, node;
-    bool writes, is_update, is_conditional;
-    bool is_unanswered; /* the client gave up */
-    struct bytes why;
+enum request_end {
+    REQUEST_END_SUCCESS,
+    REQUEST_END_ERROR,
+    REQUEST_END_SILENCE, /* its connection closed, or the client gave up */
+    REQUEST_END_NO_CONNECTION,
 };
 
-void oracle_check_failure(struct history *history, const struct failed_request *failed,
+/* One attempt. */
+struct ended_request {
+    uint64_t begun, connected;
+    uint32_t client, key, node;
+    bool writes, is_update, is_conditional;
+    enum request_end end;
+    struct bytes why; /* it has failed */
+};
+
+void oracle_check_request(struct history *history, const struct ended_request *request,
                           struct instant now);
 /* A node that was asked to stop at `asked` has ended, or still runs. */
 void oracle_check_stop(struct history *history, uint32_t node, struct instant asked, bool ended,
                        struct instant now);
-/* What history->obstacle and history->slack begin with. */
-const char *oracle_obstacle(const struct scenario *scenario);
-uint64_t oracle_slack(const struct scenario *scenario);
-/* The obstacle that a node's disk is with so many bytes in use; null: none. */
-const char *oracle_space_obstacle(const struct scenario_cluster *cluster, uint32_t node,
-                                  uint64_t used);
 
 /* A node writes this value once more, with a later timestamp. */
 void oracle_note_repeat(struct history *history, uint32_t id);

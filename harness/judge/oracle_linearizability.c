@@ -1,5 +1,6 @@
 /* At the end of a run: whether there is an order that explains everything that clients saw of a
  * key. */
+#include "harness/judge/key_promises.h"
 #include "harness/judge/oracle.h"
 #include "harness/judge/register_order.h"
 
@@ -27,97 +28,111 @@ static void sort_by_key(const struct history *history, struct by_key *by_key) {
         by_key->operations[by_key->ends[log->operations[i].key]++] = i;
 }
 
-/* What a local read has shown, another data centre may not have. */
-static bool promises_order(const struct keyspace_config *keyspace) {
-    return keyspace->strict && !keyspace->sloppy && keyspace->r_place != QUORUM_LOCAL &&
-           keyspace->r + keyspace->w > keyspace->n && 2 * keyspace->w > keyspace->n;
-}
-
-/* Nodes that get other settings one after the other may have any two at once. What a map changes
- * goes through phases, so that each promise by itself is enough. */
-static bool all_promise_order(const struct scenario *scenario, struct bytes key) {
-    bool all = promises_order(scenario_keyspace_of(&scenario->cluster, key));
-    for (uint32_t i = 0; i < scenario->fault_count && all; i++) {
-        const struct scenario_fault *fault = &scenario->faults[i];
-        all = fault->cluster == NULL || (fault->kind == FAULT_KEYSPACES &&
-                                         promises_order(scenario_keyspace_of(fault->cluster, key)));
-    }
-    return all;
-}
-
-/* Whether reads of the key must meet what was written and shown before. */
-static bool keyspace_promises_order(const struct history *history, uint32_t key,
-                                    struct keyspace_config *keyspace) {
+static uint32_t replicas_of(const struct history *history, uint32_t key, uint32_t *unasked) {
     struct buffer text = {0};
     history_key_text(history, key, &text);
-    *keyspace = scenario_least_keyspace(history->scenario, buffer_bytes(&text));
-    bool promised =
-        promises_order(keyspace) || all_promise_order(history->scenario, buffer_bytes(&text));
+    struct keyspace_config least = scenario_least_keyspace(history->scenario, buffer_bytes(&text));
     buffer_deinit(&text);
-    return promised;
+    *unasked = least.n - least.r;
+    return least.n;
 }
 
 /* The one race that the guarantees leave open: a reader may have superseded only the first copy. */
 void oracle_note_repeat(struct history *history, uint32_t id) {
-    struct keyspace_config keyspace;
+    uint32_t unasked;
     if (id == 0 || id >= history->write_count)
         return;
     struct write_record *write = &history->writes[id];
-    bool is_strict =
-        keyspace_promises_order(history, write->key, &keyspace) && 2 * write->copies > keyspace.n;
+    bool is_strict = promises_order_until(history, write->key) == UINT64_MAX &&
+                     2U * write->copies > replicas_of(history, write->key, &unasked);
     write->is_repeated = !is_strict && history->keys[write->key].has_blind_write;
-}
-
-static bool write_is_plain(const struct history *history, const struct logged_operation *operation,
-                           const struct keyspace_config *keyspace) {
-    const struct client_group *group =
-        &history->scenario->groups[history->client_group[operation->client]];
-    if (group->r != 0 || group->w != 0 || history->keys[operation->key].has_updates ||
-        operation->asks_ttl)
-        return false;
-    if (operation->write == 0 || operation->end == OPERATION_FAILED)
-        return true;
-    return history->writes[operation->write].blind &&
-           !history_may_miss(history, operation->write, keyspace->n - keyspace->r);
 }
 
 /* The operations of one key: by_key->operations[from] up to [until]. */
 struct key_operations {
+    const struct history *history;
+    const struct by_key *by_key;
     uint32_t key, from, until;
-    struct keyspace_config keyspace;
+    uint64_t cut;      /* what follows is not promised to fit */
+    uint64_t dated_at; /* from then on it may be absent through one node, and not through another */
 };
 
-static struct register_operation judged_as(const struct history *history,
-                                           const struct logged_operation *operation) {
-    struct register_operation judged = {.from = operation->from,
-                                        .until = operation->end == OPERATION_DONE ? operation->until
-                                                                                  : REGISTER_OPEN,
-                                        .writes = operation->write != 0};
-    if (operation->write == 0)
-        judged.value = operation->id_count == 0 ? 0 : history->log->ids[operation->ids_from];
-    else if (!history->writes[operation->write].deletes)
-        judged.value = operation->write;
-    return judged;
+static const struct logged_operation *operation_at(const struct key_operations *of, uint32_t i) {
+    return &of->history->log->operations[of->by_key->operations[i]];
 }
 
-/* Fills in by_key->judged. False when the key's history is not that of a register, or nobody wrote
- * to it. */
-static bool gather(const struct history *history, struct by_key *by_key,
-                   const struct key_operations *of, uint32_t *count) {
-    bool is_written = false;
-    *count = 0;
+/* The history ends before the first operation that may miss a write, because disks have lost it. */
+static void cut_at_losses(struct key_operations *of) {
+    uint32_t unasked;
+    (void)replicas_of(of->history, of->key, &unasked);
     for (uint32_t i = of->from; i < of->until; i++) {
-        const struct logged_operation *operation = &history->log->operations[by_key->operations[i]];
-        bool writes = operation->write != 0;
-        if (!write_is_plain(history, operation, &of->keyspace))
-            return false;
-        if (operation->end == OPERATION_FAILED || operation->id_count > 1 ||
-            (!writes && operation->end != OPERATION_DONE))
+        const struct logged_operation *write = operation_at(of, i);
+        if (write->write == 0 || write->end == OPERATION_FAILED ||
+            !truth_may_miss(of->history, write->write, unasked,
+                            (struct span){write->begun, of->cut}))
             continue;
-        by_key->judged[(*count)++] = judged_as(history, operation);
-        is_written = is_written || writes;
+        for (uint32_t j = of->from; j < of->until && operation_at(of, j)->begun < of->cut; j++) {
+            const struct logged_operation *other = operation_at(of, j);
+            struct span span = {other->begun,
+                                other->end == OPERATION_DONE ? other->ended : UINT64_MAX};
+            if (j != i && other->end != OPERATION_FAILED && span.until >= write->begun &&
+                truth_may_miss(of->history, write->write, unasked, span))
+                of->cut = other->begun;
+        }
     }
-    return is_written;
+}
+
+static bool is_plain(const struct write_record *write) {
+    return write->blind && !write->is_update && write->ttl == 0;
+}
+
+/* Any other write is left out with the reads that return it. If it deletes, it may do so at any
+ * time. */
+static bool take_write(struct key_operations *of, const struct logged_operation *operation,
+                       struct register_operation *judged) {
+    const struct write_record *write = &of->history->writes[operation->write];
+    if ((write->ttl != 0 || write->is_update) && operation->begun < of->dated_at)
+        of->dated_at = operation->begun;
+    bool is_done =
+        is_plain(write) && operation->end == OPERATION_DONE && operation->ended < of->cut;
+    *judged = (struct register_operation){.from = operation->from,
+                                          .until = is_done ? operation->until : REGISTER_OPEN,
+                                          .writes = true,
+                                          .value = write->deletes ? 0 : operation->write};
+    return is_plain(write) || write->deletes;
+}
+
+/* A read that asks for a smaller quorum gives the guarantee up. */
+static bool take_read(const struct key_operations *of, const struct logged_operation *operation,
+                      struct register_operation *judged) {
+    const struct history *history = of->history;
+    struct read_record read = {
+        .client = operation->client, .key = of->key, .one_winner = operation->one_winner};
+    *judged = (struct register_operation){
+        .from = operation->from,
+        .until = operation->until,
+        .value = operation->id_count == 0 ? 0 : history->log->ids[operation->ids_from]};
+    return operation->end == OPERATION_DONE && operation->ended < of->cut && !operation->asks_ttl &&
+           operation->id_count <= 1 && !promises_less(history, &read) &&
+           (judged->value == 0 ? operation->ended < of->dated_at
+                               : judged->value < history->write_count &&
+                                     is_plain(&history->writes[judged->value]));
+}
+
+/* Fills in by_key->judged, and returns with how many operations. */
+static uint32_t gather(struct key_operations *of) {
+    uint32_t count = 0;
+    for (uint32_t pass = 0; pass < 2; pass++) {
+        count = 0; /* the first pass finds dated_at */
+        for (uint32_t i = of->from; i < of->until && operation_at(of, i)->begun < of->cut; i++) {
+            const struct logged_operation *operation = operation_at(of, i);
+            struct register_operation *judged = &of->by_key->judged[count];
+            if (operation->end != OPERATION_FAILED)
+                count += operation->write != 0 ? take_write(of, operation, judged)
+                                               : take_read(of, operation, judged);
+        }
+    }
+    return count;
 }
 
 static double seconds_at(const struct operation_log *log, uint32_t moment) {
@@ -157,24 +172,35 @@ static void report(struct history *history, uint32_t key, const struct register_
     buffer_deinit(&name);
 }
 
+static void check_key(struct history *history, struct key_operations *of, struct instant now) {
+    const struct key_record *record = &history->keys[of->key];
+    of->cut = promises_order_until(history, of->key);
+    of->dated_at = UINT64_MAX;
+    if (of->cut == 0 || record->last_write == 0)
+        return;
+    cut_at_losses(of);
+    struct register_conflict conflict;
+    bool has_order = register_has_order(of->by_key->judged, gather(of), &conflict);
+    bool is_whole = !record->has_updates && operation_at(of, of->until - 1)->begun < of->cut;
+    history->figures[FIGURE_STRICT_KEYS] += !record->has_updates;
+    history->figures[FIGURE_STRICT_KEYS_JUDGED] += is_whole;
+    history->figures[FIGURE_KEYS_LINEARIZABLE] += has_order && is_whole;
+    history->figures[FIGURE_KEYS_NOT_LINEARIZABLE] += !has_order;
+    if (!has_order)
+        report(history, of->key, &conflict, now);
+}
+
 void oracle_check_linearizability(struct history *history, struct instant now) {
     struct by_key by_key;
     if (history->log == NULL ||
         history->scenario->expect.modes[ORACLE_LINEARIZABILITY] == ORACLE_OFF)
         return;
     sort_by_key(history, &by_key);
-    struct key_operations of = {0};
+    struct key_operations of = {.history = history, .by_key = &by_key};
     for (; of.key < history->key_count; of.key++, of.from = of.until) {
-        uint32_t count;
         of.until = by_key.ends[of.key];
-        if (of.from == of.until || !keyspace_promises_order(history, of.key, &of.keyspace) ||
-            !gather(history, &by_key, &of, &count))
-            continue;
-        struct register_conflict conflict;
-        bool has_order = register_has_order(by_key.judged, count, &conflict);
-        history->figures[has_order ? FIGURE_KEYS_LINEARIZABLE : FIGURE_KEYS_NOT_LINEARIZABLE]++;
-        if (!has_order)
-            report(history, of.key, &conflict, now);
+        if (of.from < of.until)
+            check_key(history, &of, now);
     }
     free(by_key.operations);
     free(by_key.ends);

@@ -1,8 +1,8 @@
 /* A model of one Redis server, for each key. It judges a reply where the cluster promises the same:
  *
- *     the keyspace    every read meets every acknowledged write; no hint has stood in for one
- *     the disks       none has lost anything
- *     the key         no write of it was ever in doubt, and none ran beside this operation
+ *     the keyspace    every read meets every acknowledged write
+ *     the key         since its last SET or DEL no fallback has taken part and no copy was lost; no
+ *                     write in doubt can come later, and none ran beside this operation
  *     the clocks      all agree on whether the key has expired
  *
  * Increments commute, so the model follows them also where they overlap. After any other overlap
@@ -14,12 +14,19 @@
 
 #include <inttypes.h>
 
-enum { TTL_ABSENT = -2, TTL_NONE = -1, EQUAL_CLOCKS = 2000000 };
+enum { TTL_ABSENT = -2, TTL_NONE = -1 };
 
-static bool is_promised(const struct history *history, const struct keyspace_config *keyspace) {
+/* Whether what has happened to the key since its last SET or DEL is known to every quorum. */
+static bool is_promised(const struct history *history, uint32_t key,
+                        const struct keyspace_config *keyspace, struct instant now) {
+    const struct key_record *record = &history->keys[key];
+    uint32_t base = history->updates->models[key].base;
+    struct span span = {history->writes[base].begun, now.nanoseconds};
+    bool has_met_fallback = record->hinted_at > span.from || record->fallback_asked_at > span.from;
     return keyspace->r + keyspace->w > keyspace->n && keyspace->r_place != QUORUM_LOCAL &&
-           !(keyspace->sloppy && history->updates->has_hints) && !history->updates->is_blind &&
-           history->loss_count == 0 && (history->harmful_disks | history->deceiving_disks) == 0;
+           !(keyspace->sloppy && has_met_fallback) && !history->updates->is_blind &&
+           !truth_key_has_lost(history, key, span) &&
+           (base == 0 || !truth_may_miss(history, base, keyspace->n - keyspace->r, span));
 }
 
 /* Whether the clock of each node was past the deadline in all its steps since then. */
@@ -38,7 +45,8 @@ static bool foresee(const struct history *history, uint32_t key, uint64_t begun,
                     struct key_model *met) {
     struct keyspace_config keyspace = updates_keyspace_of(history, key);
     *met = history->updates->models[key];
-    if (met->is_unknown || met->is_given_up || !is_promised(history, &keyspace))
+    if (met->is_unknown || met->is_given_up || met->first_stray != 0 ||
+        !is_promised(history, key, &keyspace, now))
         return false;
     if (met->deadline.most == 0 || history->updates->clocks.highest_of_all < met->deadline.least)
         return true;
@@ -94,6 +102,7 @@ static bool foresee_read(struct history *history, const struct read_record *read
     bool is_judged = history->updates != NULL &&
                      foresee(history, read->key, read->begun, now, met) && met->under_way == 0 &&
                      met->last_end <= read->begun;
+    history->figures[FIGURE_REPLIES_FOR_MODEL] += history->updates != NULL;
     history->figures[FIGURE_REPLIES_MODELLED] += is_judged;
     return is_judged;
 }
@@ -221,10 +230,37 @@ static void apply(const struct history *history, uint32_t id, struct key_model *
 
 /* Whether a SET or DEL has a later timestamp than all that came before it. */
 static bool comes_last(const struct history *history, const struct write_record *write,
-                       const struct key_model *model) {
+                       const struct key_model *model, struct instant now) {
     struct keyspace_config keyspace = updates_keyspace_of(history, write->key);
-    return 2 * keyspace.w > keyspace.n || model->last_end == 0 ||
-           write->begun - model->last_end > history->clock_error;
+    return model->last_end == 0 ||
+           (2 * keyspace.w > keyspace.n && !model->has_gap &&
+            is_promised(history, write->key, &keyspace, now)) ||
+           write->begun - model->last_end >
+               truth_clock_skew(history, (struct span){0, now.nanoseconds});
+}
+
+/* A write in doubt may be stored late, and a causal one may ask for fewer copies than a SET meets.
+ * Neither matters once a SET or DEL has come after it. */
+static bool follows_strays(const struct history *history, uint32_t id, uint32_t first_stray) {
+    uint32_t other = history->keys[history->writes[id].key].last_write;
+    for (; first_stray != 0 && other >= first_stray; other = history->writes[other].previous) {
+        if (other != id && history->writes[other].outcome != WRITE_NOT_WRITTEN &&
+            !history_came_before(history, other, id))
+            return false;
+    }
+    return true;
+}
+
+static void take_plain_write(const struct history *history, uint32_t id, bool is_alone,
+                             struct key_model *model, struct instant now) {
+    struct keyspace_config keyspace = updates_keyspace_of(history, history->writes[id].key);
+    bool is_last = is_alone && comes_last(history, &history->writes[id], model, now);
+    model->has_gap = !is_last && (model->has_gap ||
+                                  !is_promised(history, history->writes[id].key, &keyspace, now));
+    model->is_unknown = !is_last;
+    model->base = id;
+    if (follows_strays(history, id, model->first_stray))
+        model->first_stray = 0;
 }
 
 void oracle_model_write(struct history *history, uint32_t id, const struct write_answer *answer,
@@ -233,11 +269,15 @@ void oracle_model_write(struct history *history, uint32_t id, const struct write
     struct key_model *model = &history->updates->models[write->key], met;
     bool is_alone = model->under_way == 1 && model->last_end <= write->begun;
     bool is_causal = !write->blind && !write->is_update;
-    /* A causal write may ask for fewer copies than a later SET meets. */
-    model->is_given_up |=
-        write->outcome == WRITE_IN_DOUBT || (is_causal && history->clock_error > EQUAL_CLOCKS);
+    bool is_stray = !write->is_update && (write->outcome == WRITE_IN_DOUBT ||
+                                          (is_causal && write->outcome == WRITE_ACKNOWLEDGED));
+    model->is_given_up |= write->is_update && write->outcome == WRITE_IN_DOUBT;
+    if (is_stray && (model->first_stray == 0 || id < model->first_stray))
+        model->first_stray = id;
     bool is_known = foresee(history, write->key, write->begun, now, &met);
     bool is_done = write->outcome == WRITE_ACKNOWLEDGED;
+    history->figures[FIGURE_REPLIES_FOR_MODEL] +=
+        write->is_update && (is_done || write->is_declined);
     if (is_known && is_alone && write->is_update && (is_done || write->is_declined))
         check_answer(history, id, answer, &met, now);
     if (!is_done)
@@ -248,8 +288,10 @@ void oracle_model_write(struct history *history, uint32_t id, const struct write
         model->is_unknown = !is_known || !(is_alone || commutes);
         model->value = met.value;
         model->deadline = met.deadline;
+    } else if (is_causal) {
+        model->is_unknown = true;
     } else {
-        model->is_unknown = is_causal || !is_alone || !comes_last(history, write, model);
+        take_plain_write(history, id, is_alone, model, now);
     }
     apply(history, id, model);
 }

@@ -1,5 +1,7 @@
 #include "harness/judge/oracle.h"
 
+#include "harness/judge/key_promises.h"
+
 #include <stdio.h>
 
 enum { MILLION = 1000000, VERSIONS_COUNTED_MAX = 256 };
@@ -89,6 +91,11 @@ static void measure_staleness(struct history *history, const struct read_record 
                   count_missed_versions(history, read, ids, now));
 }
 
+static bool may_miss(const struct history *history, const struct read_record *read, uint32_t id,
+                     struct instant now) {
+    return truth_may_miss(history, id, read->unasked, (struct span){read->begun, now.nanoseconds});
+}
+
 static void report_stale(struct history *history, const struct read_record *read,
                          const struct id_set *ids, uint32_t missed, struct instant now) {
     struct buffer key = {0};
@@ -98,7 +105,7 @@ static void report_stale(struct history *history, const struct read_record *read
     snprintf(shown, sizeof shown, ids->count == 0 ? "nothing" : "#%u%s", first,
              ids->count > 1 ? " and siblings" : "");
     bool is_acknowledged = write->outcome == WRITE_ACKNOWLEDGED;
-    if (!history_may_miss(history, missed, read->unasked))
+    if (promises_fresh_read(history, read, missed) && !may_miss(history, read, missed, now))
         history_fail(history, VIOLATION(ORACLE_REGULAR_READS, now, .writes = {first, missed}),
                      "a read of %s that began at %.6f s gave %s and missed %s #%u, which %s at "
                      "%.6f s",
@@ -116,19 +123,23 @@ static void report_stale(struct history *history, const struct read_record *read
 static void check_freshness(struct history *history, const struct read_record *read,
                             const struct id_set *ids, struct instant now) {
     uint64_t newest = 0, oldest_missed = 0;
-    bool is_stale = false;
+    bool is_stale = false, is_judged = false;
     for (uint32_t i = 0; i < read->frontier_count; i++) {
         const struct write_record *write = &history->writes[read->frontier[i]];
         uint64_t end = history_effective_end(history, read->frontier[i]);
+        bool is_promised = promises_fresh_read(history, read, read->frontier[i]);
         newest = end > newest ? end : newest;
+        is_judged = is_judged || (is_promised && !may_miss(history, read, read->frontier[i], now));
         if (shows(history, read, read->frontier[i], ids, now))
             continue;
         oldest_missed = oldest_missed == 0 || end < oldest_missed ? end : oldest_missed;
         if (write->outcome != WRITE_ACKNOWLEDGED && write->visible >= read->begun)
             continue;
         report_stale(history, read, ids, read->frontier[i], now);
-        is_stale = true;
+        is_stale |= is_promised;
     }
+    history->figures[FIGURE_READS_AFTER_WRITES] += read->frontier_count > 0;
+    history->figures[FIGURE_READS_JUDGED] += is_judged;
     measure_staleness(history, read, ids, newest, oldest_missed, now);
     if (is_stale && !history->verdict.failed &&
         history->scenario->expect.modes[ORACLE_REGULAR_READS] == ORACLE_CHECKED)
@@ -141,7 +152,7 @@ static void note_session(struct history *history, const struct read_record *read
     history_count(history, read->client, figure, 1);
     /* When a disk has lost the write since, the read's quorum is not to blame. */
     if (history->scenario->expect.modes[oracle] != ORACLE_CHECKED ||
-        history_may_miss(history, id, read->unasked))
+        may_miss(history, read, id, now))
         return;
     struct buffer key = {0};
     history_fail(history, VIOLATION(oracle, now, .writes = {id}), "a client read %s and %s #%u",

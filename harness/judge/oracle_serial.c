@@ -1,12 +1,9 @@
-/* Updates of a key take turns at one owner, as long as nothing is wrong. So no two increments meet
- * the same value, and no two clients win SET NX, unless something has reset the key in between.
- * Under any fault, a conditional write needs most of the key's owners. */
+/* Updates of a key take turns at one owner, as long as nothing is wrong with the key's replicas and
+ * the nodes that were asked. So no two increments meet the same value, and no two clients win
+ * SET NX, unless something has reset the key in between. */
 #include "harness/judge/oracle_updates.h"
 
 #include "harness/judge/reachable_quorum.h"
-
-/* Nodes that start together need not have met at once. */
-enum { START_NANOSECONDS = 1000000000 };
 
 /* Whether the write may remove the key, or give its counter a value that it has had. */
 static bool breaks_series(const struct write_record *write) {
@@ -19,6 +16,10 @@ void oracle_serial_begin(struct history *history, uint32_t id) {
     history->updates->series[write->key].breaks_under_way += breaks_series(write);
 }
 
+static uint64_t skew_until(const struct history *history, uint64_t until) {
+    return truth_clock_skew(history, (struct span){0, until});
+}
+
 /* A plain write may reach the first owner after its acknowledgement. */
 static void note_break(const struct history *history, const struct write_record *write,
                        struct key_series *series) {
@@ -27,26 +28,36 @@ static void note_break(const struct history *history, const struct write_record 
                      : write->is_update               ? write->ended
                                                       : write->ended + lag;
     series->breaks_under_way--;
+    bool hides_earlier = write->blind && write->outcome == WRITE_ACKNOWLEDGED &&
+                         series->broken_until < write->begun &&
+                         write->begun - series->broken_until > skew_until(history, write->ended);
+    if (write->outcome != WRITE_NOT_WRITTEN &&
+        (hides_earlier || series->broken_until == 0 || write->begun < series->broken_from))
+        series->broken_from = write->begun;
     if (write->outcome != WRITE_NOT_WRITTEN && until > series->broken_until)
         series->broken_until = until;
 }
 
-/* Whether all updates of the key since then have met in one place, and nothing has reset it. */
-static bool is_unbroken_since(const struct history *history, uint32_t key, uint64_t since) {
-    const struct key_series *series = &history->updates->series[key];
-    uint64_t expired_at = history->updates->generations.keys[key].expired_at;
-    bool is_calm = history->figures[FIGURE_FAULTS] == 0 && history->obstacle == NULL &&
-                   history->calm_since < since && since > START_NANOSECONDS + 2 * history->slack;
-    return is_calm && series->breaks_under_way == 0 && series->broken_until < since &&
-           (expired_at == 0 || expired_at + history->clock_error < since) &&
-           updates_keyspace_of(history, key).w_place != QUORUM_LOCAL;
+/* Whether all updates of the key between these two have met in one place, and nothing has reset it.
+ * A reset that met a fault may arrive at any time. */
+static bool is_unbroken(const struct history *history, const struct write_record *one,
+                        const struct write_record *other, struct instant now) {
+    const struct key_series *series = &history->updates->series[one->key];
+    uint64_t expired_at = history->updates->generations.keys[one->key].expired_at;
+    uint64_t since = one->begun < other->begun ? one->begun : other->begun;
+    if (series->breaks_under_way > 0 || series->broken_until >= since ||
+        (expired_at != 0 && expired_at + skew_until(history, now.nanoseconds) >= since) ||
+        updates_keyspace_of(history, one->key).w_place == QUORUM_LOCAL)
+        return false;
+    struct node_set asked = node_set_union(node_set_of(one->node), node_set_of(other->node));
+    return replicas_were_undisturbed(history, one->key, asked,
+                                     series->broken_until != 0 ? series->broken_from : since);
 }
 
 static void check_pair(struct history *history, uint32_t first, uint32_t second, const char *what,
                        struct instant now) {
-    const struct write_record *one = &history->writes[first], *other = &history->writes[second];
-    if (!is_unbroken_since(history, one->key,
-                           one->begun < other->begun ? one->begun : other->begun))
+    const struct write_record *one = &history->writes[first];
+    if (!is_unbroken(history, one, &history->writes[second], now))
         return;
     struct buffer key = {0};
     history_key_text(history, one->key, &key);
@@ -69,24 +80,6 @@ static void check_increment(struct history *history, uint32_t id, struct shown m
     }
     series->recent[series->count % SERIAL_RECENT].id = id;
     series->recent[series->count++ % SERIAL_RECENT].met = met;
-}
-
-static void check_majority(struct history *history, uint32_t id, struct instant now) {
-    const struct write_record *write = &history->writes[id];
-    if (history->calm_since >= write->begun || !history->is_partitioned || !history->keys_stay ||
-        history->owners == NULL ||
-        updates_keyspace_of(history, write->key).w_place == QUORUM_LOCAL ||
-        majority_is_on_side_of(history, write->key, write->node))
-        return;
-    struct buffer key = {0};
-    history_key_text(history, write->key, &key);
-    history_fail(history,
-                 VIOLATION(ORACLE_SERIAL_UPDATES, now, .writes = {id}, .node = named(write->node)),
-                 "%s #%u of %.*s was granted through %s, on the side of a partition that lacks "
-                 "a majority of the key's owners",
-                 action_command(write->action), id, (int)key.size, (const char *)key.data,
-                 history->scenario->cluster.nodes[write->node].name);
-    buffer_deinit(&key);
 }
 
 /* Not all can lose: somebody must have written the key. */
@@ -112,10 +105,13 @@ void oracle_serial_end(struct history *history, uint32_t id, const struct write_
         check_denial(history, id, now);
     if (write->outcome != WRITE_ACKNOWLEDGED)
         return;
-    if (write->amount > 0 && !write->met_text)
+    bool increments = write->amount > 0 && !write->met_text;
+    if (increments || write->action == ACTION_SETNX) {
+        history->figures[FIGURE_SERIAL_REPLIES]++;
+        history->figures[FIGURE_SERIAL_REPLIES_JUDGED] += is_unbroken(history, write, write, now);
+    }
+    if (increments)
         check_increment(history, id, answer->shown, now);
-    if (action_is(write->action, ACTION_CONDITIONAL))
-        check_majority(history, id, now);
     if (write->action != ACTION_SETNX)
         return;
     if (series->last_grant != 0)

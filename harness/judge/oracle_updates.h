@@ -21,7 +21,10 @@ struct key_model {
     struct shown value;
     struct wall_range deadline; /* it lies between these; 0: none */
     bool is_unknown;            /* until the next SET or DEL */
-    bool is_given_up;           /* a write of the key may take effect at any time */
+    bool has_gap;               /* a quorum may not know the key's greatest timestamp */
+    bool is_given_up;           /* an update of the key may take effect at any time */
+    uint32_t first_stray;       /* write in doubt or causal, that no SET or DEL has come after */
+    uint32_t base;              /* the last SET or DEL, on which all since has built; 0: none */
     uint32_t under_way;         /* writes */
     uint64_t last_end;          /* of any of them */
 };
@@ -31,7 +34,7 @@ enum { SERIAL_RECENT = 32 };
 /* Since the last write that may have removed the key or lowered its counter. */
 struct key_series {
     uint32_t breaks_under_way;
-    uint64_t broken_until;
+    uint64_t broken_from, broken_until; /* by those that no later one certainly hides */
     uint32_t last_grant; /* of NX */
     uint32_t count;      /* of increments; the latest are kept, each with the value that it met */
     struct {
@@ -47,7 +50,6 @@ struct updates {
     struct key_model *models;
     struct key_series *series;
     LIST_OF(uint32_t) dated; /* writes that name a time of day, and that their node may yet read */
-    bool has_hints;          /* some node has stored one */
     bool is_blind;           /* a node has lied, so stores are not followed any more */
 };
 

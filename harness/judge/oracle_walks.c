@@ -1,23 +1,16 @@
 #include "harness/judge/oracle_walks.h"
 
-#include "engine/base/text.h"
+#include "harness/judge/key_promises.h"
 
 #include <stdlib.h>
 
 static const struct id_set NOTHING = {0};
 
-/* Whether every regular read must meet this write, by the fewest replicas that a keyspace reads. */
-static bool must_be_met(const struct history *history, uint32_t id) {
-    const struct scenario *scenario = history->scenario;
-    if (id == 0 || scenario->expect.modes[ORACLE_REGULAR_READS] != ORACLE_CHECKED)
-        return false;
-    struct buffer text = {0};
-    history_key_text(history, history->writes[id].key, &text);
-    struct keyspace_config keyspace = scenario_least_keyspace(scenario, buffer_bytes(&text));
-    buffer_deinit(&text);
-    uint32_t machines = scenario->cluster.machine_count;
-    uint32_t n = keyspace.n < machines ? keyspace.n : machines;
-    return !history_may_miss(history, id, keyspace.r < n ? n - keyspace.r : 0);
+static bool must_be_met(const struct history *history, const struct walk_record *walk,
+                        uint32_t id) {
+    uint32_t unasked;
+    return id != 0 && promises_listing(history, id, walk->begun, &unasked) &&
+           !truth_may_miss(history, id, unasked, (struct span){walk->begun, UINT64_MAX});
 }
 
 void walk_begin(struct history *history, struct walk_record *walk, struct instant now) {
@@ -79,7 +72,8 @@ void walk_show(struct history *history, struct walk_record *walk, struct bytes t
         history_fail(history, VIOLATION(ORACLE_PHANTOM_VALUES, now, .key = named(key)),
                      "%s showed %.*s twice", walk->command, size, name);
     walked->is_shown = true;
-    if (must_be_met(history, walked->deletion) && !may_have_value(history, key, walked->deletion))
+    if (must_be_met(history, walk, walked->deletion) &&
+        !may_have_value(history, key, walked->deletion))
         history_fail(history, VIOLATION(ORACLE_REGULAR_READS, now, .writes = {walked->deletion}),
                      "a %s that began at %.6f s showed %.*s, which #%u had deleted before",
                      walk->command, (double)walk->begun / 1e9, size, name, walked->deletion);
@@ -88,7 +82,11 @@ void walk_show(struct history *history, struct walk_record *walk, struct bytes t
 void walk_end(struct history *history, const struct walk_record *walk, struct instant now) {
     for (uint32_t key = 0; key < history->key_count; key++) {
         const struct walked_key *walked = &walk->keys[key];
-        if (walked->is_shown || !must_be_met(history, walked->value) ||
+        uint32_t last = walked->value != 0 ? walked->value : walked->deletion;
+        bool is_judged = must_be_met(history, walk, last);
+        history->figures[FIGURE_KEYS_SCANNED] += last != 0;
+        history->figures[FIGURE_KEYS_SCANNED_JUDGED] += is_judged;
+        if (walked->is_shown || walked->value == 0 || !is_judged ||
             history_is_covered(history, walked->value, &NOTHING, now))
             continue;
         struct buffer text = {0};
@@ -105,5 +103,6 @@ void walk_end(struct history *history, const struct walk_record *walk, struct in
 /* Another delete or an expiry may have come first, and then the flush has found nothing. */
 bool walk_has_flushed(const struct history *history, const struct walk_record *walk, uint32_t id) {
     uint32_t key = history->writes[id].key;
-    return history->keys[key].last_delete == id && must_be_met(history, walk->keys[key].value);
+    return history->keys[key].last_delete == id &&
+           must_be_met(history, walk, walk->keys[key].value);
 }

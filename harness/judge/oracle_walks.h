@@ -1,7 +1,7 @@
 /* oracle_walks: what SCAN, KEYS and FLUSHDB must do with each key.
  *
  * A walk is a read of every key, and is judged by `regular_reads` and `phantom_values`.
- * Where reads are regular, it must show each key that certainly existed from its beginning to
+ * Where docs/clients.md says so, it must show each key that certainly existed from its beginning to
  * its end, and none that was certainly deleted all that time. It never shows a key that nobody has
  * written, and KEYS shows none twice. A flush that answers OK has deleted each key that certainly
  * existed: the history takes that as an acknowledged DEL, so the other oracles judge it.

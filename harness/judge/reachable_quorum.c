@@ -1,155 +1,378 @@
 #include "harness/judge/reachable_quorum.h"
 
-/* Sets of nodes have a bit for each. */
+#include "harness/judge/obstacles.h"
+#include "harness/judge/quorum_rule.h"
+#include "harness/judge/uptime.h"
+
+/* A node that knows of a loss asks at once, and repairs at this fraction of limits.repair_rate or
+ * faster. */
+enum { REFILL_SECONDS = 10, THROTTLED_BY = 16, BALANCED_FROM = 10 };
+
+/* One request, by one placement of its key. */
 struct need {
     const struct history *history;
+    const struct uptime *uptime;
     const struct client_group *group;
-    const struct keyspace_config *keyspace;
-    uint64_t replicas; /* the owners, but for those that only coordinate */
+    uint32_t key;
+    uint64_t begun;
+    bool is_sure; /* else everything counts that runs and is not cut off */
+    struct key_replicas place;
+    const struct keyspace_config *keyspace; /* that reads go by */
+    struct node_set owners, readers;        /* with those that only coordinate */
 };
 
-static uint32_t count_of(uint64_t nodes) {
-    return (uint32_t)__builtin_popcountll(nodes);
-}
+/* What one node can count on. */
+struct sight {
+    uint32_t node;
+    struct node_set linked, unsure;
+};
 
-static uint32_t most(uint32_t left, uint32_t right) {
+static uint64_t most(uint64_t left, uint64_t right) {
     return left > right ? left : right;
 }
 
-static uint64_t reached_by(const struct history *history, uint32_t node) {
-    CHECK(history->scenario->cluster.node_count > 0);
-    uint64_t all = UINT64_MAX >> (SCENARIO_NODES_MAX - history->scenario->cluster.node_count);
-    return all & ~history->nodes_down & ~history->cut_off_from[node];
+static bool place_key(struct need *need, uint32_t node) {
+    const struct uptime *uptime = need->uptime;
+    struct key_replicas *place = &need->place;
+    if (uptime->find_replicas == NULL ||
+        !uptime->find_replicas(uptime->context, node, need->key, place))
+        return false;
+    need->keyspace = place->is_joint ? place->after : place->before;
+    need->owners = node_set_union(place->was, place->will);
+    need->readers = place->is_joint ? place->will : place->was;
+    return true;
 }
 
-static uint64_t centre_of(const struct history *history, uint32_t node) {
-    const struct scenario_cluster *cluster = &history->scenario->cluster;
-    uint64_t centre = 0;
-    for (uint32_t i = 0; i < cluster->node_count; i++)
-        centre |=
-            (uint64_t)(strcmp(cluster->nodes[i].datacentre, cluster->nodes[node].datacentre) == 0)
-            << i;
-    return centre;
+static struct sight sight_of(const struct need *need, uint32_t node) {
+    struct sight sight = {.node = node};
+    if (!need->is_sure)
+        sight.linked = uptime_within_reach(need->uptime, node, need->begun);
+    for (uint32_t other = 0; need->is_sure && other < need->uptime->node_count; other++) {
+        enum contact contact = uptime_contact(need->history, node, other, need->begun);
+        node_set_put(&sight.linked, other, contact == CONTACT_LINKED);
+        node_set_put(&sight.unsure, other, contact == CONTACT_UNSURE);
+    }
+    return sight;
 }
 
-/* Where `local` is asked of a data centre without replicas, it may mean any other one. */
-static bool centres_have_most(const struct need *need, enum quorum_place place, uint32_t node,
-                              uint64_t reached) {
-    uint64_t own = centre_of(need->history, node) & need->replicas;
-    uint64_t left = place == QUORUM_LOCAL && own != 0 ? own : need->replicas;
-    while (place != QUORUM_ANYWHERE && left != 0) {
-        uint64_t centre = centre_of(need->history, (uint32_t)__builtin_ctzll(left));
-        if (count_of(need->replicas & centre & reached) <
-            most_of(count_of(need->replicas & centre)))
+/* --- empty and restored nodes ----------------------------------------------------------------- */
+
+static bool may_have_to_learn(const struct need *need, uint32_t node) {
+    return !need->uptime->nodes[node].has_settled || truth_data_lost_at(need->history, node) != 0;
+}
+
+static bool has_had_time_to_refill(const struct need *need, uint32_t node) {
+    const struct node_uptime *record = &need->uptime->nodes[node];
+    uint64_t lost_at = truth_data_lost_at(need->history, node), bytes = 0;
+    uint64_t since = most(uptime_well_since(need->uptime, node, need->owners),
+                          most(most(record->doubted_at, record->replanned_at), lost_at));
+    if (since == 0)
+        return uptime_has_settled(need->history, 0, need->begun);
+    for (uint32_t other = 0; node_set_next(need->owners, &other); other++)
+        bytes = most(bytes, need->uptime->nodes[other].disk_bytes);
+    uint64_t rate = record->config->repair_rate;
+    uint64_t seconds = REFILL_SECONDS + (rate == 0 ? 0 : bytes * THROTTLED_BY / rate);
+    return since < need->begun &&
+           uptime_has_settled(need->history, since + duration_of_seconds(seconds).nanoseconds,
+                              need->begun);
+}
+
+/* Its reads count once it has compared the partition with all other replicas. A key whose only copy
+ * may be lost answers with an error. */
+static bool is_in_sync(const struct need *need, uint32_t node) {
+    const struct uptime *uptime = need->uptime;
+    struct key_replicas own;
+    if (!need->is_sure || !may_have_to_learn(need, node))
+        return true;
+    if (node_set_count(need->readers) == 1 && truth_data_lost_at(need->history, node) != 0)
+        return false;
+    return (uptime->find_replicas(uptime->context, node, need->key, &own) && own.is_in_sync &&
+            uptime->nodes[node].synced_at[own.partition] < need->begun) ||
+           has_had_time_to_refill(need, node);
+}
+
+static bool founds_balanced(const struct scenario_cluster *cluster) {
+    return cluster->node.placement == FOUNDING_BALANCED ||
+           (cluster->node.placement == FOUNDING_AUTO && cluster->founder_count >= BALANCED_FROM);
+}
+
+/* It takes writes once it has met all replicas, at the latest; and it knows a balanced placement
+ * once it has met all founders. */
+static bool is_informed(const struct need *need, uint32_t node, bool writes) {
+    const struct scenario_cluster *cluster = &need->history->scenario->cluster;
+    bool is_balanced = founds_balanced(cluster);
+    if (!need->is_sure || !may_have_to_learn(need, node) || !(writes || is_balanced) ||
+        need->uptime->nodes[node].informed_since < need->begun)
+        return true;
+    struct node_set others = need->owners;
+    if (is_balanced)
+        others = node_set_union(others, node_set_first(cluster->founder_count));
+    return uptime_has_settled(need->history, uptime_well_since(need->uptime, node, others),
+                              need->begun);
+}
+
+static struct node_set those_in_sync(const struct need *need, struct node_set nodes) {
+    for (uint32_t node = 0; node_set_next(nodes, &node); node++)
+        node_set_put(&nodes, node, !node_set_has(need->readers, node) || is_in_sync(need, node));
+    return nodes;
+}
+
+/* --- quorums ---------------------------------------------------------------------------------- */
+
+/* `place` and `number` must both be met, by `nodes` and `fallbacks` together. */
+static bool has(const struct need *need, const struct sight *sight, struct node_set owners,
+                uint64_t number, enum quorum_place place, struct node_set fallbacks) {
+    struct quorum_rule rule = {&need->history->scenario->cluster,
+                               node_set_minus(owners, need->place.uncounted), (uint32_t)number,
+                               QUORUM_ANYWHERE, sight->node};
+    struct node_set nodes = node_set_union(node_set_common(sight->linked, rule.replicas), fallbacks);
+    bool has_number = quorum_rule_must_hold(&rule, nodes);
+    rule.place = place;
+    return has_number && quorum_rule_must_hold(&rule, nodes);
+}
+
+/* Only where any founder can be a fallback for any replica, and has room for its hints. */
+static struct node_set fallbacks_of(const struct need *need, const struct sight *sight) {
+    const struct scenario_cluster *cluster = &need->history->scenario->cluster;
+    if (!need->keyspace->sloppy || need->keyspace->centres.count > 0 || need->place.map > 1 ||
+        cluster->machine_count < cluster->node_count || cluster->node_count > RING_LIST_MAX ||
+        !node_set_is_empty(need->place.uncounted) || !node_set_is_empty(sight->unsure) ||
+        !obstacles_spare_hints(&cluster->node))
+        return (struct node_set){0};
+    return node_set_minus(node_set_common(sight->linked, node_set_first(cluster->founder_count)),
+                          need->owners);
+}
+
+/* Across data centres a write passes through a replica. While a key moves, dw, pw and the quorums
+ * of data centres are one number over the replicas of both sides. */
+static bool needs_all_of(const struct need *need, const struct sight *sight,
+                         const struct keyspace_config *keyspace) {
+    bool has_centres = keyspace->centres.count > 0;
+    bool is_one_number = has_centres || keyspace->dw + keyspace->pw > 0 ||
+                         need->group->dw + need->group->pw > 0;
+    return (has_centres && node_set_meets(sight->unsure, need->owners)) ||
+           (need->is_sure && need->place.moves && is_one_number &&
+            !node_set_includes(sight->linked, need->owners));
+}
+
+/* SET and DEL go by the keyspace, DSET and DDEL by what the client names. */
+static bool can_write(const struct need *need, const struct sight *sight, struct node_set fallbacks,
+                      bool is_conditional) {
+    const struct client_group *group = need->group;
+    for (uint32_t side = 0; side < 2; side++) {
+        const struct keyspace_config *keyspace = side == 0 ? need->place.before : need->place.after;
+        struct node_set owners = side == 0 ? need->place.was : need->place.will;
+        uint64_t w = most(most(keyspace->w, keyspace->dw), most(group->w, group->dw));
+        if (is_conditional && keyspace->w_place != QUORUM_LOCAL)
+            w = most(w, most_of(node_set_count(owners)));
+        if (needs_all_of(need, sight, keyspace) ||
+            !has(need, sight, owners, w, keyspace->w_place, fallbacks) ||
+            !has(need, sight, owners, most(keyspace->pw, group->pw), QUORUM_ANYWHERE,
+                 (struct node_set){0}))
             return false;
-        left &= ~centre;
     }
     return true;
 }
 
-/* Whether any node can be a fallback for any owner, and has room for its hints. */
-static bool all_may_stand_in(const struct need *need) {
-    const struct scenario_cluster *cluster = &need->history->scenario->cluster;
-    const struct node_config *usual = scenario_default_node();
-    return need->keyspace->sloppy && need->keyspace->centres.count == 0 &&
-           cluster->machine_count == cluster->node_count && cluster->node_count <= RING_LIST_MAX &&
-           count_of(need->replicas) == need->keyspace->n &&
-           cluster->node.hint_bytes_max >= usual->hint_bytes_max;
+/* A read that asks no more replicas than it needs gets past one that is silent, by its hedge. */
+static bool may_wait_in_vain(const struct need *need, const struct sight *sight) {
+    const struct node_config *config = need->uptime->nodes[sight->node].config;
+    uint64_t hedge = config->hedge_after.nanoseconds;
+    bool hedges = hedge != 0 && 4 * hedge <= config->request_timeout.nanoseconds;
+    return !config->read_repair && !config->ask_all &&
+           node_set_count(node_set_common(sight->unsure, need->owners)) > (hedges ? 1U : 0U);
 }
 
-/* SET and DEL go by the keyspace, DSET and DDEL by what the client names. */
-static bool can_write(const struct need *need, uint32_t node, bool with_fallbacks) {
+static struct sight among_those_in_sync(const struct need *need, struct sight sight) {
+    struct node_set owners = node_set_common(sight.linked, need->owners);
+    sight.linked = those_in_sync(need, owners);
+    return sight;
+}
+
+static bool hears_enough(const struct need *need, const struct sight *in_sync, uint64_t r) {
     const struct keyspace_config *keyspace = need->keyspace;
-    const struct client_group *group = need->group;
-    uint64_t reached = reached_by(need->history, node);
-    uint32_t owners = count_of(reached & need->replicas);
-    uint32_t copies = with_fallbacks ? count_of(reached) : owners;
-    return copies >= most(most(keyspace->w, keyspace->dw), most(group->w, group->dw)) &&
-           owners >= most(keyspace->pw, group->pw) &&
-           centres_have_most(need, keyspace->w_place, node, reached);
+    return has(need, in_sync, need->readers, most(r, most(keyspace->r, keyspace->pr)),
+               keyspace->r_place, (struct node_set){0});
 }
 
 /* A strict read may have to write what it has found. */
-static bool can_read(const struct need *need, uint32_t node) {
+static bool can_read(const struct need *need, const struct sight *sight) {
+    struct sight in_sync = among_those_in_sync(need, *sight);
+    return hears_enough(need, &in_sync, most(need->group->r, need->group->pr)) &&
+           !may_wait_in_vain(need, sight) &&
+           (!need->keyspace->strict || can_write(need, &in_sync, (struct node_set){0}, false));
+}
+
+/* A strict write first asks replicas that are in sync: R of them, or W unless the key moves. */
+static bool can_mint(const struct need *need, const struct sight *sight) {
     const struct keyspace_config *keyspace = need->keyspace;
-    uint64_t reached = reached_by(need->history, node);
-    return count_of(reached & need->replicas) >=
-               most(most(keyspace->r, keyspace->pr), most(need->group->r, need->group->pr)) &&
-           centres_have_most(need, keyspace->r_place, node, reached) &&
-           (!keyspace->strict || can_write(need, node, false));
-}
-
-static bool can_forward(const struct need *need, uint32_t node, uint64_t owners) {
-    uint64_t centre = centre_of(need->history, node);
-    bool is_local = need->keyspace->w_place == QUORUM_LOCAL;
-    uint64_t takers = owners & reached_by(need->history, node);
-    if (is_local && (owners & centre) == 0 && takers != owners)
-        return false;
-    if (is_local && (owners & centre) != 0)
-        takers &= centre;
-    uint32_t able = 0;
-    for (uint64_t left = takers; left != 0; left &= left - 1)
-        able += can_write(need, (uint32_t)__builtin_ctzll(left), all_may_stand_in(need));
-    return is_local && (owners & centre) == 0 ? able == count_of(takers) : able > 0;
-}
-
-/* An update goes to the first owner that the node reaches, whose place in the ring is not known
- * here. That owner reads, and then writes. */
-static bool can_update(const struct need *need, const struct failed_request *request,
-                       uint64_t owners) {
-    uint64_t takers = owners & reached_by(need->history, request->node);
-    bool is_local = need->keyspace->w_place == QUORUM_LOCAL;
-    uint64_t centre = centre_of(need->history, request->node);
-    if (is_local && ((owners & centre) == 0 ? takers != owners : (takers & centre) == 0))
-        return false;
-    for (uint64_t left = takers; left != 0; left &= left - 1) {
-        uint32_t owner = (uint32_t)__builtin_ctzll(left);
-        uint64_t reached = reached_by(need->history, owner);
-        bool has_most = is_local ? centres_have_most(need, QUORUM_LOCAL, owner, reached)
-                                 : count_of(reached & need->replicas) >= most_of(count_of(owners));
-        if (!can_read(need, owner) || (request->is_conditional && !has_most) ||
-            !can_write(need, owner, !request->is_conditional && all_may_stand_in(need)))
+    if (keyspace->strict && !keyspace->sloppy) {
+        struct sight in_sync = among_those_in_sync(need, *sight);
+        if (!hears_enough(need, &in_sync, 0) &&
+            (need->place.moves || keyspace->centres.count > 0 ||
+             !can_write(need, &in_sync, (struct node_set){0}, false)))
             return false;
     }
-    return takers != 0;
+    return is_informed(need, sight->node, true) &&
+           can_write(need, sight, fallbacks_of(need, sight), false);
 }
 
-static bool is_met_in(struct need *need, const struct scenario_cluster *cluster, struct bytes key,
-                      const struct failed_request *request) {
-    uint64_t owners = history_owners_of(need->history, request->key);
-    need->keyspace = scenario_keyspace_of(cluster, key);
+/* --- other replicas as coordinators ----------------------------------------------------------- */
+
+/* With w: local, those of the node's own data centre. */
+static struct node_set takers_of(const struct need *need, uint32_t node) {
+    struct node_set centre = quorum_rule_centre(&need->history->scenario->cluster, node);
+    bool is_local = need->place.before->w_place == QUORUM_LOCAL ||
+                    need->place.after->w_place == QUORUM_LOCAL;
+    return is_local ? node_set_common(need->readers, centre) : need->readers;
+}
+
+/* A replica that knows that it cannot write refuses, and the next one is asked. Where `local` may
+ * mean any data centre, each replica must be able. */
+static bool can_forward(const struct need *need, const struct sight *sight) {
+    struct node_set takers = takers_of(need, sight->node);
+    bool needs_each = node_set_is_empty(takers), is_taken = false;
+    if (node_set_meets(sight->unsure, need->owners) ||
+        (needs_each && !node_set_includes(sight->linked, need->owners)))
+        return false;
+    takers = node_set_common(needs_each ? need->owners : takers, sight->linked);
+    for (uint32_t taker = 0; node_set_next(takers, &taker); taker++) {
+        struct sight own = sight_of(need, taker);
+        bool is_able = can_mint(need, &own);
+        if (!is_able && (needs_each || !node_set_is_empty(own.unsure) || need->place.moves))
+            return false;
+        is_taken |= is_able;
+    }
+    return is_taken;
+}
+
+static bool can_apply(const struct need *need, uint32_t owner, bool is_conditional) {
+    struct sight sight = sight_of(need, owner), in_sync = among_those_in_sync(need, sight);
+    bool is_local = need->keyspace->w_place == QUORUM_LOCAL;
+    uint32_t majority = is_local ? 0 : most_of(node_set_count(need->readers));
+    if (is_conditional && !has(need, &in_sync, need->readers, majority,
+                               is_local ? QUORUM_LOCAL : QUORUM_ANYWHERE, (struct node_set){0}))
+        return false;
+    return node_set_has(in_sync.linked, owner) && is_informed(need, owner, true) &&
+           hears_enough(need, &in_sync, 0) && !may_wait_in_vain(need, &sight) &&
+           can_write(need, &sight, is_conditional ? (struct node_set){0} : fallbacks_of(need, &sight),
+                     is_conditional);
+}
+
+/* It goes to the first replica that the node reaches. */
+static bool can_update(const struct need *need, const struct sight *sight, bool is_conditional) {
+    struct node_set takers = takers_of(need, sight->node);
+    bool needs_each = node_set_is_empty(takers);
+    takers = node_set_minus(needs_each ? need->readers : takers, need->place.uncounted);
+    for (uint32_t i = 0; i < need->place.owner_count; i++) {
+        uint32_t owner = need->place.order[i];
+        bool is_linked = node_set_has(sight->linked, owner);
+        if (!node_set_has(takers, owner) ||
+            (!needs_each && !is_linked && !node_set_has(sight->unsure, owner)))
+            continue;
+        if (!is_linked || !can_apply(need, owner, is_conditional))
+            return false;
+        if (!needs_each)
+            return true;
+    }
+    return needs_each;
+}
+
+static bool is_met(const struct need *need, const struct ended_request *request) {
+    const struct client_group *group = need->group;
+    struct sight sight = sight_of(need, request->node);
+    uint64_t named = most(most(most(group->r, group->pr), most(group->w, group->dw)), group->pw);
+    if (named > node_set_count(node_set_minus(need->place.was, need->place.uncounted)) ||
+        named > node_set_count(node_set_minus(need->place.will, need->place.uncounted)) ||
+        !node_set_has(sight.linked, request->node) || !is_informed(need, request->node, false))
+        return false;
     if (!request->writes)
-        return can_read(need, request->node);
+        return can_read(need, &sight);
     if (request->is_update)
-        return can_update(need, request, owners);
-    if ((owners >> request->node & 1) != 0)
-        return can_write(need, request->node, all_may_stand_in(need));
-    return can_forward(need, request->node, owners);
+        return can_update(need, &sight, request->is_conditional);
+    if (node_set_has(need->owners, request->node) && !can_mint(need, &sight))
+        return false;
+    return node_set_has(need->readers, request->node) || can_forward(need, &sight);
 }
 
-bool majority_is_on_side_of(const struct history *history, uint32_t key, uint32_t node) {
-    uint64_t side = (uint64_t)1 << node, replicas = history_replicas_of(history, key);
-    for (uint64_t before = 0; side != before;) {
-        before = side;
-        for (uint64_t left = before; left != 0; left &= left - 1)
-            side |= reached_by(history, (uint32_t)__builtin_ctzll(left));
+/* --- maps that change ------------------------------------------------------------------------- */
+
+/* The request may have gone by a map that no node has any more. Clients must not notice that, if
+ * all members are there. */
+static bool are_all_members_linked(const struct need *need) {
+    struct node_set members = {0};
+    for (uint32_t node = 0; node < need->uptime->node_count; node++) {
+        const struct node_uptime *record = &need->uptime->nodes[node];
+        bool has_run = record->spell.since > 0 || record->spell.condition != CONDITION_ABSENT;
+        node_set_put(&members, node,
+                     has_run && record->removed_at != 0 &&
+                         !uptime_has_settled(need->history, record->removed_at, need->begun));
     }
-    return count_of(side & replicas) >= most_of(count_of(replicas));
+    return uptime_are_linked(need->history, members, need->begun);
 }
 
-bool quorum_is_reachable(const struct history *history, const struct failed_request *request) {
-    const struct scenario *scenario = history->scenario;
+/* By the map and the settings of the node that was asked, and of each that it may hear from. */
+static bool is_met_by_all(struct need *need, const struct ended_request *request) {
+    const struct key_replicas own = need->place;
+    const struct node_config *config = need->uptime->nodes[request->node].config;
+    bool is_changing = false;
+    if (!is_met(need, request))
+        return false;
+    for (uint32_t node = 0; node < need->uptime->node_count; node++) {
+        const struct node_uptime *record = &need->uptime->nodes[node];
+        bool is_alike = record->replanned_at == 0 && own.map <= 1 &&
+                        record->config->keyspaces == config->keyspaces;
+        if (is_alike ||
+            uptime_contact(need->history, request->node, node, need->begun) == CONTACT_APART)
+            continue;
+        is_changing |= record->replanned_at >= need->begun;
+        if (!place_key(need, node) ||
+            (need->place.map == own.map && record->config->keyspaces == config->keyspaces))
+            continue;
+        is_changing |= need->place.map != own.map;
+        if (!is_met(need, request))
+            return false;
+    }
+    return !is_changing || are_all_members_linked(need);
+}
+
+enum quorum_reach quorum_reach_of(const struct history *history, const struct ended_request *request,
+                                  struct instant now) {
+    const struct uptime *uptime = history->truth.uptime;
     struct need need = {.history = history,
-                        .group = &scenario->groups[history->client_group[request->client]],
-                        .replicas = history_replicas_of(history, request->key)};
-    struct buffer key = {0};
-    history_key_text(history, request->key, &key);
-    bool is_met = is_met_in(&need, &scenario->cluster, buffer_bytes(&key), request);
-    /* Nodes may have been given other quorums by now. */
-    for (uint32_t i = 0; is_met && i < scenario->fault_count; i++) {
-        if (scenario->faults[i].cluster != NULL)
-            is_met = is_met_in(&need, scenario->faults[i].cluster, buffer_bytes(&key), request);
+                        .uptime = uptime,
+                        .group = &history->scenario->groups[history->client_group[request->client]],
+                        .key = request->key,
+                        .begun = request->begun};
+    if (!node_set_has(uptime_within_reach(uptime, uptime->node_count + request->client, request->begun),
+                      request->node) ||
+        !place_key(&need, request->node) || !is_met(&need, request))
+        return REACH_NONE;
+    struct node_set parties = need.keyspace->sloppy ? node_set_first(uptime->node_count)
+                                                    : node_set_union(need.owners, node_set_of(request->node));
+    uint64_t timeout = uptime->nodes[request->node].config->request_timeout.nanoseconds;
+    if (2 * (now.nanoseconds - request->begun) > timeout && uptime_may_be_slow(uptime, parties, request->begun))
+        return REACH_UNCERTAIN;
+    need.is_sure = true;
+    return is_met_by_all(&need, request) ? REACH_CERTAIN : REACH_UNCERTAIN;
+}
+
+bool replicas_were_undisturbed(const struct history *history, uint32_t key, struct node_set nodes,
+                               uint64_t since) {
+    const struct uptime *uptime = history->truth.uptime;
+    struct need need = {
+        .history = history, .uptime = uptime, .key = key, .begun = since, .is_sure = true};
+    if (!place_key(&need, node_set_lowest(nodes)) || need.place.moves)
+        return false;
+    uint64_t map = need.place.map;
+    nodes = node_set_union(nodes, need.owners);
+    if (!uptime_are_linked(history, nodes, since) || uptime_may_be_slow(uptime, nodes, since))
+        return false;
+    for (uint32_t node = 0; node_set_next(nodes, &node); node++) {
+        if (uptime->nodes[node].replanned_at >= since || !place_key(&need, node) ||
+            need.place.map != map || !is_informed(&need, node, true) ||
+            (node_set_has(need.owners, node) && !is_in_sync(&need, node)))
+            return false;
     }
-    buffer_deinit(&key);
-    return is_met;
+    return true;
 }

@@ -134,18 +134,24 @@ void wiretap_close(struct wiretap *tap, struct link_id link) {
     *found = tap->links.items[--tap->links.count];
 }
 
-void wiretap_hear(struct wiretap *tap, struct link_id link, struct bytes bytes,
+bool wiretap_hear(struct wiretap *tap, struct link_id link, struct bytes bytes,
                   struct instant now) {
     struct tapped_link *found = find_link(tap, link);
     if (found == NULL)
-        return;
-    if (found->input.size > 0) {
+        return false;
+    bool is_continued = found->input.size > 0;
+    if (is_continued)
         buffer_append(&found->input, bytes);
-        buffer_consume(&found->input, take_frames(tap, found, buffer_bytes(&found->input), now));
-        return;
-    }
-    size_t taken = take_frames(tap, found, bytes, now);
-    buffer_append(&found->input, bytes_slice(bytes, taken, bytes.size - taken));
+    size_t taken = take_frames(tap, found, is_continued ? buffer_bytes(&found->input) : bytes, now);
+    if (is_continued)
+        buffer_consume(&found->input, taken);
+    else
+        buffer_append(&found->input, bytes_slice(bytes, taken, bytes.size - taken));
+    return taken > 0;
+}
+
+const struct tapped_link *wiretap_link(const struct wiretap *tap, struct link_id link) {
+    return find_link(tap, link);
 }
 
 uint32_t wiretap_version_of(const struct wiretap *tap, uint32_t peer) {

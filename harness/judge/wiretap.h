@@ -58,11 +58,14 @@ void wiretap_clear(struct wiretap *tap);
 void wiretap_open(struct wiretap *tap, struct link_id link, uint32_t peer, bool is_dialled);
 /* These two ignore links that were not opened. */
 void wiretap_close(struct wiretap *tap, struct link_id link);
-void wiretap_hear(struct wiretap *tap, struct link_id link, struct bytes bytes, struct instant now);
+/* True when the bytes have completed a message. */
+bool wiretap_hear(struct wiretap *tap, struct link_id link, struct bytes bytes, struct instant now);
 /* An answer that the node's own replica gives does not pass the network. */
 void wiretap_add(struct wiretap *tap, uint64_t request, const struct answer *answer,
                  struct instant now);
 
+/* Null when it is not open. */
+const struct tapped_link *wiretap_link(const struct wiretap *tap, struct link_id link);
 /* Null when there is none. Valid until the next answer comes. */
 const struct answer *wiretap_answers(const struct wiretap *tap, uint64_t request);
 /* What votes are filed under, in place of a request. */

@@ -140,6 +140,7 @@ struct run *run_create_with(const struct scenario *scenario, uint64_t seed,
     run_begin_marks(run);
     run_begin_claims(run);
     run_begin_decisions(run);
+    run_begin_uptime(run);
     run_add_nodes(run);
     struct prng prng;
     world_stream(run->world, 0, "faults", &prng);

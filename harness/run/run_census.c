@@ -6,6 +6,7 @@
 #include "engine/data/object.h"
 #include "harness/clients/written_value.h"
 #include "harness/judge/oracle_copies.h"
+#include "harness/judge/uptime.h"
 #include "harness/run/survey.h"
 
 #include <stdlib.h>
@@ -73,7 +74,9 @@ static uint64_t quiet_since(const struct run *run) {
     uint64_t since = run->census.last_action_at > history->last_loss ? run->census.last_action_at
                                                                      : history->last_loss;
     bool can_repair = run_repair_obstacle(run) == NULL;
-    bool is_quiet = history->faults_active == 0 && history->nodes_down == 0 &&
+    bool is_quiet = history->faults_active == 0 &&
+                    uptime_well_since(history->truth.uptime, 0,
+                                      node_set_first(run->scenario->cluster.node_count)) != UINT64_MAX &&
                     world_now(run->world).nanoseconds - since >= oracle_repair_time_min(history);
     return can_repair && is_quiet ? since : UINT64_MAX;
 }

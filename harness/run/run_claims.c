@@ -40,7 +40,8 @@ static struct instant ask_time(void *context) {
 void run_begin_claims(struct run *run) {
     const enum oracle_mode *modes = run->scenario->expect.modes;
 #define OR_IS_CHECKED(enumerator, name, mode) || modes[ORACLE_##enumerator] == ORACLE_CHECKED
-    if (run->history->updates == NULL && modes[ORACLE_BACKLOGS] != ORACLE_CHECKED &&
+    if (run->history->updates == NULL && modes[ORACLE_AVAILABILITY] == ORACLE_OFF &&
+        modes[ORACLE_BACKLOGS] != ORACLE_CHECKED &&
         !(run->setup.tells_entries CLAIM_ORACLES(OR_IS_CHECKED)))
         return;
 #undef OR_IS_CHECKED

@@ -2,6 +2,7 @@
 
 #include "engine/cluster/agreement.h"
 #include "harness/judge/decisions.h"
+#include "harness/judge/uptime.h"
 #include "harness/run/run_claims.h"
 #include "harness/run/run_internal.h"
 #include "sim/world_traffic.h"
@@ -39,18 +40,37 @@ void run_decisions_note_start(struct run *run, uint32_t host) {
                     duration_of_seconds(PROPOSAL_SECONDS).nanoseconds;
 }
 
+static void close_link(struct run *run, uint32_t host, struct link_id id) {
+    struct wiretap *tap = &run->decisions->nodes[host].tap;
+    const struct tapped_link *link = wiretap_link(tap, id);
+    if (link == NULL)
+        return;
+    struct tapped_link closed = *link;
+    wiretap_close(tap, id);
+    if (closed.version != 0 && wiretap_version_of(tap, closed.peer) == 0)
+        uptime_note_closed(run->history->truth.uptime, host, closed.peer, world_now(run->world));
+}
+
+static void hear_bytes(struct run *run, uint32_t host, const struct event *event) {
+    struct wiretap *tap = &run->decisions->nodes[host].tap;
+    bool has_frames = wiretap_hear(tap, event->link, event->bytes, world_now(run->world));
+    const struct tapped_link *link = has_frames ? wiretap_link(tap, event->link) : NULL;
+    if (link != NULL && link->version != 0)
+        uptime_note_answer(run->history->truth.uptime, host, link->peer, world_now(run->world));
+}
+
 void run_decisions_hear(struct run *run, uint32_t host, const struct event *event) {
     if (run->decisions == NULL)
         return;
     struct wiretap *tap = &run->decisions->nodes[host].tap;
     if (event->kind == EVENT_LINK_BYTES) {
-        wiretap_hear(tap, event->link, event->bytes, world_now(run->world));
+        hear_bytes(run, host, event);
     } else if (event->kind == EVENT_LINK_OPENED || event->kind == EVENT_LINK_ACCEPTED) {
         uint32_t peer = world_host_beyond(run->world, host, event->link);
         if (peer < run->scenario->cluster.node_count)
             wiretap_open(tap, event->link, peer, event->kind == EVENT_LINK_OPENED);
     } else if (event->kind == EVENT_LINK_CLOSED) {
-        wiretap_close(tap, event->link);
+        close_link(run, host, event->link);
     }
 }
 
@@ -147,6 +167,6 @@ void run_check_decisions(struct run *run, uint32_t host, const struct mark_log *
         take_step(run, host, log);
     for (size_t i = 0; i < effects->count; i++) {
         if (effects->items[i].kind == EFFECT_CLOSE)
-            wiretap_close(&run->decisions->nodes[host].tap, effects->items[i].link);
+            close_link(run, host, effects->items[i].link);
     }
 }

@@ -9,6 +9,7 @@
  *     run_marks.c      the marks that nodes pass, and the states of the cluster
  *     run_claims.c     tells the oracles of claims what nodes store and say
  *     run_decisions.c  tells the oracles of decisions what nodes hear and decide
+ *     run_uptime.c     what steps add to the record of who was up
  *     run_versions.c   nothing new is sent or stored before the cluster's version is raised
  *     run_lost_keys.c  no move passes over a key whose only copy may be lost
  *     run_waits.c      faults and operations that wait for a mark
@@ -183,6 +184,10 @@ void run_charge_step(struct run *run, uint32_t host, const struct event *event,
 void run_watch_backlogs(struct run *run);
 /* Why `backlogs` cannot judge; null: it can. */
 const char *run_backlogs_obstacle(const struct run *run);
+/* After run_begin_claims(); after each step of a node; when it goes by another map. */
+void run_begin_uptime(struct run *run);
+void run_watch_uptime(struct run *run, uint32_t host, const struct mark_log *log);
+void run_uptime_note_map(struct run *run, uint32_t host, uint64_t former);
 void run_begin_marks(struct run *run);
 void run_forget_marks(struct run *run);
 /* Before a node's first step; after each of its steps. */

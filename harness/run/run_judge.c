@@ -4,6 +4,7 @@
 #include "engine/base/hash.h"
 #include "engine/cluster/agreement.h"
 #include "harness/judge/oracle_updates.h"
+#include "harness/judge/reachable_quorum.h"
 #include "harness/run/run_claims.h"
 
 enum { EXCHANGES_ENOUGH = 10, EXCHANGES_PER_NODE = 4 };
@@ -46,26 +47,24 @@ static bool had_exchanges_enough(const struct run *run) {
            run->history->last_loss == 0;
 }
 
-static bool has_failed_write(const struct history *history, uint32_t last) {
-    for (uint32_t id = last; id != 0; id = history->writes[id].previous) {
-        if (history->writes[id].outcome != WRITE_ACKNOWLEDGED && !history->writes[id].is_declined)
-            return true;
-    }
-    return false;
-}
-
-/* Whether an owner may lack a write of the key for good: the write failed, or some fault went on in
- * the cluster. */
+/* Whether an owner may lack a write of the key for good: the write failed, or something was wrong
+ * with the key's replicas or the nodes that took its writes. */
 static bool may_have_missed(const struct run *run, uint32_t key) {
-    static const enum figure TROUBLES[] = {FIGURE_FAULTS, FIGURE_HALTS, FIGURE_HINTS_STORED,
-                                           FIGURE_DISK_ERRORS, FIGURE_WRITES_REFUSED_FOR_SPACE};
     const struct history *history = run->history;
-    for (size_t i = 0; i < sizeof TROUBLES / sizeof TROUBLES[0]; i++) {
-        if (history->figures[TROUBLES[i]] > 0)
-            return true;
+    const uint32_t chains[] = {history->keys[key].last_write, history->keys[key].last_update};
+    struct node_set asked = {0};
+    uint64_t since = UINT64_MAX;
+    for (size_t i = 0; i < sizeof chains / sizeof chains[0]; i++) {
+        for (uint32_t id = chains[i]; id != 0; id = history->writes[id].previous) {
+            const struct write_record *write = &history->writes[id];
+            if (write->outcome != WRITE_ACKNOWLEDGED && !write->is_declined)
+                return true;
+            node_set_add(&asked, write->node);
+            since = write->begun < since ? write->begun : since;
+        }
     }
-    return has_failed_write(history, history->keys[key].last_write) ||
-           has_failed_write(history, history->keys[key].last_update);
+    return history->keys[key].hinted_at != 0 ||
+           !replicas_were_undisturbed(history, key, asked, since);
 }
 
 static void judge_agreement(struct run *run, uint32_t key) {

@@ -101,6 +101,7 @@ static void take_hit(struct run *run, uint32_t host, const struct mark_hit *hit)
 void run_take_marks(struct run *run, uint32_t host, const struct effects *effects) {
     struct mark_log *log = &run->marks->log;
     run_watch_space(run, host);
+    run_watch_uptime(run, host, log);
     run_check_versions(run, host, log, effects);
     run_check_claims(run, host, log);
     run_check_decisions(run, host, log, effects);

@@ -109,6 +109,7 @@ static void note_map(struct run *run, uint32_t host, uint64_t former) {
                                               run->history->newest_map / MAP_FORCED_LEAP)
         oracle_note_forced_map(run->history, known);
     oracle_check_map(run->history, map, now);
+    run_uptime_note_map(run, host, former);
 }
 
 /* The node knows that no client waits on a link when it is closed, or its input has ended after a

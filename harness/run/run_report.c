@@ -2,6 +2,7 @@
 
 #include "engine/base/text.h"
 #include "harness/commands/sim_command.h"
+#include "harness/judge/shares.h"
 #include "harness/run/caveats.h"
 
 #include <errno.h>
@@ -219,6 +220,8 @@ void run_report_append_json(const struct run_report *report, struct buffer *to) 
         append_json_field(to, "because", bytes_of_text(result->sentence));
     if (result->fault_without_effect[0] != 0)
         append_json_field(to, "fault_without_effect", bytes_of_text(result->fault_without_effect));
+    text_append(to, ", \"judged\": ");
+    shares_append_json(result->figures, to);
     text_append(to, ", \"figures\": {");
     for (uint32_t i = 0; i < FIGURE_COUNT; i++)
         append_format(to, "%s\"%s\": %" PRIu64, i == 0 ? "" : ", ", figure_name((enum figure)i),

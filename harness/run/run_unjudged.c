@@ -2,7 +2,9 @@
  * if its file has asked for one. */
 #include "harness/run/run_internal.h"
 
+#include "harness/judge/obstacles.h"
 #include "harness/judge/oracle.h"
+#include "harness/judge/uptime.h"
 #include "sim/world_traffic.h"
 
 #include <stdio.h>
@@ -11,8 +13,9 @@ void run_watch_space(struct run *run, uint32_t host) {
     uint64_t used = world_disk_used(run->world, host);
     if (used > run->history->figures[FIGURE_DISK_BYTES_MAX])
         run->history->figures[FIGURE_DISK_BYTES_MAX] = used;
+    run->history->truth.uptime->nodes[host].disk_bytes = used;
     if (run->history->obstacle == NULL)
-        run->history->obstacle = oracle_space_obstacle(&run->scenario->cluster, host, used);
+        run->history->obstacle = obstacle_of_space(&run->scenario->cluster, host, used);
 }
 
 const char *run_repair_obstacle(const struct run *run) {

@@ -101,6 +101,9 @@ uint32_t scenario_replicas_of(const struct scenario_cluster *cluster,
 
 /* True when nothing that changes during the run gives keys other owners. */
 bool scenario_keys_stay(const struct scenario *scenario);
+/* Whether both give every key the same owners. */
+bool scenario_places_alike(const struct scenario_cluster *left,
+                           const struct scenario_cluster *right);
 
 /* The weakest promise that a key's writes get while settings change: the least of all settings that
  * the scenario gives its nodes. */

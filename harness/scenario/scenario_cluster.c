@@ -156,9 +156,8 @@ static bool stands_alike(const struct scenario_node *left, const struct scenario
            strcmp(left->datacentre, right->datacentre) == 0 && left->weight == right->weight;
 }
 
-/* Whether both give every key the same owners. */
-static bool places_alike(const struct scenario_cluster *left,
-                         const struct scenario_cluster *right) {
+bool scenario_places_alike(const struct scenario_cluster *left,
+                           const struct scenario_cluster *right) {
     bool alike = left->node_count == right->node_count && left->node.vnodes == right->node.vnodes &&
                  left->node.partition_count == right->node.partition_count &&
                  left->node.keyspace_count == right->node.keyspace_count;
@@ -175,7 +174,7 @@ bool scenario_keys_stay(const struct scenario *scenario) {
         return false;
     for (uint32_t i = 0; i < scenario->fault_count; i++) {
         const struct scenario_cluster *changed = scenario->faults[i].cluster;
-        if (changed != NULL && !places_alike(&scenario->cluster, changed))
+        if (changed != NULL && !scenario_places_alike(&scenario->cluster, changed))
             return false;
     }
     return true;

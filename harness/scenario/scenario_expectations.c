@@ -11,30 +11,21 @@ const char *oracle_name(enum oracle oracle) {
     return ORACLE_NAMES[oracle];
 }
 
-/* Reads cannot miss an acknowledged write when the quorums of every keyspace overlap in its owners.
- * Local ones do for the clients of one data centre. */
-static bool quorums_overlap(const struct scenario_cluster *cluster, bool is_one_centre) {
-    for (uint32_t i = 0; i < cluster->node.keyspace_count; i++) {
-        const struct keyspace_config *keyspace = &cluster->keyspaces[i];
-        bool is_local =
-            is_one_centre && keyspace->r_place == QUORUM_LOCAL && keyspace->w_place == QUORUM_LOCAL;
-        if (keyspace->sloppy || (!is_local && keyspace->r + keyspace->w <= keyspace->n))
-            return false;
+/* Whether some read cannot miss an acknowledged write: by its keyspace, or by the quorums that its
+ * client names. */
+static bool has_regular_reads(const struct scenario *scenario) {
+    bool has = false;
+    for (uint32_t i = 0; i < scenario->cluster.node.keyspace_count; i++) {
+        const struct keyspace_config *keyspace = &scenario->cluster.keyspaces[i];
+        uint32_t r = keyspace->r, w = keyspace->w;
+        for (uint32_t j = 0; j < scenario->group_count; j++) {
+            r = scenario->groups[j].r > r ? scenario->groups[j].r : r;
+            w = scenario->groups[j].w > w ? scenario->groups[j].w : w;
+        }
+        has |= !keyspace->sloppy && (r + w > keyspace->n || (keyspace->r_place == QUORUM_LOCAL &&
+                                                             keyspace->w_place != QUORUM_ANYWHERE));
     }
-    return true;
-}
-
-static bool reads_are_regular(const struct scenario *scenario, bool is_one_centre) {
-    for (uint32_t i = 0; i < scenario->fault_count; i++) {
-        if (scenario->faults[i].cluster != NULL &&
-            !quorums_overlap(scenario->faults[i].cluster, is_one_centre))
-            return false;
-    }
-    for (uint32_t i = 0; i < scenario->group_count; i++) {
-        if (scenario->groups[i].r != 0 || scenario->groups[i].w != 0)
-            return false;
-    }
-    return quorums_overlap(&scenario->cluster, is_one_centre);
+    return has;
 }
 
 /* The others are checked. */
@@ -42,8 +33,6 @@ static bool reads_are_regular(const struct scenario *scenario, bool is_one_centr
 static void load_defaults(struct scenario *scenario) {
     static const enum oracle_mode MODES[ORACLE_COUNT] = {ORACLES(ORACLE_DEFAULT)};
     memcpy(scenario->expect.modes, MODES, sizeof MODES);
-    if (!reads_are_regular(scenario, false))
-        scenario->expect.modes[ORACLE_REGULAR_READS] = ORACLE_OFF;
 }
 
 #define ORACLE_GIVEN(enumerator, name, mode) [ORACLE_##enumerator] = file->oracles.name,
@@ -56,7 +45,7 @@ static void load_modes(struct loader *loader, const struct expect_file *file) {
     for (uint32_t i = 0; i < ORACLE_COUNT; i++)
         loader->scenario->expect.is_asked_for[i] = texts[i] != NULL;
     if (file->oracles.regular_reads != NULL && modes[ORACLE_REGULAR_READS] == ORACLE_CHECKED &&
-        !reads_are_regular(loader->scenario, true))
+        !has_regular_reads(loader->scenario))
         loader_refuse(loader, "regular_reads",
                       "is promised only by keyspaces with sloppy: false, and r + w > n or both "
                       "local");

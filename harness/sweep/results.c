@@ -2,6 +2,7 @@
 
 #include "harness/commands/output.h"
 #include "harness/commands/sim_command.h"
+#include "harness/judge/shares.h"
 #include "harness/run/caveats.h"
 
 #include <inttypes.h>
@@ -66,6 +67,7 @@ static void print_summary(const struct results *results) {
     uint64_t done = count_done(results);
     struct buffer text = {0};
     causes_append(&results->causes, &text);
+    shares_append(results->figures, &text);
     append_format(&text, "in all: ");
     caveats_append(results->figures, "", &text);
     append_format(&text, "\n");

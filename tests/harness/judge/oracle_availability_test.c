@@ -1,3 +1,5 @@
+#include "harness/judge/obstacles.h"
+#include "harness/judge/uptime.h"
 #include "tests/harness/support/recorded_history.h"
 
 #include <setjmp.h>
@@ -9,147 +11,147 @@
 #include <cmocka.h>
 
 enum { SECOND = 1000000000 };
+enum { N1, N2, N3, N4, N5 };
 
-static void fail_at(struct recorded *recorded, uint64_t begun) {
-    struct failed_request failed = {.begun = begun, .why = bytes_of_text("-UNAVAILABLE")};
-    oracle_check_failure(recorded->history, &failed, (struct instant){begun + 1000});
+/* Key 0 belongs to n1, n2 and n3. */
+static const char FIVE[] =
+    "name: five\nclients: [{}]\ncluster: {nodes: 5, keyspace: {sloppy: false}}\n";
+
+static struct instant second(uint64_t seconds) {
+    return (struct instant){seconds * SECOND};
 }
 
-static void a_request_that_fails_when_nothing_is_wrong_is_the_clusters_own_fault(void **state) {
+static void begin(struct recorded *recorded, const char *scenario) {
+    recorded_begin(recorded, scenario);
+    recorded_serve(recorded);
+}
+
+/* The request begins at this second, and takes `took` nanoseconds. */
+static bool is_blamed(struct recorded *recorded, struct ended_request request, uint64_t seconds,
+                      uint64_t took) {
+    request.begun = request.connected = second(seconds).nanoseconds;
+    request.end = request.end == REQUEST_END_SUCCESS ? REQUEST_END_ERROR : request.end;
+    request.why = request.why.size > 0 ? request.why : bytes_of_text("-UNAVAILABLE");
+    oracle_check_request(recorded->history, &request, (struct instant){request.begun + took});
+    bool has_failed = recorded->history->verdict.failed;
+    if (has_failed)
+        assert_oracle_speaks(recorded, ORACLE_AVAILABILITY);
+    recorded->history->verdict.failed = false;
+    return has_failed;
+}
+
+static bool read_is_blamed(struct recorded *recorded, uint64_t seconds) {
+    return is_blamed(recorded, (struct ended_request){0}, seconds, 1000);
+}
+
+static void a_fault_of_a_node_without_a_part_in_the_request_excuses_nothing(void **state) {
     (void)state;
     struct recorded recorded;
-    recorded_begin(&recorded, RECORDED_PLAIN);
-    fail_at(&recorded, 20 * (uint64_t)SECOND);
-    assert_oracle_speaks(&recorded, ORACLE_AVAILABILITY);
+    begin(&recorded, FIVE);
+    uptime_set_node(recorded.history, N5, CONDITION_AILING, second(19));
+    uptime_set_link(recorded.history->truth.uptime, N4, N1, CONDITION_AILING, second(19));
+    assert_true(read_is_blamed(&recorded, 20));
+    assert_int_equal(recorded.history->figures[FIGURE_REQUESTS_JUDGED], 1);
+    uptime_set_node(recorded.history, N1, CONDITION_AILING, second(21));
+    assert_false(read_is_blamed(&recorded, 22));
+    assert_int_equal(recorded.history->figures[FIGURE_REQUESTS_WITH_QUORUM], 2);
+    assert_int_equal(recorded.history->figures[FIGURE_REQUESTS_JUDGED], 1);
     recorded_end(&recorded);
 }
 
-static void slow_links_make_it_patient_until_no_request_fits_its_timeout(void **state) {
+static void a_replica_that_returns_counts_once_it_has_answered_or_had_time_to(void **state) {
     (void)state;
     struct recorded recorded;
-    recorded_begin(&recorded, RECORDED_PLAIN);
-    static struct scenario slow;
-    slow = *recorded.history->scenario;
-    slow.world.link.latency = (struct distribution){.low = 55000000};
-    slow.cluster.nodes[0].disk.capacity = 500ull << 30;
-    assert_null(oracle_obstacle(&slow));
-    assert_int_equal(oracle_slack(&slow), 50000000);
-    slow.world.link.latency.low = SECOND / 4;
-    assert_non_null(oracle_obstacle(&slow));
+    begin(&recorded, FIVE);
+    struct uptime *uptime = recorded.history->truth.uptime;
+    uptime_set_node(recorded.history, N3, CONDITION_ABSENT, second(1));
+    uptime_set_link(uptime, N1, N2, CONDITION_ABSENT, second(10));
+    uptime_set_link(uptime, N1, N2, CONDITION_WELL, second(20));
+    assert_false(read_is_blamed(&recorded, 22));
+    assert_true(read_is_blamed(&recorded, 28));
+    uptime_note_answer(uptime, N1, N2, second(21));
+    assert_true(read_is_blamed(&recorded, 22));
     recorded_end(&recorded);
 }
 
-static void a_fault_excuses_what_fails_during_it_and_soon_after_it(void **state) {
+static void a_silent_replica_excuses_only_what_may_be_forwarded_to_it(void **state) {
     (void)state;
     struct recorded recorded;
-    recorded_begin(&recorded, RECORDED_PLAIN);
-    recorded.history->figures[FIGURE_FAULTS] = 1;
-    recorded.history->calm_since = UINT64_MAX;
-    fail_at(&recorded, 20 * (uint64_t)SECOND);
-    recorded.history->calm_since = 21 * (uint64_t)SECOND;
-    fail_at(&recorded, 23 * (uint64_t)SECOND);
-    assert_oracle_silent(&recorded);
-    fail_at(&recorded, 40 * (uint64_t)SECOND);
-    assert_oracle_speaks(&recorded, ORACLE_AVAILABILITY);
+    begin(&recorded, FIVE);
+    for (uint32_t node = N2; node <= N4; node++)
+        uptime_note_answer(recorded.history->truth.uptime, node, N1, second(1));
+    uptime_set_node(recorded.history, N1, CONDITION_ABSENT, second(19));
+    struct ended_request write = {.node = N2, .writes = true};
+    struct ended_request forwarded = {.node = N4, .writes = true};
+    struct ended_request update = {.node = N2, .writes = true, .is_update = true};
+    assert_true(is_blamed(&recorded, write, 20, 1000));
+    assert_false(is_blamed(&recorded, forwarded, 20, 1000));
+    assert_false(is_blamed(&recorded, update, 20, 1000));
+    assert_true(is_blamed(&recorded, forwarded, 30, 1000));
+    assert_true(is_blamed(&recorded, update, 30, 1000));
+    recorded_end(&recorded);
+}
+
+static void an_empty_replica_is_excused_until_it_has_had_the_others_in_reach(void **state) {
+    (void)state;
+    struct recorded recorded;
+    begin(&recorded, "name: all\nclients: [{}]\ncluster: {keyspace: {r: 3, sloppy: false}}\n");
+    uptime_set_node(recorded.history, N2, CONDITION_ABSENT, second(10));
+    uptime_set_node(recorded.history, N2, CONDITION_WELL, second(11));
+    recorded.history->truth.uptime->nodes[N2].ready_since = second(11).nanoseconds;
+    assert_false(recorded.history->truth.uptime->nodes[N2].has_settled);
+    assert_false(read_is_blamed(&recorded, 20));
+    assert_true(read_is_blamed(&recorded, 30));
     recorded_end(&recorded);
 }
 
 static void a_removed_node_may_close_a_connection_but_not_answer_an_error(void **state) {
     (void)state;
     struct recorded recorded;
-    recorded_begin(&recorded, RECORDED_PLAIN);
-    recorded.history->nodes_removed = 1;
-    struct failed_request closed = {.begun = 20 * (uint64_t)SECOND,
-                                    .why = bytes_of_text("the connection closed")};
-    oracle_check_failure(recorded.history, &closed, (struct instant){21 * (uint64_t)SECOND});
-    assert_oracle_silent(&recorded);
-    fail_at(&recorded, 20 * (uint64_t)SECOND);
-    assert_oracle_speaks(&recorded, ORACLE_AVAILABILITY);
+    begin(&recorded, FIVE);
+    recorded.history->truth.uptime->nodes[N1].removed_at = 0;
+    assert_false(is_blamed(&recorded, (struct ended_request){.end = REQUEST_END_SILENCE}, 20,
+                           5 * (uint64_t)SECOND));
+    assert_true(read_is_blamed(&recorded, 20));
     recorded_end(&recorded);
 }
 
-static void nobody_waits_for_a_node_that_was_removed(void **state) {
+static void a_fault_may_keep_only_a_newcomer_from_knowing_a_context(void **state) {
     (void)state;
     struct recorded recorded;
-    recorded_begin(&recorded, RECORDED_PLAIN);
-    recorded.history->nodes_down = recorded.history->nodes_removed = 2;
-    fail_at(&recorded, 20 * (uint64_t)SECOND);
-    assert_oracle_speaks(&recorded, ORACLE_AVAILABILITY);
+    begin(&recorded, FIVE);
+    recorded.scenario->cluster.founder_count = 4;
+    uptime_set_node(recorded.history, N2, CONDITION_ABSENT, second(1));
+    struct ended_request refused = {.node = N5, .why = bytes_of_text("-BADCONTEXT")};
+    assert_false(is_blamed(&recorded, refused, 20, 1000));
+    refused.node = N1;
+    assert_true(is_blamed(&recorded, refused, 20, 1000));
     recorded_end(&recorded);
 }
 
-static void a_new_map_excuses_no_write_in_doubt(void **state) {
+static void nobody_can_ask_more_replicas_than_there_are(void **state) {
     (void)state;
     struct recorded recorded;
-    recorded_begin(&recorded, RECORDED_PLAIN);
-    recorded.history->newest_map = 2;
-    struct failed_request failed = {.begun = 20 * (uint64_t)SECOND,
-                                    .why = bytes_of_text("-INDOUBT")};
-    oracle_check_failure(recorded.history, &failed, (struct instant){21 * (uint64_t)SECOND});
-    assert_oracle_speaks(&recorded, ORACLE_AVAILABILITY);
-    recorded_end(&recorded);
-}
-
-/* During a fault. */
-static void refuse_context(struct recorded *recorded, uint32_t node) {
-    recorded->history->calm_since = UINT64_MAX;
-    struct failed_request failed = {
-        .begun = SECOND, .why = bytes_of_text("-BADCONTEXT"), .node = node};
-    oracle_check_failure(recorded->history, &failed, (struct instant){2 * (uint64_t)SECOND});
-}
-
-static void only_a_lost_disk_excuses_that_a_founder_refuses_a_context(void **state) {
-    (void)state;
-    struct recorded recorded;
-    recorded_begin(&recorded, RECORDED_PLAIN);
-    recorded.history->data_was_lost = true;
-    refuse_context(&recorded, 0);
-    assert_oracle_silent(&recorded);
-    recorded.history->data_was_lost = false;
-    refuse_context(&recorded, 0);
-    assert_oracle_speaks(&recorded, ORACLE_AVAILABILITY);
-    recorded_end(&recorded);
-}
-
-static void a_fault_may_keep_a_newcomer_from_knowing_a_context(void **state) {
-    (void)state;
-    struct recorded recorded;
-    recorded_begin(&recorded, RECORDED_PLAIN);
-    refuse_context(&recorded, recorded.history->scenario->cluster.founder_count);
-    assert_oracle_silent(&recorded);
-    recorded_end(&recorded);
-}
-
-static void nobody_can_ask_more_replicas_than_there_are_machines(void **state) {
-    (void)state;
-    struct recorded recorded;
-    recorded_begin(&recorded, RECORDED_PLAIN);
+    begin(&recorded, FIVE);
+    recorded.scenario->groups[0].r = 4;
+    assert_false(read_is_blamed(&recorded, 20));
     recorded.scenario->groups[0].r = 3;
-    recorded.history->serving_machines = 2;
-    fail_at(&recorded, 20 * (uint64_t)SECOND);
-    assert_oracle_silent(&recorded);
-    recorded.history->serving_machines = 3;
-    fail_at(&recorded, 20 * (uint64_t)SECOND);
-    assert_oracle_speaks(&recorded, ORACLE_AVAILABILITY);
+    assert_true(read_is_blamed(&recorded, 20));
     recorded_end(&recorded);
 }
 
 static void a_client_that_gives_up_before_an_answer_is_due_blames_nobody(void **state) {
     (void)state;
     struct recorded recorded;
-    recorded_begin(&recorded, RECORDED_PLAIN);
-    uint64_t begun = 20 * (uint64_t)SECOND;
-    uint64_t due = begun + recorded.history->scenario->cluster.node.request_timeout.nanoseconds;
-    struct failed_request failed = {
-        .begun = begun, .is_unanswered = true, .why = bytes_of_text("no answer came")};
-    oracle_check_failure(recorded.history, &failed, (struct instant){due - 1});
-    assert_oracle_silent(&recorded);
-    oracle_check_failure(recorded.history, &failed, (struct instant){due + SECOND});
-    assert_oracle_speaks(&recorded, ORACLE_AVAILABILITY);
+    begin(&recorded, FIVE);
+    uint64_t due = recorded.scenario->cluster.node.request_timeout.nanoseconds;
+    struct ended_request unanswered = {.end = REQUEST_END_SILENCE};
+    assert_false(is_blamed(&recorded, unanswered, 20, due - 1));
+    assert_true(is_blamed(&recorded, unanswered, 20, due + SECOND));
     recorded_end(&recorded);
 }
 
-static void nothing_is_expected_of_a_cluster_that_is_made_bad(void **state) {
+static void settings_that_make_requests_fail_are_obstacles(void **state) {
     (void)state;
     static const char *const BAD[] = {
         "name: bad\nclients: [{}]\nnetwork: {link: {loss: 1/100}}\n",
@@ -160,55 +162,49 @@ static void nothing_is_expected_of_a_cluster_that_is_made_bad(void **state) {
         ("name: bad\nclients: [{}]\nnetwork: {link: {latency: {low: 40ms}}}\n"
          "faults: [{at: 1s, kind: settings, nodes: n1, cluster: {request_timeout: 200ms}}]\n"),
     };
+    struct recorded recorded;
     for (size_t i = 0; i < sizeof BAD / sizeof BAD[0]; i++) {
-        struct recorded recorded;
         recorded_begin(&recorded, BAD[i]);
-        fail_at(&recorded, 20 * (uint64_t)SECOND);
-        assert_oracle_silent(&recorded);
+        assert_non_null(obstacle_of_scenario(recorded.scenario));
         recorded_end(&recorded);
     }
+    recorded_begin(&recorded, "name: far\nclients: [{}]\nnetwork: {link: {latency: 55ms}}\n");
+    assert_null(obstacle_of_scenario(recorded.scenario));
+    assert_int_equal(obstacles_slack(recorded.scenario), 50000000);
+    recorded_end(&recorded);
 }
 
-static void distant_nodes_must_answer_when_a_request_has_time_for_five_round_trips(void **state) {
+static void a_timeout_below_five_round_trips_excuses_only_late_failures(void **state) {
     (void)state;
     struct recorded recorded;
-    recorded_begin(&recorded, "name: far\nclients: [{}]\ncluster: {request_timeout: 320ms}\n"
-                              "network: {link: {latency: {low: 28ms}}}\n");
-    fail_at(&recorded, 20 * (uint64_t)SECOND);
-    assert_oracle_silent(&recorded);
+    begin(&recorded, "name: far\nclients: [{}]\ncluster: {request_timeout: 320ms}\n"
+                     "network: {link: {latency: {low: 28ms}}}\n");
+    assert_false(is_blamed(&recorded, (struct ended_request){0}, 20, SECOND / 3));
+    assert_true(read_is_blamed(&recorded, 20));
     recorded_end(&recorded);
-    recorded_begin(&recorded, "name: far\nclients: [{}]\ncluster: {request_timeout: 330ms}\n"
-                              "network: {link: {latency: {low: 28ms}}}\n");
-    fail_at(&recorded, 20 * (uint64_t)SECOND);
-    assert_oracle_speaks(&recorded, ORACLE_AVAILABILITY);
+    begin(&recorded, "name: far\nclients: [{}]\ncluster: {request_timeout: 330ms}\n"
+                     "network: {link: {latency: {low: 28ms}}}\n");
+    assert_true(is_blamed(&recorded, (struct ended_request){0}, 20, SECOND / 3));
     recorded_end(&recorded);
 }
 
-/* Key 0 belongs to n1, n2 and n3 of five nodes. `cuts` are pairs of hosts; 6 is the client. */
+/* `cuts` are pairs of hosts; 6 is the client. */
 static bool fails_in_partition(const char *keyspace, const char *cuts, uint32_t through,
                                bool writes) {
-    static const uint8_t OWNERS[NODE_REPLICAS_MAX] = {0, 1, 2, 255, 255, 255, 255, 255};
     char text[512];
     struct recorded recorded;
     (void)snprintf(text, sizeof text,
                    "name: split\nclients: [{}]\ncluster: {nodes: 5, keyspace: %s, node_settings: "
                    "[{nodes: all, datacentre: west}, {nodes: n1 n2, datacentre: east}]}\n",
                    keyspace);
-    recorded_begin(&recorded, text);
-    recorded.history->owners = OWNERS;
-    recorded.history->is_partitioned = true;
-    for (const char *pair = cuts; pair < cuts + strlen(cuts); pair += 3) {
-        recorded.history->cut_off_from[pair[0] - '1'] |= 1U << (pair[1] - '1');
-        recorded.history->cut_off_from[pair[1] - '1'] |= 1U << (pair[0] - '1');
-    }
-    struct failed_request failed = {.begun = 20 * (uint64_t)SECOND,
-                                    .node = through - 1,
-                                    .writes = writes,
-                                    .why = bytes_of_text("-UNAVAILABLE")};
-    oracle_check_failure(recorded.history, &failed, (struct instant){21 * (uint64_t)SECOND});
-    bool has_failed = recorded.history->verdict.failed;
+    begin(&recorded, text);
+    for (const char *pair = cuts; pair < cuts + strlen(cuts); pair += 3)
+        uptime_set_link(recorded.history->truth.uptime, (uint32_t)(pair[1] - '1'),
+                        (uint32_t)(pair[0] - '1'), CONDITION_ABSENT, second(1));
+    bool is = is_blamed(&recorded, (struct ended_request){.node = through - 1, .writes = writes},
+                        20, SECOND);
     recorded_end(&recorded);
-    return has_failed;
+    return is;
 }
 
 static void a_partition_excuses_only_who_reaches_no_quorum(void **state) {
@@ -284,18 +280,16 @@ static void copies_can_lie_on_no_more_racks_than_their_data_centres_have(void **
 
 int main(void) {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_request_that_fails_when_nothing_is_wrong_is_the_clusters_own_fault),
-        cmocka_unit_test(slow_links_make_it_patient_until_no_request_fits_its_timeout),
-        cmocka_unit_test(a_fault_excuses_what_fails_during_it_and_soon_after_it),
+        cmocka_unit_test(a_fault_of_a_node_without_a_part_in_the_request_excuses_nothing),
+        cmocka_unit_test(a_replica_that_returns_counts_once_it_has_answered_or_had_time_to),
+        cmocka_unit_test(a_silent_replica_excuses_only_what_may_be_forwarded_to_it),
+        cmocka_unit_test(an_empty_replica_is_excused_until_it_has_had_the_others_in_reach),
         cmocka_unit_test(a_removed_node_may_close_a_connection_but_not_answer_an_error),
-        cmocka_unit_test(nobody_waits_for_a_node_that_was_removed),
-        cmocka_unit_test(a_new_map_excuses_no_write_in_doubt),
-        cmocka_unit_test(only_a_lost_disk_excuses_that_a_founder_refuses_a_context),
-        cmocka_unit_test(a_fault_may_keep_a_newcomer_from_knowing_a_context),
-        cmocka_unit_test(nobody_can_ask_more_replicas_than_there_are_machines),
+        cmocka_unit_test(a_fault_may_keep_only_a_newcomer_from_knowing_a_context),
+        cmocka_unit_test(nobody_can_ask_more_replicas_than_there_are),
         cmocka_unit_test(a_client_that_gives_up_before_an_answer_is_due_blames_nobody),
-        cmocka_unit_test(nothing_is_expected_of_a_cluster_that_is_made_bad),
-        cmocka_unit_test(distant_nodes_must_answer_when_a_request_has_time_for_five_round_trips),
+        cmocka_unit_test(settings_that_make_requests_fail_are_obstacles),
+        cmocka_unit_test(a_timeout_below_five_round_trips_excuses_only_late_failures),
         cmocka_unit_test(a_partition_excuses_only_who_reaches_no_quorum),
         cmocka_unit_test(a_stop_that_does_not_end_is_noticed),
         cmocka_unit_test(copies_that_share_a_rack_are_noticed),

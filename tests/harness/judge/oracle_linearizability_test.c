@@ -92,15 +92,22 @@ static void concurrent_writes_must_not_take_turns(void **state) {
     }
 }
 
-static void keys_with_causal_writes_are_no_registers(void **state) {
+static void a_causal_write_does_not_excuse_the_sets_around_it(void **state) {
     (void)state;
-    struct recorded recorded;
-    begin(&recorded);
-    recorded_set(&recorded, 0, 0, 10, 20);
-    recorded_put(&recorded, 0, 0, NULL, 0, 30, 40);
-    judge(&recorded);
-    assert_int_equal(judged(&recorded), 0);
-    recorded_end(&recorded);
+    for (uint32_t goes_back = 0; goes_back < 2; goes_back++) {
+        struct recorded recorded;
+        begin(&recorded);
+        uint32_t first = recorded_set(&recorded, 0, 0, 10, 20);
+        get(&recorded, recorded_put(&recorded, 0, 0, NULL, 0, 30, 40), 42);
+        struct write_request request = {.key = 0, .copies = 2, .blind = true};
+        uint32_t second = recorded_write(&recorded, request, NULL, 0, 50, 55, WRITE_IN_DOUBT);
+        get(&recorded, second, 60);
+        get(&recorded, goes_back ? first : second, 70);
+        judge(&recorded);
+        assert_int_equal(recorded.history->figures[FIGURE_STRICT_KEYS_JUDGED], 1);
+        assert_int_equal(recorded.history->figures[FIGURE_KEYS_NOT_LINEARIZABLE], goes_back);
+        recorded_end(&recorded);
+    }
 }
 
 static void what_disks_lost_is_not_judged(void **state) {
@@ -110,6 +117,7 @@ static void what_disks_lost_is_not_judged(void **state) {
     recorded_set(&recorded, 0, 0, 10, 20);
     history_note_loss(recorded.history, 0, LOSS_TOTAL, (struct instant){30000000});
     history_note_loss(recorded.history, 1, LOSS_TOTAL, (struct instant){30000000});
+    recorded_read(&recorded, 1, 0, NULL, 0, 40, 50);
     judge(&recorded);
     assert_int_equal(judged(&recorded), 0);
     recorded_end(&recorded);
@@ -120,7 +128,7 @@ int main(void) {
         cmocka_unit_test(a_value_that_was_shown_must_not_give_way_to_an_older_one),
         cmocka_unit_test(a_value_that_was_shown_must_not_vanish),
         cmocka_unit_test(concurrent_writes_must_not_take_turns),
-        cmocka_unit_test(keys_with_causal_writes_are_no_registers),
+        cmocka_unit_test(a_causal_write_does_not_excuse_the_sets_around_it),
         cmocka_unit_test(what_disks_lost_is_not_judged),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -4,6 +4,7 @@
 
 #include "engine/data/body.h"
 #include "harness/clients/written_value.h"
+#include "harness/judge/uptime.h"
 #include "harness/scenario/expected_reply.h"
 #include "tests/harness/support/recorded_history.h"
 #include "tests/harness/support/scenario_text.h"
@@ -42,6 +43,7 @@ static int begin(void **state) {
     recorded_begin(&bench.recorded, "name: updates\nclients: [{count: 2, keys: 1, ttl: 1s}]\n");
     bench.history = bench.recorded.history;
     bench.history->owners = OWNERS;
+    recorded_serve(&bench.recorded);
     bench.now = 0;
     ledger_init(&bench.ledger, bench.history);
     pass(START);
@@ -349,24 +351,13 @@ static void two_increments_do_not_meet_one_value(void **state) {
 static void two_clients_win_nx_only_after_a_fault(void **state) {
     (void)state;
     uint32_t ids[] = {ask(ACTION_SETNX, 0, 0), ask(ACTION_SETNX, 0, 0), ask(ACTION_SETNX, 0, 0)};
-    bench.history->figures[FIGURE_FAULTS] = 1;
+    struct spell *link = &uptime_link(bench.history->truth.uptime, N1, N2)->spell;
+    link->condition = CONDITION_ABSENT;
     answer(ids[0], (struct write_answer){0});
     answer(ids[1], (struct write_answer){0});
     assert_oracle_silent(&bench.recorded);
-    bench.history->figures[FIGURE_FAULTS] = 0;
+    link->condition = CONDITION_WELL;
     answer(ids[2], (struct write_answer){0});
-    assert_oracle_speaks(&bench.recorded, ORACLE_SERIAL_UPDATES);
-}
-
-static void a_minority_grants_nothing(void **state) {
-    (void)state;
-    bench.history->is_partitioned = true;
-    bench.history->cut_off_from[N1] = node_bit(N2);
-    answer(ask(ACTION_GETSET, 0, 0), (struct write_answer){.tells = true});
-    assert_oracle_silent(&bench.recorded);
-    bench.history->cut_off_from[N1] |= node_bit(N3);
-    answer(ask(ACTION_GETSET, 0, 0),
-           (struct write_answer){.tells = true, .shown = {.exists = true, .write = 1}});
     assert_oracle_speaks(&bench.recorded, ORACLE_SERIAL_UPDATES);
 }
 
@@ -418,7 +409,6 @@ int main(void) {
         TEST(overlapping_increments_add_up_in_the_model),
         TEST(two_increments_do_not_meet_one_value),
         TEST(two_clients_win_nx_only_after_a_fault),
-        TEST(a_minority_grants_nothing),
         cmocka_unit_test(expected_replies_are_words_codes_and_ranges),
         cmocka_unit_test(terms_that_make_no_sense_are_refused),
     };

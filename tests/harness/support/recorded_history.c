@@ -1,5 +1,7 @@
 #include "recorded_history.h"
 
+#include "harness/judge/uptime.h"
+
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -30,6 +32,31 @@ void recorded_begin(struct recorded *recorded, const char *scenario) {
     assert_non_null(recorded->scenario);
     buffer_deinit(&problem);
     recorded->history = history_create(recorded->scenario);
+}
+
+static bool find_replicas(void *context, uint32_t node, uint32_t key, struct key_replicas *found) {
+    (void)node;
+    (void)key;
+    const struct keyspace_config *keyspace = context;
+    *found = (struct key_replicas){.map = 1,
+                                   .was = node_set_first(keyspace->n),
+                                   .will = node_set_first(keyspace->n),
+                                   .before = keyspace,
+                                   .after = keyspace,
+                                   .order = {0, 1, 2, 3, 4, 5, 6, 7},
+                                   .owner_count = keyspace->n};
+    return true;
+}
+
+void recorded_serve(struct recorded *recorded) {
+    struct uptime *uptime = recorded->history->truth.uptime;
+    uptime->context = &recorded->scenario->cluster.keyspaces[0];
+    uptime->find_replicas = find_replicas;
+    for (uint32_t node = 0; node < uptime->node_count; node++) {
+        uptime_set_node(recorded->history, node, CONDITION_WELL, at(0));
+        uptime->nodes[node].ready_since = 0;
+        uptime->nodes[node].has_settled = true;
+    }
 }
 
 void recorded_end(struct recorded *recorded) {

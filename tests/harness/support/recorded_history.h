@@ -25,6 +25,8 @@ extern const char RECORDED_STRICT[];
 
 void recorded_begin(struct recorded *recorded, const char *scenario);
 void recorded_end(struct recorded *recorded);
+/* All nodes have served from the start, and every key lives on the first n of them. */
+void recorded_serve(struct recorded *recorded);
 
 /* Times are milliseconds. */
 uint32_t recorded_write(struct recorded *recorded, struct write_request request,

@@ -1,0 +1,34 @@
+/* key_promises: which guarantees hold for one read and one write of a key.
+ *
+ * That depends on the key's keyspace, in each form that the cluster has been given so far; on the
+ * quorums that the two requests named; and in a sloppy keyspace on whether a fallback took part in
+ * either. What faults have destroyed is a question to truth.h.
+ *
+ *     if (promises_fresh_read(history, read, id) && !truth_may_miss(history, id, ...))
+ *         history_fail(...);
+ */
+#ifndef DUNLIN_HARNESS_KEY_PROMISES_H
+#define DUNLIN_HARNESS_KEY_PROMISES_H
+
+#include "harness/judge/history.h"
+
+/* An operator asks for other keyspaces, or a node gets other settings. */
+void promises_note_settings(struct history *history, const struct scenario_cluster *cluster,
+                            struct instant now);
+
+/* Whether the read must see the write, if that was acknowledged before. */
+bool promises_fresh_read(const struct history *history, const struct read_record *read,
+                         uint32_t id);
+/* Whether the read asks for a smaller quorum than its keyspace has. */
+bool promises_less(const struct history *history, const struct read_record *read);
+/* Whether later reads must see the write, because this one has returned it. */
+bool promises_lasting_read(const struct history *history, const struct read_record *read,
+                           uint32_t id);
+/* Whether a walk over all keys that began then must see the write. If so, `unasked` replicas may be
+ * missing from a page. */
+bool promises_listing(const struct history *history, uint32_t id, uint64_t begun,
+                      uint32_t *unasked);
+/* Until when the key's keyspace is linearizable; 0: it never is. */
+uint64_t promises_order_until(const struct history *history, uint32_t key);
+
+#endif
