@@ -117,6 +117,8 @@
     X(EXPIRED_REMOVED_BESIDE_VALUE, "an expired value is removed from a key that keeps others")    \
     X(EXPIRED_REMOVED_BY_MERGE, "a replica learns that another has removed an expired value")      \
     X(EXPIRED_CHANGED_SINCE_CUTOFF, "an expired value stays, because its last change is recent")   \
+    X(EXPIRED_VALUE_SHED, "a full node keeps an expired key without its value")                    \
+    X(REPAIR_USES_RESERVE, "a full node takes a missed write, so that the GC watermark can move")  \
     X(EXPIRY_ENTRY_STALE, "the index of deadlines names a key that has moved or was lost")         \
     X(BODIES_JOINED, "two copies of a value each have updates that the other lacks")               \
     X(UPDATES_REACH_TWIN, "a SET that two replicas minted has been updated")                       \
@@ -138,6 +140,7 @@
     X(READ_OF_UNLOGGED, "a replica answers a read with what its log may lack")                     \
     X(READ_MEETS_DAMAGE, "a read meets a key that the disk may have lost")                         \
     X(REPLICA_OVERLOADED, "a replica refuses a write, because too many wait")                      \
+    X(WRITE_WAITS_FOR_REMOVAL, "a write is delayed, because the removal of dead keys is behind")   \
     X(WRITE_WAITS_FOR_STORE, "a replica's write waits for a block, or for room")                   \
     X(WRITE_OUTLASTED_OWNERSHIP, "a partition has moved away while a write waited")                \
     /* Hinted handoff */                                                                           \

@@ -1,6 +1,7 @@
 #include "engine/node/node.h"
 
 #include "engine/base/mark.h"
+#include "engine/node/background.h"
 #include "engine/node/client/clients.h"
 #include "engine/node/coordinator/coordinator.h"
 #include "engine/node/core/core.h"
@@ -179,7 +180,7 @@ static void follow_up(struct node *node, const struct event *event) {
     }
     if (works(node)) {
         switch_ready(node);
-        if (event->kind == EVENT_DISK_DONE)
+        if (event->kind == EVENT_DISK_DONE || event->kind == EVENT_TIMEOUT)
             switch_room(node);
         link_events_take_checked(node);
         carry_gossip(node);
@@ -237,6 +238,8 @@ static struct instant find_deadline(const struct node *node) {
     if (!node->close_began)
         due = instant_earlier(due, deadlines_next(&node->deadlines));
     if (!node->close_began)
+        due = instant_earlier(due, scheduler_deadline(&node->scheduler));
+    if (!node->close_began)
         due = instant_earlier(due, node_members_deadline(node));
     if (works(node))
         due = instant_earlier(due, membership_deadline(node->membership));
@@ -258,6 +261,7 @@ void node_step(struct node *node, const struct event *event, struct effects *eff
     node->now = event->now;
     node->wall = event->wall;
     store_set_wall(node->store, event->wall);
+    scheduler_begin_step(&node->scheduler, node->now, node->asked_at, event->kind == EVENT_TIMEOUT);
     note_memory(node, event->memory_is_short);
     links_reclaim(node);
     standstill_look(node, event->kind, node->due);
@@ -266,6 +270,7 @@ void node_step(struct node *node, const struct event *event, struct effects *eff
         look_for_damage(node);
     if (node->phase != NODE_HALTED && !node->close_began) {
         switch_timers(node);
+        background_run(node);
         node_members_settle(node);
     }
     if (node->phase != NODE_HALTED)
@@ -273,13 +278,13 @@ void node_step(struct node *node, const struct event *event, struct effects *eff
     (void)node_start_fail_if_outdated(node);
     if (node->phase == NODE_STOPPING)
         stopping_go_on(node);
-    store_give_way(node->store, restraint_ends(node));
     if (node->phase != NODE_HALTED)
         store_pump(node->store, node->now, effects);
     if (node->phase != NODE_HALTED && store_phase(node->store) == STORE_PHASE_FAILED)
         node_fail(node, store_failure(node->store));
     if (node->phase != NODE_HALTED)
         switch_changes(node);
+    background_follow_store(node);
     links_flush(node);
     link_events_let_go(node);
     node->due = find_deadline(node);

@@ -1,6 +1,7 @@
 #include "engine/base/hash.h"
 #include "engine/base/memory.h"
 #include "engine/data/stored_formats.h"
+#include "engine/node/background.h"
 #include "engine/node/client/clients.h"
 #include "engine/node/coordinator/coordinator.h"
 #include "engine/node/core/core.h"
@@ -85,6 +86,7 @@ struct node *node_create(const struct node_config *config) {
                                               .renew = stored_formats_renew,
                                               .newest = node->config.protocol_newest});
     create_membership(node);
+    background_init(node);
     budget_init(&node->budget, config->memory_bytes_max);
     peers_init(node);
     first_placement_guess(node, false); /* until the store has been read */
@@ -101,6 +103,7 @@ struct node *node_create(const struct node_config *config) {
 
 void node_destroy(struct node *node) {
     deadlines_deinit(&node->deadlines); /* before its entries' owners */
+    scheduler_deinit(&node->scheduler);
     clients_deinit(node);
     shape_deinit(node);
     coordinator_deinit(node);

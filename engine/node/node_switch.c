@@ -75,9 +75,9 @@ static void wake(struct node *node, uint64_t number) {
     case NUMBER_RECOUNT:
         healing_wake(node);
         break;
-    case NUMBER_REAPER:
-        expiry_wake(node, number);
-        reaper_kick(node);
+    case NUMBER_INDEX_WALK:
+        index_walk_wake(node, &node->replica->expiry.walk, number);
+        index_walk_wake(node, &node->replica->reaper.walk, number);
         break;
     }
 }
@@ -98,14 +98,15 @@ void switch_ready(struct node *node) {
         wake(node, waiter);
 }
 
-/* Tries what waits for room, in order, until something must wait again. */
+/* Tries what waits for room, in order, until something must wait again. What a long step leaves
+ * goes on when the log has taken that step's writes. */
 void switch_room(struct node *node) {
     uint64_t waiter;
     size_t waiting = node->replica->busy.count;
     for (size_t i = 0; i < waiting && replica_next_for_room(node, &waiter); i++) {
         size_t before = node->replica->busy.count;
         wake(node, waiter);
-        if (node->replica->busy.count > before)
+        if (node->replica->busy.count > before || scheduler_step_is_long(&node->scheduler))
             break;
     }
 }
@@ -134,15 +135,6 @@ static void fire(struct node *node, const struct deadline *deadline) {
     case TIMER_EXCHANGE:
         exchange_on_timer(node, (uint32_t)deadline->owner);
         break;
-    case TIMER_EXCHANGE_SLICE:
-        exchange_continue(node, (uint32_t)deadline->owner);
-        break;
-    case TIMER_TREE_REPLY:
-        tree_reply_continue(node, (uint32_t)deadline->owner);
-        break;
-    case TIMER_HEALING:
-        healing_on_timer(node);
-        break;
     case TIMER_STRANGERS:
         strangers_on_timer(node);
         break;
@@ -157,9 +149,6 @@ static void fire(struct node *node, const struct deadline *deadline) {
         break;
     case TIMER_CLIENTS:
         clients_on_timer(node);
-        break;
-    case TIMER_REAPER:
-        reaper_on_timer(node);
         break;
     case TIMER_SHAPE:
         shape_on_timer(node);

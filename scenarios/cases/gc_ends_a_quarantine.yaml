@@ -188,11 +188,6 @@ faults:
           sloppy: false
           strict: true
   - {at: 386370us, kind: crash, nodes: n2, for: 188ms, how: power}
-  - at: 451ms
-    kind: restore
-    nodes: "n1 n3"
-    for: 3810us
-    when: {mark: write_replanned, delay: 1500us}
   - at: 843375us
     kind: keyspaces
     cluster:

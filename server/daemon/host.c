@@ -70,12 +70,12 @@ void host_step(struct host *host, struct event *event) {
         perform(host, &host->effects.items[i]);
 }
 
-/* Delivers what became complete and sends what was gathered, until nothing more follows from it. */
+/* Delivers what became complete and sends what was gathered. What follows from it after a short
+ * while waits until the sockets have been read again. */
 static void settle(struct host *host) {
-    for (unsigned round = 0; round < HOST_SETTLE_ROUNDS_MAX; round++) {
-        if (!host_deliver_completions(host))
-            break;
-    }
+    uint64_t until = host->completions.count == 0 ? 0 : uv_hrtime() + HOST_SETTLE_NANOSECONDS;
+    while (host_deliver_completions(host) && host->completions.count > 0 && uv_hrtime() < until)
+        continue;
     host_flush_links(host);
 }
 

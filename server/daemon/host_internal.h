@@ -16,9 +16,9 @@ enum {
     HOST_READ_BYTES = 1 << 16,         /* taken from a socket at once, and 32 times in a turn */
     HOST_KEPT_BYTES = 1 << 20,         /* an empty buffer of a link that is larger is given back, */
     HOST_KEPT_CLIENT_BYTES = 16 << 10, /* a client's much sooner: there are thousands */
-    HOST_WRITE_BYTES = 1 << 20,  /* given to a slow socket at once, so that the node hears of its
+    HOST_WRITE_BYTES = 1 << 20, /* given to a slow socket at once, so that the node hears of its
                                   * progress */
-    HOST_SETTLE_ROUNDS_MAX = 64, /* of completions that lead to further writes, in one turn */
+    HOST_SETTLE_NANOSECONDS = 250000, /* for completions that lead to further ones */
     HOST_DRAINED_BYTES =
         1 << 16, /* the node is told when so many bytes have left: more often would cost more than
                   * it helps */

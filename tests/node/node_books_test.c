@@ -144,7 +144,9 @@ static void store_tombstone(struct node *node, uint32_t number, struct timestamp
         .tally = {.tally = tally_of(node, &place), .digest = object_digest(&object, key)}};
     reaper_add_grave(node, &place, key, &object, (struct timestamp){0}, &batch, &grave);
     node->effects = &effects;
-    assert_int_equal(replica_store_write(node, &batch, &sequence), STORE_OK);
+    /* Removals may have filled the memtables while the disk was held. */
+    enum store_status status = replica_store_write(node, &batch, &sequence);
+    assert_true(status == STORE_OK || status == STORE_BUSY);
     node->effects = NULL;
     effects_deinit(&effects);
     buffer_deinit(&value);

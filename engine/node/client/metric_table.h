@@ -183,6 +183,13 @@
       "Checkpoints completed.")                                                                    \
     X("checkpoints_failed", "dunlin_checkpoints_failed_total", STORE(checkpoint_failures),         \
       "Checkpoints that failed.")                                                                  \
+    X("", "dunlin_backlog_ratio{group}", BY(backlogs),                                             \
+      "How far this background work is behind. From 1, writers are slowed.")                       \
+    X("", "dunlin_background_work_bytes_total{group}", BY(background_work),                        \
+      "Its work so far: bytes, and 1 KiB for each lookup and write.")                              \
+    X("backlog_permille", "", BY(largest_backlog), "The largest of these backlogs.")               \
+    X("writes_delayed", "dunlin_writes_delayed_total", BY(writes_delayed),                         \
+      "Times that a write waited for expiry or tombstone GC.")                                     \
     X("write_stalls", "dunlin_write_stalls_total", STORE(stalls),                                  \
       "Writes that had to wait for a flush or a compaction.")                                      \
     X("writes_refused_for_space", "dunlin_writes_refused_for_space_total", STORE(refusals),        \

@@ -39,6 +39,10 @@ metric_value metric_write_release, metric_write_run_id, metric_write_port, metri
     metric_write_read_obstacle, metric_write_phase_obstacle, metric_write_listed_keys,
     metric_write_differing_settings;
 
+/* metric_values_background.c */
+metric_value metric_write_backlogs, metric_write_background_work, metric_write_largest_backlog,
+    metric_write_writes_delayed;
+
 /* metric_values_commands.c */
 metric_value metric_write_error_replies, metric_write_failed_logins, metric_write_command_calls,
     metric_write_command_errors, metric_write_error_kinds, metric_write_latency_percentiles,

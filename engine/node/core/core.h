@@ -13,6 +13,7 @@
 #include "engine/node/core/members.h"
 #include "engine/node/core/moving.h"
 #include "engine/node/core/placement.h"
+#include "engine/node/core/scheduler.h"
 #include "engine/node/core/seals.h"
 #include "engine/node/core/view.h"
 
@@ -27,7 +28,7 @@ enum number_kind {
     NUMBER_TREE_REPLY = 5,
     NUMBER_START = 6,
     NUMBER_RECOUNT = 7,
-    NUMBER_REAPER = 8,
+    NUMBER_INDEX_WALK = 8,
     NUMBER_PROBE = 9,
 };
 enum { NUMBER_INDEX_BITS = 28, NUMBER_PLACE_NONE = 0xffff };
@@ -61,18 +62,26 @@ enum timer_kind {
     TIMER_PEER,
     TIMER_HANDOFF,
     TIMER_EXCHANGE,
-    TIMER_EXCHANGE_SLICE,
-    TIMER_TREE_REPLY,
     TIMER_STOP,
-    TIMER_HEALING,
     TIMER_STRANGERS,
     TIMER_LOGIN,
     TIMER_UNKNOWN_PEERS,
     TIMER_HORIZON,
     TIMER_OPENING,
     TIMER_CLIENTS,
-    TIMER_REAPER,
     TIMER_SHAPE,
+};
+
+/* What the scheduler runs in slices. */
+enum task_kind {
+    TASK_STORE, /* its owner is an enum store_job */
+    TASK_EXPIRY,
+    TASK_TOMBSTONES,
+    TASK_HANDOFF,
+    TASK_ORPHAN_HINTS,
+    TASK_EXCHANGE,
+    TASK_TREE_REPLY,
+    TASK_HEALING,
 };
 
 /* Who this node is in dots and to its peers, in this life: node_start.h. */
@@ -132,6 +141,8 @@ struct node {
     /* The node judges others by the first, and tells them the second. */
     struct cluster_id cluster_id, cluster_id_durable;
     struct deadlines deadlines;
+    struct scheduler scheduler;
+    struct task store_tasks[2]; /* by enum store_job */
     struct seals seals;
     struct budget budget;
     struct node_figures figures;

@@ -31,4 +31,5 @@ void core_check(const struct node *node) {
     check_lines(&node->budget);
     seals_check(&node->seals);
     deadlines_check(&node->deadlines);
+    scheduler_check(&node->scheduler);
 }

@@ -299,9 +299,13 @@ void exchange_on_timer(struct node *node, uint32_t member) {
 
 /* --- steps ------------------------------------------------------------------------------------ */
 
+enum task_group exchange_group(const struct exchange *exchange) {
+    return exchange->eager || exchange->is_whole ? GROUP_STREAMING : GROUP_ANTI_ENTROPY;
+}
+
 void exchange_pause(struct node *node, uint32_t member) {
-    deadlines_set(&node->deadlines, &exchange_at(node, member)->slice_timer,
-                  instant_after(node->now, duration_of_microseconds(1)));
+    struct exchange *exchange = exchange_at(node, member);
+    scheduler_wake(&node->scheduler, &exchange->task, exchange_group(exchange));
 }
 
 void exchange_continue(struct node *node, uint32_t member) {
@@ -330,8 +334,12 @@ void exchange_wake(struct node *node, uint64_t waiter) {
     uint32_t member = number_member(waiter);
     if (!is_member(node, member) || is_self(node, member))
         return;
-    if (number_generation(waiter) == (exchange_at(node, member)->generation & 0xffffff))
-        exchange_continue(node, member);
+    const struct exchange *exchange = exchange_at(node, member);
+    if (number_generation(waiter) != (exchange->generation & 0xffffff))
+        return;
+    scheduler_enter(&node->scheduler, exchange_group(exchange));
+    exchange_continue(node, member);
+    scheduler_leave(&node->scheduler);
 }
 
 void exchange_deinit(struct exchange *exchange) {

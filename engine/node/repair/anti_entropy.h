@@ -39,6 +39,7 @@
 #include "engine/cluster/peer_message.h"
 #include "engine/data/difference.h"
 #include "engine/data/merkle.h"
+#include "engine/node/core/scheduler.h"
 #include "engine/node/peers/peers.h"
 #include "engine/node/repair/leaf_walk.h"
 
@@ -58,7 +59,6 @@ enum {
     EXCHANGE_PAGES = 32,             /* asked for at once */
     EXCHANGE_MEMORY_PARTS = 16,      /* of limits.memory, one is for pages of all exchanges */
     EXCHANGE_MERGES_MAX = 4096,      /* writes of fetched entries that wait for the log */
-    EXCHANGE_SLICE = 256,            /* entries looked at in one step */
     EXCHANGE_LEAF_SLICE = 512,       /* entries that go into one empty leaf in one step */
     EXCHANGE_MANY_KEYS = 64,         /* in a tree: fewer are not worth fetching whole */
     EXCHANGE_LARGE_BYTES = 16 << 10, /* of an object: better waited for than moved twice */
@@ -100,7 +100,7 @@ struct exchange {
     enum exchange_phase phase;
     uint32_t generation; /* replies to an earlier message are told apart by it */
     struct deadline timer;
-    struct deadline slice_timer; /* more than one step's work */
+    struct task task;            /* more than one step's work */
     bool eager;                  /* to learn what this node should hold */
     bool covers_all;             /* trees that the two share */
     bool has_failed;             /* the last one did */
@@ -173,7 +173,9 @@ void exchange_deinit(struct exchange *exchange);
 struct exchange *exchange_at(struct node *node, uint32_t member);
 void exchange_fail(struct node *node, uint32_t member);
 void exchange_touch(struct node *node, uint32_t member);
-/* More than one step should do: a timer continues it. */
+/* Whether it streams partitions that this node lacks, or is an ordinary session. */
+enum task_group exchange_group(const struct exchange *exchange);
+/* The slice is used up: the exchange goes on in another. */
 void exchange_pause(struct node *node, uint32_t member);
 /* False when the peer cannot be asked now. */
 MUST_USE bool exchange_ask(struct node *node, uint32_t member, struct peer_message *question,

@@ -3,7 +3,6 @@
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
 #include "engine/node/repair/anti_entropy.h"
-#include "engine/node/repair/restraint.h"
 #include "engine/node/repair/tree_payload.h"
 #include "engine/node/replica/replica.h"
 
@@ -64,7 +63,7 @@ void exchange_on_merged(struct node *node, const struct replica_answer *answer) 
     exchange->is_richer |= answer->origin.is_richer;
     exchange_touch(node, member);
     if (exchange->merging == 0 || exchange->merging == EXCHANGE_MERGES_MAX / 2)
-        exchange_continue(node, member);
+        exchange_pause(node, member);
 }
 
 /* --- pushing ---------------------------------------------------------------------------------- */
@@ -83,7 +82,7 @@ static bool send_batch(struct node *node, uint32_t member) {
     exchange->batches[place] = sent;
     exchange->in_flight++;
     exchange->bytes_in_flight += sent.size;
-    restraint_moved(node, sent.size);
+    scheduler_note_piece(&node->scheduler, sent.size);
     exchange->next_batch.count = 0;
     exchange->next_batch.known = 0;
     buffer_clear(&exchange->next_batch.entries);
@@ -126,7 +125,7 @@ static enum push push_one(struct node *node, uint32_t member) {
         if (exchange->in_flight == EXCHANGE_WINDOW ||
             !pace_has_room(&exchange->pace, exchange->bytes_in_flight))
             return PUSH_WAITS;
-        if (restraint_delays(node, &exchange->slice_timer))
+        if (scheduler_delays_piece(&node->scheduler, &exchange->task, exchange_group(exchange)))
             return PUSH_WAITS;
         if (!send_batch(node, member))
             return PUSH_FAILED;
@@ -161,7 +160,7 @@ static void end_pushing(struct node *node, uint32_t member) {
 
 void exchange_push(struct node *node, uint32_t member) {
     struct exchange *exchange = exchange_at(node, member);
-    for (uint32_t i = 0; i < EXCHANGE_SLICE; i++) {
+    do {
         switch (exchange->walk_has_ended ? PUSH_ENDED : push_one(node, member)) {
         case PUSH_ON:
             break;
@@ -174,7 +173,7 @@ void exchange_push(struct node *node, uint32_t member) {
             exchange_fail(node, member);
             return;
         }
-    }
+    } while (scheduler_goes_on(&node->scheduler));
     exchange_touch(node, member);
     exchange_pause(node, member);
 }

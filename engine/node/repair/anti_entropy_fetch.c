@@ -1,7 +1,6 @@
 /* The peer's entries that differ: asked for in pages, checked, and stored. */
 #include "engine/node/core/core.h"
 #include "engine/node/repair/anti_entropy.h"
-#include "engine/node/repair/restraint.h"
 #include "engine/node/repair/tree_payload.h"
 #include "engine/node/replica/replica.h"
 
@@ -18,7 +17,7 @@ static void ask_for_page(struct node *node, uint32_t member, uint32_t flags,
     struct buffer payload = {0};
     uint64_t welcome = fetch_window(node, exchange);
     exchange->page_bytes = welcome < EXCHANGE_PAGE_BYTES ? welcome : EXCHANGE_PAGE_BYTES;
-    restraint_moved(node, restraint_piece(node, exchange->page_bytes));
+    scheduler_note_piece(&node->scheduler, scheduler_piece(&node->scheduler, exchange->page_bytes));
     buffer_put_varint(&payload, exchange->page_bytes);
     if ((flags & PEER_FLAG_MORE) == 0)
         tree_put_numbers(&payload, numbers, count);
@@ -41,7 +40,7 @@ static void ask_for_more(struct node *node, uint32_t member) {
         uint64_t under_way = exchange->asked * exchange->page_bytes + waiting;
         if (under_way > 0 && under_way + exchange->page_bytes > fetch_window(node, exchange))
             return;
-        if (restraint_delays(node, &exchange->slice_timer))
+        if (scheduler_delays_piece(&node->scheduler, &exchange->task, exchange_group(exchange)))
             return;
         ask_for_page(node, member, PEER_FLAG_MORE, NULL, 0);
     }
@@ -182,12 +181,9 @@ static bool awaits_merges(const struct node *node, const struct exchange *exchan
            (exchange->merging > 0 && replica_lacks_room(node));
 }
 
-/* A leaf that was filled counts as one entry. So a step may take a whole page of small ones, which
- * the log then writes at once; while requests come, it takes a piece. */
 void exchange_fetch(struct node *node, uint32_t member) {
     struct exchange *exchange = exchange_at(node, member);
-    uint64_t bytes_max = restraint_piece(node, EXCHANGE_PAGE_BYTES);
-    for (uint64_t count = 0, bytes = 0; count < EXCHANGE_SLICE && bytes < bytes_max;) {
+    do {
         if (exchange->reader.left == 0)
             turn_page(exchange);
         if (awaits_merges(node, exchange))
@@ -199,15 +195,11 @@ void exchange_fetch(struct node *node, uint32_t member) {
                 end_pages(node, member);
             return;
         }
-        size_t left = exchange->reader.left;
-        uint32_t taken = take_entries(node, member);
-        if (taken == 0) {
+        if (take_entries(node, member) == 0) {
             exchange_fail(node, member);
             return;
         }
-        count++;
-        bytes += left - exchange->reader.left;
-    }
+    } while (scheduler_goes_on(&node->scheduler));
     ask_for_more(node, member);
     exchange_pause(node, member);
 }

@@ -177,8 +177,9 @@ void exchange_yield(struct node *node, uint32_t member) {
     }
     exchange->phase = EXCHANGE_YIELDING;
     exchange_touch(node, member);
-    deadlines_set(&node->deadlines, &exchange->slice_timer,
-                  instant_after(node->now, duration_of_milliseconds(EXCHANGE_YIELD_MILLISECONDS)));
+    scheduler_wake_at(
+        &node->scheduler, &exchange->task, exchange_group(exchange),
+        instant_after(node->now, duration_of_milliseconds(EXCHANGE_YIELD_MILLISECONDS)));
 }
 
 /* A peer that knows of partitions which it lacks fetches them itself, also the rest of a tree of
@@ -338,7 +339,7 @@ static bool take_sums(struct exchange *exchange, struct bytes payload) {
 
 void exchange_sum_up(struct node *node, uint32_t member) {
     struct exchange *exchange = exchange_at(node, member);
-    for (uint32_t i = 0; i < EXCHANGE_SLICE; i++) {
+    do {
         struct leaf_entry entry;
         enum store_status status =
             leaf_walk_entry(node, &exchange->walk, exchange_waiter(node, member), &entry);
@@ -359,7 +360,7 @@ void exchange_sum_up(struct node *node, uint32_t member) {
         difference_add(&exchange->sums, tree_entry_id(exchange->salt, entry.leaf, entry.key),
                        entry.digest);
         leaf_walk_pass(&exchange->walk, &entry);
-    }
+    } while (scheduler_goes_on(&node->scheduler));
     exchange_touch(node, member);
     exchange_pause(node, member);
 }

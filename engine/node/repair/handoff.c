@@ -32,6 +32,10 @@ static void schedule(struct node *node, uint32_t member, struct duration after) 
     deadlines_set(&node->deadlines, &handoff->timer, instant_after(node->now, after));
 }
 
+static void go_on_later(struct node *node, uint32_t member) {
+    scheduler_wake(&node->scheduler, &handoff_at(node, member)->task, GROUP_HINTS);
+}
+
 /* A change of the map waits for what is inherited. */
 static struct duration pause_of(const struct node *node, uint32_t member) {
     bool is_awaited = is_inherited(node, member) && hints_are_old(node, member);
@@ -145,10 +149,9 @@ static void go_on(struct node *node, uint32_t member) {
            pace_has_room(&handoff->pace, handoff->bytes_in_flight)) {
         struct store_entry entry;
         struct entry_key key;
-        enum store_status status =
-            store_scan(node->store, buffer_bytes(&prefix), buffer_bytes(&handoff->cursor),
-                       handoff->cursor_is_taken, waiter_of(handoff, member, NUMBER_PLACE_NONE),
-                       &entry, node->effects);
+        enum store_status status = replica_scan(
+            node, buffer_bytes(&prefix), buffer_bytes(&handoff->cursor), handoff->cursor_is_taken,
+            waiter_of(handoff, member, NUMBER_PLACE_NONE), &entry);
         if (status == STORE_NEED_BLOCK)
             break;
         if (status == STORE_ABSENT && !handoff->cursor_is_taken)
@@ -165,6 +168,10 @@ static void go_on(struct node *node, uint32_t member) {
         buffer_clear(&handoff->cursor);
         buffer_append(&handoff->cursor, entry.key);
         handoff->cursor_is_taken = true;
+        if (is_inherited(node, member) || !scheduler_goes_on(&node->scheduler))
+            go_on_later(node, member);
+        if (!scheduler_goes_on(&node->scheduler))
+            break;
     }
     buffer_deinit(&prefix);
     if (handoff->phase != HANDOFF_RUNNING || !handoff->exhausted || handoff->in_flight > 0)
@@ -184,7 +191,7 @@ static void free_slot(struct node *node, uint32_t member, struct handoff_slot *s
     slot->state = HANDOFF_SLOT_FREE;
     handoff_at(node, member)->in_flight--;
     handoff_at(node, member)->bytes_in_flight -= slot->size;
-    go_on(node, member);
+    go_on_later(node, member);
 }
 
 /* Keeps the object for this owner of its key, which may be this node. STORE_OK: it is merged,
@@ -289,35 +296,33 @@ static void remove_hint(struct node *node, uint32_t member, uint32_t place) {
         free_slot(node, member, slot);
 }
 
-/* What go_on() has chosen meanwhile is for the next time. */
+/* What must wait stays in its slot, and is tried again soon. */
 static void pass_on(struct node *node, uint32_t member) {
     struct handoff *handoff = handoff_at(node, member);
-    uint32_t pass = handoff->pass;
-    uint32_t chosen = 0;
-    for (uint32_t i = 0; i < HANDOFF_WINDOW; i++)
-        chosen |= handoff->slots[i].state == HANDOFF_SLOT_REMOVING ? 1u << i : 0;
-    for (uint32_t i = 0; i < HANDOFF_WINDOW && handoff->pass == pass; i++) {
-        if ((chosen >> i & 1) != 0)
+    for (uint32_t i = 0; i < HANDOFF_WINDOW && scheduler_goes_on(&node->scheduler); i++) {
+        if (handoff->slots[i].state == HANDOFF_SLOT_REMOVING)
             remove_hint(node, member, i);
     }
-    if (handoff->phase == HANDOFF_RUNNING)
-        schedule(node, member, duration_of_milliseconds(1));
+    if (handoff->in_flight > 0)
+        scheduler_wake_at(&node->scheduler, &handoff->task, GROUP_HINTS,
+                          instant_after(node->now, duration_of_milliseconds(1)));
+}
+
+void handoff_continue(struct node *node, uint32_t member) {
+    if (handoff_at(node, member)->phase != HANDOFF_RUNNING)
+        return;
+    if (is_inherited(node, member) && node->phase == NODE_SERVING)
+        pass_on(node, member);
+    go_on(node, member);
 }
 
 void handoff_on_timer(struct node *node, uint32_t member) {
-    if (is_self(node, member)) {
-        orphan_hints_continue(node);
-        return;
-    }
     struct handoff *handoff = handoff_at(node, member);
-    bool inherited = is_inherited(node, member);
     if (is_switched_off(node) || node->phase != NODE_SERVING)
         return;
-    if (handoff->phase == HANDOFF_RUNNING && inherited)
-        pass_on(node, member);
     if (handoff->phase == HANDOFF_RUNNING || !has_work(node, member))
         return;
-    if (!inherited && !peer_is_usable(node, member)) {
+    if (!is_inherited(node, member) && !peer_is_usable(node, member)) {
         schedule(node, member, node->config.handoff_interval);
         return;
     }
@@ -328,9 +333,7 @@ void handoff_on_timer(struct node *node, uint32_t member) {
     handoff->cursor_is_taken = false;
     buffer_clear(&handoff->cursor);
     entry_key_hint_prefix(node->member_ids[member], &handoff->cursor);
-    go_on(node, member);
-    if (inherited && handoff->phase == HANDOFF_RUNNING)
-        schedule(node, member, duration_of_milliseconds(1));
+    go_on_later(node, member);
 }
 
 void handoff_on_reply(struct node *node, uint32_t member, const struct peer_message *message) {
@@ -360,7 +363,7 @@ void handoff_on_reply(struct node *node, uint32_t member, const struct peer_mess
     free_slot(node, member, &handoff->slots[place]);
 }
 
-void handoff_wake(struct node *node, uint64_t waiter) {
+static void use_block(struct node *node, uint64_t waiter) {
     uint32_t member = number_member(waiter);
     if (is_self(node, member))
         orphan_hints_continue(node);
@@ -375,6 +378,12 @@ void handoff_wake(struct node *node, uint64_t waiter) {
         go_on(node, member);
     else if (place < HANDOFF_WINDOW && handoff->slots[place].state == HANDOFF_SLOT_REMOVING)
         remove_hint(node, member, place);
+}
+
+void handoff_wake(struct node *node, uint64_t waiter) {
+    scheduler_enter(&node->scheduler, GROUP_HINTS);
+    use_block(node, waiter);
+    scheduler_leave(&node->scheduler);
 }
 
 void handoff_deinit(struct handoff *handoff) {

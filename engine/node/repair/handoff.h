@@ -16,6 +16,7 @@
 
 #include "engine/base/deadlines.h"
 #include "engine/cluster/peer_message.h"
+#include "engine/node/core/scheduler.h"
 #include "engine/node/peers/peers.h"
 
 struct node;
@@ -39,7 +40,8 @@ enum handoff_phase { HANDOFF_IDLE, HANDOFF_RUNNING };
 struct handoff {
     enum handoff_phase phase;
     uint32_t pass; /* replies to an earlier pass are told apart by it */
-    struct deadline timer;
+    struct deadline timer; /* for the next pass */
+    struct task task;      /* of the pass that runs */
     struct buffer cursor;
     bool cursor_is_taken; /* the entry at the cursor was sent already */
     bool exhausted;
@@ -58,6 +60,8 @@ void handoff_kick(struct node *node, uint32_t member);
 /* At the end of every step: hints that came in are delivered within an interval. */
 void handoff_look(struct node *node);
 void handoff_on_timer(struct node *node, uint32_t member);
+/* A slice of the pass. */
+void handoff_continue(struct node *node, uint32_t member);
 void handoff_on_reply(struct node *node, uint32_t member, const struct peer_message *message);
 void handoff_wake(struct node *node, uint64_t waiter);
 /* Its link is gone: what was in flight stays a hint. */

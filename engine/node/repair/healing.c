@@ -14,11 +14,12 @@
 enum { LOOK_EVERY_MILLISECONDS = 100, NOTE_KEY_MAX = 40 };
 
 void healing_init(struct node *node) {
-    node->repair->healing = (struct healing){.timer = {.kind = TIMER_HEALING}};
+    node->repair->healing = (struct healing){.task.timer.kind = TASK_HEALING};
 }
 
 static void schedule(struct node *node, struct duration after) {
-    deadlines_set(&node->deadlines, &node->repair->healing.timer, instant_after(node->now, after));
+    scheduler_wake_at(&node->scheduler, &node->repair->healing.task, GROUP_ANTI_ENTROPY,
+                      instant_after(node->now, after));
 }
 
 /* --- what a damage concerns ------------------------------------------------------------------- */
@@ -128,7 +129,7 @@ enum healing_find healing_look(struct node *node) {
     healing->changes = changes;
     if (healing->has_news) {
         restart_exchanges(node);
-        schedule(node, duration_of_microseconds(1));
+        schedule(node, (struct duration){0});
     }
     healing->has_news = false;
     return HEALING_FINDS_NOTHING;
@@ -139,12 +140,12 @@ enum healing_find healing_look(struct node *node) {
 void healing_recount_all(struct node *node) {
     for (uint32_t partition = 0; partition < node->config.partition_count; partition++)
         recount_want(node, partition);
-    schedule(node, duration_of_microseconds(1));
+    schedule(node, (struct duration){0});
 }
 
 void healing_kick(struct node *node) {
     if (node->replica->recount.left > 0)
-        schedule(node, duration_of_microseconds(1));
+        schedule(node, (struct duration){0});
 }
 
 static void kick_exchanges(struct node *node) {
@@ -161,7 +162,7 @@ static void go_on_recounting(struct node *node) {
         return;
     if (node->replica->recount.left == 0)
         kick_exchanges(node);
-    schedule(node, status == STORE_OK ? duration_of_microseconds(1) : duration_of_milliseconds(10));
+    schedule(node, status == STORE_OK ? (struct duration){0} : duration_of_milliseconds(10));
 }
 
 /* --- healed ----------------------------------------------------------------------------------- */
@@ -240,7 +241,7 @@ static bool look_for_healed(struct node *node) {
     return waits;
 }
 
-void healing_on_timer(struct node *node) {
+void healing_continue(struct node *node) {
     if (node->phase != NODE_SERVING)
         return;
     if (node->replica->recount.left > 0)

@@ -17,7 +17,7 @@
 #ifndef DUNLIN_NODE_HEALING_H
 #define DUNLIN_NODE_HEALING_H
 
-#include "engine/base/deadlines.h"
+#include "engine/node/core/scheduler.h"
 #include "engine/store/store.h"
 
 struct node;
@@ -33,7 +33,7 @@ struct healing {
     uint64_t last_taken;   /* id of the damage */
     uint64_t actor_covers; /* damages up to this id were known when the actor was drawn */
     bool has_news;         /* something was found since the last look that found nothing */
-    struct deadline timer;
+    struct task task;
     /* damages of which the others have given back what they have, and the rest is lost */
     uint64_t beyond;
     uint64_t beyond_last; /* the last of them, by its id */
@@ -48,7 +48,7 @@ MUST_USE enum healing_find healing_look(struct node *node);
 /* At the start: the actor that was just drawn covers what is lost already. */
 void healing_note_new_actor(struct node *node);
 /* A recount's next slice, and a look at what may be healed by now. */
-void healing_on_timer(struct node *node);
+void healing_continue(struct node *node);
 void healing_wake(struct node *node);
 /* The sums are filed by the number of replicas, and that has changed: the node must serve from now
  * on. */

@@ -32,8 +32,8 @@ static enum store_status scan(struct node *node, struct leaf_walk *walk, uint64_
         entry_key_leaf_prefix(partition_of_tree(position >> 8), (uint8_t)position, &walk->cursor);
         walk->is_passed = false;
     }
-    return store_scan(node->store, bytes_of(&PREFIX, 1), buffer_bytes(&walk->cursor),
-                      walk->is_passed, waiter, entry, node->effects);
+    return replica_scan(node, bytes_of(&PREFIX, 1), buffer_bytes(&walk->cursor), walk->is_passed,
+                        waiter, entry);
 }
 
 /* Moves on to the first leaf of this tree that is not before `leaf`, or to the next tree. True when

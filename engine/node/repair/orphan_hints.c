@@ -6,11 +6,10 @@
 #include "engine/node/repair/repair.h"
 #include "engine/node/replica/replica.h"
 
-enum { HINTS_PER_STEP = 32, PAUSE_MILLISECONDS = 1, RETRY_MILLISECONDS = 100 };
+enum { RETRY_MILLISECONDS = 100 };
 
 void orphan_hints_init(struct node *node) {
-    node->repair->orphans =
-        (struct orphan_hints){.timer = {.kind = TIMER_HANDOFF, .owner = node->self}};
+    node->repair->orphans = (struct orphan_hints){.task.timer.kind = TASK_ORPHAN_HINTS};
 }
 
 void orphan_hints_deinit(struct orphan_hints *orphans) {
@@ -34,13 +33,13 @@ static bool has_work(const struct node *node) {
 }
 
 static void schedule(struct node *node, uint32_t milliseconds) {
-    deadlines_set(&node->deadlines, &node->repair->orphans.timer,
-                  instant_after(node->now, duration_of_milliseconds(milliseconds)));
+    scheduler_wake_at(&node->scheduler, &node->repair->orphans.task, GROUP_HINTS,
+                      instant_after(node->now, duration_of_milliseconds(milliseconds)));
 }
 
 void orphan_hints_look(struct node *node) {
-    if (has_work(node) && node->repair->orphans.timer.position == 0)
-        schedule(node, PAUSE_MILLISECONDS);
+    if (has_work(node) && !task_is_woken(&node->repair->orphans.task))
+        schedule(node, 0);
 }
 
 /* Takes the hint at the cursor, or passes over all hints for a member. STORE_ABSENT at the end. */
@@ -49,8 +48,8 @@ static enum store_status find_next(struct node *node, struct orphan_hints *orpha
     struct bytes prefix = bytes_of(&PREFIX, 1);
     struct bytes from = orphans->cursor.size == 0 ? prefix : buffer_bytes(&orphans->cursor);
     struct store_entry entry;
-    enum store_status status = store_scan(node->store, prefix, from, orphans->cursor.size > 0,
-                                          waiter_of(node), &entry, node->effects);
+    enum store_status status =
+        replica_scan(node, prefix, from, orphans->cursor.size > 0, waiter_of(node), &entry);
     if (status != STORE_OK)
         return status;
     struct entry_key key;
@@ -126,14 +125,14 @@ void orphan_hints_continue(struct node *node) {
     if (!has_work(node))
         return;
     enum store_status status = STORE_OK;
-    for (uint32_t i = 0; i < HINTS_PER_STEP && status == STORE_OK; i++) {
+    do {
         if (orphans->object.size == 0)
             status = find_next(node, orphans);
         if (orphans->object.size > 0)
             status = pass_on(node, orphans);
-    }
+    } while (status == STORE_OK && scheduler_goes_on(&node->scheduler));
     if (status == STORE_ABSENT || !hints_are_kept(node, node->self))
         finish(node);
     else
-        schedule(node, status == STORE_OK ? PAUSE_MILLISECONDS : RETRY_MILLISECONDS);
+        schedule(node, status == STORE_OK ? 0 : RETRY_MILLISECONDS);
 }

@@ -11,12 +11,12 @@
 #define DUNLIN_NODE_ORPHAN_HINTS_H
 
 #include "engine/base/bytes.h"
-#include "engine/base/deadlines.h"
+#include "engine/node/core/scheduler.h"
 
 struct node;
 
 struct orphan_hints {
-    struct deadline timer;
+    struct task task;
     uint32_t pass;        /* tells its waiter from those of earlier passes */
     struct buffer cursor; /* the key of the hint at hand, or where to look for the next */
     struct buffer object; /* of the hint at hand; empty when there is none */
@@ -30,7 +30,7 @@ void orphan_hints_deinit(struct orphan_hints *orphans);
 void orphan_hints_restart(struct orphan_hints *orphans);
 /* At the end of every step. */
 void orphan_hints_look(struct node *node);
-/* Its timer is due, or a block has come. */
+/* Its slice has begun, or a block has come. */
 void orphan_hints_continue(struct node *node);
 
 #endif

@@ -11,9 +11,9 @@ static struct partner *partner_create(uint32_t member) {
     struct partner *partner = memory_allocate_zeroed(1, sizeof *partner);
     partner->handoff.timer = (struct deadline){.kind = TIMER_HANDOFF, .owner = member};
     partner->exchange.timer = (struct deadline){.kind = TIMER_EXCHANGE, .owner = member};
-    partner->exchange.slice_timer =
-        (struct deadline){.kind = TIMER_EXCHANGE_SLICE, .owner = member};
-    partner->reply.slice_timer = (struct deadline){.kind = TIMER_TREE_REPLY, .owner = member};
+    partner->handoff.task.timer = (struct deadline){.kind = TASK_HANDOFF, .owner = member};
+    partner->exchange.task.timer = (struct deadline){.kind = TASK_EXCHANGE, .owner = member};
+    partner->reply.task.timer = (struct deadline){.kind = TASK_TREE_REPLY, .owner = member};
     return partner;
 }
 
@@ -50,8 +50,9 @@ void repair_remove_member(struct node *node, uint32_t member) {
     struct partner *partner = node->repair->partners[member];
     deadlines_cancel(&node->deadlines, &partner->handoff.timer);
     deadlines_cancel(&node->deadlines, &partner->exchange.timer);
-    deadlines_cancel(&node->deadlines, &partner->exchange.slice_timer);
-    deadlines_cancel(&node->deadlines, &partner->reply.slice_timer);
+    scheduler_cancel(&node->scheduler, &partner->handoff.task);
+    scheduler_cancel(&node->scheduler, &partner->exchange.task);
+    scheduler_cancel(&node->scheduler, &partner->reply.task);
     partner_destroy(partner);
     node->repair->partners[member] = NULL;
     orphan_hints_restart(&node->repair->orphans);

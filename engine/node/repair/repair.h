@@ -3,7 +3,6 @@
  *     handoff.h        hints kept for a member that was away are delivered
  *     orphan_hints.h   those for a member that was removed go to the present owners
  *     anti_entropy.h   two replicas compare their trees and merge what differs
- *     restraint.h      requests come first
  *     filling.h        how far a node has come that gets whole partitions
  *     healing.h        what this node's disk has lost is counted anew, and comes back by exchanges
  *
@@ -17,7 +16,6 @@
 #include "engine/node/repair/handoff.h"
 #include "engine/node/repair/healing.h"
 #include "engine/node/repair/orphan_hints.h"
-#include "engine/node/repair/restraint.h"
 #include "engine/node/repair/tree_reply.h"
 
 /* What is under way with one other member. */
@@ -31,7 +29,6 @@ struct repair {
     struct partner **partners; /* by member; the one at self is unused, null: it has gone */
     struct orphan_hints orphans;
     struct healing healing;
-    struct restraint restraint;
     struct filling filling;
 };
 

@@ -17,6 +17,15 @@ void tree_reply_refuse(struct node *node, struct link_id link, enum peer_message
     peer_reply(node, link, &reply);
 }
 
+static enum task_group group_of(const struct tree_reply *reply) {
+    bool streams = reply->phase == TREE_REPLY_READING && reply->wants_all;
+    return streams ? GROUP_STREAMING : GROUP_ANTI_ENTROPY;
+}
+
+static void go_on_later(struct node *node, struct tree_reply *reply) {
+    scheduler_wake(&node->scheduler, &reply->task, group_of(reply));
+}
+
 static void end_question(struct tree_reply *reply) {
     reply->phase = TREE_REPLY_IDLE;
     reply->generation++;
@@ -135,7 +144,7 @@ static void send_sums(struct node *node, uint32_t member, uint32_t count) {
 
 static void sum_up(struct node *node, uint32_t member) {
     struct tree_reply *reply = tree_reply_at(node, member);
-    for (uint32_t i = 0; i < EXCHANGE_SLICE; i++) {
+    do {
         struct leaf_entry entry;
         enum store_status status =
             leaf_walk_entry(node, &reply->walk, tree_reply_waiter(node, member), &entry);
@@ -153,8 +162,8 @@ static void sum_up(struct node *node, uint32_t member) {
         difference_add(&reply->sums, tree_entry_id(reply->salt, entry.leaf, entry.key),
                        entry.digest);
         leaf_walk_pass(&reply->walk, &entry);
-    }
-    tree_reply_pause(node, member);
+    } while (scheduler_goes_on(&node->scheduler));
+    go_on_later(node, reply);
 }
 
 /* Reads leaves of the trees that differ. */
@@ -213,7 +222,7 @@ void tree_reply_leaves(struct node *node, uint32_t member, struct link_id link,
 
 static void send_page(struct node *node, uint32_t member, bool more) {
     struct tree_reply *reply = tree_reply_at(node, member);
-    restraint_moved(node, reply->page.size);
+    scheduler_note_piece(&node->scheduler, reply->page.size);
     struct peer_message answer = {.kind = PEER_TREE_ENTRIES,
                                   .flags = more ? PEER_FLAG_MORE : 0,
                                   .payload = buffer_bytes(&reply->page)};
@@ -222,7 +231,7 @@ static void send_page(struct node *node, uint32_t member, bool more) {
     if (reply->pages_asked > 0) {
         reply->pages_asked--;
         reply->phase = TREE_REPLY_READING;
-        tree_reply_pause(node, member);
+        go_on_later(node, reply);
     }
 }
 
@@ -234,7 +243,7 @@ static bool is_wanted(const struct tree_reply *reply, const struct leaf_entry *e
 
 static void put_entry(struct node *node, struct tree_reply *reply, const struct leaf_entry *entry) {
     if (reply->wants_all && reply->page.size == 0)
-        (void)buffer_reserve(&reply->page, restraint_piece(node, reply->welcome));
+        (void)buffer_reserve(&reply->page, scheduler_piece(&node->scheduler, reply->welcome));
     buffer_put_bytes(&reply->page, entry->key);
     buffer_put_bytes(&reply->page, entry->object);
     if (reply->wants_all || entry->object.size >= EXCHANGE_LARGE_BYTES)
@@ -244,10 +253,11 @@ static void put_entry(struct node *node, struct tree_reply *reply, const struct 
 static void read_page(struct node *node, uint32_t member) {
     struct tree_reply *reply = tree_reply_at(node, member);
     uint64_t waiter = tree_reply_waiter(node, member);
-    uint64_t piece = restraint_piece(node, reply->welcome);
-    if (reply->page.size == 0 && restraint_delays(node, &reply->slice_timer))
+    uint64_t piece = scheduler_piece(&node->scheduler, reply->welcome);
+    if (reply->page.size == 0 &&
+        scheduler_delays_piece(&node->scheduler, &reply->task, group_of(reply)))
         return;
-    for (uint32_t i = 0; i < EXCHANGE_SLICE; i++) {
+    do {
         struct leaf_entry entry;
         enum store_status status = leaf_walk_entry(node, &reply->walk, waiter, &entry);
         if (status == STORE_NEED_BLOCK)
@@ -271,8 +281,8 @@ static void read_page(struct node *node, uint32_t member) {
             put_entry(node, reply, &entry);
         }
         leaf_walk_pass(&reply->walk, &entry);
-    }
-    tree_reply_pause(node, member);
+    } while (scheduler_goes_on(&node->scheduler));
+    go_on_later(node, reply);
 }
 
 static bool read_wanted(struct tree_reply *reply, struct reader *from) {
@@ -327,11 +337,6 @@ uint64_t tree_reply_waiter(struct node *node, uint32_t member) {
                             NUMBER_PLACE_NONE);
 }
 
-void tree_reply_pause(struct node *node, uint32_t member) {
-    deadlines_set(&node->deadlines, &tree_reply_at(node, member)->slice_timer,
-                  instant_after(node->now, duration_of_microseconds(1)));
-}
-
 void tree_reply_continue(struct node *node, uint32_t member) {
     switch (tree_reply_at(node, member)->phase) {
     case TREE_REPLY_SUMMING:
@@ -347,9 +352,12 @@ void tree_reply_continue(struct node *node, uint32_t member) {
 
 void tree_reply_wake(struct node *node, uint64_t waiter) {
     uint32_t member = number_member(waiter);
-    if (is_member(node, member) && !is_self(node, member) &&
-        waiter == tree_reply_waiter(node, member))
-        tree_reply_continue(node, member);
+    if (!is_member(node, member) || is_self(node, member) ||
+        waiter != tree_reply_waiter(node, member))
+        return;
+    scheduler_enter(&node->scheduler, group_of(tree_reply_at(node, member)));
+    tree_reply_continue(node, member);
+    scheduler_leave(&node->scheduler);
 }
 
 static bool is_within(const struct node *node, struct instant at, uint64_t timeouts) {

@@ -34,7 +34,7 @@ struct tree_merge {
 struct tree_reply {
     enum tree_reply_phase phase;
     uint32_t generation; /* of questions */
-    struct deadline slice_timer;
+    struct task task;
     /* when the peer's exchange last moved a large object or a whole tree, and many entries */
     struct instant carried_at, moved_at;
     struct link_id link;
@@ -83,7 +83,6 @@ void tree_reply_refuse(struct node *node, struct link_id link, enum peer_message
                        uint64_t request);
 /* The answer to the question under way ends it. */
 void tree_reply_answer(struct node *node, uint32_t member, struct peer_message *answer);
-void tree_reply_pause(struct node *node, uint32_t member);
 uint64_t tree_reply_waiter(struct node *node, uint32_t member);
 
 #endif

@@ -8,9 +8,7 @@
 #include "engine/node/replica/replica.h"
 
 void expiry_deinit(struct expiry *expiry) {
-    buffer_deinit(&expiry->walk.cursor);
-    for (uint32_t i = 0; i < EXPIRY_VISITS_MAX; i++)
-        buffer_deinit(&expiry->walk.visits[i].entry);
+    index_walk_deinit(&expiry->walk);
     buffer_deinit(&expiry->old_name);
     buffer_deinit(&expiry->new_name);
 }
@@ -73,8 +71,7 @@ void expiry_index(struct node *node, const struct placement *place, struct bytes
     batch->entries[batch->count++] =
         (struct store_entry){.key = name_entry(&expiry->new_name, due, place, key)};
     expiry->first_due = least(expiry->first_due, due);
-    expiry->walk.first_left = least(expiry->walk.first_left, due);
-    expiry->walk.added++;
+    expiry->first_left = least(expiry->first_left, due);
 }
 
 /* --- the cutoff ------------------------------------------------------------------------------- */
@@ -118,7 +115,7 @@ static void follow_clocks_back(struct node *node, struct expiry_cutoff *cutoff,
 
 void expiry_start(struct node *node) {
     struct expiry *expiry = &node->replica->expiry;
-    if (expiry->first_due != 0 || expiry->walk.phase != WALK_IDLE)
+    if (expiry->first_due != 0 || expiry->walk.is_running)
         return; /* it has served before, under another incarnation */
     if (store_was_born(node->store))
         expiry->first_due = UINT64_MAX;
@@ -140,7 +137,7 @@ void expiry_on_watermark(struct node *node) {
     if (expiry->pending.wall.milliseconds != 0)
         horizon_want(node, expiry->pending.noted_at);
     /* Without a new cutoff the walk only looks whether the first entry is still there. */
-    if (expiry->walk.phase == WALK_IDLE && expiry->first_due < node->wall.milliseconds)
+    if (!expiry->walk.is_running && expiry->first_due < node->wall.milliseconds)
         expiry_walk_begin(node);
 }
 

@@ -23,7 +23,7 @@
 #define DUNLIN_NODE_EXPIRY_H
 
 #include "engine/data/generation.h"
-#include "engine/store/store.h"
+#include "engine/node/replica/index_walk.h"
 
 struct node;
 struct placement;
@@ -33,37 +33,21 @@ struct expiry_cutoff {
     struct timestamp noted_at;
 };
 
-enum { EXPIRY_VISITS_MAX = 64 }; /* entries whose objects are being read at once */
-
-struct expiry_visit {
-    enum { VISIT_FREE, VISIT_READY, VISIT_WAITS /* for a block */ } state;
-    uint64_t due;
-    struct buffer entry;
-};
-
-struct expiry_walk {
-    enum { WALK_IDLE, WALK_SCANNING, WALK_SCAN_WAITS, WALK_FINISHING /* its visits */ } phase;
-    bool removes; /* else it only looks for the first entry */
-    uint32_t number;
-    struct buffer cursor; /* the last entry that a visit was given */
-    uint64_t reached;     /* when that one is due */
-    uint64_t first_left;  /* the earliest entry that it has left, or that came meanwhile */
-    uint64_t added;       /* entries, since the last slice */
-    struct expiry_visit visits[EXPIRY_VISITS_MAX];
-};
-
 struct expiry {
     struct expiry_cutoff pending; /* waits for the watermark */
     struct expiry_cutoff passed;
     bool has_new_cutoff; /* no walk has removed up to `passed` yet */
 
     uint64_t first_due; /* no entry is earlier; 0: unknown; UINT64_MAX: there is none */
-    struct expiry_walk walk;
+    struct index_walk walk;
+    bool walk_removes;   /* else it only looks for the first entry */
+    uint64_t first_left; /* the earliest entry that the walk has left, or that came meanwhile */
 
     struct buffer old_name, new_name; /* keys in the store, for the batch at hand */
     uint64_t removed;
 };
 
+void expiry_init(struct node *node);
 void expiry_deinit(struct expiry *expiry);
 
 /* The time of the object's entry in the index: not before the first deadline of a generation that
@@ -81,10 +65,8 @@ bool expiry_has_passed(const struct node *node, const struct sibling *sibling);
 void expiry_start(struct node *node);
 /* Steps 1 and 2, whenever the watermark may have moved. */
 void expiry_on_watermark(struct node *node);
-/* A slice of step 3, on the reaper's timer. STORE_OK when there is more, STORE_ABSENT when not. */
-MUST_USE enum store_status expiry_walk(struct node *node);
-/* A block has come for one of the reaper's waiters, which may be one of the walk. */
-void expiry_wake(struct node *node, uint64_t waiter);
+/* A slice of step 3. */
+void expiry_continue(struct node *node);
 
 /* Keys, since the node started. */
 uint64_t expiry_removed(const struct node *node);

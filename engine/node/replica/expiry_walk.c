@@ -1,5 +1,4 @@
-/* The walk over the index of deadlines. The objects lie all over the store, so most visits wait for
- * a block. One at a time would not keep up with the clients that write them. */
+/* The walk over the index of deadlines, and what it does with each object. */
 #include "engine/node/replica/expiry.h"
 
 #include "engine/base/mark.h"
@@ -7,17 +6,8 @@
 #include "engine/node/core/core.h"
 #include "engine/node/replica/replica.h"
 
-/* A waiter is the reaper's, with this bit, the place of a visit and the number of the walk. */
-enum { WAITER_BIT = 55, WAITER_PLACE_AT = 40, PLACE_OF_SCAN = EXPIRY_VISITS_MAX };
-enum { SLICE_MAX = 8 * REAPER_SLICE, SLICE_AFTER_BLOCK = 2 };
-
-static uint64_t waiter_of(const struct expiry_walk *walk, uint64_t place) {
-    return (uint64_t)NUMBER_REAPER << 56 | (uint64_t)1 << WAITER_BIT | place << WAITER_PLACE_AT |
-           walk->number;
-}
-
-static void leave(struct expiry_walk *walk, uint64_t due) {
-    walk->first_left = due < walk->first_left ? due : walk->first_left;
+static void leave(struct expiry *expiry, uint64_t due) {
+    expiry->first_left = due < expiry->first_left ? due : expiry->first_left;
 }
 
 /* --- one entry -------------------------------------------------------------------------------- */
@@ -66,7 +56,7 @@ static enum store_status store_rest(struct node *node, const struct entry_key *e
                                         .count = -(int64_t)is_key_gone};
     expiry_index(node, &place, entry->key, entry->at, rest, &batch);
     if (expiry_due(rest) == entry->at)
-        leave(&expiry->walk, entry->at);
+        leave(expiry, entry->at);
     /* From now on only what the node knows keeps out the values that the generation hid. */
     enum store_status status = horizon_note_removal(node, expiry->passed.noted_at);
     uint64_t sequence;
@@ -99,125 +89,42 @@ static enum store_status visit_entry(struct node *node, struct bytes name, uint6
     if (drop_expired(node, &object))
         return store_rest(node, &entry, &object, digest);
     MARK(node, EXPIRED_CHANGED_SINCE_CUTOFF);
-    leave(&node->replica->expiry.walk, entry.at);
+    leave(&node->replica->expiry, entry.at);
     return STORE_OK;
 }
 
 /* --- the walk --------------------------------------------------------------------------------- */
 
+static bool is_due(struct node *node, uint64_t at) {
+    const struct expiry *expiry = &node->replica->expiry;
+    return expiry->walk_removes && at < expiry->passed.wall.milliseconds &&
+           expiry_knows(node, &expiry->passed);
+}
+
+void expiry_init(struct node *node) {
+    struct index_rules rules = {
+        .space = ENTRY_DEADLINE, .group = GROUP_EXPIRY, .is_due = is_due, .visit = visit_entry};
+    index_walk_init(&node->replica->expiry.walk, rules, TASK_EXPIRY);
+}
+
 void expiry_walk_begin(struct node *node) {
     struct expiry *expiry = &node->replica->expiry;
-    struct expiry_walk *walk = &expiry->walk;
-    walk->phase = WALK_SCANNING;
-    walk->removes = expiry->has_new_cutoff;
+    expiry->walk_removes = expiry->has_new_cutoff;
     expiry->has_new_cutoff = false;
-    walk->number++;
-    walk->first_left = UINT64_MAX;
+    expiry->first_left = UINT64_MAX;
     /* Before the first entry the store has only markers of removed ones to pass over. */
-    walk->reached = expiry->first_due;
-    buffer_clear(&walk->cursor);
-    entry_key_encode(&(struct entry_key){.space = ENTRY_DEADLINE,
-                                         .at = walk->reached - (walk->reached > 0),
-                                         .partition = UINT16_MAX},
-                     &walk->cursor);
-    reaper_kick(node);
+    index_walk_rewind(&expiry->walk, expiry->first_due);
+    index_walk_resume(node, &expiry->walk);
 }
 
-/* Gives the next entry to a free visit, or ends the scan. */
-static enum store_status scan_next(struct node *node, struct expiry_visit *visit) {
-    static const uint8_t PREFIX = ENTRY_DEADLINE;
+void expiry_continue(struct node *node) {
     struct expiry *expiry = &node->replica->expiry;
-    struct expiry_walk *walk = &expiry->walk;
-    struct store_entry stored;
-    enum store_status status =
-        store_scan(node->store, bytes_of(&PREFIX, 1), buffer_bytes(&walk->cursor), true,
-                   waiter_of(walk, PLACE_OF_SCAN), &stored, node->effects);
-    if (status == STORE_NEED_BLOCK)
-        walk->phase = WALK_SCAN_WAITS;
-    if (status == STORE_ABSENT)
-        walk->phase = WALK_FINISHING;
-    if (status != STORE_OK)
-        return status == STORE_ABSENT || status == STORE_NEED_BLOCK ? STORE_OK : status;
-    struct entry_key entry = {.at = walk->reached};
-    if (entry_key_decode(stored.key, &entry) &&
-        (!walk->removes || entry.at >= expiry->passed.wall.milliseconds ||
-         !expiry_knows(node, &expiry->passed))) {
-        leave(walk, entry.at);
-        walk->phase = WALK_FINISHING;
-        return STORE_OK;
-    }
-    visit->state = VISIT_READY;
-    visit->due = walk->reached = entry.at;
-    buffer_clear(&visit->entry);
-    buffer_append(&visit->entry, stored.key);
-    buffer_clear(&walk->cursor);
-    buffer_append(&walk->cursor, buffer_bytes(&visit->entry));
-    return STORE_OK;
-}
-
-/* Visits entries in one place until it must wait, or the budget is used up. */
-static enum store_status work(struct node *node, uint32_t place, uint64_t *budget) {
-    struct expiry_walk *walk = &node->replica->expiry.walk;
-    struct expiry_visit *visit = &walk->visits[place];
-    for (; *budget > 0; --*budget) {
-        enum store_status status = STORE_OK;
-        if (visit->state == VISIT_FREE && walk->phase == WALK_SCANNING)
-            status = scan_next(node, visit);
-        if (visit->state != VISIT_READY)
-            return status;
-        status = visit_entry(node, buffer_bytes(&visit->entry), waiter_of(walk, place));
-        if (status != STORE_OK && status != STORE_NEED_BLOCK)
-            return status;
-        visit->state = status == STORE_OK ? VISIT_FREE : VISIT_WAITS;
-    }
-    return STORE_OK;
-}
-
-/* So that the lag shrinks while a long walk goes on. False when nothing is left to do. */
-static bool note_progress(struct expiry *expiry) {
-    const struct expiry_walk *walk = &expiry->walk;
-    bool goes_on = walk->phase != WALK_FINISHING;
-    uint64_t first = goes_on && walk->reached < walk->first_left ? walk->reached : walk->first_left;
-    for (uint32_t i = 0; i < EXPIRY_VISITS_MAX; i++) {
-        if (walk->visits[i].state == VISIT_FREE)
-            continue;
-        first = walk->visits[i].due < first ? walk->visits[i].due : first;
-        goes_on = true;
-    }
-    expiry->first_due = first;
-    return goes_on;
-}
-
-enum store_status expiry_walk(struct node *node) {
-    struct expiry *expiry = &node->replica->expiry;
-    struct expiry_walk *walk = &expiry->walk;
-    /* However busy the node is, it removes more than its clients add. */
-    uint64_t budget = walk->added < SLICE_MAX / 2 ? REAPER_SLICE + 2 * walk->added : SLICE_MAX;
-    walk->added = 0;
-    if (walk->phase == WALK_IDLE)
-        return STORE_ABSENT;
-    enum store_status status = STORE_OK;
-    for (uint32_t place = 0; place < EXPIRY_VISITS_MAX && status == STORE_OK; place++)
-        status = work(node, place, &budget);
-    if (note_progress(expiry))
-        return status == STORE_OK && budget > 0 ? STORE_NEED_BLOCK : status;
-    walk->phase = WALK_IDLE;
-    expiry_note_cutoff(node);
-    return STORE_ABSENT;
-}
-
-void expiry_wake(struct node *node, uint64_t waiter) {
-    struct expiry_walk *walk = &node->replica->expiry.walk;
-    uint32_t place = (uint8_t)(waiter >> WAITER_PLACE_AT);
-    if (place > PLACE_OF_SCAN || waiter != waiter_of(walk, place))
+    if (!expiry->walk.is_running)
         return;
-    if (place == PLACE_OF_SCAN && walk->phase == WALK_SCAN_WAITS)
-        walk->phase = WALK_SCANNING;
-    if (place == PLACE_OF_SCAN || walk->visits[place].state != VISIT_WAITS)
-        return;
-    walk->visits[place].state = VISIT_READY;
-    /* At once, while the block is at hand. What fails is tried again on the timer. */
-    uint64_t budget = SLICE_AFTER_BLOCK;
-    if (node->phase == NODE_SERVING)
-        (void)work(node, place, &budget);
+    bool has_ended = index_walk_slice(node, &expiry->walk);
+    /* After every slice, so that the lag shrinks while a long walk goes on. */
+    uint64_t earliest = index_walk_earliest(&expiry->walk);
+    expiry->first_due = earliest < expiry->first_left ? earliest : expiry->first_left;
+    if (has_ended)
+        expiry_note_cutoff(node);
 }

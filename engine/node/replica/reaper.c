@@ -6,43 +6,18 @@
 #include "engine/node/peers/peers.h"
 #include "engine/node/replica/replica.h"
 
-enum { COUNTED_IN_STEP = 512, RETRY_MILLISECONDS = 100 };
-
-void reaper_init(struct node *node) {
-    node->replica->reaper = (struct reaper){.timer = {.kind = TIMER_REAPER}};
-}
-
 void reaper_deinit(struct reaper *reaper) {
-    buffer_deinit(&reaper->cursor);
-    buffer_deinit(&reaper->grave);
+    index_walk_deinit(&reaper->walk);
     buffer_deinit(&reaper->entry);
-    *reaper = (struct reaper){0};
-}
-
-static void schedule(struct node *node, struct duration after) {
-    deadlines_set(&node->deadlines, &node->replica->reaper.timer, instant_after(node->now, after));
 }
 
 void reaper_kick(struct node *node) {
-    if (node->replica->reaper.timer.position == 0)
-        schedule(node, duration_of_microseconds(REAPER_PAUSE_MICROSECONDS));
+    index_walk_resume(node, &node->replica->reaper.walk);
 }
 
-/* Another one for each walk: what a former one waited for is not gone on with. */
-static uint64_t waiter_of(const struct reaper *reaper) {
-    return (uint64_t)NUMBER_REAPER << 56 | reaper->walks;
-}
-
-static void begin_anew(struct reaper *reaper) {
-    buffer_clear(&reaper->cursor);
-    reaper->walks++;
-}
-
-/* While it waits for a block it may have passed removed entries, and does not look back. */
-static bool is_passed(const struct node *node, struct bytes grave) {
-    const struct reaper *reaper = &node->replica->reaper;
-    return bytes_compare(grave, buffer_bytes(&reaper->cursor)) <= 0 ||
-           bytes_compare(grave, store_scan_position(node->store, waiter_of(reaper))) < 0;
+static void rewind_walk(struct node *node) {
+    index_walk_rewind(&node->replica->reaper.walk, 0);
+    reaper_kick(node);
 }
 
 /* --- digging ---------------------------------------------------------------------------------- */
@@ -89,11 +64,15 @@ void reaper_note_write(struct node *node, const struct store_batch *batch) {
     const struct store_entry *grave = reaper_grave_in(batch);
     if (grave == NULL || grave->removed)
         return;
-    bool is_left_out = is_passed(node, grave->key);
+    bool is_left_out = index_walk_has_passed(node, &reaper->walk, grave->key);
     reaper->graves += reaper->is_counted || is_left_out;
     MARK_IF(node, reaper->is_counted && is_left_out, TOMBSTONE_BEHIND_CURSOR);
-    if (reaper->is_counted && is_left_out)
-        begin_anew(reaper);
+    bool rewinds = reaper->is_counted && is_left_out;
+    if (rewinds)
+        index_walk_rewind(&reaper->walk, 0);
+    bool has_met_end = reaper->walk.scan_has_ended && reaper->walk.ended_at == UINT64_MAX;
+    if (reaper->walk.is_running && (rewinds || has_met_end))
+        reaper_kick(node);
 }
 
 enum store_status reaper_dig_again(struct node *node, struct bytes key,
@@ -114,38 +93,7 @@ void reaper_count_again(struct node *node) {
     struct reaper *reaper = &node->replica->reaper;
     reaper->is_counted = false;
     reaper->graves = 0;
-    begin_anew(reaper);
-    reaper_kick(node);
-}
-
-/* --- walking ---------------------------------------------------------------------------------- */
-
-/* The first grave after the cursor. */
-static enum store_status next_grave(struct node *node, struct store_entry *entry) {
-    static const uint8_t PREFIX = ENTRY_GRAVE;
-    struct bytes prefix = bytes_of(&PREFIX, 1);
-    struct bytes cursor = buffer_bytes(&node->replica->reaper.cursor);
-    return store_scan(node->store, prefix, cursor.size == 0 ? prefix : cursor, cursor.size > 0,
-                      waiter_of(&node->replica->reaper), entry, node->effects);
-}
-
-static void pass(struct reaper *reaper, struct bytes grave) {
-    buffer_clear(&reaper->cursor);
-    buffer_append(&reaper->cursor, grave);
-}
-
-/* STORE_ABSENT when all are counted. */
-static enum store_status count_graves(struct node *node) {
-    enum store_status status = STORE_OK;
-    for (uint32_t i = 0; i < COUNTED_IN_STEP && status == STORE_OK; i++) {
-        struct store_entry entry;
-        status = next_grave(node, &entry);
-        if (status != STORE_OK)
-            break;
-        node->replica->reaper.graves++;
-        pass(&node->replica->reaper, entry.key);
-    }
-    return status;
+    rewind_walk(node);
 }
 
 /* --- removing --------------------------------------------------------------------------------- */
@@ -197,8 +145,8 @@ static enum store_status add_rest(struct node *node, const struct entry_key *gra
 }
 
 /* Removes the grave and its tombstones in one batch. STORE_CORRUPT: both must stay for now. */
-static enum store_status bury(struct node *node, const struct entry_key *grave,
-                              struct timestamp horizon) {
+static enum store_status bury(struct node *node, struct bytes name, const struct entry_key *grave,
+                              struct timestamp horizon, uint64_t waiter) {
     struct reaper *reaper = &node->replica->reaper;
     struct entry_key data = *grave;
     data.space = ENTRY_DATA;
@@ -206,8 +154,7 @@ static enum store_status bury(struct node *node, const struct entry_key *grave,
     entry_key_encode(&data, &reaper->entry);
     struct bytes found = {0};
     struct placement place = placement_of(node, grave->key);
-    enum store_status status =
-        replica_get_to_collect(node, &place, grave->key, waiter_of(reaper), &found);
+    enum store_status status = replica_get_to_collect(node, &place, grave->key, waiter, &found);
     if (status != STORE_OK && status != STORE_ABSENT)
         return status;
     struct store_batch batch = {0};
@@ -217,8 +164,7 @@ static enum store_status bury(struct node *node, const struct entry_key *grave,
         status = add_rest(node, grave, found, horizon, &batch, &rest);
     else
         status = STORE_OK;
-    batch.entries[batch.count++] =
-        (struct store_entry){.key = buffer_bytes(&reaper->grave), .removed = true};
+    batch.entries[batch.count++] = (struct store_entry){.key = name, .removed = true};
     uint64_t sequence;
     if (status == STORE_OK)
         status = replica_store_write(node, &batch, &sequence);
@@ -228,67 +174,54 @@ static enum store_status bury(struct node *node, const struct entry_key *grave,
     return status;
 }
 
-/* STORE_ABSENT when no grave is left that the horizon has passed. */
-static enum store_status reap_next(struct node *node, struct timestamp horizon) {
-    struct reaper *reaper = &node->replica->reaper;
-    struct store_entry entry;
-    enum store_status status = next_grave(node, &entry);
-    if (status == STORE_ABSENT)
-        reaper->graves = 0; /* some were counted twice, or lost with a part of the disk */
-    if (status != STORE_OK)
-        return status;
-    buffer_clear(&reaper->grave);
-    buffer_append(&reaper->grave, entry.key);
-    struct entry_key grave;
-    bool is_grave = entry_key_decode(buffer_bytes(&reaper->grave), &grave);
-    CHECK(is_grave);
-    if (grave.at > horizon.value)
-        return STORE_ABSENT;
-    status = bury(node, &grave, horizon);
-    if (status != STORE_OK && status != STORE_CORRUPT)
-        return status;
-    reaper->graves -= status == STORE_OK && reaper->graves > 0;
-    pass(reaper, buffer_bytes(&reaper->grave));
-    return STORE_OK;
-}
+/* --- walking ---------------------------------------------------------------------------------- */
 
 /* Not beyond what this node knows itself: while a part of its disk is lost that is nothing. */
-static enum store_status reap(struct node *node) {
-    struct timestamp horizon = node->replica->horizon.reached;
-    MARK_IF(node, horizon.value > node->replica->horizon.known_least.value,
-            GC_LIMITED_BY_KNOWLEDGE);
-    if (horizon.value > node->replica->horizon.known_least.value)
-        horizon = node->replica->horizon.known_least;
-    enum store_status status = STORE_OK;
-    for (uint32_t i = 0; i < REAPER_SLICE && status == STORE_OK; i++)
-        status = reap_next(node, horizon);
-    return status;
+static struct timestamp limit_of(const struct node *node) {
+    const struct horizon *horizon = &node->replica->horizon;
+    return timestamp_earlier(horizon->reached, horizon->known_least);
 }
 
-static enum store_status walk_graves(struct node *node) {
+static bool is_due(struct node *node, uint64_t at) {
+    return !node->replica->reaper.is_counted || at <= limit_of(node).value;
+}
+
+static enum store_status visit_grave(struct node *node, struct bytes name, uint64_t waiter) {
     struct reaper *reaper = &node->replica->reaper;
-    enum store_status status = reaper->is_counted ? reap(node) : count_graves(node);
-    if (status == STORE_ABSENT && !reaper->is_counted) {
-        reaper->is_counted = true;
-        if (reaper->graves == 0)
-            horizon_want_nothing(node);
-        begin_anew(reaper);
-        status = STORE_OK;
+    if (!reaper->is_counted) {
+        reaper->graves++;
+        return STORE_OK;
     }
-    return status;
+    struct entry_key grave;
+    bool is_grave = entry_key_decode(name, &grave);
+    CHECK(is_grave);
+    if (!is_due(node, grave.at)) {
+        reaper->has_left_grave = true;
+        return STORE_OK;
+    }
+    enum store_status status = bury(node, name, &grave, limit_of(node), waiter);
+    reaper->graves -= status == STORE_OK && reaper->graves > 0;
+    return status == STORE_CORRUPT ? STORE_OK : status;
 }
 
-static bool has_failed(enum store_status status) {
-    return status != STORE_OK && status != STORE_ABSENT && status != STORE_NEED_BLOCK;
+void reaper_init(struct node *node) {
+    struct index_rules rules = {
+        .space = ENTRY_GRAVE, .group = GROUP_TOMBSTONES, .is_due = is_due, .visit = visit_grave};
+    index_walk_init(&node->replica->reaper.walk, rules, TASK_TOMBSTONES);
 }
 
-void reaper_on_timer(struct node *node) {
-    if (node->phase != NODE_SERVING)
+void reaper_continue(struct node *node) {
+    struct reaper *reaper = &node->replica->reaper;
+    MARK_IF(node, reaper->is_counted && limit_of(node).value < node->replica->horizon.reached.value,
+            GC_LIMITED_BY_KNOWLEDGE);
+    if (!index_walk_slice(node, &reaper->walk))
         return;
-    enum store_status graves = walk_graves(node);
-    enum store_status deadlines = expiry_walk(node);
-    if (graves == STORE_OK || deadlines == STORE_OK)
-        schedule(node, duration_of_microseconds(REAPER_PAUSE_MICROSECONDS));
-    else if (has_failed(graves) || has_failed(deadlines))
-        schedule(node, duration_of_milliseconds(RETRY_MILLISECONDS));
+    if (!reaper->is_counted && reaper->graves == 0)
+        horizon_want_nothing(node);
+    if (!reaper->is_counted || reaper->has_left_grave)
+        rewind_walk(node);
+    else if (reaper->walk.ended_at == UINT64_MAX)
+        reaper->graves = 0; /* some were counted twice, or lost with a part of the disk */
+    reaper->is_counted = true;
+    reaper->has_left_grave = false;
 }

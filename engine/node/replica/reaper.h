@@ -6,8 +6,8 @@
  *     graves:     12:00:07 cart   12:00:09 basket  |  12:04:31 list ...
  *                 removed with their tombstones    |  horizon
  *
- * So the reaper never searches: it takes the graves from the oldest to the horizon, a few in a
- * step. A key that was written anew since costs its grave entry only. A tombstone beside live
+ * So the reaper never searches: it takes the graves from the oldest to the horizon
+ * (index_walk.h). A key that was written anew since costs its grave entry only. A tombstone beside live
  * siblings goes too; the object stays.
  *
  * Nothing is removed while this node knows nothing of some partition itself, because its disk has
@@ -19,31 +19,27 @@
 #ifndef DUNLIN_NODE_REAPER_H
 #define DUNLIN_NODE_REAPER_H
 
-#include "engine/base/deadlines.h"
 #include "engine/data/causal.h"
-#include "engine/store/store.h"
+#include "engine/node/replica/index_walk.h"
 
 struct node;
 struct object;
 struct placement;
 
-enum { REAPER_SLICE = 64 /* graves in one step */, REAPER_PAUSE_MICROSECONDS = 500 };
-
 struct reaper {
-    struct deadline timer;
-    bool is_counted;      /* the graves of earlier lives are */
-    struct buffer cursor; /* the last grave that was counted, then the last that was removed */
-    uint64_t walks;       /* from the first grave, in this life */
-    struct buffer grave,
-        entry; /* that are being removed: the keys of the grave and of its object */
+    struct index_walk walk;
+    bool is_counted;     /* the graves of earlier lives are. Until then the walk only counts */
+    bool has_left_grave; /* behind the walk, because the node knew less by the time of its visit */
+    struct buffer entry; /* the key of the object at hand */
     uint64_t graves, removed;
 };
 
 void reaper_init(struct node *node);
 void reaper_deinit(struct reaper *reaper);
-/* The node begins to serve or knows more, the horizon has moved, or a block has come. */
+/* The node begins to serve or knows more, or the horizon has moved. */
 void reaper_kick(struct node *node);
-void reaper_on_timer(struct node *node);
+/* A slice of counting or removing. */
+void reaper_continue(struct node *node);
 
 /* The newest tombstone of an object; 0 when there is none. */
 struct timestamp reaper_newest_tombstone(const struct object *object);

@@ -185,14 +185,14 @@ static enum store_status count_slice(struct node *node) {
     struct recount *recount = &node->replica->recount;
     struct buffer prefix = {0};
     entry_key_partition_prefix(recount->partition, &prefix);
-    enum store_status status = STORE_OK;
-    for (uint32_t i = 0; i < RECOUNT_SLICE && status == STORE_OK; i++) {
+    enum store_status status;
+    do {
         struct store_entry entry;
-        status = store_scan(node->store, buffer_bytes(&prefix), buffer_bytes(&recount->cursor),
-                            recount->cursor_is_taken, waiter_of(recount), &entry, node->effects);
+        status = replica_scan(node, buffer_bytes(&prefix), buffer_bytes(&recount->cursor),
+                              recount->cursor_is_taken, waiter_of(recount), &entry);
         if (status == STORE_OK)
             status = count_entry(node, &entry);
-    }
+    } while (status == STORE_OK && scheduler_goes_on(&node->scheduler));
     buffer_deinit(&prefix);
     return status;
 }
@@ -248,7 +248,7 @@ enum store_status recount_advance(struct node *node) {
         }
     }
     while (recount->phase == RECOUNT_CORRECTING && recount->corrected < SUMS &&
-           status == STORE_OK) {
+           status == STORE_OK && scheduler_goes_on(&node->scheduler)) {
         status = correct(node, recount->corrected);
         recount->corrected += status == STORE_OK;
     }

@@ -20,8 +20,6 @@
 
 struct node;
 
-enum { RECOUNT_SLICE = 256 /* entries counted in one step */ };
-
 enum recount_phase {
     RECOUNT_IDLE,
     RECOUNT_COUNTING,

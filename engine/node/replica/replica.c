@@ -19,6 +19,7 @@ void replica_init(struct node *node) {
     recount_init(node);
     horizon_init(node);
     reaper_init(node);
+    expiry_init(node);
     replica_begin_placement(node, NULL);
 }
 
@@ -67,10 +68,23 @@ void replica_note_unreadable(struct node *node, struct bytes value) {
     buffer_deinit(&line);
 }
 
+static uint64_t work_of_read(enum store_status status, const struct bytes *value) {
+    return status == STORE_OK ? value->size : status == STORE_NEED_BLOCK ? SCHEDULER_BLOCK_WORK : 0;
+}
+
+enum store_status replica_scan(struct node *node, struct bytes prefix, struct bytes from,
+                               bool after, uint64_t waiter, struct store_entry *entry) {
+    enum store_status status =
+        store_scan(node->store, prefix, from, after, waiter, entry, node->effects);
+    scheduler_count(&node->scheduler, SCHEDULER_SCAN_WORK + work_of_read(status, &entry->value));
+    return status;
+}
+
 /* Reads pass an object on without decoding it, so its format is looked at here. */
 enum store_status replica_find_entry(struct node *node, struct bytes entry, uint64_t waiter,
                                      struct bytes *value) {
     enum store_status status = store_get(node->store, entry, waiter, value, node->effects);
+    scheduler_count(&node->scheduler, SCHEDULER_ENTRY_WORK + work_of_read(status, value));
     if (status == STORE_OK && !object_format_is_known(object_format(*value)))
         replica_note_unreadable(node, *value);
     return status;

@@ -270,18 +270,24 @@ MUST_USE bool replica_next_answer(struct node *node, enum answers answers,
 struct replica_answer replica_wake(struct node *node, uint64_t number);
 /* Puts a waiter at the end of the queue for room in the store. */
 void replica_wait_for_room(struct node *node, uint64_t waiter);
+/* At its front: what removes dead keys must not wait behind the writers that wait for it. */
+void replica_wait_first_for_room(struct node *node, uint64_t waiter);
 bool replica_lacks_room(const struct node *node); /* somebody waits for it */
 bool replica_next_for_room(struct node *node, uint64_t *waiter);
 /* The member's next read that waited for its link; false when there is none, or it must wait on. */
 bool replica_next_for_link(struct node *node, uint32_t member, uint64_t *waiter);
 /* Counts a stored object that cannot be decoded, and logs the first. */
 void replica_note_unreadable(struct node *node, struct bytes value);
-/* Writes a batch, after any records that are staged, and notes its sequence number. */
+/* Writes a batch, after any records that are staged, and notes its sequence number. STORE_BUSY
+ * also while the scheduler slows down the writers of tombstones or deadlines. */
 MUST_USE enum store_status replica_store_write(struct node *node, const struct store_batch *batch,
                                                uint64_t *sequence);
 /* The same for a batch that frees space: it may use the disk's reserve. */
 MUST_USE enum store_status replica_store_collect(struct node *node, const struct store_batch *batch,
                                                  uint64_t *sequence);
+/* As store_scan(), and counted as work. */
+MUST_USE enum store_status replica_scan(struct node *node, struct bytes prefix, struct bytes from,
+                                        bool after, uint64_t waiter, struct store_entry *entry);
 /* As store_get(): with STORE_CORRUPT, `value` is what older sources have, if anything. */
 MUST_USE enum store_status replica_find_entry(struct node *node, struct bytes entry,
                                               uint64_t waiter, struct bytes *value);

@@ -23,4 +23,8 @@ void replica_check(const struct node *node) {
     replica_check_trust(node);
     recount_check(node);
     horizon_check(node);
+    if (node->phase == NODE_SERVING) {
+        index_walk_check(&node->replica->reaper.walk);
+        index_walk_check(&node->replica->expiry.walk);
+    }
 }

@@ -14,11 +14,29 @@ static bool adds_data(const struct store_batch *batch) {
     return false;
 }
 
+/* The group that will have to remove what the batch writes; GROUP_COUNT: none. A deadline that only
+ * moves adds nothing. */
+static enum task_group remover_of(const struct store_batch *batch) {
+    int32_t deadlines = 0;
+    for (uint32_t i = 0; i < batch->count; i++) {
+        const struct store_entry *entry = &batch->entries[i];
+        if (entry->key.data[0] == ENTRY_GRAVE && !entry->removed)
+            return GROUP_TOMBSTONES;
+        if (entry->key.data[0] == ENTRY_DEADLINE)
+            deadlines += entry->removed ? -1 : 1;
+    }
+    return deadlines > 0 ? GROUP_EXPIRY : GROUP_COUNT;
+}
+
 static enum store_status write_batch(struct node *node, const struct store_batch *batch,
                                      uint64_t *sequence) {
     enum store_status status = store_write(node->store, batch, node->now, sequence);
     if (status == STORE_OK) {
         node->replica->last_sequence = *sequence;
+        uint64_t bytes = 0;
+        for (uint32_t i = 0; i < batch->count; i++)
+            bytes += batch->entries[i].value.size;
+        scheduler_count(&node->scheduler, SCHEDULER_ENTRY_WORK + bytes);
         recount_note_write(node, batch);
         reaper_note_write(node, batch);
         narrate_entries(node, batch);
@@ -33,7 +51,15 @@ enum store_status replica_store_write(struct node *node, const struct store_batc
                                       uint64_t *sequence) {
     if (adds_data(batch) && !store_admits_data(node->store))
         return STORE_FULL;
-    return replica_store_collect(node, batch, sequence);
+    enum task_group remover = remover_of(batch);
+    if (remover != GROUP_COUNT && !scheduler_admits(&node->scheduler, remover)) {
+        MARK(node, WRITE_WAITS_FOR_REMOVAL);
+        return STORE_BUSY;
+    }
+    enum store_status status = replica_store_collect(node, batch, sequence);
+    if (remover != GROUP_COUNT && status == STORE_OK)
+        scheduler_note_added(&node->scheduler, remover);
+    return status;
 }
 
 enum store_status replica_store_collect(struct node *node, const struct store_batch *batch,

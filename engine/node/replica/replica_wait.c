@@ -191,7 +191,7 @@ void replica_stop_awaiting_log(struct node *node) {
 
 /* --- what waits for room in the store --------------------------------------------------------- */
 
-static void queue_number(struct number_queue *queue, uint64_t number) {
+static void make_room(struct number_queue *queue) {
     if (queue->count == queue->capacity) {
         size_t capacity = queue->capacity == 0 ? QUEUE_CAPACITY_MIN : queue->capacity * 2;
         uint64_t *items = memory_allocate(capacity * sizeof *items);
@@ -200,6 +200,10 @@ static void queue_number(struct number_queue *queue, uint64_t number) {
         memory_release(queue->items);
         *queue = (struct number_queue){.items = items, .count = queue->count, .capacity = capacity};
     }
+}
+
+static void queue_number(struct number_queue *queue, uint64_t number) {
+    make_room(queue);
     queue->items[(queue->first + queue->count) & (queue->capacity - 1)] = number;
     queue->count++;
 }
@@ -215,6 +219,14 @@ static bool next_number(struct number_queue *queue, uint64_t *number) {
 
 void replica_wait_for_room(struct node *node, uint64_t waiter) {
     queue_number(&node->replica->busy, waiter);
+}
+
+void replica_wait_first_for_room(struct node *node, uint64_t waiter) {
+    struct number_queue *queue = &node->replica->busy;
+    make_room(queue);
+    queue->first = (queue->first + queue->capacity - 1) & (queue->capacity - 1);
+    queue->items[queue->first] = waiter;
+    queue->count++;
 }
 
 bool replica_lacks_room(const struct node *node) {

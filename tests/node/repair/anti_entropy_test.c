@@ -2,7 +2,6 @@
  * writes on both sides of a partition come to. */
 #include "engine/base/memory.h"
 #include "engine/node/core/core.h"
-#include "engine/node/repair/restraint.h"
 #include "engine/node/repair/tree_payload.h"
 #include "engine/node/repair/tree_reply.h"
 #include "engine/node/replica/replica.h"
@@ -159,7 +158,7 @@ static uint64_t most_taken_in_one_step(bool is_asked) {
 static void a_step_takes_a_whole_page_only_while_no_request_would_wait(void **state) {
     (void)state;
     assert_true(most_taken_in_one_step(false) > EXCHANGE_PAGE_BYTES * 9 / 10);
-    assert_in_range(most_taken_in_one_step(true), 1, 3 * RESTRAINT_PIECE_BYTES);
+    assert_in_range(most_taken_in_one_step(true), 1, 3 * SCHEDULER_PIECE_BYTES);
 }
 
 static void note_waiting(void *context, struct node *node) {
@@ -285,9 +284,10 @@ static void an_exchange_brings_both_sides_up_to_date(void **state) {
     assert_false(small_cluster_has_converged(cluster));
     uint64_t begun = small_cluster_figures(cluster, 0).tree_exchanges;
     small_cluster_join(cluster, 0, 1);
-    /* It begins and ends within a millisecond. */
     for (int i = 0; i < 2000 && small_cluster_figures(cluster, 0).tree_exchanges == begun; i++)
         small_cluster_run(cluster, duration_of_milliseconds(1));
+    small_cluster_run(cluster, duration_of_milliseconds(10));
+    assert_int_equal(small_cluster_figures(cluster, 0).tree_exchanges, begun + 1);
     assert_true(small_cluster_has_converged(cluster));
     small_cluster_destroy(cluster);
 }

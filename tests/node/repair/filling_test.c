@@ -1,6 +1,5 @@
 /* What a node says of its progress, beside the keys that it has and the time that it takes. */
 #include "engine/node/core/core.h"
-#include "engine/store/work/work.h"
 #include "tests/node/support/whole/small_cluster.h"
 
 #include <setjmp.h>
@@ -68,10 +67,10 @@ static void progress_follows_the_keys_and_foretells_the_end(void **state) {
 
 static bool gives_way(struct small_cluster *cluster, uint32_t index) {
     const struct node *node = small_cluster_node(cluster, index);
-    return instant_before(node->now, node->store->work->gives_way_until);
+    return !scheduler_is_idle(&node->scheduler);
 }
 
-static void the_stores_of_all_replicas_give_way_until_requests_cease(void **state) {
+static void the_schedulers_of_all_replicas_give_way_until_requests_cease(void **state) {
     (void)state;
     struct small_cluster *cluster = create_full();
     for (uint32_t i = 0; i < 3; i++)
@@ -85,7 +84,7 @@ static void the_stores_of_all_replicas_give_way_until_requests_cease(void **stat
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(progress_follows_the_keys_and_foretells_the_end),
-        cmocka_unit_test(the_stores_of_all_replicas_give_way_until_requests_cease),
+        cmocka_unit_test(the_schedulers_of_all_replicas_give_way_until_requests_cease),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

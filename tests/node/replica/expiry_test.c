@@ -310,7 +310,7 @@ static void without_cache(struct node_config *config) {
 
 static void note_reads(void *context, struct node *node) {
     uint32_t waiting = 0, *most = context;
-    for (uint32_t i = 0; i < EXPIRY_VISITS_MAX; i++)
+    for (uint32_t i = 0; i < INDEX_VISITS_MAX; i++)
         waiting += node->replica->expiry.walk.visits[i].state == VISIT_WAITS;
     *most = waiting > *most ? waiting : *most;
 }
@@ -324,7 +324,7 @@ static void expired_keys_in_tables_are_read_side_by_side(void **state) {
     uint32_t most = 0;
     small_cluster_watch(cluster, note_reads, &most);
     run(cluster, 25);
-    assert_in_range(most, EXPIRY_VISITS_MAX / 4, EXPIRY_VISITS_MAX);
+    assert_in_range(most, INDEX_VISITS_MAX / 4, INDEX_VISITS_MAX);
     assert_entries(cluster, 1, 0);
     small_cluster_destroy(cluster);
 }

@@ -101,13 +101,16 @@ static void tombstones_that_the_horizon_passed_in_doubt_go_too(void **state) {
     delete_all(cluster, 0);
     struct node *node = small_cluster_node(cluster, 1);
     const struct horizon *horizon = &node->replica->horizon;
+    struct instant *pause_ends = &node->scheduler.groups[GROUP_TOMBSTONES].pause_ends;
+    *pause_ends = INSTANT_NEVER;
     while (timestamp_is_later(horizon->wanted, horizon->reached))
-        small_cluster_run(cluster, duration_of_microseconds(REAPER_PAUSE_MICROSECONDS / 5));
+        small_cluster_run(cluster, duration_of_milliseconds(1));
     assert_int_equal(small_cluster_figures(cluster, 1).tombstones, KEYS);
     small_cluster_cut(cluster, 1, 0);
     small_cluster_cut(cluster, 1, 2);
     for (uint32_t partition = 0; partition < node->config.partition_count; partition++)
         replica_data_lost(node, (uint16_t)partition, TRUST_DAMAGED);
+    *pause_ends = node->now;
     small_cluster_run(cluster, duration_of_seconds(5));
     assert_int_equal(small_cluster_figures(cluster, 1).tombstones, KEYS);
     small_cluster_join(cluster, 1, 0);

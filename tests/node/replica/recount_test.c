@@ -13,7 +13,7 @@
 
 #include <cmocka.h>
 
-enum { KEYS = 3 * RECOUNT_SLICE };
+enum { KEYS = 768 };
 
 static void one_partition(struct node_config *config) {
     config->partition_count = 1;
@@ -94,6 +94,19 @@ static bool find_passed(const struct node *node, char key[16]) {
     return is_found;
 }
 
+/* Puts markers of the collected keys into the memtable, where an idle store leaves none. */
+static void remove_again(struct node *node) {
+    for (uint32_t i = 1; i < KEYS; i += 2) {
+        char key[16];
+        (void)snprintf(key, sizeof key, "key:%u", i);
+        struct placement place = placement_of(node, bytes_of_text(key));
+        struct store_batch batch = {.count = 1, .entries[0].removed = true};
+        batch.entries[0].key = replica_entry(node->replica, &place, 0, bytes_of_text(key));
+        uint64_t sequence;
+        assert_int_equal(replica_store_write(node, &batch, &sequence), STORE_OK);
+    }
+}
+
 /* The store does not look back there. */
 static void a_write_into_the_part_that_a_waiting_count_has_passed_is_counted(void **state) {
     (void)state;
@@ -108,6 +121,7 @@ static void a_write_into_the_part_that_a_waiting_count_has_passed_is_counted(voi
     struct node *node = small_cluster_node(cluster, 0);
     const struct recount *recount = &node->replica->recount;
     uint32_t written = 0;
+    remove_again(node);
     healing_recount_all(node);
     while (recount->left > 0) {
         small_cluster_run(cluster, duration_of_microseconds(1));

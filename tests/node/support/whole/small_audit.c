@@ -85,7 +85,12 @@ static void see_grave(struct audit *audit, const struct entry_key *grave, struct
         tombstone->has_grave |= tombstone->key == key && tombstone->at.value <= grave->at;
     }
     audit->stock.graves++;
-    audit->graves_behind += bytes_compare(entry, buffer_bytes(&reaper->cursor)) <= 0;
+    bool is_behind = bytes_compare(entry, buffer_bytes(&reaper->walk.cursor)) <= 0;
+    for (uint32_t i = 0; i < INDEX_VISITS_MAX; i++) {
+        const struct index_visit *visit = &reaper->walk.visits[i];
+        is_behind &= visit->state == VISIT_FREE || !bytes_equal(entry, buffer_bytes(&visit->name));
+    }
+    audit->graves_behind += is_behind;
 }
 
 static void see_hint(struct audit *audit, uint32_t member, const struct store_entry *entry) {

@@ -1,6 +1,5 @@
 /* While a node answers requests, what it sends for repairs keeps to a rate; afterwards to none. */
-#include "engine/node/core/core.h"
-#include "engine/node/repair/repair.h"
+#include "engine/node/core/scheduler.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -12,35 +11,38 @@
 enum { RATE = 8 << 20 };
 
 struct sender {
-    struct repair repair;
-    struct node node;
-    struct deadline timer;
+    struct scheduler scheduler;
+    struct instant now, asked_at;
+    struct task task;
 };
 
 static void begin(struct sender *sender) {
-    *sender = (struct sender){.node = {.now = {1000000000}, .config = {.repair_rate = RATE}}};
-    sender->node.repair = &sender->repair;
-    sender->repair.restraint.rate = RATE;
+    *sender = (struct sender){.now = {1000000000}};
+    scheduler_init(&sender->scheduler, (struct scheduler_config){.patience = duration_of_seconds(1),
+                                                                 .repair_rate = RATE});
+    sender->scheduler.rate = RATE;
 }
 
-/* What goes out in one second, when a request comes every 100 ms at most, and each timer is so late
- * as told. */
+/* What goes out in one second, when a request comes every 100 ms at most, and each timeout is so
+ * late as told. */
 static uint64_t bytes_in_a_second(struct sender *sender, bool is_asked, struct duration late) {
-    struct node *node = &sender->node;
-    struct instant end = instant_after(node->now, duration_of_seconds(1));
+    struct scheduler *scheduler = &sender->scheduler;
+    struct instant end = instant_after(sender->now, duration_of_seconds(1));
     uint64_t sent = 0;
-    while (instant_before(node->now, end) && sent < 100 * RATE) {
+    while (instant_before(sender->now, end) && sent < 100 * RATE) {
         if (is_asked)
-            node->asked_at = node->now;
-        if (restraint_delays(node, &sender->timer)) {
-            node->now = instant_after(sender->timer.due, late);
-            deadlines_cancel(&node->deadlines, &sender->timer);
+            sender->asked_at = sender->now;
+        scheduler_begin_step(scheduler, sender->now, sender->asked_at, true);
+        if (scheduler_next(scheduler) != NULL)
+            scheduler_leave(scheduler);
+        if (scheduler_delays_piece(scheduler, &sender->task, GROUP_STREAMING)) {
+            sender->now = instant_after(scheduler_deadline(scheduler), late);
             continue;
         }
-        restraint_moved(node, RESTRAINT_PIECE_BYTES);
-        sent += RESTRAINT_PIECE_BYTES;
+        scheduler_note_piece(scheduler, SCHEDULER_PIECE_BYTES);
+        sent += SCHEDULER_PIECE_BYTES;
     }
-    deadlines_deinit(&node->deadlines);
+    scheduler_deinit(scheduler);
     return sent;
 }
 
@@ -56,7 +58,7 @@ static void they_begin_slowly(void **state) {
     (void)state;
     struct sender sender;
     begin(&sender);
-    sender.repair.restraint.rate = 0;
+    sender.scheduler.rate = 0;
     uint64_t first = bytes_in_a_second(&sender, true, (struct duration){0});
     assert_in_range(first, RATE / 16, RATE / 8);
     assert_true(bytes_in_a_second(&sender, true, (struct duration){0}) > first);
@@ -67,7 +69,7 @@ static void a_second_after_the_last_request_all_may_go(void **state) {
     struct sender sender;
     begin(&sender);
     (void)bytes_in_a_second(&sender, true, (struct duration){0});
-    sender.node.now = instant_after(sender.node.asked_at, duration_of_seconds(1));
+    sender.now = instant_after(sender.asked_at, duration_of_seconds(1));
     assert_int_equal(bytes_in_a_second(&sender, false, (struct duration){0}), 100ull * RATE);
 }
 
@@ -88,16 +90,16 @@ static void the_lowest_rate_still_lets_a_piece_go_each_second(void **state) {
     (void)state;
     struct sender sender;
     begin(&sender);
-    sender.node.config.repair_rate = 1;
+    sender.scheduler.config.repair_rate = 1;
     (void)bytes_in_a_second(&sender, true, (struct duration){0});
-    assert_int_equal(bytes_in_a_second(&sender, true, (struct duration){0}), RESTRAINT_PIECE_BYTES);
+    assert_int_equal(bytes_in_a_second(&sender, true, (struct duration){0}), SCHEDULER_PIECE_BYTES);
 }
 
 static void no_limit_is_no_limit(void **state) {
     (void)state;
     struct sender sender;
     begin(&sender);
-    sender.node.config.repair_rate = 0;
+    sender.scheduler.config.repair_rate = 0;
     assert_int_equal(bytes_in_a_second(&sender, true, (struct duration){0}), 100ull * RATE);
 }
 
