@@ -200,6 +200,7 @@
     X(UPDATE_MERGES_READ, "an update has read something else than its owner stores")               \
     X(UPDATE_WAITS_FOR_STORE, "an update has read, and waits for a block or for room")             \
     X(UPDATE_APPLIED, "an update is in its owner's store, and in no log yet")                      \
+    X(SHARES_FOLDED, "an update adds old shares of a counter to its base")                         \
     X(UPDATE_CHANGES_NOTHING, "an update leaves its key as it is")                                 \
     X(UPDATE_ACKNOWLEDGED, "the write of an update has its quorum")                                \
     X(WRITE_FORWARDED, "a node forwards a write to a replica")                                     \

@@ -64,3 +64,7 @@ struct timestamp logical_clock_follow(struct logical_clock *clock, struct timest
 uint64_t actor_new(struct wall_time born, uint64_t random) {
     return (born.milliseconds / 1000 + 1) << 32 | (uint32_t)random;
 }
+
+struct timestamp actor_birth(uint64_t actor) {
+    return (struct timestamp){(actor >> 32) * 1000 << TIMESTAMP_LOGICAL_BITS};
+}

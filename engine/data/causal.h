@@ -36,6 +36,9 @@ struct timestamp {
 };
 enum { TIMESTAMP_LOGICAL_BITS = 16 };
 
+/* The second that is in the actor's name. */
+struct timestamp actor_birth(uint64_t actor);
+
 enum { VECTOR_ENTRIES_MAX = 256, VECTOR_GAPS_MAX = 512 };
 
 /* A set of dots: for each actor all up to a counter, except the gaps.

@@ -168,13 +168,29 @@ void object_present(struct object *object, struct wall_time now, struct arena *a
 
 /* --- updates ---------------------------------------------------------------------------------- */
 
-/* Stores the body with this actor's share moved on. */
-static void record(const struct updater *updater, struct sibling *sibling, const struct body *body,
-                   uint64_t delta) {
+/* The share that the next update goes into. Shares of version 7 are folded only behind a window,
+ * so the first one beside them ends at once. */
+static struct body_share open_share(const struct updater *updater, const struct body *body) {
     struct body_share share = body_share_of(body, updater->actor);
+    bool needs_window = updater->window_milliseconds != 0 || body->has_windows;
+    if (!needs_window || !timestamp_is_later(updater->at, share.until))
+        return share;
+    bool is_first = body->share_count > 0 && !body->has_windows;
+    uint64_t length = is_first ? 0 : updater->window_milliseconds << TIMESTAMP_LOGICAL_BITS;
+    uint64_t left = UINT64_MAX - updater->at.value;
+    return (struct body_share){.actor = updater->actor,
+                               .until = {updater->at.value + (length < left ? length : left)}};
+}
+
+/* Stores the body with this actor's share moved on, and with old shares folded. */
+static void record(struct updater *updater, struct sibling *sibling, const struct body *body,
+                   uint64_t delta) {
+    struct body_share share = open_share(updater, body);
     share.at = updater->at;
     share.sum += delta;
-    sibling->body = body_with_share(body, share, updater->arena);
+    struct bytes updated = body_with_share(body, share, updater->arena);
+    sibling->body = body_fold(updated, updater->known, updater->arena);
+    updater->has_folded |= sibling->body.data != updated.data;
     for (uint32_t i = 0; i < updater->object->sibling_count; i++) {
         if (siblings_are_twins(&updater->object->siblings[i], sibling))
             updater->object->siblings[i].body = sibling->body;
@@ -228,9 +244,6 @@ enum update_status updater_increment(struct updater *updater, int64_t delta, int
     if (__builtin_add_overflow(shown, delta, sum))
         return UPDATE_OVERFLOW;
     struct body body = body_of(survey.winner->body);
-    if (body.share_count >= GENERATION_ACTORS_MAX &&
-        body_share_of(&body, updater->actor).at.value == 0)
-        return UPDATE_FULL;
     record(updater, &object->siblings[survey.winner - object->siblings], &body, (uint64_t)delta);
     return finish(updater);
 }

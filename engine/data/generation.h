@@ -22,8 +22,6 @@
 /* A deadline is a time of day in milliseconds since 1970. */
 enum { DEADLINE_NONE = 0 };
 enum { COUNTER_DIGITS_MAX = 20 }; /* -9223372036854775808 */
-/* An increment by one more actor is refused. A merge never is. */
-enum { GENERATION_ACTORS_MAX = 1024 };
 
 /* Reads an integer as Redis does: no plus sign, spaces or leading zeros. */
 MUST_USE bool counter_parse(struct bytes text, int64_t *number);
@@ -60,7 +58,7 @@ enum update_status {
     UPDATE_ABSENT,      /* no generation lives */
     UPDATE_NOT_INTEGER, /* the key holds another string */
     UPDATE_OVERFLOW,
-    UPDATE_FULL, /* too many actors have incremented this generation; SET begins a new one */
+    UPDATE_FULL, /* there is no room for another sibling, or no later timestamp */
 };
 
 /* One step of an owner on one key: any number of updates, stored together. Whatever
@@ -72,10 +70,14 @@ struct updater {
     uint64_t counter;     /* the least counter of a new dot */
     struct timestamp at;  /* of the next change: later than object_last_change() */
     struct wall_time now; /* decides what has expired */
+    /* How long a new share takes updates. 0: for ever, which is all that version 7 can store. */
+    uint64_t window_milliseconds;
+    struct timestamp known; /* see body_fold() */
 
     /* What came of it. */
     struct dot minted; /* of the counter that was founded; counter 0: none */
     struct dot last;   /* of the last update: (actor, timestamp); counter 0: none */
+    bool has_folded;
 };
 
 /* Adds to the value that GET shows, and keeps its deadline. Founds a counter if none lives. */

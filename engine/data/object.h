@@ -186,8 +186,10 @@ struct timestamp object_last_change(const struct object *object);
 /* The timestamp of the write with this dot, or of the update with this actor and timestamp. False
  * when the object has neither. */
 MUST_USE bool object_time_of(const struct object *object, struct dot dot, struct timestamp *at);
-/* It has a deadline or a body, which programs before protocol 7 do not understand. */
-bool object_needs_types(struct bytes encoded);
+/* The first cluster version that may store it: 7 with a deadline or a body, 8 with a window. */
+uint32_t object_cluster_version(struct bytes encoded);
+/* Those of its largest body. */
+size_t object_share_count(const struct object *object);
 
 /* --- shared by the files of this module */
 

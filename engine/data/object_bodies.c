@@ -4,6 +4,7 @@
 #include "engine/base/hash.h"
 #include "engine/data/body.h"
 #include "engine/data/dot_order.h"
+#include "engine/data/stored_formats.h"
 
 static bool is_blind_value(const struct sibling *sibling) {
     return (sibling->flags & (SIBLING_BLIND | SIBLING_TOMBSTONE)) == SIBLING_BLIND;
@@ -78,13 +79,25 @@ bool object_time_of(const struct object *object, struct dot dot, struct timestam
     return false;
 }
 
-bool object_needs_types(struct bytes encoded) {
+uint32_t object_cluster_version(struct bytes encoded) {
     struct object object;
+    uint32_t version = PROTOCOL_FIRST;
     if (!object_decode(encoded, &object))
-        return false;
+        return version;
     for (uint32_t i = 0; i < object.sibling_count; i++) {
+        if (body_of(object.siblings[i].body).has_windows)
+            return PROTOCOL_ACTORS;
         if (!sibling_is_plain(&object.siblings[i]))
-            return true;
+            version = PROTOCOL_TYPES;
     }
-    return false;
+    return version;
+}
+
+size_t object_share_count(const struct object *object) {
+    size_t most = 0;
+    for (uint32_t i = 0; i < object->sibling_count; i++) {
+        size_t count = body_of(object->siblings[i].body).share_count;
+        most = count > most ? count : most;
+    }
+    return most;
 }

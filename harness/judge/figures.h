@@ -62,6 +62,8 @@
     X(REPLIES_FOR_MODEL, replies_for_model)                                                        \
     X(REPLIES_MODELLED, replies_modelled)                                                          \
     X(UPDATES_APPLIED, updates_applied)                                                            \
+    X(SHARES_MAX, shares_max)                                                                      \
+    X(SHARES_AT_END_MAX, shares_at_end_max)                                                        \
     X(EXPIRED_REMOVED, expired_removed)                                                            \
     X(WRITES_LOST, writes_lost)                                                                    \
     X(WRITES_LOST_EXCUSED, writes_lost_excused)                                                    \

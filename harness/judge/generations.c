@@ -2,7 +2,7 @@
 
 #include "engine/base/hash.h"
 #include "engine/base/text.h"
-#include "engine/data/body.h"
+#include "harness/judge/folds.h"
 #include "harness/judge/oracle_updates.h"
 #include "server/text/quoting.h"
 
@@ -25,6 +25,7 @@ void generations_deinit(struct generations *generations, uint32_t key_count) {
                 LIST_DEINIT(&generation->holdings.items[j].tips);
             LIST_DEINIT(&generation->holdings);
             LIST_DEINIT(&generation->tips);
+            folds_deinit(generation);
         }
         LIST_DEINIT(&key->all);
         LIST_DEINIT(&key->effects);
@@ -183,27 +184,29 @@ static struct generation *generation_of(const struct reading *reading,
     return generation;
 }
 
-static const struct step **tip_of(const struct step_list *tips, uint64_t actor) {
-    for (uint32_t i = 0; i < tips->count; i++) {
-        if (tips->items[i]->actor == actor)
+const struct step **step_list_find(const struct step_list *tips, uint64_t actor,
+                                   struct timestamp until) {
+    for (uint32_t i = tips->count; i-- > 0;) {
+        if (tips->items[i]->actor == actor && tips->items[i]->until.value == until.value)
             return &tips->items[i];
     }
     return NULL;
 }
 
 static uint64_t name_of_step(const struct generation *generation, struct body_share share) {
-    return hash_mix(hash_mix(share.actor, share.at.value),
+    return hash_mix(hash_mix(hash_mix(share.actor, share.at.value), share.until.value),
                     hash_mix(generation->key, generation->number));
 }
 
 static struct step *add_step(struct reading *reading, struct generation *generation,
                              struct body_share share) {
-    const struct step **last = tip_of(&generation->tips, share.actor);
+    const struct step **last = step_list_find(&generation->tips, share.actor, share.until);
     struct step *step = arena_allocate(&reading->generations->memory, sizeof *step);
     *step = (struct step){.generation = generation,
                           .beside = reading->effect.steps,
                           .actor = share.actor,
                           .at = share.at,
+                          .until = share.until,
                           .sum = share.sum,
                           .dating = last == NULL ? (struct dating){0} : (*last)->dating};
     reading->effect.steps = step;
@@ -215,12 +218,40 @@ static struct step *add_step(struct reading *reading, struct generation *generat
     return step;
 }
 
+static bool has_new_step(const struct reading *reading, const struct generation *generation,
+                         const struct body *body) {
+    for (size_t i = 0; i < body->share_count; i++) {
+        uint64_t name = name_of_step(generation, body_share(body, i));
+        if (id_map_get(&reading->generations->steps, name) == NULL)
+            return true;
+    }
+    return false;
+}
+
+/* Only an update folds, and only what its owner held before. */
+static void read_base(struct reading *reading, struct generation *generation,
+                      const struct body *body, struct holding *holding) {
+    if (fold_is_base(holding->fold, body->base))
+        return;
+    if (reading->stored != NULL && has_new_step(reading, generation, body))
+        folds_add(generation, holding, body->base.until, &reading->generations->memory);
+    holding->fold = folds_find(generation, body);
+    if (fold_is_base(holding->fold, body->base))
+        return;
+    struct buffer what = {0};
+    append_format(&what, "a base of %" PRId64 ", which is not the sum of the shares that it covers",
+                  (int64_t)body->base.sum);
+    refute(reading, ORACLE_UPDATES, generation, &what);
+}
+
 /* Fills the holding's tips, and dates it by them. Returns the new step, if there is one. */
 static struct step *read_shares(struct reading *reading, struct generation *generation,
                                 const struct body *body, struct holding *holding) {
     struct step *added = NULL;
     holding->tips.count = 0;
     holding->dating = (struct dating){.deadline = generation->written_deadline};
+    if (holding->fold != NULL && dating_is_later(holding->fold->dating, holding->dating))
+        holding->dating = holding->fold->dating;
     for (size_t i = 0; i < body->share_count; i++) {
         struct body_share share = body_share(body, i);
         struct step *step =
@@ -239,6 +270,11 @@ static struct step *read_shares(struct reading *reading, struct generation *gene
                           (int64_t)share.sum, (int64_t)step->sum);
             refute(reading, ORACLE_UPDATES, generation, &what);
         }
+        if (fold_covers(holding->fold, step)) {
+            struct buffer what = {0};
+            text_append(&what, "a share beside a base that covers it");
+            refute(reading, ORACLE_UPDATES, generation, &what);
+        }
         *LIST_ADD(&holding->tips) = step;
         if (dating_is_later(step->dating, holding->dating))
             holding->dating = step->dating;
@@ -249,10 +285,14 @@ static struct step *read_shares(struct reading *reading, struct generation *gene
 static void read_body(struct reading *reading, struct generation *generation,
                       const struct sibling *sibling, struct holding *holding) {
     struct body body = body_of(sibling->body);
+    read_base(reading, generation, &body, holding);
     struct step *added = read_shares(reading, generation, &body, holding);
     struct dating stored = {
         .deadline = body.deadline_at.value != 0 ? body.deadline : sibling->expires_at_milliseconds,
         .at = body.deadline_at};
+    if (dating_is_later(stored, holding->dating))
+        fold_take_dating(&reading->generations->keys[generation->key], generation, stored.at,
+                         holding);
     if (added != NULL && dating_is_later(stored, holding->dating)) {
         stored.setter_clock = reading->history->updates->clocks.highest[reading->stored->node];
         added->dating = holding->dating = stored;
@@ -292,6 +332,8 @@ static void read_sibling(struct reading *reading, const struct sibling *sibling,
     holding->is_shown = is_shown;
     if (is_shown)
         read_body(reading, version->generation, sibling, holding);
+    if (holding->tips.count > reading->history->figures[FIGURE_SHARES_MAX])
+        reading->history->figures[FIGURE_SHARES_MAX] = holding->tips.count;
 }
 
 void generations_store(struct history *history, struct ledger *ledger, const struct stored *stored,
@@ -369,7 +411,9 @@ const struct holding *generation_held_by(const struct generation *generation,
 }
 
 bool holding_includes(const struct holding *holding, const struct step *step) {
-    const struct step **tip = tip_of(&holding->tips, step->actor);
+    const struct step **tip = step_list_find(&holding->tips, step->actor, step->until);
+    for (const struct fold *fold = holding->fold; tip == NULL && fold != NULL; fold = fold->before)
+        tip = step_list_find(&fold->tips, step->actor, step->until);
     return tip != NULL && !timestamp_is_later(step->at, (*tip)->at);
 }
 

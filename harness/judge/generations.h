@@ -8,13 +8,15 @@
  * added. The new steps of one stored object are the effect of one command. Which command that was
  * is for oracle_updates.c to find.
  *
- * Every stored body must be the join of the steps that it names. That is checked here.
+ * Every stored body must be the join of the steps that it names. Its base names those that its
+ * owner held when it folded them. That is checked here.
  *
  *     generations_store(history, ledger, &stored, &object, now);
  */
 #ifndef DUNLIN_HARNESS_GENERATIONS_H
 #define DUNLIN_HARNESS_GENERATIONS_H
 
+#include "engine/data/body.h"
 #include "harness/judge/ledger.h"
 
 /* A deadline in milliseconds, and the update that set it. */
@@ -29,8 +31,9 @@ struct step {
     struct step *beside; /* of the same effect, on another generation */
     uint64_t actor;
     struct timestamp at;
-    uint64_t sum;         /* of this actor's steps so far */
-    struct dating dating; /* the latest of them */
+    struct timestamp until; /* with the actor, it names the share */
+    uint64_t sum;           /* of this share's steps so far */
+    struct dating dating;   /* the latest of them */
 };
 
 struct step_list {
@@ -38,12 +41,21 @@ struct step_list {
     uint32_t count, capacity;
 };
 
+/* The steps in a base. */
+struct fold {
+    struct body_base base;
+    const struct fold *before; /* which has the rest of them */
+    struct step_list tips;
+    struct dating dating; /* the latest of them all */
+};
+
 /* What a node stored last of a generation. The ledger says whether it still has that. */
 struct holding {
     uint32_t node, target;
     bool is_shown; /* no newer write hides it */
     struct dating dating;
-    struct step_list tips; /* the last step of each actor */
+    struct step_list tips;   /* the last step of each share */
+    const struct fold *fold; /* null: it has no base */
 };
 
 struct generation {
@@ -59,6 +71,7 @@ struct generation {
     bool has_expired;    /* some node's clock has reached a deadline that it has had */
     bool is_below_floor; /* see history_note_below_floor() */
     struct step_list tips;
+    LIST_OF(struct fold *) folds;
     LIST_OF(struct holding) holdings;
 };
 
@@ -120,6 +133,9 @@ void generations_note_clock(struct history *history, uint64_t milliseconds, stru
 /* Null when the copy does not show the generation. */
 const struct holding *generation_held_by(const struct generation *generation,
                                          const struct copy *copy);
+/* The step of this share in the list; null when there is none. */
+const struct step **step_list_find(const struct step_list *tips, uint64_t actor,
+                                   struct timestamp until);
 bool holding_includes(const struct holding *holding, const struct step *step);
 /* By timestamp, and then by deadline. No deadline is the latest. */
 bool dating_is_later(struct dating left, struct dating right);

@@ -271,10 +271,24 @@ static void judge(struct audit *audit) {
     LIST_DEINIT(&audit->commands);
 }
 
+static void count_shares(struct history *history, const struct ledger *ledger, uint32_t key) {
+    const struct key_generations *generations = &history->updates->generations.keys[key];
+    uint64_t *most = &history->figures[FIGURE_SHARES_AT_END_MAX];
+    for (uint32_t i = 0; i < generations->all.count; i++) {
+        for (uint32_t node = 0; node < ledger->node_count; node++) {
+            const struct holding *holding = generation_held_by(
+                generations->all.items[i], ledger_copy(ledger, key, node, AS_DATA));
+            if (holding != NULL && holding->tips.count > *most)
+                *most = holding->tips.count;
+        }
+    }
+}
+
 void oracle_check_updates(struct history *history, const struct ledger *ledger, uint32_t key,
                           struct instant now) {
     if (history->updates == NULL || history->updates->is_blind)
         return;
+    count_shares(history, ledger, key);
     judge(&(struct audit){
         .history = history, .ledger = ledger, .before = UINT64_MAX, .key = key, .now = now});
 }

@@ -130,6 +130,8 @@ static bool has_samples(const struct run *run, enum figure figure, const char *c
         [FIGURE_STALENESS_VERSIONS_MAX] = own[FIGURE_READS] == 0,
         [FIGURE_SIBLINGS_MAX] = own[FIGURE_READS] == 0,
         [FIGURE_SIBLINGS_AT_END_MAX] = all[FIGURE_KEYS] == 0,
+        [FIGURE_SHARES_MAX] = all[FIGURE_UPDATES_APPLIED] == 0,
+        [FIGURE_SHARES_AT_END_MAX] = all[FIGURE_UPDATES_APPLIED] == 0,
         [FIGURE_STOP_MILLISECONDS_MAX] = !run->has_stopped_node,
         [FIGURE_STEP_MICROSECONDS_MAX] = all[FIGURE_STEP_MICROSECONDS_MAX] == 0,
         [FIGURE_MOVE_MILLISECONDS_MAX] = !run->has_moved,

@@ -47,14 +47,10 @@ static void check_rise(struct run *run, uint32_t host, const struct node *node, 
     run->versions.highest = version;
 }
 
-/* The first version that may store and send it. */
-static uint32_t version_of_object(struct bytes encoded) {
-    return object_needs_types(encoded) ? PROTOCOL_TYPES : PROTOCOL_FIRST;
-}
-
+/* The first version that may store it. */
 static uint32_t version_of_entry(uint8_t space, struct bytes value) {
     if (space == ENTRY_DATA || space == ENTRY_HINT)
-        return version_of_object(value);
+        return object_cluster_version(value);
     return space == ENTRY_DEADLINE ? PROTOCOL_TYPES : PROTOCOL_FIRST;
 }
 
@@ -66,7 +62,7 @@ static void check_frames(struct run *run, uint32_t host, struct bytes sent, uint
          sent = bytes_slice(sent, used, sent.size - used)) {
         bool has_object = message.kind == PEER_WRITE || message.kind == PEER_READ_REPLY;
         if (peer_message_version(&message) > allowed ||
-            (has_object && version_of_object(message.payload) > allowed))
+            (has_object && object_cluster_version(message.payload) > allowed))
             fail(run, host, "sends something new in a message: ", peer_message_name(message.kind));
     }
 }

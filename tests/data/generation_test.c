@@ -3,6 +3,7 @@
 
 #include "engine/base/prng.h"
 #include "engine/data/body.h"
+#include "engine/data/stored_formats.h"
 #include "tests/data/support/objects.h"
 
 #include <setjmp.h>
@@ -191,16 +192,6 @@ static void a_refused_increment_changes_nothing(void **state) {
     assert_shows(&left, 6, "-9223372036854775808", DEADLINE_NONE);
 }
 
-static void only_new_actors_are_refused_at_the_limit(void **state) {
-    (void)state;
-    for (uint64_t actor = 1; actor <= GENERATION_ACTORS_MAX; actor++)
-        increment(&left, actor, 1, actor);
-    assert_int_equal(try_increment(&left, 5000, 1, 2000), UPDATE_FULL);
-    increment(&left, A, 1, 2000);
-    assert_int_equal(expire(&left, 5000, 9000, 2001), UPDATE_DONE);
-    assert_shows(&left, 2002, "1025", 9000);
-}
-
 /* The second owner mints the SET late: with or without the first copy, with a greater or a lesser
  * dot. */
 static void a_set_that_is_minted_twice_keeps_its_updates(void **state) {
@@ -246,7 +237,7 @@ static void a_body_has_these_bytes_and_no_part_of_them_decodes(void **state) {
         assert_false(body_is_valid(bytes_of(BODY, size)));
     struct buffer bytes = {0};
     object_encode(&left, &bytes);
-    assert_true(object_needs_types(buffer_bytes(&bytes)));
+    assert_int_equal(object_cluster_version(buffer_bytes(&bytes)), PROTOCOL_TYPES);
     bytes.data[bytes.size - sizeof BODY] = 2; /* a type of the future */
     assert_false(object_decode(buffer_bytes(&bytes), &right));
     buffer_deinit(&bytes);
@@ -407,7 +398,6 @@ int main(void) {
         TEST(the_deadline_that_was_set_last_counts),
         TEST(counters_founded_apart_are_added_and_expire_apart),
         TEST(a_refused_increment_changes_nothing),
-        TEST(only_new_actors_are_refused_at_the_limit),
         TEST(a_set_that_is_minted_twice_keeps_its_updates),
         TEST(an_update_changes_the_digest_and_has_a_time),
         TEST(a_body_has_these_bytes_and_no_part_of_them_decodes),

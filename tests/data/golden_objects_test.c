@@ -1,11 +1,13 @@
 /* What decides where a stored key is found, and how it is read, does not change unless a version
  * does. Keys, digests and placement have no version of their own: they go by the object format. */
+#include "engine/data/body.h"
 #include "engine/data/context.h"
 #include "engine/data/entry_key.h"
 #include "engine/data/merkle.h"
 #include "engine/data/object.h"
 #include "engine/data/ring.h"
 #include "engine/data/slot.h"
+#include "engine/data/stored_formats.h"
 #include "tests/support/golden.h"
 
 #include <setjmp.h>
@@ -50,6 +52,20 @@ static void objects_digests_and_contexts_have_the_bytes_of_their_versions(void *
     object.vector.latest.value = 0x2000;
     context_encode(&object.vector, bytes_of_text("cart"), (struct siphash_key){{1, 2}}, &encoded);
     assert_golden("context", CONTEXT_VERSION, &encoded);
+}
+
+static void bodies_have_the_bytes_of_their_cluster_versions(void **state) {
+    (void)state;
+    struct arena arena = {0};
+    struct body body = {.type = BODY_COUNTER, .deadline_at = {0x2000}, .deadline = 70000};
+    struct body_share share = {.actor = 0xa1a2a3a4a5, .at = {0x3000}, .sum = (uint64_t)-2};
+    struct bytes encoded = body_with_share(&body, share, &arena);
+    assert_true(golden_matches("body", PROTOCOL_TYPES, encoded));
+    struct body folded = {.has_windows = true, .base = {.until = {0x1000}, .sum = 40}};
+    share = (struct body_share){.actor = 3, .at = {0x4000}, .sum = 5, .until = {0x5000}};
+    encoded = body_join(encoded, body_with_share(&folded, share, &arena), &arena);
+    assert_true(golden_matches("body", PROTOCOL_ACTORS, encoded));
+    arena_deinit(&arena);
 }
 
 static void a_context_of_release_0_2_is_accepted(void **state) {
@@ -102,6 +118,7 @@ static void partitions_stay_with_their_members(void **state) {
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(objects_digests_and_contexts_have_the_bytes_of_their_versions),
+        cmocka_unit_test(bodies_have_the_bytes_of_their_cluster_versions),
         cmocka_unit_test(a_context_of_release_0_2_is_accepted),
         cmocka_unit_test(keys_stay_where_they_are_in_the_store),
         cmocka_unit_test(partitions_stay_with_their_members),

@@ -59,7 +59,12 @@ static void check_updates(struct object *object, struct object *scratch) {
     object_view(scratch, now, &shown);
     CHECK(object_live_count(scratch) == view.value_count && shown.deadline == view.deadline);
     CHECK(view.value_count == 0 || bytes_equal(object_winner(scratch)->value, view.value));
-    struct updater updater = {.object = object, .arena = &arena, .actor = 7, .now = now};
+    struct updater updater = {.object = object,
+                              .arena = &arena,
+                              .actor = 7,
+                              .now = now,
+                              .window_milliseconds = object->vector.count % 2,
+                              .known = {UINT64_MAX}};
     updater.at.value = object_last_change(object).value + 1;
     int64_t sum, read;
     if (updater_increment(&updater, -3, &sum) != UPDATE_DONE)

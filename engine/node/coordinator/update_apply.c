@@ -157,8 +157,7 @@ static void take_outcome(struct node *node, struct request *request, enum mint_o
         return;
     case MINT_FULL:
         coordinator_put_refuse(node, request, OPERATION_REFUSED,
-                               "the key has too many siblings, or was updated by too many "
-                               "incarnations of its owners: SET begins it anew");
+                               "the key has too many siblings or is too large: SET begins it anew");
         return;
     case MINT_CORRUPT:
     case MINT_FAILED:

@@ -28,7 +28,8 @@ void protocol_use(struct node *node, uint32_t version) {
 }
 
 bool protocol_reads_object(const struct node *node, struct bytes encoded) {
-    return protocol_newest(node) >= PROTOCOL_TYPES || !object_needs_types(encoded);
+    return protocol_newest(node) == PEER_PROTOCOL_VERSION ||
+           protocol_newest(node) >= object_cluster_version(encoded);
 }
 
 void protocol_announce(struct node *node, struct node_link *link) {

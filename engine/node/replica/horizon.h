@@ -72,7 +72,7 @@ struct horizon {
     bool unsaved;
 
     struct timestamp wanted;  /* the newest tombstone here */
-    bool wants_to_fold;       /* some object has many actors */
+    bool wants_to_fold;       /* some object has many actors or shares */
     struct timestamp reached; /* the greatest horizon so far: what it once was stays true */
 };
 
@@ -105,8 +105,8 @@ bool horizon_has_passed(const struct node *node, const struct object *object);
 /* Leaves actors that are gone out of an object's vector, once there are many and the horizon allows
  * it. */
 void horizon_fold(const struct node *node, struct object *object);
-/* Of an object as it will be stored. When it has many actors, the horizon is to pass it, so that
- * the next write can fold it. */
+/* Of an object as it will be stored. When it has many actors or shares, the horizon is to pass it,
+ * so that the next write can fold it. */
 void horizon_prepare_fold(struct node *node, const struct object *object);
 /* Where the horizon does not help, because the key is written all the time or the horizon stands
  * still: leaves out the actors that are longest gone before they fill the vector. After this two

@@ -1,4 +1,5 @@
 #include "engine/base/mark.h"
+#include "engine/data/body.h"
 #include "engine/node/core/core.h"
 #include "engine/node/peers/peers.h"
 #include "engine/node/replica/replica.h"
@@ -43,11 +44,14 @@ void horizon_fold(const struct node *node, struct object *object) {
 }
 
 void horizon_prepare_fold(struct node *node, const struct object *object) {
-    if (object->vector.count <= ACTORS_FEW)
-        return;
-    node->replica->horizon.wants_to_fold = true;
-    for (uint32_t i = 0; i < object->sibling_count; i++)
-        horizon_want(node, object->siblings[i].at);
+    bool has_many_actors = object->vector.count > ACTORS_FEW;
+    bool has_many_shares =
+        object_share_count(object) > 2 * BODY_SHARES_KEPT && cluster_allows(node, PROTOCOL_ACTORS);
+    node->replica->horizon.wants_to_fold |= has_many_actors || has_many_shares;
+    if (has_many_actors)
+        horizon_want(node, object_latest(object));
+    if (has_many_shares)
+        horizon_want(node, object_last_change(object));
 }
 
 /* Two vectors of so many fit into one. */

@@ -1,5 +1,6 @@
 #include "engine/base/mark.h"
 #include "engine/node/core/core.h"
+#include "engine/node/replica/folding.h"
 #include "engine/node/replica/replica.h"
 
 enum { CLAIMED_GAPS_MAX = 32 };
@@ -51,7 +52,7 @@ static bool settle_timestamp(struct node *node, struct replica_mint *mint,
 
 /* The steps have run on what the object shows, so only its bounds can refuse their effect. */
 static enum mint_outcome amend_object(struct node *node, struct replica_mint *mint,
-                                      struct object *object) {
+                                      const struct placement *place, struct object *object) {
     const struct update_run *run = mint->amendment;
     arena_clear(&node->replica->bodies);
     struct updater updater = {.object = object,
@@ -59,20 +60,23 @@ static enum mint_outcome amend_object(struct node *node, struct replica_mint *mi
                               .actor = node->identity.actor,
                               .counter = store_next_sequence(node->store),
                               .at = mint->at,
-                              .now = node->wall};
+                              .now = node->wall,
+                              .window_milliseconds = folding_window_milliseconds(node),
+                              .known = folding_known(node, place)};
     int64_t sum = 0;
     if ((run->adds && updater_increment(&updater, run->sum, &sum) != UPDATE_DONE) ||
         (run->sets_deadline && updater_set_deadline(&updater, run->state.deadline) != UPDATE_DONE))
         return MINT_FULL;
+    MARK_IF(node, updater.has_folded, SHARES_FOLDED, .key = mint->key);
     logical_clock_observe(&node->clock, updater.at, node->wall);
     mint->dot = updater.last;
     return MINT_DONE;
 }
 
 static enum mint_outcome change_object(struct node *node, struct replica_mint *mint,
-                                       struct object *object) {
+                                       const struct placement *place, struct object *object) {
     if (mint->amendment != NULL)
-        return amend_object(node, mint, object);
+        return amend_object(node, mint, place, object);
     struct object_write write = {.counter = store_next_sequence(node->store),
                                  .value = mint->value,
                                  .at = mint->at,
@@ -128,7 +132,7 @@ static enum mint_outcome write_and_store(struct node *node, struct replica_mint 
     mint->existed = object_exists(object, node->wall);
     horizon_fold(node, object);
     horizon_make_room(node, object, NULL);
-    enum mint_outcome outcome = change_object(node, mint, object);
+    enum mint_outcome outcome = change_object(node, mint, place, object);
     if (outcome != MINT_DONE)
         return outcome;
     object_settle(object);

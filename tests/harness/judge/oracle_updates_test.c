@@ -166,6 +166,41 @@ static void an_acknowledged_increment_lasts(void **state) {
     assert_oracle_speaks(&bench.recorded, ORACLE_UPDATES);
 }
 
+/* The share of one window, beside this base. */
+static void store_window(uint64_t at, int64_t sum, struct body_base base) {
+    struct body body = {.type = BODY_COUNTER, .has_windows = true, .base = base};
+    struct body_share share = {.actor = 1, .at = {at}, .sum = (uint64_t)sum, .until = {at}};
+    store_everywhere((struct sibling){.body = body_with_share(&body, share, &bench.arena)});
+}
+
+static void increment_window(uint64_t at, int64_t amount, struct body_base base) {
+    uint32_t id = ask(ACTION_INCR, amount, 0);
+    store_window(at, amount, base);
+    answer_sum(id, (int64_t)base.sum + amount);
+}
+
+static void a_base_is_the_sum_of_the_shares_that_it_covers(void **state) {
+    (void)state;
+    increment_window(1, 5, (struct body_base){0});
+    increment_window(2, 7, (struct body_base){{1}, 5});
+    finish();
+    assert_oracle_silent(&bench.recorded);
+    increment_window(3, 1, (struct body_base){{2}, 13});
+    assert_oracle_speaks(&bench.recorded, ORACLE_UPDATES);
+}
+
+static void an_increment_that_a_base_covers_and_lacks_is_lost(void **state) {
+    (void)state;
+    increment_window(1, 5, (struct body_base){0});
+    increment_window(2, 7, (struct body_base){{1}, 5});
+    store_window(1, 5, (struct body_base){0});
+    fail_as(ask(ACTION_INCR, 8, 0), WRITE_IN_DOUBT);
+    store_window(3, 8, (struct body_base){{2}, 5});
+    assert_oracle_silent(&bench.recorded);
+    finish();
+    assert_oracle_speaks(&bench.recorded, ORACLE_UPDATES);
+}
+
 static void half_a_transaction_is_noticed(void **state) {
     (void)state;
     uint32_t id = ask(ACTION_MULTI, 5, 100);
@@ -392,6 +427,8 @@ int main(void) {
         TEST(an_increment_in_doubt_may_count_once_and_late),
         TEST(a_refused_increment_has_no_effect),
         TEST(an_acknowledged_increment_lasts),
+        TEST(a_base_is_the_sum_of_the_shares_that_it_covers),
+        TEST(an_increment_that_a_base_covers_and_lacks_is_lost),
         TEST(half_a_transaction_is_noticed),
         TEST(a_deleted_counter_stays_away),
         TEST(a_counter_that_has_become_a_hidden_tombstone_is_gone),

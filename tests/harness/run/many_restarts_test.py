@@ -1,29 +1,77 @@
-"""Restarts do not wear out a key that is rewritten with its context.
+"""Restarts do not wear a key out.
 
-Every start draws a new actor, and a vector has room for 256. The scenario is generated, because it
-has a fault for each restart.
+Every start draws a new actor. A vector has room for 256, and release 0.3 refused a counter's
+1,025th. The scenarios are generated, because they have a fault for each restart.
 """
 import subprocess
 import sys
 import tempfile
 
-RESTARTS = 300
+
+def restarts(count, milliseconds, node="n1"):
+    return "".join(
+        f"  - {{at: {1000 + milliseconds * i}ms, for: 20ms, kind: crash, how: kill, nodes: {node}}}\n"
+        for i in range(count))
+
+
+STORE = "{sync: always, memtable: 8KiB, log_segment: 16KiB, log_allocate: false}"  # starts quickly
+ALONE = f"{{nodes: 1, keyspace: {{n: 1, r: 1, w: 1}}, partitions: 1, store: {STORE}}}"
 LOAD = "count: 1, keys: 1, context: last, mix: {read: 1, put: 1}"
-SCENARIO = f"""\
-name: many_restarts
-duration: {RESTARTS // 2 + 8}s
-cluster: {{nodes: 1, keyspace: {{n: 1, r: 1, w: 1}}, store: {{sync: always}}}}
+REWRITTEN = f"""\
+name: rewritten_in_each_life
+duration: 158s
+cluster: {ALONE}
 clients:
   - {{name: early, rate: 20, {LOAD}}}
-  - {{name: late, rate: 5, start: {RESTARTS // 2 + 4}s, {LOAD}}}
+  - {{name: late, rate: 5, start: 154s, {LOAD}}}
 expect:
   marks: [vector_truncated]
   figures: [{{figure: availability_permille, clients: late, at_least: 1000}}]
 faults:
-""" + "".join(f"  - {{at: {1000 + 500 * i}ms, for: 20ms, kind: crash, how: kill, nodes: n1}}\n"
-              for i in range(RESTARTS))
+""" + restarts(300, 500)
 
-with tempfile.NamedTemporaryFile("w", suffix=".yaml") as file:
-    file.write(SCENARIO)
-    file.flush()
-    sys.exit(subprocess.run([sys.argv[1], "run", file.name, "--seed", "1"], check=False).returncode)
+COUNTING = "nodes: n1, rate: 10, gaps: even, keys: 1, mix: {incr: 1}"
+# No life is long enough to move the watermark.
+COUNTED_ALONE = f"""\
+name: counted_in_each_life
+duration: 222s
+cluster: {ALONE}
+clients: [{{name: early, {COUNTING}}}]
+expect:
+  figures:
+    - {{figure: updates_applied, at_least: 1100}}
+    - {{figure: shares_max, at_most: 16}}
+faults:
+""" + restarts(1100, 200)
+
+# Version 7 cannot fold, so the counter passes the limit of 0.3 before the upgrade.
+COUNTED_AT_VERSION_7 = f"""\
+name: counted_before_the_upgrade
+duration: 232s
+cluster:
+  nodes: 2
+  keyspace: {{n: 2, r: 1, w: 1}}
+  partitions: 1
+  request_timeout: 200ms
+  reconnect_after: 20ms
+  anti_entropy_interval: 500ms
+  store: {STORE}
+  node_settings: [{{nodes: n2, old_program: true, old_version: 7}}]
+clients:
+  - {{name: early, stop: 222s, {COUNTING}}}
+  - {{name: late, start: 224s, {COUNTING}}}
+expect:
+  figures:
+    - {{figure: availability_permille, clients: late, at_least: 1000}}
+    - {{figure: shares_max, at_least: 1025}}
+    - {{figure: shares_at_end_max, at_most: 16}}
+faults:
+  - {{at: 222s, for: 20ms, kind: upgrade, nodes: n2}}
+  - {{at: 225s, kind: raise_version}}
+""" + restarts(1100, 200, "n2")
+
+for scenario in REWRITTEN, COUNTED_ALONE, COUNTED_AT_VERSION_7:
+    with tempfile.NamedTemporaryFile("w", suffix=".yaml") as file:
+        file.write(scenario)
+        file.flush()
+        subprocess.run([sys.argv[1], "run", file.name, "--seed", "1"], check=True)

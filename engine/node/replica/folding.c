@@ -1,0 +1,23 @@
+#include "engine/node/replica/folding.h"
+
+#include "engine/node/core/core.h"
+#include "engine/node/replica/replica.h"
+
+/* Any length is safe. With one that grows with the uptime, a long life begins few shares, and those
+ * of a short life end soon after it. */
+enum { WINDOW_IN_UPTIMES = 3 };
+
+uint64_t folding_window_milliseconds(const struct node *node) {
+    if (!cluster_allows(node, PROTOCOL_ACTORS))
+        return 0;
+    struct duration uptime = duration_between(node->started_at, node->now);
+    return WINDOW_IN_UPTIMES * (uptime.nanoseconds / 1000000 + 1);
+}
+
+/* The only member has all updates there are, and stamps each later than the last. So it need not
+ * live long enough to move the watermark. */
+struct timestamp folding_known(const struct node *node, const struct placement *place) {
+    if (members_count(node) == 1 && node->replica->hints.count == 0)
+        return (struct timestamp){UINT64_MAX};
+    return horizon_known(node, place);
+}
