@@ -115,7 +115,12 @@ static void name_victims(const struct draft *draft, enum fault_kind kind, uint32
                        kind == FAULT_CHANGE_SECRET || kind == FAULT_UPGRADE || kind == FAULT_RELINK;
     bool is_single = kind == FAULT_JOIN || kind == FAULT_COPY || kind == FAULT_OTHER_CLUSTER ||
                      kind == FAULT_BACKUP || kind == FAULT_WRONG_SECRET;
-    if (kind == FAULT_DISK_SWAP || (!is_single && draft_one_in(draft, 6)))
+    uint32_t partner = (node + 1) % shrink_node_count(draft->tree);
+    if (!is_single && node == draft->focus && draft_wants(draft, THEME_PAIRS) &&
+        !draft_one_in(draft, 4))
+        (void)snprintf(text, TEXT_SIZE, "%s %s", shrink_node_name(draft->tree, node).text,
+                       shrink_node_name(draft->tree, partner).text);
+    else if (kind == FAULT_DISK_SWAP || (!is_single && draft_one_in(draft, 6)))
         (void)snprintf(text, TEXT_SIZE, "%s %s", shrink_node_name(draft->tree, node).text,
                        other_than(draft, node).text);
     else if (may_hit_all && draft_one_in(draft, 6))

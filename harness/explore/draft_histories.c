@@ -235,7 +235,7 @@ static void tell_steps(struct telling *telling, const char *steps, uint32_t eigh
 static struct telling begin_telling(struct draft *draft, uint64_t at) {
     uint32_t nodes = shrink_node_count(draft->tree);
     struct telling telling = {.draft = draft, .now = at, .joiner = UINT32_MAX};
-    telling.last = telling.a = draft_one_in(draft, 2) ? draft->focus : draft_node(draft);
+    telling.last = telling.a = draft_one_in(draft, 3) ? draft_node(draft) : draft->focus;
     telling.b = nodes < 2 ? 0 : (telling.a + 1 + draft_below(draft, nodes - 1)) % nodes;
     telling.key_count = 1 + draft_below(draft, KEYS_MAX);
     telling.keys[0] = draft_one_in(draft, 2) ? draft_pick(draft, draft->tree, "operations") : NULL;

@@ -30,6 +30,10 @@ const struct theme THEMES[] = {
      .marks = WRITE_MARKS "|member_|pause_noticed|drain_begun",
      .steps = "(partition:A (partition|crash|pause:A (partition|crash|pause:B (partition|crash"},
 
+    /* Two nodes that share their fate, as in one rack. Together they may be a quorum. */
+    {.percent = 15, .traits = THEME_PAIRS,
+     .steps = "(partition:A +crash:A"},
+
     /* Repairs that come late or never, so that they hide nothing. */
     {.percent = 35,
      .settings = {{"cluster.anti_entropy_interval", "0|0|2s..4s"},

@@ -77,6 +77,46 @@ static void dense_scenarios_have_every_kind_of_fault_and_quorum(void **state) {
     assert_true(waiting_faults > 0 && waiting_operations > 0);
 }
 
+static bool has_fault_of(const struct tree *tree, const char *kind) {
+    return tree_has_entry(tree, "faults", "kind", kind);
+}
+
+/* Whether some other fault still lasts when an audit begins. */
+static bool audits_before_healing(const struct scenario *scenario) {
+    for (uint32_t i = 0; i < scenario->fault_count; i++) {
+        const struct scenario_fault *audit = &scenario->faults[i];
+        for (uint32_t j = 0; audit->kind == FAULT_AUDIT && j < i; j++) {
+            if (scenario->faults[j].at.low + scenario->faults[j].last.low > audit->at.low)
+                return true;
+        }
+    }
+    return false;
+}
+
+static void most_dense_scenarios_look_while_the_cluster_is_vulnerable(void **state) {
+    (void)state;
+    struct prng prng;
+    uint32_t flows = 0, audits = 0, early_audits = 0, losses = 0, backups = 0;
+    prng_init(&prng, 4, 1);
+    for (uint32_t i = 0; i < DRAFTS; i++) {
+        struct draft draft = draft_begin(&prng, NULL);
+        draft_dense(&draft);
+        struct scenario *scenario = finish(&draft);
+        flows += draft_has_flow(draft.tree);
+        audits += has_fault_of(draft.tree, "audit");
+        losses += has_fault_of(draft.tree, "tolerable_loss");
+        backups += has_fault_of(draft.tree, "backup");
+        early_audits += scenario != NULL && audits_before_healing(scenario);
+        scenario_destroy(scenario);
+        tree_free(draft.tree);
+    }
+    assert_int_equal(audits, DRAFTS);
+    assert_in_range(flows, DRAFTS * 3 / 4, DRAFTS - 1);
+    assert_in_range(early_audits, DRAFTS / 2, DRAFTS);
+    assert_in_range(losses, DRAFTS / 3, DRAFTS * 3 / 4);
+    assert_in_range(backups, DRAFTS / 8, DRAFTS / 3);
+}
+
 static bool begins_a_mark(struct bytes beginning) {
     for (enum mark mark = 0; mark < MARK_COUNT; mark++) {
         if (bytes_start_with(bytes_of_text(mark_name(mark)), beginning))
@@ -254,6 +294,7 @@ static void a_move_gets_the_repairs_that_it_needs(void **state) {
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(dense_scenarios_have_every_kind_of_fault_and_quorum),
+        cmocka_unit_test(most_dense_scenarios_look_while_the_cluster_is_vulnerable),
         cmocka_unit_test(themes_wait_for_marks_that_exist),
         cmocka_unit_test(every_theme_makes_scenarios_of_its_layout),
         cmocka_unit_test(every_setting_of_a_node_is_drawn),
