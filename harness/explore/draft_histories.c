@@ -88,10 +88,32 @@ static void look(struct telling *telling, const char *node) {
 
 /* --- faults ----------------------------------------------------------------------------------- */
 
+static void await_fault(struct telling *telling, const struct tree *fault) {
+    if (entry_last_moment(fault) > telling->faults_end)
+        telling->faults_end = entry_last_moment(fault);
+}
+
+/* What a node has learnt by a fault, or has begun to repair, must outlast its process. So it
+ * restarts while the other faults still last, and is asked again. */
+static void follow_fault(struct telling *telling, struct open_fault ended) {
+    struct draft *draft = telling->draft;
+    bool was_restart = shrink_says("crash stop audit backup", tree_text(ended.fault, "kind"));
+    telling->last = ended.node;
+    await_fault(telling, ended.fault);
+    if (!draft_wants(draft, THEME_RESTARTS) || !draft_one_in(draft, was_restart ? 8 : 2))
+        return;
+    uint64_t at = entry_last_moment(ended.fault) + draft_span(draft, 4 * MILLISECOND, SECOND / 4);
+    struct tree *restart =
+        draft_add_fault(draft, at, draft_one_in(draft, 3) ? FAULT_STOP : FAULT_CRASH, ended.node);
+    draft_set(draft, restart, "for", "1ms..32ms");
+    at = entry_last_moment(restart) + draft_span(draft, 16 * MILLISECOND, SECOND / 4);
+    await_fault(telling, draft_add_fault(draft, at, FAULT_AUDIT, ended.node));
+}
+
 static void close_fault(struct telling *telling, struct open_fault open) {
     if (tree_text(open.fault, "for") != NULL)
         tree_set_nanoseconds(open.fault, "for", telling->now - tree_nanoseconds(open.fault, "at"));
-    telling->last = open.node;
+    follow_fault(telling, open);
 }
 
 static void close_loose_faults(struct telling *telling, bool all) {
@@ -130,9 +152,7 @@ static struct tree *add_fault(struct telling *telling, struct bytes word, uint32
                tree_text(open.fault, "for") != NULL) {
         telling->loose[telling->loose_count++] = open;
     } else {
-        telling->last = node;
-        if (entry_last_moment(open.fault) > telling->faults_end)
-            telling->faults_end = entry_last_moment(open.fault);
+        follow_fault(telling, open);
     }
     return open.fault;
 }
@@ -218,7 +238,10 @@ static void tell_random_step(struct telling *telling) {
         drawn = draft_one_in(draft, count) ? step : drawn;
     }
     close_loose_faults(telling, false);
-    tell_step(telling, drawn);
+    /* The rest of the room is for the steps that must follow. */
+    if (tree_count(draft->tree, "operations") < DRAFT_OPERATIONS_MAX / 3 &&
+        tree_count(draft->tree, "faults") < DRAFT_FAULTS_MAX / 2)
+        tell_step(telling, drawn);
 }
 
 /* A random step comes before so many eighths of these, unless they must follow at once. */

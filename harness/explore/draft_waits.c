@@ -9,7 +9,7 @@ static uint64_t just_before(const struct sighting *seen) {
 
 static void wait_for(const struct draft *draft, struct tree *entry, const struct sighting *seen) {
     tree_set(entry, "when.mark", mark_name((enum mark)seen->mark));
-    draft_set(draft, entry, "when.delay", "~|50us..6400us");
+    draft_set(draft, entry, "when.delay", "~|~|50us..6400us|50us..6400us|6ms..200ms");
 }
 
 void draft_add_fault_at_mark(struct draft *draft, const struct sighting *seen) {

@@ -15,7 +15,7 @@
 #define SKEWED_CLOCK                                                                               \
     {"cluster.node_settings+", "{nodes: n1, clock: {offset: 100ms..100s}}|"                        \
                                "{nodes: n2, clock: {offset: 100ms..100s}}|"                        \
-                               "{nodes: n3, clock: {offset: -2m}}|~"}
+                               "{nodes: n2, clock: {offset: -2m}}|~"}
 #define QUICK_GC                                                                                   \
     {"cluster.request_timeout", "100ms..200ms|200ms"},                                             \
         {"cluster.anti_entropy_interval", "100ms..400ms"},                                         \
@@ -41,10 +41,10 @@ const struct theme THEMES[] = {
                   {"cluster.read_repair", "false|false|false|true"}}},
 
     /* Restarts, above all of a node that has just been through something else. */
-    {.percent = 35,
-     .kinds = "crash crash crash stop settings",
+    {.percent = 40, .traits = THEME_RESTARTS,
+     .kinds = "crash crash stop settings",
      .marks = START_MARKS "|partition_out_of_sync|partition_in_sync|hint_stored|gc_promise_made",
-     .steps = "crash|stop:L crash|crash|stop:L +crash:L crash:*"},
+     .steps = "crash|stop:L +crash:L crash:* look"},
 
     /* Power losses while the disks lag behind. */
     {.percent = 18, .traits = THEME_DURABLE,

@@ -44,6 +44,7 @@ enum theme_trait {
     THEME_BURSTS = 1 << 8,     /* many operations that race, and no long gaps */
     THEME_BACKUPS = 1 << 9,    /* one more follows the last fault */
     THEME_PAIRS = 1 << 10,     /* most faults of the focus hit one other node too */
+    THEME_RESTARTS = 1 << 11,  /* many faults are followed by a restart of their node */
 };
 
 /* A text that is null adds nothing. Alternatives are as draft_set() takes them. */
