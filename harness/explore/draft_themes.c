@@ -106,7 +106,7 @@ static void choose_kinds(struct draft *draft) {
         bool is_in = kind != FAULT_LIE && kind != FAULT_RANDOM && kind != FAULT_ROLLING_RESTART &&
                      !draft_one_in(draft, 4);
         draft->kind_weights[kind] = is_in ? draft->kind_weights[kind] + takes_all : 0;
-        sum += draft->kind_weights[kind];
+        sum += kind == FAULT_AUDIT ? 0 : draft->kind_weights[kind];
     }
     if (sum == 0)
         add_weights(draft, "crash partition");

@@ -117,6 +117,18 @@ static void most_dense_scenarios_look_while_the_cluster_is_vulnerable(void **sta
     assert_in_range(backups, DRAFTS / 8, DRAFTS / 3);
 }
 
+static void a_mutant_whose_only_fault_is_an_audit_can_draw_another(void **state) {
+    (void)state;
+    struct prng prng;
+    struct tree *parent = tree_read(bytes_of_text("faults: [{at: 1s, kind: audit}]"));
+    prng_init(&prng, 5, 1);
+    for (uint32_t i = 0; i < 50 * DRAFTS; i++) {
+        struct draft mutant = draft_begin(&prng, parent);
+        assert_in_range(draft_kind(&mutant), 0, FAULT_KINDS - 1);
+    }
+    tree_free(parent);
+}
+
 static bool begins_a_mark(struct bytes beginning) {
     for (enum mark mark = 0; mark < MARK_COUNT; mark++) {
         if (bytes_start_with(bytes_of_text(mark_name(mark)), beginning))
@@ -295,6 +307,7 @@ int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(dense_scenarios_have_every_kind_of_fault_and_quorum),
         cmocka_unit_test(most_dense_scenarios_look_while_the_cluster_is_vulnerable),
+        cmocka_unit_test(a_mutant_whose_only_fault_is_an_audit_can_draw_another),
         cmocka_unit_test(themes_wait_for_marks_that_exist),
         cmocka_unit_test(every_theme_makes_scenarios_of_its_layout),
         cmocka_unit_test(every_setting_of_a_node_is_drawn),
