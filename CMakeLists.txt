@@ -102,6 +102,7 @@ target_link_libraries(dunlin_world PUBLIC dunlin_node)
 add_subdirectory(harness)
 add_subdirectory(server)
 include(server/release/release.cmake)
+include(server/recording/recording.cmake)
 include(server/packaging/install.cmake)
 
 if(DUNLIN_TESTS)

@@ -1,5 +1,5 @@
 # The harness library (everything but main) and the command dunlin-sim.
-foreach(room scenario faults judge clients run explain export shrink sweep explore commands)
+foreach(room scenario faults judge clients run explain replay export shrink sweep explore commands)
     file(GLOB sources CONFIGURE_DEPENDS ${room}/*.c)
     list(APPEND HARNESS_SOURCES ${sources})
 endforeach()

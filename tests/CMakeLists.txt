@@ -221,6 +221,9 @@ foreach(part Files Clients Peers Others)
     add_test(NAME server/tls_${name}_test
              COMMAND ${run_tools_test} ${tools}/tls_test.py $<TARGET_FILE:dunlin> ${part})
 endforeach()
+add_test(NAME server/recording_test
+         COMMAND ${run_tools_test} ${tools}/recording_test.py $<TARGET_FILE:dunlin>
+                 $<TARGET_FILE:dunlin-sim>)
 add_test(NAME server/tls_rotation_test
          COMMAND ${run_tools_test} ${tools}/tls_rotation_test.py $<TARGET_FILE:dunlin>)
 set_tests_properties(server/import_redis_test server/tls_others_test PROPERTIES LABELS deep)

@@ -6,6 +6,7 @@
 #include "harness/export/history_file.h"
 #include "harness/export/shiviz_file.h"
 #include "harness/export/trace_file.h"
+#include "harness/replay/node_replay.h"
 #include "harness/run/breakdown.h"
 #include "harness/run/narrator.h"
 #include "harness/run/run_report.h"
@@ -14,17 +15,24 @@
 
 #include "engine/base/quantity.h"
 #include "engine/base/text.h"
+#include "server/recording/recording_reader.h"
 
 #include <getopt.h>
 #include <inttypes.h>
 #include <stdlib.h>
 
 static const char HELP[] =
-    "Usage: dunlin-sim replay FILE --seed N [OPTIONS]\n\n"
+    "Usage: dunlin-sim replay FILE --seed N [OPTIONS]\n"
+    "       dunlin-sim replay RECORDING [--key NAME] [--from TIME] [--until TIME] [--messages]\n"
+    "                                   [--step N] [--values]\n\n"
     "Runs one scenario with one seed and tells what happened, a line each: [seconds] who > what.\n"
     "Of a run that fails it tells what concerns the violated key. Then it says what each node "
     "holds,\n"
     "and the verdict.\n\n"
+    "A recording of `dunlin serve --record` runs that node again, and stops where a step "
+    "differs.\n\n"
+    "  --step N         of a recording: the last step; a debugger can break at replay_chosen_step\n"
+    "  --values         of a recording: also tells values, and secrets such as passwords\n"
     "  --seed N         the seed (default 1)\n"
     "  --made-by STAMP  the release and commit that reported the seed: if this is another "
     "program,\n"
@@ -63,7 +71,8 @@ struct replay_options {
     const char *key, *node;
     const char *files[EXPORTS]; /* null: not asked for */
     struct release_stamp made_by;
-    bool messages, verbose, print;
+    uint64_t step;
+    bool messages, verbose, print, values;
 };
 
 static int usage(const char *why) {
@@ -298,6 +307,24 @@ static int replay_file(const char *path, const struct replay_options *options) {
     return code;
 }
 
+static int replay_recording(const char *path, const struct replay_options *options) {
+    bool is_for_scenario = options->print || options->node != NULL;
+    for (int i = 0; i < EXPORTS; i++)
+        is_for_scenario |= options->files[i] != NULL;
+    if (is_for_scenario)
+        return usage("a recording has one node and no scenario, so it makes no page or export");
+    struct node_story story = {.key = bytes_of_text(options->key == NULL ? "" : options->key),
+                               .has_key = options->key != NULL,
+                               .has_details =
+                                   asks_for_part(options) || options->verbose || options->values,
+                               .shows_values = options->values,
+                               .from = {options->from.nanoseconds}};
+    struct replay_end end = {.step = options->step, .at = {options->until.nanoseconds}};
+    int code = node_replay(path, &end, &story);
+    node_story_deinit(&story);
+    return code;
+}
+
 static bool parse_time(const char *text, struct instant *at) {
     struct duration time;
     if (!quantity_parse_duration(bytes_of_text(text), &time))
@@ -323,6 +350,8 @@ int sim_command_replay(int count, char **arguments) {
         {"messages", no_argument, NULL, 'm'},
         {"verbose", no_argument, NULL, 'v'},
         {"made-by", required_argument, NULL, 'b'},
+        {"step", required_argument, NULL, 'S'},
+        {"values", no_argument, NULL, 'V'},
         {"print", no_argument, NULL, 'p'},
         {"help", no_argument, NULL, 'h'},
         {NULL, 0, NULL, 0}};
@@ -347,11 +376,18 @@ int sim_command_replay(int count, char **arguments) {
             options.files[option - FIRST_FILE] = optarg;
         if (option == 'b')
             options.made_by = release_stamp_parse(bytes_of_text(optarg));
+        if (option == 'S' && (!command_parse_number(optarg, &options.step) || options.step == 0))
+            return usage("--step takes a number from 1");
+        options.values |= option == 'V';
         options.messages |= option == 'm';
         options.verbose |= option == 'v';
         options.print |= option == 'p';
     }
     if (optind + 1 != count)
         return usage("which one scenario file?");
+    if (recording_is_at(arguments[optind]))
+        return replay_recording(arguments[optind], &options);
+    if (options.step != 0 || options.values)
+        return usage("--step and --values are for a recording, and this file is none");
     return replay_file(arguments[optind], &options);
 }

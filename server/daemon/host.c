@@ -4,6 +4,7 @@
 #include "server/daemon/notes.h"
 #include "server/daemon/service_manager.h"
 #include "server/memory/host_memory.h"
+#include "server/recording/recording_writer.h"
 #include "server/release/release.h"
 
 #include <stdlib.h>
@@ -64,7 +65,11 @@ void host_step(struct host *host, struct event *event) {
     event->report = &host->report;
     if (instant_reached(event->now, host->report_is_due))
         host_measure(host, event->now);
+    if (host->recording != NULL)
+        recording_writer_add_event(host->recording, event);
     node_step(host->node, event, &host->effects);
+    if (host->recording != NULL)
+        recording_writer_add_effects(host->recording, &host->effects);
     host->report.step_ended = host->effects.count > 0 ? host_now() : event->now;
     for (size_t i = 0; i < host->effects.count; i++)
         perform(host, &host->effects.items[i]);
@@ -83,11 +88,23 @@ static void on_check(uv_check_t *check) {
     settle(check->data);
 }
 
+static void flush_recording(struct host *host) {
+    struct buffer problem = {0};
+    if (host->recording == NULL ||
+        recording_writer_flush_soon(host->recording, host->report.step_ended, &problem))
+        return;
+    note_print(NOTE_WARNING, buffer_bytes(&problem));
+    buffer_deinit(&problem);
+    recording_writer_close(host->recording);
+    host->recording = NULL;
+}
+
 static void on_prepare(uv_prepare_t *prepare) {
     struct host *host = prepare->data;
     host_read_resumed_links(host);
     host_end_lost_links(host);
     settle(host);
+    flush_recording(host);
     service_manager_report(&host->reported, node_phase(host->node));
     if (host->halted)
         uv_stop(&host->loop);
@@ -108,16 +125,25 @@ static void start_handles(struct host *host) {
     host_take_signals(host);
 }
 
-static struct node *create_node(struct node_config config, const struct server_config *started) {
+/* False when a recording was asked for and cannot be made. */
+static bool create_node(struct host *host, const struct host_options *options,
+                        struct buffer *problem) {
+    struct node_config config = *options->node;
     struct buffer release = {0}, compared = {0};
     release_append_info(&release);
     config.release = buffer_bytes(&release);
-    compared_settings_append(&compared, started, started);
+    compared_settings_append(&compared, options->source.started, options->source.started);
     config.compared = buffer_bytes(&compared);
-    struct node *node = node_create(&config);
+    host->node = node_create(&config);
+    if (options->record_path != NULL)
+        host->recording = recording_writer_open(options->record_path, options->record_bytes_max,
+                                                &config, problem);
+    if (host->recording != NULL)
+        note_report(NOTE_WARNING, "records into %s, which will hold values and secrets",
+                    recording_writer_path(host->recording));
     buffer_deinit(&release);
     buffer_deinit(&compared);
-    return node;
+    return options->record_path == NULL || host->recording != NULL;
 }
 
 struct host *host_create(const struct host_options *options, struct buffer *problem) {
@@ -135,8 +161,8 @@ struct host *host_create(const struct host_options *options, struct buffer *prob
     host->source = options->source;
     host->monitor = options->monitor;
     host_tls_open(host, options);
-    host->node = create_node(*options->node, options->source.started);
-    if (!store_directory_open(&host->directory, options->directory, problem) ||
+    if (!create_node(host, options, problem) ||
+        !store_directory_open(&host->directory, options->directory, problem) ||
         !host_listen(host, LINK_CLIENT, options->client_address, problem) ||
         !host_listen(host, LINK_PEER, options->peer_address, problem)) {
         host_destroy(host);
@@ -172,6 +198,7 @@ void host_destroy(struct host *host) {
     close(host->alarm_descriptor);
     host_close_files(host);
     host_tls_close(host);
+    recording_writer_close(host->recording);
     node_destroy(host->node);
     effects_deinit(&host->effects);
     id_map_deinit(&host->links);

@@ -38,6 +38,8 @@ struct host_options {
     const char *client_address; /* "host:port" to listen on for clients */
     const char *peer_address;   /* "host:port" to listen on for peers */
     struct monitor *monitor;    /* may be null; it outlives the host */
+    const char *record_path;    /* null: the node is not recorded */
+    uint64_t record_bytes_max;
     uint32_t files_max;         /* of the store, open at once */
 };
 

@@ -259,6 +259,7 @@ static void perform_list(struct host *host, const struct effect *effect) {
     enum disk_status status =
         store_directory_list(&host->directory, effect->file.checkpoint, &entries);
     complete(host, effect->ticket, status, entries);
+    host->completions.items[host->completions.count - 1].is_list = true;
 }
 
 void host_perform_disk(struct host *host, const struct effect *effect) {
@@ -288,11 +289,13 @@ bool host_deliver_completions(struct host *host) {
         struct host_completion *completion = &completions.items[i];
         struct bytes bytes = buffer_bytes(&completion->bytes);
         struct event event = {.kind = EVENT_DISK_DONE,
-                              .disk = {.ticket = completion->ticket,
-                                       .status = completion->status,
-                                       .bytes = bytes,
-                                       .files = (const void *)bytes.data,
-                                       .file_count = bytes.size / sizeof(struct file_entry)}};
+                              .disk = {.ticket = completion->ticket, .status = completion->status}};
+        if (completion->is_list) {
+            event.disk.files = (const void *)bytes.data;
+            event.disk.file_count = bytes.size / sizeof(struct file_entry);
+        } else {
+            event.disk.bytes = bytes;
+        }
         host_step(host, &event);
         buffer_deinit(&completion->bytes);
     }

@@ -40,6 +40,7 @@ struct host_completion {
     uint64_t ticket;
     enum disk_status status;
     struct buffer bytes; /* of a read */
+    bool is_list;
 };
 
 /* The results of a name, which a link tries one after the other. */
@@ -92,6 +93,7 @@ struct host {
     uv_loop_t loop;
     struct node *node;
     struct effects effects;
+    struct recording_writer *recording; /* null: none */
     struct store_directory directory;
 
     struct host_listener listeners[HOST_LISTENERS];

@@ -25,6 +25,8 @@ struct server_overrides {
     const char *advertise, *advertise_peers;
     const char *password, *password_file, *peer_secret_file;
     const char *log_format;
+    const char *record;
+    uint64_t record_bytes_max;
     const char *discover; /* with it, the node need not be among the file's members: discover.h */
     struct general_texts general;
     struct store_texts store;

@@ -11,6 +11,7 @@
 #include "server/memory/host_memory.h"
 #include "server/subcommand.h"
 
+#include "engine/base/quantity.h"
 #include "engine/base/text.h"
 
 #include <getopt.h>
@@ -50,6 +51,9 @@ static const char USAGE[] =
     "  --sync-interval TIME for --sync interval (default 1s)\n"
     "  --log-level LEVEL    none, error, warning, info or detail\n"
     "  --log-format FORMAT  text, or json for one object a line\n"
+    "  --record FILE        writes every event down, values and secrets too, for\n"
+    "                       `dunlin-sim replay FILE`. If FILE is there: FILE.1, FILE.2, ...\n"
+    "  --record-limit SIZE  of these files together (default 4GiB); then it only serves\n"
     "\n"
     "examples:\n"
     "  dunlin serve --dir /tmp/one --listen 127.0.0.1:7000\n"
@@ -78,6 +82,8 @@ enum option_name {
     OPTION_SYNC_INTERVAL,
     OPTION_LOG_LEVEL,
     OPTION_LOG_FORMAT,
+    OPTION_RECORD,
+    OPTION_RECORD_LIMIT,
     OPTION_HELP,
 };
 
@@ -105,6 +111,8 @@ static const struct option OPTIONS[] = {
     {"sync-interval", required_argument, NULL, OPTION_SYNC_INTERVAL},
     {"log-level", required_argument, NULL, OPTION_LOG_LEVEL},
     {"log-format", required_argument, NULL, OPTION_LOG_FORMAT},
+    {"record", required_argument, NULL, OPTION_RECORD},
+    {"record-limit", required_argument, NULL, OPTION_RECORD_LIMIT},
     {"help", no_argument, NULL, OPTION_HELP},
     {NULL, 0, NULL, 0},
 };
@@ -165,6 +173,8 @@ static int run(const struct host_source *source, struct monitor *monitor, struct
     struct host_options options = {.node = &node,
                                    .source = *source,
                                    .monitor = monitor,
+                                   .record_path = source->overrides->record,
+                                   .record_bytes_max = source->overrides->record_bytes_max,
                                    .directory = config->directory,
                                    .client_address = config->listen,
                                    .peer_address = config->listen_peers};
@@ -280,7 +290,7 @@ static int refuse_option(const char *word) {
 }
 
 int subcommand_serve(int argc, char **argv) {
-    struct server_overrides overrides = {0};
+    struct server_overrides overrides = {.record_bytes_max = (uint64_t)4 << 30};
     const char *path = NULL, *join = NULL;
     bool only_checks = false;
     int option;
@@ -356,6 +366,14 @@ int subcommand_serve(int argc, char **argv) {
         case OPTION_LOG_FORMAT:
             overrides.log_format = optarg;
             break;
+        case OPTION_RECORD:
+            overrides.record = optarg;
+            break;
+        case OPTION_RECORD_LIMIT:
+            if (quantity_parse_size(bytes_of_text(optarg), &overrides.record_bytes_max))
+                break;
+            note_report(NOTE_ERROR, "--record-limit takes a size, for instance 512MiB");
+            return EXIT_USAGE;
         case OPTION_HELP:
             fputs(USAGE, stdout);
             return EXIT_DONE;

@@ -65,9 +65,10 @@ may_include() {
     harness/bench) # measures the store alone, as a library on real files
         engine_folders; echo harness/bench harness/judge server/{library,files,text} ;;
     server/text) engine_folders; echo server/text ;;
+    server/recording) engine_folders; echo server/{text,release,recording} ;;
     server/yaml) engine_folders; echo server/{text,yaml} ;;
     harness* | reports)
-        engine_folders; echo server/{text,yaml,release} sim reports; folders_below harness ;;
+        engine_folders; echo server/{text,yaml,release,recording} sim reports; folders_below harness ;;
     server*) engine_folders; folders_below server ;;
     esac
 }
