@@ -1,14 +1,14 @@
 #include "harness/explore/candidates.h"
 
+#include "harness/explore/branches.h"
 #include "harness/explore/corpus_files.h"
-#include "harness/explore/draft.h"
 #include "server/yaml/config_reader.h"
 
 #include <stdlib.h>
 #include <unistd.h>
 
 enum {
-    MUTANTS_PER_TURN = 8,
+    MUTANTS_PER_TURN = 2,
     /* A given scenario runs as it is if it costs no more than this, or than this part of the work
      * so far. */
     GIVEN_COST = 80000,
@@ -23,6 +23,7 @@ struct candidates {
     uint64_t spent[STREAMS]; /* work, divided by the share */
     uint64_t taken[STREAMS], work;
     uint32_t damaged;
+    struct branches branches;
     /* The parent whose turn it is. Its entry may leave the corpus meanwhile. */
     struct tree *parent, *donor;
     uint32_t mutants_left, sighting_count;
@@ -174,6 +175,16 @@ static bool next_mutant(struct candidates *candidates, uint64_t turn, struct can
     return finish(&draft, candidate);
 }
 
+static bool next_branch(struct candidates *candidates, uint64_t turn, struct candidate *candidate) {
+    const struct corpus_entry *entry = corpus_choose(candidates->corpus, &candidates->prng);
+    struct draft draft = draft_begin(&candidates->prng, tree_read(buffer_bytes(&entry->text)));
+    (void)turn;
+    draft.sightings = entry->sightings;
+    draft.sighting_count = entry->sighting_count;
+    bool is_added = branches_add(&candidates->branches, &draft);
+    return finish(&draft, candidate) && is_added;
+}
+
 /* --- shares ----------------------------------------------------------------------------------- */
 
 /* The files get more until each has had its first turn. 0: the stream has nothing. */
@@ -188,11 +199,13 @@ static uint64_t share_of(const struct candidates *candidates, enum stream stream
         return files == 0 ? 0 : taken < files ? 6 : 1;
     case STREAM_DENSE:
         return 6;
+    case STREAM_BRANCHES:
+        return corpus_size(candidates->corpus) > 0 ? 3 : 0;
     case STREAM_MUTANTS:
     case STREAMS:
         break;
     }
-    return corpus_size(candidates->corpus) > 0 ? 10 : 0;
+    return corpus_size(candidates->corpus) > 0 ? 7 : 0;
 }
 
 void candidates_charge(struct candidates *candidates, const struct candidate *candidate,
@@ -203,12 +216,10 @@ void candidates_charge(struct candidates *candidates, const struct candidate *ca
 }
 
 void candidates_next(struct candidates *candidates, struct candidate *candidate) {
-    static bool (*const NEXT[STREAMS])(struct candidates *, uint64_t,
-                                       struct candidate *) = {[STREAM_KEPT] = next_kept,
-                                                              [STREAM_GIVEN] = next_given,
-                                                              [STREAM_CUT_DOWN] = next_cut_down,
-                                                              [STREAM_DENSE] = next_dense,
-                                                              [STREAM_MUTANTS] = next_mutant};
+    static bool (*const NEXT[STREAMS])(struct candidates *, uint64_t, struct candidate *) = {
+        [STREAM_KEPT] = next_kept,         [STREAM_GIVEN] = next_given,
+        [STREAM_CUT_DOWN] = next_cut_down, [STREAM_DENSE] = next_dense,
+        [STREAM_MUTANTS] = next_mutant,    [STREAM_BRANCHES] = next_branch};
     for (;;) {
         enum stream behind = STREAM_DENSE;
         for (enum stream stream = STREAMS; stream-- > 0;) {

@@ -1,10 +1,11 @@
-/* candidates: what the search runs next. There are five streams, and each has a share of the work:
+/* candidates: what the search runs next. There are six streams, and each has a share of the work:
  *
  *     kept       entries of earlier searches, each once
  *     given      the given scenarios as they are, with their own expectations, if they are cheap
  *     cut down   the given scenarios as drafts
  *     dense      tiny scenarios that are drawn anew
  *     mutants    of the corpus
+ *     branches   of the corpus, with a disturbance at one step of a protocol (branches.h)
  *
  * The next candidate is from the stream that is furthest behind its share. Work is counted in
  * events, so an expensive scenario waits long for its next turn, on every machine alike.
@@ -19,7 +20,15 @@
 #include "harness/explore/corpus.h"
 #include "harness/explore/inputs.h"
 
-enum stream { STREAM_KEPT, STREAM_GIVEN, STREAM_CUT_DOWN, STREAM_DENSE, STREAM_MUTANTS, STREAMS };
+enum stream {
+    STREAM_KEPT,
+    STREAM_GIVEN,
+    STREAM_CUT_DOWN,
+    STREAM_DENSE,
+    STREAM_MUTANTS,
+    STREAM_BRANCHES,
+    STREAMS,
+};
 
 struct candidate {
     struct buffer text;

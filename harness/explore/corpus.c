@@ -57,27 +57,42 @@ void corpus_destroy(struct corpus *corpus) {
 /* --- admission -------------------------------------------------------------------------------- */
 
 void corpus_count_marks(struct corpus *corpus, const struct features *features) {
-    for (uint32_t i = 0; i < features->sighting_count; i++)
-        corpus->mark_hits[features->sightings[i].mark]++;
+    for (uint32_t mark = 0; mark < MARK_COUNT; mark++)
+        corpus->mark_hits[mark] += features->has_mark[mark];
 }
 
+/* By the runs that had the mark, and then by those that had it after the same fault. */
 static int compare_rarity(const void *left, const void *right, void *context) {
     const struct sighting *a = left, *b = right;
-    const uint64_t *hits = context;
-    if (hits[a->mark] != hits[b->mark])
-        return hits[a->mark] < hits[b->mark] ? -1 : 1;
-    if (a->at != b->at)
-        return a->at < b->at ? -1 : 1;
-    return a->mark != b->mark ? a->mark - b->mark : a->node - b->node;
+    const struct corpus *corpus = context;
+    const uint64_t keys[][2] = {{corpus->mark_hits[a->mark], corpus->mark_hits[b->mark]},
+                                {a->mark, b->mark},
+                                {corpus->slots[a->feature].runs, corpus->slots[b->feature].runs},
+                                {a->feature, b->feature}};
+    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
+        if (keys[i][0] != keys[i][1])
+            return keys[i][0] < keys[i][1] ? -1 : 1;
+    }
+    return 0;
+}
+
+/* Returns how many: one for each of the rarest marks. */
+static uint32_t sort_sightings(struct corpus *corpus, const struct features *features,
+                               struct sighting sorted[FEATURE_SIGHTINGS_MAX]) {
+    uint32_t count = 0;
+    memcpy(sorted, features->sightings, features->sighting_count * sizeof *sorted);
+    qsort_r(sorted, features->sighting_count, sizeof *sorted, compare_rarity, corpus);
+    for (uint32_t i = 0; i < features->sighting_count && count < SIGHTINGS_KEPT; i++) {
+        if (count == 0 || sorted[i].mark != sorted[count - 1].mark)
+            sorted[count++] = sorted[i];
+    }
+    return count;
 }
 
 static struct corpus_entry *add_entry(struct corpus *corpus, struct bytes text,
                                       const struct features *features, uint64_t cost) {
     struct sighting sorted[FEATURE_SIGHTINGS_MAX];
-    uint32_t count = features->sighting_count;
-    memcpy(sorted, features->sightings, count * sizeof *sorted);
-    qsort_r(sorted, count, sizeof *sorted, compare_rarity, corpus->mark_hits);
-    count = count < SIGHTINGS_KEPT ? count : SIGHTINGS_KEPT;
+    uint32_t count = sort_sightings(corpus, features, sorted);
     struct corpus_entry *entry = malloc(sizeof *entry);
     struct sighting *kept = calloc(count + 1, sizeof *kept);
     CHECK(entry != NULL && kept != NULL);

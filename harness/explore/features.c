@@ -1,21 +1,23 @@
 #include "harness/explore/features.h"
 
 #include "engine/base/hash.h"
+#include "engine/base/mark.h"
 #include "harness/faults/schedule.h"
 #include "harness/run/coverage.h"
-#include "harness/shrink/timeline.h"
 
 #include <sys/mman.h>
 
-/* A fault so soon after a mark may meet the work that the mark began. */
-#define SOON_AFTER (5 * MILLISECOND)
-
-static void add(struct features *features, enum feature_family family, uint64_t what,
+/* False when the run has it already. */
+static bool add(struct features *features, enum feature_family family, uint64_t what,
                 uint64_t how) {
-    if (features->count < FEATURES_MAX)
-        features->items[features->count++] =
-            family * FEATURE_SLOTS_PER_FAMILY +
-            (uint32_t)(hash_mix(what, how) % FEATURE_SLOTS_PER_FAMILY);
+    uint32_t feature = family * FEATURE_SLOTS_PER_FAMILY +
+                       (uint32_t)(hash_mix(what, how) % FEATURE_SLOTS_PER_FAMILY);
+    uint8_t *byte = &features->trail.has_feature[feature / 8], bit = (uint8_t)(1 << feature % 8);
+    if (features->count == FEATURES_MAX || (*byte & bit) != 0)
+        return false;
+    *byte |= bit;
+    features->items[features->count++] = feature;
+    return true;
 }
 
 static uint32_t bucket_of(uint64_t count) {
@@ -47,48 +49,54 @@ static void add_counts(struct features *features, const struct run *run,
     }
 }
 
-static uint64_t relation(const struct performed_action *action, const struct sighting *sighting) {
-    return 2 * (uint64_t)action->kind + (action->nodes >> sighting->node & 1);
-}
-
-static void add_pairs(struct features *features) {
-    uint32_t next = 0;
-    for (uint32_t i = 0; i < features->sighting_count; i++) {
-        const struct sighting *sighting = &features->sightings[i];
-        while (next < features->action_count && features->actions[next].at < sighting->at)
-            next++;
-        if (next > 0)
-            add(features, FEATURE_PAIRS, sighting->mark,
-                relation(&features->actions[next - 1], sighting));
-        if (next < features->action_count && features->actions[next].at - sighting->at < SOON_AFTER)
-            add(features, FEATURE_PAIRS, MARK_COUNT + sighting->mark,
-                relation(&features->actions[next], sighting));
+static void note_mark(void *context, struct instant at, uint32_t host, const struct mark_hit *hit) {
+    struct features *features = context;
+    struct feature_trail *trail = &features->trail;
+    uint16_t mark = (uint16_t)hit->mark;
+    if (host != trail->last_node) {
+        trail->node_before = trail->last_node;
+        trail->last_node = (uint16_t)host;
     }
+    features->has_mark[mark] = true;
+    if (add(features, FEATURE_PAIRS, mark,
+            2 * trail->fault + host_set_has(&trail->victims, host)) &&
+        features->sighting_count < FEATURE_SIGHTINGS_MAX)
+        features->sightings[features->sighting_count++] =
+            (struct sighting){.at = at.nanoseconds,
+                              .feature = features->items[features->count - 1],
+                              .mark = mark,
+                              .node = (uint16_t)host,
+                              .partner = trail->node_before};
+    if (trail->has_reached[host][mark])
+        return;
+    trail->has_reached[host][mark] = true;
+    add(features, FEATURE_SEQUENCES, mark, trail->last_new_mark[host]);
+    trail->last_new_mark[host] = mark + 1;
 }
 
+/* An audit only looks, and would hide the fault before it. */
 static void note_action(void *context, struct instant at, const struct action *action) {
     struct features *features = context;
-    if (features->action_count < FEATURE_ACTIONS_MAX)
-        features->actions[features->action_count++] = (struct performed_action){
-            .at = at.nanoseconds, .nodes = action->from.words[0], .kind = action->kind};
+    (void)at;
+    if (action->fault_kind == FAULT_AUDIT)
+        return;
+    features->trail.fault = 1 + 2 * (uint64_t)action->fault_kind + action->begins;
+    features->trail.victims = action->from;
 }
 
 static void begin_run(void *context, struct run *run) {
     struct features *features = context;
-    features->count = features->sighting_count = features->action_count = 0;
+    features->count = features->sighting_count = 0;
+    memset(features->has_mark, 0, sizeof features->has_mark);
+    memset(&features->trail, 0, sizeof features->trail);
     run_watch_actions(run, features, note_action);
+    run_watch_marks(run, features, note_mark);
 }
 
 static void end_run(void *context, const struct run *run, const struct run_result *result) {
     struct features *features = context;
     const struct coverage *coverage = run_coverage(run);
-    for (uint32_t i = 0; i < coverage->hit_count && i < FEATURE_SIGHTINGS_MAX; i++) {
-        const struct coverage_hit *hit = &coverage->hits[i];
-        features->sightings[features->sighting_count++] =
-            (struct sighting){.at = hit->at, .mark = hit->mark, .node = hit->node};
-    }
     add_counts(features, run, result);
-    add_pairs(features);
     for (uint32_t i = 0; i < coverage->state_count; i++)
         add(features, FEATURE_STATES, coverage->states[i], 0);
 }

@@ -3,8 +3,9 @@
  *
  *     counts     a mark or a metric, and roughly how often: 1, 2-3, 4-15, 16 or more times
  *     settings   a mark under one kind of quorum
- *     pairs      a mark and the fault before it; a fault and the mark just before it
+ *     pairs      a mark, the last fault before it, and whether that hit its node
  *     states     an abstract state of the cluster (harness/run/coverage.h)
+ *     sequences  two marks that one node reached for the first time, one after the other
  *
  * The run is in a child process, so the result lies in memory that is shared with it.
  *
@@ -24,6 +25,7 @@ enum feature_family {
     FEATURE_SETTINGS,
     FEATURE_PAIRS,
     FEATURE_STATES,
+    FEATURE_SEQUENCES,
     FEATURE_FAMILIES,
 };
 
@@ -33,25 +35,31 @@ enum {
     FEATURE_SLOTS = FEATURE_FAMILIES * FEATURE_SLOTS_PER_FAMILY,
     FEATURES_MAX = 8192,
     FEATURE_SIGHTINGS_MAX = 8 * MARK_COUNT,
-    FEATURE_ACTIONS_MAX = 128,
 };
 
-/* A node reached a mark. */
+/* A node reached a mark, and that gave the run a pair which it did not have yet. */
 struct sighting {
     uint64_t at;
+    uint32_t feature;
     uint16_t mark, node;
+    uint16_t partner; /* the other node that had last reached one */
 };
 
 struct features {
     struct trial_observer observer;
-    uint32_t count, items[FEATURES_MAX]; /* some may be there twice */
+    uint32_t count, items[FEATURES_MAX]; /* each once */
     uint32_t sighting_count;
     struct sighting sightings[FEATURE_SIGHTINGS_MAX]; /* in the order of their times */
-    uint32_t action_count;
-    struct performed_action {
-        uint64_t at, nodes;
-        enum action_kind kind;
-    } actions[FEATURE_ACTIONS_MAX];
+    bool has_mark[MARK_COUNT];
+    /* What the child remembers during a run. */
+    struct feature_trail {
+        uint64_t fault; /* the last one: its kind, and whether it began or ended; 0: none yet */
+        struct host_set victims;
+        uint16_t last_node, node_before;
+        uint16_t last_new_mark[SCENARIO_NODES_MAX]; /* plus one */
+        bool has_reached[SCENARIO_NODES_MAX][MARK_COUNT];
+        uint8_t has_feature[FEATURE_SLOTS / 8];
+    } trail;
 };
 
 struct features *features_create(void);
