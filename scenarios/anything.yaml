@@ -367,6 +367,11 @@ faults:
   - {one_of: [~, {at: {between: 3s..3300ms}, kind: audit}], weights: [1, 7]}
   - {one_of: [~, {at: 3500ms, for: {between: 10ms..200ms}, kind: tolerable_loss}]}
   - {one_of: [~, {at: {between: 3750ms..3900ms}, kind: audit}], weights: [1, 7]}
+  # So many early restarts that counters are folded during the other faults.
+  - one_of:
+      - ~
+      - {repeat: 9..14, of: {at: 100ms..3s, for: {between: 10ms..50ms}, kind: crash, nodes: all}}
+    weights: [7, 1]
   # One node pauses again and again.
   - one_of:
       - ~

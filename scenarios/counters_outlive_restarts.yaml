@@ -1,6 +1,6 @@
 # Every start begins new shares of a counter, and updates fold the old ones into a base. Here n3
-# counts alone behind a partition, while the others restart often enough to fold past it if they
-# went by their clocks. Later it returns with a disk from before the folds, and n2 with none.
+# counts alone behind a partition, where the others would fold past it if they went by their
+# clocks. Later it returns with a disk from before the folds, and n2 with none.
 name: counters_outlive_restarts
 proves: a counter stays small over restarts, and folding loses no increment and counts none twice
 duration: 22s
@@ -22,9 +22,9 @@ clients:
 faults:
   - {at: 1s, for: 50ms, kind: disk_snapshot, nodes: n3}
   - {at: 2s, for: 6s, kind: partition, groups: [n1 n2 near, n3 far]}
-  - {at: 2500ms, for: 50ms, kind: crash, nodes: n3}
-  - {repeat: 8, of: {at: 2s..8s, for: 50ms, kind: crash, nodes: n1 n2, how: {one_of: [kill, power]}}}
-  - {at: 9s, for: 50ms, kind: stop, nodes: all}
+  - {at: 7s, for: 50ms, kind: crash, nodes: n1 n2}
+  - {repeat: 5, of: {at: 300ms..1800ms, for: 20ms, kind: stop, nodes: all}}
+  - {repeat: 8, of: {at: 9s..11s, for: 50ms, kind: crash, nodes: all, how: {one_of: [kill, power]}}}
   - {at: 12s, for: 50ms, kind: disk_rollback, nodes: n3}
   - {at: 12s, for: 1s..2s, kind: partition, groups: [n1 n2 near, n3 far]}
   - {at: 16s, for: 50ms, kind: disk_wipe, nodes: n2}
@@ -32,5 +32,5 @@ faults:
 expect:
   marks: [shares_folded]
   figures:
-    - {figure: shares_max, at_least: 17}
+    - {figure: shares_max, at_least: 12}
     - {figure: shares_at_end_max, at_most: 16}

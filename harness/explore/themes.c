@@ -100,6 +100,17 @@ const struct theme THEMES[] = {
      .histories = {"write [partition:A write:A write:B write:A write|erase:B ] look write look",
                    "write +write +crash|cut:A +write end write look"}},
 
+    /* Counters that live through enough restarts to be folded. */
+    {.percent = 5, .traits = THEME_UPDATES,
+     .settings = {QUICK_GC},
+     .kinds = "crash stop partition disk_rollback disk_wipe restore",
+     .flow = "{mix: {incr: 6, get: 1}, keys: 1}|{mix: {incr: 6, decr: 1, get: 1}, keys: 2}",
+     .audits = "incr",
+     .marks = "shares_folded|gc_knowledge_raised|update_applied",
+     .steps = "wait wait",
+     .histories = {("crash:* end wait disk_snapshot:A crash:* end wait crash:* end wait "
+                    "[partition:B crash:* wait ] wait disk_rollback|any:A end wait")}},
+
     /* Deadlines that pass, and the removal of what has expired. */
     {.percent = 10, .traits = THEME_UPDATES,
      .settings = {QUICK_GC, SKEWED_CLOCK},

@@ -28,6 +28,14 @@ static bool is_awaited(const struct node *node, uint32_t member) {
            member_parting(node, member) != MEMBER_IS_LOST;
 }
 
+bool write_floor_is_confirmed(const struct node *node) {
+    for (uint32_t member = 0; members_next(node, &member); member++) {
+        if (is_awaited(node, member))
+            return false;
+    }
+    return true;
+}
+
 /* A valid member, or all members. */
 static bool has_heard_enough(const struct node *node) {
     bool has_heard_all = true;

@@ -1,17 +1,22 @@
 #include "engine/node/replica/folding.h"
 
 #include "engine/node/core/core.h"
+#include "engine/node/peers/write_floor.h"
 #include "engine/node/replica/replica.h"
 
 /* Any length is safe. With one that grows with the uptime, a long life begins few shares, and those
  * of a short life end soon after it. */
 enum { WINDOW_IN_UPTIMES = 3 };
+/* A node that has not heard all members may have an old disk and a late clock. Its shares must end
+ * after any base that the others have. */
+enum { CLOCK_LATE_MILLISECONDS_MAX = 7 * 24 * 3600 * 1000 };
 
 uint64_t folding_window_milliseconds(const struct node *node) {
     if (!cluster_allows(node, PROTOCOL_ACTORS))
         return 0;
     struct duration uptime = duration_between(node->started_at, node->now);
-    return WINDOW_IN_UPTIMES * (uptime.nanoseconds / 1000000 + 1);
+    return WINDOW_IN_UPTIMES * (uptime.nanoseconds / 1000000 + 1) +
+           (write_floor_is_confirmed(node) ? 0 : CLOCK_LATE_MILLISECONDS_MAX);
 }
 
 /* The only member has all updates there are, and stamps each later than the last. So it need not
