@@ -1,6 +1,6 @@
 # Every start begins new shares of a counter, and updates fold the old ones into a base. Here n3
-# counts alone behind a partition, where the others would fold past it if they went by their
-# clocks. Later it returns with a disk from before the folds, and n2 with none.
+# counts alone behind a partition. Later it returns with a disk from before the folds, and n2 with
+# none.
 name: counters_outlive_restarts
 proves: a counter stays small over restarts, and folding loses no increment and counts none twice
 duration: 22s
