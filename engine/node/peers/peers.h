@@ -50,4 +50,7 @@ void peers_remove_member(struct node *node, uint32_t member);
 /* Between two steps. */
 void peers_check(const struct node *node);
 
+/* This node has heard all members since its start, so even an old disk has its floor. */
+bool write_floor_is_confirmed(const struct node *node);
+
 #endif

@@ -37,8 +37,6 @@ MUST_USE bool write_floor_hear(struct node *node, uint32_t member,
                                const struct peer_message *message);
 /* At the start and with every heartbeat: members promise more, and some are awaited no longer. */
 void write_floor_look(struct node *node);
-/* It has heard all members since its start, so its floor is right even if its disk is old. */
-bool write_floor_is_confirmed(const struct node *node);
 /* Whether this node may give a timestamp to a write of a key with these owners. */
 bool write_floor_allows(const struct node *node, const uint16_t *owners, uint32_t count);
 

@@ -1,7 +1,7 @@
 #include "engine/node/replica/folding.h"
 
 #include "engine/node/core/core.h"
-#include "engine/node/peers/write_floor.h"
+#include "engine/node/peers/peers.h"
 #include "engine/node/replica/replica.h"
 
 /* Any length is safe. With one that grows with the uptime, a long life begins few shares, and those
