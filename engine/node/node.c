@@ -180,7 +180,8 @@ static void follow_up(struct node *node, const struct event *event) {
     }
     if (works(node)) {
         switch_ready(node);
-        if (event->kind == EVENT_DISK_DONE || event->kind == EVENT_TIMEOUT)
+        if (event->kind == EVENT_DISK_DONE || event->kind == EVENT_TIMEOUT ||
+            store_write_pressure(node->store) > 0)
             switch_room(node);
         link_events_take_checked(node);
         carry_gossip(node);

@@ -103,7 +103,10 @@ void switch_ready(struct node *node) {
 void switch_room(struct node *node) {
     uint64_t waiter;
     size_t waiting = node->replica->busy.count;
-    for (size_t i = 0; i < waiting && replica_next_for_room(node, &waiter); i++) {
+    for (size_t i = 0; i < waiting; i++) {
+        /* Asked first, because one that is tried in vain goes to the end of the line. */
+        if (store_delays_writes(node->store, node->now) || !replica_next_for_room(node, &waiter))
+            break;
         size_t before = node->replica->busy.count;
         wake(node, waiter);
         if (node->replica->busy.count > before || scheduler_step_is_long(&node->scheduler))

@@ -23,7 +23,7 @@ struct store *store_create(const struct store_config *config) {
     log_writer_init(store->log, config, &store->tickets, live_on_log, live_on_segment);
     store->live = live_create(store, read_on_change);
     store->read = read_create();
-    store->work = work_create();
+    store->work = work_create(config);
     return store;
 }
 
@@ -112,7 +112,7 @@ static bool is_out_of_space(const struct store *store, bool full) {
             pacing_must_wait(store, full));
 }
 
-enum store_status store_make_room(struct store *store) {
+static enum store_status make_room(struct store *store) {
     if (store->live->phase != STORE_PHASE_SERVING)
         return store->live->phase == STORE_PHASE_FAILED ? STORE_FAILED : STORE_BUSY;
     CHECK(store->live->closing == CLOSE_NOT_ASKED);
@@ -130,10 +130,10 @@ enum store_status store_make_room(struct store *store) {
     return STORE_OK;
 }
 
-enum store_status store_write(struct store *store, const struct store_batch *batch,
-                              struct instant now, uint64_t *sequence) {
+enum store_status store_write_undelayed(struct store *store, const struct store_batch *batch,
+                                        struct instant now, uint64_t *sequence) {
     check_batch(batch);
-    enum store_status status = store_make_room(store);
+    enum store_status status = make_room(store);
     if (status != STORE_OK)
         return status;
     uint64_t backlog = log_writer_backlog(store->log);
@@ -142,14 +142,22 @@ enum store_status store_write(struct store *store, const struct store_batch *bat
     uint64_t logged = log_writer_backlog(store->log) - backlog;
     bool applied = memtables_apply(store->memtables, batch, *sequence, logged);
     CHECK(applied);
-    pacing_note_write(store, now);
+    pacing_note_write(store, logged, now);
     return STORE_OK;
+}
+
+enum store_status store_write(struct store *store, const struct store_batch *batch,
+                              struct instant now, uint64_t *sequence) {
+    if (!store_delays_writes(store, now))
+        return store_write_undelayed(store, batch, now, sequence);
+    store->figures.stalls++;
+    return STORE_BUSY;
 }
 
 enum store_status store_remove_prefix(struct store *store, struct bytes prefix, uint32_t tally_page,
                                       struct instant now, uint64_t *sequence) {
     CHECK(prefix.size > 0 && prefix.size <= STORE_KEY_MAX && prefix.data[0] != 0);
-    enum store_status status = store_make_room(store);
+    enum store_status status = make_room(store);
     if (status != STORE_OK)
         return status;
     if (memtables_must_freeze(store->memtables, prefix) && pacing_must_wait(store, true)) {
@@ -167,7 +175,7 @@ enum store_status store_remove_prefix(struct store *store, struct bytes prefix, 
     bool applied = memtables_remove(store->memtables, prefix, tally_page, *sequence, logged);
     CHECK(applied);
     store->figures.ranges_removed++;
-    pacing_note_write(store, now);
+    pacing_note_write(store, logged, now);
     return STORE_OK;
 }
 

@@ -209,9 +209,21 @@ uint32_t store_job_backlog(const struct store *store, enum store_job job);
 
 /* Applies the batch to the memtable and the log buffer. STORE_BUSY while too many frozen memtables
  * wait for their flush or the log is being made anew: nothing was done, ask again after the next
- * disk event. STORE_FULL while the disk has no space: nothing was done either. */
+ * disk event. Also while store_delays_writes(). STORE_FULL while the disk has no space: nothing was
+ * done either. */
 MUST_USE enum store_status store_write(struct store *store, const struct store_batch *batch,
                                        struct instant now, uint64_t *sequence);
+/* The same for an owner's own small records, which do not wait for store_delays_writes(). Their
+ * bytes count against the rate of the others. */
+MUST_USE enum store_status store_write_undelayed(struct store *store,
+                                                 const struct store_batch *batch,
+                                                 struct instant now, uint64_t *sequence);
+/* How hard writers are slowed, because flush or compaction is behind: from 0, not at all, to
+ * STORE_BACKLOG_FULL. */
+uint32_t store_write_pressure(const struct store *store);
+/* True when writers have used up their rate for the moment. store_deadline() then tells when to ask
+ * again, which is within a millisecond. */
+bool store_delays_writes(struct store *store, struct instant now);
 /* Removes every key that begins with `prefix`, however many there are, at the cost of one small
  * write; with it, when `tally_page` is not STORE_NO_PAGE, all tallies of that page become zero. As
  * atomic and as durable as a batch. The prefix does not begin with a zero byte and is not all bytes
@@ -395,7 +407,7 @@ struct store_figures {
     uint64_t worked_bytes;    /* that flush and compaction have worked off, read and written */
     uint64_t slice_bytes_max; /* the most of them in one step */
     uint64_t memtable_bytes, frozen_count, frozen_bytes;
-    uint64_t pinned_bytes, cache_bytes; /* together at most the cache's budget */
+    uint64_t pinned_bytes, cache_bytes; /* of the first, at most half the budget is charged */
     uint64_t block_count, block_bytes;  /* in memory: in the cache, just read, or held by cursors */
     uint64_t cache_hits, cache_misses, filter_skips, blocks_read;
     uint64_t stalls;       /* writes answered STORE_BUSY */

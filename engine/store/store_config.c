@@ -29,7 +29,6 @@ bool store_config_is_valid(const struct store_config *config, struct setting_pro
 const char *store_config_problem(const struct store_config *config) {
     static const char *const SENTENCES[][2] = {
         {"memtable", "the memtable has no bytes"},
-        {"table", "tables have no bytes"},
         {"block", "blocks have no bytes"},
         {"log_segment", "segments of the log have no bytes"},
         {"filter_bits_per_key", "the filter has more than 64 bits per key"},

@@ -26,12 +26,13 @@ enum store_sync { STORE_SYNC_ALWAYS, STORE_SYNC_INTERVAL, STORE_SYNC_NEVER };
     X(store, cache, SETTING_SIZE(0, UINT64_MAX), cache_bytes, "64MiB",                             \
       "holds blocks that were read, and indexes and filters of open tables, which take half of "   \
       "it at most. However small it is, every read is answered; a small one costs more reads of "  \
-      "the disk")                                                                                  \
+      "the disk. A node whose file leaves it out takes an eighth of the memory that it may use")   \
     X(store, block, SETTING_SIZE(1, UINT64_MAX), block_bytes, "4KiB",                              \
       "size of a table's blocks before compression. Larger ones compress better and need less "    \
       "index, but a read that misses the cache decompresses a whole one")                          \
-    X(store, table, SETTING_SIZE(1, UINT64_MAX), table_bytes, "4MiB",                              \
-      "size of a compacted table, the unit in which compaction moves data")                        \
+    X(store, table, SETTING_SIZE(0, UINT64_MAX), table_bytes, "0",                                 \
+      "size of a compacted table, the unit in which compaction moves data. 0: 4 MiB, and up to "   \
+      "64 MiB in levels of more than 8 GiB")                                                       \
     X(store, log_segment, SETTING_SIZE(1, UINT64_MAX), log_segment_bytes, "32MiB",                 \
       "size of a file of the log. One that holds a whole memtable is used again and again")        \
     X(store, log_allocate, SETTING_SWITCH, log_allocates, "true",                                  \

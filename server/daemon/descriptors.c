@@ -9,7 +9,8 @@ enum {
      * peers that have not said who they are. */
     FIXED = 48 + UNKNOWN_PEERS_MAX,
     FILES_MIN = 8,
-    FILES_MAX = 512,
+    FILES_SURE = 512,
+    FILES_MAX = 1 << 16, /* the tables of a few terabytes */
     CLIENTS_MIN = 4,
 };
 
@@ -21,12 +22,18 @@ uint64_t descriptors_raise(void) {
     return setrlimit(RLIMIT_NOFILE, &raised) == 0 ? raised.rlim_cur : limit.rlim_cur;
 }
 
-bool descriptors_share(uint64_t limit, uint32_t members, struct descriptor_shares *shares) {
+bool descriptors_share(uint64_t limit, uint32_t members, uint32_t clients_wanted,
+                       struct descriptor_shares *shares) {
     uint64_t taken = FIXED + 3 * (uint64_t)members;
     if (limit < taken + FILES_MIN + CLIENTS_MIN)
         return false;
     uint64_t left = limit - taken;
-    uint64_t files = left / 4 > FILES_MAX ? FILES_MAX : left / 4;
+    /* Beyond a few hundred, files get only what the clients leave. */
+    uint64_t spare =
+        left > clients_wanted + (uint64_t)FILES_SURE ? left - clients_wanted : FILES_SURE;
+    uint64_t files = left / 4 < spare ? left / 4 : spare;
+    if (files > FILES_MAX)
+        files = FILES_MAX;
     if (files < FILES_MIN)
         files = FILES_MIN;
     uint64_t clients = left - files;

@@ -44,6 +44,12 @@ static uint64_t default_memory(void) {
     return quarter < BUDGET_BYTES_MIN ? BUDGET_BYTES_MIN : quarter;
 }
 
+/* An eighth of it, in whole mebibytes. The system's page cache holds more of the tables. */
+static uint64_t default_cache(void) {
+    uint64_t mebibytes = machine_memory() / 8 >> 20;
+    return (mebibytes > 0 ? mebibytes : 1) << 20;
+}
+
 /* Limits that the file leaves out are made small enough for a small memory, without a word. */
 static void apply_limits(struct settings *settings, const struct limits_texts *limits,
                          struct node_config *node) {
@@ -169,6 +175,7 @@ static void apply_all(struct settings *settings, struct server_config *config,
     node->name = bytes_of_text(first_of(overrides->node, file->node, DEFAULT_NODE));
     apply(settings, "", &GENERAL_TABLE, &file->general, node);
     apply(settings, "--", &GENERAL_TABLE, &overrides->general, node);
+    node->store.cache_bytes = default_cache();
     apply(settings, "store.", &STORE_TABLE, &file->store, &node->store);
     apply(settings, "--", &STORE_TABLE, &overrides->store, &node->store);
     apply(settings, "timing.", &TIMING_TABLE, &file->timing, node);

@@ -124,7 +124,8 @@ static bool share_descriptors(struct node_config *node, struct host_options *opt
     uint64_t limit = descriptors_raise();
     uint64_t for_http = options->monitor != NULL ? HTTP_DESCRIPTORS : 0;
     struct descriptor_shares shares;
-    if (limit < for_http || !descriptors_share(limit - for_http, node->member_count, &shares)) {
+    if (limit < for_http ||
+        !descriptors_share(limit - for_http, node->member_count, node->clients_max, &shares)) {
         text_append(problem, "the system allows this process only ");
         text_append_u64(problem, limit);
         text_append(problem, " file descriptors: raise the limit (ulimit -n, LimitNOFILE=)");

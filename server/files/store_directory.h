@@ -5,7 +5,7 @@
  *     DIRECTORY/000012.log
  *     DIRECTORY/checkpoint-000007/000012.table    made with its first file, removed with its last
  *
- * Files stay open between operations; the one that was used longest ago is closed when there are
+ * Files stay open between operations; one that was used long ago is closed when there are
  * too many. One thread acquires files and changes names. What takes a descriptor may run in
  * another, while the file is acquired; so may store_directory_sync().
  *
@@ -44,6 +44,7 @@ struct store_directory {
     DIR *listings[STORE_LISTINGS];
     struct id_map files; /* struct store_file, of those that are open */
     size_t open_max;
+    size_t searched_to; /* position in `files`, of the search for one to close */
     uint64_t uses;
 };
 

@@ -9,7 +9,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-enum { NUMBER_BITS = 40, CHECKPOINT_BITS = 22, OPEN_TRIES_MAX = 1000 };
+enum { NUMBER_BITS = 40, CHECKPOINT_BITS = 22, OPEN_TRIES_MAX = 1000, IDLE_COMPARED_MAX = 64 };
 
 /* 0 when the file's numbers are larger than any that a store gives. */
 static uint64_t map_id(struct file_id file) {
@@ -24,14 +24,23 @@ void store_file_close(struct store_file *file) {
     memory_release(file);
 }
 
-/* The least recently used of the files that may be closed. */
+/* The least recently used of some files that may be closed. Each search goes on where the last one
+ * ended, so it costs the same however many are open. */
 static struct store_file *find_idle(struct store_directory *directory) {
-    struct store_file *oldest = NULL, *file;
-    size_t position = 0;
+    struct store_file *oldest = NULL;
     uint64_t id;
-    while ((file = id_map_next(&directory->files, &position, &id)) != NULL) {
-        if (file->users == 0 && file->writes == file->writes_synced &&
-            (oldest == NULL || file->used_at < oldest->used_at))
+    for (size_t seen = 0, compared = 0;
+         seen < directory->files.count && compared < IDLE_COMPARED_MAX;) {
+        struct store_file *file = id_map_next(&directory->files, &directory->searched_to, &id);
+        if (file == NULL) {
+            directory->searched_to = 0;
+            continue;
+        }
+        seen++;
+        if (file->users > 0 || file->writes != file->writes_synced)
+            continue;
+        compared++;
+        if (oldest == NULL || file->used_at < oldest->used_at)
             oldest = file;
     }
     return oldest;

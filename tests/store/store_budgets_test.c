@@ -48,7 +48,7 @@ static void settings_that_cannot_work_are_refused_with_a_sentence(void **state) 
     (void)state;
     struct store_config config = store_config_default();
     assert_true(is_valid(&config));
-    uint64_t *const NEEDED[] = {&config.memtable_bytes, &config.table_bytes, &config.block_bytes,
+    uint64_t *const NEEDED[] = {&config.memtable_bytes, &config.block_bytes,
                                 &config.log_segment_bytes};
     for (size_t i = 0; i < sizeof NEEDED / sizeof NEEDED[0]; i++) {
         uint64_t kept = *NEEDED[i];

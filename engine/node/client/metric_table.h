@@ -192,6 +192,9 @@
       "Times that a write waited for expiry or tombstone GC.")                                     \
     X("write_stalls", "dunlin_write_stalls_total", STORE(stalls),                                  \
       "Writes that had to wait for a flush or a compaction.")                                      \
+    X("write_pressure", "dunlin_write_pressure_permille",                                          \
+      NUMBER(store_write_pressure(node_store(from->engine))),                                      \
+      "How hard writes are slowed for flush and compaction, from 0 to 1000.")                      \
     X("writes_refused_for_space", "dunlin_writes_refused_for_space_total", STORE(refusals),        \
       "Writes that a full disk refused.")
 

@@ -4,14 +4,18 @@
 #include "engine/node/core/narration.h"
 #include "engine/node/replica/replica.h"
 
-/* Deletes, their collection and the node's own records may use the disk's reserve. */
-static bool adds_data(const struct store_batch *batch) {
+static bool has_object(const struct store_batch *batch) {
     for (uint32_t i = 0; i < batch->count; i++) {
         uint8_t space = batch->entries[i].key.data[0];
         if ((space == ENTRY_DATA || space == ENTRY_HINT) && !batch->entries[i].removed)
-            return reaper_grave_in(batch) == NULL;
+            return true;
     }
     return false;
+}
+
+/* Deletes, their collection and the node's own records may use the disk's reserve. */
+static bool adds_data(const struct store_batch *batch) {
+    return has_object(batch) && reaper_grave_in(batch) == NULL;
 }
 
 /* The group that will have to remove what the batch writes; GROUP_COUNT: none. A deadline that only
@@ -30,7 +34,9 @@ static enum task_group remover_of(const struct store_batch *batch) {
 
 static enum store_status write_batch(struct node *node, const struct store_batch *batch,
                                      uint64_t *sequence) {
-    enum store_status status = store_write(node->store, batch, node->now, sequence);
+    enum store_status status = has_object(batch)
+                                   ? store_write(node->store, batch, node->now, sequence)
+                                   : store_write_undelayed(node->store, batch, node->now, sequence);
     if (status == STORE_OK) {
         node->replica->last_sequence = *sequence;
         uint64_t bytes = 0;

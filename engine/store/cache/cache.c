@@ -23,7 +23,8 @@ void cache_destroy(struct cache *cache) {
 
 struct block_cache *cache_kept(struct cache *cache) {
     uint64_t pinned = cache->tables.pinned_bytes;
-    uint64_t budget = cache->bytes_max > pinned ? cache->bytes_max - pinned : 0;
+    uint64_t most = cache->tables.pinned_bytes_max;
+    uint64_t budget = cache->bytes_max - (pinned < most ? pinned : most);
     if (cache->kept == NULL)
         cache->kept = block_cache_create(budget);
     block_cache_set_budget(cache->kept, budget);

@@ -4,7 +4,8 @@
  *                   \-> reads: what has just come, and what is being read (block_reads.h)
  *
  * Open tables keep parts of their indexes and filters in memory, which are paid for from the same
- * budget: `kept` has what they leave.
+ * budget: `kept` has what they leave, and at least half. What a table cannot do without, its
+ * top-level index, stays in memory beyond that half too.
  *
  *     if (!cache_find(cache, file, offset, &lent)) block_reads_ask(&cache->reads, ...);
  */

@@ -5,6 +5,8 @@
 #include "engine/store/cache/cache.h"
 #include "engine/store/memtable/memtables.h"
 
+enum { LARGE_SNAPSHOT_BYTES = 1 << 20 };
+
 /* A file that could not be removed is removed at the next start. */
 static void on_removed(struct store *store, struct disk_wait *wait, const struct disk_done *done,
                        struct effects *effects) {
@@ -301,8 +303,11 @@ void live_pump_manifest(struct store *store, struct effects *effects) {
     if (live->formats_changed && live->closing == CLOSE_NOT_ASKED &&
         live_begin_record(store, &FORMATS, &live->facts) != NULL)
         manifest_writer_send(manifest, effects);
-    bool is_long = live->closing == CLOSE_NOT_ASKED &&
-                   manifest->offset - manifest->snapshot_end > store->config.manifest_bytes;
+    /* A large snapshot waits for as many bytes of edits, so an edit costs the same at any size. */
+    uint64_t edits = manifest->offset - manifest->snapshot_end;
+    bool is_long =
+        live->closing == CLOSE_NOT_ASKED && edits > store->config.manifest_bytes &&
+        (manifest->snapshot_end <= LARGE_SNAPSHOT_BYTES || edits > manifest->snapshot_end);
     if (manifest_writer_is_idle(manifest) && !trouble_waits(&live->troubles, TROUBLE_MANIFEST) &&
         (manifest->doubtful || is_long))
         live_begin_manifest(store, &PURPOSE, effects);

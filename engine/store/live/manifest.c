@@ -95,23 +95,27 @@ void manifest_put_version(struct buffer *to, const struct version *version) {
     }
 }
 
+void manifest_state_settle(struct manifest_state *state) {
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < state->table_count; i++) {
+        if (state->tables[i].file == NULL)
+            continue;
+        state->tables[i].file->listed_at = kept;
+        state->tables[kept++] = state->tables[i];
+    }
+    state->table_count = kept;
+    state->removed_count = 0;
+}
+
 void manifest_state_deinit(struct manifest_state *state) {
+    manifest_state_settle(state);
+    id_map_deinit(&state->by_number);
     for (uint32_t i = 0; i < state->table_count; i++)
         table_file_destroy(state->tables[i].file);
     memory_release(state->tables);
     manifest_facts_deinit(&state->facts);
     damage_list_deinit(&state->damages);
     *state = (struct manifest_state){0};
-}
-
-static bool find_table(const struct manifest_state *state, uint64_t number, uint32_t *index) {
-    for (uint32_t i = 0; i < state->table_count; i++) {
-        if (state->tables[i].file->number == number) {
-            *index = i;
-            return true;
-        }
-    }
-    return false;
 }
 
 static bool table_is_sound(const struct table_file *file) {
@@ -135,14 +139,15 @@ static bool apply_added(struct manifest_state *state, struct reader *from) {
     buffer_append(&file->largest, reader_bytes(from));
     uint64_t excluded = reader_varint(from);
     file->largest_excluded = excluded == 1;
-    uint32_t index;
     if (from->failed || excluded > 1 || level >= VERSION_LEVELS || !table_is_sound(file) ||
-        find_table(state, file->number, &index)) {
+        id_map_get(&state->by_number, file->number) != NULL) {
         table_file_destroy(file);
         return false;
     }
     if (state->table_count == state->table_capacity)
         state->tables = list_grow(state->tables, sizeof *state->tables, &state->table_capacity);
+    file->listed_at = state->table_count;
+    id_map_put(&state->by_number, file->number, file);
     state->tables[state->table_count++] =
         (struct manifest_table){.level = (uint32_t)level, .file = file};
     return true;
@@ -150,13 +155,13 @@ static bool apply_added(struct manifest_state *state, struct reader *from) {
 
 static bool apply_removed(struct manifest_state *state, struct reader *from) {
     uint64_t number = reader_varint(from);
-    uint32_t index;
-    if (from->failed || !find_table(state, number, &index))
+    struct table_file *file = from->failed ? NULL : id_map_remove(&state->by_number, number);
+    if (file == NULL)
         return false;
-    table_file_destroy(state->tables[index].file);
-    state->table_count--;
-    memmove(state->tables + index, state->tables + index + 1,
-            (state->table_count - index) * sizeof *state->tables);
+    state->tables[file->listed_at].file = NULL;
+    table_file_destroy(file);
+    if (++state->removed_count > state->table_count / 2)
+        manifest_state_settle(state);
     return true;
 }
 
@@ -164,9 +169,9 @@ static bool apply_removed(struct manifest_state *state, struct reader *from) {
 static bool apply_lost_block(struct manifest_state *state, struct reader *from) {
     uint64_t number = reader_varint(from);
     uint64_t offset = reader_varint(from);
-    uint32_t index;
-    if (!from->failed && find_table(state, number, &index))
-        table_file_lose_block(state->tables[index].file, offset);
+    struct table_file *file = from->failed ? NULL : id_map_get(&state->by_number, number);
+    if (file != NULL)
+        table_file_lose_block(file, offset);
     return !from->failed;
 }
 
@@ -232,7 +237,7 @@ static bool apply_fact(struct manifest_state *state, struct reader *from) {
     }
 }
 
-bool manifest_state_apply(struct manifest_state *state, struct bytes payload) {
+bool manifest_state_replay(struct manifest_state *state, struct bytes payload) {
     struct reader reader = reader_of(payload);
     state->facts.closed = false;
     state->facts.rolled_back = false;
@@ -245,4 +250,11 @@ bool manifest_state_apply(struct manifest_state *state, struct bytes payload) {
     manifest_facts_unseal(&state->facts, state->facts.flushed_sequence);
     return state->facts.next_file < UINT64_MAX / 2 &&
            state->facts.flushed_sequence < UINT64_MAX / 2;
+}
+
+bool manifest_state_apply(struct manifest_state *state, struct bytes payload) {
+    bool is_sound = manifest_state_replay(state, payload);
+    if (state->removed_count > 0)
+        manifest_state_settle(state);
+    return is_sound;
 }

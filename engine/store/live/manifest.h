@@ -67,13 +67,19 @@ struct manifest_table {
 };
 struct manifest_state {
     struct manifest_facts facts;
-    struct manifest_table *tables;
+    struct manifest_table *tables; /* in the order in which they were added */
     uint32_t table_count, table_capacity;
+    uint32_t removed_count;  /* of these, whose file is null until manifest_state_settle() */
+    struct id_map by_number; /* struct table_file */
     struct damage_list damages;
 };
 /* Frees the tables that are still in it. */
 void manifest_state_deinit(struct manifest_state *state);
 /* Applies a record's payload; false when it is malformed or contradicts the state. */
 MUST_USE bool manifest_state_apply(struct manifest_state *state, struct bytes payload);
+/* The same for one of many records, in a time that does not grow with the tables. It leaves gaps
+ * in `tables`, which manifest_state_settle() closes. */
+MUST_USE bool manifest_state_replay(struct manifest_state *state, struct bytes payload);
+void manifest_state_settle(struct manifest_state *state);
 
 #endif

@@ -22,6 +22,7 @@ void version_release(struct version *version, struct table_list *dead) {
     for (uint32_t i = 0; i < version->all_runs; i++)
         table_run_deinit(&version->runs[i]);
     memory_release(version->runs);
+    id_map_deinit(&version->by_number);
     memory_release(version);
 }
 
@@ -32,41 +33,56 @@ static bool goes_before(uint32_t level, const struct table_file *left,
     return bytes_compare(table_file_smallest(left), table_file_smallest(right)) < 0;
 }
 
-static bool is_listed(const struct table_list *list, const struct table_file *file) {
-    for (uint32_t i = 0; i < list->count; i++) {
-        if (list->items[i] == file)
-            return true;
+static void sift_down(uint32_t level, struct table_file **heap, size_t at, size_t count) {
+    struct table_file *file = heap[at];
+    for (size_t child; (child = 2 * at + 1) < count; at = child) {
+        child += child + 1 < count && goes_before(level, heap[child], heap[child + 1]);
+        if (!goes_before(level, file, heap[child]))
+            break;
+        heap[at] = heap[child];
     }
-    return false;
+    heap[at] = file;
 }
 
-/* Insertion from the end: edits add few tables, mostly in order. */
-static void insert(struct version *version, uint32_t number, struct table_file *file) {
-    struct version_level *level = &version->levels[number];
-    uint32_t at = level->count++;
-    while (at > 0 && goes_before(number, file, level->tables[at - 1])) {
-        level->tables[at] = level->tables[at - 1];
-        at--;
+/* Heapsort: a manifest lists tables in the order in which they were made. */
+static void sort_tables(uint32_t level, struct table_file **tables, size_t count) {
+    for (size_t at = count / 2; at-- > 0;)
+        sift_down(level, tables, at, count);
+    while (count-- > 1) {
+        struct table_file *last = tables[count];
+        tables[count] = tables[0];
+        tables[0] = last;
+        sift_down(level, tables, 0, count);
     }
-    level->tables[at] = file;
+}
+
+static void append(struct version_level *level, struct table_file *file) {
+    level->tables[level->count++] = file;
     level->bytes += file->size;
     table_file_acquire(file);
 }
 
+/* The added tables are sorted at the end of the new array, and merged into its front. */
 static void fill_level(struct version *next, uint32_t number, const struct version_level *old,
-                       const struct version_edit *edit) {
-    bool gains = number == edit->added_level;
-    uint32_t most = old->count + (gains ? edit->added.count : 0);
-    if (most == 0)
+                       const struct version_edit *edit, const struct id_map *removed) {
+    uint32_t gained = number == edit->added_level ? edit->added.count : 0;
+    if (old->count + gained == 0)
         return;
     struct version_level *level = &next->levels[number];
-    level->tables = memory_allocate(most * sizeof(struct table_file *));
+    level->tables = memory_allocate((old->count + gained) * sizeof(struct table_file *));
+    struct table_file **added = level->tables + old->count, **end = added + gained;
+    for (uint32_t i = 0; i < gained; i++)
+        added[i] = edit->added.items[i];
+    sort_tables(number, added, gained);
     for (uint32_t i = 0; i < old->count; i++) {
-        if (!is_listed(&edit->removed, old->tables[i]))
-            insert(next, number, old->tables[i]);
+        if (id_map_get(removed, old->tables[i]->number) != NULL)
+            continue;
+        while (added < end && goes_before(number, *added, old->tables[i]))
+            append(level, *added++);
+        append(level, old->tables[i]);
     }
-    for (uint32_t i = 0; gains && i < edit->added.count; i++)
-        insert(next, number, edit->added.items[i]);
+    while (added < end)
+        append(level, *added++);
 }
 
 static void add_run(struct version *version, uint32_t level, uint32_t at, uint32_t count) {
@@ -90,33 +106,35 @@ static void find_runs(struct version *version) {
 struct version *version_apply(const struct version *version, const struct version_edit *edit) {
     CHECK(edit->added_level < VERSION_LEVELS);
     struct version *next = version_create();
+    struct id_map removed = {0};
+    for (uint32_t i = 0; i < edit->removed.count; i++)
+        id_map_put(&removed, edit->removed.items[i]->number, edit->removed.items[i]);
     for (uint32_t level = 0; level < VERSION_LEVELS; level++)
-        fill_level(next, level, &version->levels[level], edit);
+        fill_level(next, level, &version->levels[level], edit, &removed);
+    id_map_deinit(&removed);
     find_runs(next);
     return next;
 }
 
 uint32_t version_find(const struct version_level *level, struct bytes key) {
-    uint32_t low = 0;
-    uint32_t high = level->count;
-    while (low < high) {
-        uint32_t middle = low + (high - low) / 2;
-        if (!table_file_reaches(level->tables[middle], key))
-            low = middle + 1;
-        else
-            high = middle;
-    }
-    return low;
+    return table_files_find(level->tables, level->count, key);
 }
 
-struct table_file *version_table(const struct version *version, uint64_t number) {
-    for (uint32_t level = 0; level < VERSION_LEVELS; level++) {
-        for (uint32_t i = 0; i < version->levels[level].count; i++) {
-            if (version->levels[level].tables[i]->number == number)
-                return version->levels[level].tables[i];
-        }
+uint64_t version_bytes(const struct version *version) {
+    uint64_t bytes = 0;
+    for (uint32_t level = 0; level < VERSION_LEVELS; level++)
+        bytes += version->levels[level].bytes;
+    return bytes;
+}
+
+struct table_file *version_table(struct version *version, uint64_t number) {
+    bool has_index = version->by_number.count > 0;
+    for (uint32_t level = 0; !has_index && level < VERSION_LEVELS; level++) {
+        struct table_file *const *tables = version->levels[level].tables;
+        for (uint32_t i = 0; i < version->levels[level].count; i++)
+            id_map_put(&version->by_number, tables[i]->number, tables[i]);
     }
-    return NULL;
+    return id_map_get(&version->by_number, number);
 }
 
 uint32_t version_run_length(const struct version *version, uint32_t from) {

@@ -12,6 +12,7 @@
 #ifndef DUNLIN_STORE_VERSION_H
 #define DUNLIN_STORE_VERSION_H
 
+#include "engine/base/id_map.h"
 #include "engine/store/store.h"
 #include "engine/store/table/tables.h"
 
@@ -29,6 +30,7 @@ struct version {
     struct version_level levels[VERSION_LEVELS];
     struct table_run *runs; /* all tables: those of level 0 from young to old, then by level */
     uint32_t all_runs;
+    struct id_map by_number; /* empty until version_table() needs it */
 };
 
 struct version_edit {
@@ -48,8 +50,10 @@ struct version *version_apply(const struct version *version, const struct versio
 
 /* The index of the first table of a level above 0 that reaches `key`; count when none. */
 uint32_t version_find(const struct version_level *level, struct bytes key);
-/* The table with this number, or null. */
-struct table_file *version_table(const struct version *version, uint64_t number);
+/* Of all tables together. */
+uint64_t version_bytes(const struct version *version);
+/* The table with this number, or null. The first call on a version makes its index. */
+struct table_file *version_table(struct version *version, uint64_t number);
 /* The tables of one run of level 0, which begin at `from`: how many there are. */
 uint32_t version_run_length(const struct version *version, uint32_t from);
 /* True when a level below `level` (of a larger number) may hold `key`. */

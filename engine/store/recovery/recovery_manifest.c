@@ -71,6 +71,7 @@ static bool formats_are_readable(struct store *store) {
 static void accept_manifest(struct store *store, struct effects *effects) {
     struct recovery *recovery = store->recovery;
     recovery->manifest = recovery->reader.file;
+    manifest_state_settle(&recovery->state);
     live_adopt(store, &recovery->state);
     if (!formats_are_readable(store) || !tables_are_there(store, effects) ||
         !logs_are_there(store, effects))
@@ -104,7 +105,7 @@ static bool take_manifest_record(struct recovery *recovery, const struct record 
     recovery->records++;
     enum record_kind kind = recovery->records == 1 ? RECORD_SNAPSHOT : RECORD_EDIT;
     return record->kind == kind && record->sequence == recovery->records &&
-           manifest_state_apply(&recovery->state, record->payload);
+           manifest_state_replay(&recovery->state, record->payload);
 }
 
 static void finish_manifest(struct store *store, struct effects *effects) {

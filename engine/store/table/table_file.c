@@ -74,6 +74,19 @@ enum table_status table_file_open(struct table_file *file, struct bytes tail,
     return status;
 }
 
+uint32_t table_files_find(struct table_file *const *tables, uint32_t count, struct bytes key) {
+    uint32_t low = 0;
+    uint32_t high = count;
+    while (low < high) {
+        uint32_t middle = low + (high - low) / 2;
+        if (!table_file_reaches(tables[middle], key))
+            low = middle + 1;
+        else
+            high = middle;
+    }
+    return low;
+}
+
 void table_list_add(struct table_list *list, struct table_file *file) {
     *LIST_ADD(list) = file;
 }

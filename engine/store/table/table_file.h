@@ -14,6 +14,9 @@
 #include "engine/store/table/table.h"
 #include "engine/store/table/tickets.h"
 
+/* How much of a table of level 0 has been merged into the level below: engine/store/work/sweep.h */
+enum table_swept { TABLE_SWEPT_NOT, TABLE_SWEPT_PARTLY, TABLE_SWEPT_WHOLLY };
+
 struct table_file {
     uint64_t number;
     uint64_t run;       /* tables of one flush share this; the younger the flush, the larger */
@@ -31,6 +34,9 @@ struct table_file {
     bool is_lost;           /* recovery cannot open it */
     uint64_t *lost_blocks;  /* offsets of blocks that are not to be read again */
     uint32_t lost_count, lost_capacity;
+    uint32_t listed_at; /* in the manifest_state that is being read */
+    enum table_swept swept;
+    uint64_t run_bytes;    /* of its run before tables left it; 0 while none has */
     struct disk_wait wait; /* of the read that opens it */
 };
 
@@ -71,6 +77,9 @@ static inline bool table_file_overlaps(const struct table_file *file, struct byt
                                        struct bytes to) {
     return bytes_compare(table_file_smallest(file), to) <= 0 && table_file_reaches(file, from);
 }
+
+/* Of ascending tables that do not overlap: the index of the first that reaches `key`, or `count`. */
+uint32_t table_files_find(struct table_file *const *tables, uint32_t count, struct bytes key);
 
 /* Tables in no particular order, owned elsewhere. */
 struct table_list {

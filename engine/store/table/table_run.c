@@ -19,22 +19,9 @@ void table_run_deinit(struct table_run *run) {
     buffer_deinit(&run->flat);
 }
 
-static uint32_t find_without_ends(const struct table_run *run, struct bytes key) {
-    uint32_t low = 0;
-    uint32_t high = run->count;
-    while (low < high) {
-        uint32_t middle = low + (high - low) / 2;
-        if (!table_file_reaches(run->tables[middle], key))
-            low = middle + 1;
-        else
-            high = middle;
-    }
-    return low;
-}
-
 struct table_file *table_run_find(const struct table_run *run, struct bytes key) {
     uint32_t at = run->ends.count == run->count ? separators_find(&run->ends, key)
-                                                : find_without_ends(run, key);
+                                                : table_files_find(run->tables, run->count, key);
     /* A range may end at the key and not cover it. */
     while (at < run->count && run->tables[at]->largest_excluded &&
            !table_file_reaches(run->tables[at], key))

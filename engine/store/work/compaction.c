@@ -16,17 +16,49 @@ static const struct version_level *lower_level(const struct compaction *compacti
     return &compaction->version->levels[compaction->to];
 }
 
-static void add_sources(struct compaction *compaction) {
-    struct table_file *const *upper = upper_level(compaction)->tables + compaction->upper_at;
-    uint32_t length = compaction->upper_count;
-    for (uint32_t at = 0; at < compaction->upper_count; at += length) {
-        if (compaction->level == 0)
-            length = version_run_length(compaction->version, at);
-        merge_add_run(&compaction->merge, upper + at, length);
-    }
+static void add_lower_source(struct compaction *compaction) {
     if (compaction->lower_count > 0)
         merge_add_run(&compaction->merge, lower_level(compaction)->tables + compaction->lower_at,
                       compaction->lower_count);
+}
+
+static void add_sources(struct compaction *compaction) {
+    const struct version *version = compaction->version;
+    if (compaction->level > 0)
+        merge_add_run(&compaction->merge, upper_level(compaction)->tables + compaction->upper_at,
+                      compaction->upper_count);
+    for (uint32_t run = 0; compaction->level == 0 && run < version->run_count; run++) {
+        struct table_file *const *tables;
+        uint32_t count = sweep_tables_in(&version->runs[run], &compaction->piece, &tables);
+        if (count > 0)
+            merge_add_run(&compaction->merge, tables, count);
+    }
+    add_lower_source(compaction);
+}
+
+static void enter_part(struct compaction *compaction, enum compaction_part part,
+                       struct bytes from) {
+    compaction->part = part;
+    merge_clear(&compaction->merge);
+    if (part == COMPACTION_INSIDE)
+        add_sources(compaction);
+    else
+        add_lower_source(compaction);
+    compaction->step = merge_seek(&compaction->merge, from);
+}
+
+/* Goes on with the next part, for as long as the merge has come to the end of one. */
+static void pass_parts(struct compaction *compaction) {
+    const struct sweep_piece *piece = &compaction->piece;
+    while (compaction->is_piece && compaction->part != COMPACTION_BEHIND) {
+        bool is_before = compaction->part == COMPACTION_BEFORE;
+        struct bytes end = is_before ? piece->from : piece->to;
+        if (end.size == 0 ||
+            (compaction->step != MERGE_END &&
+             (compaction->step != MERGE_ENTRY || bytes_compare(compaction->merge.key, end) < 0)))
+            return;
+        enter_part(compaction, is_before ? COMPACTION_INSIDE : COMPACTION_BEHIND, end);
+    }
 }
 
 /* All younger runs are read only to find out what they hide. */
@@ -40,13 +72,16 @@ static void add_reclaim_sources(struct compaction *compaction) {
 
 /* The removed ranges of the inputs go on for as long as something below may lie in them. */
 static void carry_ranges(struct compaction *compaction, const struct version_level *level,
-                         uint32_t at, uint32_t count) {
+                         uint32_t at, uint32_t count, const struct sweep_piece *within) {
     for (uint32_t i = at; i < at + count; i++) {
         const struct removed_ranges *ranges = table_ranges(level->tables[i]->table);
         for (uint32_t k = 0; k < ranges->count; k++) {
             struct bytes from = buffer_bytes(&ranges->items[k].from);
             struct bytes to = buffer_bytes(&ranges->items[k].to);
-            if (version_range_is_deeper(compaction->version, compaction->to, from, to))
+            from = bytes_compare(from, within->from) < 0 ? within->from : from;
+            to = sweep_piece_ends_by(within, to) ? within->to : to;
+            if (bytes_compare(from, to) < 0 &&
+                version_range_is_deeper(compaction->version, compaction->to, from, to))
                 table_output_remove(&compaction->output, from, to);
         }
     }
@@ -71,13 +106,14 @@ static uint64_t lost_of_inputs(const struct compaction *compaction) {
            lost_of(lower_level(compaction), compaction->lower_at, compaction->lower_count);
 }
 
-/* Entries from a block that was lost since then must not come back. */
+/* Entries from a block that was lost since then must not come back. A piece also counts on what
+ * earlier ones have written. */
 static bool has_lost_input(const struct store *store, struct compaction *compaction) {
     uint64_t changes = store->live->quarantine.changes;
     if (compaction->damages_seen == changes)
         return false;
     compaction->damages_seen = changes;
-    return lost_of_inputs(compaction) != compaction->lost_blocks ||
+    return compaction->is_piece || lost_of_inputs(compaction) != compaction->lost_blocks ||
            (compaction->reclaimed != NULL && store->live->quarantine.damages.count > 0);
 }
 
@@ -95,20 +131,47 @@ static void begin_merge(struct store *store) {
         block_stream_init(&compaction->streams[i], &store->tickets);
     table_output_init(&compaction->output, store, compaction->to, TROUBLE_COMPACTION, on_output);
     compaction->lost_blocks = lost_of_inputs(compaction);
-    carry_ranges(compaction, upper_level(compaction), compaction->upper_at,
-                 compaction->upper_count);
-    carry_ranges(compaction, lower_level(compaction), compaction->lower_at,
-                 compaction->lower_count);
+    carry_ranges(compaction, upper_level(compaction), compaction->upper_at, compaction->upper_count,
+                 &compaction->piece);
+    carry_ranges(compaction, lower_level(compaction), compaction->lower_at, compaction->lower_count,
+                 &(struct sweep_piece){0});
     /* In level 0, its place among the runs is its age. */
     if (reclaimed != NULL)
         compaction->output.run = reclaimed->run;
-    compaction->step = merge_seek(
-        &compaction->merge, reclaimed != NULL ? table_file_smallest(reclaimed) : (struct bytes){0});
+    if (compaction->is_piece)
+        enter_part(compaction, COMPACTION_BEFORE, (struct bytes){0});
+    else
+        compaction->step =
+            merge_seek(&compaction->merge,
+                       reclaimed != NULL ? table_file_smallest(reclaimed) : (struct bytes){0});
 }
 
+/* Damage, or a pass of reclaim.h, may take from the level below what a sweep has put there. */
 static bool pick_next(struct store *store, struct compaction_pick *pick) {
-    return (reclaim_is_urgent(store) && reclaim_pick(store, pick)) ||
-           compaction_pick(store, pick) || reclaim_pick(store, pick);
+    struct sweep *sweep = &store->work->sweep;
+    if (sweep->damages_seen != store->live->quarantine.changes)
+        sweep_restart(sweep, store->live->version);
+    sweep->damages_seen = store->work->compaction.damages_seen = store->live->quarantine.changes;
+    bool is_due = (reclaim_is_urgent(store) && reclaim_pick(store, pick)) ||
+                  compaction_pick(store, pick) || reclaim_pick(store, pick);
+    if (is_due && pick->reclaims)
+        sweep_restart(sweep, store->live->version);
+    return is_due;
+}
+
+static void list_tables(struct table_list *list, const struct version_level *level, uint32_t at,
+                        uint32_t count) {
+    for (uint32_t i = at; i < at + count; i++)
+        table_list_add(list, level->tables[i]);
+}
+
+static void list_replaced(struct compaction *compaction) {
+    struct table_list *list = &compaction->replaced;
+    if (compaction->is_piece)
+        sweep_list_leaving(compaction->version, &compaction->piece, list);
+    else
+        list_tables(list, upper_level(compaction), compaction->upper_at, compaction->upper_count);
+    list_tables(list, lower_level(compaction), compaction->lower_at, compaction->lower_count);
 }
 
 static bool begin(struct store *store, struct effects *effects) {
@@ -134,12 +197,14 @@ static bool begin(struct store *store, struct effects *effects) {
     compaction->upper_count = pick.upper_count;
     compaction->lower_at = pick.lower_at;
     compaction->lower_count = pick.lower_count;
-    bool must_note = pick.level == 0 && store->live->quarantine.damages.count > 0;
-    compaction->moves = pick.moves && !must_note;
+    compaction->is_piece = pick.is_piece;
+    compaction->piece = pick.piece;
+    compaction->moves = pick.moves;
     compaction->drops = pick.drops;
     compaction->version = store->live->version;
     version_acquire(compaction->version);
     compaction->reclaimed = pick.reclaims ? upper_level(compaction)->tables[pick.upper_at] : NULL;
+    list_replaced(compaction);
     compaction->phase = COMPACTION_MERGING;
     if (!compaction->moves)
         begin_merge(store);
@@ -201,7 +266,7 @@ static uint64_t merge_slice(struct store *store, uint64_t slice) {
     uint64_t bytes = 0;
     table_output_set_write_bytes(&compaction->output, slice);
     /* Reading and writing both count, an entry at the least as one byte. */
-    while (bytes < 2 * slice) {
+    for (pass_parts(compaction); bytes < 2 * slice; pass_parts(compaction)) {
         if (compaction->step == MERGE_NEEDS_BLOCK) {
             if (!feed(compaction, &bytes))
                 return bytes;
@@ -275,6 +340,7 @@ static void end_job(struct store *store) {
     compaction->streams = NULL;
     compaction->stream_count = 0;
     merge_clear(&compaction->merge);
+    table_list_deinit(&compaction->replaced);
     table_output_deinit(&compaction->output);
     compaction->phase = COMPACTION_IDLE;
     struct version *version = compaction->version;
@@ -289,33 +355,19 @@ static void drop_outputs(struct store *store) {
     end_job(store);
 }
 
-static void put_removed(struct buffer *payload, const struct version_level *level, uint32_t at,
-                        uint32_t count) {
-    for (uint32_t i = at; i < at + count; i++)
-        manifest_put_removed(payload, level->tables[i]);
-}
-
-static void list_tables(struct table_list *list, const struct version_level *level, uint32_t at,
-                        uint32_t count) {
-    for (uint32_t i = at; i < at + count; i++)
-        table_list_add(list, level->tables[i]);
-}
-
 static void installed(struct store *store, struct effects *effects) {
     struct compaction *compaction = &store->work->compaction;
     CHECK(!reads_are_pending(compaction));
     const struct version_level *upper = upper_level(compaction);
-    struct version_edit edit = {.added_level = compaction->to};
-    list_tables(&edit.removed, upper, compaction->upper_at, compaction->upper_count);
-    list_tables(&edit.removed, lower_level(compaction), compaction->lower_at,
-                compaction->lower_count);
+    struct version_edit edit = {.added_level = compaction->to, .removed = compaction->replaced};
     list_tables(&edit.added, &(struct version_level){.tables = compaction->output.made.items}, 0,
                 compaction->output.made.count);
     if (compaction->moves && !compaction->drops)
         list_tables(&edit.added, upper, compaction->upper_at, compaction->upper_count);
     live_install(store, &edit);
     table_list_deinit(&edit.added);
-    table_list_deinit(&edit.removed);
+    if (compaction->is_piece)
+        sweep_advance(&store->work->sweep, compaction->version, &compaction->piece);
     MARK(store, COMPACTION_INSTALLED);
     store->figures.compactions++;
     store->figures.table_bytes_written += compaction->output.bytes_written;
@@ -334,8 +386,8 @@ static void begin_install(struct store *store, struct effects *effects) {
     struct buffer *payload = live_begin_record(store, &PURPOSE, &store->live->facts);
     if (payload == NULL)
         return;
-    put_removed(payload, upper_level(compaction), compaction->upper_at, compaction->upper_count);
-    put_removed(payload, lower_level(compaction), compaction->lower_at, compaction->lower_count);
+    for (uint32_t i = 0; i < compaction->replaced.count; i++)
+        manifest_put_removed(payload, compaction->replaced.items[i]);
     const struct table_list *made = &compaction->output.made;
     for (uint32_t i = 0; i < made->count; i++)
         manifest_put_added(payload, compaction->to, made->items[i]);

@@ -1,6 +1,6 @@
 /* compaction: moves tables to a deeper level, merging them with what they overlap there.
  *
- *     level 0   [run 9][run 7] ... [run 3][run 2]    sixteen runs: all of level 0 goes, to the base
+ *     level 0   [run 9][run 7] ... [run 3][run 2]    sixteen runs: to the base, whole or in pieces
  *     level 5   [a..f][g..m][n..z]                   over its target: one table goes
  *     level 6   [a..c][d..e]...                      with all that it overlaps
  *
@@ -15,7 +15,7 @@
 #ifndef DUNLIN_STORE_COMPACTION_H
 #define DUNLIN_STORE_COMPACTION_H
 
-#include "engine/store/table/tables.h"
+#include "engine/store/work/sweep.h"
 #include "engine/store/work/table_output.h"
 
 enum compaction_phase {
@@ -25,6 +25,10 @@ enum compaction_phase {
     COMPACTION_ABANDONING, /* an input cannot be read or an output not be written: what is under
                               way comes home, then all is dropped */
 };
+
+/* A piece of level 0 replaces whole tables of the level below, which may begin before it and end
+ * behind it. There they are merged alone. Any other compaction is all inside. */
+enum compaction_part { COMPACTION_BEFORE, COMPACTION_INSIDE, COMPACTION_BEHIND };
 
 struct store;
 
@@ -37,6 +41,10 @@ struct compaction {
     bool moves;                         /* the inputs only change their level, */
     bool drops;                         /* or go for good */
     const struct table_file *reclaimed; /* the one input that is replaced (reclaim.h), or null */
+    bool is_piece;
+    struct sweep_piece piece; /* all keys, unless it is one */
+    enum compaction_part part;
+    struct table_list replaced; /* the inputs that leave their level */
     struct merge merge;
     enum merge_result step;
     struct block_stream *streams; /* one per source of the merge */

@@ -4,24 +4,53 @@
 #include "engine/store/work/level_targets.h"
 #include "engine/store/work/work.h"
 
-enum { SCORE_FULL = 1000 };
+enum { SCORE_FULL = COMPACTION_SCORE_FULL };
+
+static uint64_t larger(uint64_t left, uint64_t right) {
+    return left > right ? left : right;
+}
+
+/* Level 0 goes to the base, or to the first level above it that is not empty yet. */
+static uint32_t below_level_0(const struct version *version, uint32_t base) {
+    uint32_t to = 1;
+    while (to < base && version->levels[to].count == 0)
+        to++;
+    return to;
+}
+
+/* A round of many pieces leaves half of what it takes unmerged on average, a single piece all of it
+ * just before its turn. Either way, a piece is to find COMPACTION_RUNS runs. */
+uint64_t compaction_swept_score(const struct store *store) {
+    const struct version *version = store->live->version;
+    uint32_t base = level_targets_of(version, store->config.memtable_bytes).base;
+    uint64_t bytes = version->levels[0].bytes + version->levels[below_level_0(version, base)].bytes;
+    if (bytes <= store->work->sweep.piece_bytes)
+        return 0;
+    uint64_t pieces = (bytes - 1) / store->work->sweep.piece_bytes + 1;
+    uint64_t full = (uint64_t)COMPACTION_RUNS * SWEEP_RUN * (pieces + 1) / (2 * pieces);
+    return larger(sweep_unmerged_runs(version) * SCORE_FULL / full,
+                  version->run_count * (uint64_t)SCORE_FULL / COMPACTION_RUNS_SWEPT);
+}
 
 /* By the number of its runs, for each must be asked; and by its size, for all of it may be younger
  * versions of what lies in the last level. */
-static uint64_t score_of_level_0(const struct version *version) {
+static uint64_t score_of_level_0(const struct store *store) {
+    const struct version *version = store->live->version;
     uint64_t last = version->levels[LEVEL_LAST].bytes;
     bool is_large =
         version->run_count >= COMPACTION_RUNS_MIN && last > 0 && version->levels[0].bytes >= last;
-    uint64_t score = version->run_count * (uint64_t)SCORE_FULL / COMPACTION_RUNS;
+    uint64_t score = compaction_swept_score(store);
+    if (score == 0)
+        score = version->run_count * (uint64_t)SCORE_FULL / COMPACTION_RUNS;
     return is_large && score < SCORE_FULL ? SCORE_FULL : score;
 }
 
 /* How full a level is, in thousandths of its target. */
-static uint64_t score_of(const struct version *version, const struct level_targets *targets,
+static uint64_t score_of(const struct store *store, const struct level_targets *targets,
                          uint32_t level) {
     if (level == 0)
-        return score_of_level_0(version);
-    return version->levels[level].bytes / (targets->bytes[level] / SCORE_FULL + 1);
+        return score_of_level_0(store);
+    return store->live->version->levels[level].bytes / (targets->bytes[level] / SCORE_FULL + 1);
 }
 
 static void find_range(const struct version_level *level, uint32_t at, uint32_t count,
@@ -79,12 +108,9 @@ static bool may_move(const struct version *version, const struct compaction_pick
     return true;
 }
 
-/* Level 0 goes as a whole, to the base or to the first level above it that is not empty yet. */
 static void pick_level_0(const struct version *version, uint32_t base,
                          struct compaction_pick *pick) {
-    uint32_t to = 1;
-    while (to < base && version->levels[to].count == 0)
-        to++;
+    uint32_t to = below_level_0(version, base);
     *pick = (struct compaction_pick){.level = 0, .to = to, .upper_count = version->levels[0].count};
     find_lower(version, pick);
 }
@@ -135,11 +161,10 @@ static void pick_from(const struct store *store, uint32_t level, uint32_t base,
 /* From the level that is fullest. */
 static bool pick_by_size(const struct store *store, const struct level_targets *targets,
                          struct compaction_pick *pick) {
-    const struct version *version = store->live->version;
     uint32_t best = VERSION_LEVELS;
     uint64_t best_score = SCORE_FULL - 1;
     for (uint32_t level = 0; level < LEVEL_LAST; level++) {
-        uint64_t score = score_of(version, targets, level);
+        uint64_t score = score_of(store, targets, level);
         if (score > best_score) {
             best = level;
             best_score = score;
@@ -244,6 +269,17 @@ static bool pick_at_rest(const struct store *store, const struct level_targets *
     return false;
 }
 
+/* A merge of all of level 0 becomes its next piece, if it is larger than one. */
+static void bound_level_0(const struct store *store, struct compaction_pick *pick) {
+    const struct version *version = store->live->version;
+    if (version->levels[0].bytes + lower_bytes(version, pick) <= store->work->sweep.piece_bytes)
+        return;
+    pick->is_piece = true;
+    pick->piece = sweep_next_piece(&store->work->sweep, version, pick->to);
+    pick->lower_at = pick->piece.lower_at;
+    pick->lower_count = pick->piece.lower_count;
+}
+
 bool compaction_pick(const struct store *store, struct compaction_pick *pick) {
     const struct version *version = store->live->version;
     struct level_targets targets = level_targets_of(version, store->config.memtable_bytes);
@@ -254,7 +290,12 @@ bool compaction_pick(const struct store *store, struct compaction_pick *pick) {
                (store->work->rests &&
                 (pick_removed(version, targets.base, pick) ||
                  pick_at_rest(store, &targets, store->config.memtable_bytes / 2, pick)));
-    if (due)
-        pick->moves = may_move(version, pick);
-    return due;
+    if (!due)
+        return false;
+    /* Entries that leave level 0 are noted for the quarantine, which takes a merge. */
+    bool must_note = pick->level == 0 && store->live->quarantine.damages.count > 0;
+    pick->moves = !must_note && may_move(version, pick);
+    if (pick->level == 0 && !pick->moves)
+        bound_level_0(store, pick);
+    return true;
 }

@@ -6,7 +6,8 @@
  *     outlived    tables in which nothing lives any more, above nothing older, are dropped
  *     size        the level that is fullest against its target gives tables down (level_targets.h);
  *                 above level 0 the one table that overlaps least below, which costs least to move.
- *                 In a large level a step compares only a part of the tables
+ *                 In a large level a step compares only a part of the tables. A large level 0
+ *                 goes in pieces (sweep.h)
  *     tombstones  a table with many removed entries, or with removed ranges, goes down, and frees
  *                 the space that they hide
  *     expiry      a table of which much has expired goes down, too; in the last level it is
@@ -18,13 +19,17 @@
 #ifndef DUNLIN_STORE_COMPACTION_PICK_H
 #define DUNLIN_STORE_COMPACTION_PICK_H
 
-#include "engine/store/live/live.h"
+#include "engine/store/work/sweep.h"
 
 enum {
     /* Flushes at level 0 that make it full: each that is merged alone costs as much as all of them
      * together, for what lies below is written again either way. */
     COMPACTION_RUNS = 16,
     COMPACTION_RUNS_MIN = 4, /* so many are enough when they are as large as the last level */
+    /* While it goes in pieces, runs linger, because each needs a whole round. So many fill it,
+     * however little is left of them. */
+    COMPACTION_RUNS_SWEPT = 24,
+    COMPACTION_SCORE_FULL = 1000, /* of a level that is at its target */
     COMPACTION_COMPARED_MAX =
         256, /* tables of a level, among which the cheapest one is looked for */
     COMPACTION_REMOVED_ONE_IN = 4, /* a table with so many removed entries among all is due */
@@ -38,8 +43,12 @@ struct compaction_pick {
     bool moves;                     /* the tables change their level as they are, */
     bool drops;                     /* or, with `moves`, go for good */
     bool reclaims;                  /* one table loses what younger ones hide: reclaim.h */
+    bool is_piece;                  /* of level 0: only the keys of `piece` go */
+    struct sweep_piece piece;
 };
 
+/* How full level 0 is, when it goes in pieces; otherwise 0, and its runs tell. */
+uint64_t compaction_swept_score(const struct store *store);
 /* False when nothing is due. */
 bool compaction_pick(const struct store *store, struct compaction_pick *pick);
 

@@ -52,6 +52,7 @@ static void begin(struct store *store) {
     MARK(store, FLUSH_BEGUN);
     table_output_init(&flush->output, store, 0, TROUBLE_FLUSH, on_output);
     flush->count = store->memtables->frozen_count;
+    flush->entries_merged = 0;
     flush->hides_nothing = nothing_is_older(store);
     for (uint32_t i = flush->count; i-- > 0;) {
         carry_ranges(flush, store->memtables->frozen[i]);
@@ -70,6 +71,7 @@ static void build_slice(struct store *store, uint64_t slice, struct effects *eff
         if (!merge->removed || !flush->hides_nothing)
             table_output_add(&flush->output, merge);
         bytes += merge->key.size + merge->value.size;
+        flush->entries_merged++;
         flush->step = merge_next(merge);
     }
     pacing_note_slice(store, bytes);

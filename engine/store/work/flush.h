@@ -18,6 +18,7 @@ struct flush {
     enum flush_phase phase;
     uint32_t count;     /* of the oldest frozen memtables that go */
     bool hides_nothing; /* there is nothing older: what is removed need not be kept */
+    uint64_t entries_merged;
     struct merge merge;
     enum merge_result step;
     struct table_output output;

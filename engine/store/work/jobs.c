@@ -1,5 +1,4 @@
 /* Flush and compaction as jobs, for an owner with a scheduler of its own. */
-#include "engine/store/memtable/memtables.h"
 #include "engine/store/work/work.h"
 
 void store_leave_jobs_to_owner(struct store *store) {
@@ -30,14 +29,4 @@ uint64_t store_job_run(struct store *store, enum store_job job, uint64_t bytes, 
     else
         (void)compaction_pump(store, bytes, now, effects);
     return store->figures.worked_bytes - before;
-}
-
-uint32_t store_job_backlog(const struct store *store, enum store_job job) {
-    bool is_flush = job == STORE_JOB_FLUSH;
-    uint32_t waiting = is_flush ? store->memtables->frozen_count : store->live->version->run_count;
-    uint32_t usual = is_flush ? 1 : COMPACTION_RUNS;
-    uint32_t most = is_flush ? PACING_FROZEN_MAX : PACING_RUNS_MAX;
-    if (waiting >= most)
-        return STORE_BACKLOG_FULL;
-    return waiting <= usual ? 0 : (waiting - usual) * STORE_BACKLOG_FULL / (most - usual);
 }

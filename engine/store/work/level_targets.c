@@ -10,3 +10,12 @@ struct level_targets level_targets_of(const struct version *version, uint64_t ru
     }
     return targets;
 }
+
+uint64_t level_table_bytes(uint64_t configured, const struct version *version, uint32_t level) {
+    if (configured > 0)
+        return configured;
+    uint64_t bytes = level == 0 ? 0 : version->levels[level].bytes / LEVEL_TABLES;
+    if (bytes > LEVEL_TABLE_BYTES_MAX)
+        return LEVEL_TABLE_BYTES_MAX;
+    return bytes < LEVEL_TABLE_BYTES_MIN ? LEVEL_TABLE_BYTES_MIN : bytes;
+}

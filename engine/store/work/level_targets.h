@@ -32,4 +32,10 @@ struct level_targets {
 /* `run_bytes`: of one flush, as far as it is known beforehand: a memtable. */
 struct level_targets level_targets_of(const struct version *version, uint64_t run_bytes);
 
+/* Tables grow with their level, so that their number does not, until they are as large as one
+ * compaction should be. */
+enum { LEVEL_TABLES = 2048, LEVEL_TABLE_BYTES_MIN = 4 << 20, LEVEL_TABLE_BYTES_MAX = 64 << 20 };
+/* The size of new tables in a level: `configured`, unless that is 0. */
+uint64_t level_table_bytes(uint64_t configured, const struct version *version, uint32_t level);
+
 #endif

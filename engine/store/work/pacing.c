@@ -6,6 +6,14 @@
 
 /* Longer than the gaps of a steady load, and short for a store that is idle. */
 enum { REST_AFTER_SECONDS = 2 };
+/* Slices are largest by the time that writers are slowed. */
+enum { SCORE_PER_DOUBLING = (BACKLOG_COMPACTION_SLOWS - BACKLOG_ONE) / PACING_PRESSURE_MAX };
+
+bool store_delays_writes(struct store *store, struct instant now) {
+    struct throttle *throttle = &store->work->throttle;
+    throttle_pass_time(throttle, store_write_pressure(store), now);
+    return !throttle_admits(throttle, now);
+}
 
 bool pacing_must_wait(const struct store *store, bool full) {
     return (full && store->memtables->frozen_count >= PACING_FROZEN_MAX) ||
@@ -13,14 +21,16 @@ bool pacing_must_wait(const struct store *store, bool full) {
 }
 
 bool pacing_may_flush(const struct store *store) {
-    return store->live->version->run_count < PACING_RUNS_MAX ||
-           store->live->closing != CLOSE_NOT_ASKED || reclaim_lets_level_0_grow(store);
+    uint32_t most = store->work->backlog.is_large ? PACING_RUNS_SLOWED_MAX : PACING_RUNS_MAX;
+    return store->live->version->run_count < most || store->live->closing != CLOSE_NOT_ASKED ||
+           reclaim_lets_level_0_grow(store);
 }
 
 uint64_t pacing_slice_bytes(const struct store *store) {
     uint32_t waiting = store->memtables->frozen_count > 1 ? store->memtables->frozen_count - 1 : 0;
-    uint32_t runs = store->live->version->run_count;
-    uint32_t late = runs > COMPACTION_RUNS ? (runs - COMPACTION_RUNS) / 2 : 0;
+    uint64_t score = backlog_level_0(store);
+    uint32_t late =
+        score > BACKLOG_ONE ? (uint32_t)((score - BACKLOG_ONE) / SCORE_PER_DOUBLING) : 0;
     uint32_t pressure = waiting > late ? waiting : late;
     if (pressure > PACING_PRESSURE_MAX)
         pressure = PACING_PRESSURE_MAX;
@@ -51,6 +61,7 @@ void pacing_note_slice(struct store *store, uint64_t bytes) {
         work->turn_bytes = 0;
     }
     work->turn_bytes += bytes;
+    throttle_note_worked(&work->throttle, bytes);
     store->figures.worked_bytes += bytes;
     if (bytes > store->figures.slice_bytes_max)
         store->figures.slice_bytes_max = bytes;
@@ -63,7 +74,9 @@ void pacing_note_merged(struct store *store, uint64_t bytes, struct instant now)
         store->work->merge_due = instant_after(now, duration_of_bytes(bytes, rate));
 }
 
-void pacing_note_write(struct store *store, struct instant now) {
+void pacing_note_write(struct store *store, uint64_t bytes, struct instant now) {
+    throttle_note_written(&store->work->throttle, bytes);
+    backlog_note_written(store, bytes);
     store->work->rests = false;
     store->work->reads_seen = read_count(store);
     store->work->rest_due = instant_after(now, duration_of_seconds(REST_AFTER_SECONDS));
@@ -76,6 +89,8 @@ struct instant pacing_rest_due(const struct store *store) {
 }
 
 void pacing_note_time(struct store *store, struct instant now) {
+    backlog_measure(store);
+    throttle_pass_time(&store->work->throttle, store_write_pressure(store), now);
     if (!instant_reached(now, pacing_rest_due(store)))
         return;
     store->work->rests = true;

@@ -3,6 +3,7 @@
  *     waiting work           slice of flush and compaction per step    a write is
  *     none, or a little      64 KiB                                    taken
  *     more and more          128, 256, 512 KiB                         taken; its step takes longer
+ *     yet more               512 KiB                                   held to a rate (throttle.h)
  *     the bounds             512 KiB                                   answered BUSY
  *
  * There is no thread for this work: the steps of the writers that cause it do it. Even the largest
@@ -28,6 +29,9 @@ enum {
     PACING_PRESSURE_MAX = 3, /* doublings of the slice */
     PACING_FROZEN_MAX = 4,   /* memtables that wait for their flush; one more write is BUSY */
     PACING_RUNS_MAX = 24,    /* with so many flushes at level 0, the next one waits */
+    /* The same in a store whose writers are slowed, which only a failing disk brings so far. */
+    PACING_RUNS_SLOWED_MAX = 64,
+    PACING_MEMTABLE_SECONDS_MAX = 64,  /* in which the slowest rate of writers fills a memtable */
     PACING_LOG_BACKLOG_MAX = 16 << 20, /* bytes that wait for a log write */
     PACING_REST_READS = 16 * 1024,     /* with so many between two writes, the store rests */
 };
@@ -46,8 +50,8 @@ bool pacing_pauses(const struct store *store);
 /* Of flush or compaction: what was worked off in this step. */
 void pacing_note_slice(struct store *store, uint64_t bytes);
 
-/* Notes a write: the store does not rest. */
-void pacing_note_write(struct store *store, struct instant now);
+/* Notes a write of so many bytes: the store does not rest. */
+void pacing_note_write(struct store *store, uint64_t bytes, struct instant now);
 /* When the store comes to rest, as far as is known; INSTANT_NEVER when it rests already. Many reads
  * in a row count as a rest, too, because each of them passes through all runs that writers have
  * left. */

@@ -21,13 +21,6 @@ void reclaim_init(struct reclaim *reclaim) {
         (struct reclaim){.short_from_log_bytes = UINT64_MAX, .compaction_bytes_max = UINT64_MAX};
 }
 
-static uint64_t table_bytes(const struct version *version) {
-    uint64_t bytes = 0;
-    for (uint32_t level = 0; level < VERSION_LEVELS; level++)
-        bytes += version->levels[level].bytes;
-    return bytes;
-}
-
 /* --- the reserve ------------------------------------------------------------------------------ */
 
 static uint64_t unflushed_bytes(const struct memtables *memtables) {
@@ -50,7 +43,7 @@ void store_tell_space(struct store *store, uint64_t free_bytes, uint64_t reserve
     /* A compaction gives back what it has taken, however it ends. */
     free_bytes += store->work->compaction.output.bytes_written;
     reclaim->reserve_bytes =
-        smaller(reserve_bytes, (free_bytes + table_bytes(store->live->version)) / RESERVE_ONE_IN);
+        smaller(reserve_bytes, (free_bytes + version_bytes(store->live->version)) / RESERVE_ONE_IN);
     uint64_t needed = reclaim->reserve_bytes + unflushed_bytes(store->memtables);
     uint64_t kept = needed - reclaim->reserve_bytes + reclaim->reserve_bytes / KEPT_ONE_IN;
     reclaim->compaction_bytes_max = free_bytes > kept ? free_bytes - kept : 0;
@@ -97,12 +90,12 @@ static uint64_t bytes_under_removals(const struct store *store) {
         for (uint32_t i = 0; i < version->levels[level].count; i++)
             entries += version->levels[level].tables[i]->entry_count;
     }
-    return entries == 0 ? 0 : table_bytes(version) / entries * smaller(removals, entries);
+    return entries == 0 ? 0 : version_bytes(version) / entries * smaller(removals, entries);
 }
 
 static bool is_worth_a_pass(const struct store *store) {
     const struct reclaim *reclaim = &store->work->reclaim;
-    uint64_t least = table_bytes(store->live->version) / 100 * COMPACTION_REST_PERCENT;
+    uint64_t least = version_bytes(store->live->version) / 100 * COMPACTION_REST_PERCENT;
     if (reclaim_is_short_of_space(store))
         least = smaller(least, reclaim->reserve_bytes / URGENT_ONE_IN);
     if (least < store->config.memtable_bytes / SMALLEST_ONE_IN)

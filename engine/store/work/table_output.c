@@ -1,6 +1,7 @@
 #include "engine/store/work/table_output.h"
 
 #include "engine/store/cache/cache.h"
+#include "engine/store/work/level_targets.h"
 
 void table_output_init(struct table_output *output, struct store *store, uint32_t level,
                        enum trouble_kind trouble, disk_completion *complete) {
@@ -15,7 +16,7 @@ void table_output_init(struct table_output *output, struct store *store, uint32_
                 .context = &store->cache->tables,
                 .partition_above = store->config.partition_above,
             },
-        .table_bytes = store->config.table_bytes,
+        .table_bytes = level_table_bytes(store->config.table_bytes, store->live->version, level),
         .write_bytes = TABLE_OUTPUT_WRITE_MIN,
         .file = {.kind = FILE_TABLE},
         .write_wait = {.complete = complete, .owner = output},

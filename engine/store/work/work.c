@@ -6,16 +6,19 @@
 
 enum { DEAD_TABLES_PER_STEP = 16, NANOSECONDS_PER_MILLISECOND = 1000000 };
 
-struct work *work_create(void) {
+struct work *work_create(const struct store_config *config) {
     struct work *work = memory_allocate_zeroed(1, sizeof *work);
     checkpoints_init(&work->checkpoints);
     reclaim_init(&work->reclaim);
+    sweep_init(&work->sweep, config->memtable_bytes);
+    throttle_init(&work->throttle, config->memtable_bytes / PACING_MEMTABLE_SECONDS_MAX);
     return work;
 }
 
 void work_destroy(struct store *store) {
     flush_deinit(&store->work->flush);
     compaction_deinit(store);
+    sweep_deinit(&store->work->sweep);
     checkpoints_deinit(store);
     memory_release(store->work);
 }
@@ -39,11 +42,13 @@ bool work_pump(struct store *store, struct instant now, struct effects *effects)
 }
 
 struct instant work_deadline(const struct store *store) {
+    struct instant writers = store->work->throttle.resumes_at;
     if (work_is_left_to_owner(store))
-        return pacing_rest_due(store);
+        return instant_earlier(writers, pacing_rest_due(store));
     if (pacing_pauses(store))
-        return store->work->turn_ends;
-    return instant_earlier(pacing_rest_due(store), compaction_deadline(store));
+        return instant_earlier(writers, store->work->turn_ends);
+    return instant_earlier(writers,
+                           instant_earlier(pacing_rest_due(store), compaction_deadline(store)));
 }
 
 struct instant work_expiry_deadline(const struct store *store) {

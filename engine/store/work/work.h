@@ -2,9 +2,12 @@
  *
  *     flush.h        frozen memtables --> level 0
  *     compaction.h   level 0 --> level 1 .. 6
+ *     sweep.h        a large level 0 in pieces
  *     reclaim.h      the space of deleted entries, and a reserve of space for deletes
  *     checkpoint.h   second names for all tables
  *     pacing.h       how much of that a step does, and when a writer has to wait
+ *     backlog.h      how far all that is behind
+ *     throttle.h     the rate of writers while it is
  *
  *     if (pacing_must_wait(store, full)) return STORE_BUSY;
  *     work_left = work_pump(store, now, effects);          // once a step
@@ -12,17 +15,22 @@
 #ifndef DUNLIN_STORE_WORK_H
 #define DUNLIN_STORE_WORK_H
 
+#include "engine/store/work/backlog.h"
 #include "engine/store/work/checkpoint.h"
 #include "engine/store/work/compaction.h"
 #include "engine/store/work/flush.h"
 #include "engine/store/work/pacing.h"
 #include "engine/store/work/reclaim.h"
+#include "engine/store/work/throttle.h"
 
 struct work {
     struct flush flush;
     struct compaction compaction;
     struct checkpoints checkpoints;
     struct reclaim reclaim;
+    struct sweep sweep;
+    struct backlog backlog;
+    struct throttle throttle;
     bool rests;          /* there was no write for a while: see pacing.h */
     uint64_t reads_seen; /* read_count() at the last write */
     struct instant rest_due;
@@ -33,7 +41,7 @@ struct work {
     bool is_left_to_owner; /* store_leave_jobs_to_owner() */
 };
 
-struct work *work_create(void);
+struct work *work_create(const struct store_config *config);
 void work_destroy(struct store *store);
 /* True when work is left that waits for no I/O. */
 bool work_pump(struct store *store, struct instant now, struct effects *effects);

@@ -61,13 +61,15 @@ static void await_descriptors(const struct test_cluster *cluster, int node, int 
 static void files_and_peers_have_theirs_however_few_there_are(void **state) {
     (void)state;
     struct descriptor_shares shares;
-    assert_false(descriptors_share(0, 1, &shares));
-    assert_false(descriptors_share(1024, 1000, &shares));
+    assert_false(descriptors_share(0, 1, 10000, &shares));
+    assert_false(descriptors_share(1024, 1000, 10000, &shares));
     for (uint64_t limit = 64; limit <= 1 << 20; limit++) {
         for (uint32_t members = 1; members <= 64; members *= 4) {
-            if (!descriptors_share(limit, members, &shares))
+            if (!descriptors_share(limit, members, 10000, &shares))
                 continue;
             assert_true(shares.files >= 8 && shares.clients >= 4);
+            assert_true(shares.files <= 512 || shares.clients >= 10000);
+            assert_true(limit < 100000 || shares.files > 20000);
             assert_true(shares.files + shares.clients + 2 * members < limit);
         }
     }

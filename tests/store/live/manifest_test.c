@@ -162,8 +162,49 @@ static void a_rollback_holds_until_a_record_that_does_not_say_so(void **state) {
     buffer_deinit(&payload);
 }
 
+/* A search for each table, or an insertion in its place, would take minutes. */
+static void a_long_history_of_tables_becomes_a_version(void **state) {
+    (void)state;
+    enum { TABLES = 300000 };
+    struct manifest_state read = {0};
+    struct buffer payload = {0};
+    struct table_file *file = table_file_create(0);
+    file->size = file->tail_size = TABLE_FOOTER_SIZE;
+    for (uint64_t number = 1; number <= TABLES; number++) {
+        buffer_clear(&payload);
+        file->number = number;
+        /* Little-endian, so that the order of keys is not that of numbers. */
+        buffer_clear(&file->smallest);
+        buffer_clear(&file->largest);
+        buffer_put_u64(&file->smallest, number);
+        buffer_put_u64(&file->largest, number);
+        manifest_put_added(&payload, 1, file);
+        file->number = number / 3;
+        if (number % 3 == 0)
+            manifest_put_removed(&payload, file);
+        assert_true(manifest_state_replay(&read, buffer_bytes(&payload)));
+    }
+    manifest_state_settle(&read);
+    struct version_edit edit = {.added_level = 1};
+    for (uint32_t i = 0; i < read.table_count; i++)
+        table_list_add(&edit.added, read.tables[i].file);
+    struct version *empty = version_create(), *version = version_apply(empty, &edit);
+    version_check(version);
+    for (uint64_t number = 1; number <= TABLES; number++)
+        assert_int_equal(version_table(version, number) != NULL, number > TABLES / 3);
+    struct table_list dead = {0};
+    version_release(version, &dead);
+    version_release(empty, &dead);
+    assert_int_equal(dead.count, 0);
+    table_list_deinit(&edit.added);
+    table_file_destroy(file);
+    buffer_deinit(&payload);
+    manifest_state_deinit(&read);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_long_history_of_tables_becomes_a_version),
         cmocka_unit_test(a_snapshot_is_as_documented),
         cmocka_unit_test(what_is_written_is_read),
         cmocka_unit_test(a_payload_cut_inside_a_fact_is_refused),

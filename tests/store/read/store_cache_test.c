@@ -17,10 +17,9 @@ static void expect_within_budget(void) {
     struct store_figures figures;
     store_figures(host.store, &figures);
     /* Top-level indexes stay whatever the budget. */
-    if (host.config.cache_bytes >= figures.pinned_bytes)
-        assert_true(figures.pinned_bytes + figures.cache_bytes <= host.config.cache_bytes);
-    else
-        assert_int_equal(figures.cache_bytes, 0);
+    uint64_t half = host.config.cache_bytes / 2;
+    uint64_t charged = figures.pinned_bytes < half ? figures.pinned_bytes : half;
+    assert_true(charged + figures.cache_bytes <= host.config.cache_bytes);
 }
 
 static void write_and_read(const struct store_config *config, uint64_t seed) {
@@ -60,6 +59,18 @@ static void blocks_and_what_tables_keep_share_the_budget(void **state) {
         write_and_read(&config, seed);
         finish();
     }
+}
+
+static void blocks_are_cached_however_much_the_tables_keep(void **state) {
+    (void)state;
+    struct store_config config = store_host_small_config();
+    config.table_bytes = 512;
+    write_and_read(&config, 1);
+    struct store_figures figures;
+    store_figures(host.store, &figures);
+    assert_true(figures.pinned_bytes > config.cache_bytes);
+    assert_true(figures.cache_bytes > config.cache_bytes / 4);
+    finish();
 }
 
 static uint64_t pinned_with(uint64_t cache_bytes) {
@@ -106,6 +117,7 @@ static void blocks_of_tables_that_are_gone_leave_the_cache(void **state) {
 
 int main(void) {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(blocks_are_cached_however_much_the_tables_keep),
         cmocka_unit_test(blocks_and_what_tables_keep_share_the_budget),
         cmocka_unit_test(blocks_of_tables_that_are_gone_leave_the_cache),
         cmocka_unit_test(tables_keep_less_where_the_budget_is_small),

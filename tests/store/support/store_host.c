@@ -157,6 +157,9 @@ static enum store_status put(struct store_host *host, struct store_host_write wr
         batch.tally.count++;
     }
     uint64_t given = 0;
+    /* This disk takes no time, so only the writer's waiting moves the clock. */
+    while (store_delays_writes(host->store, host->now))
+        host->now = instant_after(host->now, duration_of_milliseconds(1));
     enum store_status status = store_write(host->store, &batch, host->now, &given);
     if (status == STORE_OK) {
         assert_int_equal(given, sequence);

@@ -1,5 +1,7 @@
 #include "tests/store/support/trial.h"
 
+#include "engine/store/work/work.h"
+
 #include "engine/base/memory.h"
 
 #include <stdarg.h>
@@ -108,6 +110,8 @@ void trial_begin(struct trial *trial) {
     trial_cursors_close(trial);
     store_destroy(trial->store);
     trial->store = store_create(&trial->config);
+    if (trial->options.values[TRIAL_PIECE] > 0)
+        trial->store->work->sweep.piece_bytes = trial->options.values[TRIAL_PIECE];
     effects_clear(&trial->effects);
     store_set_wall(trial->store, (struct wall_time){trial->model.wall});
     store_start(trial->store, trial->now, &trial->effects);

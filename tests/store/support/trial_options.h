@@ -32,7 +32,8 @@
     X(PARTITION, "partition") /* index bytes above which a table is partitioned */                 \
     X(ALLOCATES, "allocates") /* 1: log segments are given their space ahead */                    \
     X(SPARES, "spares")       /* log segments that are kept for another use */                     \
-    X(RATE, "rate")           /* of compaction, bytes a second; 0: as fast as it can */
+    X(RATE, "rate")           /* of compaction, bytes a second; 0: as fast as it can */            \
+    X(PIECE, "piece")         /* bytes of a piece of level 0; 0: as the store chooses */
 
 enum trial_option {
 #define X(name, text) TRIAL_##name,

@@ -255,13 +255,13 @@ static void at_rest_what_lies_above_the_last_level_goes_down(void **state) {
     add(LEVEL_LAST, "a", "z", 5 * RUN, 0);
     add(0, "a", "z", RUN + RUN / 2, 0);
     assert_false(pick(&found));
-    pacing_note_write(store, (struct instant){0});
+    pacing_note_write(store, 0, (struct instant){0});
     pacing_note_time(store, instant_after((struct instant){0}, duration_of_seconds(1)));
     assert_false(pick(&found));
     pacing_note_time(store, instant_after((struct instant){0}, duration_of_seconds(3)));
     assert_true(pick(&found));
     assert_int_equal(found.level, 0);
-    pacing_note_write(store, (struct instant){0});
+    pacing_note_write(store, 0, (struct instant){0});
     assert_false(pick(&found));
     (void)state;
 }
