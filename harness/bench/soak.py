@@ -21,7 +21,7 @@ from soak_clients import Clients, Failure, VALUE_BYTES
 from soak_nodes import Node, cluster
 
 QUIET_SHARE = 10  # the quiet load runs for a tenth of the duration, before the removals
-PROBES_A_SECOND = 200
+PROBES_A_SECOND = 50  # few enough for one connection beside a load
 # Columns that are summed over the nodes, and their fields of INFO.
 SUMMED = {"memory": "used_memory_rss", "tombstones": "tombstones", "hints": "hints_pending"}
 # Columns that show the worst node.

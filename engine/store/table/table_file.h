@@ -78,7 +78,7 @@ static inline bool table_file_overlaps(const struct table_file *file, struct byt
     return bytes_compare(table_file_smallest(file), to) <= 0 && table_file_reaches(file, from);
 }
 
-/* Of ascending tables that do not overlap: the index of the first that reaches `key`, or `count`. */
+/* Of ascending tables that do not overlap: the index of the first to reach `key`, or `count`. */
 uint32_t table_files_find(struct table_file *const *tables, uint32_t count, struct bytes key);
 
 /* Tables in no particular order, owned elsewhere. */

@@ -33,7 +33,7 @@ static struct rest rest_of(struct table_file *const *tables, uint32_t count, str
 
 /* --- where the next piece lies ---------------------------------------------------------------- */
 
-/* The first key from `cursor` on whose merge brings a table nearer to leaving. False without one. */
+/* The first key from `cursor` on whose merge brings a table nearer to leaving. False if none. */
 static bool find_start(const struct version *version, struct bytes cursor, struct bytes *start) {
     bool found = false;
     for (uint32_t i = 0; i < version->levels[0].count; i++) {
