@@ -16,7 +16,7 @@ struct backup_options {
     /* Of a restore of one node. */
     const char *node, *directory;
     const char *moved_to;
-    bool has_address, has_not_moved;
+    bool has_address;
 };
 
 int backup_create(const struct backup_options *options);

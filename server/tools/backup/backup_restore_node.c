@@ -199,14 +199,11 @@ static int restore_node(const struct backup_options *options, const struct backu
         advise(options->node);
         return EXIT_INCOMPLETE;
     }
-    if (!options->has_address && !options->has_not_moved &&
-        others_had_only_copies(cluster_map_contents(index->map))) {
+    if (!options->has_address && others_had_only_copies(cluster_map_contents(index->map))) {
         (void)transfer_say("warning: if partitions have moved to %s since the backup, %s lacks "
-                           "their keys with one replica. It can be used; --address of a running "
-                           "member would have told, and --not-moved says that none has",
+                           "their keys with one replica",
                            options->node, options->directory);
         advise(options->node);
-        return EXIT_INCOMPLETE;
     }
     return code;
 }

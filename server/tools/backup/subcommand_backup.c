@@ -33,10 +33,8 @@ static const char USAGE[] =
     "  --keep-keyspaces     restore the keys only, and leave the cluster's keyspaces as they are\n"
     "  --without NAME       restore without this member's files, when they are damaged\n"
     "  --moved-to NAME      restore only absent keys whose one replica has moved to this member\n"
-    "  --not-moved          with --node, in place of --address: no partition has moved to it\n"
-    "                       since the backup, or all members are being restored\n"
     "\n"
-    "exit code: 0 done, 1 failed, 2 wrong usage, 3 done, but some keys are or may be missing\n"
+    "exit code: 0 done, 1 failed, 2 wrong usage, 3 done, but some keys are missing\n"
     "\n"
     "examples:\n"
     "  dunlin backup create /backups/shop --address 10.0.0.1:7000\n"
@@ -50,7 +48,6 @@ enum {
     OPTION_NODE,
     OPTION_DIRECTORY,
     OPTION_MOVED_TO,
-    OPTION_NOT_MOVED,
 };
 
 static const struct option OPTIONS[] = {
@@ -61,7 +58,6 @@ static const struct option OPTIONS[] = {
     {"node", required_argument, NULL, OPTION_NODE},
     {"dir", required_argument, NULL, OPTION_DIRECTORY},
     {"moved-to", required_argument, NULL, OPTION_MOVED_TO},
-    {"not-moved", no_argument, NULL, OPTION_NOT_MOVED},
     {NULL, 0, NULL, 0},
 };
 
@@ -83,8 +79,6 @@ static bool take_option(struct backup_options *options, int option, int argc, ch
         options->directory = optarg;
     else if (option == OPTION_MOVED_TO)
         options->moved_to = optarg;
-    else if (option == OPTION_NOT_MOVED)
-        options->has_not_moved = true;
     else
         return option != OPTION_WAIT && cluster_options_take(&options->common, option, argc, argv);
     return true;
@@ -93,7 +87,7 @@ static bool take_option(struct backup_options *options, int option, int argc, ch
 static int run(const char *verb, struct backup_options *options) {
     options->has_address = options->common.access.count > 0;
     bool of_cluster = options->overwrites || options->keeps_keyspaces || options->without_count > 0;
-    bool of_node = options->node != NULL || options->directory != NULL || options->has_not_moved;
+    bool of_node = options->node != NULL || options->directory != NULL;
     cluster_options_settle(&options->common);
     if (strcmp(verb, "restore") == 0) {
         if (options->common.json)

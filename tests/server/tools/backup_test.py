@@ -383,12 +383,11 @@ class MissingData(BackupTest):
         self.expected |= {key: [b"a", b"b"] for key in pairs}
         self.create(cluster)
         address = ("--address", cluster.address)
-        self.assertNotIn("warning", self.restore_node(cluster, "n2", "--not-moved"))
         self.assertNotIn("warning", self.restore_node(cluster, "n2", *address))
         cluster.launch("n2")
         cluster.wait()
         self.dunlin("cluster", "weight", "n2", "7", "--now", "--wait", *address)
-        self.assertRegex(self.restore_node(cluster, "n2", code=3), "(?s)warning: if.*--moved-to n2")
+        self.assertRegex(self.restore_node(cluster, "n2"), "(?s)warning: if.*--moved-to n2")
         self.assertIn("--moved-to n2", self.restore_node(cluster, "n2", *address, code=3))
         cluster.launch("n2")
         self.dunlin("cluster", "health", "--wait", "100s", *address)
