@@ -141,12 +141,13 @@ static void enqueue(struct audit *audit, struct scenario_operation operation,
     *LIST_ADD(&audit->held) = held;
 }
 
-/* The hold ends early enough for a request that waits for it to succeed. */
+/* The hold ends early enough for a request that waits for it to succeed. Holds never overlap, so
+ * all have the number of their audit. */
 static void hold_back(struct run *run, const struct host_set *held) {
     struct action *hold = &run->audit.hold;
     *hold = (struct action){.at = world_now(run->world).nanoseconds,
                             .kind = ACT_BLOCK,
-                            .fault = run->schedule.fault_count++,
+                            .fault = hold->fault,
                             .fault_kind = FAULT_PARTITION,
                             .begins = true,
                             .from = *held,

@@ -70,6 +70,25 @@ static void an_audit_sends_its_operation_and_a_walk_only_once(void **state) {
     scenario_destroy(walks);
 }
 
+static void check_number(void *context, struct instant at, const struct action *action) {
+    (void)at;
+    assert_in_range(action->fault, 0, *(const uint32_t *)context - 1);
+}
+
+/* The recorder of stories has one place for each. */
+static void an_audit_adds_no_fault_to_the_schedule(void **state) {
+    (void)state;
+    struct scenario *scenario = load(ONE_COPY("") "expect: {convergence: off}\n");
+    struct run *run = run_create(scenario, 1);
+    struct run_result result;
+    uint32_t count = run_schedule(run)->fault_count;
+    run_watch_actions(run, &count, check_number);
+    run_execute(run, INSTANT_NEVER, &result);
+    assert_true(result.figures[FIGURE_FAULTS] > count);
+    run_destroy(run);
+    scenario_destroy(scenario);
+}
+
 static void what_an_audit_finds_shrinks_to_one_write_and_the_audit(void **state) {
     (void)state;
     struct scenario *scenario =
@@ -168,6 +187,7 @@ int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(an_audit_reads_each_key_through_the_quorum_that_misses_it),
         cmocka_unit_test(an_audit_sends_its_operation_and_a_walk_only_once),
+        cmocka_unit_test(an_audit_adds_no_fault_to_the_schedule),
         cmocka_unit_test(what_an_audit_finds_shrinks_to_one_write_and_the_audit),
         cmocka_unit_test(fresh_keys_flow_beside_written_operations_and_follow_changes),
         cmocka_unit_test(a_tolerable_loss_takes_all_copies_but_one_and_no_write),
