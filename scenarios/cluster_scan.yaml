@@ -9,6 +9,7 @@ cluster:
   nodes: 5
   founders: 4
   scan: cluster
+  dbsize: cluster
   keyspace: {n: 3, r: 2, w: 2, sloppy: false}
   partitions: 16
   read_repair: false

@@ -108,6 +108,29 @@ static void go_on(struct client *client, struct bytes cursor, struct effects *ef
     send_page(client, cursor, effects);
 }
 
+/* Where DBSIZE counts what KEYS lists, it follows each KEYS. False when it does not. */
+static bool ask_count(struct client *client, struct effects *effects) {
+    if (client->action != ACTION_KEYS || client->group->half_closes)
+        return false;
+    for (uint32_t i = 0; i < client->history->given.count; i++) {
+        if (client->history->given.items[i].cluster->node.dbsize != SCAN_CLUSTER)
+            return false;
+    }
+    buffer_clear(&client->command);
+    struct bytes word = bytes_of_text("DBSIZE");
+    reply_put_command(&client->command, &word, 1);
+    client_send_command(client, effects);
+    return true;
+}
+
+static void take_count(struct client *client, struct bytes bytes) {
+    struct reply_reader reader = {.bytes = bytes};
+    struct reply reply;
+    if (reply_next(&reader, &reply) == REPLY_WHOLE)
+        walk_count(client->history, &client->walk, reply.integer, client_now(client));
+    history_end_read_unseen(client->history, &client->read, client_now(client));
+}
+
 bool client_take_walk(struct client *client, struct bytes reply, struct effects *effects,
                       bool *failed) {
     struct history *history = client->history;
@@ -118,6 +141,10 @@ bool client_take_walk(struct client *client, struct bytes reply, struct effects 
         end_flush(client, *failed ? client_outcome_of(reply) : WRITE_ACKNOWLEDGED, false);
     } else if (*failed) {
         history_read_failed(history, &client->read, client_now(client));
+        walk_fail(history, &client->walk, client->setup->nodes[client->node],
+                  bytes_slice(reply, 0, reply.size - 2), client_now(client));
+    } else if (reply.data[0] == ':') {
+        take_count(client, reply);
     } else {
         if (!take_keys(client, reply, &cursor))
             history_fail(history, VIOLATION(ORACLE_PHANTOM_VALUES, client_now(client)),
@@ -128,6 +155,8 @@ bool client_take_walk(struct client *client, struct bytes reply, struct effects 
         }
         if (is_judged(client))
             walk_end(history, &client->walk, client_now(client));
+        if (ask_count(client, effects))
+            return false;
         history_end_read_unseen(history, &client->read, client_now(client));
     }
     operation_log_explain(history->log, client->setup->client,

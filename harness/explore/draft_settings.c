@@ -32,6 +32,7 @@ static const struct knob KNOBS[] = {
     {"cluster.handoff_interval", 32, "0"},
     {"cluster.read_repair", 1, "true|false"},
     {"cluster.scan", 1, "cluster|cluster|cluster|~"},
+    {"cluster.dbsize", 2, "cluster"},
     {"cluster.ask_all", 4, "true|~"},
     {"cluster.restart_after_halt", 1, "100ms..1600ms"},
     {"cluster.store.sync", 1, "always|always|interval|interval|never"},

@@ -121,6 +121,13 @@ bool promises_listing(const struct history *history, uint32_t id, uint64_t begun
     return all_overlap || least_w > *unasked;
 }
 
+bool promises_refusal(const struct history *history, uint32_t key) {
+    bool refuses = true;
+    for (uint32_t i = 0; i < history->given.count; i++)
+        refuses &= !keyspace_allows_best_effort(keyspace_of(history, i, key));
+    return refuses;
+}
+
 /* What a local read has shown, another data centre may not have. */
 static bool promises_order(const struct keyspace_config *keyspace) {
     return keyspace->strict && !keyspace->sloppy && keyspace->r_place != QUORUM_LOCAL &&

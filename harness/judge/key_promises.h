@@ -28,6 +28,8 @@ bool promises_lasting_read(const struct history *history, const struct read_reco
  * missing from a page. */
 bool promises_listing(const struct history *history, uint32_t id, uint64_t begun,
                       uint32_t *unasked);
+/* Whether the key's keyspace refuses conditional writes, and always has. */
+bool promises_refusal(const struct history *history, uint32_t key);
 /* Until when the key's keyspace is linearizable; 0: it never is. */
 uint64_t promises_order_until(const struct history *history, uint32_t key);
 

@@ -3,6 +3,7 @@
  * SET NX, unless something has reset the key in between. */
 #include "harness/judge/oracle_updates.h"
 
+#include "harness/judge/key_promises.h"
 #include "harness/judge/reachable_quorum.h"
 
 /* Whether the write may remove the key, or give its counter a value that it has had. */
@@ -105,6 +106,10 @@ void oracle_serial_end(struct history *history, uint32_t id, const struct write_
         check_denial(history, id, now);
     if (write->outcome != WRITE_ACKNOWLEDGED)
         return;
+    if (action_is(write->action, ACTION_CONDITIONAL) && promises_refusal(history, write->key))
+        history_fail(history, VIOLATION(ORACLE_SERIAL_UPDATES, now, .writes = {id}),
+                     "%s #%u was granted in a keyspace that refuses conditional writes",
+                     action_command(write->action), id);
     bool increments = write->amount > 0 && !write->met_text;
     if (increments || write->action == ACTION_SETNX) {
         history->figures[FIGURE_SERIAL_REPLIES]++;

@@ -1,6 +1,7 @@
 #include "harness/judge/oracle_walks.h"
 
 #include "harness/judge/key_promises.h"
+#include "harness/judge/reachable_quorum.h"
 
 #include <stdlib.h>
 
@@ -98,6 +99,34 @@ void walk_end(struct history *history, const struct walk_record *walk, struct in
                      (const char *)text.data, walked->value);
         buffer_deinit(&text);
     }
+}
+
+void walk_count(struct history *history, const struct walk_record *walk, int64_t count,
+                struct instant now) {
+    uint32_t least = 0, most = 0;
+    for (uint32_t key = 0; key < history->key_count; key++) {
+        const struct walked_key *walked = &walk->keys[key];
+        least += must_be_met(history, walk, walked->value) &&
+                 !history_is_covered(history, walked->value, &NOTHING, now);
+        most += may_have_value(history, key,
+                               must_be_met(history, walk, walked->deletion) ? walked->deletion : 0);
+    }
+    if (count < least || count > most)
+        history_fail(history, VIOLATION(ORACLE_REGULAR_READS, now),
+                     "DBSIZE gave %lld, and since %.6f s there were between %u and %u keys",
+                     (long long)count, (double)walk->begun / 1e9, least, most);
+}
+
+/* A page may need any replica of any partition. */
+void walk_fail(struct history *history, const struct walk_record *walk, uint32_t node,
+               struct bytes error, struct instant now) {
+    if (bytes_start_with(error, bytes_of_text("-UNAVAILABLE")) &&
+        cluster_was_undisturbed(history, node, walk->begun))
+        history_fail(history, VIOLATION(ORACLE_AVAILABILITY, now, .node = named(node)),
+                     "a %s that began at %.6f s failed, although all members were linked and in "
+                     "sync: %.*s",
+                     walk->command, (double)walk->begun / 1e9, (int)error.size,
+                     (const char *)error.data);
 }
 
 /* Another delete or an expiry may have come first, and then the flush has found nothing. */

@@ -1,4 +1,4 @@
-/* oracle_walks: what SCAN, KEYS and FLUSHDB must do with each key.
+/* oracle_walks: what SCAN, KEYS, DBSIZE and FLUSHDB must do with each key.
  *
  * A walk is a read of every key, and is judged by `regular_reads` and `phantom_values`.
  * Where docs/clients.md says so, it must show each key that certainly existed from its beginning to
@@ -34,6 +34,12 @@ void walk_begin(struct history *history, struct walk_record *walk, struct instan
 void walk_show(struct history *history, struct walk_record *walk, struct bytes key,
                struct instant now);
 void walk_end(struct history *history, const struct walk_record *walk, struct instant now);
+/* DBSIZE has answered, at any time after walk_begin(). */
+void walk_count(struct history *history, const struct walk_record *walk, int64_t count,
+                struct instant now);
+/* A SCAN or KEYS through this node has got an error. */
+void walk_fail(struct history *history, const struct walk_record *walk, uint32_t node,
+               struct bytes error, struct instant now);
 /* Whether a flush that has answered OK must have made this one of its deletes. */
 bool walk_has_flushed(const struct history *history, const struct walk_record *walk, uint32_t id);
 void walk_deinit(struct walk_record *walk);

@@ -297,18 +297,17 @@ static bool is_met(const struct need *need, const struct ended_request *request)
 
 /* --- maps that change ------------------------------------------------------------------------- */
 
-/* The request may have gone by a map that no node has any more. Clients must not notice that, if
- * all members are there. */
-static bool are_all_members_linked(const struct need *need) {
+/* With those that were removed while they were down, until all know of that. */
+static struct node_set members_since(const struct history *history, uint64_t since) {
     struct node_set members = {0};
-    for (uint32_t node = 0; node < need->uptime->node_count; node++) {
-        const struct node_uptime *record = &need->uptime->nodes[node];
+    for (uint32_t node = 0; node < history->truth.uptime->node_count; node++) {
+        const struct node_uptime *record = &history->truth.uptime->nodes[node];
         bool has_run = record->spell.since > 0 || record->spell.condition != CONDITION_ABSENT;
         node_set_put(&members, node,
                      has_run && record->removed_at != 0 &&
-                         !uptime_has_settled(need->history, record->removed_at, need->begun));
+                         !uptime_has_settled(history, record->removed_at, since));
     }
-    return uptime_are_linked(need->history, members, need->begun);
+    return members;
 }
 
 /* By the map and the settings of the node that was asked, and of each that it may hear from. */
@@ -333,7 +332,9 @@ static bool is_met_by_all(struct need *need, const struct ended_request *request
         if (!is_met(need, request))
             return false;
     }
-    return !is_changing || are_all_members_linked(need);
+    /* The request may have gone by a map that no node has any more. */
+    return !is_changing ||
+           uptime_are_linked(need->history, members_since(need->history, need->begun), need->begun);
 }
 
 enum quorum_reach quorum_reach_of(const struct history *history, const struct ended_request *request,
@@ -372,6 +373,22 @@ bool replicas_were_undisturbed(const struct history *history, uint32_t key, stru
         if (uptime->nodes[node].replanned_at >= since || !place_key(&need, node) ||
             need.place.map != map || !is_informed(&need, node, true) ||
             (node_set_has(need.owners, node) && !is_in_sync(&need, node)))
+            return false;
+    }
+    return true;
+}
+
+bool cluster_was_undisturbed(const struct history *history, uint32_t node, uint64_t since) {
+    const struct uptime *uptime = history->truth.uptime;
+    struct need need = {.history = history, .uptime = uptime};
+    struct node_set members = members_since(history, since);
+    if (!node_set_has(members, node) || !uptime_are_linked(history, members, since) ||
+        uptime_may_be_slow(uptime, members, since))
+        return false;
+    for (uint32_t member = 0; node_set_next(members, &member); member++) {
+        const struct node_uptime *record = &uptime->nodes[member];
+        bool has_learnt = record->whole_since < since && record->informed_since < since;
+        if (record->replanned_at >= since || (may_have_to_learn(&need, member) && !has_learnt))
             return false;
     }
     return true;

@@ -24,5 +24,7 @@ enum quorum_reach quorum_reach_of(const struct history *history, const struct en
  * key has not moved. */
 bool replicas_were_undisturbed(const struct history *history, uint32_t key, struct node_set nodes,
                                uint64_t since);
+/* The same for all members, of which this node is one, and all partitions. */
+bool cluster_was_undisturbed(const struct history *history, uint32_t node, uint64_t since);
 
 #endif
