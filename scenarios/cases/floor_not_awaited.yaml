@@ -1,0 +1,12 @@
+# n1 starts empty while the others are down. With w: 1 it could acknowledge a write by itself, and
+# must not before it knows its write floor.
+name: floor_not_awaited
+duration: 4s
+cluster: {nodes: 3, keyspace: {n: 3, r: 1, w: 1, sloppy: false}}
+clients: [{name: client, nodes: n1, keys: 1}]
+operations:
+  - {at: 3s, client: client1, set: k0, reply: error}
+faults:
+  - {at: 1s, kind: crash, nodes: n2 n3, how: kill}
+  - {at: 1s, for: 100ms, kind: disk_wipe, nodes: n1}
+expect: {activity: off, marks: [write_refused_for_floor]}
