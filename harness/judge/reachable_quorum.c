@@ -17,8 +17,8 @@ struct need {
     uint64_t begun;
     bool is_sure; /* else everything counts that runs and is not cut off */
     struct key_replicas place;
-    const struct keyspace_config *keyspace; /* that reads go by */
-    struct node_set owners, readers;        /* with those that only coordinate */
+    struct keyspace_config keyspace; /* that reads go by */
+    struct node_set owners, readers; /* with those that only coordinate */
 };
 
 /* What one node can count on. */
@@ -37,7 +37,10 @@ static bool place_key(struct need *need, uint32_t node) {
     if (uptime->find_replicas == NULL ||
         !uptime->find_replicas(uptime->context, node, need->key, place))
         return false;
-    need->keyspace = place->is_joint ? place->after : place->before;
+    /* While a keyspace changes, the stricter of its two forms holds. */
+    need->keyspace = place->is_joint ? *place->after : *place->before;
+    need->keyspace.strict = place->before->strict || place->after->strict;
+    need->keyspace.sloppy = place->before->sloppy && place->after->sloppy;
     need->owners = node_set_union(place->was, place->will);
     need->readers = place->is_joint ? place->will : place->was;
     return true;
@@ -125,7 +128,8 @@ static bool has(const struct need *need, const struct sight *sight, struct node_
     struct quorum_rule rule = {&need->history->scenario->cluster,
                                node_set_minus(owners, need->place.uncounted), (uint32_t)number,
                                QUORUM_ANYWHERE, sight->node};
-    struct node_set nodes = node_set_union(node_set_common(sight->linked, rule.replicas), fallbacks);
+    struct node_set nodes =
+        node_set_union(node_set_common(sight->linked, rule.replicas), fallbacks);
     bool has_number = quorum_rule_must_hold(&rule, nodes);
     rule.place = place;
     return has_number && quorum_rule_must_hold(&rule, nodes);
@@ -134,7 +138,7 @@ static bool has(const struct need *need, const struct sight *sight, struct node_
 /* Only where any founder can be a fallback for any replica, and has room for its hints. */
 static struct node_set fallbacks_of(const struct need *need, const struct sight *sight) {
     const struct scenario_cluster *cluster = &need->history->scenario->cluster;
-    if (!need->keyspace->sloppy || need->keyspace->centres.count > 0 || need->place.map > 1 ||
+    if (!need->keyspace.sloppy || need->keyspace.centres.count > 0 || need->place.map > 1 ||
         cluster->machine_count < cluster->node_count || cluster->node_count > RING_LIST_MAX ||
         !node_set_is_empty(need->place.uncounted) || !node_set_is_empty(sight->unsure) ||
         !obstacles_spare_hints(&cluster->node))
@@ -148,8 +152,8 @@ static struct node_set fallbacks_of(const struct need *need, const struct sight 
 static bool needs_all_of(const struct need *need, const struct sight *sight,
                          const struct keyspace_config *keyspace) {
     bool has_centres = keyspace->centres.count > 0;
-    bool is_one_number = has_centres || keyspace->dw + keyspace->pw > 0 ||
-                         need->group->dw + need->group->pw > 0;
+    bool is_one_number =
+        has_centres || keyspace->dw + keyspace->pw > 0 || need->group->dw + need->group->pw > 0;
     return (has_centres && node_set_meets(sight->unsure, need->owners)) ||
            (need->is_sure && need->place.moves && is_one_number &&
             !node_set_includes(sight->linked, need->owners));
@@ -190,7 +194,7 @@ static struct sight among_those_in_sync(const struct need *need, struct sight si
 }
 
 static bool hears_enough(const struct need *need, const struct sight *in_sync, uint64_t r) {
-    const struct keyspace_config *keyspace = need->keyspace;
+    const struct keyspace_config *keyspace = &need->keyspace;
     return has(need, in_sync, need->readers, most(r, most(keyspace->r, keyspace->pr)),
                keyspace->r_place, (struct node_set){0});
 }
@@ -200,12 +204,12 @@ static bool can_read(const struct need *need, const struct sight *sight) {
     struct sight in_sync = among_those_in_sync(need, *sight);
     return hears_enough(need, &in_sync, most(need->group->r, need->group->pr)) &&
            !may_wait_in_vain(need, sight) &&
-           (!need->keyspace->strict || can_write(need, &in_sync, (struct node_set){0}, false));
+           (!need->keyspace.strict || can_write(need, &in_sync, (struct node_set){0}, false));
 }
 
 /* A strict write first asks replicas that are in sync: R of them, or W unless the key moves. */
 static bool can_mint(const struct need *need, const struct sight *sight) {
-    const struct keyspace_config *keyspace = need->keyspace;
+    const struct keyspace_config *keyspace = &need->keyspace;
     if (keyspace->strict && !keyspace->sloppy) {
         struct sight in_sync = among_those_in_sync(need, *sight);
         if (!hears_enough(need, &in_sync, 0) &&
@@ -222,8 +226,8 @@ static bool can_mint(const struct need *need, const struct sight *sight) {
 /* With w: local, those of the node's own data centre. */
 static struct node_set takers_of(const struct need *need, uint32_t node) {
     struct node_set centre = quorum_rule_centre(&need->history->scenario->cluster, node);
-    bool is_local = need->place.before->w_place == QUORUM_LOCAL ||
-                    need->place.after->w_place == QUORUM_LOCAL;
+    bool is_local =
+        need->place.before->w_place == QUORUM_LOCAL || need->place.after->w_place == QUORUM_LOCAL;
     return is_local ? node_set_common(need->readers, centre) : need->readers;
 }
 
@@ -248,14 +252,15 @@ static bool can_forward(const struct need *need, const struct sight *sight) {
 
 static bool can_apply(const struct need *need, uint32_t owner, bool is_conditional) {
     struct sight sight = sight_of(need, owner), in_sync = among_those_in_sync(need, sight);
-    bool is_local = need->keyspace->w_place == QUORUM_LOCAL;
+    bool is_local = need->keyspace.w_place == QUORUM_LOCAL;
     uint32_t majority = is_local ? 0 : most_of(node_set_count(need->readers));
     if (is_conditional && !has(need, &in_sync, need->readers, majority,
                                is_local ? QUORUM_LOCAL : QUORUM_ANYWHERE, (struct node_set){0}))
         return false;
     return node_set_has(in_sync.linked, owner) && is_informed(need, owner, true) &&
            hears_enough(need, &in_sync, 0) && !may_wait_in_vain(need, &sight) &&
-           can_write(need, &sight, is_conditional ? (struct node_set){0} : fallbacks_of(need, &sight),
+           can_write(need, &sight,
+                     is_conditional ? (struct node_set){0} : fallbacks_of(need, &sight),
                      is_conditional);
 }
 
@@ -337,22 +342,25 @@ static bool is_met_by_all(struct need *need, const struct ended_request *request
            uptime_are_linked(need->history, members_since(need->history, need->begun), need->begun);
 }
 
-enum quorum_reach quorum_reach_of(const struct history *history, const struct ended_request *request,
-                                  struct instant now) {
+enum quorum_reach quorum_reach_of(const struct history *history,
+                                  const struct ended_request *request, struct instant now) {
     const struct uptime *uptime = history->truth.uptime;
     struct need need = {.history = history,
                         .uptime = uptime,
                         .group = &history->scenario->groups[history->client_group[request->client]],
                         .key = request->key,
                         .begun = request->begun};
-    if (!node_set_has(uptime_within_reach(uptime, uptime->node_count + request->client, request->begun),
-                      request->node) ||
+    if (!node_set_has(
+            uptime_within_reach(uptime, uptime->node_count + request->client, request->begun),
+            request->node) ||
         !place_key(&need, request->node) || !is_met(&need, request))
         return REACH_NONE;
-    struct node_set parties = need.keyspace->sloppy ? node_set_first(uptime->node_count)
-                                                    : node_set_union(need.owners, node_set_of(request->node));
+    struct node_set parties = need.keyspace.sloppy
+                                  ? node_set_first(uptime->node_count)
+                                  : node_set_union(need.owners, node_set_of(request->node));
     uint64_t timeout = uptime->nodes[request->node].config->request_timeout.nanoseconds;
-    if (2 * (now.nanoseconds - request->begun) > timeout && uptime_may_be_slow(uptime, parties, request->begun))
+    if (2 * (now.nanoseconds - request->begun) > timeout &&
+        uptime_may_be_slow(uptime, parties, request->begun))
         return REACH_UNCERTAIN;
     need.is_sure = true;
     return is_met_by_all(&need, request) ? REACH_CERTAIN : REACH_UNCERTAIN;

@@ -15,7 +15,8 @@ static const char MIXED[] =
     "name: mixed\n"
     "cluster: {keyspace: {n: 3, r: 2, w: 2}, keyspaces: [{name: weak, prefix: k1, n: 3, r: 1, "
     "w: 2, sloppy: false}]}\n"
-    "clients: [{name: usual, count: 1, keys: 2}, {name: many, count: 1, keys: 2, request: {r: 3}},\n"
+    "clients: [{name: usual, count: 1, keys: 2}, {name: many, count: 1, keys: 2, request: {r: "
+    "3}},\n"
     "          {name: one, count: 1, keys: 2, request: {r: 1}}]\n";
 enum { USUAL, ASKS_ALL, ASKS_ONE };
 
