@@ -114,8 +114,8 @@ static bool is_planned(enum action_kind kind) {
            kind == ACT_COPY || kind == ACT_COPY_END;
 }
 
-/* A node notices that it stood still if a step comes half of request_timeout late, or its wall clock
- * has leapt as far. An idle node takes a step four times in each request_timeout. */
+/* A node notices that it stood still if a step comes half of request_timeout late, or its wall
+ * clock has leapt as far. An idle node takes a step four times in each request_timeout. */
 static uint64_t waking_time(const struct injector *injector, uint32_t node, uint64_t stood_for) {
     uint64_t timeout = settings_of(injector, node)->node.request_timeout.nanoseconds;
     return stood_for < timeout / 4

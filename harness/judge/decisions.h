@@ -53,7 +53,7 @@ struct decision {
 /* --- decisions_quorum.c. A quorum above NODE_REPLICAS_MAX means that of the keyspace. */
 
 /* A replica answers; `target` is the member for which a fallback does, else 0. The request is named
- * only if it is the node's own. `was_doubted`: in this step the node may have fallen out of sync. */
+ * only if it is the node's own. `was_doubted`: it may have fallen out of sync in this step. */
 void decisions_check_replica(struct decisions *decisions, const struct decision *decision,
                              uint64_t target, bool was_doubted);
 /* A replica begins its list at a partition, with the bytes that say what is in sync. */

@@ -18,8 +18,8 @@ enum quorum_reach {
     REACH_CERTAIN,   /* the request must succeed */
 };
 
-enum quorum_reach quorum_reach_of(const struct history *history, const struct ended_request *request,
-                                  struct instant now);
+enum quorum_reach quorum_reach_of(const struct history *history,
+                                  const struct ended_request *request, struct instant now);
 /* Whether, since then, these nodes and the key's replicas have all been linked and in sync, and the
  * key has not moved. */
 bool replicas_were_undisturbed(const struct history *history, uint32_t key, struct node_set nodes,

@@ -76,7 +76,8 @@ static uint64_t quiet_since(const struct run *run) {
     bool can_repair = run_repair_obstacle(run) == NULL;
     bool is_quiet = history->faults_active == 0 &&
                     uptime_well_since(history->truth.uptime, 0,
-                                      node_set_first(run->scenario->cluster.node_count)) != UINT64_MAX &&
+                                      node_set_first(run->scenario->cluster.node_count)) !=
+                        UINT64_MAX &&
                     world_now(run->world).nanoseconds - since >= oracle_repair_time_min(history);
     return can_repair && is_quiet ? since : UINT64_MAX;
 }
