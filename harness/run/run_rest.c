@@ -1,8 +1,11 @@
 /* What must be true of a cluster that rests: no node holds memory for an operation that is over
- * or room for a hint that is gone, none keeps keys that have moved away, and all nodes together
- * count each key once. */
+ * or room for a hint that is gone, none keeps keys that have moved away, each knows its cluster,
+ * and all nodes together count each key once. */
+#include "engine/cluster/agreement.h"
 #include "engine/data/entry_key.h"
+#include "engine/node/core/core.h"
 #include "engine/node/core/key_class.h"
+#include "engine/node/core/members.h"
 #include "harness/run/run_internal.h"
 #include "harness/run/survey.h"
 
@@ -43,6 +46,21 @@ static bool keeps_no_orphan_hints(struct run *run, uint32_t node) {
     return search.target == UINT32_MAX;
 }
 
+/* No client notices either, until a stranger dials or a removed member is waited for. */
+static bool knows_its_cluster(struct run *run, uint32_t host) {
+    const struct node *node = run->nodes[host].node;
+    const char *name = run->scenario->cluster.nodes[host].name;
+    const struct agreement *agreement = node_agreement(node);
+    const struct cluster_map *map = agreement == NULL ? NULL : agreement_map(agreement);
+    if (map != NULL && members_count(node) > cluster_map_contents(map)->member_count) {
+        run_note_obstacle(run, "%s counts a member that its map has removed", name);
+        return false;
+    }
+    if (!cluster_id_is_settled(&node->cluster_id))
+        run_note_obstacle(run, "%s has not settled the identity of its cluster", name);
+    return cluster_id_is_settled(&node->cluster_id);
+}
+
 bool run_holds_nothing(struct run *run) {
     for (uint32_t i = 0; i < run->scenario->cluster.node_count; i++) {
         struct node_figures figures;
@@ -55,7 +73,7 @@ bool run_holds_nothing(struct run *run) {
                               (unsigned long long)figures.hint_bytes);
             return false;
         }
-        if (!keeps_no_orphan_hints(run, i))
+        if (!keeps_no_orphan_hints(run, i) || !knows_its_cluster(run, i))
             return false;
         if (figures.requests_under_way == 0 && figures.operation_bytes == 0)
             continue;
