@@ -3,7 +3,8 @@
  *     FIXED         the loop, listeners, connections to the peer port that have not
  *                   said who they are
  *     3 a member    links, and one of those connections
- *     files         logs and tables: a quarter of what is left; above 512, only what clients do not want
+ *     files         logs and tables: a quarter of what is left; above 512, only what clients
+ *                   do not want
  *     clients       all the rest
  *
  * The node refuses clients beyond their share with an error, so a flood of them takes no file from

@@ -68,7 +68,8 @@ may_include() {
     server/recording) engine_folders; echo server/{text,release,recording} ;;
     server/yaml) engine_folders; echo server/{text,yaml} ;;
     harness* | reports)
-        engine_folders; echo server/{text,yaml,release,recording} sim reports; folders_below harness ;;
+        engine_folders; echo server/{text,yaml,release,recording} sim reports
+        folders_below harness ;;
     server*) engine_folders; folders_below server ;;
     esac
 }

@@ -7,8 +7,8 @@
  *                 removed with their tombstones    |  horizon
  *
  * So the reaper never searches: it takes the graves from the oldest to the horizon
- * (index_walk.h). A key that was written anew since costs its grave entry only. A tombstone beside live
- * siblings goes too; the object stays.
+ * (index_walk.h). A key that was written anew since costs its grave entry only. A tombstone beside
+ * live siblings goes too; the object stays.
  *
  * Nothing is removed while this node knows nothing of some partition itself, because its disk has
  * lost something there (replica_data_lost()).
