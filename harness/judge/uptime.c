@@ -65,7 +65,7 @@ void uptime_set_node(struct history *history, uint32_t node, enum condition cond
     struct spell before = record->spell;
     if (!change(&record->spell, condition, now))
         return;
-    uint64_t whole_since = later(record->whole_since, before.since);
+    uint64_t whole_since = later(later(record->whole_since, record->informed_since), before.since);
     record->has_settled |= before.condition == CONDITION_WELL && whole_since < now.nanoseconds &&
                            now.nanoseconds - whole_since > start_time(history);
     if (condition != CONDITION_ABSENT)

@@ -41,7 +41,7 @@ struct node_uptime {
     uint64_t removed_at;   /* from the cluster; 0 if it was well until then */
     uint64_t replanned_at; /* when it last took another map or other settings; 0: never */
     /* When it last found a loss, or missed a map; and whether, since its disk was empty or since
-     * then, it has had all its partitions for long enough to remember that. */
+     * then, it has had its floor and all its partitions for long enough to remember that. */
     uint64_t doubted_at;
     bool has_settled;
     /* What its process says. */

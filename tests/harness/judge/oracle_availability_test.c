@@ -105,6 +105,21 @@ static void an_empty_replica_is_excused_until_it_has_had_the_others_in_reach(voi
     recorded_end(&recorded);
 }
 
+static void a_node_that_has_never_met_all_founders_is_still_new_after_a_restart(void **state) {
+    (void)state;
+    for (uint32_t has_floor = 0; has_floor < 2; has_floor++) {
+        struct recorded recorded;
+        begin(&recorded, FIVE);
+        struct node_uptime *node = &recorded.history->truth.uptime->nodes[N1];
+        node->has_settled = false;
+        node->whole_since = 0;
+        node->informed_since = has_floor ? 0 : UINT64_MAX;
+        uptime_set_node(recorded.history, N1, CONDITION_ABSENT, second(10));
+        assert_int_equal(node->has_settled, has_floor);
+        recorded_end(&recorded);
+    }
+}
+
 static void a_removed_node_may_close_a_connection_but_not_answer_an_error(void **state) {
     (void)state;
     struct recorded recorded;
@@ -284,6 +299,7 @@ int main(void) {
         cmocka_unit_test(a_replica_that_returns_counts_once_it_has_answered_or_had_time_to),
         cmocka_unit_test(a_silent_replica_excuses_only_what_may_be_forwarded_to_it),
         cmocka_unit_test(an_empty_replica_is_excused_until_it_has_had_the_others_in_reach),
+        cmocka_unit_test(a_node_that_has_never_met_all_founders_is_still_new_after_a_restart),
         cmocka_unit_test(a_removed_node_may_close_a_connection_but_not_answer_an_error),
         cmocka_unit_test(a_fault_may_keep_only_a_newcomer_from_knowing_a_context),
         cmocka_unit_test(nobody_can_ask_more_replicas_than_there_are),
