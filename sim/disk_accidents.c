@@ -8,7 +8,12 @@
 
 enum { CATCH_UP_MAX = 10000, FLIP_TRIES_MAX = 64 };
 
-static void tell(const struct simulated_disk *disk, const struct disk_accident *accident) {
+static void tell(struct simulated_disk *disk, const struct disk_accident *accident) {
+    bool is_in_table =
+        accident->file.kind == FILE_TABLE &&
+        (accident->kind != ACCIDENT_MISDIRECTED || accident->other.kind == FILE_TABLE);
+    if (accident->kind != ACCIDENT_SLOW)
+        ++*(is_in_table ? &disk->accidents.in_tables : &disk->accidents.elsewhere);
     const struct world_observer *observer = disk->timeline->observer;
     if (observer != NULL && observer->accident != NULL)
         observer->accident(observer->context, disk->timeline->now, disk->host, accident);

@@ -60,6 +60,7 @@ struct simulated_disk {
     uint64_t used_bytes; /* lengths of all current files, each once however many names it has */
     struct instant transfers_until, reads_until; /* its bandwidth is taken: by all; by reads */
     uint64_t crashes, counts;
+    struct disk_accidents accidents;
     struct disk_snapshot snapshot, checkpoint;
     struct moment_stream latency_stream, read_error_stream, write_error_stream, sync_error_stream;
     struct moment_stream rot_stream, lost_write_stream, misdirected_write_stream;

@@ -267,6 +267,10 @@ struct disk_accident {
     uint64_t size; /* bytes */
 };
 
+struct disk_accidents {
+    uint64_t in_tables, elsewhere;
+};
+
 /* An observer sees every event and effect in order, for narration, traces and comparison, and the
  * accidents of disks. */
 struct world_observer {

@@ -31,6 +31,10 @@ struct instant world_last_completion(const struct world *world, uint32_t host) {
     return last;
 }
 
+struct disk_accidents world_disk_accidents(const struct world *world, uint32_t host) {
+    return world->hosts[host]->disk.accidents;
+}
+
 uint64_t world_disk_used(const struct world *world, uint32_t host) {
     return world->hosts[host]->disk.used_bytes;
 }

@@ -14,6 +14,8 @@ struct instant world_last_arrival(const struct world *world);
 struct instant world_last_completion(const struct world *world, uint32_t host);
 /* The host at the other end of a link that this host's program knows; else WORLD_NO_HOST. */
 uint32_t world_host_beyond(const struct world *world, uint32_t host, struct link_id link);
+/* How often the host's disk has corrupted a file, or made a part of it unreadable. */
+struct disk_accidents world_disk_accidents(const struct world *world, uint32_t host);
 /* Bytes in the files of the host's disk. */
 uint64_t world_disk_used(const struct world *world, uint32_t host);
 

@@ -27,8 +27,3 @@ void node_key_standing(const struct node *node, struct bytes key, struct key_sta
                            trust_answers_reads(&node->replica->trust, place.partition, key_class);
     standing->known = horizon_known(node, &place);
 }
-
-bool node_relies_on(const struct node *node, uint64_t id) {
-    uint32_t member = member_of_id(node, id);
-    return member != MEMBER_NONE && member_parting(node, member) != MEMBER_IS_LOST;
-}

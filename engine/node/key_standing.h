@@ -34,7 +34,5 @@ struct key_standing {
 };
 
 void node_key_standing(const struct node *node, struct bytes key, struct key_standing *standing);
-/* False for a node that was never a member, was removed, or was given up. */
-bool node_relies_on(const struct node *node, uint64_t id);
 
 #endif

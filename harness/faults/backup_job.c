@@ -102,7 +102,7 @@ static void finish(struct backup_job *job) {
     struct history *history = job->history;
     struct instant now = world_now(job->world);
     bool is_sound = backup_copy_judge(&job->copy, history, now);
-    if (!is_sound && !history->data_was_lost && history->harmful_disks == 0)
+    if (!is_sound && !truth_data_was_lost(history))
         history_fail(history, VIOLATION(ORACLE_LOST_WRITES, now),
                      "the backup cannot be read, although no disk has damaged anything");
     end(job, is_sound);
@@ -138,7 +138,7 @@ static bool ask_for_scrub(struct backup_job *job) {
     uint32_t last = checkpoint->contents.count - 1;
     const struct file_entry *entry = &checkpoint->files.items[last];
     if (entry->file.kind != FILE_TABLE || checkpoint->contents.items[last].size < entry->size ||
-        (!job->history->data_was_lost && job->history->harmful_disks == 0))
+        !truth_data_was_lost(job->history))
         return false;
     char name[FILE_NAME_SIZE];
     file_name(entry->file, name);

@@ -156,16 +156,18 @@ void injector_note_phase(struct injector *injector, uint32_t node, bool serves) 
         injector->nodes[node].durable_map = running->map_durable;
         injector->nodes[node].last_map =
             node_agreement(running) == NULL ? 0 : node_map_version(running);
-        injector->nodes[node].member_id = running->member_ids[running->self];
-        injector->nodes[node].incarnation = running->identity.incarnation;
         note_synced_map(injector, running);
-        injector_watch_old_copy(injector, node);
-        injector_watch_lost_map(injector, node);
+        if (node_map_version(running) >= injector->nodes[node].lost_map)
+            injector->nodes[node].lost_map = 0;
     }
     if (!serves)
         injector->history->serves_since[node] = INSTANT_NEVER;
     else if (injector->history->serves_since[node].nanoseconds == INSTANT_NEVER.nanoseconds)
         injector->history->serves_since[node] = world_now(injector->world);
+}
+
+bool injector_has_own_disk(const struct injector *injector, uint32_t node) {
+    return injector->disk_of[node] == node;
 }
 
 bool injector_node_lies(const struct injector *injector, uint32_t node) {

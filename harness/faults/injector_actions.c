@@ -3,16 +3,7 @@
 
 #include "sim/world_load.h"
 
-enum { MILLION = 1000000 };
-
 /* --- processes -------------------------------------------------------------------------------- */
-
-static void lose(struct injector *injector, uint32_t node, enum loss_kind kind) {
-    struct instant now = world_now(injector->world);
-    bool synced = injector->scenario->cluster.node.store.sync == STORE_SYNC_ALWAYS;
-    if (kind != LOSS_UNSYNCED || !synced)
-        history_note_loss(injector->history, node, kind, now);
-}
 
 void injector_pause(struct injector *injector, uint32_t node, bool paused) {
     if (!world_host_is_up(injector->world, node) || injector->paused[node] == paused)
@@ -71,8 +62,10 @@ static void crash(struct injector *injector, uint32_t node, enum crash_kind kind
     injector_pause(injector, node, false);
     injector->history->serves_since[node] = INSTANT_NEVER;
     world_crash_host(injector->world, node, kind);
-    if (kind == CRASH_POWER && (is_up || injector->killed[node]))
-        lose(injector, node, LOSS_UNSYNCED);
+    if (kind == CRASH_POWER)
+        truth_note_power_loss(injector->history, injector->disk_of[node],
+                              !is_up && !injector->killed[node] && injector->disk_of[node] == node,
+                              world_now(injector->world).nanoseconds);
     injector_note_killed(injector, node, kind == CRASH_KILL);
 }
 
@@ -86,16 +79,11 @@ void injector_start(struct injector *injector, uint32_t node) {
     if (world_host_is_up(injector->world, node) ||
         (injector->roll != NULL && !roll_lets_run(injector->roll, node)))
         return;
-    injector_note_start(injector, node);
     /* A stop that ended between two looks is over. */
     injector->stop_asked[node] = INSTANT_NEVER;
     injector->started_at[node] = world_now(injector->world);
     injector->history->figures[FIGURE_RESTARTS]++;
     replica_samples_forget(injector->samples, node, world_now(injector->world));
-    /* Behind a damage in a log or manifest, what was written since is lost as well. */
-    if (injector->found_at_start[node])
-        lose(injector, node, LOSS_TOTAL);
-    injector->found_at_start[node] = false;
     world_start_host(injector->world, node);
 }
 
@@ -143,6 +131,8 @@ static void change_settings(struct injector *injector, const struct action *acti
     if (world_host_is_up(injector->world, node) &&
         injector->stop_asked[node].nanoseconds == INSTANT_NEVER.nanoseconds)
         crash(injector, node, CRASH_KILL);
+    truth_note_settings(injector->history, action->settings->cluster,
+                        world_now(injector->world).nanoseconds);
     injector->change_settings(injector->settings_context, node, action->settings->cluster);
 }
 
@@ -167,15 +157,6 @@ static void let_lie(struct injector *injector, const struct action *action, uint
 
 /* --- disks ------------------------------------------------------------------------------------ */
 
-/* What a disk says that it did not write or sync is lost. That takes nothing from a node that
- * acknowledges only what was synced. */
-static struct disk_settings without_refusals(const struct injector *injector,
-                                             struct disk_settings disk) {
-    if (injector->scenario->cluster.node.store.sync == STORE_SYNC_ALWAYS)
-        disk.write_error_per_million = disk.sync_error_per_million = 0;
-    return disk;
-}
-
 /* What a node shows meanwhile may be in its memory alone. */
 static void note_refusals(struct injector *injector, uint32_t node,
                           const struct disk_settings *disk) {
@@ -190,19 +171,7 @@ static void note_refusals(struct injector *injector, uint32_t node,
 void injector_set_disk(struct injector *injector, uint32_t node, const struct disk_settings *disk) {
     *world_disk(injector->world, node) = *disk;
     note_refusals(injector, node, disk);
-    /* A disk that does harm may lose anything that it has or is given meanwhile. */
-    struct history *history = injector->history;
-    uint64_t bit = (uint64_t)1 << node;
-    struct disk_settings judged = without_refusals(injector, *disk);
-    bool harms = disk_settings_harm(&judged), deceives = disk_settings_deceive(&judged);
-    if (deceives || (history->deceiving_disks & bit) != 0) {
-        lose(injector, node, LOSS_TOTAL);
-        injector->found_at_start[node] = true;
-    } else if (harms || (history->harmful_disks & bit) != 0) {
-        lose(injector, node, LOSS_KNOWN);
-    }
-    history->harmful_disks = (history->harmful_disks & ~bit) | (harms ? bit : 0);
-    history->deceiving_disks = (history->deceiving_disks & ~bit) | (deceives ? bit : 0);
+    truth_note_disk_settings(injector->history, node, disk, world_now(injector->world).nanoseconds);
     replica_samples_forget(injector->samples, node, world_now(injector->world));
 }
 
@@ -214,7 +183,7 @@ static void change_disk(struct injector *injector, const struct action *action, 
 
 static void wipe_disk(struct injector *injector, const struct action *action, uint32_t node) {
     (void)action;
-    lose(injector, node, LOSS_KNOWN);
+    truth_note_wipe(injector->history, node, world_now(injector->world).nanoseconds);
     replica_samples_forget(injector->samples, node, world_now(injector->world));
     world_wipe_disk(injector->world, node);
     injector->blank[node] = true;
@@ -233,20 +202,18 @@ static void lose_machine(struct injector *injector, const struct action *action,
 
 static void copy_disk(struct injector *injector, const struct action *action, uint32_t node) {
     (void)action;
+    truth_note_snapshot(injector->history, node);
     world_snapshot_disk(injector->world, node);
 }
 
 static void roll_back_disk(struct injector *injector, const struct action *action, uint32_t node) {
     (void)action;
-    lose(injector, node, LOSS_KNOWN); /* unless injector_rollback.c finds otherwise */
+    truth_note_rollback(injector->history, node, world_now(injector->world).nanoseconds);
     world_rollback_disk(injector->world, node);
 }
 
 static void damage_disk(struct injector *injector, const struct action *action, uint32_t node) {
     const struct scenario_fault *fault = action->settings;
-    /* The end of a log that has rotted looks like a write that was never completed. */
-    lose(injector, node, action->kind == ACT_ROT ? LOSS_TOTAL : LOSS_KNOWN);
-    injector->found_at_start[node] = true;
     replica_samples_forget(injector->samples, node, world_now(injector->world));
     if (action->kind == ACT_ROT)
         world_rot_disk(injector->world, node, fault->file_kinds, fault->bits);
@@ -296,34 +263,21 @@ void injector_give_disks_back(struct injector *injector) {
 
 /* --- clocks ----------------------------------------------------------------------------------- */
 
-static void widen_clock_error(struct injector *injector, uint64_t milliseconds) {
-    injector->history->clock_error += milliseconds * MILLION;
-}
-
 static void step_clock(struct injector *injector, const struct action *action, uint32_t node) {
-    int64_t milliseconds = action->milliseconds;
-    world_step_wall_clock(injector->world, node, milliseconds);
-    widen_clock_error(injector, (uint64_t)(milliseconds < 0 ? -milliseconds : milliseconds));
+    world_step_wall_clock(injector->world, node, action->milliseconds);
 }
 
 static void let_clock_drift(struct injector *injector, const struct action *action, uint32_t node) {
     int32_t drift = action->kind == ACT_CLOCK_DRIFT
                         ? action->settings->drift_per_million
                         : injector->scenario->cluster.nodes[node].clock.drift_per_million;
-    uint64_t left = (injector->scenario->duration.nanoseconds +
-                     injector->scenario->converge_within.nanoseconds) /
-                    MILLION;
     struct clock_settings *clock = &injector->clocks[node];
     clock->drift_per_million = drift;
     world_set_clock(injector->world, node, clock);
-    widen_clock_error(injector, left * (uint64_t)(drift < 0 ? -drift : drift) / MILLION + 1);
 }
 
 static void freeze_clock(struct injector *injector, const struct action *action, uint32_t node) {
-    bool frozen = action->kind == ACT_FREEZE;
-    world_freeze_wall_clock(injector->world, node, frozen);
-    if (frozen)
-        widen_clock_error(injector, injector->scenario->duration.nanoseconds / MILLION);
+    world_freeze_wall_clock(injector->world, node, action->kind == ACT_FREEZE);
 }
 
 /* --- what an action calls --------------------------------------------------------------------- */

@@ -74,7 +74,6 @@ static bool replaces_disk(const struct action *action) {
 static void note_lost_map(struct injector *injector, const struct action *action, uint32_t node) {
     if (injector->nodes[node].durable_map > injector->nodes[node].lost_map)
         injector->nodes[node].lost_map = injector->nodes[node].durable_map;
-    injector->nodes[node].is_rolled_back = action->kind == ACT_ROLLBACK;
     if (action->kind != ACT_RESTORE)
         injector->nodes[node].last_map =
             action->kind == ACT_ROLLBACK ? injector->nodes[node].map_at_snapshot : 0;
@@ -96,14 +95,11 @@ static void note_remains(struct injector *injector, const struct action *action)
             injector->history->power_lost_at[i] = world_now(injector->world).nanoseconds;
         if (action->kind == ACT_SNAPSHOT) {
             injector->nodes[i].has_snapshot = true;
-            injector->nodes[i].old_copy.incarnation = injector->nodes[i].incarnation;
             injector->nodes[i].map_at_snapshot = injector->nodes[i].last_map;
             injector->nodes[i].removed_at_snapshot = removed_on_disk(injector, i);
         }
         if (replaces_disk(action))
             note_lost_map(injector, action, i);
-        if (action->kind == ACT_ROLLBACK)
-            injector_note_rollback(injector, i);
     }
 }
 
@@ -113,66 +109,4 @@ void injector_note_aftermath(struct injector *injector, const struct action *act
     note_remains(injector, action);
     injector_note_disturbance(injector, action, injector->aftermath_until);
     last_until(injector, of_earlier_actions);
-}
-
-/* Whether a member has told it of a newer map than its own. */
-static bool is_warned(const struct node *node) {
-    for (uint32_t member = 0; members_next(node, &member); member++) {
-        if (!is_self(node, member) && node->peers->members[member]->floor_map > node->map)
-            return true;
-    }
-    return false;
-}
-
-/* By an old map a key may have fewer replicas, and an acknowledgement stands for no more. */
-static void limit_copies(struct injector *injector, uint32_t node, uint8_t replicas) {
-    struct history *history = injector->history;
-    for (uint32_t id = history->write_count - 1;
-         id > 0 && history->writes[id].begun >= injector->started_at[node].nanoseconds; id--) {
-        struct write_record *write = &history->writes[id];
-        if (write->node != node || write->outcome != WRITE_UNDER_WAY)
-            continue;
-        write->copies = write->copies < replicas ? write->copies : replicas;
-        write->durable_copies = write->durable_copies < replicas ? write->durable_copies : replicas;
-    }
-}
-
-/* A node that knows of its loss refuses most writes, so only acknowledged ones count there. */
-static bool may_acknowledge_alone(const struct injector *injector, uint32_t node) {
-    const struct history *history = injector->history;
-    for (uint32_t id = history->write_count - 1;
-         id > 0 && history->writes[id].begun >= injector->started_at[node].nanoseconds; id--) {
-        const struct write_record *write = &history->writes[id];
-        if (write->copies == 1 && write->begun <= injector->nodes[node].unaware_until &&
-            (injector->nodes[node].is_rolled_back || write->outcome == WRITE_ACKNOWLEDGED))
-            return true;
-    }
-    return false;
-}
-
-/* A node that has lost a map takes writes for partitions that have moved away, and drops them when
- * the map comes (docs/guarantees.md). Until then its disk counts as one that may lose anything. But
- * a node that knows of its loss must refuse them once it is warned. */
-void injector_watch_lost_map(struct injector *injector, uint32_t node) {
-    struct history *history = injector->history;
-    uint64_t lost = injector->nodes[node].lost_map, bit = (uint64_t)1 << node;
-    bool *is_astray = &injector->nodes[node].is_astray;
-    if (lost <= 1)
-        return;
-    const struct node *running = *injector->nodes[node].running;
-    if (node_map_version(running) < lost) {
-        if (injector->nodes[node].is_rolled_back || !is_warned(running)) {
-            injector->nodes[node].unaware_until = world_now(injector->world).nanoseconds;
-            limit_copies(injector, node, (uint8_t)node_ring(running)->owners);
-        }
-        *is_astray =
-            *is_astray || (running->takes_clients && may_acknowledge_alone(injector, node));
-        history->harmful_disks |= *is_astray ? bit : 0;
-        return;
-    }
-    /* This notes the loss, and leaves the disk as harmful as its settings are. */
-    if (*is_astray)
-        injector_set_disk(injector, node, world_disk(injector->world, node));
-    *is_astray = false;
-    injector->nodes[node].lost_map = 0;
 }

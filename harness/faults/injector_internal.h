@@ -8,6 +8,7 @@
 #include "harness/faults/impostor.h"
 #include "harness/faults/injector.h"
 #include "harness/faults/mover.h"
+#include "harness/judge/truth_notes.h"
 
 enum { SECRET_TEXT_SIZE = 24 };
 
@@ -25,14 +26,6 @@ struct fault_effect {
 struct known_identity {
     uint64_t value;
     bool is_on_old_disk; /* one had it while the cluster had another */
-};
-
-/* A snapshot of a disk, and what follows when it is put back (injector_rollback.c). */
-struct old_copy {
-    uint64_t incarnation; /* the last one before the snapshot */
-    uint64_t witnesses;   /* bits: the peers that remember a later one */
-    bool has_started;     /* since the rollback */
-    bool has_yet_to_hear; /* since then it has met no peer and taken no client */
 };
 
 struct injector {
@@ -60,17 +53,12 @@ struct injector {
         const struct scenario_cluster *settings; /* that a fault has given it; null: none */
         bool is_slowed, lacks_memory, has_moved;
         struct instant paused_at;
-        struct old_copy old_copy;
         /* As the node last served: */
-        uint64_t member_id, incarnation;
         uint64_t durable_map;         /* its version, when the node last served */
         uint64_t removed_at_snapshot; /* bits: the nodes that were removed by that map then */
         uint64_t last_map;            /* the newest version that its disk may have; 0: none */
         uint64_t map_at_snapshot;     /* the same of the copy of its disk */
         uint64_t lost_map;            /* the version that a fault took from its disk; 0: none */
-        uint64_t unaware_until;       /* that it lacks a map */
-        bool is_astray;               /* it may have taken writes by an older map since */
-        bool is_rolled_back;          /* by that fault, so it knows of no loss */
         uint64_t first_refusal;       /* of its disk, plus one; 0: none yet */
         uint32_t secret_step;         /* injector_secrets.c */
         bool has_old_program;         /* injector_programs.c */
@@ -96,7 +84,6 @@ struct injector {
     /* What says whose disk it is may be missing: no node has started on it since it was emptied, or
      * it is damaged. */
     bool blank[SCENARIO_NODES_MAX], damaged[SCENARIO_NODES_MAX];
-    bool found_at_start[SCENARIO_NODES_MAX]; /* a damage that the store may not have met yet */
     struct instant started_at[SCENARIO_NODES_MAX];
 };
 
@@ -115,13 +102,6 @@ void injector_give_up_lost_keys(struct injector *injector);
 /* injector_aftermath.c: what outlasts a fault. */
 /* After each action. */
 void injector_note_aftermath(struct injector *injector, const struct action *action);
-void injector_note_rollback(struct injector *injector, uint32_t node);
-/* Before a node starts. */
-void injector_note_start(struct injector *injector, uint32_t node);
-/* After each step of a serving node: tells the history if it cannot know that its disk is old. */
-void injector_watch_old_copy(struct injector *injector, uint32_t node);
-/* The same for a cluster map that it has lost. */
-void injector_watch_lost_map(struct injector *injector, uint32_t node);
 
 /* injector_uptime.c */
 /* After each action, whose effects last until then. */

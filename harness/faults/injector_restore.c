@@ -63,7 +63,7 @@ static void restore_node(struct injector *injector, uint32_t node) {
     const struct kept_checkpoint *kept = archivist_kept(injector->archivist, node);
     struct instant now = world_now(injector->world);
     replica_samples_forget(injector->samples, node, now);
-    history_note_restore(injector->history, node, kept->exists ? kept->covers : 0, now);
+    truth_note_restore(injector->history, node, kept->exists ? kept->covers : 0, now.nanoseconds);
     injector->history->figures[FIGURE_RESTORES] += kept->exists;
     injector->blank[node] = !kept->exists;
     injector->nodes[node].last_map = kept->exists ? kept->own_map : 0;

@@ -21,12 +21,20 @@ uint64_t history_effective_end(const struct history *history, uint32_t id) {
  * back, and no other node is left that knows the later ones. */
 static bool forgot_its_clock(const struct history *history, const struct write_record *earlier,
                              const struct write_record *later) {
-    for (uint32_t i = 0; i < history->loss_count; i++) {
-        const struct loss_record *loss = &history->losses[i];
-        if (loss->host == later->node && loss->at >= earlier->begun && loss->at <= later->begun)
-            return true;
-    }
-    return false;
+    return truth_had_loss(history, later->node, (struct span){earlier->begun, later->begun});
+}
+
+/* In which the write can have got its timestamp. */
+static struct span span_of(const struct write_record *write) {
+    return (struct span){write->begun, write->adrift ? UINT64_MAX : write->ended};
+}
+
+static bool is_always_strict(const struct history *history, const struct write_record *write) {
+    struct buffer key = {0};
+    history_key_text(history, write->key, &key);
+    bool is_strict = scenario_least_keyspace(history->scenario, buffer_bytes(&key)).strict;
+    buffer_deinit(&key);
+    return is_strict;
 }
 
 /* A strict write takes its timestamp from R or W replicas, whichever are fewer. */
@@ -49,13 +57,20 @@ static uint32_t replicas_heard(const struct history *history, const struct write
 }
 
 /* Whether the later write hears from a replica that has kept the earlier one. The keyspace's own R
- * always meets its own W, so it matters only if the earlier write has fewer copies than that. */
+ * always meets its own W, so it matters only if the earlier write has fewer copies than that. Only
+ * a replica that is in sync answers a strict write's query, but any takes a write. */
 static bool must_meet(const struct history *history, uint32_t earlier_id,
                       const struct write_record *later) {
     uint32_t copies = history->writes[earlier_id].copies;
-    uint32_t lost = history_copies_lost(history, earlier_id);
-    uint32_t heard = copies < later->copies + lost ? replicas_heard(history, later) : later->copies;
-    return copies + heard > later->owners + lost;
+    bool has_lost = truth_has_lost_copy(history, earlier_id);
+    uint32_t heard =
+        copies < later->copies || has_lost ? replicas_heard(history, later) : later->copies;
+    uint32_t unasked = later->owners > heard ? later->owners - heard : 0;
+    if (copies <= unasked || !has_lost)
+        return copies > unasked;
+    return is_always_strict(history, later)
+               ? !truth_may_miss(history, earlier_id, unasked, span_of(later))
+               : !truth_may_pass_over(history, earlier_id, unasked, span_of(later));
 }
 
 /* How far the timestamps of two writes may be apart against the order in which they were made. One
@@ -70,23 +85,25 @@ static uint64_t disorder(const struct history *history, uint32_t earlier_id, uin
     bool is_told = earlier->outcome == WRITE_ACKNOWLEDGED && later->outcome == WRITE_ACKNOWLEDGED &&
                    later->blind && owners_overlap;
     uint64_t day = duration_of_seconds((uint64_t)24 * 60 * 60).nanoseconds;
-    bool is_one_clock = earlier->node == later->node && history->clock_error <= day &&
-                        !earlier->is_update && !later->is_update &&
-                        !forgot_its_clock(history, earlier, later);
-    return is_one_clock || is_told ? 0 : history->clock_error;
+    uint64_t lead = truth_clock_lead(history, earlier->ended,
+                                     later->is_update ? ANY_NODE : later->node, span_of(later));
+    bool is_one_clock = earlier->node == later->node && lead <= day && !earlier->is_update &&
+                        !later->is_update && !forgot_its_clock(history, earlier, later);
+    return is_one_clock || is_told ? 0 : lead;
 }
 
 bool history_came_before(const struct history *history, uint32_t earlier, uint32_t later) {
     const struct write_record *first = &history->writes[earlier];
     const struct write_record *second = &history->writes[later];
     return first->ended < second->begun && !first->adrift &&
-           second->begun - first->ended > disorder(history, earlier, later);
+           (second->begun > history_reach(history, earlier) ||
+            second->begun - first->ended > disorder(history, earlier, later));
 }
 
 uint64_t history_reach(const struct history *history, uint32_t id) {
     const struct write_record *write = &history->writes[id];
-    bool is_known = !write->adrift && write->ended < UINT64_MAX - history->clock_error;
-    return is_known ? write->ended + history->clock_error : UINT64_MAX;
+    uint64_t skew = truth_clock_skew(history, WHOLE_RUN);
+    return !write->adrift && write->ended < UINT64_MAX - skew ? write->ended + skew : UINT64_MAX;
 }
 
 static void push(struct history *history, uint32_t *depth, uint32_t id) {
@@ -127,6 +144,7 @@ bool history_supersedes(struct history *history, uint32_t later, uint32_t earlie
 bool history_may_cover(struct history *history, uint32_t later, uint32_t earlier) {
     const struct write_record *target = &history->writes[earlier];
     uint32_t depth = 0, steps = 0;
+    uint64_t skew = truth_clock_skew(history, WHOLE_RUN);
     history->mark++;
     push(history, &depth, later);
     while (depth > 0) {
@@ -137,7 +155,7 @@ bool history_may_cover(struct history *history, uint32_t later, uint32_t earlier
         if (write->blind && write->key == target->key && id != earlier &&
             !history_came_before(history, id, earlier))
             return true;
-        if (id < earlier && write->begun + history->clock_error < target->begun)
+        if (id < earlier && write->begun + skew < target->begun)
             continue;
         for (uint32_t i = 0; i < write->seen_count; i++) {
             uint32_t seen = history->seen[write->seen_from + i];
@@ -158,6 +176,7 @@ static bool delete_may_cover(struct history *history, uint32_t id, struct instan
         if (steps > SEARCH_STEPS_MAX)
             return give_up(history);
         if (write->outcome != WRITE_NOT_WRITTEN && write->begun <= now.nanoseconds &&
+            (write->deletes || write->has_expired) &&
             (other == id ? write->has_expired : history_may_cover(history, other, id)))
             return true;
         other = write->previous_delete;

@@ -1,7 +1,6 @@
 /* What all claims share: who is who, and the words of a verdict. */
 #include "harness/judge/claims_internal.h"
 
-#include "engine/base/hash.h"
 #include "engine/base/text.h"
 #include "server/text/quoting.h"
 
@@ -12,8 +11,6 @@ struct claims *claims_create(struct history *history, const struct beliefs *beli
     claims->history = history;
     claims->beliefs = *beliefs;
     ledger_init(&claims->ledger, history);
-    for (uint32_t i = 0; i < claims->ledger.node_count; i++)
-        claims->nodes[i].id = hash64(bytes_of_text(claims_name(claims, i)));
     return claims;
 }
 
@@ -24,8 +21,6 @@ void claims_destroy(struct claims *claims) {
         LIST_DEINIT(&claims->nodes[i].adoptions);
         LIST_DEINIT(&claims->nodes[i].map_records);
     }
-    LIST_DEINIT(&claims->left);
-    id_map_deinit(&claims->found);
     ledger_deinit(&claims->ledger);
     buffer_deinit(&claims->falsehood.claim);
     buffer_deinit(&claims->falsehood.truth);
@@ -39,11 +34,7 @@ const struct ledger *claims_ledger(const struct claims *claims) {
 /* --- who is who ------------------------------------------------------------------------------- */
 
 uint32_t claims_node_of(const struct claims *claims, uint64_t id) {
-    for (uint32_t i = 0; i < claims->ledger.node_count; i++) {
-        if (claims->nodes[i].id == id)
-            return i;
-    }
-    return SCENARIO_NODES_MAX;
+    return truth_node_of(claims->history, id);
 }
 
 const char *claims_name(const struct claims *claims, uint32_t node) {
@@ -52,33 +43,51 @@ const char *claims_name(const struct claims *claims, uint32_t node) {
 
 bool claims_roles(const struct claims *claims, uint32_t node, uint32_t key, struct roles *roles) {
     const struct beliefs *beliefs = &claims->beliefs;
-    if (!beliefs->standing(beliefs->context, node, claims->ledger.keys[key].name, &roles->standing))
+    struct bytes name = claims->ledger.keys[key].name;
+    if (!beliefs->standing(beliefs->context, node, name, &roles->standing))
         return false;
-    roles->was = roles->will = roles->leaving = roles->uncounted = 0;
+    const struct cluster_map *map = beliefs->map(beliefs->context, node);
+    if (map != NULL)
+        truth_standing_by(claims->history, map, name, &roles->standing, roles->keyspaces);
+    roles->was = roles->will = roles->leaving = roles->uncounted = (struct node_set){0};
     for (uint32_t i = 0; i < roles->standing.owner_count; i++) {
         const struct key_owner *owner = &roles->standing.owners[i];
         uint32_t other = claims_node_of(claims, owner->id);
-        uint64_t bit = other < SCENARIO_NODES_MAX ? node_bit(other) : 0;
-        roles->was |= owner->was ? bit : 0;
-        roles->will |= owner->will ? bit : 0;
-        roles->leaving |= owner->leaves ? bit : 0;
-        roles->uncounted |= owner->only_coordinates ? bit : 0;
+        if (other == SCENARIO_NODES_MAX)
+            continue;
+        node_set_put(&roles->was, other, owner->was);
+        node_set_put(&roles->will, other, owner->will);
+        node_set_put(&roles->leaving, other, owner->leaves);
+        node_set_put(&roles->uncounted, other, owner->only_coordinates);
     }
-    roles->owners = roles->was | roles->will;
+    roles->owners = node_set_union(roles->was, roles->will);
     return true;
 }
 
 bool claims_relies_on(const struct claims *claims, uint32_t node, uint32_t other) {
-    return claims->beliefs.relies_on(claims->beliefs.context, node, claims->nodes[other].id);
+    const struct cluster_map *map = claims->beliefs.map(claims->beliefs.context, node);
+    if (map == NULL)
+        return other < claims->history->scenario->cluster.founder_count;
+    uint16_t place = cluster_map_find(map, truth_id_of(claims->history, other));
+    return place != MAP_MEMBER_NONE &&
+           cluster_map_contents(map)->members[place].standing != STANDING_LOST;
 }
 
 /* A move takes along what was acknowledged with the keyspace's quorum. Anything else is safe only
  * while its minter has it. */
-bool claims_must_keep(const struct claims *claims, const struct version *version,
-                      const struct roles *roles) {
-    bool minter_keeps = (roles->owners & ~roles->leaving & ~claims->ledger.untrusted &
-                         ~version->lost_by & node_bit(version->minter)) != 0;
-    return !version->is_excused && (version->has_full_quorum || minter_keeps);
+bool claims_must_keep(const struct version *version, const struct roles *roles) {
+    struct node_set keepers =
+        node_set_minus(roles->owners, node_set_union(roles->leaving, version->lost_by));
+    return !version->is_excused &&
+           (version->has_full_quorum || node_set_has(keepers, version->minter));
+}
+
+bool claims_was_lost_unnoticed(const struct claims *claims, const struct version *version) {
+    for (uint32_t node = 0; node_set_next(version->lost_by, &node); node++) {
+        if (truth_was_unaware(claims->history, node, version->minted_at, WHOLE_RUN))
+            return true;
+    }
+    return false;
 }
 
 /* --- words ------------------------------------------------------------------------------------ */
@@ -102,11 +111,11 @@ void claims_append_version(const struct claims *claims, const struct version *ve
     buffer_append(to, claims->ledger.keys[version->key].name);
 }
 
-void claims_append_nodes(const struct claims *claims, uint64_t nodes, struct buffer *to) {
-    if (nodes == 0)
+void claims_append_nodes(const struct claims *claims, struct node_set nodes, struct buffer *to) {
+    if (node_set_is_empty(nodes))
         text_append(to, " no node");
-    for (; nodes != 0; nodes &= nodes - 1)
-        append_format(to, " %s", claims_name(claims, (uint32_t)__builtin_ctzll(nodes)));
+    for (uint32_t node = 0; node_set_next(nodes, &node); node++)
+        append_format(to, " %s", claims_name(claims, node));
 }
 
 void claims_append_lack(const struct claims *claims, const struct copy *holder,

@@ -22,12 +22,14 @@
 #include "engine/node/key_standing.h"
 #include "harness/judge/ledger.h"
 
-/* How to ask a running node what it believes (engine/node/key_standing.h), and the time. */
+/* How to ask a running node what it claims of its copy (engine/node/key_standing.h), and the time.
+ * Where the node goes by a cluster map, owners and members are read from that map. */
 struct beliefs {
     void *context;
     /* False when the node does not serve. */
     bool (*standing)(void *context, uint32_t node, struct bytes key, struct key_standing *standing);
-    bool (*relies_on)(void *context, uint32_t node, uint64_t id);
+    /* Null while it goes by the founders' settings. */
+    const struct cluster_map *(*map)(void *context, uint32_t node);
     struct instant (*now)(void *context);
 };
 
@@ -69,13 +71,17 @@ bool claims_tell_expired(const struct claims *claims, uint64_t due, struct buffe
 
 /* --- what happens to stores */
 
-/* These disks may lose anything from now on, unseen. */
-void claims_distrust(struct claims *claims, uint64_t nodes);
-/* The disk of a node that is down was emptied or replaced. */
-void claims_disk_lost(struct claims *claims, uint32_t node);
-/* A node starts: the first, claims_entry() with sequence 0 for all on its disk, then the second. */
+/* The disk of a node that is down is read: the first, claims_entry() with sequence 0 for all that
+ * is on it and claims_damaged() for what cannot be read, then the second. */
+void claims_begin_reading(struct claims *claims, uint32_t node);
+void claims_end_reading(struct claims *claims, uint32_t node);
+/* Entries from `from` to `to` may be lost; an empty `to` is the end of all. `is_silent`: the store
+ * does not know that. */
+void claims_damaged(struct claims *claims, uint32_t node, struct bytes from, struct bytes to,
+                    bool is_silent);
 void claims_start(struct claims *claims, uint32_t node, bool syncs_always);
-void claims_started(struct claims *claims, uint32_t node);
+/* The newest cluster map has changed. */
+void claims_replicas_changed(struct claims *claims);
 /* `name` is an entry's (entry_key.h). An empty value removes it. */
 void claims_entry(struct claims *claims, uint32_t node, struct bytes name, struct bytes value,
                   uint64_t sequence);

@@ -28,8 +28,8 @@ static const struct holding *find_extension(const struct claims *claims,
     for (uint32_t i = 0; i < key->copies.count; i++) {
         const struct copy *copy = &key->copies.items[i];
         const struct holding *other = generation_held_by(generation, copy);
-        if (other != NULL && copy->target == AS_DATA && claims_trust(claims, copy->node) &&
-            (roles->was & roles->will & ~roles->leaving & node_bit(copy->node)) != 0 &&
+        if (other != NULL && copy->target == AS_DATA && !copy->is_doubtful &&
+            node_set_has(roles_staying(roles), copy->node) &&
             dating_is_later(other->dating, own->dating) &&
             other->dating.setter_clock < own->dating.deadline &&
             (other->dating.deadline == 0 || other->dating.deadline > clock))
@@ -89,11 +89,10 @@ void claims_check_expired(struct claims *claims, uint32_t key, const struct copy
             !claims_only_shrinks(claims, key, copy, next) || !leaves(claims, generation, next) ||
             !ledger_is_current(&claims->ledger, version) ||
             !claims_roles(claims, copy->node, key, &roles) ||
-            (roles.owners & node_bit(copy->node)) == 0)
+            !node_set_has(roles.owners, copy->node))
             continue;
         const struct holding *own = generation_held_by(generation, copy);
-        if (own != NULL && claims_trust(claims, copy->node) && !version->is_discarded &&
-            claims_must_keep(claims, version, &roles))
+        if (own != NULL && !version->is_discarded && claims_must_keep(version, &roles))
             check_removal(claims, version, own, &roles);
         version->is_removed = generation->has_expired;
         claims->history->figures[FIGURE_EXPIRED_REMOVED] += generation->has_expired;
@@ -103,11 +102,11 @@ void claims_check_expired(struct claims *claims, uint32_t key, const struct copy
 bool claims_tell_expired(const struct claims *claims, uint64_t due, struct buffer *to) {
     const struct history *history = claims->history;
     for (uint32_t key = 0; key < history->key_count; key++) {
-        uint64_t owners = history_owners_of(history, key) & ~claims->ledger.untrusted;
-        for (; owners != 0; owners &= owners - 1) {
-            uint32_t node = (uint32_t)__builtin_ctzll(owners);
+        struct node_set owners = history_owners_of(history, key);
+        for (uint32_t node = 0; node_set_next(owners, &node); node++) {
             const struct copy *copy = ledger_copy(&claims->ledger, key, node, AS_DATA);
-            for (uint32_t i = 0; copy != NULL && i < copy->siblings.count; i++) {
+            for (uint32_t i = 0; copy != NULL && !copy->is_doubtful && i < copy->siblings.count;
+                 i++) {
                 const struct generation *generation = copy->siblings.items[i].version->generation;
                 const struct holding *held =
                     generation == NULL ? NULL : generation_held_by(generation, copy);

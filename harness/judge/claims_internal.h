@@ -5,10 +5,11 @@
 #include "harness/judge/claims.h"
 #include "harness/judge/generations.h"
 
-/* A key_standing, with a bit for each node in place of its owners. */
+/* A key_standing, with sets of nodes in place of its owners. */
 struct roles {
     struct key_standing standing;
-    uint64_t was, will, owners, leaving, uncounted;
+    struct keyspace_config keyspaces[2]; /* what `standing` points to */
+    struct node_set was, will, owners, leaving, uncounted;
 };
 
 /* What one version of a node's record of the cluster map says. */
@@ -21,17 +22,8 @@ struct adoption {
     uint64_t version, at;
 };
 
-/* What a node held when its last process ended. */
-struct left_sibling {
-    struct held_sibling sibling;
-    uint32_t target;
-    bool is_safe; /* from what has happened to the node since, as its store had told it */
-};
-
 struct claimant {
-    uint64_t id;
     uint64_t started_at;
-    bool has_lost_disk; /* since its last start */
     struct timestamp promised;
     uint64_t sessions_begun[SCENARIO_NODES_MAX];
     LIST_OF(struct adoption) adoptions; /* by this process */
@@ -43,12 +35,10 @@ struct claims {
     struct beliefs beliefs;
     struct ledger ledger;
     struct claimant nodes[SCENARIO_NODES_MAX];
-    uint64_t old_disks; /* bits: nodes that have started from an earlier state of their disk */
     struct timestamp most_promised, most_known, most_watermark; /* by any node so far */
     uint64_t newest_map;
-    /* Of the node that is starting: what it must find, and which copies it has found. */
-    LIST_OF(struct left_sibling) left;
-    struct id_map found;
+    bool is_reading;       /* a disk */
+    struct disk_fate fate; /* of that one */
     bool has_failed;
     struct falsehood falsehood;
     struct object object;
@@ -58,13 +48,13 @@ static inline uint64_t claims_now(const struct claims *claims) {
     return claims->beliefs.now(claims->beliefs.context).nanoseconds;
 }
 
-static inline bool claims_trust(const struct claims *claims, uint32_t node) {
-    return (claims->ledger.untrusted & node_bit(node)) == 0;
+static inline bool copy_is_doubtful(const struct copy *copy) {
+    return copy != NULL && copy->is_doubtful;
 }
 
-/* A value that has expired by some node's clock counts as a delete. */
-static inline bool version_has_ended(const struct version *version) {
-    return version->deletes || (version->generation != NULL && version->generation->has_expired);
+/* The owners that stay, also in the cluster. */
+static inline struct node_set roles_staying(const struct roles *roles) {
+    return node_set_minus(node_set_common(roles->was, roles->will), roles->leaving);
 }
 
 /* --- claims.c */
@@ -72,14 +62,16 @@ static inline bool version_has_ended(const struct version *version) {
 /* SCENARIO_NODES_MAX when no node has this id. */
 uint32_t claims_node_of(const struct claims *claims, uint64_t id);
 const char *claims_name(const struct claims *claims, uint32_t node);
-/* As the node sees them. False when it does not serve. */
+/* By the map that the node goes by. False when it does not serve. */
 bool claims_roles(const struct claims *claims, uint32_t node, uint32_t key, struct roles *roles);
+/* Whether that map has the other node, and has not given it up. */
 bool claims_relies_on(const struct claims *claims, uint32_t node, uint32_t other);
 /* Whether the cluster must not lose the version, even if no client was told that it is written. */
-bool claims_must_keep(const struct claims *claims, const struct version *version,
-                      const struct roles *roles);
+bool claims_must_keep(const struct version *version, const struct roles *roles);
+/* Whether a node has lost the version and could not tell. It then vouches for what it lacks. */
+bool claims_was_lost_unnoticed(const struct claims *claims, const struct version *version);
 /* " n1 n2", or " no node" */
-void claims_append_nodes(const struct claims *claims, uint64_t nodes, struct buffer *to);
+void claims_append_nodes(const struct claims *claims, struct node_set nodes, struct buffer *to);
 /* "it lacks #12 of k3, which n1 has held since 1.500000 s" */
 void claims_append_lack(const struct claims *claims, const struct copy *holder,
                         const struct held_sibling *sibling, struct buffer *to);

@@ -23,6 +23,7 @@ void claims_note_map_record(struct claims *claims, uint32_t node, struct bytes v
     struct cluster_map *map = cluster_map_decode(reader_bytes(&from), &problem);
     record.version = map == NULL ? 0 : cluster_map_contents(map)->version;
     *LIST_ADD(&claims->nodes[node].map_records) = record;
+    truth_note_saved_map(claims->history, node, record.version, claims_now(claims));
     cluster_map_destroy(map);
     buffer_deinit(&problem);
 }
@@ -41,7 +42,7 @@ void claims_vote(struct claims *claims, uint32_t node, bool accepts,
     struct map_record record = durable_record(claims, node);
     bool refuses = ballot_compare(vote->promised, vote->ballot) > 0;
     struct ballot kept = accepts ? record.accepted : record.promised;
-    if (refuses || !claims_trust(claims, node) || record.version >= vote->version ||
+    if (refuses || record.version >= vote->version ||
         (record.version + 1 == vote->version && ballot_compare(kept, vote->ballot) >= 0))
         return;
     struct falsehood *falsehood = claims_refute(claims, ORACLE_DURABLE_MAP, node, NULL);
@@ -57,7 +58,7 @@ void claims_vote(struct claims *claims, uint32_t node, bool accepts,
 /* The first map follows from the settings, and need not be stored. */
 void claims_map_is_durable(struct claims *claims, uint32_t node, uint64_t version) {
     uint64_t durable = durable_record(claims, node).version;
-    if (version <= 1 || durable >= version || !claims_trust(claims, node))
+    if (version <= 1 || durable >= version)
         return;
     struct falsehood *falsehood = claims_refute(claims, ORACLE_DURABLE_MAP, node, NULL);
     if (falsehood == NULL)

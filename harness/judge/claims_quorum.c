@@ -6,10 +6,6 @@
 #include "engine/base/text.h"
 #include "server/text/quoting.h"
 
-static uint32_t count_of(uint64_t nodes) {
-    return (uint32_t)__builtin_popcountll(nodes);
-}
-
 static uint32_t least_of(uint32_t left, uint32_t right) {
     return left < right ? left : right;
 }
@@ -22,15 +18,15 @@ struct side {
     const struct roles *roles;
     const struct keyspace_config *keyspace;
     uint32_t coordinator;
-    uint64_t replicas;
+    struct node_set replicas;
     uint32_t most;           /* that a quorum can ask for */
-    uint64_t logged, synced; /* of the replicas, and of fallbacks where they count */
+    struct node_set logged, synced; /* of the replicas, and of fallbacks where they count */
 };
 
 static void demand(struct claims *claims, const struct side *side, const char *quorum,
-                   uint32_t wanted, uint64_t holders, uint64_t among) {
+                   uint32_t wanted, struct node_set holders, struct node_set among) {
     struct falsehood *falsehood =
-        count_of(holders) >= wanted
+        node_set_count(holders) >= wanted
             ? NULL
             : claims_refute(claims, ORACLE_ACKNOWLEDGEMENTS, side->coordinator, side->version);
     if (falsehood == NULL)
@@ -41,31 +37,34 @@ static void demand(struct claims *claims, const struct side *side, const char *q
     append_format(&falsehood->claim, " with %s = %u of", quorum, wanted);
     claims_append_nodes(claims, among, &falsehood->claim);
     text_append(&falsehood->truth, strcmp(quorum, "dw") == 0 ? "it is synced" : "it is written");
-    text_append(&falsehood->truth, holders == 0 ? " on" : " only on");
+    text_append(&falsehood->truth, node_set_is_empty(holders) ? " on" : " only on");
     claims_append_nodes(claims, holders, &falsehood->truth);
     claims_fail(claims, ORACLE_ACKNOWLEDGEMENTS);
 }
 
-static uint64_t centre_of(const struct claims *claims, uint32_t node) {
+static struct node_set centre_of(const struct claims *claims, uint32_t node) {
     const struct scenario_node *nodes = claims->history->scenario->cluster.nodes;
-    uint64_t centre = 0;
+    struct node_set centre = {0};
     for (uint32_t i = 0; i < claims->ledger.node_count; i++)
-        centre |= strcmp(nodes[i].datacentre, nodes[node].datacentre) == 0 ? node_bit(i) : 0;
+        node_set_put(&centre, i, strcmp(nodes[i].datacentre, nodes[node].datacentre) == 0);
     return centre;
 }
 
 /* `local` in a data centre without replicas may mean any other one. */
 static void check_centres(struct claims *claims, const struct side *side) {
-    uint64_t own = centre_of(claims, side->coordinator) & side->replicas, centre = 0;
+    struct node_set own = node_set_common(centre_of(claims, side->coordinator), side->replicas);
     bool is_local = side->keyspace->w_place == QUORUM_LOCAL;
-    for (uint64_t left = is_local && own != 0 ? own : side->replicas; left != 0;) {
-        centre = centre_of(claims, (uint32_t)__builtin_ctzll(left));
-        left &= ~centre;
-        uint32_t wanted = most_of(count_of(side->replicas & centre));
-        if (is_local && count_of(side->logged & centre) >= wanted)
+    struct node_set left = is_local && !node_set_is_empty(own) ? own : side->replicas;
+    while (!node_set_is_empty(left)) {
+        struct node_set centre = centre_of(claims, node_set_lowest(left));
+        struct node_set replicas = node_set_common(side->replicas, centre);
+        struct node_set logged = node_set_common(side->logged, centre);
+        uint32_t wanted = most_of(node_set_count(replicas));
+        left = node_set_minus(left, centre);
+        if (is_local && node_set_count(logged) >= wanted)
             return;
-        if (!is_local || left == 0)
-            demand(claims, side, "w", wanted, side->logged & centre, side->replicas & centre);
+        if (!is_local || node_set_is_empty(left))
+            demand(claims, side, "w", wanted, logged, replicas);
     }
 }
 
@@ -75,17 +74,19 @@ static uint32_t quorum_of(const struct side *side, uint8_t asked, uint8_t config
 }
 
 /* Returns how many copies the acknowledgement stands for. */
-static uint32_t check_side(struct claims *claims, struct side *side, uint64_t owners,
+static uint32_t check_side(struct claims *claims, struct side *side, struct node_set owners,
                            struct asked_quorums asked) {
     const struct version *version = side->version;
     const struct keyspace_config *keyspace = side->keyspace;
     bool is_sloppy = side->roles->standing.before->sloppy || side->roles->standing.after->sloppy;
-    side->replicas = owners & ~side->roles->uncounted;
-    side->most = count_of(owners) - least_of(count_of(side->roles->uncounted), count_of(owners));
-    side->logged =
-        (version->data.logged & side->replicas) | (is_sloppy ? version->hints.logged : 0);
+    side->replicas = node_set_minus(owners, side->roles->uncounted);
+    side->most = node_set_count(owners) -
+                 least_of(node_set_count(side->roles->uncounted), node_set_count(owners));
+    struct reached hints = is_sloppy ? version->hints : (struct reached){0};
+    struct node_set logged = node_set_common(version->data.logged, side->replicas);
+    side->logged = node_set_union(logged, hints.logged);
     side->synced =
-        (version->data.synced & side->replicas) | (is_sloppy ? version->hints.synced : 0);
+        node_set_union(node_set_common(version->data.synced, side->replicas), hints.synced);
     uint32_t w = quorum_of(side, asked.w, keyspace->w);
     if (asked.w > NODE_REPLICAS_MAX && keyspace->w_place != QUORUM_ANYWHERE)
         check_centres(claims, side);
@@ -93,8 +94,7 @@ static uint32_t check_side(struct claims *claims, struct side *side, uint64_t ow
         demand(claims, side, "w", w, side->logged, side->replicas);
     demand(claims, side, "dw", quorum_of(side, asked.dw, keyspace->dw), side->synced,
            side->replicas);
-    demand(claims, side, "pw", quorum_of(side, asked.pw, keyspace->pw),
-           version->data.logged & side->replicas, side->replicas);
+    demand(claims, side, "pw", quorum_of(side, asked.pw, keyspace->pw), logged, side->replicas);
     return w;
 }
 
@@ -139,9 +139,9 @@ void claims_acknowledged(struct claims *claims, uint32_t node, struct bytes name
     version->acknowledged_at = claims_now(claims);
 }
 
-static void tell_holders(const struct claims *claims, const char *words, uint64_t nodes,
+static void tell_holders(const struct claims *claims, const char *words, struct node_set nodes,
                          struct buffer *to) {
-    if (nodes == 0)
+    if (node_set_is_empty(nodes))
         return;
     text_append(to, words);
     claims_append_nodes(claims, nodes, to);
@@ -158,7 +158,8 @@ void claims_tell_quorum(const struct claims *claims, uint32_t node, const struct
             text_append(to, place == QUORUM_LOCAL ? ", w = local" : ", w = each");
         else if (version->promised_copies != 0)
             append_format(to, ", w = %u", version->promised_copies);
-        tell_holders(claims, " of", roles.standing.phase == MOVING_NOT ? roles.owners : 0, to);
+        if (roles.standing.phase == MOVING_NOT)
+            tell_holders(claims, " of", roles.owners, to);
         claims_append_move(claims, &roles, to);
     }
     text_append(to, ": it is written on");
@@ -178,7 +179,7 @@ static bool is_hinted(const struct claims *claims, uint32_t judge, const struct 
         if (copy != but && copy->target != AS_DATA && copy_sibling(copy, version) != NULL &&
             claims_relies_on(claims, judge, copy->node) &&
             (claims_relies_on(claims, judge, copy->target) ||
-             (roles->owners & node_bit(copy->target)) != 0))
+             node_set_has(roles->owners, copy->target)))
             return true;
     }
     return false;
@@ -187,27 +188,22 @@ static bool is_hinted(const struct claims *claims, uint32_t judge, const struct 
 /* A hint for an owner that stays must be on that owner's disk. Any other may be passed on. */
 static bool is_delivered(const struct claims *claims, const struct copy *hint,
                          const struct version *version, const struct roles *roles) {
-    if ((version->data.synced & node_bit(hint->target)) != 0)
+    if (node_set_has(version->data.synced, hint->target))
         return true;
-    if ((roles->was & roles->will & ~roles->leaving & node_bit(hint->target)) != 0)
+    if (node_set_has(roles_staying(roles), hint->target))
         return false;
-    uint64_t sources = roles->standing.phase == MOVING_FILLING ? roles->owners : roles->will;
-    return !version->has_full_quorum || (version->data.stored & sources) != 0 ||
+    struct node_set sources = roles->standing.phase == MOVING_FILLING ? roles->owners : roles->will;
+    return !version->has_full_quorum || node_set_meets(version->data.stored, sources) ||
            is_hinted(claims, hint->node, version, roles, hint);
 }
 
 /* The other copies may have been destroyed before they could be passed on. */
-static bool rests_on_lost_copies(const struct claims *claims, const struct version *version) {
-    uint64_t holders = version->data.stored | version->hints.stored;
-    return version->lost_by != 0 || (holders & claims->ledger.untrusted) != 0;
-}
-
 static bool may_be_dropped(const struct claims *claims, const struct copy *copy,
                            const struct version *version, const struct roles *roles) {
-    if ((roles->owners & node_bit(copy->node)) != 0)
+    if (node_set_has(roles->owners, copy->node))
         return false;
-    return !version->has_full_quorum || rests_on_lost_copies(claims, version) ||
-           (version->data.stored & roles->owners) != 0 ||
+    return !version->has_full_quorum || !node_set_is_empty(version->lost_by) ||
+           node_set_meets(version->data.stored, roles->owners) ||
            is_hinted(claims, copy->node, version, roles, NULL);
 }
 
@@ -230,13 +226,13 @@ static void report_given_away(struct claims *claims, const struct copy *copy,
     claims_append_version(claims, version, &falsehood->truth);
     text_append(&falsehood->truth, " has been synced on");
     claims_append_nodes(claims, version->data.synced, &falsehood->truth);
-    text_append(&falsehood->truth, version->data.synced == 0 ? "" : " only");
+    text_append(&falsehood->truth, node_set_is_empty(version->data.synced) ? "" : " only");
     claims_fail(claims, ORACLE_HANDOVER);
 }
 
 void claims_check_given_away(struct claims *claims, uint32_t key, const struct copy *copy) {
     struct roles roles;
-    if (!claims_trust(claims, copy->node) || !claims_roles(claims, copy->node, key, &roles))
+    if (copy->is_doubtful || !claims_roles(claims, copy->node, key, &roles))
         return;
     for (uint32_t i = 0; i < copy->siblings.count; i++) {
         const struct version *version = copy->siblings.items[i].version;
@@ -256,13 +252,13 @@ void claims_check_given_away(struct claims *claims, uint32_t key, const struct c
  * not if as many other copies as it promised were destroyed. */
 static bool is_held_by_a_sound_disk(const struct claims *claims, const struct version *version) {
     const struct ledger_key *key = &claims->ledger.keys[version->key];
-    bool was_spare = count_of(version->lost_by) >= version->promised_copies;
+    bool was_spare = node_set_count(version->lost_by) >= version->promised_copies;
     for (uint32_t i = 0; i < key->copies.count; i++) {
         const struct copy *copy = &key->copies.items[i];
         if (was_spare && copy->target != AS_DATA &&
-            (claims->history->nodes_removed & node_bit(copy->target)) != 0)
+            claims->history->members[copy->target].gone != 0)
             continue;
-        if (claims_trust(claims, copy->node) && copy_sibling(copy, version) != NULL)
+        if (!copy->is_doubtful && copy_sibling(copy, version) != NULL)
             return true;
     }
     return false;
@@ -271,19 +267,21 @@ static bool is_held_by_a_sound_disk(const struct claims *claims, const struct ve
 /* How many of the next owners must have had the version when they begin to answer reads. */
 static uint32_t copies_to_hand_over(const struct claims *claims, uint32_t node,
                                     const struct version *version, const struct roles *roles) {
-    uint64_t holders = version->data.stored | version->hints.stored;
     if (!version->has_full_quorum || version->is_excused ||
         !ledger_is_current(&claims->ledger, version) ||
         (version_has_ended(version) && !timestamp_is_later(version->at, claims->most_watermark)) ||
-        (holders & (claims->ledger.untrusted | claims->old_disks)) != 0 ||
-        !is_held_by_a_sound_disk(claims, version) || is_hinted(claims, node, version, roles, NULL))
+        claims_was_lost_unnoticed(claims, version) || !is_held_by_a_sound_disk(claims, version) ||
+        is_hinted(claims, node, version, roles, NULL))
         return 0;
     /* The next owners' share of its quorum was hints, and nobody streams it again for them. */
-    if (version->was_acknowledged_in_move && (version->lost_by & version->hints.stored) != 0)
+    if (version->was_acknowledged_in_move &&
+        node_set_meets(version->lost_by, version->hints.stored))
         return 0;
-    if (roles->standing.phase == MOVING_NOT || version->lost_by != 0 || version->hints.stored != 0)
+    if (roles->standing.phase == MOVING_NOT ||
+        !node_set_is_empty(node_set_union(version->lost_by, version->hints.stored)))
         return 1;
-    return least_of(roles->standing.after->w, count_of(roles->will & ~roles->uncounted));
+    return least_of(roles->standing.after->w,
+                    node_set_count(node_set_minus(roles->will, roles->uncounted)));
 }
 
 void claims_check_handover(struct claims *claims, uint32_t node, uint32_t key) {
@@ -295,8 +293,8 @@ void claims_check_handover(struct claims *claims, uint32_t node, uint32_t key) {
     for (uint32_t i = 0; i < record->open.count; i++) {
         const struct version *version = record->open.items[i];
         uint32_t wanted = copies_to_hand_over(claims, node, version, &roles);
-        uint64_t holders = version->data.stored & roles.will;
-        struct falsehood *falsehood = count_of(holders) >= wanted
+        struct node_set holders = node_set_common(version->data.stored, roles.will);
+        struct falsehood *falsehood = node_set_count(holders) >= wanted
                                           ? NULL
                                           : claims_refute(claims, ORACLE_HANDOVER, node, version);
         if (falsehood == NULL)
@@ -306,9 +304,10 @@ void claims_check_handover(struct claims *claims, uint32_t node, uint32_t key) {
         claims_append_move(claims, &roles, &falsehood->claim);
         append_format(&falsehood->truth, "%u of them must have ", wanted);
         claims_append_version(claims, version, &falsehood->truth);
-        text_append(&falsehood->truth, holders == 0 ? ", and it has reached" : ", and only");
+        text_append(&falsehood->truth,
+                    node_set_is_empty(holders) ? ", and it has reached" : ", and only");
         claims_append_nodes(claims, holders, &falsehood->truth);
-        text_append(&falsehood->truth, holders == 0 ? "" : " got it");
+        text_append(&falsehood->truth, node_set_is_empty(holders) ? "" : " got it");
         claims_fail(claims, ORACLE_HANDOVER);
     }
 }

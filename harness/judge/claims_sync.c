@@ -21,7 +21,7 @@ static bool may_be_collected(const struct claims *claims, const struct held_sibl
 /* Whether the holder has had the sibling since before `moment`, and `own` has not heard of it. */
 static bool lacks(const struct claims *claims, const struct copy *own,
                   const struct held_sibling *sibling, uint64_t moment) {
-    return sibling->since < moment && !copy_knows(own, sibling) &&
+    return sibling->since < moment && copy_lacks(own, sibling) &&
            !may_be_collected(claims, sibling);
 }
 
@@ -52,13 +52,13 @@ static void check_compared(struct claims *claims, uint32_t node, uint32_t peer, 
                            uint32_t tree) {
     const struct copy *own = ledger_copy(&claims->ledger, key, node, AS_DATA);
     const struct copy *theirs = ledger_copy(&claims->ledger, key, peer, AS_DATA);
-    uint64_t both = node_bit(node) | node_bit(peer);
-    for (uint32_t i = 0; theirs != NULL && i < theirs->siblings.count; i++) {
+    for (uint32_t i = 0; theirs != NULL && !theirs->is_doubtful && i < theirs->siblings.count;
+         i++) {
         const struct held_sibling *sibling = &theirs->siblings.items[i];
         struct roles roles;
         if (lacks(claims, own, sibling, claims->nodes[node].sessions_begun[peer]) &&
             claims_roles(claims, node, key, &roles) && roles.standing.tree == tree &&
-            (roles.owners & both) == both)
+            node_set_has(roles.owners, node) && node_set_has(roles.owners, peer))
             report_session(claims, node, theirs, sibling, &roles);
     }
 }
@@ -67,7 +67,7 @@ void claims_session_complete(struct claims *claims, uint32_t node, uint64_t peer
                              struct bytes trees) {
     const struct ledger *ledger = &claims->ledger;
     uint32_t peer = claims_node_of(claims, peer_id), tree;
-    if (peer == SCENARIO_NODES_MAX || !claims_trust(claims, node) || !claims_trust(claims, peer))
+    if (peer == SCENARIO_NODES_MAX)
         return;
     for (size_t at = 0; at < trees.size; at += sizeof tree) {
         memcpy(&tree, trees.data + at, sizeof tree);
@@ -86,7 +86,7 @@ void claims_session_complete(struct claims *claims, uint32_t node, uint64_t peer
 /* Since when writes of the key have been sent to this process. */
 static uint64_t owner_since(const struct claims *claims, uint32_t node, const struct roles *roles) {
     const struct claimant *claimant = &claims->nodes[node];
-    bool is_new = roles->standing.phase == MOVING_FILLING && (roles->was & node_bit(node)) == 0;
+    bool is_new = roles->standing.phase == MOVING_FILLING && !node_set_has(roles->was, node);
     for (uint32_t i = 0; is_new && i < claimant->adoptions.count; i++) {
         if (claimant->adoptions.items[i].version >= roles->standing.placed_by)
             return claimant->adoptions.items[i].at;
@@ -95,14 +95,14 @@ static uint64_t owner_since(const struct claims *claims, uint32_t node, const st
 }
 
 /* A leaving node may be dead and skipped. That is right if others have all that was acknowledged,
- * even as hints, which are delivered before the move ends. Nobody can tell whether a bad or an old
- * disk still has it. */
+ * even as hints, which are delivered before the move ends. Nobody can tell whether an old disk
+ * still has it. */
 static bool may_stay_on_leaver(const struct claims *claims, const struct version *version,
                                uint64_t moment) {
     return !version->has_full_quorum || version->acknowledged_at >= moment ||
-           version->hints.stored != 0 || version->is_excused ||
+           !node_set_is_empty(version->hints.stored) || version->is_excused ||
            !ledger_is_current(&claims->ledger, version) ||
-           (version->data.stored & (claims->ledger.untrusted | claims->old_disks)) != 0;
+           claims_was_lost_unnoticed(claims, version);
 }
 
 static void report_in_sync(struct claims *claims, uint32_t node, const struct copy *holder,
@@ -123,12 +123,12 @@ static void check_against(struct claims *claims, uint32_t node, uint32_t key,
     for (uint32_t i = 0; i < holder->siblings.count; i++) {
         const struct held_sibling *sibling = &holder->siblings.items[i];
         struct roles roles;
-        if (copy_knows(own, sibling) || !claims_roles(claims, node, key, &roles) ||
-            !roles.standing.is_in_sync || (roles.was & node_bit(holder->node)) == 0 ||
+        if (!copy_lacks(own, sibling) || !claims_roles(claims, node, key, &roles) ||
+            !roles.standing.is_in_sync || !node_set_has(roles.was, holder->node) ||
             !claims_relies_on(claims, node, holder->node))
             continue;
         uint64_t moment = owner_since(claims, node, &roles);
-        bool leaves = (roles.leaving & node_bit(holder->node)) != 0;
+        bool leaves = node_set_has(roles.leaving, holder->node);
         if (lacks(claims, own, sibling, moment) &&
             !(leaves && may_stay_on_leaver(claims, sibling->version, moment)))
             report_in_sync(claims, node, holder, sibling, &roles);
@@ -137,13 +137,10 @@ static void check_against(struct claims *claims, uint32_t node, uint32_t key,
 
 void claims_in_sync(struct claims *claims, uint32_t node, uint32_t partition) {
     const struct ledger *ledger = &claims->ledger;
-    if (!claims_trust(claims, node))
-        return;
     for (uint32_t key = ledger->first_keys[partition]; key != 0; key = ledger->keys[key - 1].next) {
         for (uint32_t i = 0; i < ledger->keys[key - 1].copies.count; i++) {
             const struct copy *holder = &ledger->keys[key - 1].copies.items[i];
-            if (holder->node != node && holder->target == AS_DATA &&
-                claims_trust(claims, holder->node))
+            if (holder->node != node && holder->target == AS_DATA && !holder->is_doubtful)
                 check_against(claims, node, key - 1, holder);
         }
     }

@@ -28,9 +28,9 @@ static void append_known(const struct claims *claims, uint32_t key, const struct
 
 static bool can_reach_owners(const struct claims *claims, uint32_t node, const struct copy *holder,
                              const struct roles *roles) {
-    if (!claims_trust(claims, holder->node) || !claims_relies_on(claims, node, holder->node))
+    if (holder->is_doubtful || !claims_relies_on(claims, node, holder->node))
         return false;
-    return holder->target == AS_DATA ? (roles->owners & node_bit(holder->node)) != 0
+    return holder->target == AS_DATA ? node_set_has(roles->owners, holder->node)
                                      : claims_relies_on(claims, node, holder->target);
 }
 
@@ -41,12 +41,11 @@ static void check_known_against(struct claims *claims, uint32_t node, uint32_t k
         const struct held_sibling *sibling = &holder->siblings.items[i];
         const struct version *version = sibling->version;
         struct roles roles;
-        if (timestamp_is_later(version->at, claims->most_known) || copy_knows(own, sibling) ||
+        if (timestamp_is_later(version->at, claims->most_known) || !copy_lacks(own, sibling) ||
             !ledger_is_current(&claims->ledger, version) ||
             !claims_roles(claims, node, key, &roles) ||
             timestamp_is_later(version->at, roles.standing.known) ||
-            !claims_must_keep(claims, version, &roles) ||
-            !can_reach_owners(claims, node, holder, &roles))
+            !claims_must_keep(version, &roles) || !can_reach_owners(claims, node, holder, &roles))
             continue;
         /* A node that is filled after the watermark has passed a delete is not sent it. */
         if (version_has_ended(version) && !timestamp_is_later(version->at, claims->most_watermark))
@@ -63,7 +62,7 @@ static void check_known_against(struct claims *claims, uint32_t node, uint32_t k
 
 void claims_check_known(struct claims *claims, uint32_t node, uint32_t key) {
     const struct ledger_key *record = &claims->ledger.keys[key];
-    for (uint32_t i = 0; claims_trust(claims, node) && i < record->copies.count; i++)
+    for (uint32_t i = 0; i < record->copies.count; i++)
         check_known_against(claims, node, key, &record->copies.items[i]);
 }
 
@@ -98,9 +97,9 @@ void claims_discarded(struct claims *claims, uint32_t node, struct bytes name, s
     if (version == NULL)
         return;
     version->is_discarded = true;
-    if (!claims_trust(claims, node) || version_has_ended(version) ||
-        !ledger_is_current(&claims->ledger, version) || !claims_roles(claims, node, key, &roles) ||
-        !claims_must_keep(claims, version, &roles))
+    if (copy_is_doubtful(ledger_copy(&claims->ledger, key, node, AS_DATA)) ||
+        version_has_ended(version) || !ledger_is_current(&claims->ledger, version) ||
+        !claims_roles(claims, node, key, &roles) || !claims_must_keep(version, &roles))
         return;
     struct falsehood *falsehood = claims_refute(claims, ORACLE_WATERMARK, node, version);
     if (falsehood == NULL)
@@ -138,14 +137,14 @@ void claims_promise(struct claims *claims, uint32_t node, struct timestamp promi
     const struct ledger *ledger = &claims->ledger;
     if (timestamp_is_later(promised, claims->most_promised))
         claims->most_promised = promised;
-    if (!timestamp_is_later(promised, claims->nodes[node].promised) || !claims_trust(claims, node))
+    if (!timestamp_is_later(promised, claims->nodes[node].promised))
         return;
     claims->nodes[node].promised = promised;
     for (uint32_t key = 0; ledger->nodes[node].hint_count > 0 && key < claims->history->key_count;
          key++) {
         for (uint32_t i = 0; i < ledger->keys[key].copies.count; i++) {
             const struct copy *copy = &ledger->keys[key].copies.items[i];
-            if (copy->node == node && copy->target != AS_DATA)
+            if (copy->node == node && copy->target != AS_DATA && !copy->is_doubtful)
                 check_hint(claims, copy);
         }
     }
@@ -171,12 +170,12 @@ void claims_check_minted(struct claims *claims, struct version *version) {
     uint32_t minter = version->minter;
     if (timestamp_is_later(version->at, claims->most_promised))
         return;
-    if (claims_trust(claims, minter) &&
-        !timestamp_is_later(version->at, claims->nodes[minter].promised))
+    if (!timestamp_is_later(version->at, claims->nodes[minter].promised))
         report_promise(claims, minter, version, "it mints ");
-    version->is_excused |= (claims->old_disks | claims->ledger.untrusted) != 0;
-    if (history_may_lack_floor(claims->history, minter))
+    if (truth_has_old_floor(claims->history, minter)) {
+        version->is_excused = true;
         note_below_floor(claims->history, version);
+    }
     for (uint32_t node = 0; node < claims->ledger.node_count; node++) {
         if (node != minter)
             claims_check_known(claims, node, version->key);
@@ -197,21 +196,20 @@ static const struct held_sibling *find_deleted(const struct copy *own, const str
     return NULL;
 }
 
-/* `watermark` is 0 when the node removes the tombstone. A damaged disk may have lost a tombstone
- * that the ledger still shows there. */
+/* `watermark` is 0 when the node removes the tombstone. */
 static void check_all_know(struct claims *claims, const struct copy *own,
                            const struct held_sibling *tombstone, struct timestamp watermark) {
     const struct version *version = tombstone->version;
     const struct ledger_key *key = &claims->ledger.keys[version->key];
-    for (uint32_t i = 0; claims_trust(claims, own->node) && i < key->copies.count; i++) {
+    for (uint32_t i = 0; !own->is_doubtful && i < key->copies.count; i++) {
         const struct copy *holder = &key->copies.items[i];
         const struct held_sibling *value = find_deleted(own, holder, tombstone);
         struct roles roles;
-        if (value == NULL || holder->target != AS_DATA || !claims_trust(claims, holder->node) ||
-            (version->data.stored & node_bit(holder->node)) != 0 ||
+        if (value == NULL || holder->target != AS_DATA || holder->is_doubtful ||
+            node_set_has(version->data.stored, holder->node) ||
             !claims_roles(claims, own->node, version->key, &roles) ||
-            (roles.was & roles.will & node_bit(holder->node)) == 0 ||
-            !claims_must_keep(claims, version, &roles))
+            !node_set_has(node_set_common(roles.was, roles.will), holder->node) ||
+            !claims_must_keep(version, &roles))
             continue;
         struct falsehood *falsehood = claims_refute(claims, ORACLE_WATERMARK, own->node, version);
         if (falsehood == NULL)
@@ -262,8 +260,7 @@ void claims_check_collected(struct claims *claims, uint32_t key, const struct co
         if (sibling->version->deletes &&
             (next == NULL || object_sibling(next, sibling->version->dot) == NULL) &&
             claims_only_shrinks(claims, key, copy, next) &&
-            claims_roles(claims, copy->node, key, &roles) &&
-            (roles.owners & node_bit(copy->node)) != 0)
+            claims_roles(claims, copy->node, key, &roles) && node_set_has(roles.owners, copy->node))
             check_all_know(claims, copy, sibling, (struct timestamp){0});
     }
 }

@@ -40,7 +40,7 @@ static bool is_member(const struct decisions *decisions, const struct cluster_ma
                       uint32_t node) {
     if (map == NULL)
         return node < decisions->history->scenario->cluster.founder_count;
-    uint16_t place = cluster_map_find(map, decisions->claims->nodes[node].id);
+    uint16_t place = cluster_map_find(map, truth_id_of(decisions->history, node));
     return place != MAP_MEMBER_NONE &&
            cluster_map_contents(map)->members[place].standing != STANDING_LOST;
 }
@@ -352,7 +352,7 @@ void decisions_check_session(struct decisions *decisions, uint32_t node, uint64_
     if (source == MAP_MEMBER_NONE || contents->is_joint ||
         map_member_leaves(&contents->members[source]))
         return;
-    uint16_t own = cluster_map_find(map, decisions->claims->nodes[node].id);
+    uint16_t own = cluster_map_find(map, truth_id_of(decisions->history, node));
     uint32_t peer = node_of(decisions, &contents->members[source]), tree;
     for (size_t at = 0; at < trees.size; at += sizeof tree) {
         memcpy(&tree, trees.data + at, sizeof tree);

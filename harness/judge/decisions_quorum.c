@@ -12,9 +12,6 @@
 #include "harness/judge/quorum_rule.h"
 #include "server/text/quoting.h"
 
-/* The claims keep their sets as masks. */
-#define SET(mask) ((struct node_set){{mask}})
-
 /* One decision about one key. */
 struct matter {
     struct decisions *decisions;
@@ -26,7 +23,7 @@ struct matter {
 };
 
 static struct node_set counted(const struct matter *matter, struct node_set owners) {
-    return node_set_minus(owners, SET(matter->roles.uncounted));
+    return node_set_minus(owners, matter->roles.uncounted);
 }
 
 static bool take_key(struct matter *matter, uint32_t key) {
@@ -36,7 +33,7 @@ static bool take_key(struct matter *matter, uint32_t key) {
     bool is_joint = roles->standing.phase == MOVING_JOINT;
     matter->key = key;
     matter->keyspace = is_joint ? roles->standing.after : roles->standing.before;
-    matter->readers = counted(matter, is_joint ? SET(roles->will) : SET(roles->was));
+    matter->readers = counted(matter, is_joint ? roles->will : roles->was);
     return true;
 }
 
@@ -83,9 +80,9 @@ static void demand(const struct matter *matter, const char *deed, struct quorum_
     else
         append_format(&truth, "that takes a majority in %s data centre of",
                       rule.place == QUORUM_LOCAL ? "its" : "each");
-    claims_append_nodes(matter->decisions->claims, rule.replicas.words[0], &truth);
+    claims_append_nodes(matter->decisions->claims, rule.replicas, &truth);
     text_append(&truth, ", and it can count");
-    claims_append_nodes(matter->decisions->claims, nodes.words[0], &truth);
+    claims_append_nodes(matter->decisions->claims, nodes, &truth);
     refute(matter, ORACLE_QUORUMS, deed, &truth);
 }
 
@@ -113,7 +110,7 @@ static void note_own_answer(const struct matter *matter, struct answer answer) {
 
 static void demand_sync(const struct matter *matter, const char *deed) {
     bool is_reader = node_set_has(matter->readers, matter->node) ||
-                     node_set_has(SET(matter->roles.uncounted), matter->node);
+                     node_set_has(matter->roles.uncounted, matter->node);
     if (is_reader && matter->roles.standing.is_in_sync)
         return;
     struct buffer truth = {0};
@@ -170,7 +167,7 @@ static struct node_set all_heard(const struct matter *matter) {
     const struct answer *answer = matter->keyspace->sloppy ? answers_to(matter) : NULL;
     for (; answer != NULL; answer = answer->next) {
         if (answer->kind == PEER_READ_REPLY && !answer->is_empty &&
-            !node_set_has(SET(matter->roles.owners), answer->from))
+            !node_set_has(matter->roles.owners, answer->from))
             node_set_add(&nodes, answer->from);
     }
     return nodes;
@@ -199,13 +196,13 @@ static void demand_write_back(const struct matter *matter, const struct sibling 
         .version = ledger_version(&claims->ledger, matter->key, sibling->dot), .at = sibling->at};
     if (held.version == NULL || !timestamp_is_later(sibling->at, claims->most_known))
         return;
-    struct node_set holders = SET(held.version->data.stored);
-    for (uint32_t node = 0; node_set_next(SET(roles->owners), &node); node++) {
+    struct node_set holders = held.version->data.stored;
+    for (uint32_t node = 0; node_set_next(roles->owners, &node); node++) {
         if (copy_knows(ledger_copy(&claims->ledger, matter->key, node, AS_DATA), &held))
             node_set_add(&holders, node);
     }
     for (uint32_t side = 0; side < 2; side++) {
-        struct node_set replicas = counted(matter, side == 0 ? SET(roles->was) : SET(roles->will));
+        struct node_set replicas = counted(matter, side == 0 ? roles->was : roles->will);
         const struct keyspace_config *keyspace =
             side == 0 ? roles->standing.before : roles->standing.after;
         demand(matter, "has written back what a strict read returns of",
@@ -240,7 +237,7 @@ void decisions_check_query(struct decisions *decisions, const struct decision *d
     decisions->history->keys[matter.key].queried_at = claims_now(decisions->claims);
     struct quorum_rule by_w = rule_of(
         &matter, matter.readers, w <= NODE_REPLICAS_MAX ? w : matter.keyspace->w, QUORUM_ANYWHERE);
-    if (!node_set_equal(SET(matter.roles.was), SET(matter.roles.will)) ||
+    if (!node_set_equal(matter.roles.was, matter.roles.will) ||
         !quorum_rule_may_hold(&by_w, replicas_heard(&matter)))
         demand(&matter, "has the timestamp for a strict write of", read_rule(&matter, UINT8_MAX),
                replicas_heard(&matter));
@@ -282,7 +279,7 @@ void decisions_check_update_write(struct decisions *decisions, const struct deci
     struct node_set holders = senders(&matter, PEER_WRITE_REPLY);
     node_set_add(&holders, matter.node);
     for (uint32_t side = 0; side < 2; side++) {
-        struct node_set replicas = counted(&matter, side == 0 ? SET(roles->was) : SET(roles->will));
+        struct node_set replicas = counted(&matter, side == 0 ? roles->was : roles->will);
         demand(&matter, "answers a conditional write of",
                majority_of(&matter, replicas,
                            side == 0 ? roles->standing.before : roles->standing.after),
@@ -347,7 +344,7 @@ void decisions_check_mint(struct decisions *decisions, const struct decision *de
     demand_query(&matter);
     if (!decider->lacks_floor)
         return;
-    struct node_set unmet = node_set_minus(SET(matter.roles.owners), SET(matter.roles.leaving));
+    struct node_set unmet = node_set_minus(matter.roles.owners, matter.roles.leaving);
     for (uint32_t node = 0; node < decisions->claims->ledger.node_count; node++) {
         if (decider->tap.floors[node] == FLOOR_TOLD_VALID)
             return;
@@ -359,6 +356,6 @@ void decisions_check_mint(struct decisions *decisions, const struct decision *de
     struct buffer truth = {0};
     text_append(&truth, "since its disk was empty or restored it has met no member that has kept "
                         "its data, nor");
-    claims_append_nodes(decisions->claims, unmet.words[0], &truth);
+    claims_append_nodes(decisions->claims, unmet, &truth);
     refute(&matter, ORACLE_WRITE_FLOOR, "takes a write of", &truth);
 }

@@ -65,6 +65,8 @@
     X(SHARES_MAX, shares_max)                                                                      \
     X(SHARES_AT_END_MAX, shares_at_end_max)                                                        \
     X(EXPIRED_REMOVED, expired_removed)                                                            \
+    X(VALUES_AT_END, values_at_end)                                                                \
+    X(VALUES_UNGUARDED, values_unguarded)                                                          \
     X(WRITES_LOST, writes_lost)                                                                    \
     X(WRITES_LOST_EXCUSED, writes_lost_excused)                                                    \
     X(WRITES_LOST_UNSYNCED, writes_lost_unsynced)                                                  \

@@ -130,6 +130,10 @@ const struct holding *backed_up_holding(const struct backed_up *backup,
 /* Some node's clock shows this time. */
 void generations_note_clock(struct history *history, uint64_t milliseconds, struct instant now);
 
+/* A value that has expired by some node's clock counts as a delete. */
+static inline bool version_has_ended(const struct version *version) {
+    return version->deletes || (version->generation != NULL && version->generation->has_expired);
+}
 /* Null when the copy does not show the generation. */
 const struct holding *generation_held_by(const struct generation *generation,
                                          const struct copy *copy);

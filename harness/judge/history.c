@@ -5,13 +5,12 @@
 #include "harness/judge/obstacles.h"
 #include "harness/judge/oracle.h"
 #include "harness/judge/oracle_updates.h"
+#include "harness/judge/truth_notes.h"
 #include "harness/judge/uptime.h"
 
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
-
-enum { MILLION = 1000000 };
 
 static void assign_keys(struct history *history) {
     const struct scenario *scenario = history->scenario;
@@ -36,22 +35,6 @@ static void assign_keys(struct history *history) {
     }
 }
 
-/* How far the scenario itself sets the clocks apart. */
-static uint64_t configured_clock_error(const struct scenario *scenario) {
-    int64_t least = INT64_MAX, most = INT64_MIN;
-    for (uint32_t i = 0; i < scenario->cluster.node_count; i++) {
-        const struct clock_settings *clock = &scenario->cluster.nodes[i].clock;
-        int64_t drift = clock->drift_per_million;
-        int64_t span = (int64_t)(scenario->duration.nanoseconds / MILLION) * drift / MILLION;
-        int64_t offset = clock->offset_milliseconds;
-        int64_t low = span < 0 ? offset + span : offset, high = span > 0 ? offset + span : offset;
-        least = low < least ? low : least;
-        most = high > most ? high : most;
-    }
-    /* Two milliseconds: wall clocks count in them. */
-    return (uint64_t)(most - least + 2) * MILLION;
-}
-
 struct history *history_create(const struct scenario *scenario) {
     struct history *history = calloc(1, sizeof *history);
     CHECK(history != NULL);
@@ -59,18 +42,18 @@ struct history *history_create(const struct scenario *scenario) {
     assign_keys(history);
     history->keys = calloc(history->key_count + 1, sizeof *history->keys);
     history->sessions = calloc(HISTORY_SESSIONS, sizeof *history->sessions);
-    history->losses = calloc(HISTORY_LOSSES_MAX, sizeof *history->losses);
     history->write_capacity = 1024;
     history->writes = calloc(history->write_capacity, sizeof *history->writes);
     history->write_count = 1;
     history->seen_capacity = history->stack_capacity = 1024;
     history->seen = calloc(history->seen_capacity, sizeof *history->seen);
     history->stack = calloc(history->stack_capacity, sizeof *history->stack);
-    history->pauses = calloc(HISTORY_PAUSES_MAX, sizeof *history->pauses);
-    CHECK(history->pauses != NULL);
-    CHECK(history->keys != NULL && history->sessions != NULL && history->losses != NULL &&
-          history->writes != NULL && history->seen != NULL && history->stack != NULL);
-    history->clock_error = configured_clock_error(scenario);
+    CHECK(history->keys != NULL && history->sessions != NULL && history->writes != NULL &&
+          history->seen != NULL && history->stack != NULL);
+    history->truth.copies = truth_copies_create(history->key_count);
+    history->truth.disks = truth_disks_create(&scenario->cluster);
+    history->truth.clocks = truth_clocks_create();
+    history->truth.maps = truth_maps_create(&scenario->cluster);
     history->updates = scenario_has_updates(scenario) ? updates_create(history) : NULL;
     history->truth.uptime = uptime_create(scenario);
     promises_note_settings(history, &scenario->cluster, (struct instant){0});
@@ -95,8 +78,10 @@ void history_destroy(struct history *history) {
     LIST_DEINIT(&history->given);
     free(history->keys);
     free(history->sessions);
-    free(history->losses);
-    free(history->pauses);
+    truth_copies_destroy(history->truth.copies);
+    truth_disks_destroy(history->truth.disks);
+    truth_clocks_destroy(history->truth.clocks);
+    truth_maps_destroy(history->truth.maps);
     free(history->departures);
     free(history->writes);
     free(history->seen);

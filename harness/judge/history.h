@@ -36,27 +36,13 @@
 #include "harness/scenario/scenario.h"
 #include "sim/world.h"
 
-enum {
-    FRONTIER_MAX = 8,
-    HISTORY_SESSIONS = 1 << 14,
-    HISTORY_LOSSES_MAX = 4096,
-    HISTORY_PAUSES_MAX = 4096
-};
+enum { FRONTIER_MAX = 8, HISTORY_SESSIONS = 1 << 14 };
 
 enum write_outcome {
     WRITE_UNDER_WAY,
     WRITE_ACKNOWLEDGED,
     WRITE_IN_DOUBT,    /* some replica may have it, or may get it later */
     WRITE_NOT_WRITTEN, /* refused, unavailable, busy: it must never be seen */
-};
-
-/* What a look at all disks has shown of a write (oracle_copies.h). */
-enum write_fate {
-    FATE_UNKNOWN,   /* no fault has destroyed anything since it began */
-    FATE_KEPT,      /* a copy outlived the last fault that did */
-    FATE_DESTROYED, /* none did */
-    FATE_LOST,      /* the same, after its acknowledgement: replicas may take it for deleted now */
-    FATE_VANISHED,  /* it was gone before a fault came, and not by an earlier one */
 };
 
 /* `completed` stays UINT64_MAX unless the write was acknowledged. */
@@ -69,10 +55,6 @@ struct write_record {
     /* When its client got the context that came with the write; 0: none came. Such a context covers
      * all that was superseded by then, also by writes that no reply has shown. */
     uint64_t context_at;
-    /* Bits: the nodes that had it after the last destructive fault, and those that were to get it
-     * as a hint. */
-    uint64_t kept_by, hinted_for;
-    uint64_t seen_on; /* bits: the nodes that had it at any look at the disks */
     int64_t amount; /* that it adds */
     uint64_t ttl;   /* milliseconds; 0: it sets no deadline, or removes it */
     uint64_t deadline;  /* that its client has made of the ttl; 0: its node does that */
@@ -84,7 +66,7 @@ struct write_record {
     uint32_t mark; /* of the last search that looked at it */
     uint16_t client;
     uint16_t seen_count;
-    uint8_t outcome, fate;
+    uint8_t outcome;
     uint8_t action;         /* enum client_action */
     uint8_t ttl_form, expire_if; /* their enums */
     uint8_t copies;         /* how many replicas an acknowledgement stands for */
@@ -95,8 +77,8 @@ struct write_record {
     bool is_repeated; /* a context that has seen it may not cover its second copy */
     bool adrift;      /* its client gave up, and the node has not heard of it yet */
     bool is_update;   /* an owner reads first, and then draws the timestamp */
-    bool has_expired; /* by some node's clock */
-    bool is_below_floor; /* see history_may_lack_floor() */
+    bool has_expired; /* by some node's clock; see lapses.c */
+    bool is_below_floor; /* see history_note_below_floor() */
     bool met_fallback; /* a hint of its key was stored before its acknowledgement */
     bool is_declined; /* it was answered, and its condition did not hold: WRITE_NOT_WRITTEN */
     bool met_text;    /* its increment was declined */
@@ -141,6 +123,7 @@ struct read_request {
 /* The key's acknowledged writes that no other acknowledged write supersedes, as far as the harness
  * can tell. */
 struct key_record {
+    uint64_t revived_at; /* when a value last ceased to count as expired (lapses.c) */
     uint32_t last_write, last_delete, last_update;
     uint64_t hinted_at, fallback_asked_at; /* when a hint was last stored, or read; 0: never */
     uint64_t queried_at;                   /* when a strict write last had its timestamp */
@@ -172,29 +155,6 @@ struct read_record {
     uint8_t unasked;
     bool one_winner;
     enum ttl_form ttl_form;
-};
-
-enum loss_kind {
-    LOSS_UNSYNCED, /* what had not been synced */
-    LOSS_TOTAL,    /* anything, and the node may not know that */
-    /* anything, and the node knows that: it answers no read until it has compared what it holds
-     * with the other owners */
-    LOSS_KNOWN,
-};
-struct loss_record {
-    uint64_t at;
-    uint32_t host;
-    enum loss_kind kind;
-    uint32_t machines; /* that served then */
-    uint64_t spares;   /* writes that were complete before then: a checkpoint has them */
-};
-
-/* A time in which a node synced nothing: its process stood still, or was killed and did not serve
- * yet, or its disk refused. Records are in the order of `from`, and may overlap. */
-struct pause_record {
-    uint64_t from, to; /* UINT64_MAX: it still stands */
-    uint32_t host;
-    bool is_of_disk;
 };
 
 /* Versions of the cluster's map; 0: none. */
@@ -242,20 +202,10 @@ struct history {
     uint32_t mark;
     uint32_t *stack;
     uint32_t stack_capacity;
-    uint64_t clock_error; /* how far the nodes' wall clocks may have been apart: nanoseconds */
-    struct loss_record *losses;
-    uint32_t loss_count;
-    struct pause_record *pauses;
-    uint32_t pause_count;
     struct departure_record *departures;
     uint32_t departure_count, departure_capacity;
-    uint64_t last_loss;
-    /* Bits: these nodes have disks that may lose at any time what is written now. Some of the nodes
-     * may not notice. */
-    uint64_t harmful_disks, deceiving_disks;
     /* When each disk last refused writes; UINT64_MAX: it does so now. */
     uint64_t refused_until[SCENARIO_NODES_MAX];
-    bool data_was_lost; /* more than what had not been synced */
     /* The scenario's own, and those that faults have given to the cluster so far. */
     LIST_OF(struct given_settings) given;
     uint32_t faults_active;
@@ -332,23 +282,6 @@ void history_saw_phantom(struct history *history, uint32_t key, struct bytes val
 bool history_admit(struct history *history, uint32_t key, const struct id_set *ids,
                    struct instant now);
 
-/* A host has lost what it had not synced, or its whole disk. */
-void history_note_loss(struct history *history, uint32_t host, enum loss_kind kind,
-                       struct instant now);
-/* A host has only a checkpoint left, with its copies of writes that were complete by `covers`. */
-void history_note_restore(struct history *history, uint32_t host, uint64_t covers,
-                          struct instant now);
-/* A host serves from its old disk, and nobody can tell it that the disk is old. */
-void history_note_unaware(struct history *history, uint32_t host);
-/* Whether the host may be wrong about the write floor: it has lost data, and it or the node that it
- * took its floor from does not know of its own loss. */
-bool history_may_lack_floor(const struct history *history, uint32_t host);
-/* Such a host has minted the write below the true floor. Intact replicas may then discard it as
- * deleted, with all that it has superseded (docs/tombstones.md, "The write floor"). */
-void history_note_below_floor(struct history *history, uint32_t id);
-void history_note_pause(struct history *history, uint32_t host, bool stands, struct instant now);
-/* A host's disk refuses from `at` on, or its store has tried again by then. */
-void history_note_refusals(struct history *history, uint32_t host, bool refuses, struct instant at);
 /* The client of a write in doubt has closed its link. Until the node hears of it the write is
  * adrift: the node may still give it a later timestamp, as it does for a client that waits. */
 void history_note_departure(struct history *history, uint32_t id, uint32_t node,
@@ -362,26 +295,6 @@ void history_note_woken(struct history *history, const struct world *world, uint
                         struct duration paused_for);
 /* The node's process has ended, and with it every operation that it had under way. */
 void history_note_node_ended(struct history *history, uint32_t node, struct instant now);
-/* True when all that a host has shown from `since` to `at` was on its disk by then, and the disk
- * has lost nothing since. */
-bool history_is_on_disk(const struct history *history, uint32_t host, uint64_t since, uint64_t at);
-/* Bits: the nodes that own the key; none, while that is not known. */
-uint64_t history_owners_of(const struct history *history, uint32_t key);
-/* The same without those that only coordinate. */
-uint64_t history_replicas_of(const struct history *history, uint32_t key);
-/* How many nodes may have taken the write and lost it since. */
-uint32_t history_copies_lost(const struct history *history, uint32_t id);
-/* True when disks may have lost so many of the write's copies that a read of all owners but
- * `unasked` may miss it. */
-bool history_may_miss(const struct history *history, uint32_t id, uint32_t unasked);
-/* True when so many nodes lost what they held that all copies which the write's acknowledgement
- * promised may be gone, or when it was minted below the floor. */
-bool history_is_excused(const struct history *history, uint32_t id);
-/* Of an excused write: it would be there if it had been synced before the power failed. */
-bool history_was_lost_unsynced(const struct history *history, uint32_t id);
-/* The same as history_is_excused() for any write: one that was not acknowledged may have had a
- * single copy. */
-bool history_may_be_lost(const struct history *history, uint32_t id);
 
 /* True when `later` was issued by a client that had seen `earlier`, directly or through others. */
 bool history_saw(struct history *history, uint32_t later, uint32_t earlier);
@@ -397,7 +310,7 @@ bool history_is_covered(struct history *history, uint32_t id, const struct id_se
 /* True when `earlier` had certainly ended before `later` was begun. Then `later` must win: the
  * second of two blind writes stands, whichever node carries them out and however late. */
 bool history_came_before(const struct history *history, uint32_t earlier, uint32_t later);
-/* Writes that were begun after this come after the plain write, whatever the clocks say. */
+/* Writes that were begun after this come after the plain write, whatever any clock has said. */
 uint64_t history_reach(const struct history *history, uint32_t id);
 /* A tombstone does not say which client's delete it is. When it is first seen, that delete is under
  * way or in doubt; where several are, it is the one that was given to this node. 0: not known. */

@@ -24,6 +24,7 @@ void updates_destroy(struct history *history) {
     generations_deinit(&updates->generations, history->key_count);
     wall_clocks_deinit(&updates->clocks);
     LIST_DEINIT(&updates->dated);
+    LIST_DEINIT(&updates->redated);
     memory_release(updates->models);
     memory_release(updates->series);
     memory_release(updates);
@@ -35,6 +36,7 @@ void updates_note_step(struct history *history, uint32_t node, struct wall_time 
         return;
     wall_clocks_note(&history->updates->clocks, node, now.nanoseconds, wall.milliseconds);
     generations_note_clock(history, wall.milliseconds, now);
+    lapses_note_time(history, now.nanoseconds);
     history_note_clock(history, node, wall, now);
 }
 
@@ -138,12 +140,12 @@ void oracle_check_told(struct history *history, const struct read_record *read, 
 
 void history_note_expired(struct history *history, uint32_t id) {
     struct write_record *write = &history->writes[id];
-    if (write->has_expired)
-        return;
     uint32_t *link = &history->keys[write->key].last_delete;
     while (*link > id)
         link = &history->writes[*link].previous_delete;
     write->has_expired = true;
+    if (*link == id)
+        return;
     write->previous_delete = *link;
     *link = id;
 }

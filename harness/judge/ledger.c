@@ -3,6 +3,7 @@
 #include "engine/base/hash.h"
 #include "engine/data/slot.h"
 #include "harness/clients/written_value.h"
+#include "harness/judge/oracle.h"
 
 /* --- keys ------------------------------------------------------------------------------------- */
 
@@ -29,6 +30,7 @@ void ledger_init(struct ledger *ledger, struct history *history) {
 
 static void copy_deinit(struct copy *copy) {
     LIST_DEINIT(&copy->vector);
+    LIST_DEINIT(&copy->gaps);
     LIST_DEINIT(&copy->siblings);
 }
 
@@ -39,12 +41,17 @@ void ledger_deinit(struct ledger *ledger) {
             copy_deinit(&key->copies.items[j]);
         LIST_DEINIT(&key->copies);
         LIST_DEINIT(&key->open);
+        LIST_DEINIT(&key->changes);
+        LIST_DEINIT(&key->unrepaired);
+        LIST_DEINIT(&key->collected);
+        LIST_DEINIT(&key->under_way);
     }
     for (uint32_t i = 0; i < ledger->node_count; i++) {
         LIST_DEINIT(&ledger->nodes[i].unsynced);
         memory_release(ledger->nodes[i].sums);
     }
     LIST_DEINIT(&ledger->scratch);
+    LIST_DEINIT(&ledger->remembered);
     id_map_deinit(&ledger->names);
     id_map_deinit(&ledger->versions);
     arena_deinit(&ledger->memory);
@@ -76,6 +83,16 @@ struct version *ledger_version(const struct ledger *ledger, uint32_t key, struct
     return id_map_get(&ledger->versions, hash_of(key, dot));
 }
 
+/* A value that is minted again with another timestamp is a repeated write. */
+static void look_for_repeat(struct history *history, const struct version *version) {
+    for (const struct version *older = version->older;
+         older != NULL && older->minted_at >= history->writes[version->write].begun;
+         older = older->older) {
+        if (older->write == version->write && older->at.value != version->at.value)
+            oracle_note_repeat(history, version->write);
+    }
+}
+
 static struct version *add_version(struct ledger *ledger, const struct stored *stored,
                                    const struct sibling *sibling, struct instant now) {
     struct ledger_key *key = &ledger->keys[stored->key];
@@ -91,7 +108,7 @@ static struct version *add_version(struct ledger *ledger, const struct stored *s
                                 .key = stored->key,
                                 .number = key->newest == NULL ? 0 : key->newest->number + 1,
                                 .write = write < history->write_count ? write : 0,
-                                .minter = (uint8_t)stored->node,
+                                .minter = stored->node,
                                 .deletes = deletes};
     if (key->newest == NULL)
         list_key(ledger, stored->key);
@@ -99,6 +116,9 @@ static struct version *add_version(struct ledger *ledger, const struct stored *s
     /* NOLINTNEXTLINE(bugprone-sizeof-expression): the items are pointers. */
     *LIST_ADD(&key->open) = version;
     id_map_put(&ledger->versions, hash_of(stored->key, sibling->dot), version);
+    if (!deletes && version->write != 0)
+        look_for_repeat(ledger->history, version);
+    ledger_note_change(ledger, version, NULL);
     return version;
 }
 
@@ -145,6 +165,21 @@ bool copy_knows(const struct copy *copy, const struct held_sibling *sibling) {
            (covers(copy, sibling->version->dot) || !timestamp_is_later(sibling->at, copy->reach));
 }
 
+bool copy_lacks(const struct copy *copy, const struct held_sibling *sibling) {
+    return copy == NULL || (!copy->is_doubtful && !copy_knows(copy, sibling));
+}
+
+bool copy_has_heard_of(const struct copy *copy, const struct version *version) {
+    struct dot dot = version->dot;
+    bool is_covered = covers(copy, dot);
+    for (uint32_t i = 0; i < copy->gaps.count; i++) {
+        const struct dots *gap = &copy->gaps.items[i];
+        is_covered &=
+            gap->actor != dot.actor || dot.counter < gap->first || dot.counter > gap->last;
+    }
+    return is_covered || !timestamp_is_later(version->at, copy->reach);
+}
+
 /* Adds the copy to its node's sums, or takes it out again. */
 static void toggle_sum(struct ledger *ledger, const struct ledger_key *key,
                        const struct copy *copy) {
@@ -157,9 +192,9 @@ static void toggle_sum(struct ledger *ledger, const struct ledger_key *key,
 static void note_reached(struct ledger *ledger, const struct stored *stored,
                          struct version *version) {
     struct reached *reached = stored->target == AS_DATA ? &version->data : &version->hints;
-    if ((reached->stored & node_bit(stored->node)) != 0)
+    if (node_set_has(reached->stored, stored->node))
         return;
-    reached->stored |= node_bit(stored->node);
+    node_set_add(&reached->stored, stored->node);
     *LIST_ADD(&ledger->nodes[stored->node].unsynced) =
         (struct unsynced){.sequence = stored->sequence, .reached = reached};
 }
@@ -207,6 +242,9 @@ static struct version *read_siblings(struct ledger *ledger, const struct stored 
                                   .at = sibling->at,
                                   .since = stays ? held->since : now.nanoseconds,
                                   .sequence = sequence};
+        if (stored->target == AS_DATA && !version->deletes && version->write != 0 &&
+            !node_set_has(version->data.stored, stored->node))
+            truth_note_arrival(ledger->history, version->write, stored->node, now.nanoseconds);
         note_reached(ledger, stored, version);
     }
     return minted;
@@ -229,22 +267,33 @@ static void note_reach(struct ledger *ledger, struct ledger_key *key, struct cop
     }
 }
 
+static struct copy *claim_copy(struct ledger *ledger, uint32_t key, uint32_t node,
+                               uint32_t target) {
+    struct copy *copy = find_copy(&ledger->keys[key], node, target);
+    if (copy != NULL)
+        return copy;
+    copy = LIST_ADD(&ledger->keys[key].copies);
+    *copy = (struct copy){.node = node, .target = target};
+    ledger->nodes[node].hint_count += target != AS_DATA;
+    return copy;
+}
+
 struct version *ledger_store(struct ledger *ledger, const struct stored *stored,
                              const struct object *object, struct instant now) {
     struct ledger_key *key = &ledger->keys[stored->key];
-    struct copy *copy = find_copy(key, stored->node, stored->target);
-    if (copy == NULL) {
-        copy = LIST_ADD(&key->copies);
-        *copy = (struct copy){.node = stored->node, .target = stored->target};
-        ledger->nodes[stored->node].hint_count += stored->target != AS_DATA;
-    }
+    struct copy *copy = claim_copy(ledger, stored->key, stored->node, stored->target);
     struct version *minted = read_siblings(ledger, stored, copy, object, now);
     toggle_sum(ledger, key, copy);
-    copy->siblings.count = copy->vector.count = 0;
+    copy->siblings.count = copy->vector.count = copy->gaps.count = 0;
+    copy->sequence = stored->sequence == 0 ? 1 : stored->sequence;
+    copy->size = stored->size;
+    copy->is_doubtful = copy->is_unread = false;
     for (uint32_t i = 0; i < ledger->scratch.count; i++)
         *LIST_ADD(&copy->siblings) = ledger->scratch.items[i];
     for (uint32_t i = 0; i < object->vector.count; i++)
         *LIST_ADD(&copy->vector) = object->vector.dots[i];
+    for (uint32_t i = 0; i < object->vector.gap_count; i++)
+        *LIST_ADD(&copy->gaps) = object->vector.gaps[i];
     toggle_sum(ledger, key, copy);
     note_reach(ledger, key, copy, object);
     note_covered(ledger, stored, copy);
@@ -264,30 +313,8 @@ void ledger_remove(struct ledger *ledger, uint32_t number, uint32_t node, uint32
 
 /* --- disks ------------------------------------------------------------------------------------ */
 
-void ledger_note_lost(struct ledger *ledger, struct version *version, uint32_t node) {
-    const struct ledger_key *key = &ledger->keys[version->key];
-    bool survives = false;
-    for (uint32_t i = 0; i < key->copies.count; i++) {
-        const struct copy *copy = &key->copies.items[i];
-        survives |= copy->node != node && (ledger->untrusted & node_bit(copy->node)) == 0 &&
-                    copy_sibling(copy, version) != NULL;
-    }
-    version->lost_by |= node_bit(node);
-    version->is_excused |= !survives;
-}
-
-void ledger_erase(struct ledger *ledger, uint32_t node) {
-    for (uint32_t number = 0; number < ledger->history->key_count; number++) {
-        struct ledger_key *key = &ledger->keys[number];
-        for (uint32_t i = key->copies.count; i-- > 0;) {
-            const struct copy *copy = &key->copies.items[i];
-            if (copy->node != node)
-                continue;
-            for (uint32_t j = 0; j < copy->siblings.count; j++)
-                ledger_note_lost(ledger, copy->siblings.items[j].version, node);
-            ledger_remove(ledger, number, node, copy->target);
-        }
-    }
+void ledger_doubt(struct ledger *ledger, uint32_t key, uint32_t node, uint32_t target) {
+    claim_copy(ledger, key, node, target)->is_doubtful = true;
 }
 
 void ledger_advance(struct ledger *ledger, uint32_t number, uint64_t written, uint64_t durable) {
@@ -297,9 +324,9 @@ void ledger_advance(struct ledger *ledger, uint32_t number, uint64_t written, ui
     node->durable = durable;
     node->written = node->syncs_always || durable > written ? durable : written;
     while (node->logged_count < count && items[node->logged_count].sequence <= node->written)
-        items[node->logged_count++].reached->logged |= node_bit(number);
+        node_set_add(&items[node->logged_count++].reached->logged, number);
     while (node->synced_count < count && items[node->synced_count].sequence <= durable)
-        items[node->synced_count++].reached->synced |= node_bit(number);
+        node_set_add(&items[node->synced_count++].reached->synced, number);
     if (node->synced_count == count)
         node->unsynced.count = node->logged_count = node->synced_count = 0;
 }

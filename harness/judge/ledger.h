@@ -6,7 +6,7 @@
  *
  * The history knows what clients did, and the ledger what became of it. It is told each entry that
  * a node gives to its store, and what a node finds on its disk when it starts. It judges nothing:
- * claims.h does.
+ * claims.h does. What faults take from it goes into the ground truth (ledger_losses.c).
  *
  *     struct stored stored = {.key = key, .node = 0, .target = AS_DATA};
  *     ledger_store(ledger, &stored, &object, now);
@@ -20,7 +20,7 @@
 #include "engine/base/id_map.h"
 #include "engine/base/list.h"
 #include "engine/data/object.h"
-#include "harness/judge/history.h"
+#include "harness/judge/truth_notes.h"
 
 enum {
     AS_DATA = SCENARIO_NODES_MAX, /* in place of the target of a hint */
@@ -29,17 +29,15 @@ enum {
     LEDGER_RECENT = 16,
 };
 
-static inline uint64_t node_bit(uint32_t node) {
-    return (uint64_t)1 << node;
-}
-
-/* Bits: the nodes that have had a version, or what superseded it. A loss clears none. */
+/* The nodes that have had a version, or what superseded it. A loss clears none. */
 struct reached {
-    uint64_t stored;
-    uint64_t logged; /* as safely as the node's sync policy demands for an acknowledgement */
-    uint64_t synced;
+    struct node_set stored;
+    struct node_set logged; /* as safely as the node's sync policy demands for an acknowledgement */
+    struct node_set synced;
 };
 
+struct effect_record;
+struct step;
 struct generation;
 
 struct version {
@@ -49,11 +47,12 @@ struct version {
     struct version *older;         /* of the same key */
     struct generation *generation; /* generations.h; null: a tombstone, or nobody follows them */
     struct reached data, hints;
-    uint64_t lost_by; /* bits: a fault has destroyed their copies */
+    struct node_set lost_by;             /* a fault has destroyed their copies */
+    uint64_t least_deadline, redated_at; /* lapses.c: of its copies, and since when */
     uint32_t key;
     uint32_t number; /* among those of its key, from 0 */
     uint32_t write;  /* 0: a delete, and it is not known which */
-    uint8_t minter;
+    uint32_t minter;
     uint8_t promised_copies; /* by its acknowledgement; 0: there was none */
     bool has_full_quorum;    /* that were as many as its keyspace asks for */
     bool was_acknowledged_in_move;
@@ -61,6 +60,7 @@ struct version {
     bool is_superseded; /* on some node */
     bool is_discarded;  /* by some node, as already deleted */
     bool is_removed;    /* by some node, as expired */
+    bool has_lapsed;    /* a deadline of it has passed, and counts no more */
     bool is_excused;    /* faults have destroyed all its copies, or let it be minted too early */
 };
 
@@ -75,7 +75,43 @@ struct copy {
     uint32_t node, target;
     struct timestamp reach; /* it hides what is not later than this */
     LIST_OF(struct dot) vector;
+    LIST_OF(struct dots) gaps;
     LIST_OF(struct held_sibling) siblings;
+    uint64_t sequence, size; /* of the store's write that brought it; bytes */
+    /* Its disk is damaged there. The node may have this, something older, or nothing. */
+    bool is_doubtful;
+    bool is_unread; /* the disk is being read, and has not shown it yet */
+};
+
+/* A version or an update, and a client's command that can have made it. */
+struct change {
+    struct version *version;
+    const struct step *steps; /* of an update to that version */
+    uint32_t write;           /* 0: none is known */
+};
+
+/* A node lacks a change because of a fault. */
+struct unrepaired {
+    uint32_t change, node;
+    uint32_t loss; /* its number in the ground truth; 0: the change has no command */
+};
+
+/* A node has removed what it held of a key up to this time, because all replicas know of it. */
+struct collected {
+    uint32_t node;
+    struct timestamp up_to;
+};
+
+/* A change that a node knew before a fault. */
+struct remembered {
+    uint32_t key, change, target;
+    uint64_t sequence; /* it was there after this write of the store, at the latest */
+    bool is_held;      /* as a sibling */
+};
+
+struct loss_cause {
+    struct disk_fate fate;
+    bool doubts_silently; /* the store has not reported what makes copies doubtful */
 };
 
 struct ledger_key {
@@ -87,6 +123,12 @@ struct ledger_key {
     const struct version *reach_of; /* null: several have it, and may hide each other */
     LIST_OF(struct version *) open; /* not superseded */
     LIST_OF(struct copy) copies;
+    LIST_OF(struct change) changes;
+    LIST_OF(struct unrepaired) unrepaired;
+    struct node_set lacking; /* the nodes in that list */
+    LIST_OF(struct collected) collected;
+    LIST_OF(uint32_t) under_way; /* commands, of the first `writes_listed` of the history */
+    uint32_t writes_listed;
 };
 
 struct unsynced {
@@ -112,13 +154,14 @@ struct ledger {
     struct id_map versions;  /* hash of key and dot -> version */
     struct arena memory;
     struct ledger_node nodes[SCENARIO_NODES_MAX];
-    uint64_t untrusted; /* bits: disks that may lose, unseen, what they seem to hold */
+    LIST_OF(struct remembered) remembered;
     LIST_OF(struct held_sibling) scratch;
 };
 
 struct stored {
     uint32_t key, node, target;
     uint64_t sequence; /* 0: it was found on the disk */
+    uint64_t size;
 };
 
 void ledger_init(struct ledger *ledger, struct history *history);
@@ -136,10 +179,8 @@ const struct copy *ledger_copy(const struct ledger *ledger, uint32_t key, uint32
 struct version *ledger_store(struct ledger *ledger, const struct stored *stored,
                              const struct object *object, struct instant now);
 void ledger_remove(struct ledger *ledger, uint32_t key, uint32_t node, uint32_t target);
-/* A fault has destroyed the node's copy of the version. */
-void ledger_note_lost(struct ledger *ledger, struct version *version, uint32_t node);
-/* The same for all that the node has. */
-void ledger_erase(struct ledger *ledger, uint32_t node);
+/* The node's copy, which may be none, is doubtful until the node stores the key again. */
+void ledger_doubt(struct ledger *ledger, uint32_t key, uint32_t node, uint32_t target);
 /* The watermarks of the node's store. */
 void ledger_advance(struct ledger *ledger, uint32_t node, uint64_t written, uint64_t durable);
 
@@ -147,7 +188,29 @@ void ledger_advance(struct ledger *ledger, uint32_t node, uint64_t written, uint
 const struct held_sibling *copy_sibling(const struct copy *copy, const struct version *version);
 /* Whether it has the sibling, or what supersedes or hides it. The copy may be null. */
 bool copy_knows(const struct copy *copy, const struct held_sibling *sibling);
+/* The opposite, but false of a doubtful copy. */
+bool copy_lacks(const struct copy *copy, const struct held_sibling *sibling);
+/* As copy_knows(), but a gap in its vector counts as one. */
+bool copy_has_heard_of(const struct copy *copy, const struct version *version);
 /* Whether no write has taken the version's place anywhere. */
 bool ledger_is_current(const struct ledger *ledger, const struct version *version);
+
+/* --- ledger_losses.c */
+
+/* A new version, or with `effect` an update to it. */
+void ledger_note_change(struct ledger *ledger, struct version *version,
+                        const struct effect_record *effect);
+void ledger_note_collected(struct ledger *ledger, uint32_t key, uint32_t node,
+                           struct timestamp up_to);
+/* After the node has stored the key. */
+void ledger_note_repairs(struct ledger *ledger, uint32_t key, uint32_t node, uint64_t now);
+/* After a copy was given away, or the replicas have changed: what is left of the changes that
+ * faults have hit? */
+void ledger_review(struct ledger *ledger, uint32_t key, uint64_t now);
+/* Before and after a fault changes the node's copies. Returns a sibling that is lost although the
+ * cause cannot have taken it, if there is one. */
+void ledger_remember(struct ledger *ledger, uint32_t node);
+const struct remembered *ledger_find_losses(struct ledger *ledger, uint32_t node,
+                                            const struct loss_cause *cause, uint64_t now);
 
 #endif

@@ -3,7 +3,7 @@
  *     oracle_reads.c      each reply: phantoms, false concurrency, regular reads, sessions, age
  *     oracle_end.c        after convergence: lost writes, lost concurrency, deletes that came back
  *     oracle_replicas.c   what single replicas hold: agreement of all owners, and that none forgets
- *     oracle_copies.c     what all disks hold: whether faults destroyed a write; timely repair
+ *     oracle_repair.h     missing copies are restored in time
  *     oracle_placement.c  where the copies of a key lie
  *     oracle_members.c    who is a member
  *     oracle_availability.c   each failure: whether the request had its quorum within reach

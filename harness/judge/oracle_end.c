@@ -1,7 +1,6 @@
 #include "harness/judge/oracle.h"
 
 #include "engine/base/list.h"
-#include "harness/judge/oracle_copies.h"
 #include "server/text/quoting.h"
 
 /* Goes back from what is still there to everything that it may have superseded:
@@ -111,6 +110,11 @@ static void report_lost(struct history *history, uint32_t id, const struct id_se
                      "write #%u to %s was acknowledged and is gone", id, key);
         return;
     }
+    const char *despite = truth_refutes_excuse(history, id);
+    if (despite != NULL)
+        history_fail(history, VIOLATION(ORACLE_LOST_WRITES, now, .writes = {id}),
+                     "write #%u to %s was acknowledged at %.6f s and is gone, although %s", id, key,
+                     (double)write->completed / 1e9, despite);
     history_fail(
         history, VIOLATION(ORACLE_LOST_WRITES, now, .writes = {id}),
         "write #%u to %s was acknowledged at %.6f s and is gone, and nothing superseded it", id,
@@ -118,16 +122,11 @@ static void report_lost(struct history *history, uint32_t id, const struct id_se
 }
 
 static void count_lost(struct history *history, uint32_t id, const char *key, struct instant now) {
-    const char *despite = oracle_refutes_excuse(history, id);
-    bool is_excused = history_is_excused(history, id) && despite == NULL;
+    bool is_excused = history_is_excused(history, id);
     bool was_unsynced = is_excused && history_was_lost_unsynced(history, id);
     history->figures[FIGURE_WRITES_LOST]++;
     history->figures[FIGURE_WRITES_LOST_EXCUSED] += is_excused;
     history->figures[FIGURE_WRITES_LOST_UNSYNCED] += was_unsynced;
-    if (despite != NULL)
-        history_fail(history, VIOLATION(ORACLE_LOST_WRITES, now, .writes = {id}),
-                     "write #%u to %s was acknowledged at %.6f s and is gone, although %s", id, key,
-                     (double)history->writes[id].completed / 1e9, despite);
     history_fail(history, VIOLATION(ORACLE_DURABILITY, now, .writes = {id}),
                  "write #%u to %s was acknowledged at %.6f s and is gone: %s", id, key,
                  (double)history->writes[id].completed / 1e9,
@@ -137,15 +136,21 @@ static void count_lost(struct history *history, uint32_t id, const char *key, st
                                                     : "no fault explains that");
 }
 
-static void check_lost(struct history *history, uint32_t key, const struct id_set *live,
-                       const char *name, uint64_t before, struct instant now) {
+/* Marks all that these values and the key's deletes may have superseded. `absent` is not taken for
+ * one of the values. A value that counts as expired no more may have done so in a backup. */
+static void mark_superseded(struct history *history, uint32_t key, const struct id_set *live,
+                            uint32_t absent, uint64_t before) {
     struct reached reached = {.history = history};
     history->mark++;
-    for (uint32_t i = 0; i < live->count; i++)
-        reach(&reached, live->ids[i]);
+    for (uint32_t i = 0; i < live->count; i++) {
+        if (live->ids[i] != absent)
+            reach(&reached, live->ids[i]);
+    }
     uint32_t id = history->keys[key].last_delete;
     for (; id != 0; id = history->writes[id].previous_delete) {
-        if (history->writes[id].outcome != WRITE_NOT_WRITTEN)
+        const struct write_record *write = &history->writes[id];
+        if (write->outcome != WRITE_NOT_WRITTEN &&
+            (write->deletes || write->has_expired || history->keys[key].revived_at >= before))
             reach(&reached, id);
     }
     for (id = history->keys[key].last_write; id != 0; id = history->writes[id].previous) {
@@ -154,9 +159,27 @@ static void check_lost(struct history *history, uint32_t key, const struct id_se
     }
     follow(&reached, key);
     LIST_DEINIT(&reached.work);
+}
+
+/* Would `lost_writes` have noticed if one of the acknowledged values that are there had gone? */
+static void count_unguarded(struct history *history, uint32_t key, const struct id_set *live) {
+    for (uint32_t i = 0; i < live->count; i++) {
+        uint32_t id = live->ids[i];
+        if (history->writes[id].outcome != WRITE_ACKNOWLEDGED)
+            continue;
+        mark_superseded(history, key, live, id, UINT64_MAX);
+        history->figures[FIGURE_VALUES_AT_END]++;
+        history->figures[FIGURE_VALUES_UNGUARDED] +=
+            history->writes[id].mark == history->mark || history_is_excused(history, id);
+    }
+}
+
+static void check_lost(struct history *history, uint32_t key, const struct id_set *live,
+                       const char *name, uint64_t before, struct instant now) {
+    mark_superseded(history, key, live, 0, before);
     /* They are listed first, because every further search overwrites the marks. */
     LIST_OF(uint32_t) lost = {0};
-    for (id = history->keys[key].last_write; id != 0; id = history->writes[id].previous) {
+    for (uint32_t id = history->keys[key].last_write; id != 0; id = history->writes[id].previous) {
         const struct write_record *write = &history->writes[id];
         if (write->mark != history->mark && is_acknowledged(write, before) && !write->deletes)
             *LIST_ADD(&lost) = id;
@@ -266,6 +289,7 @@ void oracle_check_end(struct history *history, uint32_t key, const struct key_en
         check_resurrected(history, key, &end->everywhere, name, UINT64_MAX, now);
         check_lost(history, key, &end->somewhere, name, UINT64_MAX, now);
         count_lost_deletes(history, key, &end->everywhere, name, now);
+        count_unguarded(history, key, &end->somewhere);
     }
     buffer_deinit(&text);
 }

@@ -145,6 +145,9 @@ void oracle_check_sample(struct history *history, struct replica_samples *sample
      * what is held afterwards. */
     if (sample->epoch == samples->epochs[node] && asked.nanoseconds <= sample->at)
         return;
+    /* The answer may be from a time when a value still counted as expired. */
+    if (asked.nanoseconds < history->keys[key].revived_at)
+        return;
     for (uint32_t i = 0; sample->epoch == samples->epochs[node] && i < sample->count; i++) {
         if (history_is_covered(history, sample->ids[i], &state->live, now) ||
             is_known_superseded(history, sample->ids[i], &state->live, now) ||

@@ -42,8 +42,12 @@ static bool may_replace(const struct history *history, uint32_t id,
                id_map_get(&history->updates->generations.by_write, id) != generation;
     if (!write->blind)
         return write->context_at >= generation->born;
-    return generation->write != 0 ? !history_came_before(history, id, generation->write)
-                                  : history_reach(history, id) >= generation->born;
+    if (generation->write != 0)
+        return !history_came_before(history, id, generation->write);
+    struct span founded = {generation->born, generation->born};
+    return write->adrift || write->ended >= generation->born ||
+           generation->born - write->ended <=
+               truth_clock_lead(history, write->ended, ANY_NODE, founded);
 }
 
 static bool may_have_ended(const struct history *history, const struct generation *generation) {
@@ -54,24 +58,23 @@ static bool may_have_ended(const struct history *history, const struct generatio
 }
 
 static bool is_shown_by_all(const struct audit *audit, const struct generation *generation) {
-    uint64_t owners = history_owners_of(audit->history, audit->key);
-    for (uint64_t left = owners; left != 0; left &= left - 1) {
-        uint32_t node = (uint32_t)__builtin_ctzll(left);
+    struct node_set owners = history_owners_of(audit->history, audit->key);
+    for (uint32_t node = 0; node_set_next(owners, &node); node++) {
         const struct copy *copy = ledger_copy(audit->ledger, audit->key, node, AS_DATA);
-        if (generation_held_by(generation, copy) == NULL)
+        if (generation_held_by(generation, copy) == NULL || copy->is_doubtful)
             return false;
     }
-    return owners != 0 && (owners & audit->ledger->untrusted) == 0;
+    return !node_set_is_empty(owners);
 }
 
 /* One owner suffices, or a hint that is still to be delivered. */
 static bool step_has_lasted(const struct audit *audit, const struct step *step) {
     const struct ledger_key *key = &audit->ledger->keys[audit->key];
-    uint64_t owners = history_owners_of(audit->history, audit->key);
+    struct node_set owners = history_owners_of(audit->history, audit->key);
     for (uint32_t i = 0; i < key->copies.count; i++) {
         const struct copy *copy = &key->copies.items[i];
         const struct holding *holding = generation_held_by(step->generation, copy);
-        if (holding != NULL && (copy->target != AS_DATA || (owners & node_bit(copy->node)) != 0) &&
+        if (holding != NULL && (copy->target != AS_DATA || node_set_has(owners, copy->node)) &&
             holding_includes(holding, step))
             return true;
     }
@@ -83,9 +86,11 @@ static bool step_has_lasted(const struct audit *audit, const struct step *step) 
  * the others have removed as expired. */
 static bool step_is_backed_up(const struct audit *audit, const struct step *step) {
     const struct holding *holding = backed_up_holding(audit->backup, step->generation);
-    if (holding == NULL)
-        return may_have_ended(audit->history, step->generation);
-    return holding_includes(holding, step) || step->generation->has_expired;
+    if (step->generation->has_expired ||
+        audit->history->keys[audit->key].revived_at >= audit->before)
+        return true;
+    return holding == NULL ? may_have_ended(audit->history, step->generation)
+                           : holding_includes(holding, step);
 }
 
 static bool has_lasted(const struct audit *audit, const struct effect_record *effect) {
@@ -229,7 +234,10 @@ static void check_replaced(struct audit *audit, const struct generation *generat
          id = history->writes[id].previous) {
         const struct write_record *write = &history->writes[id];
         if (!write->blind || write->completed >= audit->before ||
-            write->begun <= generation->born + history->clock_error ||
+            write->begun <= generation->born +
+                                truth_clock_lead(history, generation->born,
+                                                 write->is_update ? ANY_NODE : write->node,
+                                                 (struct span){write->begun, write->completed}) ||
             history_is_excused(history, id))
             continue;
         struct buffer text = {0};

@@ -1,6 +1,7 @@
 /* oracle_updates: what must hold of expiry, counters, conditional writes and transactions.
  *
  *     history_updates.c   what these oracles remember; no value shows past its deadline    expiry
+ *     lapses.c            a deadline that every copy has replaced counts no more
  *     oracle_model.c      replies equal those of one Redis server                     redis_model
  *     oracle_serial.c     increments see each other; one NX wins                   serial_updates
  *     generations.c       a stored body is the join of its updates             updates, deadlines
@@ -50,6 +51,8 @@ struct updates {
     struct key_model *models;
     struct key_series *series;
     LIST_OF(uint32_t) dated; /* writes that name a time of day, and that their node may yet read */
+    LIST_OF(struct version *) redated; /* lapses.c: those that an update may have extended */
+    uint64_t next_look;                /* at them */
     bool is_blind;           /* a node has lied, so stores are not followed any more */
 };
 
@@ -86,6 +89,13 @@ struct wall_range updates_told_of(const struct history *history, const struct re
 /* For its reply. */
 void oracle_check_told(struct history *history, const struct read_record *read, int64_t told,
                        struct instant now);
+
+/* --- lapses.c */
+
+/* After generations_store(); in each step of a node. */
+void lapses_note_store(struct history *history, const struct ledger *ledger, uint32_t key,
+                       uint64_t now);
+void lapses_note_time(struct history *history, uint64_t now);
 
 /* --- oracle_model.c */
 

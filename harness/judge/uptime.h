@@ -67,6 +67,7 @@ struct key_replicas {
     struct node_set was, will, uncounted; /* as in struct roles */
     bool moves, is_joint;
     const struct keyspace_config *before, *after;
+    struct keyspace_config keyspaces[2];          /* what those two point to */
     uint8_t order[RING_LIST_MAX]; /* the owners, in the order of the preference list */
     uint32_t owner_count;
     bool is_in_sync; /* says that node of its own copy */

@@ -64,6 +64,10 @@ static void take(struct wiretap *tap, struct tapped_link *link, const struct pee
     struct bytes payload = message->payload;
     struct answer answer = {
         .from = link->peer, .kind = message->kind, .is_empty = payload.size == 0};
+    bool is_welcome = message->kind == PEER_WELCOME && message->status == PEER_OK;
+    if (is_welcome || message->kind == PEER_FLOOR)
+        *LIST_ADD(&tap->greetings) =
+            (struct tapped_greeting){link->peer, is_welcome, link->opened_at, message->map};
     if (message->kind == PEER_FLOOR && tap->floors[link->peer] != FLOOR_TOLD_VALID)
         tap->floors[link->peer] = message->status == PEER_OK ? FLOOR_TOLD_VALID : FLOOR_TOLD;
     if (!link->is_dialled || (message->status != PEER_OK && message->status != PEER_UNWRITTEN))
@@ -119,11 +123,12 @@ static struct tapped_link *find_link(const struct wiretap *tap, struct link_id i
     return NULL;
 }
 
-void wiretap_open(struct wiretap *tap, struct link_id link, uint32_t peer, bool is_dialled) {
+void wiretap_open(struct wiretap *tap, struct link_id link, uint32_t peer, bool is_dialled,
+                  struct instant now) {
     CHECK(peer < SCENARIO_NODES_MAX);
     if (find_link(tap, link) == NULL)
-        *LIST_ADD(&tap->links) =
-            (struct tapped_link){.id = link, .peer = peer, .is_dialled = is_dialled};
+        *LIST_ADD(&tap->links) = (struct tapped_link){
+            .id = link, .peer = peer, .is_dialled = is_dialled, .opened_at = now.nanoseconds};
 }
 
 void wiretap_close(struct wiretap *tap, struct link_id link) {
@@ -168,6 +173,7 @@ void wiretap_clear(struct wiretap *tap) {
     for (uint32_t i = 0; i < tap->links.count; i++)
         buffer_deinit(&tap->links.items[i].input);
     LIST_DEINIT(&tap->links);
+    LIST_DEINIT(&tap->greetings);
     empty_shelf(&tap->recent);
     empty_shelf(&tap->older);
 }

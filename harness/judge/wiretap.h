@@ -33,7 +33,15 @@ struct tapped_link {
     uint32_t peer;
     bool is_dialled;
     uint32_t version; /* the newest that the peer speaks; 0: it has not let this node in */
+    uint64_t opened_at;
     struct buffer input;
+};
+
+/* A welcome, or a write floor with the version of its sender's map. */
+struct tapped_greeting {
+    uint32_t from;
+    bool is_welcome;
+    uint64_t opened_at, map;
 };
 
 /* Answers are forgotten in two steps, so that each stays for as long as its request can. */
@@ -49,13 +57,15 @@ enum floor_told { FLOOR_UNTOLD, FLOOR_TOLD, FLOOR_TOLD_VALID };
 struct wiretap {
     uint64_t patience; /* nanoseconds after which no request waits any more */
     LIST_OF(struct tapped_link) links;
+    LIST_OF(struct tapped_greeting) greetings; /* whoever reads them empties the list */
     struct answer_shelf recent, older;
     uint8_t floors[SCENARIO_NODES_MAX]; /* enum floor_told; it outlasts the process */
 };
 
 /* The process has ended, or is about to begin. */
 void wiretap_clear(struct wiretap *tap);
-void wiretap_open(struct wiretap *tap, struct link_id link, uint32_t peer, bool is_dialled);
+void wiretap_open(struct wiretap *tap, struct link_id link, uint32_t peer, bool is_dialled,
+                  struct instant now);
 /* These two ignore links that were not opened. */
 void wiretap_close(struct wiretap *tap, struct link_id link);
 /* True when the bytes have completed a message. */

@@ -202,7 +202,7 @@ void run_perform(struct run *run, const struct action *action) {
         struct action performed = injector_without_held(run->injector, action);
         run->watch(run->watch_context, world_now(run->world), &performed);
     }
-    run_census_before(run, action);
+    run_check_repair(run);
     injector_perform(run->injector, action);
     run_note_fault(run);
     request_log_note_faults(run->history->requests, run->history->faults_active > 0,
@@ -294,7 +294,7 @@ void run_execute(struct run *run, struct instant until, struct run_result *resul
     bool whole = run_workload(run, until);
     if (whole) {
         injector_count_ineffective(run->injector);
-        run_census_at_end(run);
+        run_check_repair(run);
         /* What still goes on ends now. Without faults, the time counts from the end of the load. */
         if (run->history->faults_active > 0 || run->history->figures[FIGURE_FAULTS] == 0)
             run_note_fault(run);

@@ -1,15 +1,14 @@
 #include "harness/run/run_claims.h"
 
+#include "engine/cluster/agreement.h"
 #include "engine/cluster/peer_message.h"
 #include "harness/judge/oracle_updates.h"
 #include "harness/run/run_internal.h"
-#include "harness/run/survey.h"
 
 struct run_claims {
     struct claims *claims;
-    uint32_t losses_seen; /* of the history's */
     bool has_met_liar;    /* what honest nodes say may rest on lies from then on */
-    uint64_t started, serving;
+    struct node_set serving;
     uint64_t maps[SCENARIO_NODES_MAX];
 };
 
@@ -22,15 +21,15 @@ static bool has_read_its_records(const struct node *node) {
 static bool ask_standing(void *context, uint32_t host, struct bytes key,
                          struct key_standing *standing) {
     const struct run *run = context;
-    if ((run->claims->serving & node_bit(host)) == 0 ||
-        !has_read_its_records(run->nodes[host].node))
+    if (!node_set_has(run->claims->serving, host) || !has_read_its_records(run->nodes[host].node))
         return false;
     node_key_standing(run->nodes[host].node, key, standing);
     return true;
 }
 
-static bool ask_relies_on(void *context, uint32_t host, uint64_t id) {
-    return node_relies_on(((const struct run *)context)->nodes[host].node, id);
+static const struct cluster_map *ask_map(void *context, uint32_t host) {
+    const struct node *node = ((const struct run *)context)->nodes[host].node;
+    return node != NULL && node_map_version(node) > 1 ? agreement_map(node_agreement(node)) : NULL;
 }
 
 static struct instant ask_time(void *context) {
@@ -38,15 +37,8 @@ static struct instant ask_time(void *context) {
 }
 
 void run_begin_claims(struct run *run) {
-    const enum oracle_mode *modes = run->scenario->expect.modes;
-#define OR_IS_CHECKED(enumerator, name, mode) || modes[ORACLE_##enumerator] == ORACLE_CHECKED
-    if (run->history->updates == NULL && modes[ORACLE_AVAILABILITY] == ORACLE_OFF &&
-        modes[ORACLE_BACKLOGS] != ORACLE_CHECKED &&
-        !(run->setup.tells_entries CLAIM_ORACLES(OR_IS_CHECKED)))
-        return;
-#undef OR_IS_CHECKED
     struct beliefs beliefs = {
-        .context = run, .standing = ask_standing, .relies_on = ask_relies_on, .now = ask_time};
+        .context = run, .standing = ask_standing, .map = ask_map, .now = ask_time};
     run->claims = memory_allocate_zeroed(1, sizeof *run->claims);
     run->claims->claims = claims_create(run->history, &beliefs);
     if (run->history->updates != NULL)
@@ -54,55 +46,26 @@ void run_begin_claims(struct run *run) {
 }
 
 void run_forget_claims(struct run *run) {
-    if (run->claims != NULL)
-        claims_destroy(run->claims->claims);
+    claims_destroy(run->claims->claims);
     memory_release(run->claims);
     run->claims = NULL;
 }
 
 const struct claims *run_claims(const struct run *run) {
-    return run->claims == NULL ? NULL : run->claims->claims;
+    return run->claims->claims;
 }
 
-/* --- faults ----------------------------------------------------------------------------------- */
-
-/* A loss under a running process is one that it may not notice. What a power loss has taken shows
- * at the next start. */
-static void note_faults(struct run *run) {
-    struct run_claims *state = run->claims;
-    const struct history *history = run->history;
-    claims_distrust(state->claims,
-                    run->census.untrusted | history->harmful_disks | history->deceiving_disks);
-    for (; state->losses_seen < history->loss_count; state->losses_seen++) {
-        const struct loss_record *loss = &history->losses[state->losses_seen];
-        if (loss->kind == LOSS_UNSYNCED)
-            continue;
-        if (run->nodes[loss->host].node != NULL)
-            claims_distrust(state->claims, node_bit(loss->host));
-        else
-            claims_disk_lost(state->claims, loss->host);
-    }
-    if (history->loss_count == HISTORY_LOSSES_MAX)
-        claims_distrust(state->claims, UINT64_MAX);
-}
-
-static void note_found(void *context, struct instant at, uint32_t host, struct bytes name,
-                       struct bytes value) {
-    (void)at;
-    claims_entry(context, host, name, value, 0);
+struct claims *run_following_claims(const struct run *run) {
+    return run->claims->has_met_liar ? NULL : run->claims->claims;
 }
 
 void run_note_start(struct run *run, uint32_t host) {
     struct run_claims *state = run->claims;
-    if (state == NULL || state->has_met_liar)
-        return;
-    note_faults(run);
+    run_read_disk(run, host);
+    if (injector_has_own_disk(run->injector, host))
+        truth_note_start(run->history, host, world_now(run->world).nanoseconds);
     claims_start(state->claims, host, run->nodes[host].config.store.sync == STORE_SYNC_ALWAYS);
-    if ((state->started & node_bit(host)) != 0)
-        survey_disk(run, host, state->claims, note_found);
-    claims_started(state->claims, host);
-    state->started |= node_bit(host);
-    state->serving &= ~node_bit(host);
+    node_set_remove(&state->serving, host);
     state->maps[host] = 0;
 }
 
@@ -174,17 +137,15 @@ static void take_claim(struct claims *claims, uint32_t host, const struct mark_l
 void run_check_claims(struct run *run, uint32_t host, const struct mark_log *log) {
     struct run_claims *state = run->claims;
     const struct node *node = run->nodes[host].node;
-    if (state == NULL)
-        return;
     state->has_met_liar |= injector_node_lies(run->injector, host);
     if (run->history->updates != NULL)
         run->history->updates->is_blind = state->has_met_liar;
     if (state->has_met_liar)
         return;
-    note_faults(run);
-    bool begins_to_serve = (state->serving & node_bit(host)) == 0 && has_read_its_records(node);
-    state->serving |= begins_to_serve ? node_bit(host) : 0;
-    bool serves = (state->serving & node_bit(host)) != 0;
+    bool begins_to_serve = !node_set_has(state->serving, host) && has_read_its_records(node);
+    if (begins_to_serve)
+        node_set_add(&state->serving, host);
+    bool serves = node_set_has(state->serving, host);
     for (uint32_t i = 0; i < log->count; i++) {
         const struct mark_hit *hit = &log->items[i];
         take_change(state->claims, host, hit);

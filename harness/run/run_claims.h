@@ -13,7 +13,8 @@ void run_forget_claims(struct run *run);
 void run_note_start(struct run *run, uint32_t host);
 /* After each step of a node, before its effects are performed. */
 void run_check_claims(struct run *run, uint32_t host, const struct mark_log *log);
-/* Null when the scenario checks no claim, and nobody records the run. */
 const struct claims *run_claims(const struct run *run);
+/* Null once a node has lied: stores are not followed from then on. */
+struct claims *run_following_claims(const struct run *run);
 
 #endif

@@ -281,7 +281,7 @@ static bool may_be_asked(const struct run *run) {
     bool heals = cluster->node.anti_entropy_interval.nanoseconds > 0;
     for (uint32_t i = 0; i < cluster->node.keyspace_count; i++)
         heals &= cluster->keyspaces[i].n > 1 && run->history->serving_machines > 1;
-    return run->history->obstacle == NULL && (heals || !run->history->data_was_lost);
+    return run->history->obstacle == NULL && (heals || !truth_data_was_lost(run->history));
 }
 
 bool run_visit(struct run *run, struct instant until) {
@@ -289,7 +289,7 @@ bool run_visit(struct run *run, struct instant until) {
     uint64_t exchange = run->scenario->cluster.node.anti_entropy_interval.nanoseconds;
     struct duration patience = {duration_of_seconds(VISIT_SECONDS_MAX).nanoseconds +
                                 EXCHANGES * run->history->slack +
-                                (run->history->data_was_lost ? EXCHANGES * exchange : 0)};
+                                (truth_data_was_lost(run->history) ? EXCHANGES * exchange : 0)};
     struct instant end = instant_after(injector_aftermath_end(run->injector), patience);
     if (!may_be_asked(run))
         return true;

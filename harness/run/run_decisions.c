@@ -11,8 +11,6 @@
 enum { PROPOSAL_SECONDS = 10 };
 
 void run_begin_decisions(struct run *run) {
-    if (run_claims(run) == NULL)
-        return;
     run->decisions = memory_allocate_zeroed(1, sizeof *run->decisions);
     run->decisions->history = run->history;
     run->decisions->claims = (struct claims *)run_claims(run);
@@ -32,8 +30,6 @@ void run_forget_decisions(struct run *run) {
 }
 
 void run_decisions_note_start(struct run *run, uint32_t host) {
-    if (run->decisions == NULL)
-        return;
     struct wiretap *tap = &run->decisions->nodes[host].tap;
     wiretap_clear(tap);
     tap->patience = run->nodes[host].config.request_timeout.nanoseconds +
@@ -60,15 +56,14 @@ static void hear_bytes(struct run *run, uint32_t host, const struct event *event
 }
 
 void run_decisions_hear(struct run *run, uint32_t host, const struct event *event) {
-    if (run->decisions == NULL)
-        return;
     struct wiretap *tap = &run->decisions->nodes[host].tap;
     if (event->kind == EVENT_LINK_BYTES) {
         hear_bytes(run, host, event);
     } else if (event->kind == EVENT_LINK_OPENED || event->kind == EVENT_LINK_ACCEPTED) {
         uint32_t peer = world_host_beyond(run->world, host, event->link);
         if (peer < run->scenario->cluster.node_count)
-            wiretap_open(tap, event->link, peer, event->kind == EVENT_LINK_OPENED);
+            wiretap_open(tap, event->link, peer, event->kind == EVENT_LINK_OPENED,
+                         world_now(run->world));
     } else if (event->kind == EVENT_LINK_CLOSED) {
         close_link(run, host, event->link);
     }
@@ -160,8 +155,6 @@ static void take_step(struct run *run, uint32_t host, const struct mark_log *log
 
 void run_check_decisions(struct run *run, uint32_t host, const struct mark_log *log,
                          const struct effects *effects) {
-    if (run->decisions == NULL)
-        return;
     run->decisions->has_met_liar |= injector_node_lies(run->injector, host);
     if (!run->decisions->has_met_liar)
         take_step(run, host, log);

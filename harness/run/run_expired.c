@@ -30,7 +30,8 @@ static bool must_remove(const struct run *run) {
     return run->scenario->expect.modes[ORACLE_EXPIRY] == ORACLE_CHECKED &&
            node->anti_entropy_interval.nanoseconds > 0 && node->handoff_interval.nanoseconds > 0 &&
            run->scenario->converge_within.nanoseconds >= needed &&
-           run->history->clock_error < duration_of_seconds(SKEW_SECONDS_MAX).nanoseconds;
+           truth_clock_skew(run->history, WHOLE_RUN) <
+               duration_of_seconds(SKEW_SECONDS_MAX).nanoseconds;
 }
 
 static uint64_t slowest_clock(const struct run *run) {
@@ -105,7 +106,7 @@ static void audit_indexes(struct run *run, struct buffer *left) {
     struct index_audit audit = {.run = run, .ledger = claims_ledger(run_claims(run)), .left = left};
     uint32_t keys = run->history->key_count;
     for (uint32_t node = 0; node < run->scenario->cluster.node_count; node++) {
-        if (!run_has_node(run, node) || (audit.ledger->untrusted & node_bit(node)) != 0)
+        if (!run_has_node(run, node) || truth_disk_is_harmed(run->history, node))
             continue;
         audit.due = memory_allocate_zeroed(keys, sizeof *audit.due);
         survey_disk(run, node, &audit, note_entry);

@@ -5,7 +5,7 @@
  *     run_progress.c   lets time go on, and notices when it does not
  *     run_work.c       a step takes the time of its work
  *     run_backlogs.c   what nodes have yet to do must level off
- *     run_census.c     looks at all disks around each fault that destroys data
+ *     run_truth.c      tells the ground truth what the simulator sees
  *     run_marks.c      the marks that nodes pass, and the states of the cluster
  *     run_claims.c     tells the oracles of claims what nodes store and say
  *     run_decisions.c  tells the oracles of decisions what nodes hear and decide
@@ -53,22 +53,18 @@ struct node_host {
     struct node *node; /* null while it is down */
     struct buffer map; /* of a node that has joined */
     /* What survey_disk() found last, and a stamp of the disk as it was then; 0: nothing. */
-    struct buffer surveyed;
+    struct buffer surveyed, surveyed_damage;
     uint64_t surveyed_stamp;
     uint64_t steps;
     struct work_done work; /* of its store, in this life */
+    struct disk_accidents accidents; /* at the last look */
+    uint64_t last_damage;            /* that its store has reported */
+    bool has_served;                 /* since its disk was read */
     struct lost_key lost;
     bool moves; /* partitions, by the last map that it took; then since when: */
     struct instant moves_since;
     bool stops; /* its process has been asked to */
     struct instant stops_since;
-};
-
-struct census_state {
-    uint32_t losses_seen; /* of the history's, at the last look */
-    bool is_due;          /* a fault has destroyed something since */
-    uint64_t untrusted;   /* bits: disks that may lose at any time what they seem to hold */
-    uint64_t last_action_at;
 };
 
 struct left_hint {
@@ -118,13 +114,13 @@ struct run {
     uint32_t impostor_host; /* 0: there is none */
     struct schedule schedule;
     uint32_t next_action;
-    struct census_state census;
+    uint64_t last_action_at;
     struct audit audit;
     struct left_hints left_hints;
     struct version_watch versions;
     struct run_marks *marks;
     struct run_backlogs *backlogs; /* null: they are not watched */
-    struct run_claims *claims; /* null: none is checked */
+    struct run_claims *claims;
     struct decisions *decisions;
     struct node_host nodes[SCENARIO_NODES_MAX];
     const struct scenario_cluster *cluster; /* as it was last configured */
@@ -216,12 +212,14 @@ void run_end_waits(struct run *run, uint32_t mark, uint32_t host);
 void run_check_marks(const struct run *run, struct run_result *result);
 /* Notes the cluster's state, which faults change without any mark. */
 void run_look_at_cluster(struct run *run);
-/* Before each action; before time goes on; when the workload is over. */
-void run_census_before(struct run *run, const struct action *action);
-void run_census_after(struct run *run);
-void run_census_at_end(struct run *run);
-/* The node goes by another map. */
-void run_census_note_map(struct run *run, uint32_t host);
+/* After each step of a node. */
+void run_note_truth(struct run *run, uint32_t host, const struct event *event);
+/* Of a node that is down: tells the ledger what is left. */
+void run_read_disk(struct run *run, uint32_t host);
+/* The same, before time goes on, for each disk that has lost its power or was replaced. */
+void run_read_struck_disks(struct run *run);
+/* Before each action, and when the workload is over. */
+void run_check_repair(struct run *run);
 /* Lets the world go on until then; a run in which too much happens for that fails, and its time
  * stands still. */
 void run_on(struct run *run, struct instant until);

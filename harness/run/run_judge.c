@@ -44,7 +44,7 @@ static bool had_exchanges_enough(const struct run *run) {
     uint64_t wanted = EXCHANGES_ENOUGH + EXCHANGES_PER_NODE * scenario->cluster.node_count;
     uint64_t interval = scenario->cluster.node.anti_entropy_interval.nanoseconds;
     return interval > 0 && scenario->converge_within.nanoseconds / interval >= wanted &&
-           run->history->last_loss == 0;
+           truth_last_loss(run->history) == 0;
 }
 
 /* Whether an owner may lack a write of the key for good: the write failed, or something was wrong

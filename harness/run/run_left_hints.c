@@ -1,7 +1,7 @@
 /* Hints that are still undelivered when a run is judged. A hint counts towards w, so after a disk
  * has lost data it may be the only copy of an acknowledged write or delete. It is then judged like
  * one more replica. The replicas alone must have a write that has lost no copy, or that only
- * replicas could acknowledge. */
+ * replicas could acknowledge and that one of them has kept. */
 #include "harness/run/run_internal.h"
 
 #include "engine/base/hash.h"
@@ -40,7 +40,7 @@ static bool may_keep_hints(const struct node *node) {
 
 void run_note_left_hints(struct run *run) {
     run->left_hints.hints.count = run->left_hints.ids.count = 0;
-    if (run->history->loss_count == 0)
+    if (truth_last_loss(run->history) == 0)
         return;
     for (uint32_t i = 0; i < run->scenario->cluster.node_count; i++) {
         bool is_needed = run->roll == NULL || roll_needs(run->roll, i);
@@ -69,7 +69,8 @@ static void add_hint(const struct run *run, const struct left_hint *hint, uint32
 
 static bool may_depend_on_hints(const struct history *history, uint32_t key) {
     for (uint32_t id = history->keys[key].last_write; id != 0; id = history->writes[id].previous) {
-        if (history->writes[id].owners == 0 && history_copies_lost(history, id) > 0)
+        if (history->writes[id].owners == 0 ? truth_has_lost_copy(history, id)
+                                            : truth_has_left_replicas(history, id))
             return true;
     }
     return false;

@@ -1,7 +1,6 @@
 /* What a run makes of the marks that its nodes pass, and of the states that its cluster is in. It
  * only looks, so the run and its hash stay the same. */
 #include "engine/node/core/members.h"
-#include "harness/clients/written_value.h"
 #include "harness/judge/oracle.h"
 #include "harness/run/cluster_state.h"
 #include "harness/run/coverage.h"
@@ -87,9 +86,7 @@ static void take_hit(struct run *run, uint32_t host, const struct mark_hit *hit)
     coverage_note_hit(&marks->coverage, hit->mark, host, now.nanoseconds);
     run_end_waits(run, hit->mark, host);
     run->history->figures[FIGURE_SUSPICIONS] += hit->mark == MARK_MEMBER_SUSPECTED;
-    if (hit->mark == MARK_WRITE_REPEATED)
-        oracle_note_repeat(run->history, written_value_claimed_id(hit->value));
-    if (hit->mark == MARK_DAMAGE_NOTICED) {
+    if (hit->mark == MARK_DAMAGE_NOTICED && truth_disk_is_harmed(run->history, host)) {
         replica_samples_note_damage(run->samples, host, members_count(run->nodes[host].node) == 1,
                                     now);
         run_note_lost_keys(run, host);

@@ -84,7 +84,8 @@ static uint64_t newest_map_known(const struct run *run, uint32_t host, uint64_t 
 
 /* Whether faults have taken the newest map from every disk: all members serve, and none has it. */
 static bool is_newest_map_lost(const struct run *run, uint64_t known) {
-    if (run->roll == NULL || !run->history->data_was_lost || known >= run->history->newest_map)
+    if (run->roll == NULL || !truth_data_was_lost(run->history) ||
+        known >= run->history->newest_map)
         return false;
     for (uint32_t i = 0; i < run->scenario->cluster.node_count; i++) {
         const struct node *node = run->nodes[i].node;
@@ -98,18 +99,22 @@ static bool is_newest_map_lost(const struct run *run, uint64_t known) {
 static void note_map(struct run *run, uint32_t host, uint64_t former) {
     struct instant now = world_now(run->world);
     replica_samples_forget(run->samples, host, now);
-    run_census_note_map(run, host);
     run_note_change(run);
     time_move(&run->nodes[host], now);
     const struct cluster_map *map = agreement_map(node_agreement(run->nodes[host].node));
     if (run->roll != NULL)
         roll_hear(run->roll, map);
     uint64_t known = newest_map_known(run, host, former);
-    if (is_newest_map_lost(run, known) || cluster_map_contents(map)->version / MAP_FORCED_LEAP >
-                                              run->history->newest_map / MAP_FORCED_LEAP)
+    uint64_t version = cluster_map_contents(map)->version;
+    bool has_lost_newest = is_newest_map_lost(run, known);
+    bool is_newest = version > run->history->newest_map || (has_lost_newest && version >= known);
+    if (has_lost_newest || version / MAP_FORCED_LEAP > run->history->newest_map / MAP_FORCED_LEAP)
         oracle_note_forced_map(run->history, known);
     oracle_check_map(run->history, map, now);
     run_uptime_note_map(run, host, former);
+    truth_note_map(run->history, map, is_newest, now.nanoseconds);
+    if (is_newest && run_following_claims(run) != NULL)
+        claims_replicas_changed(run_following_claims(run));
 }
 
 /* The node knows that no client waits on a link when it is closed, or its input has ended after a
@@ -160,6 +165,7 @@ static void node_host_step(void *instance, const struct event *event, struct eff
     else
         node_step(node_host->node, event, effects);
     run_charge_step(node_host->run, host, event, effects);
+    run_note_truth(node_host->run, host, event);
     updates_note_step(node_host->run->history, host, event->wall,
                       world_now(node_host->run->world));
     run_take_marks(node_host->run, host, effects);

@@ -36,7 +36,7 @@ static uint64_t happenings_until(const struct run *run, struct instant until) {
 }
 
 void run_on(struct run *run, struct instant until) {
-    run_census_after(run);
+    run_read_struck_disks(run);
     run_look_at_cluster(run);
     uint64_t allowed = happenings_until(run, until);
     uint64_t left = allowed > run->happenings ? allowed - run->happenings : 0, before = left;

@@ -34,9 +34,8 @@ static void note_orphan(void *context, struct instant at, uint32_t host, struct 
  * hints that were removed, and a node finds those only at its next start. */
 static bool keeps_no_orphan_hints(struct run *run, uint32_t node) {
     const struct history *history = run->history;
-    uint64_t damaged = run->census.untrusted | history->harmful_disks | history->deceiving_disks;
     struct orphan_search search = {.run = run, .target = UINT32_MAX};
-    if (history->nodes_removed != 0 && (damaged >> node & 1) == 0 &&
+    if (history->nodes_removed != 0 && !truth_disk_is_harmed(history, node) &&
         run->cluster->node.handoff_interval.nanoseconds > 0)
         survey_disk(run, node, &search, note_orphan);
     if (search.target != UINT32_MAX)

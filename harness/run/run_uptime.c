@@ -10,8 +10,6 @@
 #include "harness/judge/uptime.h"
 #include "harness/run/run_claims.h"
 
-#define SET(mask) ((struct node_set){{mask}})
-
 static bool find_replicas(void *context, uint32_t node, uint32_t key, struct key_replicas *found) {
     const struct run *run = context;
     struct roles roles;
@@ -19,13 +17,14 @@ static bool find_replicas(void *context, uint32_t node, uint32_t key, struct key
         return false;
     *found = (struct key_replicas){.map = node_map_version(run->nodes[node].node),
                                    .partition = partition_of_tree(roles.standing.tree),
-                                   .was = SET(roles.was),
-                                   .will = SET(roles.will),
-                                   .uncounted = SET(roles.uncounted),
+                                   .was = roles.was,
+                                   .will = roles.will,
+                                   .uncounted = roles.uncounted,
                                    .moves = roles.standing.phase != MOVING_NOT,
                                    .is_joint = roles.standing.phase == MOVING_JOINT,
-                                   .before = roles.standing.before,
-                                   .after = roles.standing.after,
+                                   .before = &found->keyspaces[0],
+                                   .after = &found->keyspaces[1],
+                                   .keyspaces = {*roles.standing.before, *roles.standing.after},
                                    .owner_count = roles.standing.owner_count,
                                    .is_in_sync = roles.standing.is_in_sync};
     for (uint32_t i = 0; i < found->owner_count; i++)

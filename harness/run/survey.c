@@ -13,6 +13,7 @@ struct surveyor {
     struct buffer last; /* the entry that was found last */
     bool is_over;
     struct buffer *found; /* names and values, a length before each */
+    struct buffer *damage; /* the same of the bounds of damaged ranges */
 };
 
 static void *surveyor_create(void *context, uint32_t host) {
@@ -24,6 +25,15 @@ static void *surveyor_create(void *context, uint32_t host) {
 
 static void surveyor_destroy(void *instance) {
     struct surveyor *surveyor = instance;
+    for (struct store_damage damage = {0};
+         store_next_damage(surveyor->store, damage.id, &damage);) {
+        buffer_put_bytes(surveyor->damage, damage.from);
+        buffer_put_bytes(surveyor->damage, damage.to);
+    }
+    if (!surveyor->is_over) {
+        buffer_put_bytes(surveyor->damage, buffer_bytes(&surveyor->last));
+        buffer_put_bytes(surveyor->damage, (struct bytes){0});
+    }
     store_destroy(surveyor->store);
     buffer_deinit(&surveyor->last);
 }
@@ -66,12 +76,13 @@ static struct instant surveyor_deadline(const void *instance) {
 
 /* On a disk that loses writes, the zeros at the end of a log may be where records should be. */
 static enum lending lending_of(const struct run *run, uint32_t host) {
-    uint64_t untrusted = run->census.untrusted | run->history->harmful_disks;
-    return (untrusted >> host & 1) != 0 ? LEND_ALL : LEND_WRITTEN_LOGS;
+    return truth_disk_is_harmed(run->history, host) ? LEND_ALL : LEND_WRITTEN_LOGS;
 }
 
-static void recover(struct run *run, uint32_t host, struct buffer *found) {
-    struct surveyor surveyor = {.config = run->nodes[host].config.store, .found = found};
+static void recover(struct run *run, uint32_t host) {
+    struct node_host *node = &run->nodes[host];
+    struct surveyor surveyor = {
+        .config = node->config.store, .found = &node->surveyed, .damage = &node->surveyed_damage};
     surveyor.config.salvages = true;
     surveyor.config.log_allocates = false; /* nothing will be written to the next segment */
     /* As in the node itself. A store with fewer tallies refuses the tables. */
@@ -95,15 +106,17 @@ static void recover(struct run *run, uint32_t host, struct buffer *found) {
     world_destroy(world);
 }
 
-void survey_disk(struct run *run, uint32_t host, void *context, survey_note *note) {
+static void tell(struct run *run, uint32_t host, const struct buffer *pairs, void *context,
+                 survey_note *note) {
     struct node_host *node = &run->nodes[host];
     uint64_t stamp = hash_mix(world_disk_stamp(run->world, host), node->config.partition_count) | 1;
     if (stamp != node->surveyed_stamp) {
         buffer_clear(&node->surveyed);
-        recover(run, host, &node->surveyed);
+        buffer_clear(&node->surveyed_damage);
+        recover(run, host);
         node->surveyed_stamp = stamp;
     }
-    struct reader reader = reader_of(buffer_bytes(&node->surveyed));
+    struct reader reader = reader_of(buffer_bytes(pairs));
     while (reader.left > 0) {
         struct bytes name = reader_bytes(&reader), value = reader_bytes(&reader);
         CHECK(!reader.failed);
@@ -111,7 +124,17 @@ void survey_disk(struct run *run, uint32_t host, void *context, survey_note *not
     }
 }
 
+void survey_disk(struct run *run, uint32_t host, void *context, survey_note *note) {
+    tell(run, host, &run->nodes[host].surveyed, context, note);
+}
+
+void survey_damage(struct run *run, uint32_t host, void *context, survey_note *note) {
+    tell(run, host, &run->nodes[host].surveyed_damage, context, note);
+}
+
 void survey_forget(struct run *run) {
-    for (uint32_t i = 0; i < run->scenario->cluster.node_count; i++)
+    for (uint32_t i = 0; i < run->scenario->cluster.node_count; i++) {
         buffer_deinit(&run->nodes[i].surveyed);
+        buffer_deinit(&run->nodes[i].surveyed_damage);
+    }
 }

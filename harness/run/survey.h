@@ -17,6 +17,9 @@ typedef void survey_note(void *context, struct instant at, uint32_t host, struct
                          struct bytes value);
 
 void survey_disk(struct run *run, uint32_t host, void *context, survey_note *note);
+/* The same for the ranges of entries that cannot be read, with their first and last name. An empty
+ * last one is the end of all. */
+void survey_damage(struct run *run, uint32_t host, void *context, survey_note *note);
 /* At the end of the run. */
 void survey_forget(struct run *run);
 

@@ -39,9 +39,9 @@ static bool standing(void *context, uint32_t node, struct bytes key, struct key_
     return true;
 }
 
-static bool relies_on(void *context, uint32_t node, uint64_t id) {
-    (void)context, (void)node, (void)id;
-    return true;
+static const struct cluster_map *no_map(void *context, uint32_t node) {
+    (void)context, (void)node;
+    return NULL;
 }
 
 static struct instant tick(void *context) {
@@ -60,8 +60,9 @@ static void place(enum moving_phase phase, uint32_t was, uint32_t will) {
 }
 
 static void restart(uint32_t node) {
+    claims_begin_reading(bench.claims, node);
+    claims_end_reading(bench.claims, node);
     claims_start(bench.claims, node, false);
-    claims_started(bench.claims, node);
 }
 
 static int begin(void **state) {
@@ -71,7 +72,7 @@ static int begin(void **state) {
                                     "cluster: {nodes: 4, partitions: 1}\n");
     bench.claims =
         claims_create(bench.recorded.history,
-                      &(struct beliefs){.standing = standing, .relies_on = relies_on, .now = tick});
+                      &(struct beliefs){.standing = standing, .map = no_map, .now = tick});
     bench.standing = (struct key_standing){
         .before = &bench.keyspace, .after = &bench.keyspace, .is_in_sync = true};
     place(MOVING_NOT, 07, 07);
@@ -183,6 +184,27 @@ static void a_node_in_sync_has_what_others_had_before_its_start(void **state) {
     is_refuted(ORACLE_IN_SYNC, "n1 is in sync for partition 0, but it lacks");
 }
 
+static void damage_excuses_a_copy_only_until_it_is_stored_again(void **state) {
+    (void)state;
+    hold(N2, 2);
+    restart(N1);
+    claims_damaged(bench.claims, N1, (struct bytes){0}, (struct bytes){0}, false);
+    claims_in_sync(bench.claims, N1, 0);
+    holds_so_far();
+    hold(N1, 1);
+    claims_in_sync(bench.claims, N1, 0);
+    is_refuted(ORACLE_IN_SYNC, "n1 is in sync for partition 0, but it lacks");
+}
+
+static void damage_to_other_keys_excuses_nothing(void **state) {
+    (void)state;
+    hold(N2, 1);
+    restart(N1);
+    claims_damaged(bench.claims, N1, bytes_of_text("g"), (struct bytes){0}, false);
+    claims_in_sync(bench.claims, N1, 0);
+    is_refuted(ORACLE_IN_SYNC, "n1 is in sync for partition 0, but it lacks");
+}
+
 static void a_node_knows_no_time_of_which_it_lacks_a_write(void **state) {
     (void)state;
     hold(N2, 1);
@@ -266,8 +288,8 @@ static void a_start_finds_what_was_synced(void **state) {
     hold(N1, 1);
     hold(N2, 1);
     sync_all(N2);
-    bench.recorded.history->power_lost_at[N1] = bench.now;
-    bench.recorded.history->power_lost_at[N2] = bench.now;
+    truth_note_power_loss(bench.recorded.history, N1, false, bench.now);
+    truth_note_power_loss(bench.recorded.history, N2, false, bench.now);
     restart(N1);
     holds_so_far();
     restart(N2);
@@ -355,6 +377,8 @@ int main(void) {
     const struct CMUnitTest tests[] = {
         CLAIM(a_session_brings_what_the_peer_had_when_it_began),
         CLAIM(a_node_in_sync_has_what_others_had_before_its_start),
+        CLAIM(damage_excuses_a_copy_only_until_it_is_stored_again),
+        CLAIM(damage_to_other_keys_excuses_nothing),
         CLAIM(a_node_knows_no_time_of_which_it_lacks_a_write),
         CLAIM(only_a_superseded_value_is_discarded),
         CLAIM(no_write_is_minted_below_a_promise),

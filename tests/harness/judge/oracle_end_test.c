@@ -131,7 +131,8 @@ clocks_that_are_apart_widen_what_a_blind_write_of_another_node_may_supersede(voi
     for (uint8_t node = 0; node < 2; node++) {
         struct recorded recorded;
         recorded_begin(&recorded, RECORDED_PLAIN);
-        recorded.history->clock_error = 2000000000u;
+        recorded_clock(&recorded, 0, 0, 2000);
+        recorded_clock(&recorded, 1, 0, 0);
         uint32_t blind = recorded_set(&recorded, 1, 0, 10, 20);
         struct write_request request = {.copies = 2, .node = node};
         recorded_write(&recorded, request, NULL, 0, 1000, 1010, WRITE_ACKNOWLEDGED);
@@ -186,8 +187,8 @@ static void as_many_lost_disks_as_copies_excuse_a_write_and_fewer_do_not(void **
         recorded_put(&recorded, 0, 0, NULL, 0, 10, 20);
         for (uint32_t i = 0; i < disks; i++) {
             /* The same disk twice is one copy. */
-            history_note_loss(recorded.history, i, LOSS_TOTAL, (struct instant){30000000});
-            history_note_loss(recorded.history, i, LOSS_TOTAL, (struct instant){40000000});
+            recorded_lose(&recorded, 1, i, LOSS_REPLACED, 30, false);
+            recorded_lose(&recorded, 1, i, LOSS_REPLACED, 40, true);
         }
         recorded_finish(&recorded, 0, NULL, 0);
         if (disks == 1)
@@ -208,8 +209,7 @@ static void a_loss_of_power_long_after_the_sync_excuses_nothing(void **state) {
                                   "clients: [{name: client, count: 2, keys: 4}]\n");
         recorded_put(&recorded, 0, 0, NULL, 0, 10, 20);
         for (uint32_t i = 0; i < 2; i++)
-            history_note_loss(recorded.history, i, LOSS_UNSYNCED,
-                              (struct instant){late ? 60000000000u : 500000000u});
+            recorded_lose(&recorded, 1, i, LOSS_UNSYNCED, late ? 60000 : 500, i == 1);
         recorded_finish(&recorded, 0, NULL, 0);
         if (late)
             assert_oracle_speaks(&recorded, ORACLE_LOST_WRITES);
@@ -226,7 +226,7 @@ static void a_durable_write_is_not_excused_by_a_loss_of_power(void **state) {
     struct write_request request = {.client = 0, .key = 0, .copies = 2, .durable_copies = 1};
     recorded_write(&recorded, request, NULL, 0, 10, 20, WRITE_ACKNOWLEDGED);
     for (uint32_t i = 0; i < 3; i++)
-        history_note_loss(recorded.history, i, LOSS_UNSYNCED, (struct instant){30000000});
+        recorded_lose(&recorded, 1, i, LOSS_UNSYNCED, 30, i == 2);
     recorded_finish(&recorded, 0, NULL, 0);
     assert_oracle_speaks(&recorded, ORACLE_LOST_WRITES);
     recorded_end(&recorded);
@@ -266,7 +266,8 @@ static void clocks_that_are_apart_excuse_the_order_of_doubtful_writes_of_two_nod
         struct recorded recorded;
         uint32_t first;
         recorded_begin(&recorded, RECORDED_PLAIN);
-        recorded.history->clock_error = 1000000000;
+        recorded_clock(&recorded, 0, 0, 1000);
+        recorded_clock(&recorded, 1, 0, 0);
         write_twice(&recorded, 0, other_node, false, &first);
         recorded_finish(&recorded, 0, IDS(first));
         if (other_node == 0)

@@ -115,8 +115,8 @@ static void what_disks_lost_is_not_judged(void **state) {
     struct recorded recorded;
     begin(&recorded);
     recorded_set(&recorded, 0, 0, 10, 20);
-    history_note_loss(recorded.history, 0, LOSS_TOTAL, (struct instant){30000000});
-    history_note_loss(recorded.history, 1, LOSS_TOTAL, (struct instant){30000000});
+    recorded_lose(&recorded, 1, 0, LOSS_REPLACED, 30, false);
+    recorded_lose(&recorded, 1, 1, LOSS_REPLACED, 30, true);
     recorded_read(&recorded, 1, 0, NULL, 0, 40, 50);
     judge(&recorded);
     assert_int_equal(judged(&recorded), 0);

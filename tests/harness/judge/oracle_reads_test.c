@@ -91,7 +91,7 @@ static void a_lost_disk_excuses_a_strict_read(void **state) {
     struct recorded recorded;
     recorded_begin(&recorded, RECORDED_STRICT);
     recorded_put(&recorded, 0, 0, NULL, 0, 10, 20);
-    history_note_loss(recorded.history, 0, LOSS_TOTAL, (struct instant){30000000});
+    recorded_lose(&recorded, 1, 0, LOSS_SILENT, 30, false);
     recorded_read(&recorded, 1, 0, NULL, 0, 50, 60);
     assert_oracle_silent(&recorded);
     assert_int_equal(recorded.history->figures[FIGURE_STALE_READS], 1);

@@ -76,6 +76,7 @@ uint32_t recorded_write(struct recorded *recorded, struct write_request request,
                         enum write_outcome outcome) {
     struct id_set set = set_of(seen, seen_count);
     uint32_t id = history_begin_write(recorded->history, &request, &set, at(begun));
+    truth_note_stored(recorded->history, id);
     if (outcome != WRITE_UNDER_WAY)
         history_end_write(recorded->history, id, outcome, at(ended));
     return id;
@@ -109,6 +110,21 @@ void recorded_read(struct recorded *recorded, uint32_t client, uint32_t key, con
         .client = client, .key = key, .unasked = (uint8_t)(keyspace->n - keyspace->r)};
     history_begin_read(recorded->history, &read, &request, at(begun));
     history_end_read(recorded->history, &read, &set, at(ended));
+}
+
+uint32_t recorded_lose(struct recorded *recorded, uint32_t id, uint32_t node, enum loss_kind kind,
+                       uint64_t when, bool is_last) {
+    struct lost_copy lost = {.write = id, .node = node, .kind = kind, .at = at(when).nanoseconds};
+    uint32_t loss = truth_note_lost(recorded->history, lost);
+    if (is_last)
+        truth_note_gone(recorded->history, id, lost.at);
+    return loss;
+}
+
+void recorded_clock(struct recorded *recorded, uint32_t node, uint64_t when, int64_t offset) {
+    struct wall_time wall = {recorded->scenario->world.epoch.milliseconds + when +
+                             (uint64_t)offset};
+    truth_note_clock(recorded->history, node, wall, false, at(when).nanoseconds);
 }
 
 void recorded_finish(struct recorded *recorded, uint32_t key, const uint32_t *ids, uint32_t count) {

@@ -12,6 +12,7 @@
 #define DUNLIN_TESTS_HARNESS_RECORDED_HISTORY_H
 
 #include "harness/judge/oracle.h"
+#include "harness/judge/truth_notes.h"
 
 struct recorded {
     struct scenario *scenario;
@@ -40,6 +41,12 @@ uint32_t recorded_set(struct recorded *recorded, uint32_t client, uint32_t key, 
                       uint64_t ended);
 void recorded_read(struct recorded *recorded, uint32_t client, uint32_t key, const uint32_t *ids,
                    uint32_t count, uint64_t begun, uint64_t ended);
+/* A fault destroys the node's copy of the write; with `is_last`, no other node has one. Returns the
+ * number of the loss. */
+uint32_t recorded_lose(struct recorded *recorded, uint32_t id, uint32_t node, enum loss_kind kind,
+                       uint64_t when, bool is_last);
+/* From then on the node's clock is off by so much. */
+void recorded_clock(struct recorded *recorded, uint32_t node, uint64_t when, int64_t offset);
 /* What all owners hold in the end. */
 void recorded_finish(struct recorded *recorded, uint32_t key, const uint32_t *ids, uint32_t count);
 

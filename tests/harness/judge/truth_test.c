@@ -29,30 +29,22 @@ static void miss_after_loss(struct recorded *recorded, uint8_t copies, uint32_t 
     recorded->history->owners = OWNERS;
     struct write_request request = {.copies = copies, .owners = 3};
     recorded_write(recorded, request, NULL, 0, 10, 20, WRITE_ACKNOWLEDGED);
-    history_note_loss(recorded->history, host, kind, milliseconds(30));
+    recorded_lose(recorded, 1, host, kind, 30, false);
     recorded_read(recorded, 1, 0, NULL, 0, 50, 60);
 }
 
 static void a_strict_read_may_miss_what_one_of_two_owners_has_lost(void **state) {
     (void)state;
     struct recorded recorded;
-    miss_after_loss(&recorded, 2, 2, LOSS_TOTAL);
+    miss_after_loss(&recorded, 2, 2, LOSS_SILENT);
     assert_oracle_silent(&recorded);
-    recorded_end(&recorded);
-}
-
-static void the_disk_of_a_node_that_does_not_own_the_key_excuses_no_strict_read(void **state) {
-    (void)state;
-    struct recorded recorded;
-    miss_after_loss(&recorded, 2, 3, LOSS_TOTAL);
-    assert_oracle_speaks(&recorded, ORACLE_REGULAR_READS);
     recorded_end(&recorded);
 }
 
 static void a_strict_read_meets_a_write_of_which_copies_enough_are_left(void **state) {
     (void)state;
     struct recorded recorded;
-    miss_after_loss(&recorded, 3, 2, LOSS_TOTAL);
+    miss_after_loss(&recorded, 3, 2, LOSS_SILENT);
     assert_oracle_speaks(&recorded, ORACLE_REGULAR_READS);
     recorded_end(&recorded);
 }
@@ -60,50 +52,111 @@ static void a_strict_read_meets_a_write_of_which_copies_enough_are_left(void **s
 static void a_node_that_knows_its_disk_to_be_empty_excuses_no_strict_read(void **state) {
     (void)state;
     struct recorded recorded;
-    miss_after_loss(&recorded, 2, 2, LOSS_KNOWN);
+    miss_after_loss(&recorded, 2, 2, LOSS_REPLACED);
     assert_oracle_speaks(&recorded, ORACLE_REGULAR_READS);
     recorded_end(&recorded);
 }
 
-static void a_disk_that_deceives_excuses_reads_of_its_own_keys_only(void **state) {
+static struct span between(uint64_t from, uint64_t until) {
+    return (struct span){milliseconds(from).nanoseconds, milliseconds(until).nanoseconds};
+}
+
+static uint32_t write_once(struct recorded *recorded, uint8_t durable_copies) {
+    recorded_begin(recorded, OWNED);
+    recorded->history->owners = OWNERS;
+    struct write_request request = {
+        .copies = 2, .durable_copies = durable_copies, .owners = 3, .blind = true};
+    return recorded_write(recorded, request, NULL, 0, 10, 20, WRITE_ACKNOWLEDGED);
+}
+
+static void a_loss_excuses_reads_only_until_it_is_repaired(void **state) {
     (void)state;
-    for (uint32_t host = 0; host < 5; host++) {
-        bool owns = host == 1 || host == 2 || host == 4;
+    struct recorded recorded;
+    uint32_t id = write_once(&recorded, 0);
+    uint32_t loss = recorded_lose(&recorded, id, 2, LOSS_UNSYNCED, 30, false);
+    truth_note_repaired(recorded.history, loss, milliseconds(70).nanoseconds);
+    assert_false(truth_may_miss(recorded.history, id, 1, between(21, 29)));
+    assert_true(truth_may_miss(recorded.history, id, 1, between(60, 80)));
+    assert_false(truth_may_miss(recorded.history, id, 1, between(71, 80)));
+    recorded_end(&recorded);
+}
+
+static void replicas_that_keep_a_write_beyond_its_quorum_count(void **state) {
+    (void)state;
+    struct recorded recorded;
+    uint32_t id = write_once(&recorded, 0);
+    truth_note_arrival(recorded.history, id, 1, milliseconds(15).nanoseconds);
+    truth_note_arrival(recorded.history, id, 2, milliseconds(15).nanoseconds);
+    recorded_lose(&recorded, id, 2, LOSS_UNSYNCED, 30, false);
+    truth_note_arrival(recorded.history, id, 4, milliseconds(50).nanoseconds);
+    assert_true(truth_may_miss(recorded.history, id, 1, between(40, 60)));
+    assert_false(truth_may_miss(recorded.history, id, 1, between(51, 60)));
+    recorded_end(&recorded);
+}
+
+static void a_power_loss_excuses_no_read_of_a_write_with_dw(void **state) {
+    (void)state;
+    struct recorded recorded;
+    uint32_t id = write_once(&recorded, 2);
+    recorded_lose(&recorded, id, 4, LOSS_UNSYNCED, 30, false);
+    assert_false(truth_may_miss(recorded.history, id, 1, WHOLE_RUN));
+    recorded_end(&recorded);
+}
+
+static void greet(struct recorded *recorded, uint32_t from, uint32_t to, uint64_t at) {
+    struct greeting_seen seen = {.from = from, .to = to, .at = milliseconds(at).nanoseconds};
+    seen.opened_at = seen.at;
+    truth_note_welcome(recorded->history, &seen);
+    truth_note_floor(recorded->history, &seen);
+}
+
+/* Node 4 has met the life that node 2 loses, and node 1 has not. */
+static void an_old_disk_excuses_reads_until_a_witness_has_greeted_it(void **state) {
+    (void)state;
+    struct recorded recorded;
+    uint32_t id = write_once(&recorded, 0);
+    truth_note_snapshot(recorded.history, 2);
+    greet(&recorded, 4, 2, 5);
+    truth_note_rollback(recorded.history, 2, milliseconds(30).nanoseconds);
+    recorded_lose(&recorded, id, 2, LOSS_REPLACED, 30, false);
+    truth_note_start(recorded.history, 2, milliseconds(40).nanoseconds);
+    greet(&recorded, 1, 2, 50);
+    greet(&recorded, 4, 2, 70);
+    assert_false(truth_may_miss(recorded.history, id, 1, between(41, 49)));
+    assert_true(truth_may_miss(recorded.history, id, 1, between(60, 65)));
+    assert_false(truth_may_miss(recorded.history, id, 1, between(71, 80)));
+    recorded_end(&recorded);
+}
+
+static void a_known_loss_lifts_no_order_of_strict_writes(void **state) {
+    (void)state;
+    for (int is_known = 0; is_known <= 1; is_known++) {
         struct recorded recorded;
-        recorded_begin(&recorded, OWNED);
-        recorded.history->owners = OWNERS;
-        recorded.history->deceiving_disks = (uint64_t)1 << host;
-        struct write_request request = {.copies = 2, .owners = 3};
-        recorded_write(&recorded, request, NULL, 0, 10, 20, WRITE_ACKNOWLEDGED);
-        recorded_read(&recorded, 1, 0, NULL, 0, 50, 60);
-        if (owns)
-            assert_oracle_silent(&recorded);
-        else
-            assert_oracle_speaks(&recorded, ORACLE_REGULAR_READS);
+        uint32_t first = write_once(&recorded, 0);
+        recorded_clock(&recorded, 0, 0, 60000);
+        recorded_clock(&recorded, 4, 0, 0);
+        recorded_lose(&recorded, first, 2, is_known ? LOSS_REPLACED : LOSS_SILENT, 30, false);
+        struct write_request request = {.copies = 2, .owners = 3, .blind = true, .node = 4};
+        uint32_t second = recorded_write(&recorded, request, NULL, 0, 50, 60, WRITE_ACKNOWLEDGED);
+        assert_int_equal(history_came_before(recorded.history, first, second), is_known);
         recorded_end(&recorded);
     }
 }
 
-/* Whatever disks had lost before cannot have had it. */
-static void only_what_is_lost_after_a_write_began_excuses_it(void **state) {
+static void a_clock_step_counts_from_its_time_and_against_slower_nodes(void **state) {
     (void)state;
-    static const enum loss_kind KINDS[] = {LOSS_UNSYNCED, LOSS_KNOWN, LOSS_TOTAL};
-    for (uint64_t at = 5; at <= 45; at += 10) {
-        for (size_t i = 0; i < sizeof KINDS / sizeof *KINDS; i++) {
-            struct recorded recorded;
-            recorded_begin(&recorded, RECORDED_PLAIN);
-            for (uint32_t host = 0; host < 3; host++)
-                history_note_loss(recorded.history, host, KINDS[i], milliseconds(at));
-            struct write_request request = {.copies = 2};
-            recorded_write(&recorded, request, NULL, 0, 20, 40, WRITE_ACKNOWLEDGED);
-            recorded_finish(&recorded, 0, NULL, 0);
-            if (at < 20)
-                assert_oracle_speaks(&recorded, ORACLE_LOST_WRITES);
-            else
-                assert_oracle_silent(&recorded);
-            recorded_end(&recorded);
-        }
-    }
+    struct recorded recorded;
+    recorded_begin(&recorded, OWNED);
+    const struct history *history = recorded.history;
+    recorded_clock(&recorded, 0, 0, 0);
+    recorded_clock(&recorded, 1, 0, 0);
+    recorded_clock(&recorded, 1, 100, 5000);
+    uint64_t rounding = milliseconds(2).nanoseconds, stepped = milliseconds(200).nanoseconds;
+    assert_int_equal(truth_clock_skew(history, between(10, 90)), rounding);
+    assert_int_equal(truth_clock_lead(history, stepped, 1, between(300, 400)), rounding);
+    assert_int_equal(truth_clock_lead(history, stepped, 0, between(300, 400)),
+                     milliseconds(5002).nanoseconds);
+    recorded_end(&recorded);
 }
 
 /* --- what a lost write had taken the place of ------------------------------------------------- */
@@ -123,7 +176,7 @@ static void supersede_and_lose(struct recorded *recorded, const struct supersede
     struct write_request second = {.copies = 2, .blind = told->blind};
     recorded_write(recorded, second, &first, told->blind ? 0 : 1, 9000, 9010, told->outcome);
     for (uint32_t i = 0; i < told->lost_disks; i++)
-        history_note_loss(recorded->history, i, LOSS_UNSYNCED, milliseconds(9100));
+        recorded_lose(recorded, first + 1, i, LOSS_UNSYNCED, 9100, i + 1 == told->lost_disks);
     struct write_request third = {
         .client = 1, .copies = 2, .context_at = milliseconds(told->context_at).nanoseconds};
     uint32_t last = recorded_write(recorded, third, NULL, 0, 9200, 9210, WRITE_ACKNOWLEDGED);
@@ -147,7 +200,7 @@ static void only_time_in_which_a_node_cannot_sync_extends_the_sync_interval(void
         history_note_pause(history, 2, false, milliseconds(3100));
         history_note_refusals(history, 2, true, milliseconds(4000));
         history_note_refusals(history, 2, false, milliseconds(5000));
-        history_note_loss(history, 2, LOSS_UNSYNCED, milliseconds(lost_at));
+        recorded_lose(&recorded, id, 2, LOSS_UNSYNCED, lost_at, true);
         assert_int_equal(history_is_excused(history, id), lost_at < 6020);
         recorded_end(&recorded);
     }
@@ -195,7 +248,7 @@ static void a_context_excuses_no_write_that_nothing_had_taken_the_place_of(void 
     recorded_put(&recorded, 0, 0, NULL, 0, 30, 40);
     recorded_put(&recorded, 0, 0, IDS(first), 9000, 9010);
     for (uint32_t i = 0; i < 2; i++)
-        history_note_loss(recorded.history, i, LOSS_UNSYNCED, milliseconds(9100));
+        recorded_lose(&recorded, first + 2, i, LOSS_UNSYNCED, 9100, i == 1);
     struct write_request request = {
         .client = 1, .copies = 2, .context_at = milliseconds(9050).nanoseconds};
     uint32_t last = recorded_write(&recorded, request, NULL, 0, 9200, 9210, WRITE_ACKNOWLEDGED);
@@ -204,19 +257,20 @@ static void a_context_excuses_no_write_that_nothing_had_taken_the_place_of(void 
     recorded_end(&recorded);
 }
 
-static void only_an_unnoticed_loss_leaves_nodes_that_lost_data_with_an_old_floor(void **state) {
+static void an_old_floor_passes_to_empty_nodes_and_ends_with_an_intact_member(void **state) {
     (void)state;
     struct recorded recorded;
     recorded_begin(&recorded, OWNED);
     struct history *history = recorded.history;
-    history_note_loss(history, 0, LOSS_UNSYNCED, milliseconds(10));
-    history_note_loss(history, 1, LOSS_KNOWN, milliseconds(10));
-    history_note_loss(history, 2, LOSS_KNOWN, milliseconds(10));
-    assert_false(history_may_lack_floor(history, 2));
-    history_note_unaware(history, 2);
-    assert_true(history_may_lack_floor(history, 2));
-    assert_true(history_may_lack_floor(history, 1));
-    assert_false(history_may_lack_floor(history, 0));
+    truth_note_wipe(history, 1, 1);
+    truth_note_rollback(history, 2, 1);
+    assert_false(truth_has_old_floor(history, 1));
+    greet(&recorded, 2, 1, 10);
+    greet(&recorded, 2, 0, 10);
+    assert_true(truth_has_old_floor(history, 1));
+    assert_false(truth_has_old_floor(history, 0));
+    greet(&recorded, 0, 2, 20);
+    assert_false(truth_has_old_floor(history, 2));
     recorded_end(&recorded);
 }
 
@@ -240,16 +294,19 @@ static void a_write_below_the_floor_takes_along_only_what_it_had_seen(void **sta
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_strict_read_may_miss_what_one_of_two_owners_has_lost),
-        cmocka_unit_test(the_disk_of_a_node_that_does_not_own_the_key_excuses_no_strict_read),
         cmocka_unit_test(a_strict_read_meets_a_write_of_which_copies_enough_are_left),
         cmocka_unit_test(a_node_that_knows_its_disk_to_be_empty_excuses_no_strict_read),
-        cmocka_unit_test(a_disk_that_deceives_excuses_reads_of_its_own_keys_only),
-        cmocka_unit_test(only_what_is_lost_after_a_write_began_excuses_it),
+        cmocka_unit_test(a_loss_excuses_reads_only_until_it_is_repaired),
+        cmocka_unit_test(replicas_that_keep_a_write_beyond_its_quorum_count),
+        cmocka_unit_test(a_power_loss_excuses_no_read_of_a_write_with_dw),
+        cmocka_unit_test(an_old_disk_excuses_reads_until_a_witness_has_greeted_it),
+        cmocka_unit_test(a_known_loss_lifts_no_order_of_strict_writes),
+        cmocka_unit_test(a_clock_step_counts_from_its_time_and_against_slower_nodes),
         cmocka_unit_test(only_time_in_which_a_node_cannot_sync_extends_the_sync_interval),
         cmocka_unit_test(a_context_takes_away_again_what_a_lost_write_had_taken_the_place_of),
         cmocka_unit_test(what_came_back_is_lost_when_nobody_can_have_taken_it_away_again),
         cmocka_unit_test(a_context_excuses_no_write_that_nothing_had_taken_the_place_of),
-        cmocka_unit_test(only_an_unnoticed_loss_leaves_nodes_that_lost_data_with_an_old_floor),
+        cmocka_unit_test(an_old_floor_passes_to_empty_nodes_and_ends_with_an_intact_member),
         cmocka_unit_test(a_write_below_the_floor_takes_along_only_what_it_had_seen),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

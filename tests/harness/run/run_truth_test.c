@@ -33,6 +33,19 @@ static void forget_everything(struct world *world) {
     }
 }
 
+static struct run_result run_text(const char *text) {
+    char problem[512];
+    struct run_result result;
+    struct scenario *scenario = scenario_text_load(text, problem, sizeof problem);
+    if (scenario == NULL)
+        fail_msg("%s", problem);
+    struct run *run = run_create(scenario, 1);
+    run_execute(run, INSTANT_NEVER, &result);
+    run_destroy(run);
+    scenario_destroy(scenario);
+    return result;
+}
+
 static struct run_result run_trial(struct trial trial) {
     char text[1024], problem[512];
     struct run_result result;
@@ -67,7 +80,7 @@ static void assert_fails(struct run_result result, enum oracle oracle, const cha
 static void faults_that_a_copy_has_outlived_excuse_nothing(void **state) {
     (void)state;
     struct run_result result = run_trial((struct trial){"4s", TWO_WIPES, .forgets_at = 3000});
-    assert_fails(result, ORACLE_LOST_WRITES, "a copy outlived the last fault");
+    assert_fails(result, ORACLE_LOST_WRITES, "without any fault");
     assert_int_equal(result.figures[FIGURE_WRITES_LOST], 1);
     assert_int_equal(result.figures[FIGURE_WRITES_LOST_EXCUSED], 0);
 }
@@ -76,13 +89,13 @@ static void copies_in_tables_are_seen_with_many_partitions(void **state) {
     (void)state;
     struct trial trial = {"4s", "{at: 600ms, for: 200ms, kind: stop, nodes: all}, " TWO_WIPES,
                           .has_many_partitions = true, .forgets_at = 3000};
-    assert_fails(run_trial(trial), ORACLE_LOST_WRITES, "a copy outlived the last fault");
+    assert_fails(run_trial(trial), ORACLE_LOST_WRITES, "without any fault");
 }
 
 static void faults_that_come_after_a_loss_excuse_nothing(void **state) {
     (void)state;
     assert_fails(run_trial((struct trial){"4s", TWO_WIPES, .forgets_at = 700}), ORACLE_LOST_WRITES,
-                 "it had left every disk before");
+                 "without any fault");
 }
 
 static void faults_that_destroy_every_copy_in_turn_are_an_excuse(void **state) {
@@ -109,12 +122,49 @@ static void a_missing_copy_must_be_back_in_time(void **state) {
     assert_fails(run_trial(trial), ORACLE_REPAIR, "n1 still lacks write #1 to k0");
 }
 
+#define ALL_WIPED_AFTER(operations, faults)                                                        \
+    "name: test\nduration: 12s\nclients: [{name: c, count: 1, keys: 1}]\n"                         \
+    "operations: [" operations "]\nexpect: {durability: checked}\n"                                \
+    "faults: [{at: 7s, for: 300ms, kind: disk_wipe, nodes: all}" faults "]\n"
+
+static void a_later_clock_step_hides_no_loss(void **state) {
+    (void)state;
+    assert_fails(run_text(ALL_WIPED_AFTER("{at: 1s, client: c1, node: n1, remove: k0}, "
+                                          "{at: 4s, client: c1, node: n2, set: k0}",
+                                          ", {at: 11s, kind: clock_step, nodes: n3, by: 10s}")),
+                 ORACLE_DURABILITY, "write #2");
+}
+
+static void a_deadline_that_was_removed_in_time_hides_no_loss(void **state) {
+    (void)state;
+    assert_fails(run_text(ALL_WIPED_AFTER("{at: 1s, client: c1, set: k0, ttl: 2s}, "
+                                          "{at: 1200ms, client: c1, persist: k0}",
+                                          "")),
+                 ORACLE_DURABILITY, "write #1");
+}
+
+/* The wipes leave a copy of each value. Only a concurrent delete could explain a loss. */
+static void values_that_could_vanish_unnoticed_are_counted(void **state) {
+    (void)state;
+    struct run_result result = run_text(
+        "name: test\nduration: 6s\nclients: [{name: c, count: 2, keys: 2}]\n"
+        "operations: [{at: 1s, client: c1, node: n1, set: k0}, "
+        "{at: 2s, client: c1, node: n1, remove: k1}, {at: 2001ms, client: c2, node: n2, set: k1}]\n"
+        "faults: [{at: 3s, for: 100ms, kind: disk_wipe, nodes: n1 n2}]\n");
+    assert_int_equal(result.status, RUN_PASSED);
+    assert_int_equal(result.figures[FIGURE_VALUES_AT_END], 2);
+    assert_int_equal(result.figures[FIGURE_VALUES_UNGUARDED], 1);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(faults_that_a_copy_has_outlived_excuse_nothing),
         cmocka_unit_test(copies_in_tables_are_seen_with_many_partitions),
         cmocka_unit_test(faults_that_come_after_a_loss_excuse_nothing),
         cmocka_unit_test(faults_that_destroy_every_copy_in_turn_are_an_excuse),
+        cmocka_unit_test(a_later_clock_step_hides_no_loss),
+        cmocka_unit_test(a_deadline_that_was_removed_in_time_hides_no_loss),
+        cmocka_unit_test(values_that_could_vanish_unnoticed_are_counted),
         cmocka_unit_test(a_missing_copy_must_be_back_in_time),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,0 +1,153 @@
+/* truth_notes: how the ground truth (truth.h) is written, and what its parts ask of each other.
+ *
+ *     the injector    tells what it does to disks and processes
+ *     run_truth.c     tells what clocks show, and what the network delivers
+ *     the ledger      tells which copies come and go
+ */
+#ifndef DUNLIN_HARNESS_TRUTH_NOTES_H
+#define DUNLIN_HARNESS_TRUTH_NOTES_H
+
+#include "engine/cluster/cluster_map.h"
+#include "engine/node/key_standing.h"
+#include "harness/judge/history.h"
+
+/* --- truth_copies.c */
+
+enum loss_kind {
+    LOSS_UNCOUNTED,   /* no acknowledgement can have counted on the copy */
+    LOSS_UNSYNCED,    /* the power failed first */
+    LOSS_REPLACED,    /* the disk was emptied, restored or rolled back */
+    LOSS_QUARANTINED, /* it lies in a range that the store reports as damaged */
+    LOSS_SILENT,      /* the disk has damaged it in a way that no store can detect */
+    LOSS_UNEXPLAINED, /* no fault can have taken it */
+};
+
+struct lost_copy {
+    uint32_t write, node;
+    enum loss_kind kind;
+    bool is_hint;
+    uint64_t at;
+};
+
+struct truth_copies *truth_copies_create(uint32_t key_count);
+void truth_copies_destroy(struct truth_copies *copies);
+/* A store has taken something that the write may have caused. */
+void truth_note_stored(struct history *history, uint32_t id);
+/* The write's value has reached the node for the first time. */
+void truth_note_arrival(struct history *history, uint32_t id, uint32_t node, uint64_t now);
+/* Returns the number of the loss, for the next two. */
+uint32_t truth_note_lost(struct history *history, struct lost_copy lost);
+/* No replica has the write, so comparing with the others cannot make up for this loss. */
+void truth_note_irreparable(struct history *history, uint32_t loss);
+void truth_note_repaired(struct history *history, uint32_t loss, uint64_t now);
+/* No node has the write, or what superseded it. */
+void truth_note_gone(struct history *history, uint32_t id, uint64_t now);
+/* An old disk has brought it back, and every replica holds it. */
+void truth_note_back(struct history *history, uint32_t id, uint64_t now);
+/* A node that has lost the cluster map took the write, for only so many replicas. True when that
+ * leaves it with one copy. */
+bool truth_note_astray(struct history *history, uint32_t id, uint32_t replicas);
+/* A node with an old floor has minted the write below the true one. Intact replicas may discard it
+ * as deleted, with all that it has superseded (docs/tombstones.md, "The write floor"). */
+void history_note_below_floor(struct history *history, uint32_t id);
+
+/* --- truth_disks.c */
+
+/* What has happened to a disk since the ledger last read it. */
+struct disk_fate {
+    bool has_lost_power;
+    bool was_shut_down; /* before that, so it must have synced all */
+    bool is_replaced;
+    uint64_t spares;        /* writes that were complete before then: its checkpoint has them */
+    bool may_drop_unsynced; /* it has failed writes or syncs */
+    bool may_lose_silently; /* it has damaged a log or the manifest */
+};
+
+struct truth_disks *truth_disks_create(const struct scenario_cluster *cluster);
+void truth_disks_destroy(struct truth_disks *disks);
+void truth_note_power_loss(struct history *history, uint32_t node, bool was_shut_down,
+                           uint64_t now);
+void truth_note_wipe(struct history *history, uint32_t node, uint64_t now);
+/* The disk has only a checkpoint left, with its copies of writes that were complete by `covers`. */
+void truth_note_restore(struct history *history, uint32_t node, uint64_t covers, uint64_t now);
+void truth_note_snapshot(struct history *history, uint32_t node);
+void truth_note_rollback(struct history *history, uint32_t node, uint64_t now);
+void truth_note_disk_settings(struct history *history, uint32_t node,
+                              const struct disk_settings *disk, uint64_t now);
+/* The disk has corrupted something. In a table that is always detected. */
+void truth_note_accident(struct history *history, uint32_t node, bool is_in_table, uint64_t now);
+const struct disk_fate *truth_fate_of(const struct history *history, uint32_t node);
+/* The ledger has read the disk. The store's writes up to `safe` must have been there. */
+void truth_note_disk_read(struct history *history, uint32_t node, uint64_t safe);
+
+/* The node stands still or was killed, or goes on; its disk refuses, or its store has tried again
+ * by then. Meanwhile it syncs nothing. */
+void history_note_pause(struct history *history, uint32_t node, bool stands, struct instant now);
+void history_note_refusals(struct history *history, uint32_t node, bool refuses, struct instant at);
+/* Whether what the node had at `since` may still be unsynced at `at`. */
+bool truth_may_be_unsynced(const struct history *history, uint32_t node, uint64_t since,
+                           uint64_t at);
+
+/* A handshake message that the network has delivered, on a link that was opened at `opened_at`. */
+struct greeting_seen {
+    uint32_t from, to;
+    uint64_t opened_at, at;
+    uint64_t map;      /* the version that the sender goes by */
+    uint64_t sequence; /* of the receiver's last write to its store, after it has read this */
+};
+
+void truth_note_start(struct history *history, uint32_t node, uint64_t now);
+/* The version of the cluster map in the node's store; 0: it has none. */
+void truth_note_saved_map(struct history *history, uint32_t node, uint64_t version, uint64_t now);
+void truth_note_welcome(struct history *history, const struct greeting_seen *seen);
+void truth_note_floor(struct history *history, const struct greeting_seen *seen);
+/* A link to a peer has closed before any welcome. */
+void truth_note_turned_away(struct history *history, uint32_t node, uint64_t now);
+/* Whether the node served in this span from a disk that had gone back, after `lost_at`, and nobody
+ * had told it. */
+bool truth_was_unaware(const struct history *history, uint32_t node, uint64_t lost_at,
+                       struct span span);
+/* Whether such a node went by a map in this span that is older than this version. */
+bool truth_had_old_map(const struct history *history, uint64_t version, struct span span);
+/* Whether the node has lost a map, and may take writes by an older one now. */
+bool truth_is_astray(const struct history *history, uint32_t node);
+/* Whether its write floor is from a disk that has gone back, and it has heard no intact member. */
+bool truth_has_old_floor(const struct history *history, uint32_t node);
+
+/* --- truth_clocks.c */
+
+struct truth_clocks *truth_clocks_create(void);
+void truth_clocks_destroy(struct truth_clocks *clocks);
+/* In each step of the node; `starts` in the first one of a process. */
+void truth_note_clock(struct history *history, uint32_t node, struct wall_time wall, bool starts,
+                      uint64_t now);
+
+/* --- truth_maps.c */
+
+struct replicas {
+    enum moving_phase phase;
+    struct node_set was, will; /* before and after the move; the same if there is none */
+    uint64_t since;            /* the version of the map with which that began */
+};
+
+struct truth_maps *truth_maps_create(const struct scenario_cluster *cluster);
+void truth_maps_destroy(struct truth_maps *maps);
+/* A node goes by this map from now on. `is_newest` also if the newer ones are lost. */
+void truth_note_map(struct history *history, const struct cluster_map *map, bool is_newest,
+                    uint64_t now);
+/* A node is started with these from now on. */
+void truth_note_settings(struct history *history, const struct scenario_cluster *cluster,
+                         uint64_t now);
+/* When a node last took other settings, or another map than the founders'; 0: never. */
+uint64_t truth_map_changed_at(const struct history *history);
+/* By the newest map. */
+struct replicas truth_replicas(const struct history *history, uint32_t key);
+/* Sets phase, owners and keyspaces as the map names them. `keyspaces` is room for the latter. */
+void truth_standing_by(const struct history *history, const struct cluster_map *map,
+                       struct bytes key, struct key_standing *standing,
+                       struct keyspace_config keyspaces[2]);
+/* SCENARIO_NODES_MAX when no node has this id. */
+uint32_t truth_node_of(const struct history *history, uint64_t id);
+uint64_t truth_id_of(const struct history *history, uint32_t node);
+
+#endif
