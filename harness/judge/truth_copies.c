@@ -82,6 +82,21 @@ void truth_note_arrival(struct history *history, uint32_t id, uint32_t node, uin
                                                  .is_arrival = true});
 }
 
+/* A crash may take a repair back before it is synced. The earlier loss then goes on. 0: none. */
+static uint32_t undo_repair(struct history *history, const struct lost_copy *lost) {
+    struct copy_event *events = history->truth.copies->events.items;
+    uint32_t i = fate_of(history, lost->write)->last_event;
+    while (i != 0 && (events[i].is_arrival || events[i].lost.node != lost->node))
+        i = events[i].earlier;
+    if (i == 0 || (lost->kind != LOSS_UNSYNCED && lost->kind != LOSS_UNCOUNTED) || lost->is_hint ||
+        events[i].lost.is_hint || events[i].lost.kind == LOSS_UNCOUNTED ||
+        events[i].repaired_at == UINT64_MAX ||
+        !truth_may_be_unsynced(history, lost->node, events[i].repaired_at, lost->at))
+        return 0;
+    events[i].repaired_at = UINT64_MAX;
+    return i;
+}
+
 uint32_t truth_note_lost(struct history *history, struct lost_copy lost) {
     struct key_fate *key = &history->truth.copies->keys[history->writes[lost.write].key];
     if (!key->has_lost)
@@ -90,6 +105,9 @@ uint32_t truth_note_lost(struct history *history, struct lost_copy lost) {
     key->unrepaired++;
     key->lacked.until = UINT64_MAX;
     fate_of(history, lost.write)->has_lost_copy = true;
+    uint32_t earlier = undo_repair(history, &lost);
+    if (earlier != 0)
+        return earlier;
     return add_event(history, (struct copy_event){.lost = lost,
                                                   .repaired_at = UINT64_MAX,
                                                   .machines = history->serving_machines});
