@@ -5,7 +5,7 @@
  * It reads the bytes that the simulator gives to the node, and knows from the simulator who is at
  * the other end of each link. So it shows what a node can have known, whatever the node made of it.
  *
- *     wiretap_open(&tap, link, peer, is_dialled);
+ *     wiretap_open(&tap, link, peer, is_dialled, now);
  *     wiretap_hear(&tap, link, bytes, now);
  *     for (const struct answer *a = wiretap_answers(&tap, request); a != NULL; a = a->next) ...
  */

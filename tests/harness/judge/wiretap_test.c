@@ -31,7 +31,7 @@ static void an_answer_counts_when_its_last_byte_has_come(void **state) {
     for (size_t cut = 1; cut < frame.size; cut++) {
         struct wiretap tap = {0};
         struct bytes bytes = buffer_bytes(&frame);
-        wiretap_open(&tap, DIALLED, PEER, true);
+        wiretap_open(&tap, DIALLED, PEER, true, (struct instant){0});
         assert_false(wiretap_hear(&tap, DIALLED, bytes_slice(bytes, 0, cut), (struct instant){0}));
         assert_int_equal(count_answers(&tap, REQUEST), 0);
         assert_true(wiretap_hear(&tap, DIALLED, bytes_slice(bytes, cut, frame.size - cut),
@@ -46,8 +46,8 @@ static void refusals_and_answers_on_the_wrong_link_do_not_count(void **state) {
     (void)state;
     struct wiretap tap = {0};
     struct peer_message reply = {.kind = PEER_READ_REPLY, .request = REQUEST};
-    wiretap_open(&tap, DIALLED, PEER, true);
-    wiretap_open(&tap, ACCEPTED, PEER, false);
+    wiretap_open(&tap, DIALLED, PEER, true, (struct instant){0});
+    wiretap_open(&tap, ACCEPTED, PEER, false, (struct instant){0});
     hear(&tap, ACCEPTED, reply);
     reply.status = PEER_NOT_HELD;
     hear(&tap, DIALLED, reply);
