@@ -1,5 +1,6 @@
 # n2 is told that its disk is old, and restarts before it has compared with n1.
 name: old_disk_restarts
+proves: a node that was told of its old disk answers no stale read, also after a restart
 duration: 10s
 cluster:
   nodes: 3
