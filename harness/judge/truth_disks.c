@@ -13,7 +13,7 @@
 
 enum { MILLION = 1000000 };
 /* A sync, or a write to the log, takes no longer than this. */
-static const uint64_t DISK_TIME = 1000u * MILLION;
+static const uint64_t DISK_TIME = (uint64_t)1000 * MILLION;
 
 struct spans {
     struct span *items; /* in the order of their beginnings */
