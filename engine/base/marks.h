@@ -117,8 +117,6 @@
     X(EXPIRED_REMOVED_BESIDE_VALUE, "an expired value is removed from a key that keeps others")    \
     X(EXPIRED_REMOVED_BY_MERGE, "a replica learns that another has removed an expired value")      \
     X(EXPIRED_CHANGED_SINCE_CUTOFF, "an expired value stays, because its last change is recent")   \
-    X(EXPIRED_VALUE_SHED, "a full node keeps an expired key without its value")                    \
-    X(REPAIR_USES_RESERVE, "a full node takes a missed write, so that the GC watermark can move")  \
     X(EXPIRY_ENTRY_STALE, "the index of deadlines names a key that has moved or was lost")         \
     X(BODIES_JOINED, "two copies of a value each have updates that the other lacks")               \
     X(UPDATES_REACH_TWIN, "a SET that two replicas minted has been updated")                       \
