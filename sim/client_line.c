@@ -59,17 +59,27 @@ static bool take_wanted(struct delivery_queue *waiting, const struct program *pr
     return false;
 }
 
+/* With less, busy peers would starve the clients of this host. */
+static struct duration length_of_turn(const struct client_line *line, struct instant now) {
+    struct duration others = duration_between(line->others_began, now);
+    return line->others_began.nanoseconds != 0 && others.nanoseconds > CLIENT_LINE_TURN.nanoseconds
+               ? others
+               : CLIENT_LINE_TURN;
+}
+
 bool client_line_next(struct client_line *line, struct delivery_queue *inbox,
                       const struct program *program, const void *instance, struct instant now,
                       struct delivery *next) {
     if (line->others_left == 0) {
         if (line->turn_ends.nanoseconds == 0)
-            line->turn_ends = instant_after(now, CLIENT_LINE_TURN);
+            line->turn_ends = instant_after(now, length_of_turn(line, now));
         bool is_their_turn = inbox->count == 0 || instant_before(now, line->turn_ends);
         if (is_their_turn && take_wanted(&line->waiting, program, instance, next))
             return true;
         line->turn_ends = (struct instant){0};
         line->others_left = inbox->count;
+        line->others_began =
+            inbox->count > 0 && line->waiting.count > 0 ? now : (struct instant){0};
     }
     if (line->others_left == 0)
         return false;
@@ -80,6 +90,5 @@ bool client_line_next(struct client_line *line, struct delivery_queue *inbox,
 
 void client_line_clear(struct client_line *line, struct chunk_pool *chunks) {
     delivery_queue_clear(&line->waiting, chunks);
-    line->others_left = 0;
-    line->turn_ends = (struct instant){0};
+    *line = (struct client_line){.waiting = line->waiting};
 }

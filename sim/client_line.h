@@ -1,6 +1,6 @@
 /* client_line: a host with flow control reads from its clients as the daemon does.
  *
- *     a turn:  | all that is in the inbox | clients, for CLIENT_LINE_TURN at most |
+ *     a turn:  | all that is in the inbox | clients: as long, and CLIENT_LINE_TURN at least |
  *
  * A client's bytes stay in the line for as long as the program wants none of them, and it gets no
  * more at once than it wants. The sender is not held up: the line stands for buffers of any size.
@@ -20,8 +20,9 @@
 /* The zero value is an empty line. */
 struct client_line {
     struct delivery_queue waiting;
-    uint32_t others_left;     /* of the inbox, before the clients have their turn */
-    struct instant turn_ends; /* zero: it has not begun */
+    uint32_t others_left;        /* of the inbox, before the clients have their turn */
+    struct instant turn_ends;    /* zero: it has not begun */
+    struct instant others_began; /* zero: no client waited then */
 };
 
 /* Whether these are bytes of a client, or what must keep its order with them. */

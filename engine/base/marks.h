@@ -162,6 +162,10 @@
     X(WRITE_REFUSED_FOR_FLOOR, "a write comes before the node knows its write floor")              \
     X(WRITE_UNAVAILABLE, "a write is refused before anything is written")                          \
     X(WRITE_TURNED_AWAY, "a write is refused after a pause, or for want of memory")                \
+    X(COMMAND_AWAITS_ADMISSION, "a command waits because enough requests are under way")           \
+    X(OVERLOAD_REFUSED, "a command is refused after it has waited for admission")                  \
+    X(SLOW_REPLICA_SPARED, "a request does without a replica that is behind")                      \
+    X(JAMMED_REPLICA_NEEDED, "a request is refused because it needs an overloaded replica")        \
     X(NEXT_REPLICA_MINTS, "a replica that is still being filled coordinates a write")              \
     X(FORWARD_MISDIRECTED, "a forwarded write reaches a node that cannot coordinate it")           \
     X(FORWARD_REFUSED, "a node refuses a forwarded write as busy")                                 \

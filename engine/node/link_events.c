@@ -68,6 +68,8 @@ static void receive(struct node *node, const struct event *event) {
         clients_end_input(node, link, event->silence);
     else if (link->role == LINK_PEER && knows_peers)
         switch_peer_bytes(node, link, event->bytes);
+    else if (link->session != NULL && event->waited.nanoseconds == 0)
+        session_receive(link->session, event->bytes);
     else if (link->session != NULL)
         session_receive_late(link->session, event->bytes,
                              (struct instant){node->now.nanoseconds - event->waited.nanoseconds});

@@ -157,6 +157,7 @@ static void fire(struct node *node, const struct deadline *deadline) {
         shape_on_timer(node);
         break;
     case TIMER_STOP:
+    case TIMER_ADMISSION:
     case TIMER_OPENING:
         break; /* what it is for is looked at in every step */
     }

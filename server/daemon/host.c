@@ -205,6 +205,7 @@ void host_destroy(struct host *host) {
     LIST_DEINIT(&host->dirty);
     LIST_DEINIT(&host->paused);
     LIST_DEINIT(&host->resumed);
+    LIST_DEINIT(&host->line);
     LIST_DEINIT(&host->lost);
     LIST_DEINIT(&host->writes);
     free(host->read_buffer);

@@ -28,6 +28,8 @@ enum {
     HOST_WRITE_WAITED_NANOSECONDS = 1000000, /* a write that took longer has waited for the disk */
     HOST_BUSY_DISK_NANOSECONDS = 100000000,  /* how long the next ones are expected to wait, too */
     HOST_SPACE_MILLISECONDS = 1000,          /* between two looks at the free space */
+    HOST_CLIENTS_NANOSECONDS_MIN = 10000000, /* of one turn, for reading clients */
+    HOST_CLIENTS_NANOSECONDS_MAX = 100000000,
     HOST_POOL_THREADS = 4,                   /* libuv's default */
     HOST_SIGNALS = 6,
     HOST_LISTENERS = 2 * ADDRESS_RESULTS_MAX, /* for each role, one for each result of a name */
@@ -76,6 +78,7 @@ struct host_link {
     uint64_t undrained;         /* bytes sent of which the node was not told that they are gone */
     uint64_t unwatched_at_poll; /* host->polls when it last sent, or was not being read */
     bool is_paused;             /* not read: the node has enough of it for now */
+    struct instant lined_up;    /* a client that waits to be read; zero: it does not */
     bool is_lost;               /* the other side is gone: in the host's list of such links */
     bool is_closed;             /* uv_close() was called */
 };
@@ -120,6 +123,9 @@ struct host {
     LIST_OF(struct host_link *) dirty;
     LIST_OF(struct link_id) paused, lost;
     LIST_OF(struct link_id) resumed; /* no longer paused, with input left in their TLS sessions */
+    LIST_OF(struct link_id) line;    /* clients with input that an earlier turn had no time for */
+    struct instant clients_until;    /* in this turn; zero: none has been read yet */
+    struct instant line_waits_since; /* the end of its last turn, or its beginning */
     uint8_t *read_buffer;
 
     LIST_OF(struct pool_operation *) writes; /* in the thread pool, or waiting for it; in order */
@@ -177,7 +183,7 @@ void host_end_input(struct host_link *link, struct duration silence);
 void host_pause_link(struct host_link *link);
 /* Reads on from links of which the node wants bytes again. */
 void host_resume_links(struct host *host);
-/* No socket announces the input that waits in a TLS session. */
+/* Begins a turn with the input that no socket announces: in TLS sessions, and of the line. */
 void host_read_resumed_links(struct host *host);
 
 /* --- host_links.c */

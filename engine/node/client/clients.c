@@ -100,6 +100,7 @@ void clients_serve(struct node *node) {
         if (budget->rooms[kind].count > 0)
             serve_line(node, (enum budget_room_kind)kind);
     }
+    admission_queue_serve(node);
     if (budget->rooms[BUDGET_LARGE].count > 0)
         let_one_finish(node);
     uint64_t used = budget_used(budget);
@@ -125,6 +126,7 @@ static void complete(struct node *node, struct link_id id, uint64_t tag,
 void clients_init(struct node *node) {
     node->complete = complete;
     node->clients->timer.kind = TIMER_CLIENTS;
+    node->clients->admission.timer.kind = TIMER_ADMISSION;
     strangers_init(node);
 }
 
@@ -149,6 +151,7 @@ void clients_deinit(struct node *node) {
 }
 
 void clients_serve_soon(struct node *node) {
+    admission_queue_serve_soon(node);
     for (uint32_t kind = 0; kind < BUDGET_ROOMS; kind++) {
         if (node->budget.rooms[kind].count > 0) {
             deadlines_set(&node->deadlines, &node->clients->timer, node->now);

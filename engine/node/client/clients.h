@@ -18,6 +18,7 @@
 #ifndef DUNLIN_NODE_CLIENTS_H
 #define DUNLIN_NODE_CLIENTS_H
 
+#include "engine/node/client/admission_queue.h"
 #include "engine/node/client/command_stats.h"
 #include "engine/node/client/logins.h"
 #include "engine/node/client/session.h"
@@ -31,6 +32,7 @@ struct clients {
     struct command_stats stats;
     const struct host_report *report;    /* of the step that is under way */
     struct strangers strangers;
+    struct admission_queue admission;
     struct deadline timer;               /* when to look for those who stand still */
     struct instant web_page_quiet_until; /* that one speaks HTTP was told a moment ago */
     struct instant refusal_quiet_until;  /* the same of those that are refused */

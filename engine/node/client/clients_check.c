@@ -22,6 +22,7 @@ static bool stands_in_line(const struct budget *budget, enum budget_room_kind ki
 
 /* One that waits for room and is in no line would wait for ever. */
 static void check_waiting(const struct budget *budget, const struct session *session) {
+    CHECK((session->wait == SESSION_WAITS_FOR_TURN) == (session->place.line != NULL));
     CHECK(session->wait != SESSION_WAITS_FOR_ROOM ||
           stands_in_line(budget, BUDGET_SMALL, session->link) ||
           stands_in_line(budget, BUDGET_WRITES, session->link));
@@ -101,5 +102,7 @@ static void check_strangers(const struct strangers *strangers) {
 
 void clients_check(const struct node *node) {
     check_sessions(node);
+    CHECK(node->figures.clients_waiting == 0 || node->clients->admission.timer.position != 0 ||
+          node->close_began || node->phase == NODE_HALTED);
     check_strangers(&node->clients->strangers);
 }

@@ -73,6 +73,8 @@
       "Connections refused at that limit.")                                                        \
     X("blocked_clients", "dunlin_blocked_clients", BY(blocked_clients),                            \
       "Clients that wait for memory.")                                                             \
+    X("waiting_clients", "dunlin_waiting_clients", NODE(clients_waiting),                          \
+      "Clients that wait for admission.")                                                          \
     X("requests_under_way", "dunlin_requests_in_flight", NODE(requests_under_way),                 \
       "Reads and writes that this node coordinates now.")                                          \
     X("requests_max", "dunlin_requests_in_flight_limit", CONFIG(requests_max), "Their limit.")
@@ -218,6 +220,8 @@
       "Writes that ended in an error and wrote nothing.")                                          \
     X("writes_in_doubt", "dunlin_writes_in_doubt_total", NODE(writes_in_doubt),                    \
       "Writes that may or may not have happened.")                                                 \
+    X("overload_refusals", "dunlin_overload_refusals_total", NODE(overload_refusals),              \
+      "Requests refused because this node or a needed replica was overloaded.")                    \
     X("siblings_created", "dunlin_siblings_created_total", NODE(siblings_created),                 \
       "Concurrent values that became siblings.")                                                   \
     X("block_cache_hits", "dunlin_block_cache_hits_total", STORE(cache_hits),                      \

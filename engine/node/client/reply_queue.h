@@ -57,6 +57,7 @@ struct reply_claim {
 
 struct reply_slot {
     bool is_done;
+    bool is_turned_away; /* its operations are refused, because the node is overloaded */
     bool is_silent; /* the client wants no reply to this one */
     const struct command *command;
     const struct command *rejected; /* without a `command`: what was asked for, if that is known */

@@ -13,6 +13,7 @@ struct session *session_create(struct node *node, struct link_id link, struct by
     const struct node_config *config = node_configuration(node);
     session->node = node;
     session->link = link;
+    session->place.session = session;
     session->config = config;
     session->stats = node_command_stats(node);
     session->protocol = RESP_2;
@@ -40,6 +41,7 @@ static void count_unanswered(struct session *session) {
 
 void session_destroy(struct session *session) {
     count_unanswered(session);
+    node_give_up_turn(session->node, &session->place);
     session_release_room(session);
     key_walk_destroy(session->walk);
     transaction_destroy(session->transaction);
@@ -73,6 +75,7 @@ void session_submit(struct session *session, uint64_t sequence, uint32_t index,
                     struct operation *operation) {
     operation->link = session->link;
     operation->heard = session->heard;
+    operation->is_turned_away = reply_queue_slot(&session->queue, sequence)->is_turned_away;
     operation->tag = sequence << SESSION_TAG_BITS | index;
     node_submit(session->node, operation);
 }
@@ -246,6 +249,13 @@ void session_serve(struct session *session, enum budget_room_kind kind) {
     }
     go_on(session);
     session->input_is_served = session->larges.is_served = false;
+}
+
+void session_take_turn(struct session *session) {
+    CHECK(session->wait == SESSION_WAITS_FOR_TURN);
+    session->wait = SESSION_WAITS_FOR_NOTHING;
+    run_buffered(session);
+    go_on(session);
 }
 
 void session_resume_login(struct session *session) {

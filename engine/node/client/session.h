@@ -38,6 +38,8 @@ void session_stop(struct session *session);
 uint64_t session_wants_bytes(const struct session *session);
 /* There is room of this kind, for which the session stood in line. */
 void session_serve(struct session *session, enum budget_room_kind kind);
+/* After node_ask_turn() has said TURN_LATER: it is to ask again. */
+void session_take_turn(struct session *session);
 /* The login that node_delays_login() held back may be checked now. */
 void session_resume_login(struct session *session);
 /* A client that has asked for nothing for a while keeps little. */

@@ -72,6 +72,7 @@ enum session_wait {
     SESSION_WAITS_FOR_ONE,
     SESSION_WAITS_FOR_ALL,
     SESSION_WAITS_FOR_ROOM,
+    SESSION_WAITS_FOR_TURN,
     SESSION_WAITS_FOR_LOGIN,
 };
 
@@ -108,6 +109,8 @@ struct session {
     struct reply_queue queue;
     enum session_wait wait; /* why the next command has not begun */
     uint64_t wait_sequence;
+    struct admission_place place;
+    bool is_admitted; /* the command at hand, which now waits for room */
     struct buffer *direct; /* the open reply goes straight to the link; null: into its slot */
     size_t direct_before;
     uint64_t output_unsent; /* bytes that the host has not said to be gone */

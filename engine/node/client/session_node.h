@@ -4,6 +4,7 @@
 #ifndef DUNLIN_NODE_SESSION_NODE_H
 #define DUNLIN_NODE_SESSION_NODE_H
 
+#include "engine/node/client/admission_queue.h"
 #include "engine/node/client/users.h"
 #include "engine/node/coordinator/operation.h"
 
@@ -20,6 +21,10 @@ struct command_stats *node_command_stats(struct node *node);
 const struct host_report *node_host_report(const struct node *node);
 /* Where sessions count what they hold. */
 struct budget *node_budget(struct node *node);
+/* Whether a command on keys may begin: admission_queue.h. */
+MUST_USE enum turn node_ask_turn(struct node *node, struct admission_place *place, bool writes);
+/* It need not be waiting. */
+void node_give_up_turn(struct node *node, struct admission_place *place);
 /* The client has given the password, or has taken it back by RESET. */
 void node_client_is_known(struct node *node, struct link_id link, bool is_known);
 const struct users *node_users(const struct node *node);

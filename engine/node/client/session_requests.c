@@ -85,6 +85,15 @@ static bool login_has_to_wait(struct session *session, const struct call *call) 
     return !has_waited && node_delays_login(session->node, session->link);
 }
 
+static enum turn ask_turn(struct session *session, const struct footprint *footprint,
+                          const struct call *call) {
+    bool names_keys = (footprint->count > 0 || footprint->every_key) &&
+                      call->command->ask != NULL && !command_walks_keys(call->command);
+    if (!names_keys || session->is_admitted)
+        return TURN_NOW;
+    return node_ask_turn(session->node, &session->place, footprint->writes);
+}
+
 /* Begins a command unless it has to wait for an earlier one. */
 static bool begin_command(struct session *session, struct call *call) {
     struct footprint footprint;
@@ -104,13 +113,20 @@ static bool begin_command(struct session *session, struct call *call) {
         session->wait = SESSION_WAITS_FOR_LOGIN;
         return false;
     }
-    struct reply_claim claim;
-    if (!session_take_room(session, call, &claim)) {
+    enum turn turn = ask_turn(session, &footprint, call);
+    if (turn == TURN_LATER) {
+        session->wait = SESSION_WAITS_FOR_TURN;
+        return false;
+    }
+    struct reply_claim claim = {0};
+    session->is_admitted = turn == TURN_NOW && !session_take_room(session, call, &claim);
+    if (session->is_admitted) {
         session->wait = SESSION_WAITS_FOR_ROOM;
         return false;
     }
     call->slot = reply_queue_open(queue, call->command, &footprint, &call->sequence);
     call->slot->claim = claim;
+    call->slot->is_turned_away = turn == TURN_REFUSED;
     call->slot->parsed_at = session->parsed_at;
     if (session->config->slowlog_max > 0)
         slowlog_excerpt(call, &call->slot->excerpt);
@@ -155,6 +171,8 @@ static bool has_to_wait(const struct session *session) {
         return reply_queue_count(&session->queue) > 0;
     case SESSION_WAITS_FOR_ROOM:
         return true; /* until session_serve() */
+    case SESSION_WAITS_FOR_TURN:
+        return true; /* until session_take_turn() */
     case SESSION_WAITS_FOR_LOGIN:
         return true; /* until session_resume_login() */
     }

@@ -1,3 +1,4 @@
+#include "engine/base/mark.h"
 #include "engine/base/memory.h"
 #include "engine/node/coordinator/coordinator_internal.h"
 
@@ -7,10 +8,12 @@ void coordinator_init(struct node *node) {
     coordinator->farewells = memory_allocate_zeroed(members, sizeof *coordinator->farewells);
     coordinator->repairs = memory_allocate_zeroed(members, sizeof *coordinator->repairs);
     coordinator->forwards = memory_allocate_zeroed(members, sizeof *coordinator->forwards);
+    admission_init(node);
 }
 
 void coordinator_deinit(struct node *node) {
     node_backup_deinit(node);
+    admission_deinit(&node->coordinator->admission);
     request_pool_deinit(&node->coordinator->requests);
     memory_release(node->coordinator->farewells);
     memory_release(node->coordinator->repairs);
@@ -29,6 +32,7 @@ void coordinator_add_member(struct node *node, uint32_t member) {
     coordinator->forwards[member] = (struct forward_watch){0};
     coordinator->farewells[member] = (struct farewell){0};
     coordinator->repairs[member] = (struct repairs_under_way){0};
+    admission_add_member(node, member);
 }
 
 /* --- what gets and puts share ----------------------------------------------------------------- */
@@ -132,8 +136,21 @@ bool coordinator_prepare(struct node *node, const struct operation *operation,
     return refusal == NULL && !is_open;
 }
 
+static bool needs_jammed_replica(struct node *node, const struct request *plan,
+                                 enum request_kind kind) {
+    unsigned reads = kind == REQUEST_GET || kind == REQUEST_UPDATE ? QUORUM_OF_READ : 0;
+    unsigned writes = kind == REQUEST_PUT || kind == REQUEST_UPDATE ? QUORUM_OF_WRITE : 0;
+    return kind != REQUEST_LOCAL && admission_needs_jammed(node, plan, reads | writes);
+}
+
 struct request *coordinator_acquire(struct node *node, const struct request *plan,
                                     enum request_kind kind, const struct operation *operation) {
+    if (needs_jammed_replica(node, plan, kind)) {
+        MARK(node, JAMMED_REPLICA_NEEDED);
+        node->figures.overload_refusals++;
+        coordinator_fail_operation(node, operation, OPERATION_BUSY, ADMISSION_JAMMED);
+        return NULL;
+    }
     struct request *request = request_acquire(node, kind);
     if (request == NULL) {
         coordinator_fail_operation(node, operation, OPERATION_BUSY,
@@ -168,6 +185,7 @@ struct request *coordinator_acquire(struct node *node, const struct request *pla
     request->link = operation->link;
     request->tag = operation->tag;
     buffer_append(&request->key, operation->key);
+    admission_begin(node, request);
     return request;
 }
 
@@ -212,6 +230,16 @@ uint32_t coordinator_next_fallback(struct node *node, struct request *request, u
     return MEMBER_NONE;
 }
 
+uint32_t coordinator_usable_owners(struct node *node, const struct request *plan) {
+    uint32_t owners = 0;
+    for (uint32_t i = 0; i < plan->n; i++) {
+        bool is_usable =
+            is_self(node, plan->list[i]) || peer_is_usable_since(node, plan->list[i], plan->began);
+        owners |= (uint32_t)((plan->left_out >> i & 1) == 0 && is_usable) << i;
+    }
+    return owners;
+}
+
 uint32_t coordinator_usable_fallbacks(struct node *node, const struct request *request) {
     uint32_t places = 0;
     for (uint32_t i = request->n; i < request->list_size && request->keyspace->config.sloppy; i++)
@@ -224,6 +252,10 @@ uint32_t coordinator_usable_fallbacks(struct node *node, const struct request *r
 void node_submit(struct node *node, const struct operation *operation) {
     if (node->phase != NODE_SERVING && (node->phase != NODE_STOPPING || node->close_began)) {
         coordinator_fail_operation(node, operation, OPERATION_UNAVAILABLE, "this node is stopping");
+        return;
+    }
+    if (operation->is_turned_away) {
+        coordinator_fail_operation(node, operation, OPERATION_BUSY, "this node is overloaded");
         return;
     }
     const char *refusal = settings_match_refusal(node);

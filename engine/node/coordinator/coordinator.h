@@ -39,6 +39,7 @@ struct repairs_under_way {
 
 struct coordinator {
     struct request_pool requests;
+    struct admission admission;
     struct node_checkpoint checkpoint;
     struct node_backups backups;
     struct node_map map;

@@ -119,4 +119,5 @@ void coordinator_check(const struct node *node) {
     CHECK(counted.tail_bytes == node->budget.tails && counted.asked_bytes == node->budget.asked);
     check_tail(pool);
     check_free(pool, counted.free);
+    admission_check(node);
 }

@@ -42,6 +42,7 @@ void coordinator_on_reply(struct node *node, uint32_t member, const struct peer_
     struct request *request = request_find(node, message->request);
     if (request == NULL)
         return;
+    admission_hear(node, request, member);
     if (message->kind == PEER_WRITE_REPLY)
         take_write_reply(node, request, member, message);
     else if (message->kind == PEER_READ_REPLY && request->kind == REQUEST_GET)
@@ -108,6 +109,11 @@ void coordinator_member_lost(struct node *node, uint32_t member) {
 }
 
 static void hedge(struct node *node, struct request *request) {
+    bool has_asked = request->phase == REQUEST_COLLECTING || request->phase == REQUEST_ANSWERED;
+    if (has_asked && admission_awaits_queues(node, request)) {
+        request_hedge_anew(node, request);
+        return;
+    }
     deadlines_set(&node->deadlines, &request->timer, request->expires);
     if (request->kind == REQUEST_GET)
         coordinator_get_hedge(node, request);

@@ -24,6 +24,7 @@ static bool send_read(struct node *node, struct request *request, struct request
         message.flags |= PEER_FLAG_HINT;
         message.member = node->member_ids[request->slots[slot->stands_for].member];
     }
+    admission_ask(node, request, slot->member);
     return peer_send(node, slot->member, &message);
 }
 
@@ -325,10 +326,14 @@ static uint32_t how_many_to_ask(const struct node *node, const struct request *r
 /* Asks owners until so many are asked: first those of which each data centre wants some. */
 static uint32_t ask_owners(struct node *node, struct request *request, uint32_t asked,
                            uint32_t wanted) {
+    bool writes = must_repair_first(request) || request_is_update(request);
+    uint32_t spared = admission_spare(node, request, usable_owners(node, request),
+                                      QUORUM_OF_READ | (writes ? QUORUM_OF_WRITE : 0));
     for (uint32_t i = 0; i < 2 * (uint32_t)request->n && asked < wanted; i++) {
         uint32_t place = i % request->n;
         struct request_slot *slot = &request->slots[place];
-        if (slot->state != SLOT_UNASKED || (i < request->n && !quorum_wants_more(request, place)))
+        if (slot->state != SLOT_UNASKED || (spared >> place & 1) != 0 ||
+            (i < request->n && !quorum_wants_more(request, place)))
             continue;
         ask(node, request, slot);
         asked += slot->state == SLOT_ASKED;

@@ -42,6 +42,7 @@ static bool send_put(struct node *node, struct request *request, uint32_t member
     }
     MARK(node, WRITE_FORWARDED);
     clock_lead_note_forwarded(node);
+    admission_ask(node, request, member);
     return peer_send(node, member, &message);
 }
 
@@ -63,11 +64,15 @@ static bool is_reader(const struct request *request, uint32_t place) {
     return (request->readers >> place & 1) != 0;
 }
 
+static bool answers_in_time(struct node *node, uint32_t member) {
+    return !forward_watch_is_silent(node, member) && !admission_is_behind(node, member);
+}
+
 static bool finds_reader_that_answers(struct node *node, const struct request *request,
                                       uint32_t first) {
     for (uint32_t place = first; place < request->n; place++) {
         if (is_reader(request, place) && can_take(node, request, place) &&
-            !forward_watch_is_silent(node, request->list[place]))
+            answers_in_time(node, request->list[place]))
             return true;
     }
     return false;
@@ -79,8 +84,7 @@ static bool should_take(struct node *node, struct request *request, uint32_t pla
         return false;
     if (!is_reader(request, place))
         return !coordinator_hand_finds_reader(node, request, place);
-    return !forward_watch_is_silent(node, member) ||
-           !finds_reader_that_answers(node, request, place);
+    return answers_in_time(node, member) || !finds_reader_that_answers(node, request, place);
 }
 
 bool coordinator_hand_on(struct node *node, struct request *request) {

@@ -1,6 +1,7 @@
 /* coordinator_internal: what the files of this room share.
  *
  *     coordinator.c              what gets and puts share
+ *     admission.c                how much is begun, and whether a slow replica is asked
  *     coordinator_events.c       finds the request that something is for
  *     coordinator_get_local.c    a read that this node answers alone, and how every read ends
  *     coordinator_get.c          a read that asks several replicas
@@ -46,6 +47,8 @@ MUST_USE bool coordinator_prepare(struct node *node, const struct operation *ope
 uint32_t coordinator_next_fallback(struct node *node, struct request *request, uint8_t owner);
 /* A bit for each place in the list. */
 uint32_t coordinator_usable_fallbacks(struct node *node, const struct request *request);
+/* The same of the owners whose answers count. */
+uint32_t coordinator_usable_owners(struct node *node, const struct request *plan);
 struct request *coordinator_acquire(struct node *node, const struct request *plan,
                                     enum request_kind kind, const struct operation *operation);
 
@@ -73,6 +76,9 @@ void coordinator_get_begin(struct node *node, struct request *request);
 /* Whether a read can begin. `centre` as for coordinator_put_reaches_enough(). */
 bool coordinator_get_reaches_enough(struct node *node, const struct request *plan,
                                     struct bytes *centre);
+/* The same with only these places of the plan's list. */
+bool coordinator_put_has_enough(const struct node *node, const struct request *plan,
+                                uint32_t owners, uint32_t fallbacks, struct bytes *centre);
 /* Whether this one of the first n can be asked. */
 bool coordinator_can_read(struct node *node, const struct request *request, uint32_t place);
 /* Whether enough replicas can be reached for a get as planned, whatever its key. */

@@ -65,13 +65,20 @@ static uint32_t open_slots(struct node *node, struct request *request) {
     uint32_t usable = 0;
     for (uint32_t i = 0; i < request->n; i++) {
         uint32_t member = request->list[i];
-        bool can_be_asked =
+        bool is_usable =
             is_self(node, member) || peer_is_usable_since(node, member, request->began);
+        usable |= (uint32_t)is_usable << i;
+    }
+    usable &= ~admission_spare(node, request, usable, QUORUM_OF_WRITE);
+    for (uint32_t i = 0; i < request->n; i++) {
+        uint32_t member = request->list[i];
+        bool can_be_asked = (usable >> i & 1) != 0;
         request->slots[i] = (struct request_slot){.member = (uint16_t)member,
                                                   .stands_for = (uint8_t)i,
                                                   .relay = (uint8_t)i,
                                                   .state = can_be_asked ? SLOT_ASKED : SLOT_FAILED};
-        usable |= (uint32_t)can_be_asked << i;
+        if (can_be_asked && !is_self(node, member))
+            admission_ask(node, request, member);
     }
     request->slot_count = request->n;
     request_renumber_fallbacks(request);

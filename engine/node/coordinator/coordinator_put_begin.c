@@ -3,17 +3,17 @@
 
 #include "engine/base/mark.h"
 
-bool coordinator_put_reaches_enough(struct node *node, const struct request *plan,
-                                    struct bytes *centre) {
-    uint32_t owners = 0;
-    for (uint32_t i = 0; i < plan->n; i++) {
-        bool is_usable =
-            is_self(node, plan->list[i]) || peer_is_usable_since(node, plan->list[i], plan->began);
-        owners |= (uint32_t)((plan->left_out >> i & 1) == 0 && is_usable) << i;
-    }
-    uint32_t all = owners | coordinator_usable_fallbacks(node, plan);
+bool coordinator_put_has_enough(const struct node *node, const struct request *plan,
+                                uint32_t owners, uint32_t fallbacks, struct bytes *centre) {
+    uint32_t all = owners | fallbacks;
     return quorum_of_write_is_near(node, plan, all, centre) && quorum_count(owners) >= plan->pw &&
            quorum_of_write_has_enough(plan, all) && quorum_count(all) >= plan->dw;
+}
+
+bool coordinator_put_reaches_enough(struct node *node, const struct request *plan,
+                                    struct bytes *centre) {
+    return coordinator_put_has_enough(node, plan, coordinator_usable_owners(node, plan),
+                                      coordinator_usable_fallbacks(node, plan), centre);
 }
 
 static void refuse(struct node *node, struct request *request, const char *reason) {

@@ -68,6 +68,7 @@ struct operation {
     bool held;                            /* of a scan: all that is here, listed or not */
     uint32_t keyspaces;                   /* of a listing: a bit for each that is wanted */
     bool yields;                          /* of a listing: it begins in a later step */
+    bool is_turned_away;                  /* it has waited for admission in vain */
 };
 
 enum operation_status {

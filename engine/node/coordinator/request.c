@@ -131,6 +131,7 @@ void request_move(struct node *node, struct request *request, enum request_phase
     CHECK((ALLOWED[request->phase] & PHASE(phase)) != 0);
     if (phase == REQUEST_ANSWERED) {
         request_count_asked(node, request, 0);
+        admission_answered(node, request);
         node->coordinator->requests.under_way--;
         join_tail(node, request);
     }
@@ -172,6 +173,7 @@ void request_restart(struct node *node, struct request *request) {
 void request_release(struct node *node, struct request *request) {
     struct request_pool *pool = &node->coordinator->requests;
     request_count_asked(node, request, 0);
+    admission_release(node, request);
     if (request->phase == REQUEST_ANSWERED)
         leave_tail(node, request);
     else

@@ -24,6 +24,7 @@
 #define DUNLIN_NODE_REQUEST_H
 
 #include "engine/base/deadlines.h"
+#include "engine/node/coordinator/admission.h"
 #include "engine/node/coordinator/operation.h"
 #include "engine/node/coordinator/quorum.h"
 
@@ -126,6 +127,7 @@ struct request {
     uint64_t tail_bytes;  /* counted while it is answered and others owe their answer */
     uint64_t asked_bytes; /* counted while a large answer is awaited */
     struct deadline timer;
+    struct admission_tickets tickets;
 
     /* Who asked: a session by its tag, or a peer by its request number. */
     bool from_peer;

@@ -51,6 +51,7 @@ static bool delegate(struct node *node, struct request *request, uint32_t member
     if (!peer_send(node, member, &message))
         return false;
     MARK(node, UPDATE_FORWARDED);
+    admission_ask(node, request, member);
     request_move(node, request, REQUEST_DELEGATED);
     request->slots[0] = (struct request_slot){.member = (uint16_t)member, .state = SLOT_ASKED};
     request->slot_count = 1;
@@ -74,6 +75,11 @@ static void route(struct node *node, struct request *request, enum operation_sta
     /* Ends: each round passes over one owner. */
     for (uint32_t place; (place = find_first_owner(node, request)) < request->n;) {
         uint32_t member = request->list[place];
+        if (!is_self(node, member) && admission_is_jammed(node, member)) {
+            node->figures.overload_refusals++;
+            coordinator_put_refuse(node, request, OPERATION_BUSY, ADMISSION_JAMMED);
+            return;
+        }
         if (!is_self(node, member)) {
             if (delegate(node, request, member))
                 return;

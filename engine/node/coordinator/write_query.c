@@ -34,6 +34,7 @@ static void ask(struct node *node, struct request *request, struct request_slot 
                                    .request = request->number,
                                    .key = buffer_bytes(&request->key),
                                    .flags = PEER_FLAG_TIMESTAMP};
+    admission_ask(node, request, slot->member);
     if (!peer_send(node, slot->member, &message))
         slot->state = SLOT_FAILED;
 }
@@ -126,8 +127,13 @@ static void ask_self(struct node *node, struct request *request) {
 void write_query_ask(struct node *node, struct request *request) {
     request_restart(node, request);
     request->slot_count = request->n;
+    uint32_t asked = 0;
+    for (uint32_t i = 0; i < request->n; i++)
+        asked |= (uint32_t)coordinator_can_read(node, request, i) << i;
+    asked &= request->readers;
+    asked &= ~admission_spare(node, request, asked, QUORUM_OF_READ);
     for (uint8_t i = 0; i < request->n; i++) {
-        bool is_asked = (request->readers >> i & 1) != 0 && coordinator_can_read(node, request, i);
+        bool is_asked = (asked >> i & 1) != 0;
         request->slots[i] = (struct request_slot){.member = request->list[i],
                                                   .stands_for = i,
                                                   .state = is_asked ? SLOT_ASKED : SLOT_FAILED};

@@ -69,6 +69,7 @@ enum timer_kind {
     TIMER_HORIZON,
     TIMER_OPENING,
     TIMER_CLIENTS,
+    TIMER_ADMISSION,
     TIMER_SHAPE,
 };
 

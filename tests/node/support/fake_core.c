@@ -180,6 +180,15 @@ struct budget *node_budget(struct node *node) {
     return &node->budget;
 }
 
+enum turn node_ask_turn(struct node *node, struct admission_place *place, bool writes) {
+    (void)node, (void)place, (void)writes;
+    return TURN_NOW;
+}
+
+void node_give_up_turn(struct node *node, struct admission_place *place) {
+    (void)node, (void)place;
+}
+
 void node_drop_link(struct node *node, struct link_id link) {
     node_close_link(node, link);
 }

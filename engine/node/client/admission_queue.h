@@ -1,0 +1,56 @@
+/* admission_queue: sessions whose next command waits for room in one of the node's windows
+ * (coordinator/admission.h). Readers and writers have a line each.
+ *
+ *     there is room        the first in line begins its commands, ADMISSION_TURN at most
+ *     it has waited for three quarters of request_timeout
+ *                          they are answered BUSY, and so are those that it has sent behind them
+ *
+ * A session that waits is hardly read, so a client that sends more than the cluster can do is
+ * slowed down before it is refused. Commands that name no key never wait here.
+ *
+ *     if (node_ask_turn(node, &session->place, true) == TURN_LATER)
+ *         return;                                      // session_take_turn() will follow
+ */
+#ifndef DUNLIN_NODE_ADMISSION_QUEUE_H
+#define DUNLIN_NODE_ADMISSION_QUEUE_H
+
+#include "engine/base/deadlines.h"
+#include "engine/node/coordinator/coordinator.h"
+
+struct session;
+
+/* A pipeline that runs together also shares its log write, and its sends to peers and client. */
+enum { ADMISSION_TURN = 64 };
+
+enum turn { TURN_NOW, TURN_LATER, TURN_REFUSED };
+
+struct admission_line {
+    struct admission_place *first, *last;
+};
+
+/* Each session has one. */
+struct admission_place {
+    struct session *session;
+    struct admission_line *line; /* null: it does not wait */
+    struct admission_place *before, *behind;
+    struct instant since;
+};
+
+struct admission_queue {
+    struct admission_line lines[ADMISSION_CLASSES];
+    struct deadline timer;
+    uint32_t refused; /* sessions, so far */
+    struct instant refusals_resume;
+    /* While a session has its turn. */
+    struct admission_place *served;
+    enum admission_class served_class;
+    uint32_t commands_left;
+    bool refuses;
+};
+
+/* At the end of every step. */
+void admission_queue_serve(struct node *node);
+/* Instead of that: the next step comes at once, if anybody waits. */
+void admission_queue_serve_soon(struct node *node);
+
+#endif

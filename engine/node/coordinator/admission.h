@@ -1,0 +1,70 @@
+/* admission: no more work is begun than can be finished in time. One rule, a window (window.h),
+ * holds in two places:
+ *
+ *     clients --> the node's reads  \                / a window for each member:
+ *             --> the node's writes / --> requests --  what it was asked and has not answered
+ *
+ * Without room in the node's windows, commands wait (client/admission_queue.h). Whatever slows
+ * requests down narrows them: processors, replicas, or a store that throttles its writers.
+ *
+ * A member that is behind is left out of requests whose quorum can do without it, as if it were
+ * down. So it has time for those that need it. When even these are too many, it is jammed, and they
+ * are refused before anything is written.
+ *
+ *     usable &= ~admission_spare(node, request, usable, QUORUM_OF_WRITE);
+ *     admission_ask(node, request, member);
+ *     ... admission_hear(node, request, member);
+ */
+#ifndef DUNLIN_NODE_ADMISSION_H
+#define DUNLIN_NODE_ADMISSION_H
+
+#include "engine/node/coordinator/operation.h"
+#include "engine/node/coordinator/window.h"
+
+struct request;
+
+enum admission_class { ADMISSION_READS, ADMISSION_WRITES, ADMISSION_CLASSES };
+
+struct admission {
+    struct window own[ADMISSION_CLASSES];
+    struct window *members;
+};
+
+/* What one request holds in the windows. */
+struct admission_tickets {
+    struct window_ticket own;
+    enum admission_class class;
+    uint32_t count;
+    uint16_t members[NODE_REPLICAS_MAX];
+    struct window_ticket asked[NODE_REPLICAS_MAX];
+};
+
+enum needed_quorums { QUORUM_OF_READ = 1, QUORUM_OF_WRITE = 2 };
+
+void admission_init(struct node *node);
+void admission_deinit(struct admission *admission);
+void admission_add_member(struct node *node, uint32_t member);
+/* Between two steps. */
+void admission_check(const struct node *node);
+
+/* A read or a write begins; it is answered; it is released. */
+void admission_begin(struct node *node, struct request *request);
+void admission_answered(struct node *node, struct request *request);
+void admission_release(struct node *node, struct request *request);
+/* The request asks another member; that member answers. */
+void admission_ask(struct node *node, struct request *request, uint32_t member);
+void admission_hear(struct node *node, struct request *request, uint32_t member);
+
+/* Which of the `usable` owners are not to be asked: a bit for each place of the request's list. */
+uint32_t admission_spare(struct node *node, const struct request *request, uint32_t usable,
+                         unsigned needed);
+/* Whether the quorums can be met only with a member that is jammed. */
+bool admission_needs_jammed(struct node *node, const struct request *plan, unsigned needed);
+bool admission_is_behind(struct node *node, uint32_t member);
+bool admission_is_jammed(struct node *node, uint32_t member);
+/* Whether all that the request waits for are working off a queue. A hedge would only add to it. */
+bool admission_awaits_queues(struct node *node, const struct request *request);
+
+extern const char ADMISSION_JAMMED[];
+
+#endif

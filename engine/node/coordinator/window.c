@@ -1,0 +1,135 @@
+#include "engine/node/coordinator/window.h"
+
+static uint64_t smaller(uint64_t left, uint64_t right) {
+    return left < right ? left : right;
+}
+
+static uint64_t larger(uint64_t left, uint64_t right) {
+    return left > right ? left : right;
+}
+
+void window_init(struct window *window, const struct window_rules *rules) {
+    CHECK(rules->target.nanoseconds <= rules->threshold_max.nanoseconds);
+    CHECK(rules->limit_min > 0 && rules->limit_min <= WINDOW_LIMIT_FIRST);
+    *window = (struct window){.rules = *rules, .limit = WINDOW_LIMIT_FIRST};
+}
+
+/* In nanoseconds, and never 0. */
+static uint64_t threshold(const struct window *window) {
+    uint64_t wanted = window->base.nanoseconds + window->rules.target.nanoseconds;
+    return larger(1, smaller(wanted, window->rules.threshold_max.nanoseconds));
+}
+
+/* --- rounds ----------------------------------------------------------------------------------- */
+
+/* Whether the round's quickest request shows that less load does not help. */
+static bool is_late_without_queue(const struct window *window) {
+    struct window_sample now = window->quickest, first = window->first_late;
+    if (now.load == 0 || first.load == 0 ||
+        now.took.nanoseconds > window->rules.threshold_max.nanoseconds)
+        return false;
+    return now.load <= larger(first.load / 2, window->rules.limit_min) &&
+           now.took.nanoseconds >= first.took.nanoseconds - first.took.nanoseconds / 4;
+}
+
+static void end_late_round(struct window *window) {
+    if (is_late_without_queue(window)) {
+        window->base = window->quickest.took;
+        return;
+    }
+    if (window->first_late.load == 0)
+        window->first_late = window->quickest;
+    window->congested_rounds++;
+    uint64_t load = larger(window->count, window->quickest.load);
+    if (load > window->rules.limit_min)
+        window->limit = (uint32_t)larger(smaller(window->limit, load) / 2, window->rules.limit_min);
+}
+
+static void end_round(struct window *window, struct instant now) {
+    bool has_sample = window->quickest.load != 0;
+    if (has_sample && window->quickest.took.nanoseconds <= threshold(window)) {
+        window->first_late = (struct window_sample){0};
+        bool stays = window->congested_rounds > 0 && window->was_full;
+        window->congested_rounds = stays ? window->congested_rounds + 1 : 0;
+    } else if (has_sample || window->count > window->fresh) {
+        end_late_round(window);
+    }
+    if (has_sample)
+        window->base.nanoseconds = smaller(window->base.nanoseconds, window->slowest.nanoseconds);
+    window->recent = window->fresh;
+    window->fresh = 0;
+    window->previous_began = window->round_began;
+    window->round_began = now;
+    window->quickest = (struct window_sample){0};
+    window->slowest = (struct duration){0};
+    window->was_full = false;
+}
+
+struct instant window_round_ends(const struct window *window) {
+    return instant_after(window->round_began, (struct duration){threshold(window)});
+}
+
+static void pass_time(struct window *window, struct instant now) {
+    if (instant_reached(now, window_round_ends(window)))
+        end_round(window, now);
+}
+
+/* --- questions -------------------------------------------------------------------------------- */
+
+bool window_has_room(struct window *window, struct instant now) {
+    pass_time(window, now);
+    return window->fresh + window->recent < window->limit;
+}
+
+bool window_is_behind(struct window *window, struct instant now) {
+    pass_time(window, now);
+    return window->congested_rounds > 0 && window->count >= window->limit;
+}
+
+bool window_is_jammed(struct window *window, struct instant now) {
+    pass_time(window, now);
+    return window->congested_rounds > 1 && window->count >= window->limit + window->limit / 2;
+}
+
+/* --- requests --------------------------------------------------------------------------------- */
+
+struct window_ticket window_enter(struct window *window, struct instant now) {
+    pass_time(window, now);
+    window->fresh++;
+    window->count++;
+    window->was_full |= window->count >= window->limit;
+    return (struct window_ticket){.at = now, .load = window->count};
+}
+
+void window_abandon(struct window *window, struct window_ticket ticket) {
+    CHECK(ticket.load > 0 && window->count > 0);
+    window->count--;
+    if (!instant_before(ticket.at, window->round_began))
+        window->fresh--;
+    else if (!instant_before(ticket.at, window->previous_began))
+        window->recent--;
+    CHECK(window->fresh <= window->count && window->recent <= window->count - window->fresh);
+}
+
+static void widen(struct window *window, struct window_sample timely) {
+    enum { PARTS = 64 };
+    if (2 * (uint64_t)timely.load <= window->limit)
+        return;
+    uint64_t part = larger(1, timely.took.nanoseconds / PARTS);
+    uint64_t parts = smaller(threshold(window) / part, 2 * PARTS);
+    window->limit = (uint32_t)larger(window->limit, timely.load * parts / PARTS);
+}
+
+void window_leave(struct window *window, struct window_ticket ticket, struct instant now) {
+    struct window_sample sample = {.took = duration_between(ticket.at, now), .load = ticket.load};
+    pass_time(window, now);
+    window_abandon(window, ticket);
+    /* What ends in the step that began it has stood in no queue. */
+    if (sample.took.nanoseconds == 0)
+        return;
+    if (window->quickest.load == 0 || sample.took.nanoseconds < window->quickest.took.nanoseconds)
+        window->quickest = sample;
+    window->slowest.nanoseconds = larger(window->slowest.nanoseconds, sample.took.nanoseconds);
+    if (sample.took.nanoseconds <= threshold(window))
+        widen(window, sample);
+}

@@ -1,0 +1,79 @@
+/* window: a limit on requests in flight that follows how long they take.
+ *
+ * A request is timely if it takes no longer than the threshold: the target, plus a base for delay
+ * that no queue explains. Time passes in rounds of one threshold.
+ *
+ *     a timely request      the limit rises to what would just be timely, by Little's law, and to
+ *                           twice the load that the request met at most
+ *     a round in which some are late, and none is timely
+ *                           the limit is halved
+ *     as late with half the load, or with next to none
+ *                           distance or a slow disk is the cause: their time becomes the base
+ *
+ * The quickest request decides, as in CoDel: a standing queue delays all of them, but a dead peer
+ * or a bad key only some.
+ *
+ *     if (window_has_room(&window, now))
+ *         ticket = window_enter(&window, now);
+ *     ...
+ *     window_leave(&window, ticket, now);
+ *
+ * Source: Nichols and Jacobson, "Controlling queue delay", 2012.
+ */
+#ifndef DUNLIN_NODE_WINDOW_H
+#define DUNLIN_NODE_WINDOW_H
+
+#include "engine/base/check.h"
+#include "engine/base/units.h"
+
+enum { WINDOW_LIMIT_FIRST = 256 };
+
+struct window_rules {
+    struct duration target, threshold_max;
+    uint32_t limit_min;
+};
+
+/* A request's time, and how many were in flight when it began, itself included. 0: none. */
+struct window_sample {
+    struct duration took;
+    uint32_t load;
+};
+
+struct window {
+    struct window_rules rules;
+    uint32_t limit;
+    uint32_t count;         /* in flight */
+    uint32_t fresh, recent; /* of these: begun in this round; in the one before */
+    struct instant round_began, previous_began;
+    struct duration base;
+    struct window_sample quickest; /* of this round */
+    struct duration slowest;
+    struct window_sample first_late; /* of the rounds since the last timely request */
+    /* Rounds since one was late. It ends with a timely one in which the limit was not reached. */
+    uint32_t congested_rounds;
+    bool was_full;
+};
+
+struct window_ticket {
+    struct instant at;
+    uint32_t load; /* 0: it has not entered */
+};
+
+void window_init(struct window *window, const struct window_rules *rules);
+/* Requests that began before the previous round do not count: they may be waiting for something
+ * that others do not need. */
+bool window_has_room(struct window *window, struct instant now);
+/* When there may be room again although no request has left. */
+struct instant window_round_ends(const struct window *window);
+/* Requests have been late, and as many are in flight as the limit allows. */
+bool window_is_behind(struct window *window, struct instant now);
+/* That has lasted for more than a round, and half as many again are in flight. */
+bool window_is_jammed(struct window *window, struct instant now);
+
+/* Also without room. */
+MUST_USE struct window_ticket window_enter(struct window *window, struct instant now);
+void window_leave(struct window *window, struct window_ticket ticket, struct instant now);
+/* Nobody waits for it any more, so its time is not known. */
+void window_abandon(struct window *window, struct window_ticket ticket);
+
+#endif

@@ -1,0 +1,21 @@
+# n3 manages about 100 writes a second. Two groups send it 240, and only one of them needs it.
+name: overloaded_replica
+proves: an overloaded replica is left out where the quorum allows, and stays unsuspected
+duration: 8s
+cluster:
+  nodes: 3
+  flow_control: true
+  keyspaces: [{prefix: all, w: 3, sloppy: false}]
+  node_settings: [{nodes: n3, work_cost: {entry: 5ms}}]
+  request_timeout: 400ms
+  gossip_interval: 100ms
+  suspect_after: 400ms
+clients:
+  - {name: most, count: 16, nodes: n1, rate: 60, start: 2s, keys: 5000, mix: {set: 1}}
+  - {name: every, count: 112, nodes: n1, rate: 180, start: 2s, key_prefix: all, keys: 5000, mix: {set: 1}}
+expect:
+  availability: measured
+  marks: [slow_replica_spared, jammed_replica_needed]
+  figures:
+    - {figure: availability_permille, clients: most, at_least: 100%}
+    - {figure: suspicions, at_most: 0}
