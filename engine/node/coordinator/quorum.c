@@ -217,7 +217,12 @@ bool quorum_plan(const struct node *node, const struct placement *planned,
 
 bool quorums_meet(const struct request *request) {
     const struct centre_quorums *centres = &request->centres;
+    const struct keyspace_config *config = &request->keyspace->config;
     if (request->r + request->w > request->n)
+        return true;
+    /* In a move `n` has both placements, and a `w` by data centres does not grow with it. */
+    if (config->w_place != QUORUM_ANYWHERE && request->wished.w == QUORUM_DEFAULT &&
+        request->r + config->w > config->n)
         return true;
     return centres->reads_own && centres->w[centres->own] > 0;
 }
