@@ -237,11 +237,10 @@ static struct version *read_siblings(struct ledger *ledger, const struct stored 
         bool stays = held != NULL && held->at.value == sibling->at.value;
         /* What a start finds is not safe before the new process says so of anything. */
         uint64_t sequence = stored->sequence == 0 ? 1 : stays ? held->sequence : stored->sequence;
-        *LIST_ADD(&ledger->scratch) =
-            (struct held_sibling){.version = version,
-                                  .at = sibling->at,
-                                  .since = stays ? held->since : now.nanoseconds,
-                                  .sequence = sequence};
+        /* A copy that was doubtful may have lacked it until now. */
+        uint64_t since = stays && !before->is_doubtful ? held->since : now.nanoseconds;
+        *LIST_ADD(&ledger->scratch) = (struct held_sibling){
+            .version = version, .at = sibling->at, .since = since, .sequence = sequence};
         if (stored->target == AS_DATA && !version->deletes && version->write != 0 &&
             !node_set_has(version->data.stored, stored->node))
             truth_note_arrival(ledger->history, version->write, stored->node, now.nanoseconds);

@@ -196,6 +196,21 @@ static void damage_excuses_a_copy_only_until_it_is_stored_again(void **state) {
     is_refuted(ORACLE_IN_SYNC, "n1 is in sync for partition 0, but it lacks");
 }
 
+static void a_copy_that_returns_after_damage_counts_from_then_on(void **state) {
+    (void)state;
+    const uint32_t tree = 0;
+    hold(N2, 1);
+    claims_damaged(bench.claims, N2, (struct bytes){0}, (struct bytes){0}, false);
+    claims_session_begun(bench.claims, N1, id_of(N2));
+    hold(N2, 1);
+    claims_session_complete(bench.claims, N1, id_of(N2), bytes_of(&tree, sizeof tree));
+    holds_so_far();
+    claims_session_begun(bench.claims, N1, id_of(N2));
+    hold(N2, 1);
+    claims_session_complete(bench.claims, N1, id_of(N2), bytes_of(&tree, sizeof tree));
+    is_refuted(ORACLE_COMPARED, "n1 has compared partition 0 with n2");
+}
+
 static void damage_to_other_keys_excuses_nothing(void **state) {
     (void)state;
     hold(N2, 1);
@@ -378,6 +393,7 @@ int main(void) {
         CLAIM(a_session_brings_what_the_peer_had_when_it_began),
         CLAIM(a_node_in_sync_has_what_others_had_before_its_start),
         CLAIM(damage_excuses_a_copy_only_until_it_is_stored_again),
+        CLAIM(a_copy_that_returns_after_damage_counts_from_then_on),
         CLAIM(damage_to_other_keys_excuses_nothing),
         CLAIM(a_node_knows_no_time_of_which_it_lacks_a_write),
         CLAIM(only_a_superseded_value_is_discarded),
