@@ -318,7 +318,8 @@ static uint32_t how_many_to_ask(const struct node *node, const struct request *r
     /* Its own answer is enough, and its write repairs the others. */
     if (request_is_update(request) && request->r == 1 && request->pr <= 1)
         return 1;
-    if (node->config.read_repair || node->config.ask_all || must_repair_first(request))
+    if (node->config.read_repair || node->config.ask_all || must_repair_first(request) ||
+        quorum_reads_beyond_own(request))
         return count_replicas(request);
     return request->r > request->pr ? request->r : request->pr;
 }

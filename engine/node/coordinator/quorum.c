@@ -227,9 +227,14 @@ bool quorums_meet(const struct request *request) {
     return centres->reads_own && centres->w[centres->own] > 0;
 }
 
+bool quorum_reads_beyond_own(const struct request *request) {
+    return request->centres.reads_own && request->pr > request->r;
+}
+
 bool quorum_asks(const struct request *request, uint32_t place) {
     const struct centre_quorums *centres = &request->centres;
-    return !centres->reads_own || centres->of[place] == centres->own;
+    return !centres->reads_own || centres->of[place] == centres->own ||
+           quorum_reads_beyond_own(request);
 }
 
 bool quorum_wants_more(const struct request *request, uint32_t place) {
@@ -312,12 +317,20 @@ bool quorum_of_read_is_met(const struct request *request, bool stand_ins_count) 
            is_met_in_centres(request, request->centres.r, slot_count, ANSWERED);
 }
 
+bool quorum_has_heard_own(const struct request *request) {
+    return !quorum_reads_beyond_own(request) ||
+           is_met_in_centres(request, request->centres.r, request->n, ANSWERED);
+}
+
 bool quorum_of_repair_is_met(const struct request *request) {
     const struct centre_quorums *centres = &request->centres;
     uint32_t holders = 0;
-    for (uint32_t i = 0; i < request->slot_count; i++)
-        holders += read_repair_is_held(request, &request->slots[i]);
-    /* The next local read must meet them, and asks no other data centre either. */
+    for (uint32_t i = 0; i < request->slot_count; i++) {
+        const struct request_slot *slot = &request->slots[i];
+        if (!centres->reads_own || centres->of[slot->stands_for] == centres->own)
+            holders += read_repair_is_held(request, slot);
+    }
+    /* The next local read must meet them in this data centre. */
     if (centres->reads_own)
         return holders + request->r > count_there(request, UINT16_MAX, centres->own);
     return is_met_by_number(request, holders, HOLDS) &&

@@ -37,7 +37,7 @@ struct centre_quorums {
     uint8_t count;                              /* of data centres; 0: the numbers alone decide */
     uint8_t of[RING_LIST_MAX];                  /* by place in the request's list */
     uint8_t r[RING_LIST_MAX], w[RING_LIST_MAX]; /* by data centre; 0: none need answer there */
-    bool reads_own;                             /* a read asks no replica elsewhere than in `own` */
+    bool reads_own;                             /* only replicas in `own` count for a read's `r` */
     uint8_t own;
 };
 
@@ -54,6 +54,10 @@ MUST_USE bool quorum_plan(const struct node *node, const struct placement *place
 
 /* Whether each read waits for a replica that has each write before it. */
 bool quorums_meet(const struct request *request);
+/* Whether a local read asks all data centres, because its `pr` is more than the local majority. */
+bool quorum_reads_beyond_own(const struct request *request);
+/* False until such a read has its local majority, which distant answers cannot replace. */
+bool quorum_has_heard_own(const struct request *request);
 /* Whether a read may ask this one of the owners. */
 bool quorum_asks(const struct request *request, uint32_t place);
 /* Whether its data centre has yet to be asked for as many answers as are wanted there. */

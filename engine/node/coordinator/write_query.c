@@ -26,7 +26,8 @@ bool write_query_is_needed(const struct request *plan) {
  * include one that refuses an outdated map (docs/map.md). */
 static bool has_quorum(const struct request *request) {
     bool moves = request->sides[0].owners != 0;
-    return quorum_of_read_is_met(request, false) || (!moves && request->answers >= request->w);
+    return quorum_of_read_is_met(request, false) ||
+           (!moves && request->answers >= request->w && quorum_has_heard_own(request));
 }
 
 static void ask(struct node *node, struct request *request, struct request_slot *slot) {
