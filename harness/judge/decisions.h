@@ -70,7 +70,8 @@ void decisions_check_update_write(struct decisions *decisions, const struct deci
 /* The page begins in the partition `first`, and ends before the position `end` (key_range.h). */
 void decisions_check_page(struct decisions *decisions, const struct decision *decision,
                           uint32_t first, uint32_t end);
-void decisions_check_mint(struct decisions *decisions, const struct decision *decision);
+void decisions_check_mint(struct decisions *decisions, const struct decision *decision,
+                          struct dot dot);
 
 /* --- decisions_map.c. `map` is the one that the node goes by; null: that of its settings. */
 

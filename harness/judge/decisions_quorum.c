@@ -321,9 +321,10 @@ void decisions_check_page(struct decisions *decisions, const struct decision *de
 /* --- minting ---------------------------------------------------------------------------------- */
 
 /* A tombstone does not say which delete it is, so only SET is followed. */
-static void demand_query(const struct matter *matter) {
+static void demand_query(const struct matter *matter, struct dot dot) {
     const struct history *history = matter->decisions->history;
-    const struct version *minted = matter->decisions->claims->ledger.keys[matter->key].newest;
+    const struct version *minted =
+        ledger_version(&matter->decisions->claims->ledger, matter->key, dot);
     if (minted == NULL || minted->deletes || minted->write == 0)
         return;
     const struct write_record *write = &history->writes[minted->write];
@@ -336,12 +337,13 @@ static void demand_query(const struct matter *matter) {
 }
 
 /* A replica that leaves may have been given up, and then judges no write any more. */
-void decisions_check_mint(struct decisions *decisions, const struct decision *decision) {
+void decisions_check_mint(struct decisions *decisions, const struct decision *decision,
+                          struct dot dot) {
     const struct decider *decider = &decisions->nodes[decision->node];
     struct matter matter;
     if (!take_up(decisions, decision, &matter))
         return;
-    demand_query(&matter);
+    demand_query(&matter, dot);
     if (!decider->lacks_floor)
         return;
     struct node_set unmet = node_set_minus(matter.roles.owners, matter.roles.leaving);

@@ -342,6 +342,18 @@ static bool is_met_by_all(struct need *need, const struct ended_request *request
            uptime_are_linked(need->history, members_since(need->history, need->begun), need->begun);
 }
 
+/* Compaction begins again at each bad block that it meets, and writers wait for it. Availability is
+ * not promised while a disk fails. */
+static bool meets_damage(const struct need *need, uint64_t timeout) {
+    for (uint32_t node = 0; node_set_next(need->owners, &node); node++) {
+        uint64_t found = need->uptime->nodes[node].doubted_at;
+        if (truth_data_lost_at(need->history, node) != 0 && found != 0 &&
+            found + timeout >= need->begun)
+            return true;
+    }
+    return false;
+}
+
 enum quorum_reach quorum_reach_of(const struct history *history,
                                   const struct ended_request *request, struct instant now) {
     const struct uptime *uptime = history->truth.uptime;
@@ -360,7 +372,7 @@ enum quorum_reach quorum_reach_of(const struct history *history,
                                   : node_set_union(need.owners, node_set_of(request->node));
     uint64_t timeout = uptime->nodes[request->node].config->request_timeout.nanoseconds;
     if (2 * (now.nanoseconds - request->begun) > timeout &&
-        uptime_may_be_slow(uptime, parties, request->begun))
+        (uptime_may_be_slow(uptime, parties, request->begun) || meets_damage(&need, timeout)))
         return REACH_UNCERTAIN;
     need.is_sure = true;
     return is_met_by_all(&need, request) ? REACH_CERTAIN : REACH_UNCERTAIN;

@@ -100,7 +100,7 @@ static void take_answer(const struct step *step, const struct mark_hit *hit) {
     else if (hit->mark == MARK_PAGE_LISTED)
         decisions_check_page(decisions, &decision, hit->partition, (uint32_t)hit->other);
     else if (hit->mark == MARK_WRITE_MINTED)
-        decisions_check_mint(decisions, &decision);
+        decisions_check_mint(decisions, &decision, (struct dot){hit->number, hit->other});
 }
 
 static void take_change(const struct step *step, const struct mark_hit *hit) {

@@ -154,7 +154,8 @@ static enum mint_outcome write_and_store(struct node *node, struct replica_mint 
         return outcome_of(status);
     }
     node->replica->minted[place->leaf] = mint->sequence;
-    MARK_IF(node, mint->amendment == NULL, WRITE_MINTED, .key = mint->key);
+    MARK_IF(node, mint->amendment == NULL, WRITE_MINTED, .key = mint->key,
+            .number = mint->dot.actor, .other = mint->dot.counter);
     MARK_IF(node, mint->tombstone, DELETE_MINTED);
     replica_note_change(node, place, mint->sequence);
     if (!mint->blind)
