@@ -112,11 +112,21 @@ void uptime_note_answer(struct uptime *uptime, uint32_t node, uint32_t peer, str
         may_suspect(uptime, node, peer, now.nanoseconds))
         link->answered_at = now.nanoseconds;
     link->last_answer = now.nanoseconds;
+    if (link->renewed_at == UINT64_MAX && !link->is_outdated)
+        link->renewed_at = now.nanoseconds;
+}
+
+void uptime_note_outdated(struct uptime *uptime, uint32_t node, uint32_t peer, struct instant now) {
+    struct link_uptime *link = uptime_link(uptime, node, peer);
+    link->is_outdated = true;
+    link->outdated_at = now.nanoseconds;
+    link->renewed_at = UINT64_MAX;
 }
 
 void uptime_note_closed(struct uptime *uptime, uint32_t node, uint32_t peer, struct instant now) {
     struct link_uptime *link = uptime_link(uptime, node, peer);
     link->answered_at = UINT64_MAX;
+    link->is_outdated = false;
     if (link->closed_at == UINT64_MAX)
         link->closed_at = now.nanoseconds;
 }
@@ -157,7 +167,9 @@ enum contact uptime_contact(const struct history *history, uint32_t node, uint32
                    !may_suspect(uptime, node, other, uptime->last_step);
     bool must_answer = link->spell.condition == CONDITION_WELL && !may_refuse &&
                        uptime_has_settled(history, changed, begun);
-    if (are_ready && (answers || must_answer))
+    bool is_being_replaced = link->outdated_at != 0 && link->renewed_at >= begun &&
+                             !uptime_has_settled(history, link->outdated_at, begun);
+    if (are_ready && !is_being_replaced && (answers || must_answer))
         return CONTACT_LINKED;
     return link->closed_at < begun || has_been_absent(history, link->spell, begun) ||
                    has_been_absent(history, uptime->nodes[other].spell, begun)

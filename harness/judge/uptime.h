@@ -58,6 +58,10 @@ struct link_uptime {
      * that ails, the first since a silence that was long enough for a suspicion. */
     uint64_t answered_at, last_answer;
     uint64_t closed_at; /* since then it has had no connection; UINT64_MAX: it has one */
+    /* When the host was last told to replace its connection, and the first answer on the next one.
+     * Both are 0 if it never was. */
+    uint64_t outdated_at, renewed_at;
+    bool is_outdated; /* that connection is still open */
 };
 
 /* Where a key lives, by the map or the settings that one node goes by. */
@@ -67,8 +71,8 @@ struct key_replicas {
     struct node_set was, will, uncounted; /* as in struct roles */
     bool moves, is_joint;
     const struct keyspace_config *before, *after;
-    struct keyspace_config keyspaces[2];          /* what those two point to */
-    uint8_t order[RING_LIST_MAX]; /* the owners, in the order of the preference list */
+    struct keyspace_config keyspaces[2]; /* what those two point to */
+    uint8_t order[RING_LIST_MAX];        /* the owners, in the order of the preference list */
     uint32_t owner_count;
     bool is_in_sync; /* says that node of its own copy */
 };
@@ -98,6 +102,7 @@ void uptime_disturb_node(struct uptime *uptime, uint32_t node, uint64_t until);
 void uptime_disturb_link(struct uptime *uptime, uint32_t host, uint32_t node, uint64_t until);
 /* On the connection that `node` has dialled. */
 void uptime_note_answer(struct uptime *uptime, uint32_t node, uint32_t peer, struct instant now);
+void uptime_note_outdated(struct uptime *uptime, uint32_t node, uint32_t peer, struct instant now);
 void uptime_note_closed(struct uptime *uptime, uint32_t node, uint32_t peer, struct instant now);
 
 /* --- questions, each about the time from `begun` until now */

@@ -3,7 +3,9 @@
 
 #include "engine/cluster/agreement.h"
 #include "engine/node/peers/node_link.h"
+#include "harness/judge/decisions.h"
 #include "harness/judge/oracle_updates.h"
+#include "harness/judge/uptime.h"
 #include "harness/run/run_claims.h"
 #include "harness/run/run_decisions.h"
 
@@ -140,12 +142,17 @@ static void reload(struct node_host *node_host, struct event event, struct effec
 }
 
 /* The oldest that the node has dialled and that is open, so that each has its turn. */
-static void outdate_link(struct node *node, struct event event, struct effects *effects) {
+static void outdate_link(struct run *run, uint32_t host, struct event event,
+                         struct effects *effects) {
+    struct node *node = run->nodes[host].node;
     const struct node_link *link;
     for (size_t i = 0; event.link.value == 0 && (link = link_at(node, i)) != NULL; i++) {
         if (link->dialled && link->greeted)
             event.link = link->id;
     }
+    const struct tapped_link *tapped = wiretap_link(&run->decisions->nodes[host].tap, event.link);
+    if (tapped != NULL)
+        uptime_note_outdated(run->history->truth.uptime, host, tapped->peer, world_now(run->world));
     node_step(node, &event, effects);
 }
 
@@ -161,13 +168,12 @@ static void node_host_step(void *instance, const struct event *event, struct eff
     if (event->kind == EVENT_RELOAD)
         reload(node_host, *event, effects);
     else if (event->kind == EVENT_LINK_OUTDATED)
-        outdate_link(node_host->node, *event, effects);
+        outdate_link(node_host->run, host, *event, effects);
     else
         node_step(node_host->node, event, effects);
     run_charge_step(node_host->run, host, event, effects);
     run_note_truth(node_host->run, host, event);
-    updates_note_step(node_host->run->history, host, event->wall,
-                      world_now(node_host->run->world));
+    updates_note_step(node_host->run->history, host, event->wall, world_now(node_host->run->world));
     run_take_marks(node_host->run, host, effects);
     note_departures(node_host->run, host, event, effects);
     if (node_map_version(node_host->node) != map)
