@@ -8,6 +8,19 @@
 #include <stdlib.h>
 #include <string.h>
 
+/* By the last top-level folder in its path: a compiler cache mixes objects of several checkouts. */
+static bool is_of_engine(const char *file) {
+    static const char *const OTHERS[] = {"/harness/", "/sim/", "/server/", "/reports/"};
+    const char *engine = NULL;
+    for (const char *at = file; (at = strstr(at, "engine/")) != NULL; at++)
+        engine = at;
+    for (size_t i = 0; engine != NULL && i < sizeof OTHERS / sizeof OTHERS[0]; i++) {
+        if (strstr(engine, OTHERS[i]) != NULL)
+            return false;
+    }
+    return engine != NULL;
+}
+
 /* Says which check failed, and where. When it is one of the engine's, the engine broke a promise
  * under this scenario and seed. When it is any other, the simulator itself is wrong. */
 void host_check_failed(const char *expression, const char *file, int line) {
@@ -19,8 +32,7 @@ void host_check_failed(const char *expression, const char *file, int line) {
         fprintf(stderr, "in %.*s\n", (int)callers.size, (const char *)callers.data);
     fflush(stderr);
     buffer_deinit(&callers);
-    size_t root = strlen(__FILE__) - strlen("harness/main.c");
-    bool engine = strlen(file) > root && strncmp(file + root, "engine/", strlen("engine/")) == 0;
+    bool engine = is_of_engine(file);
     breakdown_tell(engine);
     _Exit(engine ? EXIT_PROPERTY_FAILED : EXIT_PROGRAM_FAILED);
 }
