@@ -4,7 +4,7 @@
 name: two_damaged_disks_lose_a_key
 duration: 3359152us
 converge_within: 190800ms
-seed_offset: 580238
+seed_offset: 580303
 cluster:
   nodes: 3
   keyspace: {n: 2, r: 1, w: 2, dw: 0, pr: 0, pw: 0, sloppy: false, strict: true}
