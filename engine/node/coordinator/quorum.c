@@ -247,7 +247,11 @@ bool quorum_wants_more(const struct request *request, uint32_t place) {
 
 bool quorum_takes_instead(const struct request *request, uint32_t place, uint32_t other) {
     const struct centre_quorums *centres = &request->centres;
-    return centres->r[centres->of[other]] == 0 || centres->of[place] == centres->of[other];
+    uint32_t centre = centres->of[other], left = 0;
+    for (uint32_t i = 0; i < request->n; i++)
+        left += i != other && centres->of[i] == centre &&
+                (request->slots[i].state == SLOT_ASKED || request->slots[i].state == SLOT_ANSWERED);
+    return left >= centres->r[centre] || centres->of[place] == centre;
 }
 
 bool quorum_hands_to(const struct request *request, uint32_t place) {
