@@ -3,9 +3,25 @@
 
 #include "engine/base/mark.h"
 
+/* A fallback is of no use in a data centre that lacks no owner. */
+static uint32_t stand_ins(const struct request *plan, uint32_t owners, uint32_t fallbacks) {
+    if (plan->centres.count == 0)
+        return fallbacks;
+    uint32_t taken = 0;
+    for (uint32_t owner = 0; owner < plan->n; owner++) {
+        bool is_covered = (owners >> owner & 1) != 0;
+        for (uint32_t place = plan->n; !is_covered && place < plan->list_size; place++) {
+            is_covered = ((fallbacks & ~taken) >> place & 1) != 0 &&
+                         quorum_lets_stand_in(plan, owner, place);
+            taken |= (uint32_t)is_covered << place;
+        }
+    }
+    return taken;
+}
+
 bool coordinator_put_has_enough(const struct node *node, const struct request *plan,
                                 uint32_t owners, uint32_t fallbacks, struct bytes *centre) {
-    uint32_t all = owners | fallbacks;
+    uint32_t all = owners | stand_ins(plan, owners, fallbacks);
     return quorum_of_write_is_near(node, plan, all, centre) && quorum_count(owners) >= plan->pw &&
            quorum_of_write_has_enough(plan, all) && quorum_count(all) >= plan->dw;
 }
