@@ -354,6 +354,17 @@ static bool meets_damage(const struct need *need, uint64_t timeout) {
     return false;
 }
 
+/* A node does not follow clocks that are more than a day ahead of its own. So its timestamps may
+ * lie below what the replicas have promised to refuse. */
+static bool is_stamped_too_early(const struct need *need, const struct ended_request *request,
+                                 struct instant now) {
+    enum { DAY_SECONDS = 24 * 3600 };
+    struct span span = {.from = request->begun, .until = now.nanoseconds};
+    return request->writes && bytes_start_with(request->why, bytes_of_text("-INDOUBT")) &&
+           truth_clock_lead(need->history, span.until, request->node, span) >
+               duration_of_seconds(DAY_SECONDS).nanoseconds;
+}
+
 enum quorum_reach quorum_reach_of(const struct history *history,
                                   const struct ended_request *request, struct instant now) {
     const struct uptime *uptime = history->truth.uptime;
@@ -373,6 +384,13 @@ enum quorum_reach quorum_reach_of(const struct history *history,
     uint64_t timeout = uptime->nodes[request->node].config->request_timeout.nanoseconds;
     if (2 * (now.nanoseconds - request->begun) > timeout &&
         (uptime_may_be_slow(uptime, parties, request->begun) || meets_damage(&need, timeout)))
+        return REACH_UNCERTAIN;
+    /* What would wait for a replica that is far behind is refused at once. */
+    bool is_shed =
+        bytes_start_with(request->why, bytes_of_text("-BUSY")) &&
+        uptime_may_be_slow(uptime, node_set_union(need.owners, node_set_of(request->node)),
+                           request->begun);
+    if (is_shed || is_stamped_too_early(&need, request, now))
         return REACH_UNCERTAIN;
     need.is_sure = true;
     return is_met_by_all(&need, request) ? REACH_CERTAIN : REACH_UNCERTAIN;
