@@ -192,6 +192,8 @@ void coordinator_put_demand_syncs(struct node *node, struct request *request);
 /* --- coordinator_put_ask.c */
 /* Sends what was minted to all replicas, or to those that stand in for them. */
 void coordinator_put_ask(struct node *node, struct request *request);
+/* Asks the replicas that were left out because they are behind: the quorum needs them after all. */
+void coordinator_put_ask_spared(struct node *node, struct request *request);
 /* The next usable fallback takes the write with a hint for this one of the first n, unless another
  * one did so before. */
 void coordinator_put_ask_stand_in(struct node *node, struct request *request, uint8_t primary);

@@ -118,6 +118,8 @@ static void judge(struct node *node, struct request *request) {
     if (request->phase == REQUEST_COLLECTING) {
         if (!quorum_of_write_is_met(request)) {
             if (!quorum_of_write_can_be_met(request))
+                coordinator_put_ask_spared(node, request);
+            if (!quorum_of_write_can_be_met(request))
                 answer_in_doubt(node, request, coordinator_doubt(node, request));
         } else if (!write_order_needs_repeat(request)) {
             answer(node, request);

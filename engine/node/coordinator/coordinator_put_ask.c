@@ -69,13 +69,15 @@ static uint32_t open_slots(struct node *node, struct request *request) {
             is_self(node, member) || peer_is_usable_since(node, member, request->began);
         usable |= (uint32_t)is_usable << i;
     }
-    usable &= ~admission_spare(node, request, usable, QUORUM_OF_WRITE);
+    uint32_t spared = admission_spare(node, request, usable, QUORUM_OF_WRITE);
+    usable &= ~spared;
     for (uint32_t i = 0; i < request->n; i++) {
         uint32_t member = request->list[i];
         bool can_be_asked = (usable >> i & 1) != 0;
         request->slots[i] = (struct request_slot){.member = (uint16_t)member,
                                                   .stands_for = (uint8_t)i,
                                                   .relay = (uint8_t)i,
+                                                  .is_spared = (spared >> i & 1) != 0,
                                                   .state = can_be_asked ? SLOT_ASKED : SLOT_FAILED};
         if (can_be_asked && !is_self(node, member))
             admission_ask(node, request, member);
@@ -108,6 +110,15 @@ void coordinator_put_ask(struct node *node, struct request *request) {
     for (uint8_t i = 0; i < request->n; i++) {
         if (request->slots[i].state == SLOT_FAILED)
             coordinator_put_ask_stand_in(node, request, i);
+    }
+}
+
+void coordinator_put_ask_spared(struct node *node, struct request *request) {
+    for (uint32_t i = 0; i < request->n; i++) {
+        struct request_slot *slot = &request->slots[i];
+        if (slot->is_spared && slot->state == SLOT_FAILED)
+            ask(node, request, slot);
+        slot->is_spared = false;
     }
 }
 

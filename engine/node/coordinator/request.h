@@ -89,6 +89,7 @@ struct request_slot {
     uint8_t stands_for; /* the slot whose work it does; its own index for the first n */
     uint8_t relay; /* of a put: the slot whose member brings it the write; else its own index */
     bool has_stand_in;
+    bool is_spared;  /* of a put: it could be asked, but is behind */
     bool is_full;    /* its disk has no space: nothing was done */
     bool any_size;   /* of a read: it was asked for a large object too */
     bool is_durable; /* a put that it has taken */
