@@ -304,8 +304,8 @@ void draft_add_flow(struct draft *draft) {
                             : tree_text(draft_pick_group(draft), "key_prefix");
     char prefix[PREFIX_SIZE];
     (void)snprintf(prefix, sizeof prefix, "%sf", known == NULL ? "k" : known);
-    struct tree *flow = draft_add_entry(
-        draft, "clients", DRAFT_THEME_TEXT(draft, flow, "{mix: {set: 4, get: 1}}"));
+    struct tree *flow =
+        draft_add_entry(draft, "clients", DRAFT_THEME_TEXT(draft, flow, "{mix: {set: 4, get: 1}}"));
     tree_set(flow, "name", "flow");
     tree_set_number(flow, "count", shrink_node_count(draft->tree));
     draft_set(draft, flow, "failover", "false|false|true");

@@ -15,9 +15,9 @@ struct search_log {
     const struct search_settings *settings;
     const struct corpus *corpus;
     const struct findings *findings;
-    uint64_t runs, digest; /* of the hashes of all runs */
+    uint64_t runs, digest;          /* of the hashes of all runs */
     uint64_t figures[FIGURE_COUNT]; /* summed over all runs */
-    uint32_t unreadable;   /* kept entries */
+    uint32_t unreadable;            /* kept entries */
     struct progress progress;
     uint64_t next_row_at; /* in processor time */
     FILE *rows;

@@ -13,13 +13,16 @@
 #define START_MARKS "restarted|started_|write_floor_known"
 
 #define SKEWED_CLOCK                                                                               \
-    {"cluster.node_settings+", "{nodes: n1, clock: {offset: 100ms..100s}}|"                        \
-                               "{nodes: n2, clock: {offset: 100ms..100s}}|"                        \
-                               "{nodes: n2, clock: {offset: -2m}}|~"}
+    {                                                                                              \
+        "cluster.node_settings+", "{nodes: n1, clock: {offset: 100ms..100s}}|"                     \
+                                  "{nodes: n2, clock: {offset: 100ms..100s}}|"                     \
+                                  "{nodes: n2, clock: {offset: -2m}}|~"                            \
+    }
 #define QUICK_GC                                                                                   \
     {"cluster.request_timeout", "100ms..200ms|200ms"},                                             \
-        {"cluster.anti_entropy_interval", "100ms..400ms"},                                         \
-        {"cluster.gossip_interval", "50ms..100ms"}
+        {"cluster.anti_entropy_interval", "100ms..400ms"}, {                                       \
+        "cluster.gossip_interval", "50ms..100ms"                                                   \
+    }
 
 /* Where two themes set the same key, the later one wins. */
 /* clang-format off */
@@ -258,8 +261,8 @@ const struct theme THEMES[] = {
                    "write upgrade:* end any:A +raise_version +any|- +write look wait|- look",
                    "write upgrade:R end (any:A raise_version upgrade:A end raise_version write",
                    "write upgrade:* end any:A +any:B end write downgrade:A look",
-                   "write checkpoint|disk_snapshot:A end upgrade:* end raise_version wait write "
-                   "restore|disk_rollback:A end write look"}},
+                   ("write checkpoint|disk_snapshot:A end upgrade:* end raise_version wait write "
+                    "restore|disk_rollback:A end write look")}},
 
     /* Stores that flush and compact after every few writes, on disks that fail. */
     {.percent = 8,

@@ -19,7 +19,7 @@ struct side {
     const struct keyspace_config *keyspace;
     uint32_t coordinator;
     struct node_set replicas;
-    uint32_t most;           /* that a quorum can ask for */
+    uint32_t most;                  /* that a quorum can ask for */
     struct node_set logged, synced; /* of the replicas, and of fallbacks where they count */
 };
 

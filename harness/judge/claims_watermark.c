@@ -152,6 +152,7 @@ void claims_promise(struct claims *claims, uint32_t node, struct timestamp promi
 
 /* A tombstone may be that of any delete that is still open. */
 static void note_below_floor(struct history *history, const struct version *version) {
+    history->keys[version->key].has_write_below_floor = true;
     if (version->generation != NULL)
         version->generation->is_below_floor = true;
     if (version->write != 0)

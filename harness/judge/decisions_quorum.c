@@ -37,16 +37,19 @@ static bool take_key(struct matter *matter, uint32_t key) {
     return true;
 }
 
+/* Still without a key. */
+static struct matter matter_of(struct decisions *decisions, const struct decision *decision) {
+    return (struct matter){
+        .decisions = decisions, .node = decision->node, .request = decision->request};
+}
+
 /* False when no simulated client uses the key. */
 static bool take_up(struct decisions *decisions, const struct decision *decision,
                     struct matter *matter) {
     uint32_t key;
-    matter->decisions = decisions;
-    matter->node = decision->node;
-    matter->request = decision->request;
-    return decision->key.size == 0 ||
-           (ledger_find_key(&decisions->claims->ledger, decision->key, &key) &&
-            take_key(matter, key));
+    *matter = matter_of(decisions, decision);
+    return ledger_find_key(&decisions->claims->ledger, decision->key, &key) &&
+           take_key(matter, key);
 }
 
 static struct quorum_rule rule_of(const struct matter *matter, struct node_set replicas,
@@ -137,8 +140,7 @@ static bool lists_key(const struct matter *matter, uint32_t first, struct bytes 
 void decisions_check_list(struct decisions *decisions, const struct decision *decision,
                           uint32_t first, struct bytes in_sync, bool was_doubted) {
     const struct ledger *ledger = &decisions->claims->ledger;
-    struct matter matter;
-    (void)take_up(decisions, decision, &matter);
+    struct matter matter = matter_of(decisions, decision);
     note_own_answer(&matter, (struct answer){.kind = PEER_LIST_REPLY, .payload = in_sync});
     for (uint32_t i = 0; !was_doubted && i < in_sync.size; i++) {
         for (uint32_t key = ledger->first_keys[first + i]; key != 0;
@@ -307,8 +309,7 @@ static void demand_lists(const struct matter *matter, uint32_t first) {
 void decisions_check_page(struct decisions *decisions, const struct decision *decision,
                           uint32_t first, uint32_t end) {
     const struct ledger *ledger = &decisions->claims->ledger;
-    struct matter matter;
-    (void)take_up(decisions, decision, &matter);
+    struct matter matter = matter_of(decisions, decision);
     for (uint32_t partition = first; partition * MERKLE_LEAVES < end; partition++) {
         for (uint32_t key = ledger->first_keys[partition]; key != 0;
              key = ledger->keys[key - 1].next) {

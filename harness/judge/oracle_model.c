@@ -25,7 +25,7 @@ static bool is_promised(const struct history *history, uint32_t key,
     bool has_met_fallback = record->hinted_at > span.from || record->fallback_asked_at > span.from;
     return keyspace->r + keyspace->w > keyspace->n && keyspace->r_place != QUORUM_LOCAL &&
            !(keyspace->sloppy && has_met_fallback) && !history->updates->is_blind &&
-           !truth_key_has_lost(history, key, span) &&
+           !truth_key_has_lost(history, key, span) && !record->has_write_below_floor &&
            (base == 0 || !truth_may_miss(history, base, keyspace->n - keyspace->r, span));
 }
 

@@ -36,8 +36,8 @@ enum { SERIAL_RECENT = 32 };
 struct key_series {
     uint32_t breaks_under_way;
     uint64_t broken_from, broken_until; /* by those that no later one certainly hides */
-    uint32_t last_grant; /* of NX */
-    uint32_t count;      /* of increments; the latest are kept, each with the value that it met */
+    uint32_t last_grant;                /* of NX */
+    uint32_t count; /* of increments; the latest are kept, each with the value that it met */
     struct {
         uint32_t id;
         struct shown met;
@@ -53,7 +53,7 @@ struct updates {
     LIST_OF(uint32_t) dated; /* writes that name a time of day, and that their node may yet read */
     LIST_OF(struct version *) redated; /* lapses.c: those that an update may have extended */
     uint64_t next_look;                /* at them */
-    bool is_blind;           /* a node has lied, so stores are not followed any more */
+    bool is_blind;                     /* a node has lied, so stores are not followed any more */
 };
 
 /* --- history_updates.c */

@@ -7,7 +7,7 @@
 
 struct run_claims {
     struct claims *claims;
-    bool has_met_liar;    /* what honest nodes say may rest on lies from then on */
+    bool has_met_liar; /* what honest nodes say may rest on lies from then on */
     struct node_set serving;
     uint64_t maps[SCENARIO_NODES_MAX];
 };

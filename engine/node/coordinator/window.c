@@ -116,7 +116,7 @@ static void widen(struct window *window, struct window_sample timely) {
     if (2 * (uint64_t)timely.load <= window->limit)
         return;
     uint64_t part = larger(1, timely.took.nanoseconds / PARTS);
-    uint64_t parts = smaller(threshold(window) / part, 2 * PARTS);
+    uint64_t parts = smaller(threshold(window) / part, 2 * (uint64_t)PARTS);
     window->limit = (uint32_t)larger(window->limit, timely.load * parts / PARTS);
 }
 
