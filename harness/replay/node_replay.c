@@ -74,8 +74,7 @@ static int take_steps(struct replay *replay, const struct replay_end *end) {
     static const char *const SENTENCES[] = {
         [ENDED] = "the recording ends here, and every step did what it did then",
         [STOPPED] = "stopped as asked; every step did what it did then",
-        [ENDED_IN_STEP] = "the recording ends within this step, which does not fail here; every "
-                          "earlier one did what it did then",
+        [ENDED_IN_STEP] = "the recording ends within this step, which does not fail here",
         [DIFFERS] = "this step does something else than it did then"};
     enum ending ending = GOES_ON;
     breakdown_listen(tell_breakdown, replay);

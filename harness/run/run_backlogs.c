@@ -136,7 +136,7 @@ static void judge_node(struct run *run, uint32_t node, struct stretch steady) {
             continue;
         struct violation *violation =
             VIOLATION(ORACLE_BACKLOGS, world_now(run->world), .node = named(node));
-        snprintf(violation->rule, sizeof violation->rule, "%s do not level off", WORDS[kind]);
+        (void)snprintf(violation->rule, sizeof violation->rule, "%s do not level off", WORDS[kind]);
         history_fail(run->history, violation,
                      "the %s of %s do not level off under the steady load from %.3f s to %.3f s: "
                      "at most %llu in its second quarter, at least %llu in its last",

@@ -60,7 +60,7 @@ static void an_answer_stays_for_as_long_as_its_request_can(void **state) {
     enum { PATIENCE = 10000 };
     struct wiretap tap = {.patience = PATIENCE};
     struct answer answer = {.from = PEER};
-    for (uint64_t now = 1; now < 5 * PATIENCE; now++) {
+    for (uint64_t now = 1; now < 5 * (uint64_t)PATIENCE; now++) {
         wiretap_add(&tap, now, &answer, (struct instant){now});
         if (now <= PATIENCE)
             continue;

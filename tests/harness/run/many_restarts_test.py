@@ -10,7 +10,7 @@ import tempfile
 
 def restarts(count, milliseconds, node="n1"):
     return "".join(
-        f"  - {{at: {1000 + milliseconds * i}ms, for: 20ms, kind: crash, how: kill, nodes: {node}}}\n"
+        f"  - {{at: {1000 + milliseconds * i}ms, for: 20ms, kind: crash, nodes: {node}}}\n"
         for i in range(count))
 
 

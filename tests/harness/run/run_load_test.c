@@ -18,7 +18,7 @@ __attribute__((format(printf, 1, 2))) static struct run_result run_of(const char
     char text[1024] = "name: load\n", problem[256];
     va_list arguments;
     va_start(arguments, format);
-    vsnprintf(text + strlen(text), sizeof text - strlen(text), format, arguments);
+    (void)vsnprintf(text + strlen(text), sizeof text - strlen(text), format, arguments);
     va_end(arguments);
     struct scenario *scenario = scenario_text_load(text, problem, sizeof problem);
     if (scenario == NULL)
@@ -83,8 +83,8 @@ static void preloading_writes_each_key_once_and_knows_no_limits(void **state) {
     assert_int_equal(random.figures[FIGURE_WRITES], 1000);
     assert_int_equal(random.figures[FIGURE_KEYS], 1000);
     assert_true(random.figures[FIGURE_READ_MICROSECONDS_P50] >= 5000);
-    assert_true(random.figures[FIGURE_DISK_BYTES_MAX] > 1000 * 1024);
-    assert_true(run_of(PRELOADED, "repeating").figures[FIGURE_DISK_BYTES_MAX] < 700 * 1024);
+    assert_true(random.figures[FIGURE_DISK_BYTES_MAX] > 1000 * 1024ull);
+    assert_true(run_of(PRELOADED, "repeating").figures[FIGURE_DISK_BYTES_MAX] < 700 * 1024ull);
 }
 
 static void backlogs_that_nothing_works_off_are_found(void **state) {
@@ -129,10 +129,10 @@ static void note_read(void *context, struct instant at, uint32_t host, const str
 
 static size_t largest_read(const char *flow_control) {
     char text[512], problem[256];
-    snprintf(text, sizeof text,
-             "name: flow\nduration: 100ms\ncluster: {" ALONE ", flow_control: %s}\n"
-             "clients: [{count: 3, keys: 2, value_size: 1MiB, mix: {set: 1, get: 1}}]\n",
-             flow_control);
+    (void)snprintf(text, sizeof text,
+                   "name: flow\nduration: 100ms\ncluster: {" ALONE ", flow_control: %s}\n"
+                   "clients: [{count: 3, keys: 2, value_size: 1MiB, mix: {set: 1, get: 1}}]\n",
+                   flow_control);
     struct scenario *scenario = scenario_text_load(text, problem, sizeof problem);
     struct run *run = run_create(scenario, 1);
     struct run_result result;

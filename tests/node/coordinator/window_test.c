@@ -7,7 +7,8 @@
 
 #include <cmocka.h>
 
-enum { MILLISECOND = 1000000, FLIGHTS = 1 << 16, LIMIT_MIN = 4 };
+static const uint64_t MILLISECOND = 1000000;
+enum { FLIGHTS = 1 << 16, LIMIT_MIN = 4 };
 
 struct server {
     struct window window;

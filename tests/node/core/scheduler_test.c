@@ -116,7 +116,7 @@ static void an_idle_node_does_not_pause_and_no_group_starves(void **state) {
     for (uint32_t i = 0; i < 100 * GROUP_COUNT; i++)
         step(bench, true, 0);
     for (uint32_t group = 0; group < GROUP_COUNT; group++)
-        assert_about(bench->scheduler.groups[group].work, 100 * SCHEDULER_SLICE_MAX);
+        assert_about(bench->scheduler.groups[group].work, 100ull * SCHEDULER_SLICE_MAX);
     assert_in_range(bench->step_work_max, 1, SCHEDULER_SLICE_MAX + SCHEDULER_ENTRY_WORK);
 }
 
@@ -128,7 +128,7 @@ static void steps_of_requests_run_slices_only_when_no_timeout_comes(void **state
     assert_int_equal(bench->done[GROUP_HINTS], 0);
     for (uint32_t i = 0; i < 1000; i++)
         step(bench, false, 64 << 10);
-    assert_about(bench->scheduler.groups[GROUP_HINTS].work, 55 * SCHEDULER_SLICE_MIN);
+    assert_about(bench->scheduler.groups[GROUP_HINTS].work, 55ull * SCHEDULER_SLICE_MIN);
 }
 
 static void work_outside_a_slice_lengthens_the_pause(void **state) {
@@ -137,7 +137,7 @@ static void work_outside_a_slice_lengthens_the_pause(void **state) {
     step(bench, false, 0);
     scheduler_enter(scheduler, GROUP_TOMBSTONES);
     assert_false(scheduler_goes_on(scheduler));
-    scheduler_count(scheduler, 10 * SCHEDULER_SLICE_MIN);
+    scheduler_count(scheduler, 10ull * SCHEDULER_SLICE_MIN);
     scheduler_leave(scheduler);
     give_work(bench, GROUP_TOMBSTONES, 1);
     assert_about(duration_between(bench->now, scheduler_deadline(scheduler)).nanoseconds, 10000000);

@@ -49,7 +49,7 @@ static bool run_slice(enum store_job job) {
         return false;
     effects_clear(&host.effects);
     uint64_t worked = store_job_run(host.store, job, SLICE, host.now, &host.effects);
-    assert_true(worked <= 2 * SLICE + 2 * host.config.block_bytes);
+    assert_true(worked <= 2ull * SLICE + 2 * host.config.block_bytes);
     memory_disk_take(&disk, &host.effects);
     store_host_pump(&host);
     return true;
