@@ -61,6 +61,8 @@ void decisions_check_list(struct decisions *decisions, const struct decision *de
                           uint32_t first, struct bytes in_sync, bool was_doubted);
 void decisions_check_read(struct decisions *decisions, const struct decision *decision, uint8_t r,
                           uint8_t pr, struct bytes object);
+/* Also of a query that cannot be checked, because the map changed in its step. */
+void decisions_note_query(struct decisions *decisions, struct bytes key);
 void decisions_check_query(struct decisions *decisions, const struct decision *decision, uint8_t w);
 /* `steps` are those of the update (engine/data/update.h). */
 void decisions_check_update_read(struct decisions *decisions, const struct decision *decision,

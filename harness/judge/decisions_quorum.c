@@ -230,13 +230,18 @@ void decisions_check_read(struct decisions *decisions, const struct decision *de
         demand_write_back(&matter, &object->siblings[i]);
 }
 
+void decisions_note_query(struct decisions *decisions, struct bytes key) {
+    struct named found = history_find_key(decisions->history, key);
+    if (found.is_named)
+        decisions->history->keys[found.id].queried_at = claims_now(decisions->claims);
+}
+
 /* W replicas meet every write, too. But only R are sure to include one that knows of a move. */
 void decisions_check_query(struct decisions *decisions, const struct decision *decision,
                            uint8_t w) {
     struct matter matter;
     if (!take_up(decisions, decision, &matter))
         return;
-    decisions->history->keys[matter.key].queried_at = claims_now(decisions->claims);
     struct quorum_rule by_w = rule_of(
         &matter, matter.readers, w <= NODE_REPLICAS_MAX ? w : matter.keyspace->w, QUORUM_ANYWHERE);
     if (!node_set_equal(matter.roles.was, matter.roles.will) ||

@@ -82,6 +82,8 @@ struct step {
 static void take_answer(const struct step *step, const struct mark_hit *hit) {
     struct decisions *decisions = step->decisions;
     struct decision decision = {.node = step->node, .key = hit->key, .request = hit->number};
+    if (hit->mark == MARK_QUERY_ANSWERED)
+        decisions_note_query(decisions, hit->key);
     if (hit->mark == MARK_REPLICA_ANSWERS)
         decisions_check_replica(decisions, &decision, hit->other, step->was_doubted);
     else if (hit->mark == MARK_REPLICA_LISTS)
