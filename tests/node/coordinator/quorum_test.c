@@ -107,14 +107,12 @@ static enum outcome outcome_of_write(const struct side *side, uint32_t node, uin
                  outcome_among(owners, owners, wish_or(wishes, 0, keyspace->w), trial.sloppy));
 }
 
-/* Of a key that is not there, which only owners can say. */
+/* Of a key that is not there, which only owners can say. PR counts them in all data centres. */
 static enum outcome outcome_of_read(uint32_t node, uint32_t wishes) {
     const struct side *side = &trial.sides[trial.setting->phase == MOVING_JOINT];
     const struct keyspace_config *keyspace = &side->keyspace;
     bool is_placed = wish_or(wishes, 0, 0) == 0 && keyspace->r_place != QUORUM_ANYWHERE;
     uint32_t owners = side->owners;
-    if (is_placed && keyspace->r_place == QUORUM_LOCAL)
-        owners &= node % 2 == 0 ? EAST : WEST;
     return worse(outcome_among(owners, owners, wish_or(wishes, 1, keyspace->pr), false),
                  is_placed ? outcome_in_centres(owners, keyspace->r_place, node, false)
                            : outcome_among(owners, owners, wish_or(wishes, 0, keyspace->r), false));
