@@ -12,9 +12,11 @@ set(FLOOR_LIBRARY_server dunlin_server)
 
 # An object, not an archive: the floors that need it come after it on the linker's line. The engine
 # of a test is lent its memory as the daemon's is.
-add_library(dunlin_test_support OBJECT support/check_failed.c
+add_library(dunlin_test_support OBJECT support/check_failed.c support/source_path.c
             ${PROJECT_SOURCE_DIR}/server/last_words.c
             ${PROJECT_SOURCE_DIR}/server/memory/host_memory.c)
+set_source_files_properties(support/source_path.c
+                            PROPERTIES COMPILE_DEFINITIONS SOURCE_TOP="${PROJECT_SOURCE_DIR}")
 
 foreach(folder base data store cluster node sim harness reports server)
     file(GLOB_RECURSE tests CONFIGURE_DEPENDS ${folder}/*_test.c)
@@ -47,7 +49,6 @@ foreach(folder base data store cluster node sim harness reports server)
         target_compile_definitions(${name} PRIVATE _GNU_SOURCE)
         target_link_libraries(${name} PRIVATE ${helper_library} ${FLOOR_LIBRARY_${folder}}
                               PkgConfig::CMOCKA dunlin_test_support)
-        # ccache makes __FILE__ relative to this folder, and some tests find the sources by it.
         add_test(NAME ${folder}/${name} COMMAND ${name} WORKING_DIRECTORY ${PROJECT_BINARY_DIR})
     endforeach()
     add_custom_target(${folder}_tests)

@@ -6,6 +6,7 @@
 #include "harness/scenario/scenario_source.h"
 #include "harness/sweep/progress.h"
 #include "tests/reports/support/wars.h"
+#include "tests/support/source_path.h"
 
 #include <math.h>
 #include <setjmp.h>
@@ -14,8 +15,6 @@
 #include <stdio.h>
 
 #include <cmocka.h>
-
-static const char HERE[] = "tests/reports/freshness_test.c";
 
 enum { SETTINGS = 3, TRIALS = 200000 };
 /* As the groups of clients in each scenario have them. */
@@ -125,11 +124,9 @@ static void assert_staleness(const struct series *reads, const double *model) {
 /* With few trials, and reads from the moment of the answer on, when many are stale. */
 static void measure(const char *name, enum wars_model model, struct duration duration,
                     const struct duration *latest) {
-    char path[512];
+    const char *path = source_path("scenarios/pbs/%s.yaml", name);
     struct buffer problem = {0};
     struct progress progress;
-    snprintf(path, sizeof path, "%.*sscenarios/pbs/%s.yaml", (int)(strlen(__FILE__) - strlen(HERE)),
-             __FILE__, name);
     struct scenario *scenario = scenario_load(path, 1, &problem);
     assert_non_null(scenario);
     assert_int_equal(scenario->group_count, SETTINGS);

@@ -9,16 +9,14 @@
 #define DUNLIN_TESTS_GOLDEN_H
 
 #include "engine/base/text.h"
+#include "tests/support/source_path.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 
 /* The line that begins with `start`, to be freed; null when there is none. */
 static inline char *golden_line(struct bytes start) {
-    char path[4096];
-    int folder = (int)(sizeof __FILE__ - sizeof "support/golden.h");
-    (void)snprintf(path, sizeof path, "%.*sreleases/golden.txt", folder, __FILE__);
-    FILE *file = fopen(path, "r");
+    FILE *file = fopen(source_path("tests/releases/golden.txt"), "r");
     CHECK(file != NULL);
     char *line = NULL;
     size_t room = 0;

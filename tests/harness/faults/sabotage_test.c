@@ -2,6 +2,7 @@
  * seeds. */
 #include "harness/run/run.h"
 #include "harness/scenario/scenario_source.h"
+#include "tests/support/source_path.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -15,10 +16,7 @@
 enum { SEEDS_MAX = 12, CONVERGE_SECONDS = 10 };
 
 static struct scenario *load(const char *name) {
-    static const char HERE[] = "tests/harness/faults/sabotage_test.c";
-    char path[1024];
-    size_t root = strlen(__FILE__) - strlen(HERE);
-    snprintf(path, sizeof path, "%.*sscenarios/%s.yaml", (int)root, __FILE__, name);
+    const char *path = source_path("scenarios/%s.yaml", name);
     struct buffer problem = {0};
     struct scenario *scenario = scenario_load(path, 1, &problem);
     if (scenario == NULL)

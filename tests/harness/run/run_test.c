@@ -1,6 +1,7 @@
 #include "engine/node/replica/trees.h"
 #include "harness/run/run_internal.h"
 #include "harness/scenario/scenario_source.h"
+#include "tests/support/source_path.h"
 
 #include <glob.h>
 #include <setjmp.h>
@@ -293,13 +294,10 @@ static void clients_take_turns_and_read_each_write_when_they_are_told_to(void **
 
 static void every_scenario_of_the_repository_loads(void **state) {
     (void)state;
-    static const char HERE[] = "tests/harness/run/run_test.c";
     static const char *const FOLDERS[] = {"scenarios", "scenarios/family", "scenarios/pbs"};
     glob_t files;
     for (size_t i = 0; i < 3; i++) {
-        char pattern[1024];
-        snprintf(pattern, sizeof pattern, "%.*s%s/*.yaml", (int)(strlen(__FILE__) - strlen(HERE)),
-                 __FILE__, FOLDERS[i]);
+        const char *pattern = source_path("%s/*.yaml", FOLDERS[i]);
         assert_int_equal(glob(pattern, i == 0 ? 0 : GLOB_APPEND, NULL, &files), 0);
     }
     assert_true(files.gl_pathc >= 15);

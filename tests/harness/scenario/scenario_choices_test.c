@@ -1,5 +1,6 @@
 #include "harness/run/run.h"
 #include "harness/scenario/scenario_source.h"
+#include "tests/support/source_path.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -194,11 +195,8 @@ static void a_mistake_in_a_choice_is_named_with_its_line(void **state) {
 }
 
 static struct scenario_source *open_shipped(const char *name) {
-    static const char HERE[] = "tests/harness/scenario/scenario_choices_test.c";
-    char path[1024];
+    const char *path = source_path("scenarios/%s", name);
     struct buffer problem = {0};
-    snprintf(path, sizeof path, "%.*sscenarios/%s", (int)(strlen(__FILE__) - strlen(HERE)),
-             __FILE__, name);
     struct scenario_source *source = scenario_source_open(path, &problem);
     bool proved = source != NULL && scenario_source_prove(source, &problem);
     if (!proved)

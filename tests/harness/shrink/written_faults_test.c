@@ -5,6 +5,7 @@
 #include "harness/scenario/scenario_source.h"
 #include "harness/shrink/written_run.h"
 #include "server/text/quoting.h"
+#include "tests/support/source_path.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -96,10 +97,7 @@ static int compare_lines(const void *left, const void *right) {
 }
 
 static struct scenario *load_drawn(uint64_t seed) {
-    static const char HERE[] = "tests/harness/shrink/written_faults_test.c";
-    char path[512];
-    snprintf(path, sizeof path, "%.*sscenarios/anything.yaml",
-             (int)(strlen(__FILE__) - strlen(HERE)), __FILE__);
+    const char *path = source_path("scenarios/anything.yaml");
     struct buffer problem = {0};
     struct scenario *scenario = scenario_load(path, seed, &problem);
     if (scenario == NULL)

@@ -1,5 +1,6 @@
 /* What the builder makes is what docs/formats/table.md says. */
 #include "tests/store/support/table_page.h"
+#include "tests/support/source_path.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -37,15 +38,8 @@ static void a_reader_written_from_the_page_reads_every_table(void **state) {
     assert_in_range(partitioned, 20, 80);
 }
 
-/* The listings, found from where this file lies. */
 static FILE *open_listings(void) {
-    char path[4096];
-    const char *end = strrchr(__FILE__, '/');
-    assert_non_null(end);
-    int size =
-        snprintf(path, sizeof path, "%.*s/table_listings.txt", (int)(end - __FILE__), __FILE__);
-    assert_in_range(size, 1, sizeof path - 1);
-    FILE *file = fopen(path, "r");
+    FILE *file = fopen(source_path("tests/store/table/table_listings.txt"), "r");
     assert_non_null(file);
     return file;
 }
