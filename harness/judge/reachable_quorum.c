@@ -67,11 +67,12 @@ static bool may_have_to_learn(const struct need *need, uint32_t node) {
 static bool has_had_time_to_refill(const struct need *need, uint32_t node) {
     const struct node_uptime *record = &need->uptime->nodes[node];
     uint64_t lost_at = truth_data_lost_at(need->history, node), bytes = 0;
-    uint64_t since = most(uptime_well_since(need->uptime, node, need->owners),
+    struct node_set replicas = node_set_union(need->owners, need->place.of_partition);
+    uint64_t since = most(uptime_well_since(need->uptime, node, replicas),
                           most(most(record->doubted_at, record->replanned_at), lost_at));
     if (since == 0)
         return uptime_has_settled(need->history, 0, need->begun);
-    for (uint32_t other = 0; node_set_next(need->owners, &other); other++)
+    for (uint32_t other = 0; node_set_next(replicas, &other); other++)
         bytes = most(bytes, need->uptime->nodes[other].disk_bytes);
     uint64_t rate = record->config->repair_rate;
     uint64_t seconds = REFILL_SECONDS + (rate == 0 ? 0 : bytes * THROTTLED_BY / rate);

@@ -69,6 +69,7 @@ struct key_replicas {
     uint64_t map;
     uint32_t partition;
     struct node_set was, will, uncounted; /* as in struct roles */
+    struct node_set of_partition;         /* its replicas in any keyspace */
     bool moves, is_joint;
     const struct keyspace_config *before, *after;
     struct keyspace_config keyspaces[2]; /* what those two point to */

@@ -10,6 +10,18 @@
 #include "harness/judge/uptime.h"
 #include "harness/run/run_claims.h"
 
+static struct node_set replicas_of(const struct run *run, const struct node *node,
+                                   uint16_t partition) {
+    const struct ring *ring = node_ring(node);
+    struct node_set replicas = {0};
+    for (uint32_t i = 0; i < ring->owners; i++) {
+        uint32_t replica = run_node_of_member(run, node, ring_preference(ring, partition)[i]);
+        if (replica < run->scenario->cluster.node_count)
+            node_set_add(&replicas, replica);
+    }
+    return replicas;
+}
+
 static bool find_replicas(void *context, uint32_t node, uint32_t key, struct key_replicas *found) {
     const struct run *run = context;
     struct roles roles;
@@ -27,6 +39,7 @@ static bool find_replicas(void *context, uint32_t node, uint32_t key, struct key
                                    .keyspaces = {*roles.standing.before, *roles.standing.after},
                                    .owner_count = roles.standing.owner_count,
                                    .is_in_sync = roles.standing.is_in_sync};
+    found->of_partition = replicas_of(run, run->nodes[node].node, (uint16_t)found->partition);
     for (uint32_t i = 0; i < found->owner_count; i++)
         found->order[i] = (uint8_t)claims_node_of(run_claims(run), roles.standing.owners[i].id);
     return true;
