@@ -8,6 +8,9 @@
 enum { HEAP_BYTES = 1 << 30, HUGE_PAGE_BYTES = 1 << 21 };
 
 void kept_memory_begin(void) {
+    /* With this, malloc() would fill the whole block below, for seconds. */
+    if (getenv("MALLOC_PERTURB_") != NULL)
+        return;
     /* Another allocator, as that of a sanitizer, refuses these. */
     if (mallopt(M_MMAP_MAX, 0) == 0 || mallopt(M_TRIM_THRESHOLD, -1) == 0)
         return;
