@@ -1,6 +1,6 @@
 # Files in YAML that people write: the daemon's configuration, and the scenarios of the harness.
-# With them, the writers that quote users' text.
-file(GLOB CONFIG_SOURCES CONFIGURE_DEPENDS text/*.c yaml/*.c)
+# With them, the writers that quote users' text, and the reader of options.
+file(GLOB CONFIG_SOURCES CONFIGURE_DEPENDS text/*.c options/*.c yaml/*.c)
 add_library(dunlin_config STATIC ${CONFIG_SOURCES})
 target_compile_definitions(dunlin_config PRIVATE _GNU_SOURCE)
 target_link_libraries(dunlin_config PUBLIC dunlin_base PkgConfig::CYAML PkgConfig::YAML)

@@ -5,6 +5,7 @@
  *     memory/     what the engine allocates, and what happens when there is none left
  *     library/    the store alone, for other programs
  *     release/    version, commit and format versions
+ *     options/    command lines and their help, from tables
  *     packaging/  what is installed beside the programs: man pages, units, Debian packages
  *     tls/        certificates, and TLS as a transform of bytes
  *     tools/      the other commands; tools/cluster/ has those that ask all nodes of a cluster,

@@ -1,51 +1,22 @@
 #include "harness/bench/bench_options.h"
 
 #include "harness/bench/bench_data.h"
+#include "server/options/options.h"
+#include "server/text/quoting.h"
 
-#include <getopt.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <unistd.h>
 
-enum { KIBI = 1024, EXIT_USAGE = 2, THREADS_MAX = 256, LIST_SIZE = 512 };
+enum { KIBI = 1024, THREADS_MAX = 256, LIST_SIZE = 512 };
 
 static const char HELP[] =
     "store_bench: the same work on this project's store, RocksDB and LevelDB, side by side\n"
     "\n"
     "  store_bench [options]\n"
     "\n"
-    "What is done\n"
-    "  --keys LIST           keys in the store (5M); several draw how cost grows\n"
-    "  --value-sizes LIST    bytes per value (100)\n"
-    "  --workloads LIST      all of: sequential_load random_load read_cached read_uncached "
-    "read_absent\n"
-    "                        full_scan reverse_scan short_scans short_scans_cached\n"
-    "                        short_reverse_scans mix_95_5 mix_50_50 overwrite scan_overwritten\n"
-    "                        synced_load\n"
-    "  --engines LIST        dunlin,rocksdb,leveldb\n"
-    "  --rounds N            alternating rounds, of which the median is told (5)\n"
-    "  --reads N             operations of the reading workloads (as many as keys, at most 1M)\n"
-    "  --scans N             short scans (a twentieth of the reads)\n"
-    "  --synced N            writes of synced_load (32000)\n"
-    "  --threads N           writers of synced_load (16)\n"
-    "\n"
-    "How the stores are set, all alike\n"
-    "  --cache BYTES         block cache (1G); read_uncached takes a quarter of the data\n"
-    "  --write-buffer BYTES  memtable (64M)\n"
-    "  --block BYTES         block before compression (4K)\n"
-    "  --filter-bits N       of the Bloom filter, per key (10)\n"
-    "  --compression KIND    none, or fast: LZ4, and Snappy in LevelDB, which has no LZ4 (fast)\n"
-    "  --verify              LevelDB verifies checksums as well; the others always do\n"
-    "  --no-settle           no waiting for a store that rests before and after each workload\n"
-    "\n"
-    "Where and how it is told\n"
-    "  --cores LIST          processors that each engine runs on (0); keep it to one to compare "
-    "work\n"
-    "  --directory DIR       where the stores lie while they are measured (/tmp)\n"
-    "  --out DIR             write results.json and the charts (SVG and PNG, by gnuplot) there\n"
-    "  --json, --markdown    instead of the plain table\n"
-    "  --quiet               no progress on the terminal\n"
-    "\n"
+    "All stores are set alike.\n"
+    "\n" OPTIONS_HERE "\n"
     "An interrupt (Ctrl-C) ends the run early and tells what was measured.\n"
     "\n"
     "Values are half random: fast compression makes them about half as large. A noisy machine\n"
@@ -56,59 +27,6 @@ static const char HELP[] =
     "  store_bench --keys 5M --value-sizes 100,1K --out out/store\n"
     "  store_bench --keys 1M,5M,20M --workloads random_load,read_uncached,read_absent --rounds 1 "
     "--out out/growth\n";
-
-enum option_id {
-    OPTION_KEYS = 1,
-    OPTION_VALUE_SIZES,
-    OPTION_WORKLOADS,
-    OPTION_ENGINES,
-    OPTION_ROUNDS,
-    OPTION_READS,
-    OPTION_SCANS,
-    OPTION_SYNCED,
-    OPTION_THREADS,
-    OPTION_CACHE,
-    OPTION_WRITE_BUFFER,
-    OPTION_BLOCK,
-    OPTION_FILTER_BITS,
-    OPTION_COMPRESSION,
-    OPTION_VERIFY,
-    OPTION_NO_SETTLE,
-    OPTION_CORES,
-    OPTION_DIRECTORY,
-    OPTION_OUT,
-    OPTION_JSON,
-    OPTION_MARKDOWN,
-    OPTION_QUIET,
-    OPTION_HELP,
-};
-
-static const struct option LONG_OPTIONS[] = {
-    {"keys", required_argument, NULL, OPTION_KEYS},
-    {"value-sizes", required_argument, NULL, OPTION_VALUE_SIZES},
-    {"workloads", required_argument, NULL, OPTION_WORKLOADS},
-    {"engines", required_argument, NULL, OPTION_ENGINES},
-    {"rounds", required_argument, NULL, OPTION_ROUNDS},
-    {"reads", required_argument, NULL, OPTION_READS},
-    {"scans", required_argument, NULL, OPTION_SCANS},
-    {"synced", required_argument, NULL, OPTION_SYNCED},
-    {"threads", required_argument, NULL, OPTION_THREADS},
-    {"cache", required_argument, NULL, OPTION_CACHE},
-    {"write-buffer", required_argument, NULL, OPTION_WRITE_BUFFER},
-    {"block", required_argument, NULL, OPTION_BLOCK},
-    {"filter-bits", required_argument, NULL, OPTION_FILTER_BITS},
-    {"compression", required_argument, NULL, OPTION_COMPRESSION},
-    {"verify", no_argument, NULL, OPTION_VERIFY},
-    {"no-settle", no_argument, NULL, OPTION_NO_SETTLE},
-    {"cores", required_argument, NULL, OPTION_CORES},
-    {"directory", required_argument, NULL, OPTION_DIRECTORY},
-    {"out", required_argument, NULL, OPTION_OUT},
-    {"json", no_argument, NULL, OPTION_JSON},
-    {"markdown", no_argument, NULL, OPTION_MARKDOWN},
-    {"quiet", no_argument, NULL, OPTION_QUIET},
-    {"help", no_argument, NULL, OPTION_HELP},
-    {0},
-};
 
 /* "5M" or "64k": K and its kin are 1024 for bytes, 1000 for counts. */
 static bool parse_amount(const char *text, uint64_t kilo, uint64_t low, uint64_t high,
@@ -131,16 +49,40 @@ static bool parse_amount(const char *text, uint64_t kilo, uint64_t low, uint64_t
     return *amount >= low && *amount <= high;
 }
 
-/* Calls take_item() for each part between commas; false as soon as one is refused. */
-static bool each_item(const char *list, bool (*take_item)(struct bench_options *, const char *),
-                      struct bench_options *options) {
-    char copy[LIST_SIZE];
-    if (snprintf(copy, sizeof copy, "%s", list) >= (int)sizeof copy)
-        return false;
-    char *rest = NULL;
+static bool refuse(const struct option_value *value) {
+    append_format(value->why, "--%s does not take %s", value->name, value->text);
+    return false;
+}
+
+static bool take_count(const struct option_value *value) {
+    return parse_amount(value->text, 1000, value->least, value->most, value->to) || refuse(value);
+}
+
+static bool take_bytes(const struct option_value *value) {
+    return parse_amount(value->text, KIBI, value->least, value->most, value->to) || refuse(value);
+}
+
+static struct option_row amount(const char *form, uint64_t *to, uint64_t least, uint64_t most,
+                                const char *help) {
+    struct option_row row = option_number(form, to, least, most, help);
+    row.take = strstr(form, " BYTES") != NULL ? take_bytes : take_count;
+    return row;
+}
+
+/* Values between commas. */
+struct list {
+    bool (*take_item)(struct bench_options *, const char *);
+    struct bench_options *options;
+};
+
+static bool take_list(const struct option_value *value) {
+    const struct list *list = value->to;
+    char copy[LIST_SIZE], *rest = NULL;
+    if (snprintf(copy, sizeof copy, "%s", value->text) >= (int)sizeof copy)
+        return refuse(value);
     for (char *item = strtok_r(copy, ",", &rest); item != NULL; item = strtok_r(NULL, ",", &rest)) {
-        if (!take_item(options, item))
-            return false;
+        if (!list->take_item(list->options, item))
+            return refuse(value);
     }
     return true;
 }
@@ -172,88 +114,70 @@ static bool take_engine(struct bench_options *options, const char *item) {
     return false;
 }
 
-static bool take_number(const char *text, uint64_t kilo, uint64_t high, uint32_t *number) {
-    uint64_t amount;
-    if (!parse_amount(text, kilo, 1, high, &amount))
-        return false;
-    *number = (uint32_t)amount;
-    return true;
-}
-
-static bool take_compression(struct bench_engine_settings *engine, const char *text) {
-    bool fast = strcmp(text, "fast") == 0;
+static bool take_compression(const struct option_value *value) {
+    struct bench_engine_settings *engine = value->to;
+    bool fast = strcmp(value->text, "fast") == 0;
     engine->compression = fast ? BENCH_COMPRESSION_FAST : BENCH_COMPRESSION_NONE;
-    return fast || strcmp(text, "none") == 0;
+    return fast || strcmp(value->text, "none") == 0 || refuse(value);
 }
 
-static bool take_engine_option(struct bench_engine_settings *engine, int option, const char *text) {
-    uint64_t amount = 0;
-    switch (option) {
-    case OPTION_CACHE:
-        return parse_amount(text, KIBI, 1, UINT64_MAX / 2, &engine->cache_bytes);
-    case OPTION_WRITE_BUFFER:
-        return parse_amount(text, KIBI, 64 * KIBI, UINT32_MAX, &engine->write_buffer_bytes);
-    case OPTION_BLOCK:
-        return parse_amount(text, KIBI, 256, 1 << 24, &engine->block_bytes);
-    case OPTION_FILTER_BITS:
-        if (!parse_amount(text, 1, 0, 64, &amount))
-            return false;
-        engine->filter_bits_per_key = (uint32_t)amount;
-        return true;
-    case OPTION_COMPRESSION:
-        return take_compression(engine, text);
-    case OPTION_VERIFY:
-        return engine->verify = true;
-    default:
-        return false;
-    }
-}
-
-static bool take_option(struct bench_options *options, int option, const char *text) {
+static void read_options(struct bench_options *options, int argc, char **argv) {
     struct bench_setup *setup = &options->setup;
-    switch (option) {
-    case OPTION_KEYS:
-        return each_item(text, take_keys, options);
-    case OPTION_VALUE_SIZES:
-        return each_item(text, take_value_size, options);
-    case OPTION_WORKLOADS:
-        return each_item(text, take_workload, options);
-    case OPTION_ENGINES:
-        return each_item(text, take_engine, options);
-    case OPTION_ROUNDS:
-        return take_number(text, 1000, BENCH_ROUNDS_MAX, &options->rounds);
-    case OPTION_READS:
-        return parse_amount(text, 1000, 1, UINT32_MAX, &options->reads);
-    case OPTION_SCANS:
-        return parse_amount(text, 1000, 1, UINT32_MAX, &options->scans);
-    case OPTION_SYNCED:
-        return parse_amount(text, 1000, 1, UINT32_MAX, &setup->synced_writes);
-    case OPTION_THREADS:
-        return take_number(text, 1000, THREADS_MAX, &setup->threads);
-    case OPTION_CORES:
-        setup->cores = text;
-        return true;
-    case OPTION_DIRECTORY:
-        options->directory = text;
-        return true;
-    case OPTION_OUT:
-        options->out = text;
-        return true;
-    case OPTION_JSON:
-        options->format = BENCH_FORMAT_JSON;
-        return true;
-    case OPTION_MARKDOWN:
-        options->format = BENCH_FORMAT_MARKDOWN;
-        return true;
-    case OPTION_NO_SETTLE:
-        setup->settle = false;
-        return true;
-    case OPTION_QUIET:
-        setup->progress = false;
-        return true;
-    default:
-        return take_engine_option(&setup->engine, option, text);
-    }
+    struct bench_engine_settings *engine = &setup->engine;
+    uint64_t rounds = 5, threads = 16, filter_bits = 10;
+    bool is_hasty = false, is_quiet = false, json = false, markdown = false;
+    const struct option_row rows[] = {
+        option_call("--keys LIST", take_list, &(struct list){take_keys, options},
+                    "keys in the store (5M); several draw how cost grows"),
+        option_call("--value-sizes LIST", take_list, &(struct list){take_value_size, options},
+                    "bytes per value (100)"),
+        option_call("--workloads LIST", take_list, &(struct list){take_workload, options},
+                    "all of: sequential_load random_load read_cached read_uncached read_absent "
+                    "full_scan reverse_scan short_scans short_scans_cached short_reverse_scans "
+                    "mix_95_5 mix_50_50 overwrite scan_overwritten synced_load"),
+        option_call("--engines LIST", take_list, &(struct list){take_engine, options},
+                    "dunlin,rocksdb,leveldb"),
+        amount("--rounds N", &rounds, 1, BENCH_ROUNDS_MAX,
+               "alternating rounds, of which the median is told (5)"),
+        amount("--reads N", &options->reads, 1, UINT32_MAX,
+               "operations of the reading workloads (as many as keys, at most 1M)"),
+        amount("--scans N", &options->scans, 1, UINT32_MAX,
+               "short scans (a twentieth of the reads)"),
+        amount("--synced N", &setup->synced_writes, 1, UINT32_MAX, "writes of synced_load (32000)"),
+        amount("--threads N", &threads, 1, THREADS_MAX, "writers of synced_load (16)"),
+        amount("--cache BYTES", &engine->cache_bytes, 1, UINT64_MAX / 2,
+               "block cache (1G); read_uncached takes a quarter of the data"),
+        amount("--write-buffer BYTES", &engine->write_buffer_bytes, 64 * KIBI, UINT32_MAX,
+               "memtable (64M)"),
+        amount("--block BYTES", &engine->block_bytes, 256, 1 << 24,
+               "block before compression (4K)"),
+        amount("--filter-bits N", &filter_bits, 0, 64, "of the Bloom filter, per key (10)"),
+        option_call("--compression KIND", take_compression, engine,
+                    "none, or fast: LZ4, and Snappy in LevelDB, which has no LZ4 (fast)"),
+        option_flag("--verify", &engine->verify,
+                    "LevelDB verifies checksums as well; the others always do"),
+        option_flag("--no-settle", &is_hasty,
+                    "no waiting for a store that rests before and after each workload"),
+        option_text("--cores LIST", &setup->cores,
+                    "processors that each engine runs on (0); keep it to one to compare work"),
+        option_text("--directory DIR", &options->directory,
+                    "where the stores lie while they are measured (/tmp)"),
+        option_text("--out DIR", &options->out,
+                    "write results.json and the charts (SVG and PNG, by gnuplot) there"),
+        option_flag("--json", &json, "instead of the plain table"),
+        option_flag("--markdown", &markdown, "the table in Markdown"),
+        option_flag("--quiet", &is_quiet, "no progress on the terminal"),
+        OPTIONS_END,
+    };
+    options_read("store_bench", HELP, rows, argc, argv);
+    options->rounds = (uint32_t)rounds;
+    options->format = json       ? BENCH_FORMAT_JSON
+                      : markdown ? BENCH_FORMAT_MARKDOWN
+                                 : BENCH_FORMAT_TABLE;
+    engine->filter_bits_per_key = (uint32_t)filter_bits;
+    setup->threads = (uint32_t)threads;
+    setup->settle = !is_hasty;
+    setup->progress = !is_quiet && isatty(STDERR_FILENO) == 1;
 }
 
 static void fill_in(struct bench_options *options) {
@@ -272,35 +196,16 @@ static void fill_in(struct bench_options *options) {
         options->value_sizes[options->value_size_count++] = 100;
 }
 
-int bench_options_parse(struct bench_options *options, int argc, char **argv) {
+void bench_options_parse(struct bench_options *options, int argc, char **argv) {
     *options = (struct bench_options){
         .setup = {.engine = {.cache_bytes = 1 << 30,
                              .write_buffer_bytes = 64 << 20,
                              .block_bytes = 4096,
-                             .filter_bits_per_key = 10,
                              .compression = BENCH_COMPRESSION_FAST},
                   .synced_writes = 32000,
-                  .threads = 16,
-                  .settle = true,
-                  .progress = isatty(STDERR_FILENO) == 1,
                   .cores = "0"},
-        .rounds = 5,
         .directory = "/tmp",
     };
-    int option, index = 0;
-    while ((option = getopt_long(argc, argv, "", LONG_OPTIONS, &index)) != -1) {
-        if (option == OPTION_HELP) {
-            fputs(HELP, stdout);
-            return 0;
-        }
-        if (option == '?' || !take_option(options, option, optarg)) {
-            if (option != '?')
-                fprintf(stderr, "store_bench: --%s does not take %s\n", LONG_OPTIONS[index].name,
-                        optarg);
-            fprintf(stderr, "store_bench --help tells what there is\n");
-            return EXIT_USAGE;
-        }
-    }
+    read_options(options, argc, argv);
     fill_in(options);
-    return -1;
 }

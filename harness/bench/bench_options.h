@@ -1,7 +1,7 @@
 /* bench_options: what the command line asks for.
  *
  *     struct bench_options options;
- *     int status = bench_options_parse(&options, argc, argv);     // < 0: go on; else exit with it
+ *     bench_options_parse(&options, argc, argv);     // exits after --help or a mistake
  */
 #ifndef DUNLIN_HARNESS_BENCH_BENCH_OPTIONS_H
 #define DUNLIN_HARNESS_BENCH_BENCH_OPTIONS_H
@@ -23,6 +23,6 @@ struct bench_options {
     uint64_t reads, scans; /* 0: chosen by the number of keys */
 };
 
-int bench_options_parse(struct bench_options *options, int argc, char **argv);
+void bench_options_parse(struct bench_options *options, int argc, char **argv);
 
 #endif

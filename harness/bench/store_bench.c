@@ -150,9 +150,7 @@ static void make_sizes(struct bench_results *results) {
 
 int main(int argc, char **argv) {
     struct bench_options options;
-    int status = bench_options_parse(&options, argc, argv);
-    if (status >= 0)
-        return status;
+    bench_options_parse(&options, argc, argv);
     struct bench_results results = {.options = &options};
     make_sizes(&results);
     signal(SIGINT, on_interrupt);

@@ -4,96 +4,56 @@
 #include "harness/shrink/trial.h"
 #include "harness/sweep/shard.h"
 
-#include <getopt.h>
 #include <limits.h>
 #include <stdlib.h>
 
 enum { SHRINK_SECONDS = 5, BUDGET_MAX = 1000000000, ROOM_FOR_NAMES = 256 };
 
 static const char HELP[] =
-    "Usage: dunlin-sim explore [FILE|DIR...] --seconds N [OPTIONS]\n\n"
-    "Searches for failures. It keeps a corpus of small scenarios, begun from the given ones and "
-    "from dense\n"
-    "ones that it draws, mutates them, and keeps what reaches something new. Each new kind of "
-    "failure is\n"
-    "shrunk, and left as a case with its story. A DIR stands for the scenarios directly in it, and "
-    "for the\n"
-    "corpus that an earlier search left there.\n\n"
-    "  --seconds N          end after so much real time\n"
-    "  --cpu-seconds N      ... after so much processor time, of all jobs together\n"
-    "  --runs N             ... after so many runs; with --jobs 1 a seed always gives the same "
-    "search\n"
-    "  --seed S             (default 1)\n"
-    "  --jobs J             so many runs at once (default: the processors)\n"
-    "  --out DIR            for the corpus, the cases and the plot; a corpus that is there is "
-    "continued\n"
-    "                       (default: a new temporary directory, and no corpus is kept)\n"
-    "  --fail-fast          stop at the first failure\n"
-    "  --shrink-seconds S   processor time for shrinking each failure (default 5; 0: do not "
-    "shrink)\n"
-    "  --shard I/N          one of N searches that share --out. Each begins from the corpora of "
-    "all, and\n"
-    "                       dunlin-sim merge puts their failures together\n\n"
+    "Usage: dunlin-sim explore [FILE|DIR...] --seconds N [OPTIONS]\n"
+    "\n"
+    "Searches for failures. It keeps a corpus of small scenarios, begun from the given ones and\n"
+    "from dense ones that it draws, mutates them, and keeps what reaches something new. Each\n"
+    "new kind of failure is shrunk, and left as a case with its story. A DIR stands for the\n"
+    "scenarios directly in it, and for the corpus that an earlier search left there.\n"
+    "\n" OPTIONS_HERE "\n"
     "Examples:\n"
     "  dunlin-sim explore --seconds 60\n"
     "  dunlin-sim explore scenarios scenarios/cases --seconds 3600 --out search\n"
-    "  dunlin-sim explore --runs 2000 --seed 7 --jobs 1 --fail-fast\n\n"
-    "Ctrl-C ends the search and sums it up; the corpus and the cases are on disk by then.\n\n"
+    "  dunlin-sim explore --runs 2000 --seed 7 --jobs 1 --fail-fast\n"
+    "\n"
+    "Ctrl-C ends the search and sums it up; the corpus and the cases are on disk by then.\n"
+    "\n"
     "Exit: 0 nothing failed, 1 a safety property failed, 2 usage or bad file, 3 did not converge,\n"
     "      4 the program itself failed\n";
 
-static const struct option OPTIONS[] = {{"seconds", required_argument, NULL, 't'},
-                                        {"cpu-seconds", required_argument, NULL, 'c'},
-                                        {"runs", required_argument, NULL, 'r'},
-                                        {"seed", required_argument, NULL, 's'},
-                                        {"jobs", required_argument, NULL, 'j'},
-                                        {"out", required_argument, NULL, 'o'},
-                                        {"fail-fast", no_argument, NULL, 'f'},
-                                        {"shrink-seconds", required_argument, NULL, 'k'},
-                                        {"shard", required_argument, NULL, 'S'},
-                                        {"help", no_argument, NULL, 'h'},
-                                        {NULL, 0, NULL, 0}};
-
-static int usage(const char *why) {
-    (void)fprintf(stderr, "dunlin-sim explore: %s; see dunlin-sim explore --help\n", why);
-    return EXIT_USAGE;
-}
-
-static bool parse_budget(uint64_t least, uint64_t *budget) {
-    return command_parse_number(optarg, budget) && *budget >= least && *budget <= BUDGET_MAX;
-}
-
-/* Null, or what is wrong with it. */
-static const char *take_option(struct search_settings *settings, const char **out, int option) {
-    switch (option) {
-    case 't':
-        return parse_budget(1, &settings->seconds) ? NULL : "--seconds takes a whole number from 1";
-    case 'c':
-        return parse_budget(1, &settings->cpu_seconds)
-                   ? NULL
-                   : "--cpu-seconds takes a whole number from 1";
-    case 'r':
-        return parse_budget(1, &settings->runs) ? NULL : "--runs takes a whole number from 1";
-    case 'k':
-        return parse_budget(0, &settings->shrink_seconds) ? NULL
-                                                          : "--shrink-seconds takes a whole number";
-    case 's':
-        return command_parse_number(optarg, &settings->seed) ? NULL : "--seed takes a number";
-    case 'j':
-        return command_parse_jobs(optarg, &settings->jobs);
-    case 'S':
-        return command_parse_shard(optarg, &settings->shard, &settings->shards);
-    case 'o':
-        *out = optarg;
-        return optarg[0] != 0 && strlen(optarg) < PATH_MAX - ROOM_FOR_NAMES
-                   ? NULL
-                   : "--out takes a directory";
-    case 'f':
-        settings->fails_fast = true;
-        return NULL;
-    default:
-        return "that option is not known or lacks its value";
-    }
+static struct operands read_options(struct search_settings *settings, const char **out, int count,
+                                    char **arguments) {
+    struct shard_choice shard = {1, 1};
+    const struct option_row rows[] = {
+        option_number("--seconds N", &settings->seconds, 1, BUDGET_MAX,
+                      "end after so much real time"),
+        option_number("--cpu-seconds N", &settings->cpu_seconds, 1, BUDGET_MAX,
+                      "... after so much processor time, of all jobs together"),
+        option_number("--runs N", &settings->runs, 1, BUDGET_MAX,
+                      "... after so many runs; with --jobs 1 a seed always gives the same search"),
+        option_number("-s, --seed S", &settings->seed, 0, UINT64_MAX, "(default 1)"),
+        command_jobs_option(&settings->jobs),
+        option_text("-o, --out DIR", out,
+                    "for the corpus, the cases and the plot; a corpus that is there is continued "
+                    "(default: a new temporary directory, and no corpus is kept)"),
+        option_flag("--fail-fast", &settings->fails_fast, "stop at the first failure"),
+        option_number("--shrink-seconds S", &settings->shrink_seconds, 0, BUDGET_MAX,
+                      "processor time for shrinking each failure (default 5; 0: do not shrink)"),
+        command_shard_option(&shard,
+                             "one of N searches that share --out. Each begins from the corpora of "
+                             "all, and dunlin-sim merge puts their failures together"),
+        OPTIONS_END,
+    };
+    struct operands files = options_read("dunlin-sim explore", HELP, rows, count, arguments);
+    settings->shard = shard.number;
+    settings->shards = shard.of;
+    return files;
 }
 
 static bool make_directory(const struct search_settings *settings, const char *out) {
@@ -114,27 +74,18 @@ int sim_command_explore(int count, char **arguments) {
     char directory[PATH_MAX];
     struct search_settings settings = {.seed = 1,
                                        .jobs = command_count_processors(),
-                                       .shard = 1,
-                                       .shards = 1,
                                        .shrink_seconds = SHRINK_SECONDS,
                                        .directory = directory};
     const char *out = NULL;
-    int option;
-    while ((option = getopt_long(count, arguments, "s:j:o:h", OPTIONS, NULL)) != -1) {
-        if (option == 'h') {
-            (void)fputs(HELP, stdout);
-            return EXIT_PASSED;
-        }
-        const char *problem = take_option(&settings, &out, option);
-        if (problem != NULL)
-            return usage(problem);
-    }
+    struct operands files = read_options(&settings, &out, count, arguments);
+    if (out != NULL && (out[0] == 0 || strlen(out) >= PATH_MAX - ROOM_FOR_NAMES))
+        return options_refuse("--out takes a directory");
     if (settings.seconds == 0 && settings.cpu_seconds == 0 && settings.runs == 0)
-        return usage("for how long? give --seconds N, --cpu-seconds N or --runs N");
+        return options_refuse("for how long? give --seconds N, --cpu-seconds N or --runs N");
     struct inputs inputs = {0};
     bool is_good = true;
-    for (int i = optind; i < count; i++)
-        is_good &= inputs_add(&inputs, arguments[i]);
+    for (int i = 0; i < files.count; i++)
+        is_good &= inputs_add(&inputs, files.items[i]);
     settings.keeps_corpus = out != NULL;
     if (out != NULL)
         inputs_add_kept(&inputs, out);

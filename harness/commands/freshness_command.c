@@ -4,38 +4,24 @@
 #include "reports/freshness.h"
 #include "server/text/quoting.h"
 
-#include <getopt.h>
 #include <inttypes.h>
 #include <stdio.h>
 
 static const char HELP[] =
-    "Usage: dunlin-sim freshness FILE... [--seed N | --seeds A..B]\n\n"
-    "Measures each group of clients in a scenario as it is: how long its reads and writes take, "
-    "and\n"
-    "how long after a write fewer than one in 1,000 of its reads still miss it. In brackets: "
-    "where\n"
-    "the truth about the simulation lies in 95 of 100 cases.\n\n"
-    "  --seeds A..B     exactly these seeds (default: from 1 on, until times are known to 1.5 %\n"
-    "                   and moments to 5 %; 1,000 at most). The first draws what the file leaves "
-    "open\n"
+    "Usage: dunlin-sim freshness FILE... [--seed N | --seeds A..B]\n"
     "\n"
-    "Let clients read what they wrote: read_after, in docs/scenarios.md, says how long after the\n"
-    "write. There must be reads before and after the moment that is looked for.\n\n"
+    "Measures each group of clients in a scenario as it is: how long its reads and writes take,\n"
+    "and how long after a write fewer than one in 1,000 of its reads still miss it. In\n"
+    "brackets: where the truth about the simulation lies in 95 of 100 cases.\n"
+    "\n" OPTIONS_HERE "\n"
+    "Let clients read what they wrote: read_after, in docs/scenarios.md, says how long after\n"
+    "the write. There must be reads before and after the moment that is looked for.\n"
+    "\n"
     "Example:\n"
     "  dunlin-sim freshness scenarios/pbs/lnkd_ssd.yaml --seeds 1..20\n";
 
 /* Fewer runs do not tell how much runs differ. */
 enum { RUNS_FIRST = 10 };
-
-struct seeds {
-    uint64_t first, last;
-    bool are_given; /* else it goes on until the figures are certain */
-};
-
-static int usage(const char *why) {
-    fprintf(stderr, "dunlin-sim freshness: %s; see dunlin-sim freshness --help\n", why);
-    return EXIT_USAGE;
-}
 
 /* "   10.982 ms (10.901 to 11.054)" */
 static void append_time(struct buffer *to, struct interval time) {
@@ -79,7 +65,7 @@ static void report(const struct freshness *freshness) {
     buffer_deinit(&text);
 }
 
-static void measure(struct freshness *freshness, struct seeds seeds) {
+static void measure(struct freshness *freshness, struct seed_range seeds) {
     uint64_t next = seeds.first, last = seeds.are_given ? seeds.last : next + RUNS_FIRST - 1;
     struct progress progress;
     progress_begin(&progress, last - next + 1);
@@ -98,7 +84,7 @@ static void measure(struct freshness *freshness, struct seeds seeds) {
     progress_hide(&progress);
 }
 
-static int measure_file(const char *path, struct seeds seeds) {
+static int measure_file(const char *path, struct seed_range seeds) {
     struct scenario *scenario = command_load_scenario(path, seeds.first);
     if (scenario == NULL)
         return EXIT_USAGE;
@@ -111,30 +97,20 @@ static int measure_file(const char *path, struct seeds seeds) {
 }
 
 int sim_command_freshness(int count, char **arguments) {
-    static const struct option OPTIONS[] = {{"seed", required_argument, NULL, 's'},
-                                            {"seeds", required_argument, NULL, 's'},
-                                            {"help", no_argument, NULL, 'h'},
-                                            {NULL, 0, NULL, 0}};
-    struct seeds seeds = {.first = 1};
-    int option;
-    while ((option = getopt_long(count, arguments, "s:h", OPTIONS, NULL)) != -1) {
-        if (option == 'h') {
-            fputs(HELP, stdout);
-            return EXIT_PASSED;
-        }
-        if (option == '?')
-            return usage("that option is not known or lacks its value");
-        const char *problem = command_parse_seeds(optarg, &seeds.first, &seeds.last);
-        if (problem != NULL)
-            return usage(problem);
-        seeds.are_given = true;
-    }
+    struct seed_range seeds = {.first = 1};
+    const struct option_row rows[] = {
+        SEED_OPTIONS(&seeds,
+                     "exactly these seeds (default: from 1 on, until times are known to 1.5 % and "
+                     "moments to 5 %; 1,000 at most). The first draws what the file leaves open"),
+        OPTIONS_END,
+    };
+    struct operands files = options_read("dunlin-sim freshness", HELP, rows, count, arguments);
     if (seeds.are_given && seeds.last - seeds.first >= RUNS_MAX)
-        return usage("that are too many seeds: 1,000 at most");
-    if (optind == count)
-        return usage("which scenario file?");
-    for (int i = optind; i < count; i++) {
-        int code = measure_file(arguments[i], seeds);
+        return options_refuse("that are too many seeds: 1,000 at most");
+    if (files.count == 0)
+        return options_refuse("which scenario file?");
+    for (int i = 0; i < files.count; i++) {
+        int code = measure_file(files.items[i], seeds);
         if (code != EXIT_PASSED)
             return code;
     }

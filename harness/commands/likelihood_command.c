@@ -2,23 +2,20 @@
 #include "harness/scenario/scenario.h"
 #include "reports/likelihood.h"
 
-#include <getopt.h>
 #include <stdio.h>
 #include <unistd.h>
 
 static const char HELP[] =
-    "Usage: dunlin-sim likelihood FILE --seed N [OPTIONS]\n\n"
-    "Tells when a failure became likely. Replays the run up to many moments, draws what comes "
-    "after\n"
-    "them anew, and counts how often it fails for the same reason. Where that jumps, look for the "
-    "cause.\n\n"
-    "  --seed N         the seed that fails (default 1)\n"
-    "  --runs N         so many for each moment (default 40)\n"
-    "  -o, --out DIR    also write likelihood.csv, .svg and .png there, and the .gnuplot script\n"
-    "  --quiet          no progress\n\n"
+    "Usage: dunlin-sim likelihood FILE --seed N [OPTIONS]\n"
+    "\n"
+    "Tells when a failure became likely. Replays the run up to many moments, draws what comes\n"
+    "after them anew, and counts how often it fails for the same reason. Where that jumps, look\n"
+    "for the cause.\n"
+    "\n" OPTIONS_HERE "\n"
     "Examples:\n"
     "  dunlin-sim likelihood scenarios/hints_alone.yaml --seed 7\n"
-    "  dunlin-sim likelihood scenarios/hints_alone.yaml --seed 7 --runs 200 -o plots\n\n"
+    "  dunlin-sim likelihood scenarios/hints_alone.yaml --seed 7 --runs 200 -o plots\n"
+    "\n"
     "Exit: 0 it was measured, 1 the run passes, 2 usage or bad file, 4 the program failed\n";
 
 struct likelihood_options {
@@ -26,11 +23,6 @@ struct likelihood_options {
     const char *out;
     bool quiet;
 };
-
-static int usage(const char *why) {
-    fprintf(stderr, "dunlin-sim likelihood: %s; see dunlin-sim likelihood --help\n", why);
-    return EXIT_USAGE;
-}
 
 static double seconds(const struct likelihood_point *point) {
     return (double)point->at.nanoseconds / 1e9;
@@ -68,31 +60,21 @@ static int measure(const struct scenario *scenario, const struct likelihood_opti
 }
 
 int sim_command_likelihood(int count, char **arguments) {
-    static const struct option OPTIONS[] = {
-        {"seed", required_argument, NULL, 's'}, {"runs", required_argument, NULL, 'r'},
-        {"out", required_argument, NULL, 'o'},  {"quiet", no_argument, NULL, 'q'},
-        {"help", no_argument, NULL, 'h'},       {NULL, 0, NULL, 0}};
     struct likelihood_options options = {.seed = 1, .runs = 40};
-    int option;
-    while ((option = getopt_long(count, arguments, "s:o:qh", OPTIONS, NULL)) != -1) {
-        if (option == 'h') {
-            fputs(HELP, stdout);
-            return EXIT_PASSED;
-        }
-        if (option == '?')
-            return usage("that option is not known or lacks its value");
-        if (option == 's' && !command_parse_number(optarg, &options.seed))
-            return usage("--seed takes a number");
-        if (option == 'r' && (!command_parse_number(optarg, &options.runs) || options.runs == 0 ||
-                              options.runs > 1000000))
-            return usage("--runs takes a number from 1 to 1000000");
-        if (option == 'o')
-            options.out = optarg;
-        options.quiet |= option == 'q';
-    }
-    if (optind + 1 != count)
-        return usage("it needs one scenario file");
-    struct scenario *scenario = command_load_scenario(arguments[optind], options.seed);
+    const struct option_row rows[] = {
+        option_number("-s, --seed N", &options.seed, 0, UINT64_MAX,
+                      "the seed that fails (default 1)"),
+        option_number("--runs N", &options.runs, 1, 1000000,
+                      "so many for each moment (default 40)"),
+        option_text("-o, --out DIR", &options.out,
+                    "also write likelihood.csv, .svg and .png there, and the .gnuplot script"),
+        option_flag("-q, --quiet", &options.quiet, "no progress"),
+        OPTIONS_END,
+    };
+    struct operands files = options_read("dunlin-sim likelihood", HELP, rows, count, arguments);
+    if (files.count != 1)
+        return options_refuse("it needs one scenario file");
+    struct scenario *scenario = command_load_scenario(files.items[0], options.seed);
     int code = scenario == NULL ? EXIT_USAGE : measure(scenario, &options);
     scenario_destroy(scenario);
     return code;

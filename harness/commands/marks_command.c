@@ -2,15 +2,15 @@
 #include "harness/run/coverage.h"
 #include "harness/run/run.h"
 
-#include <getopt.h>
 #include <stdio.h>
 
 static const char HELP[] =
-    "Usage: dunlin-sim marks [FILE...] [--seeds N|A..B]\n\n"
+    "Usage: dunlin-sim marks [FILE...] [--seed N | --seeds A..B]\n"
+    "\n"
     "Lists the marks: named places in the engine where a protocol takes a rare turn, or where a\n"
     "fault hurts. A fault or an operation can wait for one (`when`), and a scenario can demand\n"
-    "one (`expect.marks`). With files, runs them and tells which marks they reach.\n\n"
-    "  --seeds N|A..B   the seeds of each file (default 1)\n\n"
+    "one (`expect.marks`). With files, runs them and tells which marks they reach.\n"
+    "\n" OPTIONS_HERE "\n"
     "Example:\n"
     "  dunlin-sim marks scenarios/anything.yaml --seeds 1..100\n";
 
@@ -66,23 +66,14 @@ static int count_files(char **paths, int count, uint64_t first, uint64_t last) {
 }
 
 int sim_command_marks(int count, char **arguments) {
-    static const struct option OPTIONS[] = {
-        {"seeds", required_argument, NULL, 's'}, {"help", no_argument, NULL, 'h'}, {0}};
-    uint64_t first = 1, last = 1;
-    int option;
-    while ((option = getopt_long(count, arguments, "h", OPTIONS, NULL)) != -1) {
-        if (option != 's') {
-            (void)fputs(HELP, option == 'h' ? stdout : stderr);
-            return option == 'h' ? EXIT_PASSED : EXIT_USAGE;
-        }
-        const char *problem = command_parse_seeds(optarg, &first, &last);
-        if (problem != NULL) {
-            (void)fprintf(stderr, "dunlin-sim marks: --seeds: %s\n", problem);
-            return EXIT_USAGE;
-        }
-    }
-    if (optind < count)
-        return count_files(arguments + optind, count - optind, first, last);
+    struct seed_range seeds = {.first = 1, .last = 1};
+    const struct option_row rows[] = {
+        SEED_OPTIONS(&seeds, "the seeds of each file (default: seed 1)"),
+        OPTIONS_END,
+    };
+    struct operands files = options_read("dunlin-sim marks", HELP, rows, count, arguments);
+    if (files.count > 0)
+        return count_files(files.items, files.count, seeds.first, seeds.last);
     for (enum mark mark = 0; mark < MARK_COUNT; mark++)
         printf("%-32s %s\n", mark_name(mark), mark_meaning(mark));
     return EXIT_PASSED;

@@ -4,36 +4,29 @@
 
 #include <dirent.h>
 #include <errno.h>
-#include <getopt.h>
 #include <inttypes.h>
 #include <stdlib.h>
 
 enum { PATH_SIZE = 4096 };
 
 static const char HELP[] =
-    "Usage: dunlin-sim merge DIR... [OPTIONS]\n\n"
-    "Puts together what the shards of a sweep left in their --out directories, and sums it up as "
-    "one\n"
-    "run would have. Names shards that are missing or have not run to their end.\n\n"
-    "  --junit FILE     write the results of all shards as JUnit XML\n"
-    "  --jsonl          print their results as JSON lines\n"
-    "  --quiet          lines only for failures, and for each cause only the first\n\n"
+    "Usage: dunlin-sim merge DIR... [OPTIONS]\n"
+    "\n"
+    "Puts together what the shards of a sweep left in their --out directories, and sums it up\n"
+    "as one run would have. Names shards that are missing or have not run to their end.\n"
+    "\n" OPTIONS_HERE "\n"
     "Examples:\n"
     "  dunlin-sim run scenarios/*.yaml --seeds 1..1000 --shard 1/2 --out sweep     # on one "
     "machine\n"
     "  dunlin-sim run scenarios/*.yaml --seeds 1..1000 --shard 2/2 --out sweep     # on another\n"
-    "  dunlin-sim merge sweep --quiet --junit results.xml\n\n"
+    "  dunlin-sim merge sweep --quiet --junit results.xml\n"
+    "\n"
     "Exit: as dunlin-sim run; 5 when nothing failed and something is missing\n";
 
 struct shards {
     struct shard *items;
     uint32_t count, capacity;
 };
-
-static int usage(const char *why) {
-    fprintf(stderr, "dunlin-sim merge: %s; see dunlin-sim merge --help\n", why);
-    return EXIT_USAGE;
-}
 
 static struct shard *find(const struct shards *shards, uint64_t number) {
     for (uint32_t i = 0; i < shards->count; i++) {
@@ -122,30 +115,22 @@ static int merge(const struct shards *shards, const struct results_settings *set
 }
 
 int sim_command_merge(int count, char **arguments) {
-    static const struct option OPTIONS[] = {{"jsonl", no_argument, NULL, 'J'},
-                                            {"junit", required_argument, NULL, 'x'},
-                                            {"quiet", no_argument, NULL, 'q'},
-                                            {"help", no_argument, NULL, 'h'},
-                                            {NULL, 0, NULL, 0}};
     struct results_settings settings = {0};
     struct shards shards = {0};
-    int option;
-    while ((option = getopt_long(count, arguments, "qh", OPTIONS, NULL)) != -1) {
-        if (option == 'h') {
-            fputs(HELP, stdout);
-            return EXIT_PASSED;
-        }
-        if (option == '?')
-            return usage("that option is not known or lacks its value");
-        settings.jsonl |= option == 'J';
-        settings.quiet |= option == 'q';
-        settings.junit = option == 'x' ? optarg : settings.junit;
-    }
-    if (optind == count)
-        return usage("which directory?");
+    const struct option_row rows[] = {
+        option_text("--junit FILE", &settings.junit,
+                    "write the results of all shards as JUnit XML"),
+        option_flag("--jsonl", &settings.jsonl, "print their results as JSON lines"),
+        option_flag("-q, --quiet", &settings.quiet,
+                    "lines only for failures, and for each cause only the first"),
+        OPTIONS_END,
+    };
+    struct operands folders = options_read("dunlin-sim merge", HELP, rows, count, arguments);
+    if (folders.count == 0)
+        return options_refuse("which directory?");
     bool is_good = true;
-    for (int i = optind; is_good && i < count; i++)
-        is_good = open_directory(&shards, arguments[i]);
+    for (int i = 0; is_good && i < folders.count; i++)
+        is_good = open_directory(&shards, folders.items[i]);
     int code = is_good ? merge(&shards, &settings) : EXIT_USAGE;
     for (uint32_t i = 0; i < shards.count; i++)
         shard_close(&shards.items[i]);

@@ -17,46 +17,21 @@
 #include "engine/base/text.h"
 #include "server/recording/recording_reader.h"
 
-#include <getopt.h>
 #include <inttypes.h>
 #include <stdlib.h>
 
 static const char HELP[] =
     "Usage: dunlin-sim replay FILE --seed N [OPTIONS]\n"
     "       dunlin-sim replay RECORDING [--key NAME] [--from TIME] [--until TIME] [--messages]\n"
-    "                                   [--step N] [--values]\n\n"
-    "Runs one scenario with one seed and tells what happened, a line each: [seconds] who > what.\n"
-    "Of a run that fails it tells what concerns the violated key. Then it says what each node "
-    "holds,\n"
-    "and the verdict.\n\n"
-    "A recording of `dunlin serve --record` runs that node again, and stops where a step "
-    "differs.\n\n"
-    "  --step N         of a recording: the last step; a debugger can break at replay_chosen_step\n"
-    "  --values         of a recording: also tells values, and secrets such as passwords\n"
-    "  --seed N         the seed (default 1)\n"
-    "  --made-by STAMP  the release and commit that reported the seed: if this is another "
-    "program,\n"
-    "                   it says so\n"
-    "  --key NAME       the story of this key: operations, replicas, hints and messages (told\n"
-    "                   anyway when there is only one)\n"
-    "  --node NAME      only what concerns this node\n"
-    "  --from TIME      from this virtual time on, for instance 3s\n"
-    "  --until TIME     stop at this virtual time, for instance 12.5s\n"
-    "  --messages       also every message between nodes, by name\n"
-    "  --html FILE      the same as a page for a browser: nodes, clients, messages and faults "
-    "over\n"
-    "                   time, and who holds which write\n"
-    "  --history FILE   every operation, for checkers of histories: as Jepsen writes them when "
-    "the\n"
-    "                   name ends in .edn, else as JSON, one a line\n"
-    "  --trace FILE     operations, messages and faults for ui.perfetto.dev\n"
-    "  --shiviz FILE    a log with vector clocks for ShiViz. It draws some thousand events at "
-    "most:\n"
-    "                   choose a key and a time\n"
-    "  --verbose        every event and effect of every host, or of one --node, as it happens\n"
-    "  --print          only the scenario: what the seed draws where the file leaves something "
-    "open.\n"
-    "                   Saved, it is a file of its own that runs in the same way with this seed\n\n"
+    "                                   [--step N] [--values]\n"
+    "\n"
+    "Runs one scenario with one seed and tells what happened, a line each: [seconds] who >\n"
+    "what. Of a run that fails it tells what concerns the violated key. Then it says what each\n"
+    "node holds, and the verdict.\n"
+    "\n"
+    "A recording of `dunlin serve --record` runs that node again, and stops where a step\n"
+    "differs.\n"
+    "\n" OPTIONS_HERE "\n"
     "Examples:\n"
     "  dunlin-sim replay scenarios/partition_heals.yaml --seed 42\n"
     "  dunlin-sim replay scenarios/crash_restart.yaml --seed 3 --key k3 --from 2s --until 4s\n"
@@ -74,11 +49,6 @@ struct replay_options {
     uint64_t step;
     bool messages, verbose, print, values;
 };
-
-static int usage(const char *why) {
-    fprintf(stderr, "dunlin-sim replay: %s; see dunlin-sim replay --help\n", why);
-    return EXIT_USAGE;
-}
 
 /* The run that is under way. */
 struct telling {
@@ -312,7 +282,8 @@ static int replay_recording(const char *path, const struct replay_options *optio
     for (int i = 0; i < EXPORTS; i++)
         is_for_scenario |= options->files[i] != NULL;
     if (is_for_scenario)
-        return usage("a recording has one node and no scenario, so it makes no page or export");
+        return options_refuse(
+            "a recording has one node and no scenario, so it makes no page or export");
     struct node_story story = {.key = bytes_of_text(options->key == NULL ? "" : options->key),
                                .has_key = options->key != NULL,
                                .has_details =
@@ -325,69 +296,71 @@ static int replay_recording(const char *path, const struct replay_options *optio
     return code;
 }
 
-static bool parse_time(const char *text, struct instant *at) {
+static bool take_time(const struct option_value *value) {
     struct duration time;
-    if (!quantity_parse_duration(bytes_of_text(text), &time))
-        return false;
-    at->nanoseconds = time.nanoseconds;
+    if (!quantity_parse_duration(bytes_of_text(value->text), &time))
+        return option_wants(value, "a time, for instance 12.5s");
+    *(struct instant *)value->to = (struct instant){time.nanoseconds};
     return true;
 }
 
-/* What getopt_long() returns for options that name a file. */
-enum { FIRST_FILE = 256 };
+static bool take_stamp(const struct option_value *value) {
+    *(struct release_stamp *)value->to = release_stamp_parse(bytes_of_text(value->text));
+    return true;
+}
+
+static struct operands read_options(struct replay_options *options, int count, char **arguments) {
+    const struct option_row rows[] = {
+        option_number("-s, --seed N", &options->seed, 0, UINT64_MAX, "the seed (default 1)"),
+        option_call("--made-by STAMP", take_stamp, &options->made_by,
+                    "the release and commit that reported the seed: if this is another program, it "
+                    "says so"),
+        option_text("-k, --key NAME", &options->key,
+                    "the story of this key: operations, replicas, hints and messages (told anyway "
+                    "when there is only one)"),
+        option_text("-n, --node NAME", &options->node, "only what concerns this node"),
+        option_call("-f, --from TIME", take_time, &options->from,
+                    "from this virtual time on, for instance 3s"),
+        option_call("-u, --until TIME", take_time, &options->until,
+                    "stop at this virtual time, for instance 12.5s"),
+        option_flag("-m, --messages", &options->messages,
+                    "also every message between nodes, by name"),
+        option_text("--html FILE", &options->files[EXPORT_PAGE],
+                    "the same as a page for a browser: nodes, clients, messages and faults over "
+                    "time, and who holds which write"),
+        option_text("--history FILE", &options->files[EXPORT_HISTORY],
+                    "every operation, for checkers of histories: as Jepsen writes them when the "
+                    "name ends in .edn, else as JSON, one a line"),
+        option_text("--trace FILE", &options->files[EXPORT_TRACE],
+                    "operations, messages and faults for ui.perfetto.dev"),
+        option_text("--shiviz FILE", &options->files[EXPORT_SHIVIZ],
+                    "a log with vector clocks for ShiViz. It draws some thousand events at most: "
+                    "choose a key and a time"),
+        option_flag("-v, --verbose", &options->verbose,
+                    "every event and effect of every host, or of one --node, as it happens"),
+        option_flag("-p, --print", &options->print,
+                    "only the scenario: what the seed draws where the file leaves something open. "
+                    "Saved, it is a file of its own that runs in the same way with this seed"),
+        option_number("--step N", &options->step, 1, UINT64_MAX,
+                      "of a recording: the last step; a debugger can break at replay_chosen_step"),
+        option_flag("--values", &options->values,
+                    "of a recording: also tells values, and secrets such as passwords"),
+        /* Release 0.3 took these abbreviations, which later options have made ambiguous. */
+        option_flag("--m", &options->messages, NULL),
+        option_flag("--v", &options->verbose, NULL),
+        OPTIONS_END,
+    };
+    return options_read("dunlin-sim replay", HELP, rows, count, arguments);
+}
 
 int sim_command_replay(int count, char **arguments) {
-    static const struct option OPTIONS[] = {
-        {"seed", required_argument, NULL, 's'},
-        {"from", required_argument, NULL, 'f'},
-        {"until", required_argument, NULL, 'u'},
-        {"key", required_argument, NULL, 'k'},
-        {"html", required_argument, NULL, FIRST_FILE + EXPORT_PAGE},
-        {"history", required_argument, NULL, FIRST_FILE + EXPORT_HISTORY},
-        {"trace", required_argument, NULL, FIRST_FILE + EXPORT_TRACE},
-        {"shiviz", required_argument, NULL, FIRST_FILE + EXPORT_SHIVIZ},
-        {"node", required_argument, NULL, 'n'},
-        {"messages", no_argument, NULL, 'm'},
-        {"verbose", no_argument, NULL, 'v'},
-        {"made-by", required_argument, NULL, 'b'},
-        {"step", required_argument, NULL, 'S'},
-        {"values", no_argument, NULL, 'V'},
-        {"print", no_argument, NULL, 'p'},
-        {"help", no_argument, NULL, 'h'},
-        {NULL, 0, NULL, 0}};
     struct replay_options options = {.seed = 1, .until = INSTANT_NEVER};
-    int option;
-    while ((option = getopt_long(count, arguments, "s:f:u:k:n:mvph", OPTIONS, NULL)) != -1) {
-        if (option == 'h') {
-            fputs(HELP, stdout);
-            return EXIT_PASSED;
-        }
-        if (option == '?')
-            return usage("that option is not known or lacks its value");
-        if (option == 's' && !command_parse_number(optarg, &options.seed))
-            return usage("--seed takes a number");
-        if (option == 'f' && !parse_time(optarg, &options.from))
-            return usage("--from takes a time, for instance 3s");
-        if (option == 'u' && !parse_time(optarg, &options.until))
-            return usage("--until takes a time, for instance 12.5s");
-        options.key = option == 'k' ? optarg : options.key;
-        options.node = option == 'n' ? optarg : options.node;
-        if (option >= FIRST_FILE)
-            options.files[option - FIRST_FILE] = optarg;
-        if (option == 'b')
-            options.made_by = release_stamp_parse(bytes_of_text(optarg));
-        if (option == 'S' && (!command_parse_number(optarg, &options.step) || options.step == 0))
-            return usage("--step takes a number from 1");
-        options.values |= option == 'V';
-        options.messages |= option == 'm';
-        options.verbose |= option == 'v';
-        options.print |= option == 'p';
-    }
-    if (optind + 1 != count)
-        return usage("which one scenario file?");
-    if (recording_is_at(arguments[optind]))
-        return replay_recording(arguments[optind], &options);
+    struct operands files = read_options(&options, count, arguments);
+    if (files.count != 1)
+        return options_refuse("which one scenario file?");
+    if (recording_is_at(files.items[0]))
+        return replay_recording(files.items[0], &options);
     if (options.step != 0 || options.values)
-        return usage("--step and --values are for a recording, and this file is none");
-    return replay_file(arguments[optind], &options);
+        return options_refuse("--step and --values are for a recording, and this file is none");
+    return replay_file(files.items[0], &options);
 }

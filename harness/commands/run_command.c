@@ -5,40 +5,26 @@
 #include "harness/sweep/shard.h"
 
 #include <errno.h>
-#include <getopt.h>
 #include <stdlib.h>
 #include <unistd.h>
 
-enum { SEEDS_MAX = 10000000, PATH_SIZE = 4096 };
+enum { SEEDS_MAX = 10000000, TIMEOUT_MAX = 1000000, PATH_SIZE = 4096 };
 
 static const char HELP[] =
-    "Usage: dunlin-sim run FILE... [OPTIONS]\n\n"
-    "Runs each scenario on each seed, in parallel, and judges it. At the end it names each cause "
-    "of\n"
-    "failures once, with its shortest run and the command that replays it.\n\n"
-    "  --seed N         one seed (default 1)\n"
-    "  --seeds A..B     every seed from A to B\n"
-    "  --jobs J         so many runs at once (default: the processors)\n"
-    "  --fail-fast      stop at the first failure\n"
-    "  --quiet          lines only for failures, and for each cause only the first\n"
-    "  --jsonl          JSON lines: one object for each run, instead of text\n"
-    "  --junit FILE     also write the results as JUnit XML\n"
-    "  --out DIR        write results.jsonl there, and for each cause the directory of a failed "
-    "run:\n"
-    "                   page.html shows it in a browser; scenario, story, report,\n"
-    "                   history and trace\n"
-    "  --timeout S      cut a run short after S seconds of real time, without a verdict (default: "
-    "never)\n"
-    "  --shard I/N      only shard I of N: the shards have every run once. What --out gets lies in "
-    "a\n"
-    "                   directory for each shard, and dunlin-sim merge puts them together\n\n"
+    "Usage: dunlin-sim run FILE... [OPTIONS]\n"
+    "\n"
+    "Runs each scenario on each seed, in parallel, and judges it. At the end it names each\n"
+    "cause of failures once, with its shortest run and the command that replays it.\n"
+    "\n" OPTIONS_HERE "\n"
     "Examples:\n"
     "  dunlin-sim run scenarios/*.yaml --seeds 1..200\n"
     "  dunlin-sim run scenarios/flapping_link.yaml --seeds 1..10000 --fail-fast --quiet\n"
     "  dunlin-sim run scenarios/*.yaml --seeds 1..1000 --junit results.xml --out failures\n"
     "  dunlin-sim run scenarios/flapping_link.yaml --seed 7 --jsonl | jq .figures\n"
-    "  dunlin-sim run scenarios/*.yaml --seeds 1..100000 --shard 3/8 --out sweep\n\n"
-    "Ctrl-C ends the runs under way and sums up those that are over.\n\n"
+    "  dunlin-sim run scenarios/*.yaml --seeds 1..100000 --shard 3/8 --out sweep\n"
+    "\n"
+    "Ctrl-C ends the runs under way and sums up those that are over.\n"
+    "\n"
     "Exit: 0 all passed, 1 a safety property failed, 2 usage or bad file, 3 did not converge,\n"
     "      4 the program itself failed, 5 none of these, and a run was cut short by --timeout,\n"
     "      6 a case is out of date: nothing failed, but it did not reach what it is about;\n"
@@ -52,77 +38,39 @@ struct run_options {
     const char *out;
 };
 
-static int usage(const char *why) {
-    fprintf(stderr, "dunlin-sim run: %s; see dunlin-sim run --help\n", why);
-    return EXIT_USAGE;
-}
-
-static const struct option OPTIONS[] = {{"seed", required_argument, NULL, 's'},
-                                        {"seeds", required_argument, NULL, 's'},
-                                        {"jobs", required_argument, NULL, 'j'},
-                                        {"jsonl", no_argument, NULL, 'J'},
-                                        {"junit", required_argument, NULL, 'x'},
-                                        {"out", required_argument, NULL, 'o'},
-                                        {"timeout", required_argument, NULL, 't'},
-                                        {"quiet", no_argument, NULL, 'q'},
-                                        {"fail-fast", no_argument, NULL, 'f'},
-                                        {"shard", required_argument, NULL, 'S'},
-                                        {"json", no_argument, NULL, 'J'},
-                                        {"help", no_argument, NULL, 'h'},
-                                        {NULL, 0, NULL, 0}};
-
-/* Null, or what is wrong with it. */
-static const char *take_option(struct run_options *options, int option) {
-    uint64_t number;
-    switch (option) {
-    case 's':
-        return command_parse_seeds(optarg, &options->sweep.first_seed, &options->sweep.last_seed);
-    case 'j':
-        return command_parse_jobs(optarg, &options->pool.jobs);
-    case 't':
-        if (!command_parse_number(optarg, &number) || number > 1000000)
-            return "--timeout takes seconds, or 0 for never";
-        options->pool.common.seconds_max = (unsigned)number;
-        return NULL;
-    case 'S':
-        return command_parse_shard(optarg, &options->sweep.shard, &options->sweep.shards);
-    case 'J':
-        options->results.settings.jsonl = true;
-        return NULL;
-    case 'x':
-        options->results.settings.junit = optarg;
-        return NULL;
-    case 'o':
-        options->out = optarg;
-        return NULL;
-    case 'q':
-        options->results.settings.quiet = true;
-        return NULL;
-    case 'f':
-        options->fails_fast = true;
-        return NULL;
-    default:
-        return "that option is not known or lacks its value";
-    }
-}
-
-/* -1: go on; otherwise the exit code. */
-static int take_options(struct run_options *options, int count, char **arguments) {
-    int option;
-    while ((option = getopt_long(count, arguments, "s:j:o:qh", OPTIONS, NULL)) != -1) {
-        if (option == 'h') {
-            fputs(HELP, stdout);
-            return EXIT_PASSED;
-        }
-        const char *problem = take_option(options, option);
-        if (problem != NULL)
-            return usage(problem);
-    }
-    if (optind == count)
-        return usage("which scenario file?");
-    if (options->sweep.last_seed - options->sweep.first_seed >= SEEDS_MAX)
-        return usage("that are too many seeds: 10,000,000 at most");
-    return -1;
+static struct operands read_options(struct run_options *options, int count, char **arguments) {
+    struct seed_range seeds = {.first = 1, .last = 1};
+    struct shard_choice shard = {1, 1};
+    struct results_settings *results = &options->results.settings;
+    int seconds = 0;
+    const struct option_row rows[] = {
+        SEED_OPTIONS(&seeds, "every seed from A to B (default: seed 1)"),
+        command_jobs_option(&options->pool.jobs),
+        option_flag("--fail-fast", &options->fails_fast, "stop at the first failure"),
+        option_flag("-q, --quiet", &results->quiet,
+                    "lines only for failures, and for each cause only the first"),
+        option_flag("--jsonl", &results->jsonl,
+                    "JSON lines: one object for each run, instead of text"),
+        option_flag("--json", &results->jsonl, NULL),
+        option_text("--junit FILE", &results->junit, "also write the results as JUnit XML"),
+        option_text("-o, --out DIR", &options->out,
+                    "write results.jsonl there, and for each cause the directory of a failed run: "
+                    "page.html shows it in a browser; scenario, story, report, history and trace"),
+        option_int(
+            "--timeout S", &seconds, 0, TIMEOUT_MAX,
+            "cut a run short after S seconds of real time, without a verdict (default 0: never)"),
+        command_shard_option(
+            &shard, "only shard I of N: the shards have every run once. What --out gets lies in a "
+                    "directory for each shard, and dunlin-sim merge puts them together"),
+        OPTIONS_END,
+    };
+    struct operands files = options_read("dunlin-sim run", HELP, rows, count, arguments);
+    options->sweep = (struct sweep){.first_seed = seeds.first,
+                                    .last_seed = seeds.last,
+                                    .shard = shard.number,
+                                    .shards = shard.of};
+    options->pool.common.seconds_max = (unsigned)seconds;
+    return files;
 }
 
 /* The directory that takes what the runs leave; shards that share --out do not share it. */
@@ -181,13 +129,14 @@ static int run_all(struct run_options *options) {
 }
 
 int sim_command_run(int count, char **arguments) {
-    struct run_options options = {
-        .sweep = {.first_seed = 1, .last_seed = 1, .shard = 1, .shards = 1},
-        .pool = {.jobs = command_count_processors()}};
-    int code = take_options(&options, count, arguments);
-    if (code == -1)
-        code = sweep_open(&options.sweep, arguments + optind, count - optind) ? run_all(&options)
-                                                                              : EXIT_USAGE;
+    struct run_options options = {.pool = {.jobs = command_count_processors()}};
+    struct operands files = read_options(&options, count, arguments);
+    if (files.count == 0)
+        return options_refuse("which scenario file?");
+    if (options.sweep.last_seed - options.sweep.first_seed >= SEEDS_MAX)
+        return options_refuse("that are too many seeds: 10,000,000 at most");
+    int code =
+        sweep_open(&options.sweep, files.items, files.count) ? run_all(&options) : EXIT_USAGE;
     sweep_close(&options.sweep);
     return code;
 }

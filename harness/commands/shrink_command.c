@@ -4,33 +4,23 @@
 #include "harness/scenario/scenario.h"
 #include "harness/shrink/case_file.h"
 
-#include <getopt.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <unistd.h>
 
 static const char HELP[] =
-    "Usage: dunlin-sim shrink FILE --seed N -o CASE [OPTIONS]\n\n"
-    "Makes a failing run smaller, as long as it fails for the same reason, and writes it as a "
-    "scenario in which\n"
-    "each operation and each fault has its time. An interrupt (Ctrl-C) ends the search, and what "
-    "it has so far is\n"
-    "written.\n\n"
-    "  --seed N              the seed that fails (default 1)\n"
-    "  -o, --out CASE        the file to write\n"
-    "  --passes-with SIM     another build of dunlin-sim, which must pass whatever is kept: so "
-    "nothing is left that\n"
-    "                        fails for want of load or time\n"
-    "  --seconds S           processor time to spend at most (default 300); with more it also "
-    "searches longer\n"
-    "  --repeatable          estimate processor time from events, so that every machine finds the "
-    "same case\n"
-    "  --quiet               no progress\n\n"
+    "Usage: dunlin-sim shrink FILE --seed N -o CASE [OPTIONS]\n"
+    "\n"
+    "Makes a failing run smaller, as long as it fails for the same reason, and writes it as a\n"
+    "scenario in which each operation and each fault has its time. An interrupt (Ctrl-C) ends\n"
+    "the search, and what it has so far is written.\n"
+    "\n" OPTIONS_HERE "\n"
     "Examples:\n"
     "  dunlin-sim shrink scenarios/hints_alone.yaml --seed 7 -o small.yaml\n"
     "  dunlin-sim shrink scenarios/hints_alone.yaml --seed 7 -o small.yaml --passes-with "
-    "../released/bin/dunlin-sim\n\n"
+    "../released/bin/dunlin-sim\n"
+    "\n"
     "Exit: 0 a case was written, 1 the run passes, 2 usage or bad file, 4 the program failed\n";
 
 struct shrink_options {
@@ -38,11 +28,6 @@ struct shrink_options {
     const char *out, *passes_with;
     bool quiet, is_repeatable;
 };
-
-static int usage(const char *why) {
-    fprintf(stderr, "dunlin-sim shrink: %s; see dunlin-sim shrink --help\n", why);
-    return EXIT_USAGE;
-}
 
 static void tell_result(const struct shrinking *shrinking, const struct shrink_options *options) {
     struct run_size now = shrink_size(shrinking);
@@ -100,39 +85,29 @@ static int shrink_scenario(const struct scenario *scenario, const struct shrink_
 }
 
 int sim_command_shrink(int count, char **arguments) {
-    static const struct option OPTIONS[] = {{"seed", required_argument, NULL, 's'},
-                                            {"out", required_argument, NULL, 'o'},
-                                            {"passes-with", required_argument, NULL, 'p'},
-                                            {"seconds", required_argument, NULL, 't'},
-                                            {"repeatable", no_argument, NULL, 'r'},
-                                            {"quiet", no_argument, NULL, 'q'},
-                                            {"help", no_argument, NULL, 'h'},
-                                            {NULL, 0, NULL, 0}};
     struct shrink_options options = {.seed = 1, .seconds = SHRINK_SECONDS_USUAL};
-    int option;
-    while ((option = getopt_long(count, arguments, "s:o:qh", OPTIONS, NULL)) != -1) {
-        if (option == 'h') {
-            fputs(HELP, stdout);
-            return EXIT_PASSED;
-        }
-        if (option == '?')
-            return usage("that option is not known or lacks its value");
-        if (option == 's' && !command_parse_number(optarg, &options.seed))
-            return usage("--seed takes a number");
-        if (option == 't' && !command_parse_number(optarg, &options.seconds))
-            return usage("--seconds takes a number");
-        if (option == 'o')
-            options.out = optarg;
-        if (option == 'p')
-            options.passes_with = optarg;
-        options.is_repeatable |= option == 'r';
-        options.quiet |= option == 'q';
-    }
-    if (optind + 1 != count)
-        return usage("it needs one scenario file");
+    const struct option_row rows[] = {
+        option_number("-s, --seed N", &options.seed, 0, UINT64_MAX,
+                      "the seed that fails (default 1)"),
+        option_text("-o, --out CASE", &options.out, "the file to write"),
+        option_text("--passes-with SIM", &options.passes_with,
+                    "another build of dunlin-sim, which must pass whatever is kept: so nothing is "
+                    "left that fails for want of load or time"),
+        option_number(
+            "--seconds S", &options.seconds, 0, UINT64_MAX,
+            "processor time to spend at most (default 300); with more it also searches longer"),
+        option_flag(
+            "--repeatable", &options.is_repeatable,
+            "estimate processor time from events, so that every machine finds the same case"),
+        option_flag("-q, --quiet", &options.quiet, "no progress"),
+        OPTIONS_END,
+    };
+    struct operands files = options_read("dunlin-sim shrink", HELP, rows, count, arguments);
+    if (files.count != 1)
+        return options_refuse("it needs one scenario file");
     if (options.out == NULL)
-        return usage("where to? give -o CASE");
-    struct scenario *scenario = command_load_scenario(arguments[optind], options.seed);
+        return options_refuse("where to? give -o CASE");
+    struct scenario *scenario = command_load_scenario(files.items[0], options.seed);
     int code = scenario == NULL ? EXIT_USAGE : shrink_scenario(scenario, &options);
     scenario_destroy(scenario);
     return code;

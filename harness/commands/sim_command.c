@@ -9,30 +9,44 @@
 
 enum { SHARDS_MAX = 100000 };
 
-bool command_parse_number(const char *text, uint64_t *number) {
-    return text_parse_u64(bytes_of_text(text), number);
+/* Two numbers with `between` between them. */
+static bool parse_pair(const char *text, const char *between, uint64_t *left, uint64_t *right) {
+    const char *middle = strstr(text, between);
+    return middle != NULL && text_parse_u64(bytes_of(text, (size_t)(middle - text)), left) &&
+           text_parse_u64(bytes_of_text(middle + strlen(between)), right);
 }
 
-const char *command_parse_seeds(const char *text, uint64_t *first, uint64_t *last) {
-    const char *dots = strstr(text, "..");
-    size_t size = dots == NULL ? strlen(text) : (size_t)(dots - text);
-    if (!text_parse_u64(bytes_of(text, size), first) ||
-        !command_parse_number(dots == NULL ? text : dots + 2, last))
-        return "--seed takes a number, and --seeds a range, for instance 1..200";
-    return *first > *last ? "--seeds: the range ends before it begins" : NULL;
+static bool take_seeds(const struct option_value *value) {
+    struct seed_range *seeds = value->to;
+    seeds->are_given = true;
+    if (text_parse_u64(bytes_of_text(value->text), &seeds->first))
+        seeds->last = seeds->first;
+    else if (!parse_pair(value->text, "..", &seeds->first, &seeds->last))
+        text_append(value->why, "--seed takes a number, and --seeds a range, for instance 1..200");
+    else if (seeds->first > seeds->last)
+        text_append(value->why, "--seeds: the range ends before it begins");
+    return value->why->size == 0;
 }
 
-const char *command_parse_jobs(const char *text, uint64_t *jobs) {
-    bool is_good = command_parse_number(text, jobs) && *jobs > 0 && *jobs <= COMMAND_JOBS_MAX;
-    return is_good ? NULL : "--jobs takes a number from 1 to 256";
+struct option_row command_seeds_option(const char *form, struct seed_range *seeds,
+                                       const char *help) {
+    return option_call(form, take_seeds, seeds, help);
 }
 
-const char *command_parse_shard(const char *text, uint64_t *shard, uint64_t *shards) {
-    const char *slash = strchr(text, '/');
-    bool is_good = slash != NULL && text_parse_u64(bytes_of(text, (size_t)(slash - text)), shard) &&
-                   command_parse_number(slash + 1, shards) && *shard >= 1 && *shard <= *shards &&
-                   *shards <= SHARDS_MAX;
-    return is_good ? NULL : "--shard takes a shard and their number, for instance 1/8 to 8/8";
+struct option_row command_jobs_option(uint64_t *jobs) {
+    return option_number("-j, --jobs J", jobs, 1, COMMAND_JOBS_MAX,
+                         "so many runs at once (default: the processors)");
+}
+
+static bool take_shard(const struct option_value *value) {
+    struct shard_choice *shard = value->to;
+    return (parse_pair(value->text, "/", &shard->number, &shard->of) && shard->number >= 1 &&
+            shard->number <= shard->of && shard->of <= SHARDS_MAX) ||
+           option_wants(value, "a shard and their number, for instance 1/8 to 8/8");
+}
+
+struct option_row command_shard_option(struct shard_choice *shard, const char *help) {
+    return option_call("--shard I/N", take_shard, shard, help);
 }
 
 uint64_t command_count_processors(void) {

@@ -2,17 +2,16 @@
  *
  *     X(replay, "tell the story of one run")      ->      sim_command_replay() in replay_command.c
  *
- * It returns the exit code, and prints its own help for --help.
+ * It reads its options with options_read(), and returns the exit code.
  */
 #ifndef DUNLIN_HARNESS_SIM_COMMAND_H
 #define DUNLIN_HARNESS_SIM_COMMAND_H
 
-#include <stdbool.h>
-#include <stdint.h>
+#include "server/options/options.h"
 
 #define SIM_COMMANDS(X)                                                                            \
     X(run, "run scenarios on seeds and judge them")                                                \
-    X(explore, "search for failures, steered by what the runs reach") \
+    X(explore, "search for failures, steered by what the runs reach")                              \
     X(merge, "put the results of a sweep's shards together")                                       \
     X(replay, "tell the story of one run")                                                         \
     X(shrink, "make a failing run smaller, and keep it as a case")                                 \
@@ -36,14 +35,25 @@ enum {
     EXIT_OUT_OF_DATE = 6, /* a case that no longer reaches what it is about */
 };
 
-/* A decimal number that fills the text. */
-bool command_parse_number(const char *text, uint64_t *number);
-/* "7" or "1..200". Null, or why it is no such thing. */
-const char *command_parse_seeds(const char *text, uint64_t *first, uint64_t *last);
 enum { COMMAND_JOBS_MAX = 256 };
-/* "4" and "3/8". Null, or why it is no such thing. */
-const char *command_parse_jobs(const char *text, uint64_t *jobs);
-const char *command_parse_shard(const char *text, uint64_t *shard, uint64_t *shards);
+
+struct seed_range {
+    uint64_t first, last;
+    bool are_given;
+};
+
+struct shard_choice {
+    uint64_t number, of;
+};
+
+/* Both names take "7" and "1..200". */
+#define SEED_OPTIONS(seeds, help)                                                                  \
+    command_seeds_option("-s, --seed N", seeds, "one seed"),                                       \
+        command_seeds_option("--seeds A..B", seeds, help)
+struct option_row command_seeds_option(const char *form, struct seed_range *seeds,
+                                       const char *help);
+struct option_row command_jobs_option(uint64_t *jobs);
+struct option_row command_shard_option(struct shard_choice *shard, const char *help);
 /* That this process may use: a container or a job has fewer than the machine. */
 uint64_t command_count_processors(void);
 

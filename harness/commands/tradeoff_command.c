@@ -8,32 +8,22 @@
 #include "server/text/quoting.h"
 #include "server/yaml/config_reader.h"
 
-#include <getopt.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 
 static const char HELP[] =
-    "Usage: dunlin-sim tradeoff FILE -o DIR [OPTIONS]\n\n"
+    "Usage: dunlin-sim tradeoff FILE -o DIR [OPTIONS]\n"
+    "\n"
     "Says what each choice of N, R and W costs and buys. Runs the scenario's workload for every\n"
-    "combination (R, W <= N <= nodes): without its faults for latency and staleness, and with "
-    "them,\n"
-    "under sloppy and strict quorums, for availability. Writes DIR/page.html, and what is behind "
-    "it\n"
-    "as .csv, .svg, .png and the .gnuplot scripts that draw them. docs/tradeoff.md explains it.\n\n"
+    "combination (R, W <= N <= nodes): without its faults for latency and staleness, and with\n"
+    "them, under sloppy and strict quorums, for availability. Writes DIR/page.html, and what is\n"
+    "behind it as .csv, .svg, .png and the .gnuplot scripts that draw them. docs/tradeoff.md\n"
+    "explains it.\n"
+    "\n"
     "FILE is a scenario, or a node's configuration file. That one gets the workload of\n"
-    "scenarios/tradeoff.yaml.\n\n"
-    "  -o, --out DIR    where the files go\n"
-    "  --n, --r, --w    lists such as 1,3 or 1..3, in place of the file's own (tradeoff: {n: [3], "
-    "r:\n"
-    "                   [1, 2], ...})\n"
-    "  --config FILE    a node's configuration file, in place of the scenario's cluster\n"
-    "  --measured FILE  simulates the network and the disks of a real cluster, as dunlin cluster "
-    "probe\n"
-    "                   has measured them\n"
-    "  --seeds A..B     exactly these seeds (default: from 1 on, until the figures are certain). "
-    "The\n"
-    "                   first draws what the file leaves open\n\n"
+    "scenarios/tradeoff.yaml.\n"
+    "\n" OPTIONS_HERE "\n"
     "Examples:\n"
     "  dunlin-sim tradeoff scenarios/tradeoff.yaml -o out/tradeoff\n"
     "  dunlin-sim tradeoff /etc/dunlin/n1.yaml -o out/ours\n";
@@ -51,15 +41,9 @@ struct list {
 
 struct tradeoff_options {
     const char *out, *measured, *config;
-    uint64_t first_seed, last_seed;
-    bool has_seeds;
+    struct seed_range seeds;
     struct list n, r, w;
 };
-
-static int usage(const char *why) {
-    fprintf(stderr, "dunlin-sim tradeoff: %s; see dunlin-sim tradeoff --help\n", why);
-    return EXIT_USAGE;
-}
 
 /* "1,3", "1..3", or both joined. */
 static bool parse_list(const char *text, struct list *list) {
@@ -86,6 +70,10 @@ static bool parse_list(const char *text, struct list *list) {
             return false;
         text = end + 1;
     }
+}
+
+static bool take_list(const struct option_value *value) {
+    return parse_list(value->text, value->to) || option_wants(value, "a list such as 1,3 or 1..3");
 }
 
 static void choose(struct list *list, uint32_t count, const uint8_t *numbers, uint8_t most) {
@@ -123,14 +111,14 @@ static uint32_t combine(const struct scenario *scenario, struct tradeoff_options
 /* The seeds that were asked for, or as many as it takes until the intervals are narrow. */
 static void measure(struct tradeoff *tradeoff, const struct tradeoff_options *options) {
     struct progress progress;
-    tradeoff_want(tradeoff, options->has_seeds
-                                ? (uint32_t)(options->last_seed - options->first_seed + 1)
+    tradeoff_want(tradeoff, options->seeds.are_given
+                                ? (uint32_t)(options->seeds.last - options->seeds.first + 1)
                                 : RUNS_FIRST);
     progress_begin(&progress, 0);
     do {
-        tradeoff_measure(tradeoff, options->first_seed, &progress);
+        tradeoff_measure(tradeoff, options->seeds.first, &progress);
         tradeoff_sum_up(tradeoff);
-    } while (!options->has_seeds && !tradeoff_is_certain(tradeoff));
+    } while (!options->seeds.are_given && !tradeoff_is_certain(tradeoff));
     progress_hide(&progress);
 }
 
@@ -179,7 +167,7 @@ static struct scenario *load(const char *path, const struct tradeoff_options *op
     if (good && (options->measured == NULL || append_file(options->measured, &text, problem)))
         source = scenario_source_on(buffer_bytes(&text), path, config, problem);
     if (source != NULL)
-        scenario = scenario_source_draw(source, options->first_seed, problem);
+        scenario = scenario_source_draw(source, options->seeds.first, problem);
     if (is_node_file && scenario != NULL && scenario->cluster.node_count == 1) {
         append_format(problem,
                       "%s: a single node has nothing to choose: give a file that lists "
@@ -197,7 +185,7 @@ static int report(const struct scenario *scenario, struct tradeoff_options *opti
     struct tradeoff_setting settings[TRADEOFF_ROWS_MAX];
     uint32_t count = combine(scenario, options, settings);
     if (count == 0)
-        return usage("no combination has R and W within N, and N within the cluster");
+        return options_refuse("no combination has R and W within N, and N within the cluster");
     if (!output_directory_make(options->out))
         return EXIT_USAGE;
     struct tradeoff *tradeoff = tradeoff_create(scenario, settings, count);
@@ -211,43 +199,32 @@ static int report(const struct scenario *scenario, struct tradeoff_options *opti
 }
 
 int sim_command_tradeoff(int count, char **arguments) {
-    static const struct option OPTIONS[] = {
-        {"out", required_argument, NULL, 'o'},      {"n", required_argument, NULL, 'N'},
-        {"r", required_argument, NULL, 'R'},        {"w", required_argument, NULL, 'W'},
-        {"measured", required_argument, NULL, 'm'}, {"config", required_argument, NULL, 'c'},
-        {"seeds", required_argument, NULL, 's'},    {"seed", required_argument, NULL, 's'},
-        {"help", no_argument, NULL, 'h'},           {NULL, 0, NULL, 0}};
-    struct tradeoff_options options = {.first_seed = 1, .last_seed = 1};
-    int option;
-    while ((option = getopt_long(count, arguments, "o:s:h", OPTIONS, NULL)) != -1) {
-        struct list *list = option == 'N' ? &options.n : option == 'R' ? &options.r : &options.w;
-        if (option == 'h') {
-            fputs(HELP, stdout);
-            return EXIT_PASSED;
-        }
-        if (option == '?')
-            return usage("that option is not known or lacks its value");
-        options.has_seeds |= option == 's';
-        if (option == 'o')
-            options.out = optarg;
-        else if (option == 'm')
-            options.measured = optarg;
-        else if (option == 'c')
-            options.config = optarg;
-        else if (option == 's' &&
-                 command_parse_seeds(optarg, &options.first_seed, &options.last_seed) != NULL)
-            return usage("--seeds takes a range, for instance 1..10");
-        else if (option != 's' && !parse_list(optarg, list))
-            return usage("--n, --r and --w take lists such as 1,3 or 1..3");
-    }
-    if (optind + 1 != count)
-        return usage("which one scenario file?");
+    struct tradeoff_options options = {.seeds = {.first = 1, .last = 1}};
+    const struct option_row rows[] = {
+        option_text("-o, --out DIR", &options.out, "where the files go"),
+        option_call(
+            "--n LIST", take_list, &options.n,
+            "such as 1,3 or 1..3, in place of the file's own (tradeoff: {n: [3], r: [1, 2], ...})"),
+        option_call("--r LIST", take_list, &options.r, "the same for R"),
+        option_call("--w LIST", take_list, &options.w, "the same for W"),
+        option_text("--config FILE", &options.config,
+                    "a node's configuration file, in place of the scenario's cluster"),
+        option_text("--measured FILE", &options.measured,
+                    "simulates the network and the disks of a real cluster, as dunlin cluster "
+                    "probe has measured them"),
+        SEED_OPTIONS(&options.seeds, "exactly these seeds (default: from 1 on, until the figures "
+                                     "are certain). The first draws what the file leaves open"),
+        OPTIONS_END,
+    };
+    struct operands files = options_read("dunlin-sim tradeoff", HELP, rows, count, arguments);
+    if (files.count != 1)
+        return options_refuse("which one scenario file?");
     if (options.out == NULL)
-        return usage("where to? give -o DIR");
-    if (options.last_seed - options.first_seed >= RUNS_MAX)
-        return usage("that are too many seeds: 1,000 at most");
+        return options_refuse("where to? give -o DIR");
+    if (options.seeds.last - options.seeds.first >= RUNS_MAX)
+        return options_refuse("that are too many seeds: 1,000 at most");
     struct buffer problem = {0};
-    struct scenario *scenario = load(arguments[optind], &options, &problem);
+    struct scenario *scenario = load(files.items[0], &options, &problem);
     if (scenario == NULL)
         fprintf(stderr, "%.*s\n", (int)problem.size, (const char *)problem.data);
     int code = scenario == NULL ? EXIT_USAGE : report(scenario, &options);

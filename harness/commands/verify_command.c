@@ -7,17 +7,14 @@
 #include "engine/base/list.h"
 #include "engine/base/text.h"
 
-#include <getopt.h>
 #include <inttypes.h>
 
 static const char HELP[] =
-    "Usage: dunlin-sim verify FILE [--seed N | --seeds A..B] [--expect HASH]\n\n"
-    "Runs the scenario twice and compares the rolling hash over every event and effect. When they "
-    "differ, it\n"
-    "names the first event that does.\n\n"
-    "  --seed N         the seed (default 1)\n"
-    "  --seeds A..B     every seed from A to B\n"
-    "  --expect HASH    what another build or machine got for this seed\n\n"
+    "Usage: dunlin-sim verify FILE [--seed N | --seeds A..B] [--expect HASH]\n"
+    "\n"
+    "Runs the scenario twice and compares the rolling hash over every event and effect. When\n"
+    "they differ, it names the first event that does.\n"
+    "\n" OPTIONS_HERE "\n"
     "Examples:\n"
     "  dunlin-sim verify scenarios/crash_restart.yaml --seed 42\n"
     "  dunlin-sim verify scenarios/crash_restart.yaml --seed 42 --expect 5b1c0d6f2a9e8173\n";
@@ -102,11 +99,6 @@ static int verify_seed(const struct scenario *scenario, uint64_t seed, const cha
     return same && as_expected ? EXIT_PASSED : EXIT_PROPERTY_FAILED;
 }
 
-static int usage(const char *why) {
-    fprintf(stderr, "dunlin-sim verify: %s; see dunlin-sim verify --help\n", why);
-    return EXIT_USAGE;
-}
-
 static int verify_file(const char *path, uint64_t first, uint64_t last, const char *expected) {
     int code = EXIT_PASSED;
     for (uint64_t seed = first; seed <= last && code != EXIT_USAGE; seed++) {
@@ -119,32 +111,20 @@ static int verify_file(const char *path, uint64_t first, uint64_t last, const ch
 }
 
 int sim_command_verify(int count, char **arguments) {
-    static const struct option OPTIONS[] = {{"seed", required_argument, NULL, 's'},
-                                            {"seeds", required_argument, NULL, 's'},
-                                            {"expect", required_argument, NULL, 'e'},
-                                            {"help", no_argument, NULL, 'h'},
-                                            {NULL, 0, NULL, 0}};
-    uint64_t first = 1, last = 1;
+    struct seed_range seeds = {.first = 1, .last = 1};
     const char *expected = NULL;
-    int option;
-    while ((option = getopt_long(count, arguments, "s:e:h", OPTIONS, NULL)) != -1) {
-        if (option == 'h') {
-            fputs(HELP, stdout);
-            return EXIT_PASSED;
-        }
-        const char *problem = option == 's' ? command_parse_seeds(optarg, &first, &last) : NULL;
-        if (problem != NULL)
-            return usage(problem);
-        if (option == 'e')
-            expected = optarg;
-        if (option == '?')
-            return usage("that option is not known or lacks its value");
-    }
-    if (optind == count)
-        return usage("which scenario file?");
+    const struct option_row rows[] = {
+        SEED_OPTIONS(&seeds, "every seed from A to B (default: seed 1)"),
+        option_text("-e, --expect HASH", &expected,
+                    "what another build or machine got for this seed"),
+        OPTIONS_END,
+    };
+    struct operands files = options_read("dunlin-sim verify", HELP, rows, count, arguments);
+    if (files.count == 0)
+        return options_refuse("which scenario file?");
     int code = EXIT_PASSED;
-    for (int i = optind; i < count; i++) {
-        int one = verify_file(arguments[i], first, last, expected);
+    for (int i = 0; i < files.count; i++) {
+        int one = verify_file(files.items[i], seeds.first, seeds.last, expected);
         code = one != EXIT_PASSED ? one : code;
     }
     return code;

@@ -10,7 +10,7 @@
 #include "server/files/store_directory.h"
 #include "server/tools/cluster/change_client.h"
 #include "server/tools/cluster/change_sizes.h"
-#include "server/tools/connect_tls.h"
+#include "server/tools/connect_options.h"
 
 #include <fcntl.h>
 #include <limits.h>

@@ -13,8 +13,9 @@
 
 #include "engine/base/quantity.h"
 #include "engine/base/text.h"
+#include "server/options/options.h"
+#include "server/text/quoting.h"
 
-#include <getopt.h>
 #include <signal.h>
 #include <stdio.h>
 #include <unistd.h>
@@ -27,95 +28,11 @@ static const char USAGE[] =
     "\n"
     "Runs one node in the foreground; SIGTERM and SIGINT stop it gracefully. SIGHUP reloads\n"
     "certificates, users, secrets and the log level.\n"
-    "\n"
-    "  --config FILE        settings in YAML (docs/deploy.md); without it, a cluster of one\n"
-    "  --check              only checks the file and the options: exit code 0 or 2\n"
-    "  --node NAME          which of the file's members this node is\n"
-    "  --join HOST:PORT     come to the cluster of this node (its port for clients), as `join`\n"
-    "                       in a file does. `dunlin init --join` writes such a file\n"
-    "  --discover HOST:PORT founds, joins or rejoins the cluster whose nodes have this name,\n"
-    "                       so that all nodes can have the same command line\n"
-    "  --dir DIRECTORY      where it keeps its data (default dunlin-data)\n"
-    "  --listen HOST:PORT   for clients (default 127.0.0.1:7000)\n"
-    "  --listen-peers HOST:PORT   for the other nodes (default 127.0.0.1:8000)\n"
-    "  --listen-metrics HOST:PORT   for /metrics, /live and /ready over HTTP (default: off)\n"
-    "  --advertise HOST:PORT, --advertise-peers HOST:PORT   where clients and the other nodes\n"
-    "                       reach it, when it listens on a wildcard or behind address translation\n"
-    "  --password-file FILE   holds the password of the user `default` (docs/security.md)\n"
-    "  --password TEXT      the password itself, which then shows in `ps`\n"
-    "  --peer-secret-file FILE   holds the secret of the nodes (default: the password)\n"
-    "  --tls-certificate FILE, --tls-key FILE, --tls-authority FILE   TLS on both ports\n"
-    "  --tls-peers MODE     accept, dial or require (default): see docs/security.md\n"
-    "  --tls-clients MODE   accept, require (default) or certificate\n"
-    "  --sync POLICY        when the log is synced: always, interval or never\n"
-    "  --sync-interval TIME for --sync interval (default 1s)\n"
-    "  --log-level LEVEL    none, error, warning, info or detail\n"
-    "  --log-format FORMAT  text, or json for one object a line\n"
-    "  --record FILE        writes every event down, values and secrets too, for\n"
-    "                       `dunlin-sim replay FILE`. If FILE is there: FILE.1, FILE.2, ...\n"
-    "  --record-limit SIZE  of these files together (default 4GiB); then it only serves\n"
-    "\n"
+    "\n" OPTIONS_HERE "\n"
     "examples:\n"
     "  dunlin serve --dir /tmp/one --listen 127.0.0.1:7000\n"
     "  dunlin serve --config /etc/dunlin/n1.yaml --sync always\n"
     "  dunlin serve --config /etc/dunlin/n1.yaml --check\n";
-
-enum option_name {
-    OPTION_CONFIG = 256,
-    OPTION_CHECK,
-    OPTION_NODE,
-    OPTION_JOIN,
-    OPTION_DISCOVER,
-    OPTION_DIRECTORY,
-    OPTION_LISTEN,
-    OPTION_LISTEN_PEERS,
-    OPTION_LISTEN_METRICS,
-    OPTION_ADVERTISE,
-    OPTION_ADVERTISE_PEERS,
-    OPTION_OWN_TLS_CERTIFICATE,
-    OPTION_OWN_TLS_KEY,
-    OPTION_OWN_TLS_AUTHORITY,
-    OPTION_OWN_TLS_PEERS,
-    OPTION_OWN_TLS_CLIENTS,
-    OPTION_PEER_SECRET_FILE,
-    OPTION_SYNC,
-    OPTION_SYNC_INTERVAL,
-    OPTION_LOG_LEVEL,
-    OPTION_LOG_FORMAT,
-    OPTION_RECORD,
-    OPTION_RECORD_LIMIT,
-    OPTION_HELP,
-};
-
-static const struct option OPTIONS[] = {
-    {"config", required_argument, NULL, OPTION_CONFIG},
-    {"check", no_argument, NULL, OPTION_CHECK},
-    {"node", required_argument, NULL, OPTION_NODE},
-    {"join", required_argument, NULL, OPTION_JOIN},
-    {"discover", required_argument, NULL, OPTION_DISCOVER},
-    {"dir", required_argument, NULL, OPTION_DIRECTORY},
-    {"listen", required_argument, NULL, OPTION_LISTEN},
-    {"listen-peers", required_argument, NULL, OPTION_LISTEN_PEERS},
-    {"listen-metrics", required_argument, NULL, OPTION_LISTEN_METRICS},
-    {"advertise", required_argument, NULL, OPTION_ADVERTISE},
-    {"advertise-peers", required_argument, NULL, OPTION_ADVERTISE_PEERS},
-    {"password", required_argument, NULL, OPTION_PASSWORD},
-    {"password-file", required_argument, NULL, OPTION_PASSWORD_FILE},
-    {"peer-secret-file", required_argument, NULL, OPTION_PEER_SECRET_FILE},
-    {"tls-certificate", required_argument, NULL, OPTION_OWN_TLS_CERTIFICATE},
-    {"tls-key", required_argument, NULL, OPTION_OWN_TLS_KEY},
-    {"tls-authority", required_argument, NULL, OPTION_OWN_TLS_AUTHORITY},
-    {"tls-peers", required_argument, NULL, OPTION_OWN_TLS_PEERS},
-    {"tls-clients", required_argument, NULL, OPTION_OWN_TLS_CLIENTS},
-    {"sync", required_argument, NULL, OPTION_SYNC},
-    {"sync-interval", required_argument, NULL, OPTION_SYNC_INTERVAL},
-    {"log-level", required_argument, NULL, OPTION_LOG_LEVEL},
-    {"log-format", required_argument, NULL, OPTION_LOG_FORMAT},
-    {"record", required_argument, NULL, OPTION_RECORD},
-    {"record-limit", required_argument, NULL, OPTION_RECORD_LIMIT},
-    {"help", no_argument, NULL, OPTION_HELP},
-    {NULL, 0, NULL, 0},
-};
 
 /* Takes no more clients than there are descriptors for. False when there are too few to work
  * with. */
@@ -265,129 +182,93 @@ static int serve(const char *path, const char *join, bool only_checks,
     return code;
 }
 
-/* A mistake in the options is reported in the format that they ask for, wherever they do. So they
- * are read twice, and getopt's own messages are for text only. */
-static void find_log_format(int argc, char **argv) {
-    struct log_style style = {0};
-    int option;
-    opterr = 0;
-    while ((option = getopt_long(argc, argv, "-", OPTIONS, NULL)) != -1) {
-        if (option == OPTION_LOG_FORMAT)
-            style.is_json = text_equal_ignoring_case(bytes_of_text(optarg), "json");
-    }
-    notes_set_style(&style);
-    opterr = !style.is_json;
-    optind = 0;
+static bool take_size(const struct option_value *value) {
+    return quantity_parse_size(bytes_of_text(value->text), value->to) ||
+           option_wants(value, "a size, for instance 512MiB");
 }
 
-static int refuse_option(const char *word) {
-    if (opterr)
-        note_report(NOTE_ERROR, "`dunlin serve --help` tells the options");
-    else
-        note_report(NOTE_ERROR,
-                    "'%.*s' is unknown or lacks its value; `dunlin serve --help` tells the options",
-                    (int)strcspn(word, "="), word);
-    return EXIT_USAGE;
+struct serve_options {
+    struct server_overrides overrides;
+    const char *path, *join;
+    bool only_checks;
+};
+
+static struct operands read_options(struct serve_options *options, int argc, char **argv,
+                                    struct buffer *problem) {
+    struct server_overrides *set = &options->overrides;
+    const struct option_row rows[] = {
+        option_text("--config FILE", &options->path,
+                    "settings in YAML (docs/deploy.md); without it, a cluster of one"),
+        option_flag("--check", &options->only_checks,
+                    "only checks the file and the options: exit code 0 or 2"),
+        option_text("--node NAME", &set->node, "which of the file's members this node is"),
+        option_text("--join HOST:PORT", &options->join,
+                    "come to the cluster of this node (its port for clients), as `join` in a file "
+                    "does. `dunlin init --join` writes such a file"),
+        option_text("--discover HOST:PORT", &set->discover,
+                    "founds, joins or rejoins the cluster whose nodes have this name, so that all "
+                    "nodes can have the same command line"),
+        option_text("--dir DIRECTORY", &set->directory,
+                    "where it keeps its data (default dunlin-data)"),
+        option_text("--listen HOST:PORT", &set->listen, "for clients (default 127.0.0.1:7000)"),
+        option_text("--listen-peers HOST:PORT", &set->listen_peers,
+                    "for the other nodes (default 127.0.0.1:8000)"),
+        option_text("--listen-metrics HOST:PORT", &set->listen_metrics,
+                    "for /metrics, /live and /ready over HTTP (default: off)"),
+        option_text(
+            "--advertise HOST:PORT", &set->advertise,
+            "where clients reach it, when it listens on a wildcard or behind address translation"),
+        option_text("--advertise-peers HOST:PORT", &set->advertise_peers,
+                    "the same for the other nodes"),
+        option_text("--password-file FILE", &set->password_file,
+                    "holds the password of the user `default` (docs/security.md)"),
+        option_text("--password TEXT", &set->password,
+                    "the password itself, which then shows in `ps`"),
+        option_text("--peer-secret-file FILE", &set->peer_secret_file,
+                    "holds the secret of the nodes (default: the password)"),
+        option_text("--tls-certificate FILE", &set->tls.certificate, "for TLS on both ports"),
+        option_text("--tls-key FILE", &set->tls.key, "its key"),
+        option_text("--tls-authority FILE", &set->tls.authority,
+                    "signs the certificates that it trusts"),
+        option_text("--tls-peers MODE", &set->tls.peers,
+                    "accept, dial or require (default): see docs/security.md"),
+        option_text("--tls-clients MODE", &set->tls.clients,
+                    "accept, require (default) or certificate"),
+        option_text("--sync POLICY", &set->store.sync,
+                    "when the log is synced: always, interval or never"),
+        option_text("--sync-interval TIME", &set->store.sync_interval,
+                    "for --sync interval (default 1s)"),
+        option_text("--log-level LEVEL", &set->general.log_level,
+                    "none, error, warning, info or detail"),
+        option_text("--log-format FORMAT", &set->log_format, "text, or json for one object a line"),
+        option_text("--record FILE", &set->record,
+                    "writes every event down, values and secrets too, for `dunlin-sim replay "
+                    "FILE`. If FILE is there: FILE.1, FILE.2, ..."),
+        option_call("--record-limit SIZE", take_size, &set->record_bytes_max,
+                    "of these files together (default 4GiB); then it only serves"),
+        OPTIONS_END,
+    };
+    return options_try_to_read("dunlin serve", USAGE, rows, argc, argv, problem);
 }
 
 int subcommand_serve(int argc, char **argv) {
-    struct server_overrides overrides = {.record_bytes_max = (uint64_t)4 << 30};
-    const char *path = NULL, *join = NULL;
-    bool only_checks = false;
-    int option;
-    find_log_format(argc, argv);
-    while ((option = getopt_long(argc, argv, "", OPTIONS, NULL)) != -1) {
-        switch (option) {
-        case OPTION_CONFIG:
-            path = optarg;
-            break;
-        case OPTION_CHECK:
-            only_checks = true;
-            break;
-        case OPTION_NODE:
-            overrides.node = optarg;
-            break;
-        case OPTION_JOIN:
-            join = optarg;
-            break;
-        case OPTION_DISCOVER:
-            overrides.discover = optarg;
-            break;
-        case OPTION_DIRECTORY:
-            overrides.directory = optarg;
-            break;
-        case OPTION_LISTEN:
-            overrides.listen = optarg;
-            break;
-        case OPTION_LISTEN_PEERS:
-            overrides.listen_peers = optarg;
-            break;
-        case OPTION_LISTEN_METRICS:
-            overrides.listen_metrics = optarg;
-            break;
-        case OPTION_ADVERTISE:
-            overrides.advertise = optarg;
-            break;
-        case OPTION_ADVERTISE_PEERS:
-            overrides.advertise_peers = optarg;
-            break;
-        case OPTION_PASSWORD:
-            overrides.password = optarg;
-            break;
-        case OPTION_PASSWORD_FILE:
-            overrides.password_file = optarg;
-            break;
-        case OPTION_OWN_TLS_CERTIFICATE:
-            overrides.tls.certificate = optarg;
-            break;
-        case OPTION_OWN_TLS_KEY:
-            overrides.tls.key = optarg;
-            break;
-        case OPTION_OWN_TLS_AUTHORITY:
-            overrides.tls.authority = optarg;
-            break;
-        case OPTION_OWN_TLS_PEERS:
-            overrides.tls.peers = optarg;
-            break;
-        case OPTION_OWN_TLS_CLIENTS:
-            overrides.tls.clients = optarg;
-            break;
-        case OPTION_PEER_SECRET_FILE:
-            overrides.peer_secret_file = optarg;
-            break;
-        case OPTION_SYNC:
-            overrides.store.sync = optarg;
-            break;
-        case OPTION_SYNC_INTERVAL:
-            overrides.store.sync_interval = optarg;
-            break;
-        case OPTION_LOG_LEVEL:
-            overrides.general.log_level = optarg;
-            break;
-        case OPTION_LOG_FORMAT:
-            overrides.log_format = optarg;
-            break;
-        case OPTION_RECORD:
-            overrides.record = optarg;
-            break;
-        case OPTION_RECORD_LIMIT:
-            if (quantity_parse_size(bytes_of_text(optarg), &overrides.record_bytes_max))
-                break;
-            note_report(NOTE_ERROR, "--record-limit takes a size, for instance 512MiB");
-            return EXIT_USAGE;
-        case OPTION_HELP:
-            fputs(USAGE, stdout);
-            return EXIT_DONE;
-        default:
-            return refuse_option(argv[optind - 1]);
-        }
-    }
-    if (optind < argc) {
-        note_report(NOTE_ERROR, "'%s' was not expected; `dunlin serve --help` tells the options",
-                    argv[optind]);
+    struct serve_options options = {.overrides.record_bytes_max = (uint64_t)4 << 30};
+    struct server_overrides *overrides = &options.overrides;
+    struct buffer problem = {0};
+    struct operands words = read_options(&options, argc, argv, &problem);
+    if (problem.size == 0 && words.count > 0)
+        append_format(&problem, "'%s' was not expected", words.items[0]);
+    /* A mistake in the options is reported in the format that they ask for, wherever they do. */
+    const char *format = overrides->log_format != NULL ? overrides->log_format : "";
+    notes_set_style(
+        &(struct log_style){.is_json = text_equal_ignoring_case(bytes_of_text(format), "json")});
+    if (problem.size > 0) {
+        note_report(NOTE_ERROR, "%.*s; see `dunlin serve --help`", (int)problem.size,
+                    (const char *)problem.data);
+        buffer_deinit(&problem);
         return EXIT_USAGE;
     }
-    if (overrides.discover != NULL && !discover_check(overrides.discover, join))
+    if (overrides->discover != NULL && !discover_check(overrides->discover, options.join))
         return EXIT_USAGE;
-    return serve(path, join, only_checks, &overrides);
+    return serve(options.path, options.join, options.only_checks, overrides);
 }

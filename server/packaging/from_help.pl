@@ -5,7 +5,7 @@
 #
 # It relies on this layout: the program's help has a line "  COMMAND  summary" for each command. A
 # command's help begins with usage lines, which name its subcommands in lower case, and explains its
-# options in indented lines that begin with a dash.
+# options as server/options/options.c prints them.
 use strict;
 use warnings;
 
@@ -42,7 +42,7 @@ sub subcommands_in {
 
 sub options_in {
     my ($help) = @_;
-    my @explained = map { /^(.*?)(?:  | [a-z]|$)/ } $help =~ /^ {2,4}(-.*)/mg;
+    my @explained = $help =~ /^  (-.*?)  /mg;
     return unique((map { /$OPTION/g } @explained, usage_of($help)), '--help');
 }
 
@@ -97,6 +97,7 @@ sub print_paragraph {
         print_verbatim(map { s/^  //r } split /\n/, $paragraph);
         return print ".RE\n";
     }
+    $paragraph =~ s/(`[^`]*`)/$1 =~ s{\n *}{ }gr/ge;    # a command is bold as a whole
     my $in_prose = 0;
     for (split /\n/, $paragraph) {
         if (/^  (?=\S)(.+?)(?:  +(.*)| ([a-z].*))?$/) {

@@ -1,14 +1,11 @@
 #include "server/tools/client.h"
 
-#include "engine/base/quantity.h"
 #include "engine/base/text.h"
 #include "server/daemon/address.h"
 #include "server/text/quoting.h"
 #include "server/tools/client_tls.h"
-#include "server/tools/connect_tls.h"
 
 #include <errno.h>
-#include <getopt.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -135,14 +132,6 @@ redisReply *client_ask(redisContext *connection, int argc, const char **argv, co
     if (reply == NULL)
         fprintf(stderr, "dunlin: %s\n", problem.sentence);
     return reply;
-}
-
-bool client_take_patience(int argc, char **argv, struct duration *patience) {
-    if (optarg != NULL)
-        return quantity_parse_duration(bytes_of_text(optarg), patience);
-    if (optind < argc && quantity_parse_duration(bytes_of_text(argv[optind]), patience))
-        optind++;
-    return true;
 }
 
 static void print_and_free(struct buffer *text) {

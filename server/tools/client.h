@@ -11,10 +11,11 @@
 #include <stdbool.h>
 
 #define CLIENT_DEFAULT_ADDRESS "127.0.0.1:7000"
+#define ADDRESS_HELP "a node's client port (default " CLIENT_DEFAULT_ADDRESS ")"
 
 struct client_options {
-    const char *address;  /* "host:port"; null: the default */
-    int answer_seconds;   /* how long an answer is waited for; 0: as long as it takes */
+    const char *address;     /* "host:port"; null: the default */
+    int answer_seconds;      /* how long an answer is waited for; 0: as long as it takes */
     const char *server_name; /* that its certificate must have; null: the host in `address` */
 };
 
@@ -43,9 +44,6 @@ redisContext *client_try_to_open(const struct client_options *options,
                                  struct client_problem *problem);
 redisReply *client_try_to_ask(redisContext *connection, int argc, const char **argv,
                               const size_t *sizes, struct client_problem *problem);
-/* The value of an option that may have none, after getopt_long(): "--wait=5m", "--wait 5m", or
- * "--wait" alone, which leaves `patience` as it is. */
-bool client_take_patience(int argc, char **argv, struct duration *patience);
 /* Prints text as a JSON string, with the quotes. Bytes that are not UTF-8 appear as \u00NN. */
 void client_print_json(const char *text, size_t size);
 /* A field with data, and name_base64 beside it when the data is not UTF-8. */

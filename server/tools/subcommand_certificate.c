@@ -1,5 +1,5 @@
 /* dunlin certificate: an authority for one cluster, and the certificates that it signs. */
-#include "engine/base/text.h"
+#include "server/options/options.h"
 #include "server/subcommand.h"
 #include "server/text/quoting.h"
 #include "server/tools/init_plan.h"
@@ -7,7 +7,6 @@
 #include "server/yaml/config_reader.h"
 
 #include <errno.h>
-#include <getopt.h>
 #include <openssl/x509.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -20,29 +19,16 @@ static const char USAGE[] =
     "       dunlin certificate client NAME [OPTIONS]\n"
     "       dunlin certificate renew FILE ... [OPTIONS]\n"
     "\n"
-    "Makes the files for TLS (docs/security.md). `authority` writes ca.pem and ca.key. `node` and\n"
-    "`client` write NAME.pem and NAME.key; each HOST is a name or an address at which clients\n"
-    "reach the node. These replace no file. `renew` replaces each certificate by a new one for "
-    "the\n"
-    "same key and names, which may be signed by another authority.\n"
-    "\n"
-    "  --authority DIRECTORY   has ca.pem and ca.key (default: the current directory)\n"
-    "  --out DIRECTORY  where new files go (default: the authority's directory)\n"
-    "  --days NUMBER    how long it is valid (default 730, for an authority 3650)\n"
-    "\n"
+    "Makes the files for TLS (docs/security.md). `authority` writes ca.pem and ca.key. `node`\n"
+    "and `client` write NAME.pem and NAME.key; each HOST is a name or an address at which\n"
+    "clients reach the node. These replace no file. `renew` replaces each certificate by a new\n"
+    "one for the same key and names, which may be signed by another authority.\n"
+    "\n" OPTIONS_HERE "\n"
     "exit code: 0 done, 1 a file exists or cannot be read or written, 2 wrong usage\n"
     "\n"
     "examples:\n"
     "  dunlin certificate node n4 10.0.0.4 db4.example --authority shop\n"
     "  dunlin certificate renew shop/n1.pem shop/n2.pem --authority shop\n";
-
-static const struct option OPTIONS[] = {
-    {"authority", required_argument, NULL, 'a'},
-    {"out", required_argument, NULL, 'o'},
-    {"days", required_argument, NULL, 'd'},
-    {"help", no_argument, NULL, 'h'},
-    {NULL, 0, NULL, 0},
-};
 
 enum { DAYS_MAX = 36500 };
 
@@ -52,11 +38,6 @@ struct order {
     char **words; /* after the kind */
     int count;
 };
-
-static int wrong_usage(const char *why) {
-    (void)fprintf(stderr, "dunlin: %s`dunlin certificate --help` tells the options\n", why);
-    return EXIT_USAGE;
-}
 
 static bool complain(struct buffer *why) {
     if (why->size > 0)
@@ -94,10 +75,10 @@ static int write_and_free(const struct order *order, const char *name,
 static int issue(const struct order *order, bool is_node) {
     const char *name = order->words[0];
     if (!init_plan_is_name(name) || strlen(name) > NODE_NAME_MAX)
-        return wrong_usage("a name has 1 to 63 letters, digits, '-', '_' or '.'; ");
+        return options_refuse("a name has 1 to 63 letters, digits, '-', '_' or '.'");
     for (int i = 1; i < order->count; i++) {
         if (!init_plan_is_host(order->words[i]))
-            return wrong_usage("a host is a name or an address, without a port; ");
+            return options_refuse("a host is a name or an address, without a port");
     }
     struct tls_identity authority;
     int code = EXIT_FAILED;
@@ -177,7 +158,7 @@ static int run(const char *kind, struct order *order) {
     if (order->days == 0)
         order->days = is_authority ? TLS_AUTHORITY_DAYS : TLS_CERTIFICATE_DAYS;
     if (order->authority[0] == 0 || (order->out != NULL && order->out[0] == 0))
-        return wrong_usage("the name of a directory is empty; ");
+        return options_refuse("the name of a directory is empty");
     if (is_authority && order->count == 0)
         return write_and_free(order, "ca", tls_issue_authority(order->days));
     if (strcmp(kind, "node") == 0 && order->count >= 2)
@@ -186,35 +167,23 @@ static int run(const char *kind, struct order *order) {
         return issue(order, false);
     if (strcmp(kind, "renew") == 0 && order->count >= 1)
         return order->out == NULL ? renew(order)
-                                  : wrong_usage("`renew` replaces files, and takes no --out; ");
-    return wrong_usage("write `authority`, `node NAME HOST`, `client NAME` or `renew FILE`; ");
+                                  : options_refuse("`renew` replaces files, and takes no --out");
+    return options_refuse("write `authority`, `node NAME HOST`, `client NAME` or `renew FILE`");
 }
 
 int subcommand_certificate(int argc, char **argv) {
     struct order order = {.authority = "."};
-    uint64_t days;
-    int option;
-    while ((option = getopt_long(argc, argv, "", OPTIONS, NULL)) != -1) {
-        switch (option) {
-        case 'a':
-            order.authority = optarg;
-            break;
-        case 'o':
-            order.out = optarg;
-            break;
-        case 'd':
-            if (!text_parse_u64(bytes_of_text(optarg), &days) || days == 0 || days > DAYS_MAX)
-                return wrong_usage("--days takes a number from 1 to 36500; ");
-            order.days = (int)days;
-            break;
-        case 'h':
-            (void)fputs(USAGE, stdout);
-            return EXIT_DONE;
-        default:
-            return wrong_usage("");
-        }
-    }
-    order.words = argv + optind + 1;
-    order.count = argc - optind - 1;
-    return run(optind < argc ? argv[optind] : "", &order);
+    const struct option_row rows[] = {
+        option_text("--authority DIRECTORY", &order.authority,
+                    "has ca.pem and ca.key (default: the current directory)"),
+        option_text("--out DIRECTORY", &order.out,
+                    "where new files go (default: the authority's directory)"),
+        option_int("--days NUMBER", &order.days, 1, DAYS_MAX,
+                   "how long it is valid (default 730, for an authority 3650)"),
+        OPTIONS_END,
+    };
+    struct operands words = options_read("dunlin certificate", USAGE, rows, argc, argv);
+    order.words = words.items + 1;
+    order.count = words.count - 1;
+    return run(words.count > 0 ? words.items[0] : "", &order);
 }

@@ -3,8 +3,8 @@
 #include "server/tools/client.h"
 
 #include "engine/base/file.h"
+#include "server/options/options.h"
 
-#include <getopt.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -13,20 +13,15 @@ static const char USAGE[] =
     "usage: dunlin checkpoint create|list [OPTIONS]\n"
     "       dunlin checkpoint remove NUMBER [OPTIONS]\n"
     "\n"
-    "A checkpoint is a whole store as it was at one moment, in checkpoint-00000N/ below the "
-    "node's\n"
-    "directory. It takes hardly any space at first: its tables are hard links. The node serves\n"
-    "meanwhile. For a backup, make one and copy its directory away; `dunlin store restore` makes "
-    "a\n"
-    "node's directory of it.\n"
+    "A checkpoint is a whole store as it was at one moment, in checkpoint-00000N/ below the\n"
+    "node's directory. It takes hardly any space at first: its tables are hard links. The node\n"
+    "serves meanwhile. For a backup, make one and copy its directory away; `dunlin store\n"
+    "restore` makes a node's directory of it.\n"
     "\n"
     "  create               makes one, waits until it is complete, prints its directory's name\n"
     "  list                 the complete ones\n"
     "  remove NUMBER        removes one\n"
-    "\n"
-    "  --address HOST:PORT  of the node's client port (default 127.0.0.1:7000)\n" CONNECT_USAGE
-    "  --json               one JSON value on standard output\n"
-    "\n"
+    "\n" OPTIONS_HERE "\n"
     "exit code: 0 done, 1 failed, 2 wrong usage\n"
     "\n"
     "examples:\n"
@@ -127,16 +122,6 @@ static int drop(const struct client_options *options, const char *text, bool jso
     return EXIT_DONE;
 }
 
-enum option_name { OPTION_ADDRESS = 256, OPTION_JSON, OPTION_HELP };
-
-static const struct option OPTIONS[] = {
-    {"address", required_argument, NULL, OPTION_ADDRESS},
-    CONNECT_OPTIONS,
-    {"json", no_argument, NULL, OPTION_JSON},
-    {"help", no_argument, NULL, OPTION_HELP},
-    {NULL, 0, NULL, 0},
-};
-
 static int run(int count, char **words, const struct client_options *options, bool json) {
     if (count == 1 && strcmp(words[0], "create") == 0)
         return create(options, json);
@@ -144,33 +129,18 @@ static int run(int count, char **words, const struct client_options *options, bo
         return list(options, json);
     if (count == 2 && strcmp(words[0], "remove") == 0)
         return drop(options, words[1], json);
-    fputs("dunlin: say `dunlin checkpoint create`, `list` or `remove NUMBER`; "
-          "`dunlin checkpoint --help` tells more\n",
-          stderr);
-    return EXIT_USAGE;
+    return options_refuse("say `dunlin checkpoint create`, `list` or `remove NUMBER`");
 }
 
 int subcommand_checkpoint(int argc, char **argv) {
     struct client_options options = {0};
     bool json = false;
-    int option;
-    while ((option = getopt_long(argc, argv, "", OPTIONS, NULL)) != -1) {
-        switch (option) {
-        case OPTION_ADDRESS:
-            options.address = optarg;
-            break;
-        case OPTION_JSON:
-            json = true;
-            break;
-        case OPTION_HELP:
-            fputs(USAGE, stdout);
-            return EXIT_DONE;
-        default:
-            if (connect_options_take(option))
-                break;
-            fputs("dunlin: `dunlin checkpoint --help` tells the options\n", stderr);
-            return EXIT_USAGE;
-        }
-    }
-    return run(argc - optind, argv + optind, &options, json);
+    const struct option_row rows[] = {
+        option_text("--address HOST:PORT", &options.address, ADDRESS_HELP),
+        connect_options(),
+        option_flag("--json", &json, "one JSON value on standard output"),
+        OPTIONS_END,
+    };
+    struct operands words = options_read("dunlin checkpoint", USAGE, rows, argc, argv);
+    return run(words.count, words.items, &options, json);
 }

@@ -1,13 +1,12 @@
 /* dunlin init: the configuration files of a new cluster, or of nodes that join one. It writes all
  * of them or none, and never replaces a file: that might hold the only copy of a password. */
-#include "engine/base/text.h"
 #include "server/daemon/server_config.h"
+#include "server/options/options.h"
 #include "server/subcommand.h"
 #include "server/text/quoting.h"
 #include "server/tools/init_model.h"
 #include "server/tools/new_files.h"
 
-#include <getopt.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -20,17 +19,7 @@ static const char USAGE[] =
     "Writes a commented configuration file for each node of a new cluster, with random\n"
     "secrets. Nodes are called n1, n2, ... unless you name them. A host that is given several\n"
     "times gets several nodes. No file is replaced, and no host is contacted.\n"
-    "\n"
-    "  --out DIRECTORY  where the files go (default: the current directory)\n"
-    "  --cluster NAME   the cluster's name (default dunlin)\n"
-    "  --dir DIRECTORY  on the hosts: nodes keep their data below it (default /var/lib/dunlin)\n"
-    "  --port PORT      for clients (default 7000). Peers listen 1000 ports higher\n"
-    "  --tls            also makes an authority and the nodes' certificates, and requires TLS\n"
-    "  --join FILE      the nodes are to join the cluster of the member that has this file. They\n"
-    "                   get its secrets, users and settings, and certificates if it uses TLS.\n"
-    "                   The files go beside FILE, and the data where that member has it\n"
-    "  --authority DIRECTORY   for --join: has ca.pem and ca.key (default: that of FILE)\n"
-    "\n"
+    "\n" OPTIONS_HERE "\n"
     "exit code: 0 done, 1 a file exists or cannot be written, 2 wrong usage\n"
     "\n"
     "examples:\n"
@@ -38,23 +27,6 @@ static const char USAGE[] =
     "  dunlin init 10.0.0.4 --join shop/n1.yaml\n"
     "  dunlin init east=db1.example west=db2.example north=db3.example:7100\n"
     "  dunlin init localhost localhost localhost --dir data\n";
-
-static const struct option OPTIONS[] = {
-    {"out", required_argument, NULL, 'o'},
-    {"cluster", required_argument, NULL, 'c'},
-    {"dir", required_argument, NULL, 'd'},
-    {"port", required_argument, NULL, 'p'},
-    {"tls", no_argument, NULL, 't'},
-    {"join", required_argument, NULL, 'j'},
-    {"authority", required_argument, NULL, 'a'},
-    {"help", no_argument, NULL, 'h'},
-    {NULL, 0, NULL, 0},
-};
-
-static int wrong_usage(const char *why) {
-    (void)fprintf(stderr, "dunlin: %s`dunlin init --help` tells the options\n", why);
-    return EXIT_USAGE;
-}
 
 static void draw_secrets(struct init_plan *plan) {
     uint8_t random[INIT_PASSWORD_BYTES];
@@ -206,13 +178,13 @@ static void print_next_steps(const struct init_plan *plan, const char *out) {
 
 static int init(struct init_plan *plan, struct places places, int count, char **hosts) {
     if (count == 0 || count > RING_MEMBERS_MAX)
-        return wrong_usage("give from 1 to 1024 hosts; ");
+        return options_refuse("give from 1 to 1024 hosts");
     plan->cluster = plan->cluster != NULL ? plan->cluster : "dunlin";
     plan->data = plan->data != NULL ? plan->data : "/var/lib/dunlin";
     if (places.out[0] == 0 || plan->data[0] == 0)
-        return wrong_usage("the name of a directory is empty; ");
+        return options_refuse("the name of a directory is empty");
     if (!is_utf8(bytes_of_text(plan->cluster)) || !is_utf8(bytes_of_text(plan->data)))
-        return wrong_usage("YAML holds only UTF-8, which --cluster or --dir is not; ");
+        return options_refuse("YAML holds only UTF-8, which --cluster or --dir is not");
     int code = EXIT_DONE;
     for (int i = 0; i < count && code == EXIT_DONE; i++)
         code = init_plan_add(plan, hosts[i]) ? EXIT_DONE : EXIT_USAGE;
@@ -230,9 +202,9 @@ static int init(struct init_plan *plan, struct places places, int count, char **
 static int init_after(const char *path, struct init_plan *plan, struct places places, int count,
                       char **hosts) {
     if (path == NULL && places.authority != NULL)
-        return wrong_usage("--authority goes with --join; ");
+        return options_refuse("--authority goes with --join");
     if (path != NULL && (plan->cluster != NULL || plan->has_tls))
-        return wrong_usage("with --join, the file says what --cluster and --tls would; ");
+        return options_refuse("with --join, the file says what --cluster and --tls would");
     struct init_model model = {0};
     int code = EXIT_USAGE;
     if (path == NULL || init_model_read(&model, path, plan)) {
@@ -250,39 +222,24 @@ int subcommand_init(int argc, char **argv) {
     struct init_plan plan = {.port = 7000, .tls.authority = "ca.pem"};
     struct places places = {0};
     const char *model = NULL;
-    uint64_t port;
-    int option;
-    while ((option = getopt_long(argc, argv, "", OPTIONS, NULL)) != -1) {
-        switch (option) {
-        case 'o':
-            places.out = optarg;
-            break;
-        case 'j':
-            model = optarg;
-            break;
-        case 'a':
-            places.authority = optarg;
-            break;
-        case 'c':
-            plan.cluster = optarg;
-            break;
-        case 'd':
-            plan.data = optarg;
-            break;
-        case 'p':
-            if (!text_parse_u64(bytes_of_text(optarg), &port) || port == 0 || port > UINT16_MAX)
-                return wrong_usage("--port takes the number of a port; ");
-            plan.port = (int)port;
-            break;
-        case 't':
-            plan.has_tls = true;
-            break;
-        case 'h':
-            (void)fputs(USAGE, stdout);
-            return EXIT_DONE;
-        default:
-            return wrong_usage("");
-        }
-    }
-    return init_after(model, &plan, places, argc - optind, argv + optind);
+    const struct option_row rows[] = {
+        option_text("--out DIRECTORY", &places.out,
+                    "where the files go (default: the current directory)"),
+        option_text("--cluster NAME", &plan.cluster, "the cluster's name (default dunlin)"),
+        option_text("--dir DIRECTORY", &plan.data,
+                    "on the hosts: nodes keep their data below it (default /var/lib/dunlin)"),
+        option_int("--port PORT", &plan.port, 1, UINT16_MAX,
+                   "for clients (default 7000). Peers listen 1000 ports higher"),
+        option_flag("--tls", &plan.has_tls,
+                    "also makes an authority and the nodes' certificates, and requires TLS"),
+        option_text("--join FILE", &model,
+                    "the nodes are to join the cluster of the member that has this file. They get "
+                    "its secrets, users and settings, and certificates if it uses TLS. The files "
+                    "go beside FILE, and the data where that member has it"),
+        option_text("--authority DIRECTORY", &places.authority,
+                    "for --join: has ca.pem and ca.key (default: that of FILE)"),
+        OPTIONS_END,
+    };
+    struct operands hosts = options_read("dunlin init", USAGE, rows, argc, argv);
+    return init_after(model, &plan, places, hosts.count, hosts.items);
 }

@@ -1,9 +1,9 @@
 /* dunlin get, put, del: one key, with its causal context in the open. */
 #include "engine/base/quantity.h"
+#include "server/options/options.h"
 #include "server/subcommand.h"
 #include "server/tools/client.h"
 
-#include <getopt.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -14,18 +14,11 @@ static const char USAGE[] =
     "       dunlin put KEY VALUE [--context TOKEN] [--ttl DURATION] [OPTIONS]\n"
     "       dunlin del KEY [--context TOKEN] [OPTIONS]\n"
     "\n"
-    "get prints every sibling on a line of its own, and the context on standard error (or both "
-    "with --json).\n"
-    "put and del without --context read the key first and so supersede all that they have seen; "
-    "with a context\n"
-    "they supersede what that context has seen, and what was written meanwhile stays as a "
-    "sibling.\n"
-    "\n"
-    "  --address HOST:PORT  of any node (default 127.0.0.1:7000)\n" CONNECT_USAGE
-    "  --r N, --w N         wait for N replicas instead of the keyspace's quorum\n"
-    "  --ttl DURATION       put: the value expires after so long, such as 90s or 12h; else never\n"
-    "  --json               one JSON object on standard output\n"
-    "\n"
+    "get prints every sibling on a line of its own, and the context on standard error (or both\n"
+    "with --json). put and del without --context read the key first and so supersede all that\n"
+    "they have seen; with a context they supersede what that context has seen, and what was\n"
+    "written meanwhile stays as a sibling.\n"
+    "\n" OPTIONS_HERE "\n"
     "exit code: 0 done, 1 failed or no such key, 2 wrong usage\n"
     "\n"
     "examples:\n"
@@ -44,85 +37,40 @@ struct key_command {
     const char *key, *value;
 };
 
-enum option_name {
-    OPTION_ADDRESS = 256,
-    OPTION_CONTEXT,
-    OPTION_QUORUM,
-    OPTION_TTL,
-    OPTION_JSON,
-    OPTION_HELP,
-};
-
-static const struct option OPTIONS[] = {
-    {"address", required_argument, NULL, OPTION_ADDRESS},
-    CONNECT_OPTIONS,
-    {"context", required_argument, NULL, OPTION_CONTEXT},
-    {"r", required_argument, NULL, OPTION_QUORUM},
-    {"w", required_argument, NULL, OPTION_QUORUM},
-    {"ttl", required_argument, NULL, OPTION_TTL},
-    {"json", no_argument, NULL, OPTION_JSON},
-    {"help", no_argument, NULL, OPTION_HELP},
-    {NULL, 0, NULL, 0},
-};
-
-static bool take_ttl(struct key_command *command, const char *text, bool is_put) {
+static bool take_ttl(const struct option_value *value) {
+    struct key_command *command = value->to;
     struct duration ttl, millisecond = duration_of_milliseconds(1);
-    if (!is_put) {
-        fputs("dunlin: only put takes --ttl\n", stderr);
-        return false;
-    }
-    if (!quantity_parse_duration(bytes_of_text(text), &ttl) ||
-        ttl.nanoseconds < millisecond.nanoseconds) {
-        fprintf(stderr,
-                "dunlin: --ttl takes a duration of at least 1ms with its unit, such as 90s or 12h, "
-                "not '%s'\n",
-                text);
-        return false;
-    }
+    if (!quantity_parse_duration(bytes_of_text(value->text), &ttl) ||
+        ttl.nanoseconds < millisecond.nanoseconds)
+        return option_wants(value, "a duration of at least 1ms with its unit, such as 90s or 12h");
     snprintf(command->ttl_milliseconds, sizeof command->ttl_milliseconds, "%" PRIu64,
              ttl.nanoseconds / millisecond.nanoseconds);
     return true;
 }
 
-/* -1 when the command should run, else the exit code. */
-static int parse(struct key_command *command, int argc, char **argv, int texts) {
-    int option;
-    while ((option = getopt_long(argc, argv, "", OPTIONS, NULL)) != -1) {
-        switch (option) {
-        case OPTION_ADDRESS:
-            command->client.address = optarg;
-            break;
-        case OPTION_CONTEXT:
-            command->context = optarg;
-            break;
-        case OPTION_QUORUM:
-            command->quorum = optarg;
-            break;
-        case OPTION_TTL:
-            if (!take_ttl(command, optarg, texts == 2))
-                return EXIT_USAGE;
-            break;
-        case OPTION_JSON:
-            command->json = true;
-            break;
-        case OPTION_HELP:
-            fputs(USAGE, stdout);
-            return EXIT_DONE;
-        default:
-            if (connect_options_take(option))
-                break;
-            fprintf(stderr, "dunlin: `dunlin %s --help` tells the options\n", argv[0]);
-            return EXIT_USAGE;
-        }
-    }
-    if (argc - optind != texts) {
-        fprintf(stderr, "dunlin: %s takes %s; `dunlin %s --help` tells more\n", argv[0],
-                texts == 2 ? "a key and a value" : "a key", argv[0]);
-        return EXIT_USAGE;
-    }
-    command->key = argv[optind];
-    command->value = texts == 2 ? argv[optind + 1] : NULL;
-    return -1;
+/* EXIT_DONE when the command should run. */
+static int parse(struct key_command *command, const char *name, int argc, char **argv, int texts) {
+    const struct option_row rows[] = {
+        option_text("--address HOST:PORT", &command->client.address, ADDRESS_HELP),
+        connect_options(),
+        option_text("--context TOKEN", &command->context,
+                    "put, del: what an earlier get, put or del has printed"),
+        option_text("--r N", &command->quorum,
+                    "get: wait for N replicas instead of the keyspace's quorum"),
+        option_text("--w N", &command->quorum, "the same for put and del"),
+        option_call("--ttl DURATION", take_ttl, command,
+                    "put: the value expires after so long, such as 90s or 12h; else never"),
+        option_flag("--json", &command->json, "one JSON object on standard output"),
+        OPTIONS_END,
+    };
+    struct operands words = options_read(name, USAGE, rows, argc, argv);
+    if (command->ttl_milliseconds[0] != 0 && texts != 2)
+        return options_refuse("only put takes --ttl");
+    if (words.count != texts)
+        return options_refuse("%s takes %s", argv[0], texts == 2 ? "a key and a value" : "a key");
+    command->key = words.items[0];
+    command->value = texts == 2 ? words.items[1] : NULL;
+    return EXIT_DONE;
 }
 
 static redisReply *ask(redisContext *connection, const char *const *texts) {
@@ -176,8 +124,8 @@ static void print_siblings(const redisReply *reply, bool json) {
 
 int subcommand_get(int argc, char **argv) {
     struct key_command command = {0};
-    int code = parse(&command, argc, argv, 1);
-    if (code >= 0)
+    int code = parse(&command, "dunlin get", argc, argv, 1);
+    if (code != EXIT_DONE)
         return code;
     redisContext *connection = client_open(&command.client);
     if (connection == NULL)
@@ -225,10 +173,10 @@ static redisReply *change_key(redisContext *connection, const struct key_command
     return reply;
 }
 
-static int run_change(int argc, char **argv, int texts) {
+static int run_change(const char *name, int argc, char **argv, int texts) {
     struct key_command command = {0};
-    int code = parse(&command, argc, argv, texts);
-    if (code >= 0)
+    int code = parse(&command, name, argc, argv, texts);
+    if (code != EXIT_DONE)
         return code;
     redisContext *connection = client_open(&command.client);
     if (connection == NULL)
@@ -250,9 +198,9 @@ static int run_change(int argc, char **argv, int texts) {
 }
 
 int subcommand_put(int argc, char **argv) {
-    return run_change(argc, argv, 2);
+    return run_change("dunlin put", argc, argv, 2);
 }
 
 int subcommand_del(int argc, char **argv) {
-    return run_change(argc, argv, 1);
+    return run_change("dunlin del", argc, argv, 1);
 }

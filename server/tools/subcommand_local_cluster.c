@@ -3,12 +3,12 @@
 
 #include "engine/base/bytes.h"
 #include "engine/base/text.h"
+#include "server/options/options.h"
 #include "server/text/quoting.h"
 #include "server/tools/init_plan.h"
 
 #include <errno.h>
 #include <fcntl.h>
-#include <getopt.h>
 #include <limits.h>
 #include <signal.h>
 #include <stdio.h>
@@ -24,23 +24,10 @@ enum { CLUSTER_NODES_MAX = 64, PEER_PORT_DISTANCE = 1000, PORT_MAX = 65535 };
 static const char USAGE[] =
     "usage: dunlin local-cluster N [OPTIONS]\n"
     "\n"
-    "Starts N nodes on 127.0.0.1 and stays in the foreground; Ctrl-C stops them gracefully. Their "
-    "data and\n"
-    "configuration files stay in the directory: the same command goes on where the last one "
-    "ended.\n"
-    "\n"
-    "  --port PORT       of the first node's clients; the next nodes take the next ports (default "
-    "7000).\n"
-    "                    Peers listen 1000 ports higher\n"
-    "  --dir DIRECTORY   where the nodes keep data (default dunlin-cluster)\n"
-    "  --recommended     as the files of `dunlin init`: SCAN and DBSIZE cover the cluster, and\n"
-    "                    commands that Dunlin lacks get -UNSUPPORTED\n"
-    "  --sync POLICY     always, interval (default) or never\n"
-    "  --n N --r R --w W replicas, and the quorums of reads and writes (default 3, 2, 2; fewer on "
-    "a\n"
-    "                    smaller cluster)\n"
-    "  --log-level LEVEL none, error, warning (default), info or detail\n"
-    "\n"
+    "Starts N nodes on 127.0.0.1 and stays in the foreground; Ctrl-C stops them gracefully.\n"
+    "Their data and configuration files stay in the directory: the same command goes on where\n"
+    "the last one ended.\n"
+    "\n" OPTIONS_HERE "\n"
     "examples:\n"
     "  dunlin local-cluster 3 --recommended\n"
     "  dunlin local-cluster 5 --port 9000 --dir /tmp/five --sync always --n 3 --r 1 --w 1\n";
@@ -241,108 +228,52 @@ static int run(struct local_cluster *cluster) {
     return code;
 }
 
-static bool parse_number(const char *name, const char *text, uint64_t low, uint64_t high,
-                         uint64_t *number) {
-    if (text_parse_u64(bytes_of_text(text), number) && *number >= low && *number <= high)
-        return true;
-    fprintf(stderr, "dunlin: %s must be a number from %llu to %llu, not '%s'\n", name,
-            (unsigned long long)low, (unsigned long long)high, text);
-    return false;
-}
-
-enum option_name {
-    OPTION_PORT = 256,
-    OPTION_DIRECTORY,
-    OPTION_RECOMMENDED,
-    OPTION_SYNC,
-    OPTION_N,
-    OPTION_R,
-    OPTION_W,
-    OPTION_LOG_LEVEL,
-    OPTION_HELP,
-};
-
-static const struct option OPTIONS[] = {
-    {"port", required_argument, NULL, OPTION_PORT},
-    {"dir", required_argument, NULL, OPTION_DIRECTORY},
-    {"recommended", no_argument, NULL, OPTION_RECOMMENDED},
-    {"sync", required_argument, NULL, OPTION_SYNC},
-    {"n", required_argument, NULL, OPTION_N},
-    {"r", required_argument, NULL, OPTION_R},
-    {"w", required_argument, NULL, OPTION_W},
-    {"log-level", required_argument, NULL, OPTION_LOG_LEVEL},
-    {"help", no_argument, NULL, OPTION_HELP},
-    {NULL, 0, NULL, 0},
-};
-
 /* Fills what the flags left out, and checks that it fits together. */
-static bool complete(struct local_cluster *cluster) {
+static int complete(struct local_cluster *cluster) {
     if (cluster->n == 0)
         cluster->n = cluster->nodes < 3 ? cluster->nodes : 3;
     if (cluster->r == 0)
         cluster->r = cluster->n / 2 + 1;
     if (cluster->w == 0)
         cluster->w = cluster->n / 2 + 1;
-    if (cluster->n > cluster->nodes || cluster->r > cluster->n || cluster->w > cluster->n) {
-        fprintf(stderr,
-                "dunlin: --n may be at most the number of nodes (%llu), --r and --w at most --n\n",
-                (unsigned long long)cluster->nodes);
-        return false;
-    }
-    if (cluster->port + PEER_PORT_DISTANCE + cluster->nodes > PORT_MAX) {
-        fprintf(stderr, "dunlin: --port is too high: peers listen %d ports higher\n",
-                PEER_PORT_DISTANCE);
-        return false;
-    }
-    return true;
+    if (cluster->n > cluster->nodes || cluster->r > cluster->n || cluster->w > cluster->n)
+        return options_refuse(
+            "--n may be at most the number of nodes (%llu), --r and --w at most --n",
+            (unsigned long long)cluster->nodes);
+    if (cluster->port + PEER_PORT_DISTANCE + cluster->nodes > PORT_MAX)
+        return options_refuse("--port is too high: peers listen %d ports higher",
+                              PEER_PORT_DISTANCE);
+    return EXIT_DONE;
 }
 
 int subcommand_local_cluster(int argc, char **argv) {
     struct local_cluster cluster = {
         .port = 7000, .directory = "dunlin-cluster", .sync = "interval", .log_level = "warning"};
-    bool valid = true;
-    int option;
-    while ((option = getopt_long(argc, argv, "", OPTIONS, NULL)) != -1) {
-        switch (option) {
-        case OPTION_PORT:
-            valid &= parse_number("--port", optarg, 1, PORT_MAX, &cluster.port);
-            break;
-        case OPTION_DIRECTORY:
-            cluster.directory = optarg;
-            break;
-        case OPTION_RECOMMENDED:
-            cluster.is_recommended = true;
-            break;
-        case OPTION_SYNC:
-            cluster.sync = optarg;
-            break;
-        case OPTION_N:
-            valid &= parse_number("--n", optarg, 1, 8, &cluster.n);
-            break;
-        case OPTION_R:
-            valid &= parse_number("--r", optarg, 1, 8, &cluster.r);
-            break;
-        case OPTION_W:
-            valid &= parse_number("--w", optarg, 1, 8, &cluster.w);
-            break;
-        case OPTION_LOG_LEVEL:
-            cluster.log_level = optarg;
-            break;
-        case OPTION_HELP:
-            fputs(USAGE, stdout);
-            return EXIT_DONE;
-        default:
-            valid = false;
-        }
-    }
-    if (valid && optind + 1 != argc) {
-        fputs("dunlin: say how many nodes: dunlin local-cluster 3\n", stderr);
-        valid = false;
-    }
-    if (!valid || !parse_number("N", argv[optind], 1, CLUSTER_NODES_MAX, &cluster.nodes) ||
-        !complete(&cluster)) {
-        fputs("dunlin: `dunlin local-cluster --help` tells the options\n", stderr);
-        return EXIT_USAGE;
-    }
-    return run(&cluster);
+    const struct option_row rows[] = {
+        option_number("--port PORT", &cluster.port, 1, PORT_MAX,
+                      "of the first node's clients; the next nodes take the next ports (default "
+                      "7000). Peers listen 1000 ports higher"),
+        option_text("--dir DIRECTORY", &cluster.directory,
+                    "where the nodes keep data (default dunlin-cluster)"),
+        option_flag("--recommended", &cluster.is_recommended,
+                    "as the files of `dunlin init`: SCAN and DBSIZE cover the cluster, and "
+                    "commands that Dunlin lacks get -UNSUPPORTED"),
+        option_text("--sync POLICY", &cluster.sync, "always, interval (default) or never"),
+        option_number("--n N", &cluster.n, 1, 8,
+                      "replicas (default 3; fewer on a smaller cluster)"),
+        option_number("--r R", &cluster.r, 1, 8,
+                      "the quorum of reads (default: a majority of the replicas)"),
+        option_number("--w W", &cluster.w, 1, 8,
+                      "the quorum of writes (default: a majority of the replicas)"),
+        option_text("--log-level LEVEL", &cluster.log_level,
+                    "none, error, warning (default), info or detail"),
+        OPTIONS_END,
+    };
+    struct operands words = options_read("dunlin local-cluster", USAGE, rows, argc, argv);
+    if (words.count != 1 || !text_parse_u64(bytes_of_text(words.items[0]), &cluster.nodes) ||
+        cluster.nodes < 1 || cluster.nodes > CLUSTER_NODES_MAX)
+        return options_refuse("say how many nodes, from 1 to %d: dunlin local-cluster 3",
+                              CLUSTER_NODES_MAX);
+    int code = complete(&cluster);
+    return code == EXIT_DONE ? run(&cluster) : code;
 }

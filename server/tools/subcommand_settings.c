@@ -1,10 +1,14 @@
 /* dunlin settings: docs/settings.md, printed from the rows that both readers of settings walk. */
 #include "engine/base/text.h"
 #include "engine/node/node.h"
+#include "server/options/options.h"
 #include "server/subcommand.h"
 #include "server/yaml/tls_settings.h"
 
 #include <stdio.h>
+
+static const char USAGE[] = "usage: dunlin settings\n\n"
+                            "Lists what a node can be told: keys, defaults, bounds.\n";
 
 static const char INTRODUCTION[] =
     "# Settings\n"
@@ -44,10 +48,8 @@ static void print_row(const struct setting_row *row) {
 }
 
 int subcommand_settings(int argc, char **argv) {
-    if (argc > 1) {
-        puts("usage: dunlin settings\n\nLists what a node can be told: keys, defaults, bounds.");
-        return strcmp(argv[1], "--help") == 0 ? EXIT_DONE : EXIT_USAGE;
-    }
+    if (options_read("dunlin settings", USAGE, &OPTIONS_END, argc, argv).count > 0)
+        return options_refuse("settings takes no other word");
     fputs(INTRODUCTION, stdout);
     for (size_t i = 0; i < sizeof GROUPS / sizeof GROUPS[0]; i++) {
         printf("\n## %s\n\n%s| key | default | may be | |\n| --- | --- | --- | --- |\n",

@@ -33,7 +33,8 @@ for program in dunlin dunlin-sim; do
     for command in $("$program" --help | sed -n '/^[Ee]xamples:/q; s/^  \([a-z-]*\) .*/\1/p'); do
         completes "$command" "$program" "${command:0:2}"
         [[ $page = *"$program $command"* ]]
-        for option in $("$program" "$command" --help | sed -n 's/^  \(--[a-z-]*\).*/\1/p'); do
+        for option in $("$program" "$command" --help |
+            sed -n 's/^  \(-., \)\?\(--[a-z-]*\).*/\2/p'); do
             completes "$option" "$program" "$command" --
             [[ $page = *"$option"* ]]
         done

@@ -63,12 +63,12 @@ may_include() {
         ;;
     sim) engine_folders; echo sim ;;
     harness/bench) # measures the store alone, as a library on real files
-        engine_folders; echo harness/bench harness/judge server/{library,files,text} ;;
+        engine_folders; echo harness/bench harness/judge server/{library,files,text,options} ;;
     server/text) engine_folders; echo server/text ;;
     server/recording) engine_folders; echo server/{text,release,recording} ;;
     server/yaml) engine_folders; echo server/{text,yaml} ;;
     harness* | reports)
-        engine_folders; echo server/{text,yaml,release,recording} sim reports
+        engine_folders; echo server/{text,options,yaml,release,recording} sim reports
         folders_below harness ;;
     server*) engine_folders; folders_below server ;;
     esac

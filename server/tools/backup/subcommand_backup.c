@@ -1,10 +1,8 @@
 /* dunlin backup: its options. */
+#include "server/options/options.h"
 #include "server/subcommand.h"
+#include "server/text/quoting.h"
 #include "server/tools/backup/backup_commands.h"
-#include "server/tools/backup/transfer.h"
-
-#include <getopt.h>
-#include <stdio.h>
 
 static const char USAGE[] =
     "usage: dunlin backup create DIR [OPTIONS]\n"
@@ -23,17 +21,7 @@ static const char USAGE[] =
     "            and asks at --address whether keys with one replica have moved to it since\n"
     "\n"
     "BACKUP is DIR/backup-00000N, or DIR for the newest complete backup in it.\n"
-    "\n"
-    "  --address HOST:PORT  a node's client port (default 127.0.0.1:7000); repeat it for members\n"
-    "                       that cannot be reached at the address in the cluster "
-    "map\n" CONNECT_USAGE
-    "  --json               create, list, verify: one JSON value on standard output\n"
-    "  --overwrite          restore into a cluster that has keys; those of the backup replace "
-    "them\n"
-    "  --keep-keyspaces     restore the keys only, and leave the cluster's keyspaces as they are\n"
-    "  --without NAME       restore without this member's files, when they are damaged\n"
-    "  --moved-to NAME      restore only absent keys whose one replica has moved to this member\n"
-    "\n"
+    "\n" OPTIONS_HERE "\n"
     "exit code: 0 done, 1 failed, 2 wrong usage, 3 done, but some keys are missing\n"
     "\n"
     "examples:\n"
@@ -41,46 +29,13 @@ static const char USAGE[] =
     "  dunlin backup verify /backups/shop\n"
     "  dunlin backup restore /backups/shop/backup-000003 --address 10.9.0.1:7000\n";
 
-enum {
-    OPTION_OVERWRITE = CLUSTER_OPTIONS_END,
-    OPTION_KEEP_KEYSPACES,
-    OPTION_WITHOUT,
-    OPTION_NODE,
-    OPTION_DIRECTORY,
-    OPTION_MOVED_TO,
-};
-
-static const struct option OPTIONS[] = {
-    CLUSTER_OPTIONS,
-    {"overwrite", no_argument, NULL, OPTION_OVERWRITE},
-    {"keep-keyspaces", no_argument, NULL, OPTION_KEEP_KEYSPACES},
-    {"without", required_argument, NULL, OPTION_WITHOUT},
-    {"node", required_argument, NULL, OPTION_NODE},
-    {"dir", required_argument, NULL, OPTION_DIRECTORY},
-    {"moved-to", required_argument, NULL, OPTION_MOVED_TO},
-    {NULL, 0, NULL, 0},
-};
-
-static int misuse(const char *why) {
-    (void)transfer_say("%s; see `dunlin backup --help`", why);
-    return EXIT_USAGE;
-}
-
-static bool take_option(struct backup_options *options, int option, int argc, char **argv) {
-    if (option == OPTION_OVERWRITE)
-        options->overwrites = true;
-    else if (option == OPTION_KEEP_KEYSPACES)
-        options->keeps_keyspaces = true;
-    else if (option == OPTION_WITHOUT && options->without_count < MAP_OWNERS_MAX)
-        options->without[options->without_count++] = optarg;
-    else if (option == OPTION_NODE)
-        options->node = optarg;
-    else if (option == OPTION_DIRECTORY)
-        options->directory = optarg;
-    else if (option == OPTION_MOVED_TO)
-        options->moved_to = optarg;
-    else
-        return option != OPTION_WAIT && cluster_options_take(&options->common, option, argc, argv);
+static bool take_without(const struct option_value *value) {
+    struct backup_options *options = value->to;
+    if (options->without_count == MAP_OWNERS_MAX) {
+        append_format(value->why, "--without is given more than %d times", MAP_OWNERS_MAX);
+        return false;
+    }
+    options->without[options->without_count++] = value->text;
     return true;
 }
 
@@ -91,41 +46,53 @@ static int run(const char *verb, struct backup_options *options) {
     cluster_options_settle(&options->common);
     if (strcmp(verb, "restore") == 0) {
         if (options->common.json)
-            return misuse("restore has no --json");
+            return options_refuse("restore has no --json");
         if (options->moved_to != NULL)
             return options->has_address && !of_cluster && !of_node
                        ? backup_restore_moved(options)
-                       : misuse("--moved-to goes with --address, and no other option of restore");
+                       : options_refuse(
+                             "--moved-to goes with --address, and no other option of restore");
         if (options->has_address && !of_node)
             return backup_restore_cluster(options);
         if (options->node != NULL && options->directory != NULL && !of_cluster)
             return backup_restore_node(options);
-        return misuse("restore needs either --address of the new cluster, or --node and --dir");
+        return options_refuse(
+            "restore needs either --address of the new cluster, or --node and --dir");
     }
     if (of_cluster || of_node || options->moved_to != NULL)
-        return misuse("only restore takes these options");
+        return options_refuse("only restore takes these options");
     if (strcmp(verb, "create") == 0)
         return backup_create(options);
     if (strcmp(verb, "list") == 0)
         return backup_list(options);
     if (strcmp(verb, "verify") == 0)
         return backup_verify(options);
-    return misuse("say create, list, verify or restore");
+    return options_refuse("say create, list, verify or restore");
 }
 
 int subcommand_backup(int argc, char **argv) {
     struct backup_options options = {0};
-    int option;
-    while ((option = getopt_long(argc, argv, "", OPTIONS, NULL)) != -1) {
-        if (option == OPTION_HELP) {
-            (void)fputs(USAGE, stdout);
-            return EXIT_DONE;
-        }
-        if (!take_option(&options, option, argc, argv))
-            return misuse("an option is wrong, or given too often");
-    }
-    if (argc - optind != 2 || argv[optind + 1][0] == 0)
-        return misuse("say create, list, verify or restore, and one directory");
-    options.path = argv[optind + 1];
-    return run(argv[optind], &options);
+    const struct option_row rows[] = {
+        ACCESS_OPTIONS(
+            &options.common.access,
+            "; repeat it for members that cannot be reached at the address in the cluster map"),
+        option_flag("--json", &options.common.json,
+                    "create, list, verify: one JSON value on standard output"),
+        option_flag("--overwrite", &options.overwrites,
+                    "restore into a cluster that has keys; those of the backup replace them"),
+        option_flag("--keep-keyspaces", &options.keeps_keyspaces,
+                    "restore the keys only, and leave the cluster's keyspaces as they are"),
+        option_call("--without NAME", take_without, &options,
+                    "restore without this member's files, when they are damaged"),
+        option_text("--node NAME", &options.node, "restore only the data directory of this member"),
+        option_text("--dir DIRECTORY", &options.directory, "for --node: where it is made"),
+        option_text("--moved-to NAME", &options.moved_to,
+                    "restore only absent keys whose one replica has moved to this member"),
+        OPTIONS_END,
+    };
+    struct operands words = options_read("dunlin backup", USAGE, rows, argc, argv);
+    if (words.count != 2 || words.items[1][0] == 0)
+        return options_refuse("say create, list, verify or restore, and one directory");
+    options.path = words.items[1];
+    return run(words.items[0], &options);
 }

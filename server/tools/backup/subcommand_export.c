@@ -1,32 +1,27 @@
 /* dunlin export: all keys of a running cluster, into a file or a pipe. */
+#include "server/options/options.h"
 #include "server/subcommand.h"
 #include "server/tools/backup/export_file.h"
 #include "server/tools/backup/export_keys.h"
 #include "server/tools/cluster/cluster_options.h"
 
-#include <getopt.h>
 #include <inttypes.h>
 
 static const char USAGE[] =
     "usage: dunlin export FILE [OPTIONS]\n"
     "\n"
     "Writes every key of a running cluster as a SET command in the Redis protocol, which\n"
-    "`dunlin import` and `redis-cli --pipe` read. An expiry is written as PXAT, and a counter as\n"
-    "its value. FILE appears when it is complete; - is standard output. Of a key with siblings\n"
-    "only one value is written, and the key is named on standard error.\n"
-    "`dunlin backup` keeps siblings and keyspaces.\n"
-    "\n"
-    "  --address HOST:PORT  a node's client port (default 127.0.0.1:7000); repeat it for members\n"
-    "                       that cannot be reached at the address in the cluster "
-    "map\n" CONNECT_USAGE "\n"
+    "`dunlin import` and `redis-cli --pipe` read. An expiry is written as PXAT, and a counter\n"
+    "as its value. FILE appears when it is complete; - is standard output. Of a key with\n"
+    "siblings only one value is written, and the key is named on standard error. `dunlin\n"
+    "backup` keeps siblings and keyspaces.\n"
+    "\n" OPTIONS_HERE "\n"
     "exit code: 0 done, 1 failed, 2 wrong usage, 3 done, but siblings or damaged keys were left "
     "out\n"
     "\n"
     "examples:\n"
     "  dunlin export keys.resp --address 10.0.0.1:7000\n"
     "  dunlin export - | redis-cli -p 6379 --pipe\n";
-
-static const struct option OPTIONS[] = {CLUSTER_OPTIONS, {NULL, 0, NULL, 0}};
 
 static bool to_stream(struct member_links *links, FILE *stream, const char *name,
                       struct transfer *progress) {
@@ -60,20 +55,15 @@ static int run(const struct cluster_access *access, const char *path) {
 
 int subcommand_export(int argc, char **argv) {
     struct cluster_options options = {0};
-    bool is_right = true;
-    int option;
-    while (is_right && (option = getopt_long(argc, argv, "", OPTIONS, NULL)) != -1) {
-        if (option == OPTION_HELP) {
-            (void)fputs(USAGE, stdout);
-            return EXIT_DONE;
-        }
-        is_right = cluster_options_take(&options, option, argc, argv);
-    }
-    if (!is_right || options.json || options.waits || argc - optind != 1) {
-        (void)transfer_say("export takes one FILE, or - for standard output, and the options of "
-                           "`dunlin export --help`");
-        return EXIT_USAGE;
-    }
+    const struct option_row rows[] = {
+        ACCESS_OPTIONS(
+            &options.access,
+            "; repeat it for members that cannot be reached at the address in the cluster map"),
+        OPTIONS_END,
+    };
+    struct operands words = options_read("dunlin export", USAGE, rows, argc, argv);
+    if (words.count != 1)
+        return options_refuse("export takes one FILE, or - for standard output");
     cluster_options_settle(&options);
-    return run(&options.access, argv[optind]);
+    return run(&options.access, words.items[0]);
 }

@@ -2,27 +2,21 @@
 
 #include "engine/base/list.h"
 #include "engine/cluster/member_address.h"
+#include "server/options/options.h"
 #include "server/subcommand.h"
 #include "server/tools/cluster/cluster_options.h"
 #include "server/tools/cluster/node_answer.h"
 
-#include <getopt.h>
 #include <stdio.h>
 #include <string.h>
 
 static const char USAGE[] =
     "usage: dunlin cluster address [NAME=PEERS[,CLIENTS] ...] [OPTIONS]\n"
     "\n"
-    "Tells every node that it reaches where members are now. PEERS and CLIENTS are HOST:PORT; an\n"
-    "empty PEERS stays as it is. Start the members at their new addresses first. No majority is\n"
-    "needed. Without a NAME it shows the addresses that one node has on record.\n"
-    "\n"
-    "  --address HOST:PORT  of any node's client port (default " CLIENT_DEFAULT_ADDRESS ");\n"
-    "                       may be given several times. Every CLIENTS is asked as "
-    "well\n" CONNECT_USAGE
-    "  --force              also when the member is still reached at its old address, as when it\n"
-    "                       only gets another name\n"
-    "\n"
+    "Tells every node that it reaches where members are now. PEERS and CLIENTS are HOST:PORT;\n"
+    "an empty PEERS stays as it is. Start the members at their new addresses first. No majority\n"
+    "is needed. Without a NAME it shows the addresses that one node has on record.\n"
+    "\n" OPTIONS_HERE "\n"
     "exit code:\n"
     "  0  all members were told\n"
     "  1  refused, or no node answers\n"
@@ -321,32 +315,19 @@ static int run(struct readdressing *work, struct cluster_options *options, char 
     return work->moves.count == 0 ? show(&work->nodes.items[0]) : tell_all(work);
 }
 
-enum { OPTION_FORCE = CLUSTER_OPTIONS_END };
-
-static const struct option OPTIONS[] = {
-    CLUSTER_OPTIONS,
-    {"force", no_argument, NULL, OPTION_FORCE},
-    {NULL, 0, NULL, 0},
-};
-
 int run_cluster_address(int argc, char **argv) {
     struct cluster_options options = {0};
     struct readdressing work = {0};
-    int option;
-    while ((option = getopt_long(argc, argv, "", OPTIONS, NULL)) != -1) {
-        if (option == OPTION_HELP) {
-            (void)fputs(USAGE, stdout);
-            return EXIT_DONE;
-        }
-        if (option == OPTION_FORCE) {
-            work.is_forced = true;
-        } else if (!cluster_options_take(&options, option, argc, argv) || options.json ||
-                   options.waits) {
-            (void)fputs("dunlin: `dunlin cluster address --help` tells the options\n", stderr);
-            return EXIT_USAGE;
-        }
-    }
-    int code = run(&work, &options, argv + optind);
+    const struct option_row rows[] = {
+        ACCESS_OPTIONS(&options.access,
+                       "; may be given several times. Every CLIENTS is asked as well"),
+        option_flag("--force", &work.is_forced,
+                    "also when the member is still reached at its old address, as when it only "
+                    "gets another name"),
+        OPTIONS_END,
+    };
+    struct operands moves = options_read("dunlin cluster address", USAGE, rows, argc, argv);
+    int code = run(&work, &options, moves.items);
     for (uint32_t i = 0; i < work.nodes.count; i++)
         hang_up(&work.nodes.items[i]);
     LIST_DEINIT(&work.moves);

@@ -2,12 +2,12 @@
 
 #include "engine/base/text.h"
 #include "server/daemon/address.h"
+#include "server/options/options.h"
 #include "server/subcommand.h"
 #include "server/tools/cluster/change_force.h"
 #include "server/tools/cluster/change_keyspace.h"
 #include "server/tools/cluster/change_run.h"
 
-#include <getopt.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -22,29 +22,11 @@ static const char USAGE[] =
     "       dunlin cluster keyspace [NAME] SETTING=VALUE ... [OPTIONS]\n"
     "       dunlin cluster plan | commit | cancel [OPTIONS]\n"
     "\n"
-    "Changes the nodes of a cluster while it serves. All but the last line only plan; `plan` "
-    "shows\n"
-    "what would move, `commit` begins it, `cancel` drops it. A removed node stops by itself once "
-    "the\n"
-    "others have its data, and its name never comes back. When it is dead and may have the only "
-    "copy\n"
-    "of something, the others wait for it until you give it up.\n"
-    "\n"
-    "  --now                commits at once, if nothing else is planned\n"
-    "  --force              the last resort, when most nodes or their disks are lost for good:\n"
-    "                       gives these up at once, lets new disks vote, and drops the plan. All\n"
-    "                       other nodes must answer. What only the lost ones had is lost\n"
-    "  --wait [TIME]        after a commit: until all partitions have moved, but no longer than "
-    "TIME.\n"
-    "                       The moves go on without this command, too\n"
-    "  --peers, --clients HOST:PORT   where the new node listens. Not needed when it has been\n"
-    "                       started with `dunlin serve --join`\n"
-    "  --weight N           of a new node: its share, from 1 to 64 (default 1)\n"
-    "  --host, --rack, --datacentre NAME   where it stands: copies of a key are spread over these\n"
-    "  --address HOST:PORT  of any node's client port (default " CLIENT_DEFAULT_ADDRESS ");\n"
-    "                       may be given several times\n" CONNECT_USAGE
-    "  --json               the plan as one JSON object on standard output\n"
-    "\n"
+    "Changes the nodes of a cluster while it serves. All but the last line only plan; `plan`\n"
+    "shows what would move, `commit` begins it, `cancel` drops it. A removed node stops by\n"
+    "itself once the others have its data, and its name never comes back. When it is dead and\n"
+    "may have the only copy of something, the others wait for it until you give it up.\n"
+    "\n" OPTIONS_HERE "\n"
     "exit code:\n"
     "  0  done\n"
     "  1  refused, or no node answers: a sentence says why, and what to do\n"
@@ -107,49 +89,45 @@ bool is_cluster_change(const char *name) {
 
 /* --- options ---------------------------------------------------------------------------------- */
 
-enum option_name {
-    OPTION_PEERS = CLUSTER_OPTIONS_END,
-    OPTION_CLIENTS,
-    OPTION_WEIGHT,
-    OPTION_HOST,
-    OPTION_RACK,
-    OPTION_DATACENTRE,
-    OPTION_NOW,
-    OPTION_FORCE,
-};
+static struct operands read_options(struct change_options *options, int argc, char **argv) {
+    struct change_request *request = &options->request;
+    int weight = 0;
+    const struct option_row rows[] = {
+        option_flag("--now", &options->now, "commits at once, if nothing else is planned"),
+        option_flag("--force", &options->forces,
+                    "the last resort, when most nodes or their disks are lost for good: gives "
+                    "these up at once, lets new disks vote, and drops the plan. All other nodes "
+                    "must answer. What only the lost ones had is lost"),
+        cluster_wait_option(&options->common,
+                            "after a commit: until all partitions have moved, but no longer than "
+                            "TIME. The moves go on without this command, too"),
+        option_text("--peers HOST:PORT", &request->peers,
+                    "where the new node listens for other nodes. Not needed when it has been "
+                    "started with `dunlin serve --join`"),
+        option_text("--clients HOST:PORT", &request->clients, "the same for clients"),
+        option_int("--weight N", &weight, 1, MAP_WEIGHT_MAX,
+                   "of a new node: its share, from 1 to 64 (default 1)"),
+        option_text("--host NAME", &request->host,
+                    "where it stands: copies of a key are spread over hosts,"),
+        option_text("--rack NAME", &request->rack, "... over racks,"),
+        option_text("--datacentre NAME", &request->datacentre, "... and over data centres"),
+        ACCESS_OPTIONS(&options->common.access, "; may be given several times"),
+        option_flag("--json", &options->common.json,
+                    "the plan as one JSON object on standard output"),
+        OPTIONS_END,
+    };
+    struct operands words = options_read("dunlin cluster add", USAGE, rows, argc, argv);
+    request->weight = (uint32_t)weight;
+    return words;
+}
 
-static const struct option OPTIONS[] = {
-    CLUSTER_OPTIONS,
-    {"peers", required_argument, NULL, OPTION_PEERS},
-    {"clients", required_argument, NULL, OPTION_CLIENTS},
-    {"weight", required_argument, NULL, OPTION_WEIGHT},
-    {"host", required_argument, NULL, OPTION_HOST},
-    {"rack", required_argument, NULL, OPTION_RACK},
-    {"datacentre", required_argument, NULL, OPTION_DATACENTRE},
-    {"now", no_argument, NULL, OPTION_NOW},
-    {"force", no_argument, NULL, OPTION_FORCE},
-    {NULL, 0, NULL, 0},
-};
-
-static unsigned set_of(int option) {
-    switch (option) {
-    case OPTION_PEERS:
-    case OPTION_CLIENTS:
-    case OPTION_WEIGHT:
-        return TAKES_NEWCOMER;
-    case OPTION_HOST:
-    case OPTION_RACK:
-    case OPTION_DATACENTRE:
-        return TAKES_PLACE;
-    case OPTION_NOW:
-        return TAKES_NOW;
-    case OPTION_FORCE:
-        return TAKES_FORCE;
-    case OPTION_WAIT:
-        return TAKES_WAIT;
-    default:
-        return 0;
-    }
+static unsigned options_used(const struct change_options *options) {
+    const struct change_request *request = &options->request;
+    bool places = request->host != NULL || request->rack != NULL || request->datacentre != NULL;
+    bool adds = request->peers != NULL || request->clients != NULL || request->weight != 0;
+    return (places ? TAKES_PLACE : 0U) | (adds ? TAKES_NEWCOMER : 0U) |
+           (options->now ? TAKES_NOW : 0U) | (options->common.waits ? TAKES_WAIT : 0U) |
+           (options->forces ? TAKES_FORCE : 0U);
 }
 
 static bool take_weight(struct change_options *options, const char *text) {
@@ -163,43 +141,10 @@ static bool take_weight(struct change_options *options, const char *text) {
     return true;
 }
 
-static bool take_option(struct change_options *options, int option, int argc, char **argv) {
-    struct change_request *request = &options->request;
-    switch (option) {
-    case OPTION_PEERS:
-        request->peers = optarg;
-        return true;
-    case OPTION_CLIENTS:
-        request->clients = optarg;
-        return true;
-    case OPTION_HOST:
-        request->host = optarg;
-        return true;
-    case OPTION_RACK:
-        request->rack = optarg;
-        return true;
-    case OPTION_DATACENTRE:
-        request->datacentre = optarg;
-        return true;
-    case OPTION_WEIGHT:
-        return take_weight(options, optarg);
-    case OPTION_FORCE:
-        options->forces = options->now = true;
-        return true;
-    case OPTION_NOW:
-        options->now = true;
-        return true;
-    default:
-        return cluster_options_take(&options->common, option, argc, argv);
-    }
-}
-
 /* --- the whole -------------------------------------------------------------------------------- */
 
 static int refuse_usage(const char *sentence, const char *name) {
-    fprintf(stderr, "dunlin: `dunlin cluster %s` %s; `dunlin cluster add --help` tells more\n",
-            name, sentence);
-    return EXIT_USAGE;
+    return options_refuse("`dunlin cluster %s` %s", name, sentence);
 }
 
 static bool is_address(const char *text) {
@@ -233,8 +178,7 @@ static int run(struct change_options *options, const struct command *command, ch
         return EXIT_USAGE;
     if (!is_address(request->peers) || !is_address(request->clients))
         return EXIT_USAGE;
-    if (command->kind == MAP_PLACE && request->host == NULL && request->rack == NULL &&
-        request->datacentre == NULL)
+    if (command->kind == MAP_PLACE && (options_used(options) & TAKES_PLACE) == 0)
         return refuse_usage("needs --host, --rack or --datacentre", command->name);
     if (options->common.waits && !options->now && command->run == change_run_stage)
         return refuse_usage("only plans: --wait needs --now", command->name);
@@ -251,25 +195,11 @@ static int run(struct change_options *options, const struct command *command, ch
 
 int run_cluster_change(int argc, char **argv) {
     struct change_options options = {0};
-    unsigned used = 0;
-    int option;
-    while ((option = getopt_long(argc, argv, "", OPTIONS, NULL)) != -1) {
-        if (option == OPTION_HELP) {
-            fputs(USAGE, stdout);
-            return EXIT_DONE;
-        }
-        if (!take_option(&options, option, argc, argv)) {
-            fputs("dunlin: `dunlin cluster add --help` tells the options\n", stderr);
-            return EXIT_USAGE;
-        }
-        used |= set_of(option);
-    }
-    const struct command *command = optind < argc ? find_command(argv[optind]) : NULL;
-    if (command == NULL) {
-        fputs("dunlin: `dunlin cluster add --help` tells what can be changed\n", stderr);
-        return EXIT_USAGE;
-    }
-    int words = argc - optind - 1;
+    struct operands operands = read_options(&options, argc, argv);
+    const struct command *command = operands.count > 0 ? find_command(operands.items[0]) : NULL;
+    if (command == NULL)
+        return options_refuse("say what is to change");
+    int words = operands.count - 1;
     bool takes_any = options.forces && command->kind == MAP_GIVE_UP;
     if (!takes_any && (command->words == WORDS_ANY ? words == 0 : words != command->words))
         return refuse_usage(command->words == WORDS_ANY ? "needs a setting, for instance n=5"
@@ -277,7 +207,8 @@ int run_cluster_change(int argc, char **argv) {
                             : command->words == 1       ? "takes the name of one node"
                                                         : "takes two words after it",
                             command->name);
-    if ((used & ~command->takes) != 0)
+    if ((options_used(&options) & ~command->takes) != 0)
         return refuse_usage("does not take one of these options", command->name);
-    return run(&options, command, argv + optind + 1, words);
+    options.now |= options.forces;
+    return run(&options, command, operands.items + 1, words);
 }

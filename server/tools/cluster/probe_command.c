@@ -1,26 +1,15 @@
 #include "server/tools/cluster/probe_command.h"
 
-#include "engine/base/text.h"
+#include "server/options/options.h"
 #include "server/subcommand.h"
 #include "server/tools/cluster/cluster_probe.h"
-
-#include <getopt.h>
 
 static const char USAGE[] =
     "usage: dunlin cluster probe FILE [OPTIONS]\n"
     "\n"
     "Has the members measure how long messages between them and synced writes take, and writes\n"
     "FILE. dunlin-sim tradeoff --measured FILE then says what N, R and W cost in this cluster.\n"
-    "\n"
-    "  --address HOST:PORT  of any node's client port (default " CLIENT_DEFAULT_ADDRESS
-    ")\n" CONNECT_USAGE
-    "  --seconds S          for how long (default: from 20 to 120, until it is known to 5 % "
-    "within\n"
-    "                       which time 99 % of all answers come)\n"
-    "  --rate R             questions a second to all members together (default 500): about as "
-    "many\n"
-    "                       as there are requests\n"
-    "\n"
+    "\n" OPTIONS_HERE "\n"
     "exit code: 0 done, 1 a member cannot be asked or FILE not written, 2 wrong usage\n"
     "\n"
     "example:\n"
@@ -31,27 +20,6 @@ enum { ANSWER_SECONDS = 3 };
 
 enum { SECONDS_AT_ONCE = 20, SECONDS_MAX = 120 };
 #define ERROR_MAX 0.05
-
-enum option_name { OPTION_ADDRESS = 256, OPTION_SECONDS, OPTION_RATE, OPTION_HELP };
-
-static const struct option OPTIONS[] = {
-    {"address", required_argument, NULL, OPTION_ADDRESS},
-    CONNECT_OPTIONS,
-    {"seconds", required_argument, NULL, OPTION_SECONDS},
-    {"rate", required_argument, NULL, OPTION_RATE},
-    {"help", no_argument, NULL, OPTION_HELP},
-    {NULL, 0, NULL, 0},
-};
-
-static int refuse(const char *why) {
-    fprintf(stderr, "dunlin: %s; `dunlin cluster probe --help` tells more\n", why);
-    return EXIT_USAGE;
-}
-
-/* From 1 to a million. */
-static bool parse_number(const char *text, uint64_t *number) {
-    return text_parse_u64(bytes_of_text(text), number) && *number > 0 && *number <= 1000000;
-}
 
 static bool run_until_certain(struct cluster_probe *probe, double rate) {
     for (uint32_t seconds = 0; seconds < SECONDS_MAX; seconds += SECONDS_AT_ONCE) {
@@ -82,27 +50,19 @@ static int measure(const struct client_options *options, const char *path, uint6
 int run_cluster_probe(int argc, char **argv) {
     struct client_options options = {.answer_seconds = ANSWER_SECONDS};
     uint64_t seconds = 0, rate = 500;
-    int option;
-    while ((option = getopt_long(argc, argv, "", OPTIONS, NULL)) != -1) {
-        switch (option) {
-        case OPTION_ADDRESS:
-            options.address = optarg;
-            break;
-        case OPTION_SECONDS:
-        case OPTION_RATE:
-            if (!parse_number(optarg, option == OPTION_RATE ? &rate : &seconds))
-                return refuse("--seconds and --rate take a number from 1 to 1000000");
-            break;
-        case OPTION_HELP:
-            fputs(USAGE, stdout);
-            return EXIT_DONE;
-        default:
-            if (connect_options_take(option))
-                break;
-            return refuse("that option is not known or lacks its value");
-        }
-    }
-    if (argc - optind != 1)
-        return refuse("say where to write: `dunlin cluster probe FILE`");
-    return measure(&options, argv[optind], rate, seconds);
+    const struct option_row rows[] = {
+        option_text("--address HOST:PORT", &options.address, ADDRESS_HELP),
+        connect_options(),
+        option_number("--seconds S", &seconds, 1, 1000000,
+                      "for how long (default: from 20 to 120, until it is known to 5 % within "
+                      "which time 99 % of all answers come)"),
+        option_number("--rate R", &rate, 1, 1000000,
+                      "questions a second to all members together (default 500): about as many as "
+                      "there are requests"),
+        OPTIONS_END,
+    };
+    struct operands words = options_read("dunlin cluster probe", USAGE, rows, argc, argv);
+    if (words.count != 1)
+        return options_refuse("say where to write: `dunlin cluster probe FILE`");
+    return measure(&options, words.items[0], rate, seconds);
 }

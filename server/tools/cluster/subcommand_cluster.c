@@ -1,4 +1,5 @@
 /* dunlin cluster: how a running cluster is, for people (status) and for scripts (health). */
+#include "server/options/options.h"
 #include "server/subcommand.h"
 #include "server/tools/cluster/address_command.h"
 #include "server/tools/cluster/change_client.h"
@@ -9,7 +10,6 @@
 #include "server/tools/cluster/status_watch.h"
 #include "server/tools/cluster/upgrade_command.h"
 
-#include <getopt.h>
 #include <poll.h>
 #include <string.h>
 
@@ -24,17 +24,9 @@ static const char USAGE[] =
     "\n"
     "The last line changes the cluster: `dunlin cluster add --help` tells how.\n"
     "\n"
-    "Asks all nodes, and tells how many more of them may fail before which keyspace stops or "
-    "loses\n"
-    "data. `status` also shows each node; `health` is for scripts.\n"
-    "\n"
-    "  --address HOST:PORT  of any node's client port (default " CLIENT_DEFAULT_ADDRESS ");\n"
-    "                       may be given several times: the first that answers is "
-    "taken\n" CONNECT_USAGE "  --json               one JSON object on standard output\n"
-    "  --watch              of `status`: shows it anew every two seconds, until Ctrl-C\n"
-    "  --wait [TIME]        of `health`: until another node may fail, but no longer than\n"
-    "                       TIME, such as 5m\n"
-    "\n"
+    "Asks all nodes, and tells how many more of them may fail before which keyspace stops or\n"
+    "loses data. `status` also shows each node; `health` is for scripts.\n"
+    "\n" OPTIONS_HERE "\n"
     "exit code:\n"
     "  0  healthy: all nodes are up, and all copies are there. With --wait: another node may fail\n"
     "  1  unreachable: no node answers, or it refuses the password\n"
@@ -97,14 +89,6 @@ static int show_health(struct seeds *seeds, const struct cluster_options *option
 
 /* --- options ---------------------------------------------------------------------------------- */
 
-enum { OPTION_WATCH = CLUSTER_OPTIONS_END };
-
-static const struct option OPTIONS[] = {
-    CLUSTER_OPTIONS,
-    {"watch", no_argument, NULL, OPTION_WATCH},
-    {NULL, 0, NULL, 0},
-};
-
 int subcommand_cluster(int argc, char **argv) {
     if (argc > 1 && is_cluster_change(argv[1]))
         return run_cluster_change(argc, argv);
@@ -116,22 +100,21 @@ int subcommand_cluster(int argc, char **argv) {
         return run_cluster_upgrade(argc - 1, argv + 1);
     struct cluster_options options = {0};
     bool watches = false;
-    int option;
-    while ((option = getopt_long(argc, argv, "", OPTIONS, NULL)) != -1) {
-        if (option == OPTION_HELP) {
-            fputs(USAGE, stdout);
-            return EXIT_DONE;
-        }
-        if (option == OPTION_WATCH) {
-            watches = true;
-        } else if (!cluster_options_take(&options, option, argc, argv)) {
-            fputs("dunlin: `dunlin cluster --help` tells the options\n", stderr);
-            return EXIT_USAGE;
-        }
-    }
+    const struct option_row rows[] = {
+        ACCESS_OPTIONS(&options.access,
+                       "; may be given several times: the first that answers is taken"),
+        option_flag("--json", &options.json, "one JSON object on standard output"),
+        option_flag("--watch", &watches,
+                    "of `status`: shows it anew every two seconds, until Ctrl-C"),
+        cluster_wait_option(
+            &options,
+            "of `health`: until another node may fail, but no longer than TIME, such as 5m"),
+        OPTIONS_END,
+    };
+    struct operands words = options_read("dunlin cluster", USAGE, rows, argc, argv);
     cluster_options_settle(&options);
     struct seeds seeds = {.access = &options.access};
-    const char *what = argc - optind == 1 ? argv[optind] : "";
+    const char *what = words.count == 1 ? words.items[0] : "";
     int code = EXIT_USAGE;
     if (strcmp(what, "status") == 0 && watches && !options.waits)
         status_watch(&seeds, options.json);
@@ -140,9 +123,8 @@ int subcommand_cluster(int argc, char **argv) {
     else if (strcmp(what, "health") == 0 && !watches)
         code = show_health(&seeds, &options);
     else
-        fputs("dunlin: say `dunlin cluster status [--watch]` or `dunlin cluster health [--wait]`; "
-              "`dunlin cluster --help` tells more\n",
-              stderr);
+        code = options_refuse(
+            "say `dunlin cluster status [--watch]` or `dunlin cluster health [--wait]`");
     seeds_free(&seeds);
     return code;
 }

@@ -3,12 +3,12 @@
 #include "engine/base/hash.h"
 #include "engine/cluster/cluster_map_change.h"
 #include "engine/cluster/peer_message.h"
+#include "server/options/options.h"
 #include "server/subcommand.h"
 #include "server/tools/cluster/change_client.h"
 #include "server/tools/cluster/cluster_options.h"
 #include "server/tools/cluster/cluster_versions.h"
 
-#include <getopt.h>
 #include <poll.h>
 #include <stdio.h>
 #include <string.h>
@@ -16,16 +16,10 @@
 static const char USAGE[] =
     "usage: dunlin cluster upgrade [--check] [--wait [TIME]] [OPTIONS]\n"
     "\n"
-    "Raises the cluster's version, once every member runs a program that speaks a newer one. That\n"
-    "switches the new features on. Until then any node can go back to the older program;\n"
+    "Raises the cluster's version, once every member runs a program that speaks a newer one.\n"
+    "That switches the new features on. Until then any node can go back to the older program;\n"
     "afterwards none can. All members must be up.\n"
-    "\n"
-    "  --address HOST:PORT  of any node's client port (default " CLIENT_DEFAULT_ADDRESS ");\n"
-    "                       may be given several times: the first that answers is "
-    "taken\n" CONNECT_USAGE "  --check              only tells whether it could be raised\n"
-    "  --wait [TIME]        until all members are ready, but no longer than TIME, such as 5m\n"
-    "  --json               one JSON object on standard output\n"
-    "\n"
+    "\n" OPTIONS_HERE "\n"
     "exit code:\n"
     "  0  it is raised, could be (--check), or is the newest already\n"
     "  1  no node answers, or the members have not agreed\n"
@@ -221,31 +215,21 @@ static int run(const struct cluster_options *options, bool only_checks) {
     return upgrade.outcome == OUTCOME_FAILED ? EXIT_FAILED : EXIT_DONE;
 }
 
-enum { OPTION_CHECK = CLUSTER_OPTIONS_END };
-
-static const struct option OPTIONS[] = {
-    CLUSTER_OPTIONS,
-    {"check", no_argument, NULL, OPTION_CHECK},
-    {NULL, 0, NULL, 0},
-};
-
 int run_cluster_upgrade(int argc, char **argv) {
     struct cluster_options options = {0};
-    bool only_checks = false, is_understood = true;
-    int option;
-    while (is_understood && (option = getopt_long(argc, argv, "", OPTIONS, NULL)) != -1) {
-        if (option == OPTION_HELP) {
-            (void)fputs(USAGE, stdout);
-            return EXIT_DONE;
-        }
-        only_checks |= option == OPTION_CHECK;
-        is_understood =
-            option == OPTION_CHECK || cluster_options_take(&options, option, argc, argv);
-    }
-    if (!is_understood || optind < argc) {
-        (void)fputs("dunlin: `dunlin cluster upgrade --help` tells the options\n", stderr);
-        return EXIT_USAGE;
-    }
+    bool only_checks = false;
+    const struct option_row rows[] = {
+        ACCESS_OPTIONS(&options.access,
+                       "; may be given several times: the first that answers is taken"),
+        option_flag("--check", &only_checks, "only tells whether it could be raised"),
+        cluster_wait_option(&options,
+                            "until all members are ready, but no longer than TIME, such as 5m"),
+        option_flag("--json", &options.json, "one JSON object on standard output"),
+        OPTIONS_END,
+    };
+    struct operands words = options_read("dunlin cluster upgrade", USAGE, rows, argc, argv);
+    if (words.count > 0)
+        return options_refuse("'%s' was not expected", words.items[0]);
     cluster_options_settle(&options);
     return run(&options, only_checks);
 }

@@ -2,10 +2,10 @@
  * on. */
 #include "server/tools/store/subcommand_store.h"
 
+#include "server/options/options.h"
 #include "server/subcommand.h"
 #include "server/tools/store/store_check.h"
 
-#include <getopt.h>
 #include <string.h>
 
 static const char USAGE[] =
@@ -26,16 +26,7 @@ static const char USAGE[] =
     "           replicas. Files that are of no use any more are set aside as NNNNNN.quarantined,\n"
     "           never deleted\n"
     "  restore  makes a node's directory of a checkpoint, after verifying every byte of it\n"
-    "\n"
-    "  --json          for programs\n"
-    "  --prefix KEYS   only entries of clients' keys that begin so\n"
-    "  --raw           bytes as they are instead of escaped\n"
-    "  --file NAME     such as 000012.table, 000003.log, 000001.manifest\n"
-    "  --yes           do not ask\n"
-    "  --give-up       of a store that needs no other repair: what is in quarantine is given up. "
-    "Keys\n"
-    "                  that are lost count as absent from then on; only where no replica has them\n"
-    "\n"
+    "\n" OPTIONS_HERE "\n"
     "exit code: 0 done, and sound; 1 damaged, or it failed; 2 wrong usage\n"
     "\n"
     "examples:\n"
@@ -47,27 +38,6 @@ static const char USAGE[] =
     "  dunlin store repair /var/lib/dunlin/n1 --yes\n"
     "  dunlin store repair /var/lib/dunlin/n1 --give-up --yes --json\n"
     "  dunlin store restore /backup/n1/checkpoint-000004 /var/lib/dunlin/n1\n";
-
-enum option_name {
-    OPTION_JSON = 256,
-    OPTION_RAW,
-    OPTION_YES,
-    OPTION_GIVE_UP,
-    OPTION_PREFIX,
-    OPTION_FILE,
-    OPTION_HELP
-};
-
-static const struct option OPTIONS[] = {
-    {"json", no_argument, NULL, OPTION_JSON},
-    {"raw", no_argument, NULL, OPTION_RAW},
-    {"yes", no_argument, NULL, OPTION_YES},
-    {"give-up", no_argument, NULL, OPTION_GIVE_UP},
-    {"prefix", required_argument, NULL, OPTION_PREFIX},
-    {"file", required_argument, NULL, OPTION_FILE},
-    {"help", no_argument, NULL, OPTION_HELP},
-    {NULL, 0, NULL, 0},
-};
 
 static int fail(struct buffer *problem) {
     fprintf(stderr, "dunlin: %.*s\n", (int)problem->size, (const char *)problem->data);
@@ -131,42 +101,26 @@ static int run(int count, char **words, const struct store_options *options) {
         return store_repair(words[1], options);
     if (strcmp(what, "restore") == 0 && count == 3)
         return store_restore(words[1], words[2], options);
-    fputs("dunlin: say `dunlin store check|stats|dump|repair DIRECTORY` or `dunlin store restore "
-          "CHECKPOINT DIRECTORY`; `dunlin store --help` tells more\n",
-          stderr);
-    return EXIT_USAGE;
+    return options_refuse("say `dunlin store check|stats|dump|repair DIRECTORY` or `dunlin store "
+                          "restore CHECKPOINT DIRECTORY`");
 }
 
 int subcommand_store(int argc, char **argv) {
     struct store_options options = {0};
-    int option;
-    while ((option = getopt_long(argc, argv, "", OPTIONS, NULL)) != -1) {
-        switch (option) {
-        case OPTION_JSON:
-            options.json = true;
-            break;
-        case OPTION_RAW:
-            options.raw = true;
-            break;
-        case OPTION_YES:
-            options.yes = true;
-            break;
-        case OPTION_GIVE_UP:
-            options.give_up = true;
-            break;
-        case OPTION_PREFIX:
-            options.prefix = optarg;
-            break;
-        case OPTION_FILE:
-            options.file = optarg;
-            break;
-        case OPTION_HELP:
-            fputs(USAGE, stdout);
-            return EXIT_DONE;
-        default:
-            fputs("dunlin: `dunlin store --help` tells the options\n", stderr);
-            return EXIT_USAGE;
-        }
-    }
-    return run(argc - optind, argv + optind, &options);
+    const struct option_row rows[] = {
+        option_flag("--json", &options.json, "for programs"),
+        option_text("--prefix KEYS", &options.prefix,
+                    "only entries of clients' keys that begin so"),
+        option_flag("--raw", &options.raw, "bytes as they are instead of escaped"),
+        option_text("--file NAME", &options.file,
+                    "such as 000012.table, 000003.log, 000001.manifest"),
+        option_flag("--yes", &options.yes, "do not ask"),
+        option_flag(
+            "--give-up", &options.give_up,
+            "of a store that needs no other repair: what is in quarantine is given up. Keys that "
+            "are lost count as absent from then on; only where no replica has them"),
+        OPTIONS_END,
+    };
+    struct operands words = options_read("dunlin store", USAGE, rows, argc, argv);
+    return run(words.count, words.items, &options);
 }

@@ -1,10 +1,11 @@
 /* Measures on real processes how fast partitions move, and what clients feel of it. */
 #include "engine/base/check.h"
+#include "server/options/options.h"
 #include "tests/server/bench/distance.h"
 #include "tests/server/bench/paced_load.h"
 #include "tests/server/support/conversation.h"
 
-#include <getopt.h>
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -18,23 +19,9 @@ static const char USAGE[] =
     "\n"
     "Fills some nodes on loopback. One loses its disk and gets its data back, without load.\n"
     "Then another node joins and leaves while clients read and write.\n"
-    "\n"
-    "  --nodes N        2 or 3 (default), each with every key\n"
-    "  --round-trip MS  loses the disk once more, with so many milliseconds between the nodes\n"
-    "  --keys N         default 300000\n"
-    "  --value-size N   bytes, up to 65536 (default 1000)\n"
-    "  --rate N         requests a second (default 1000); 0: measures the lost disk only\n"
-    "  --settings TEXT  more lines of the nodes' configuration, in YAML\n"
-    "\n"
+    "\n" OPTIONS_HERE "\n"
     "example: scripts/move-benchmark --rate 5000 --settings 'limits: {repair_rate: 16MiB}'\n"
     "exit code: 0 no request failed, 1 some did, 2 wrong usage\n";
-
-static const struct option OPTIONS[] = {
-    {"keys", required_argument, NULL, 'k'},  {"value-size", required_argument, NULL, 'v'},
-    {"rate", required_argument, NULL, 'r'},  {"settings", required_argument, NULL, 's'},
-    {"nodes", required_argument, NULL, 'n'}, {"round-trip", required_argument, NULL, 't'},
-    {"help", no_argument, NULL, 'h'},        {NULL, 0, NULL, 0},
-};
 
 struct bench {
     struct test_cluster cluster;
@@ -44,31 +31,28 @@ struct bench {
     uint64_t failed;
 };
 
-static bool parse(int argc, char **argv, struct bench *bench) {
+static int parse(int argc, char **argv, struct bench *bench) {
     struct paced_load *load = &bench->load;
     const char *settings = "";
-    for (int option; (option = getopt_long(argc, argv, "", OPTIONS, NULL)) != -1;) {
-        if (option == 'k')
-            load->keys = atoi(optarg);
-        else if (option == 'v')
-            load->value_size = atoi(optarg);
-        else if (option == 'r')
-            load->rate = atoi(optarg);
-        else if (option == 'n')
-            load->nodes = atoi(optarg);
-        else if (option == 't')
-            bench->round_trip = atoi(optarg);
-        else if (option == 's')
-            settings = optarg;
-        else
-            return false;
-    }
+    const struct option_row rows[] = {
+        option_int("--nodes N", &load->nodes, 2, 3, "2 or 3 (default), each with every key"),
+        option_int("--round-trip MS", &bench->round_trip, 0, INT_MAX,
+                   "loses the disk once more, with so many milliseconds between the nodes"),
+        option_int("--keys N", &load->keys, 1, INT_MAX, "default 300000"),
+        option_int("--value-size N", &load->value_size, 1, PACED_VALUE_MAX,
+                   "bytes, up to 65536 (default 1000)"),
+        option_int("--rate N", &load->rate, 0, INT_MAX,
+                   "requests a second (default 1000); 0: measures the lost disk only"),
+        option_text("--settings TEXT", &settings,
+                    "more lines of the nodes' configuration, in YAML"),
+        OPTIONS_END,
+    };
+    if (options_read("scripts/move-benchmark", USAGE, rows, argc, argv).count > 0)
+        return options_refuse("it takes only options");
     bool names_keyspaces = strstr(settings, "keyspaces:") != NULL;
     snprintf(bench->settings, sizeof bench->settings, "%s\n%s", settings,
              load->nodes == 2 && !names_keyspaces ? "keyspaces: [{name: default, n: 2}]\n" : "");
-    return optind == argc && load->keys > 0 && load->rate >= 0 && load->value_size > 0 &&
-           load->value_size <= PACED_VALUE_MAX && (load->nodes == 2 || load->nodes == 3) &&
-           bench->round_trip >= 0;
+    return 0;
 }
 
 /* --- what happens to the cluster -------------------------------------------------------------- */
@@ -195,10 +179,8 @@ int main(int argc, char **argv) {
                                           .keys = 300000,
                                           .value_size = 1000,
                                           .rate = 1000}};
-    if (!parse(argc, argv, &bench)) {
-        fputs(USAGE, stderr);
+    if (parse(argc, argv, &bench) != 0)
         return 2;
-    }
     setlinebuf(stdout);
     start(&bench);
     printf("writing %d keys, %.0f MB for each node\n", bench.load.keys, megabytes(&bench));

@@ -136,7 +136,6 @@ int sample_store_run(const char *what, const char *first, const char *second, co
     int nowhere = open("/dev/null", O_WRONLY), out = dup(1), error = dup(2);
     dup2(nowhere, 1);
     dup2(nowhere, 2);
-    optind = 1;
     int code = subcommand_store(count, words);
     fflush(stdout);
     fflush(stderr);

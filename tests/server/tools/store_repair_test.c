@@ -150,7 +150,6 @@ static int repair(const char *first, const char *second) {
     fflush(stdout);
     int to = open(path, O_RDWR | O_CREAT | O_TRUNC, 0600), out = dup(1);
     dup2(to, 1);
-    optind = 1;
     int code = subcommand_store(second == NULL ? 4 : 5, words);
     fflush(stdout);
     dup2(out, 1);

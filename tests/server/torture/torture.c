@@ -1,6 +1,7 @@
 #include "tests/server/torture/torture.h"
+#include "server/options/options.h"
 
-#include <getopt.h>
+#include <limits.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -9,88 +10,38 @@
 
 enum { SETTINGS_SIZE = 4096 };
 
-static const char USAGE[] = "usage: scripts/torture [OPTIONS]\n"
-                            "\n"
-                            "Runs a cluster on loopback, ends, pauses and starts its nodes at "
-                            "random while clients write, and compares in the end\n"
-                            "what was acknowledged with what is there.\n"
-                            "\n"
-                            "  --seed N       of all choices (default 1)\n"
-                            "  --seconds N    of faults (default 30); the end takes a few more\n"
-                            "  --nodes N      1 to 8 (default 3)\n"
-                            "  --clients N    1 to 64 (default 8)\n"
-                            "  --away N       nodes that are ended or paused at once (default 1)\n"
-                            "  --no-kills, --no-pauses   leave these out\n"
-                            "  --rolling      restarts the nodes gracefully, one after the other: "
-                            "clients should notice nothing\n"
-                            "  --settings TEXT  more lines of the nodes' configuration, in YAML\n"
-                            "\n"
-                            "exit code: 0 all is well, 1 something is wrong, 2 wrong usage\n";
+static const char USAGE[] =
+    "usage: scripts/torture [OPTIONS]\n"
+    "\n"
+    "Runs a cluster on loopback, ends, pauses and starts its nodes at random while clients\n"
+    "write, and compares in the end what was acknowledged with what is there.\n"
+    "\n" OPTIONS_HERE "\n"
+    "exit code: 0 all is well, 1 something is wrong, 2 wrong usage\n";
 
-enum option_name {
-    SEED = 256,
-    SECONDS,
-    NODES,
-    CLIENTS,
-    AWAY,
-    NO_KILLS,
-    NO_PAUSES,
-    ROLLING,
-    SETTINGS,
-    HELP
-};
-
-static const struct option OPTIONS[] = {
-    {"seed", required_argument, NULL, SEED},
-    {"seconds", required_argument, NULL, SECONDS},
-    {"nodes", required_argument, NULL, NODES},
-    {"clients", required_argument, NULL, CLIENTS},
-    {"away", required_argument, NULL, AWAY},
-    {"no-kills", no_argument, NULL, NO_KILLS},
-    {"no-pauses", no_argument, NULL, NO_PAUSES},
-    {"rolling", no_argument, NULL, ROLLING},
-    {"settings", required_argument, NULL, SETTINGS},
-    {"help", no_argument, NULL, HELP},
-    {NULL, 0, NULL, 0},
-};
-
-static bool parse(int argc, char **argv, struct torture_options *options) {
-    int option;
-    while ((option = getopt_long(argc, argv, "", OPTIONS, NULL)) != -1) {
-        switch (option) {
-        case SEED:
-            options->seed = strtoull(optarg, NULL, 10);
-            break;
-        case SECONDS:
-            options->seconds = atoi(optarg);
-            break;
-        case NODES:
-            options->nodes = atoi(optarg);
-            break;
-        case CLIENTS:
-            options->clients = atoi(optarg);
-            break;
-        case AWAY:
-            options->away_max = atoi(optarg);
-            break;
-        case NO_KILLS:
-            options->kills = false;
-            break;
-        case NO_PAUSES:
-            options->pauses = false;
-            break;
-        case ROLLING:
-            options->rolling = true;
-            break;
-        case SETTINGS:
-            options->settings = optarg;
-            break;
-        default:
-            return false;
-        }
-    }
-    return optind == argc && options->nodes >= 1 && options->nodes <= TEST_NODES_MAX &&
-           options->clients >= 1 && options->clients <= WRITERS_MAX && options->seconds >= 0;
+static int parse(int argc, char **argv, struct torture_options *options) {
+    bool spares_kills = false, spares_pauses = false;
+    const struct option_row rows[] = {
+        option_number("--seed N", &options->seed, 0, UINT64_MAX, "of all choices (default 1)"),
+        option_int("--seconds N", &options->seconds, 0, INT_MAX,
+                   "of faults (default 30); the end takes a few more"),
+        option_int("--nodes N", &options->nodes, 1, TEST_NODES_MAX, "1 to 8 (default 3)"),
+        option_int("--clients N", &options->clients, 1, WRITERS_MAX, "1 to 64 (default 8)"),
+        option_int("--away N", &options->away_max, 0, INT_MAX,
+                   "nodes that are ended or paused at once (default 1)"),
+        option_flag("--no-kills", &spares_kills, "ends no node"),
+        option_flag("--no-pauses", &spares_pauses, "pauses no node"),
+        option_flag(
+            "--rolling", &options->rolling,
+            "restarts the nodes gracefully, one after the other: clients should notice nothing"),
+        option_text("--settings TEXT", &options->settings,
+                    "more lines of the nodes' configuration, in YAML"),
+        OPTIONS_END,
+    };
+    if (options_read("scripts/torture", USAGE, rows, argc, argv).count > 0)
+        return options_refuse("it takes only options");
+    options->kills = !spares_kills;
+    options->pauses = !spares_pauses;
+    return 0;
 }
 
 static void tell_answers(const struct writers *writers) {
@@ -129,18 +80,10 @@ static bool run(const struct torture_options *options, struct test_cluster *clus
 }
 
 int main(int argc, char **argv) {
-    struct torture_options options = {.seed = 1,
-                                      .seconds = 30,
-                                      .nodes = 3,
-                                      .clients = 8,
-                                      .away_max = 1,
-                                      .kills = true,
-                                      .pauses = true,
-                                      .settings = ""};
-    if (!parse(argc, argv, &options)) {
-        fputs(USAGE, stderr);
+    struct torture_options options = {
+        .seed = 1, .seconds = 30, .nodes = 3, .clients = 8, .away_max = 1, .settings = ""};
+    if (parse(argc, argv, &options) != 0)
         return 2;
-    }
     struct test_cluster cluster;
     char settings[SETTINGS_SIZE]; /* whole lines */
     snprintf(settings, sizeof settings, "%s\n", options.settings);
