@@ -3,7 +3,8 @@
 file(GLOB CONFIG_SOURCES CONFIGURE_DEPENDS text/*.c options/*.c yaml/*.c)
 add_library(dunlin_config STATIC ${CONFIG_SOURCES})
 target_compile_definitions(dunlin_config PRIVATE _GNU_SOURCE)
-target_link_libraries(dunlin_config PUBLIC dunlin_base PkgConfig::CYAML PkgConfig::YAML)
+target_link_libraries(dunlin_config PUBLIC dunlin_base PkgConfig::CYAML PkgConfig::YAML
+                      PkgConfig::JANSSON)
 
 pkg_check_modules(HTTP REQUIRED IMPORTED_TARGET libmicrohttpd)
 pkg_check_modules(TLS REQUIRED IMPORTED_TARGET libssl>=3 libcrypto>=3)

@@ -1,59 +1,89 @@
 #include "harness/scenario/scenario_forms.h"
 
-#include "engine/base/text.h"
 #include "harness/judge/figures.h"
 #include "harness/scenario/mark_names.h"
 #include "harness/scenario/scenario.h"
 #include "harness/scenario/scenario_file.h"
 #include "harness/scenario/scenario_words.h"
-#include "server/text/quoting.h"
 
 /* --- texts ------------------------------------------------------------------------------------ */
 
 #define DIGITS "[0-9]+(_[0-9]+)*"
-#define NUMBER "\\\\+?" DIGITS "(\\\\." DIGITS ")?([eE][-+]?[0-9]+)?"
+#define NUMBER "\\+?" DIGITS "(\\." DIGITS ")?([eE][-+]?[0-9]+)?"
 #define WHOLE NUMBER "|0x[0-9a-fA-F]+"
 #define FRACTION NUMBER "( */ *" DIGITS ")?"
 #define TIME_UNIT                                                                                  \
-    "d|days?|h|hrs?|hours?|m|mins?|minutes?|[mu]?sec|secs|[num\\u00b5\\u03bc]?s|(milli|micro|"     \
+    "d|days?|h|hrs?|hours?|m|mins?|minutes?|[mu]?sec|secs|[num\u00b5\u03bc]?s|(milli|micro|"       \
     "nano)?seconds?"
 #define DURATION "(" NUMBER " *(" TIME_UNIT ") *)+|0"
 #define SIZE NUMBER " *(B|bytes?|[KMGT](B|i|iB)|ki?B|[kmgt]i?b)?"
 #define OFFSET "-?(" DURATION ")"
-#define RANGE(part) "\"pattern\": \"^(" part ")( *\\\\.\\\\. *(" part "))?$\""
-#define ONE(part) "\"pattern\": \"^(" part ")$\""
-#define OR_FRACTION "\"type\": [\"string\", \"number\"], \"minimum\": 0, "
-#define OR_NUMBER "\"type\": [\"string\", \"integer\"], \"minimum\": 0, "
-#define OR_ZERO OR_NUMBER "\"maximum\": 0, "
+#define RANGE(part) "^(" part ")( *\\.\\. *(" part "))?$"
+#define ONE(part) "^(" part ")$"
 
-#define HINT(words) ", \"patternErrorMessage\": \"write " words "\""
+/* What may stand in place of the text, because an editor reads it as a value of another type. */
+enum other_type {
+    ONLY_TEXT,
+    OR_ANY_NUMBER,
+    OR_INTEGER,
+    OR_INTEGER_OR_SWITCH, /* an editor may take `no` for false */
+    OR_FRACTION,          /* from here on nothing is negative */
+    OR_WHOLE,
+    OR_ZERO,
+    OR_PER_MILLION,
+};
 
-static const char A_DURATION[] = OR_ZERO ONE(DURATION) HINT("for instance 250us, 20ms, 1.5s, 2m"),
-                  A_SIZE[] = OR_NUMBER ONE(SIZE) HINT("for instance 512, 64KiB, 1MiB"),
-                  AN_OFFSET[] = OR_ZERO ONE(OFFSET) HINT("for instance 5s or -250ms"),
-                  DURATIONS[] = OR_ZERO RANGE(DURATION) HINT("for instance 5s or 5s..9s"),
-                  SIZES[] = OR_NUMBER RANGE(SIZE) HINT("for instance 100 or 16..4KiB"),
-                  OFFSETS[] = OR_ZERO RANGE(OFFSET) HINT("for instance -5s or -5s..5s"),
-                  A_CHANCE[] = OR_NUMBER
-                  "\"maximum\": 1000000, " ONE(DIGITS "|" NUMBER " *(%|/ *" DIGITS ")")
-                      HINT("for instance 1/1000, 0.1%, or 500 (per million)"),
-                  A_RATE[] = OR_FRACTION ONE(FRACTION) HINT("for instance 100, 0.5 or 1/10"),
-                  A_WEIGHT[] = OR_FRACTION ONE(FRACTION " *%?") HINT("for instance 3, 0.5 or 25%"),
-                  A_BOUND[] = OR_NUMBER ONE(NUMBER " *%|" SIZE "|" DURATION)
-                      HINT("for instance 15, 99.9% or 20ms"),
-                  A_WHOLE[] = OR_NUMBER ONE(WHOLE) HINT("a whole number"),
-                  A_NAME[] = "\"type\": \"string\", " ONE("[a-z0-9_-]+")
-                      HINT("lower-case letters, digits, _ and -"),
-                  /* An editor may take `no` for false. */
-                  A_REPLY[] = "\"type\": [\"string\", \"integer\", \"boolean\"], " ONE(
-                      "ok|no|nil|value|error|[A-Z]+|-?[0-9]+(\\\\.\\\\.-?[0-9]+)?"),
-                  ANY_TEXT[] = "\"type\": [\"string\", \"number\"]";
+struct form {
+    enum other_type other;
+    const char *pattern, *hint;
+};
+
+#define FORM(name, other, pattern, hint) static const struct form name[] = {{other, pattern, hint}}
+FORM(A_DURATION, OR_ZERO, ONE(DURATION), "for instance 250us, 20ms, 1.5s, 2m");
+FORM(A_SIZE, OR_WHOLE, ONE(SIZE), "for instance 512, 64KiB, 1MiB");
+FORM(AN_OFFSET, OR_ZERO, ONE(OFFSET), "for instance 5s or -250ms");
+FORM(DURATIONS, OR_ZERO, RANGE(DURATION), "for instance 5s or 5s..9s");
+FORM(SIZES, OR_WHOLE, RANGE(SIZE), "for instance 100 or 16..4KiB");
+FORM(OFFSETS, OR_ZERO, RANGE(OFFSET), "for instance -5s or -5s..5s");
+FORM(A_CHANCE, OR_PER_MILLION, ONE(DIGITS "|" NUMBER " *(%|/ *" DIGITS ")"),
+     "for instance 1/1000, 0.1%, or 500 (per million)");
+FORM(A_RATE, OR_FRACTION, ONE(FRACTION), "for instance 100, 0.5 or 1/10");
+FORM(A_WEIGHT, OR_FRACTION, ONE(FRACTION " *%?"), "for instance 3, 0.5 or 25%");
+FORM(A_BOUND, OR_WHOLE, ONE(NUMBER " *%|" SIZE "|" DURATION), "for instance 15, 99.9% or 20ms");
+FORM(A_WHOLE, OR_WHOLE, ONE(WHOLE), "a whole number");
+FORM(AN_INTEGER, OR_INTEGER, ONE("-?(" WHOLE ")"), NULL);
+FORM(A_SETTING_NUMBER, OR_INTEGER, ONE(WHOLE), NULL);
+FORM(A_NAME, ONLY_TEXT, ONE("[a-z0-9_-]+"), "lower-case letters, digits, _ and -");
+FORM(A_GROUP_NAME, ONLY_TEXT, ONE("[a-z_-]+"), NULL);
+FORM(A_REPLY, OR_INTEGER_OR_SWITCH, ONE("ok|no|nil|value|error|[A-Z]+|-?[0-9]+(\\.\\.-?[0-9]+)?"),
+     NULL);
+FORM(ANY_TEXT, OR_ANY_NUMBER, NULL, NULL);
+
+static json_t *describe(const struct form *form) {
+    enum other_type other = form->other;
+    bool has_fractions = other == OR_ANY_NUMBER || other == OR_FRACTION;
+    json_t *type = other == ONLY_TEXT
+                       ? json_string("string")
+                       : json_pack("[s s s*]", "string", has_fractions ? "number" : "integer",
+                                   other == OR_INTEGER_OR_SWITCH ? "boolean" : NULL);
+    json_t *schema = JSON_OBJECT_OF({"type", type});
+    if (other >= OR_FRACTION)
+        json_set(schema, "minimum", json_integer(0));
+    if (other >= OR_ZERO)
+        json_set(schema, "maximum", json_integer(other == OR_ZERO ? 0 : 1000000));
+    if (form->pattern != NULL)
+        json_set(schema, "pattern", json_string(form->pattern));
+    if (form->hint != NULL)
+        json_set(schema, "patternErrorMessage", json_sprintf("write %s", form->hint));
+    return schema;
+}
 
 #define KEY_OF_ACTION(enumerator, word, ...) {"operations.entry", #word, ANY_TEXT, NULL},
 
 /* What the loader makes of a text. The mapping's name tells apart keys that stand in two places. */
 static const struct {
-    const char *mapping, *key, *form;
+    const char *mapping, *key;
+    const struct form *form;
     const char *const *words; /* in place of a form */
 } TEXTS[] = {
     {"scenario", "name", A_NAME, NULL},
@@ -89,7 +119,7 @@ static const struct {
     {"disk", "bit_rot", A_CHANCE, NULL},
     {"disk", "lost_write", A_CHANCE, NULL},
     {"disk", "misdirected_write", A_CHANCE, NULL},
-    {"clients.entry", "name", "\"type\": \"string\", " ONE("[a-z_-]+"), NULL},
+    {"clients.entry", "name", A_GROUP_NAME, NULL},
     {"clients.entry", "datacentre", ANY_TEXT, NULL},
     {"clients.entry", "node", NULL, NODE_CHOICE_WORDS},
     {"clients.entry", "rate", A_RATE, NULL},
@@ -151,55 +181,36 @@ static const struct {
     {NULL, "samples.entry", A_DURATION, NULL},
 };
 
-static void append_words(struct buffer *to, const char *const *words) {
-    text_append(to, "\"enum\": [");
-    for (size_t i = 0; words[i] != NULL; i++)
-        append_format(to, "%s\"%s\"", i == 0 ? "" : ", ", words[i]);
-    text_append(to, "]");
+static json_t *one_of(const char *const *words) {
+    json_t *names = json_array();
+    for (; *words != NULL; words++)
+        json_add(names, json_string(*words));
+    return JSON_OBJECT_OF({"enum", names});
 }
 
-static void append_figures(struct buffer *to) {
-    text_append(to, "\"enum\": [");
-    for (uint32_t i = 0; i < FIGURE_COUNT; i++)
-        append_format(to, "%s\"%s\"", i == 0 ? "" : ", ", figure_name((enum figure)i));
-    text_append(to, "]");
-}
-
-static void append_marks(struct buffer *to) {
-    text_append(to, "\"enum\": [");
-    for (enum mark mark = 0; mark < MARK_COUNT; mark++)
-        append_format(to, "%s\"%s\"", mark == 0 ? "" : ", ", mark_name(mark));
-    text_append(to, "]");
-}
-
-void scenario_forms_append_text(const char *mapping, const char *key, struct buffer *to) {
+json_t *scenario_forms_text(const char *mapping, const char *key) {
     if (strcmp(key, "mark") == 0 || strcmp(key, "marks.entry") == 0) {
-        append_marks(to);
-        return;
+        const char *names[MARK_COUNT + 1] = {0};
+        for (enum mark mark = 0; mark < MARK_COUNT; mark++)
+            names[mark] = mark_name(mark);
+        return one_of(names);
     }
     if (strcmp(key, "figure") == 0) {
-        append_figures(to);
-        return;
+        const char *names[FIGURE_COUNT + 1] = {0};
+        for (enum figure figure = 0; figure < FIGURE_COUNT; figure++)
+            names[figure] = figure_name(figure);
+        return one_of(names);
     }
-    if (strcmp(mapping, "mix") == 0) {
-        text_append(to, A_WEIGHT);
-        return;
-    }
+    if (strcmp(mapping, "mix") == 0)
+        return describe(A_WEIGHT);
     for (size_t i = 0; i < sizeof TEXTS / sizeof TEXTS[0]; i++) {
-        if (strcmp(TEXTS[i].key, key) != 0 ||
-            (TEXTS[i].mapping != NULL && strcmp(TEXTS[i].mapping, mapping) != 0))
-            continue;
-        if (TEXTS[i].form != NULL)
-            text_append(to, TEXTS[i].form);
-        else
-            append_words(to, TEXTS[i].words);
-        return;
+        if (strcmp(TEXTS[i].key, key) == 0 &&
+            (TEXTS[i].mapping == NULL || strcmp(TEXTS[i].mapping, mapping) == 0))
+            return TEXTS[i].form != NULL ? describe(TEXTS[i].form) : one_of(TEXTS[i].words);
     }
     CHECK(strcmp(mapping, "expect") == 0); /* else a key is missing among TEXTS */
     /* An editor may take `off` for false. */
-    text_append(to, "\"anyOf\": [{\"const\": false}, {");
-    append_words(to, ORACLE_MODE_WORDS);
-    text_append(to, "}]");
+    return json_pack("{s:[{s:b} o]}", "anyOf", "const", false, one_of(ORACLE_MODE_WORDS));
 }
 
 /* --- settings --------------------------------------------------------------------------------- */
@@ -224,82 +235,76 @@ const struct setting_row *scenario_forms_find_setting(const char *mapping, const
     return NULL;
 }
 
-/* Editors read true and 0 as what they are in JSON, the loader as texts. */
-static void append_word(struct buffer *to, struct bytes word, bool is_first) {
+/* "false=no, true=yes". Editors read true and 0 as what they are in JSON, the loader as texts. */
+static json_t *one_of_setting_words(const char *words) {
     static const char *const LITERALS[] = {"true", "false", "0", "1"};
-    append_format(to, "%s\"%.*s\"", is_first ? "" : ", ", (int)word.size, (const char *)word.data);
-    for (size_t i = 0; i < sizeof LITERALS / sizeof LITERALS[0]; i++) {
-        if (bytes_equal(word, bytes_of_text(LITERALS[i])))
-            append_format(to, ", %s", LITERALS[i]);
-    }
-}
-
-/* "false=no, true=yes" */
-static void append_setting_words(struct buffer *to, const char *words) {
-    text_append(to, "\"enum\": [");
+    json_t *values = json_array();
     for (const char *at = words; *at != 0;) {
         size_t size = strcspn(at, "=, ");
-        append_word(to, bytes_of(at, size), at == words);
+        json_add(values, json_stringn(at, size));
+        for (size_t i = 0; i < sizeof LITERALS / sizeof LITERALS[0]; i++) {
+            if (bytes_equal(bytes_of(at, size), bytes_of_text(LITERALS[i])))
+                json_add(values, json_loads(LITERALS[i], JSON_DECODE_ANY, NULL));
+        }
         at += size + strspn(at + size, "=, ");
     }
-    text_append(to, "]");
+    return JSON_OBJECT_OF({"enum", values});
 }
 
-/* "local, each, all", or a mapping as "{east: 3, west: 2}". */
-static void append_besides(struct buffer *to, const char *besides) {
-    text_append(to, "}, {");
-    if (besides[0] == '{')
-        text_append(to, "\"type\": \"object\", \"additionalProperties\": "
-                        "{\"anyOf\": [{\"type\": \"integer\", \"minimum\": 0}, "
-                        "{\"type\": \"object\", \"anyOf\": "
-                        "[{\"required\": [\"one_of\"]}, {\"required\": [\"between\"]}]}]}");
-    else
-        append_setting_words(to, besides);
-    text_append(to, "}]");
+json_t *scenario_forms_choice(void) {
+    return json_pack("{s:s s:[{s:[s]} {s:[s]}]}", "type", "object", "anyOf", "required", "one_of",
+                     "required", "between");
 }
 
-void scenario_forms_append_lone_value(struct buffer *to) {
-    append_format(to, "\"if\": {\"type\": \"object\"}, \"else\": {%s}", DURATIONS);
+/* Besides a number it may take "local, each, all", or a mapping as "{east: 3, west: 2}". */
+static json_t *describe_number(const struct setting_row *row) {
+    json_t *number = describe(A_SETTING_NUMBER);
+    json_set(number, "minimum", json_integer((json_int_t)row->least));
+    if (row->kind != SETTING_IS_PART && row->most <= INT64_MAX)
+        json_set(number, "maximum", json_integer((json_int_t)row->most));
+    if (row->besides == NULL)
+        return number;
+    if (row->besides[0] != '{')
+        return json_pack("{s:[o o]}", "anyOf", number, one_of_setting_words(row->besides));
+    json_t *entry = json_pack("{s:[{s:s s:i} o]}", "anyOf", "type", "integer", "minimum", 0,
+                              scenario_forms_choice());
+    return json_pack("{s:[o {s:s s:o}]}", "anyOf", number, "type", "object", "additionalProperties",
+                     entry);
 }
 
-void scenario_forms_append_switch(struct buffer *to) {
-    append_setting_words(to, SETTING_SWITCH_WORDS);
+json_t *scenario_forms_lone_value(void) {
+    return json_pack("{s:{s:s} s:o}", "if", "type", "object", "else", describe(DURATIONS));
 }
 
-void scenario_forms_append_integer(bool is_signed, struct buffer *to) {
-    text_append(to,
-                is_signed ? "\"type\": [\"string\", \"integer\"], " ONE("-?(" WHOLE ")") : A_WHOLE);
+json_t *scenario_forms_switch(void) {
+    return one_of_setting_words(SETTING_SWITCH_WORDS);
 }
 
-void scenario_forms_append_setting(const struct setting_row *row, struct buffer *to) {
+json_t *scenario_forms_integer(bool is_signed) {
+    return describe(is_signed ? AN_INTEGER : A_WHOLE);
+}
+
+static json_t *describe_setting(const struct setting_row *row) {
     switch (row->kind) {
     case SETTING_IS_TEXT:
-        text_append(to, ANY_TEXT);
-        break;
+        return describe(ANY_TEXT);
     case SETTING_IS_DURATION:
-        text_append(to, A_DURATION);
-        break;
+        return describe(A_DURATION);
     case SETTING_IS_SIZE:
-        text_append(to, A_SIZE);
-        break;
+        return describe(A_SIZE);
     case SETTING_IS_NUMBER:
     case SETTING_IS_POWER_OF_TWO:
     case SETTING_IS_PART:
-        text_append(to, row->besides == NULL ? "" : "\"anyOf\": [{");
-        append_format(to, "\"type\": [\"string\", \"integer\"], %s, \"minimum\": %llu", ONE(WHOLE),
-                      (unsigned long long)row->least);
-        if (row->kind != SETTING_IS_PART)
-            append_format(to, ", \"maximum\": %llu", (unsigned long long)row->most);
-        if (row->besides != NULL)
-            append_besides(to, row->besides);
-        break;
+        return describe_number(row);
     case SETTING_IS_CHOICE:
-        append_setting_words(to, row->words);
-        break;
+        return one_of_setting_words(row->words);
     case SETTING_IS_LIST: /* "none, lz4" is also a text */
-        text_append(to, "\"type\": \"string\"");
-        break;
+        return describe(&(struct form){.other = ONLY_TEXT});
     }
-    text_append(to, ", \"description\": ");
-    append_json_text(to, row->sentence);
+    CHECK_UNREACHABLE("a setting is of a known kind");
+}
+
+json_t *scenario_forms_setting(const struct setting_row *row) {
+    return json_extend(describe_setting(row),
+                       JSON_FIELDS({"description", json_string(row->sentence)}));
 }

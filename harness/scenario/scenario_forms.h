@@ -1,23 +1,25 @@
 /* scenario_forms: what a single value of a scenario file may look like, in the words of a JSON
  * schema. scenario_schema.c puts the forms together.
  *
- *     scenario_forms_append_text("clients.entry", "gaps", &text);     // "enum": [...]
+ *     json_t *form = scenario_forms_text("clients.entry", "gaps");     // {"enum": [...]}
  */
 #ifndef DUNLIN_HARNESS_SCENARIO_FORMS_H
 #define DUNLIN_HARNESS_SCENARIO_FORMS_H
 
-#include "engine/base/bytes.h"
+#include "server/text/json_values.h"
 
 struct setting_row;
 
 /* Of a key whose value is a text. It needs a row in TEXTS, unless it names an oracle. */
-void scenario_forms_append_text(const char *mapping, const char *key, struct buffer *to);
+json_t *scenario_forms_text(const char *mapping, const char *key);
 /* Of a distribution: a mapping, or a duration or range in its place. */
-void scenario_forms_append_lone_value(struct buffer *to);
-void scenario_forms_append_switch(struct buffer *to);
-void scenario_forms_append_integer(bool is_signed, struct buffer *to);
+json_t *scenario_forms_lone_value(void);
+json_t *scenario_forms_switch(void);
+json_t *scenario_forms_integer(bool is_signed);
 /* Null when the key is no setting. */
 const struct setting_row *scenario_forms_find_setting(const char *mapping, const char *key);
-void scenario_forms_append_setting(const struct setting_row *row, struct buffer *to);
+json_t *scenario_forms_setting(const struct setting_row *row);
+/* Of a mapping that is a choice between single values. */
+json_t *scenario_forms_choice(void);
 
 #endif

@@ -16,7 +16,7 @@ enum { NAME_SIZE = 128 };
 /* --- definitions ------------------------------------------------------------------------------ */
 
 struct writer {
-    struct buffer definitions;
+    json_t *definitions;
     /* Some mappings stand in several places, and a cluster stands in itself. */
     LIST_OF(struct named_mapping {
         const cyaml_schema_field_t *fields;
@@ -28,44 +28,60 @@ struct writer {
 static void define_value(struct writer *writer, const char *mapping, const char *key,
                          const cyaml_schema_value_t *value, char name[NAME_SIZE]);
 
-#define REFERENCE "{\"$ref\": \"#/definitions/%s\"}"
+static json_t *reference(const char *name) {
+    return JSON_OBJECT_OF({"$ref", json_sprintf("#/definitions/%s", name)});
+}
 
-#define ALTERNATIVES                                                                               \
-    "\"one_of\": {\"type\": \"array\", \"items\": {\"if\": " REFERENCE ", \"else\": " REFERENCE    \
-    "}}, \"weights\": " REFERENCE
+static json_t *array_of(json_t *items) {
+    return JSON_OBJECT_OF({"type", json_string("array")}, {"items", items});
+}
+
+/* These properties, and no others. */
+static json_t *only(json_t *schema, json_t *properties) {
+    return json_extend(
+        schema, JSON_FIELDS({"properties", properties}, {"additionalProperties", json_false()}));
+}
+
+static json_t *any_object(void) {
+    return JSON_OBJECT_OF({"type", json_string("object")});
+}
+
+static json_t *branch(json_t *condition, json_t *then, json_t *otherwise) {
+    return JSON_OBJECT_OF({"if", condition}, {"then", then}, {"else", otherwise});
+}
+
+static json_t *both(const char *first, const char *second) {
+    return json_pack("{s:[o o]}", "allOf", reference(first), reference(second));
+}
+
+static json_t *add_alternatives(json_t *properties, const char *name) {
+    json_t *item = JSON_OBJECT_OF({"if", reference("left_out")}, {"else", reference(name)});
+    return json_extend(properties,
+                       JSON_FIELDS({"one_of", array_of(item)}, {"weights", reference("weights")}));
+}
 
 /* A value is as `plain` says, or a choice between such values. */
-static void define(struct writer *writer, const char *name, const char *is_choice,
-                   const struct buffer *plain) {
-    append_format(
-        &writer->definitions,
-        ",\n\"%s\": {\"if\": {\"type\": \"object\"%s}, \"then\": {\"properties\": {" ALTERNATIVES
-        ", \"between\": " REFERENCE "}, \"additionalProperties\": false, "
-        "\"minProperties\": 1}, \"else\": {%.*s}}",
-        name, is_choice, "left_out", name, "weights", "between", (int)plain->size,
-        (const char *)plain->data);
+static void define(struct writer *writer, const char *name, json_t *is_choice, json_t *plain) {
+    json_t *properties = add_alternatives(json_object(), name);
+    json_set(properties, "between", reference("between"));
+    json_t *choice = only(json_object(), properties);
+    json_set(choice, "minProperties", json_integer(1));
+    json_set(writer->definitions, name, branch(is_choice, choice, plain));
 }
 
 /* Editors put what is merged (<<) into the mapping before they look at it, so the alternatives of a
  * choice may stand there beside other keys. */
 static void define_mapping(struct writer *writer, const char *name,
                            const cyaml_schema_field_t *fields) {
-    struct buffer plain = {0};
-    append_format(&plain, ",\n\"%s\": {", name);
-    if (config_lone_field(fields) != NULL)
-        scenario_forms_append_lone_value(&plain);
-    else
-        text_append(&plain, "\"type\": \"object\"");
-    append_format(&plain, ", \"properties\": {\"<<\": " REFERENCE ", " ALTERNATIVES, name,
-                  "left_out", name, "weights");
+    json_t *mapping =
+        config_lone_field(fields) != NULL ? scenario_forms_lone_value() : any_object();
+    json_t *properties = add_alternatives(JSON_OBJECT_OF({"<<", reference(name)}), name);
     for (; fields->key != NULL; fields++) {
         char value[NAME_SIZE];
         define_value(writer, name, fields->key, &fields->value, value);
-        append_format(&plain, ", \"%s\": " REFERENCE, fields->key, value);
+        json_set(properties, fields->key, reference(value));
     }
-    text_append(&plain, "}, \"additionalProperties\": false}");
-    buffer_append(&writer->definitions, buffer_bytes(&plain));
-    buffer_deinit(&plain);
+    json_set(writer->definitions, name, only(mapping, properties));
 }
 
 /* Gives the mapping the name that it was defined by first. */
@@ -85,30 +101,21 @@ static void name_mapping(struct writer *writer, const cyaml_schema_field_t *fiel
 
 /* An entry is one value, or a word that puts several in its place. */
 static void define_item(struct writer *writer, const char *item, const char *entry) {
-    append_format(
-        &writer->definitions,
-        ",\n\"%s\": {\"if\": " REFERENCE ", \"then\": {\"properties\": {\"some_of\": {\"type\": "
-        "\"array\", \"items\": " REFERENCE "}, \"repeat\": " REFERENCE ", \"of\": " REFERENCE
-        "}, \"additionalProperties\": false}, \"else\": {\"allOf\": [" REFERENCE ", " REFERENCE
-        "]}}",
-        item, "several", item, "between", item, entry,
-        strcmp(entry, "faults.entry") == 0 ? "fault_kinds" : "anything");
+    json_t *several = JSON_OBJECT_OF({"some_of", array_of(reference(item))},
+                                     {"repeat", reference("between")}, {"of", reference(item)});
+    json_t *one = both(entry, strcmp(entry, "faults.entry") == 0 ? "fault_kinds" : "anything");
+    json_set(writer->definitions, item,
+             branch(reference("several"), only(json_object(), several), one));
 }
 
 static void define_list(struct writer *writer, const char *name, const char *item) {
-    struct buffer plain = {0};
-    append_format(&plain,
-                  "\"if\": {\"type\": \"object\"}, \"then\": {\"allOf\": [" REFERENCE ", " REFERENCE
-                  "]}, \"else\": {\"type\": \"array\", \"items\": " REFERENCE "}",
-                  "several", item, item);
-    define(writer, name, ", \"required\": [\"one_of\"]", &plain);
-    buffer_deinit(&plain);
+    define(writer, name, json_pack("{s:s s:[s]}", "type", "object", "required", "one_of"),
+           branch(any_object(), both("several", item), array_of(reference(item))));
 }
 
 /* A mapping is called by its key, anything else by its mapping and key. */
 static void define_value(struct writer *writer, const char *mapping, const char *key,
                          const cyaml_schema_value_t *value, char name[NAME_SIZE]) {
-    struct buffer plain = {0};
     char entry[NAME_SIZE], item[NAME_SIZE];
     const struct setting_row *setting = scenario_forms_find_setting(mapping, key);
     snprintf(name, NAME_SIZE, "%s%s%s", value->type == CYAML_MAPPING ? "" : mapping,
@@ -128,83 +135,88 @@ static void define_value(struct writer *writer, const char *mapping, const char 
     }
     bool may_list =
         value->type == CYAML_STRING && (config_takes_list(key) || strcmp(key, "groups.entry") == 0);
-    text_append(&plain, may_list ? "\"anyOf\": [{" : "");
-    if (setting != NULL)
-        scenario_forms_append_setting(setting, &plain);
-    else if (value->type == CYAML_STRING)
-        scenario_forms_append_text(mapping, key, &plain);
-    else if (value->type == CYAML_BOOL)
-        scenario_forms_append_switch(&plain);
-    else
-        scenario_forms_append_integer(value->type == CYAML_INT, &plain);
+    json_t *plain = setting != NULL               ? scenario_forms_setting(setting)
+                    : value->type == CYAML_STRING ? scenario_forms_text(mapping, key)
+                    : value->type == CYAML_BOOL   ? scenario_forms_switch()
+                                                : scenario_forms_integer(value->type == CYAML_INT);
     if (may_list)
-        append_format(&plain, "}, {\"type\": \"array\", \"minItems\": 1}, " REFERENCE "]",
-                      "several");
+        plain = json_pack("{s:[o {s:s s:i} o]}", "anyOf", plain, "type", "array", "minItems", 1,
+                          reference("several"));
     bool may_map = setting != NULL && setting->besides != NULL && setting->besides[0] == '{';
-    define(writer, name,
-           may_map || may_list
-               ? ", \"anyOf\": [{\"required\": [\"one_of\"]}, {\"required\": [\"between\"]}]"
-               : "",
-           &plain);
-    buffer_deinit(&plain);
+    define(writer, name, may_map || may_list ? scenario_forms_choice() : any_object(), plain);
 }
 
 /* --- what kinds of faults have ---------------------------------------------------------------- */
 
-static void append_fault_keys(struct buffer *to, enum fault_kind kind, enum fault_need least) {
+static json_t *fault_keys(enum fault_kind kind, enum fault_need least) {
     const cyaml_schema_field_t *fields = scenario_file_fields();
     while (strcmp(fields->key, "faults") != 0)
         fields++;
-    const char *separator = "";
+    json_t *keys = json_array();
     for (fields = fields->value.sequence.entry->mapping.fields; fields->key != NULL; fields++) {
-        if (fault_kind_need(kind, fields->key) < least)
-            continue;
-        append_format(to, "%s\"%s\"", separator, fields->key);
-        separator = ", ";
+        if (fault_kind_need(kind, fields->key) >= least)
+            json_add(keys, json_string(fields->key));
     }
+    return keys;
 }
 
-/* Only where all keys stand in the fault itself. */
-#define IS_WHOLE "\"not\": {\"anyOf\": [{\"required\": [\"<<\"]}, {\"required\": [\"one_of\"]}]}"
-
-static void append_fault_kinds(struct buffer *to) {
-    text_append(to, "\"fault_kinds\": {\"allOf\": [{\"if\": {" IS_WHOLE "}, \"then\": "
-                    "{\"required\": [\"kind\"], \"anyOf\": [{\"required\": [\"at\"]}, "
-                    "{\"required\": [\"when\"]}]}}");
-    for (int i = 0; i < FAULT_KINDS; i++) {
-        append_format(to,
-                      ",\n{\"if\": {\"properties\": {\"kind\": {\"const\": \"%s\"}}, \"required\": "
-                      "[\"kind\"], " IS_WHOLE "}, \"then\": {\"required\": [",
-                      fault_kind_name((enum fault_kind)i));
-        append_fault_keys(to, (enum fault_kind)i, FAULT_NEEDS);
-        text_append(to, "], \"propertyNames\": {\"enum\": [");
-        append_fault_keys(to, (enum fault_kind)i, FAULT_MAY_HAVE);
-        text_append(to, "]}}}");
-    }
-    text_append(to, "]}");
+static json_t *having_either(const char *key, const char *other) {
+    return json_pack("[{s:[s]} {s:[s]}]", "required", key, "required", other);
 }
 
+/* It holds only where all keys stand in the fault itself. */
+static json_t *fault_rule(json_t *condition, json_t *then) {
+    json_set(condition, "not", JSON_OBJECT_OF({"anyOf", having_either("<<", "one_of")}));
+    return JSON_OBJECT_OF({"if", condition}, {"then", then});
+}
+
+static json_t *fault_kinds(void) {
+    json_t *rules = json_array();
+    json_add(rules, fault_rule(json_object(), json_pack("{s:[s] s:o}", "required", "kind", "anyOf",
+                                                        having_either("at", "when"))));
+    for (enum fault_kind kind = 0; kind < FAULT_KINDS; kind++) {
+        json_t *is_kind = json_pack("{s:{s:{s:s}} s:[s]}", "properties", "kind", "const",
+                                    fault_kind_name(kind), "required", "kind");
+        json_t *keys = json_pack("{s:o s:{s:o}}", "required", fault_keys(kind, FAULT_NEEDS),
+                                 "propertyNames", "enum", fault_keys(kind, FAULT_MAY_HAVE));
+        json_add(rules, fault_rule(is_kind, keys));
+    }
+    return JSON_OBJECT_OF({"allOf", rules});
+}
+
+/* --- the whole -------------------------------------------------------------------------------- */
+
+static json_t *common_definitions(void) {
+    json_t *weight = json_pack("{s:[s s] s:i}", "type", "number", "string", "exclusiveMinimum", 0);
+    json_t *several = json_pack("{s:s s:[{s:[s]} {s:[s s]}]}", "type", "object", "anyOf",
+                                "required", "some_of", "required", "repeat", "of");
+    return JSON_OBJECT_OF(
+        {"between", json_pack("{s:[s s]}", "type", "string", "integer")},
+        {"weights", array_of(weight)}, {"anything", json_true()},
+        {"left_out", json_pack("{s:[{s:s} o]}", "anyOf", "type", "null", reference("several"))},
+        {"several", several}, {"fault_kinds", fault_kinds()});
+}
+
+/* A line for each definition, so that a change of the file shows what it is about. */
 void scenario_schema_append(struct buffer *to) {
-    static const char HEAD[] =
-        "{\"$schema\": \"http://json-schema.org/draft-07/schema#\",\n"
-        "\"title\": \"A scenario of dunlin-sim\",\n"
-        "\"allOf\": [{\"$ref\": \"#/definitions/scenario\"}], \"required\": [\"name\"],\n"
-        "\"definitions\": {\n"
-        "\"between\": {\"type\": [\"string\", \"integer\"]},\n"
-        "\"weights\": {\"type\": \"array\", \"items\": {\"type\": [\"number\", \"string\"], "
-        "\"exclusiveMinimum\": 0}},\n"
-        "\"anything\": true,\n"
-        "\"left_out\": {\"anyOf\": [{\"type\": \"null\"}, {\"$ref\": "
-        "\"#/definitions/several\"}]},\n"
-        "\"several\": {\"type\": \"object\", \"anyOf\": [{\"required\": [\"some_of\"]}, "
-        "{\"required\": [\"repeat\", \"of\"]}]},\n";
-    struct writer writer = {0};
+    struct writer writer = {.definitions = common_definitions()};
     char name[NAME_SIZE] = "scenario";
     name_mapping(&writer, scenario_file_fields(), name);
-    text_append(to, HEAD);
-    append_fault_kinds(to);
-    buffer_append(to, buffer_bytes(&writer.definitions));
+    text_append(to,
+                "{\"$schema\": \"http://json-schema.org/draft-07/schema#\",\n"
+                "\"title\": \"A scenario of dunlin-sim\",\n"
+                "\"allOf\": [{\"$ref\": \"#/definitions/scenario\"}], \"required\": [\"name\"],\n"
+                "\"definitions\": {");
+    const char *key, *separator = "\n";
+    json_t *definition;
+    json_object_foreach(writer.definitions, key, definition) {
+        char *text = json_dumps(definition, JSON_ENCODE_ANY);
+        CHECK(text != NULL);
+        append_format(to, "%s\"%s\": %s", separator, key, text);
+        separator = ",\n";
+        free(text);
+    }
     text_append(to, "\n}}\n");
-    buffer_deinit(&writer.definitions);
+    json_decref(writer.definitions);
     LIST_DEINIT(&writer.mappings);
 }

@@ -67,15 +67,6 @@ void append_json_base64(struct buffer *to, struct bytes data) {
     text_append(to, "\"");
 }
 
-void append_json_data(struct buffer *to, const char *name, struct bytes data) {
-    append_format(to, "\"%s\":", name);
-    append_json_bytes(to, data);
-    if (is_utf8(data))
-        return;
-    append_format(to, ",\"%s_base64\":", name);
-    append_json_base64(to, data);
-}
-
 void append_yaml_text(struct buffer *to, const char *text) {
     bool is_simple = text[strspn(text, LETTERS_AND_DIGITS "_./+-")] == 0;
     if (is_simple && text[strspn(text, "-.")] != 0 && strcasecmp(text, "null") != 0)

@@ -6,7 +6,7 @@
  *     append_shell_word(&to, "my file.yaml");             // 'my file.yaml'
  *
  * JSON, YAML and XML hold only Unicode. A byte that is not part of a UTF-8 character becomes \u00NN
- * in JSON and YAML, and U+FFFD in XML. That cannot be undone, so data goes by append_json_data().
+ * in JSON and YAML, and U+FFFD in XML. That cannot be undone, so data goes by json_set_data().
  */
 #ifndef DUNLIN_SERVER_QUOTING_H
 #define DUNLIN_SERVER_QUOTING_H
@@ -22,8 +22,6 @@ void append_json_bytes(struct buffer *to, struct bytes text);
 void append_json_text(struct buffer *to, const char *text);
 /* A JSON string with the bytes in base64 (RFC 4648, padded). */
 void append_json_base64(struct buffer *to, struct bytes data);
-/* "name":"...", followed by ,"name_base64":"..." when the data is not UTF-8. */
-void append_json_data(struct buffer *to, const char *name, struct bytes data);
 /* One value, in a block or between brackets. Quoted unless it is a simple word, path or number. */
 void append_yaml_text(struct buffer *to, const char *text);
 /* For HTML too: the inside of an element, or of an attribute in double quotes. */

@@ -1,8 +1,6 @@
 #include "server/tools/client.h"
 
-#include "engine/base/text.h"
 #include "server/daemon/address.h"
-#include "server/text/quoting.h"
 #include "server/tools/client_tls.h"
 
 #include <errno.h>
@@ -132,52 +130,4 @@ redisReply *client_ask(redisContext *connection, int argc, const char **argv, co
     if (reply == NULL)
         fprintf(stderr, "dunlin: %s\n", problem.sentence);
     return reply;
-}
-
-static void print_and_free(struct buffer *text) {
-    (void)fwrite(text->data, 1, text->size, stdout);
-    buffer_deinit(text);
-}
-
-void client_print_json(const char *text, size_t size) {
-    struct buffer json = {0};
-    append_json_bytes(&json, bytes_of(text, size));
-    print_and_free(&json);
-}
-
-void client_print_json_data(const char *name, struct bytes data) {
-    struct buffer json = {0};
-    append_json_data(&json, name, data);
-    print_and_free(&json);
-}
-
-static void append_values(struct buffer *to, const char *name, const struct bytes *const *values,
-                          size_t count, void (*append)(struct buffer *, struct bytes)) {
-    append_format(to, ",\"%s\":[", name);
-    for (size_t i = 0; i < count; i++) {
-        text_append(to, i > 0 ? "," : "");
-        if (values[i] == NULL)
-            text_append(to, "null");
-        else
-            append(to, *values[i]);
-    }
-    text_append(to, "]");
-}
-
-void client_print_json_values(const struct bytes *const *values, size_t count) {
-    struct buffer json = {0};
-    bool is_text = true;
-    for (size_t i = 0; i < count; i++)
-        is_text = is_text && (values[i] == NULL || is_utf8(*values[i]));
-    append_values(&json, "values", values, count, append_json_bytes);
-    if (!is_text)
-        append_values(&json, "values_base64", values, count, append_json_base64);
-    print_and_free(&json);
-}
-
-void client_print_json_figure(const char *name, bool is_known, uint64_t value) {
-    if (is_known)
-        printf(",\"%s\":%llu", name, (unsigned long long)value);
-    else
-        printf(",\"%s\":null", name);
 }

@@ -44,14 +44,5 @@ redisContext *client_try_to_open(const struct client_options *options,
                                  struct client_problem *problem);
 redisReply *client_try_to_ask(redisContext *connection, int argc, const char **argv,
                               const size_t *sizes, struct client_problem *problem);
-/* Prints text as a JSON string, with the quotes. Bytes that are not UTF-8 appear as \u00NN. */
-void client_print_json(const char *text, size_t size);
-/* A field with data, and name_base64 beside it when the data is not UTF-8. */
-void client_print_json_data(const char *name, struct bytes data);
-/* ,"values":[...] with null for a null pointer. When one is not UTF-8, values_base64 follows with
- * all of them. */
-void client_print_json_values(const struct bytes *const *values, size_t count);
-/* A further field of an object: `,"name":7`, or null when the value is not known. */
-void client_print_json_figure(const char *name, bool is_known, uint64_t value);
 
 #endif

@@ -4,6 +4,7 @@
 
 #include "engine/base/file.h"
 #include "server/options/options.h"
+#include "server/text/json_values.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -48,7 +49,8 @@ static int create(const struct client_options *options, bool json) {
     char name[CHECKPOINT_NAME_SIZE];
     checkpoint_name((uint32_t)reply->integer, name);
     if (json)
-        printf("{\"number\":%lld,\"directory\":\"%s\"}\n", reply->integer, name);
+        json_print(JSON_OBJECT_OF({"number", json_integer(reply->integer)},
+                                  {"directory", json_of_text(name)}));
     else
         printf("%s\n", name);
     freeReplyObject(reply);
@@ -68,9 +70,8 @@ static int list(const struct client_options *options, bool json) {
     redisReply *reply = ask(options, 2, (const char *[]){"DCHECKPOINT", "LIST"});
     if (reply == NULL)
         return EXIT_FAILED;
-    if (json)
-        putchar('[');
-    else if (reply->elements > 0)
+    json_t *rows = json ? json_array() : NULL;
+    if (!json && reply->elements > 0)
         printf("%-20s %8s %14s\n", "directory", "tables", "bytes");
     for (size_t i = 0; i < reply->elements; i++) {
         const redisReply *row = reply->element[i];
@@ -78,15 +79,16 @@ static int list(const struct client_options *options, bool json) {
         long long number = number_behind(row, "number");
         checkpoint_name((uint32_t)number, name);
         if (json)
-            printf("%s{\"number\":%lld,\"directory\":\"%s\",\"tables\":%lld,\"bytes\":%lld}",
-                   i > 0 ? "," : "", number, name, number_behind(row, "tables"),
-                   number_behind(row, "bytes"));
+            json_add(rows, JSON_OBJECT_OF({"number", json_integer(number)},
+                                          {"directory", json_of_text(name)},
+                                          {"tables", json_integer(number_behind(row, "tables"))},
+                                          {"bytes", json_integer(number_behind(row, "bytes"))}));
         else
             printf("%-20s %8lld %14lld\n", name, number_behind(row, "tables"),
                    number_behind(row, "bytes"));
     }
     if (json)
-        puts("]");
+        json_print(rows);
     freeReplyObject(reply);
     return EXIT_DONE;
 }
@@ -118,7 +120,7 @@ static int drop(const struct client_options *options, const char *text, bool jso
         return EXIT_FAILED;
     freeReplyObject(reply);
     if (json)
-        printf("{\"removed\":%s}\n", number);
+        json_print(JSON_OBJECT_OF({"removed", json_of_count(strtoull(number, NULL, 10))}));
     return EXIT_DONE;
 }
 

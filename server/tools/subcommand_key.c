@@ -2,6 +2,7 @@
 #include "engine/base/quantity.h"
 #include "server/options/options.h"
 #include "server/subcommand.h"
+#include "server/text/json_values.h"
 #include "server/tools/client.h"
 
 #include <inttypes.h>
@@ -106,8 +107,8 @@ static void print_siblings(const redisReply *reply, bool json) {
         fprintf(stderr, "context %s\n", context->str);
         return;
     }
-    fputs("{\"context\":", stdout);
-    client_print_json(context->str, context->len);
+    json_t *object =
+        JSON_OBJECT_OF({"context", json_of_bytes(bytes_of(context->str, context->len))});
     size_t count = reply->elements - 1;
     struct bytes *values = calloc(count + 1, sizeof *values);
     const struct bytes **pointers = calloc(count + 1, sizeof *pointers);
@@ -116,8 +117,8 @@ static void print_siblings(const redisReply *reply, bool json) {
         values[i] = bytes_of(reply->element[i + 1]->str, reply->element[i + 1]->len);
         pointers[i] = &values[i];
     }
-    client_print_json_values(pointers, count);
-    puts("}");
+    json_set_values(object, pointers, count);
+    json_print(object);
     free(values);
     free(pointers);
 }
@@ -184,13 +185,11 @@ static int run_change(const char *name, int argc, char **argv, int texts) {
     redisReply *reply = change_key(connection, &command);
     code = reply != NULL ? EXIT_DONE : EXIT_FAILED;
     if (reply != NULL) {
-        if (command.json) {
-            fputs("{\"context\":", stdout);
-            client_print_json(reply->str, reply->len);
-            puts("}");
-        } else {
+        if (command.json)
+            json_print(
+                JSON_OBJECT_OF({"context", json_of_bytes(bytes_of(reply->str, reply->len))}));
+        else
             fprintf(stderr, "context %s\n", reply->str);
-        }
         freeReplyObject(reply);
     }
     redisFree(connection);

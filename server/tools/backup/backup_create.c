@@ -9,6 +9,7 @@
 #include "engine/data/backup_protocol.h"
 #include "server/files/store_directory.h"
 #include "server/subcommand.h"
+#include "server/text/json_values.h"
 #include "server/tools/backup/backup_commands.h"
 #include "server/tools/backup/backup_fetch.h"
 #include "server/tools/cluster/amounts.h"
@@ -203,11 +204,9 @@ static bool fill(struct backup_fetch *fetch, const struct member_links *links) {
 static void report(const struct backup_fetch *fetch, const char *path, bool json) {
     uint64_t bytes = backup_index_bytes(&fetch->index);
     if (json) {
-        (void)fputs("{\"path\":", stdout);
-        client_print_json(path, strlen(path));
-        printf(",\"bytes\":%" PRIu64 ",\"copied_bytes\":%" PRIu64, bytes, fetch->copied_bytes);
-        client_print_json_figure("lacking_partitions", true, fetch->index.lacking);
-        puts("}");
+        json_print(JSON_OBJECT_OF({"path", json_of_text(path)}, {"bytes", json_of_count(bytes)},
+                                  {"copied_bytes", json_of_count(fetch->copied_bytes)},
+                                  {"lacking_partitions", json_of_count(fetch->index.lacking)}));
         return;
     }
     printf("%s: %s, %s, of which %s copied, in %.1f s\n", path,

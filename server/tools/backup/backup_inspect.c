@@ -1,6 +1,7 @@
 /* dunlin backup list and dunlin backup verify: neither needs a cluster. */
 #include "engine/base/text.h"
 #include "server/subcommand.h"
+#include "server/text/json_values.h"
 #include "server/tools/backup/backup_commands.h"
 #include "server/tools/backup/backup_reader.h"
 #include "server/tools/cluster/amounts.h"
@@ -9,23 +10,18 @@
 #include <stdio.h>
 #include <time.h>
 
-static void print_json(const char *path, const char *state, const struct backup_index *index) {
-    (void)fputs("{\"path\":", stdout);
-    client_print_json(path, strlen(path));
-    printf(",\"state\":\"%s\"", state);
-    if (index->map != NULL) {
-        const struct map_contents *map = cluster_map_contents(index->map);
-        (void)fputs(",\"cluster\":", stdout);
-        client_print_json((const char *)map->cluster.data, map->cluster.size);
-        (void)fputs(",\"cluster_id\":", stdout);
-        client_print_json(index->cluster_id, strlen(index->cluster_id));
-        client_print_json_figure("began", true, index->began);
-        client_print_json_figure("map_version", true, map->version);
-        client_print_json_figure("members", true, map->member_count);
-        client_print_json_figure("keys", true, index->keys);
-        client_print_json_figure("bytes", true, backup_index_bytes(index));
-    }
-    putchar('}');
+static json_t *describe(const char *path, const char *state, const struct backup_index *index) {
+    json_t *backup = JSON_OBJECT_OF({"path", json_of_text(path)}, {"state", json_of_text(state)});
+    if (index->map == NULL)
+        return backup;
+    const struct map_contents *map = cluster_map_contents(index->map);
+    return json_extend(backup, JSON_FIELDS({"cluster", json_of_bytes(map->cluster)},
+                                           {"cluster_id", json_of_text(index->cluster_id)},
+                                           {"began", json_of_count(index->began)},
+                                           {"map_version", json_of_count(map->version)},
+                                           {"members", json_of_count(map->member_count)},
+                                           {"keys", json_of_count(index->keys)},
+                                           {"bytes", json_of_count(backup_index_bytes(index))}));
 }
 
 static void print_row(const char *path, const char *state, const struct backup_index *index) {
@@ -69,11 +65,10 @@ int backup_list(const struct backup_options *options) {
     if (!backup_entries_list(&entries, options->path))
         return EXIT_FAILED;
     bool json = options->common.json, is_sound = true;
-    if (json)
-        putchar('[');
-    else if (entries.count == 0)
+    json_t *backups = json ? json_array() : NULL;
+    if (!json && entries.count == 0)
         (void)transfer_say("%s holds no backup", options->path);
-    else
+    else if (!json)
         printf("%-22s %-10s %-19s %7s %12s %10s  %s\n", "backup", "state", "began (UTC)", "members",
                "keys", "size", "cluster");
     for (uint32_t i = 0; i < entries.count; i++) {
@@ -83,14 +78,15 @@ int backup_list(const struct backup_options *options) {
         bool is_damaged =
             !is_partial && !(backup_index_read(&index, path.text) && is_whole(&index));
         const char *state = is_partial ? "incomplete" : is_damaged ? "damaged" : "complete";
-        if (json && i > 0)
-            putchar(',');
-        (json ? print_json : print_row)(path.text, state, &index);
+        if (json)
+            json_add(backups, describe(path.text, state, &index));
+        else
+            print_row(path.text, state, &index);
         is_sound = is_sound && !is_damaged;
         backup_index_deinit(&index);
     }
     if (json)
-        puts("]");
+        json_print(backups);
     LIST_DEINIT(&entries);
     return is_sound ? EXIT_DONE : EXIT_FAILED;
 }
@@ -118,8 +114,8 @@ int backup_verify(const struct backup_options *options) {
     bool is_found = backup_index_find(&index, options->path);
     bool is_sound = is_found && count_keys(&index);
     if (options->common.json) {
-        print_json(is_found ? index.path.text : options->path, is_sound ? "ok" : "damaged", &index);
-        putchar('\n');
+        json_print(describe(is_found ? index.path.text : options->path, is_sound ? "ok" : "damaged",
+                            &index));
     } else if (is_sound) {
         printf("%s: ok, %" PRIu64 " keys, %s\n", index.path.text, index.keys,
                amount_of_bytes(backup_index_bytes(&index)).text);

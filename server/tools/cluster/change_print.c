@@ -1,6 +1,6 @@
 #include "server/tools/cluster/change_print.h"
 
-#include "server/tools/client.h"
+#include "server/text/json_values.h"
 #include "server/tools/cluster/amounts.h"
 #include "server/tools/cluster/change_keyspace.h"
 
@@ -125,62 +125,35 @@ void change_print_summary(const struct change_plan *plan) {
 
 /* --- for programs ----------------------------------------------------------------------------- */
 
-void change_print_json_lines(const char *name, const struct buffer *lines) {
-    const char *line = (const char *)lines->data;
-    size_t left = lines->size;
-    printf(",\"%s\":[", name);
-    while (left > 0) {
-        const char *end = memchr(line, '\n', left);
-        size_t size = end == NULL ? left : (size_t)(end - line);
-        client_print_json(line, size);
-        line += size + 1;
-        left -= size < left ? size + 1 : size;
-        fputs(left > 0 ? "," : "", stdout);
+static json_t *describe_member(const struct change_plan *plan, const struct plan_member *row) {
+    json_t *sources = json_array();
+    for (uint32_t i = 0; i < plan->member_count; i++) {
+        if (is_source(plan, row, i))
+            json_add(sources, json_of_bytes(plan->members[i].member->name));
     }
-    fputs("]", stdout);
-}
-
-static double share_of(uint32_t copies, uint32_t all) {
-    return 100.0 * copies / all;
-}
-
-static void print_sizes(const struct change_plan *plan, const struct plan_member *row) {
-    client_print_json_figure("bytes_to_get", plan->copy_bytes > 0 || row->to_get == 0,
-                             plan->copy_bytes * row->to_get);
-    client_print_json_figure("free_bytes", row->free_bytes > 0, row->free_bytes);
-    fputs(",\"from\":[", stdout);
-    for (uint32_t i = 0, count = 0; i < plan->member_count; i++) {
-        struct bytes name = plan->members[i].member->name;
-        if (!is_source(plan, row, i))
-            continue;
-        fputs(count++ > 0 ? "," : "", stdout);
-        client_print_json((const char *)name.data, name.size);
-    }
-    fputs("]", stdout);
+    bool is_size_known = plan->copy_bytes > 0 || row->to_get == 0;
+    return JSON_OBJECT_OF(
+        {"name", json_of_bytes(row->member->name)}, {"weight", json_of_count(row->member->weight)},
+        {"share", json_of_decimal(100.0 * row->copies_now / plan->copies_now, 2)},
+        {"share_then", json_of_decimal(100.0 * row->copies_then / plan->copies_then, 2)},
+        {"copies_to_get", json_of_count(row->to_get)}, {"joins", json_boolean(row->is_new)},
+        {"leaves", json_boolean(row->leaves)}, {"down", json_boolean(row->is_down)},
+        {"bytes_to_get", json_of_known(is_size_known, plan->copy_bytes * row->to_get)},
+        {"free_bytes", json_of_known(row->free_bytes > 0, row->free_bytes)}, {"from", sources});
 }
 
 void change_print_json(const struct change_plan *plan) {
     struct buffer changes = {0};
     change_plan_describe(plan->now, &changes);
-    printf("{\"version\":%llu,\"partitions\":%u,\"partitions_to_move\":%u,\"copies_to_make\":%u",
-           (unsigned long long)plan->now->version, plan->now->partition_count, plan->moving,
-           plan->to_get);
-    change_print_json_lines("planned", &changes);
-    change_print_json_lines("warnings", &plan->warnings);
-    fputs(",\"nodes\":[", stdout);
-    for (uint32_t i = 0; i < plan->member_count; i++) {
-        const struct plan_member *row = &plan->members[i];
-        fputs(i > 0 ? ",{\"name\":" : "{\"name\":", stdout);
-        client_print_json((const char *)row->member->name.data, row->member->name.size);
-        printf(",\"weight\":%u,\"share\":%.2f,\"share_then\":%.2f,\"copies_to_get\":%u"
-               ",\"joins\":%s,\"leaves\":%s,\"down\":%s",
-               row->member->weight, share_of(row->copies_now, plan->copies_now),
-               share_of(row->copies_then, plan->copies_then), row->to_get,
-               row->is_new ? "true" : "false", row->leaves ? "true" : "false",
-               row->is_down ? "true" : "false");
-        print_sizes(plan, row);
-        putchar('}');
-    }
-    puts("]}");
+    json_t *nodes = json_array();
+    for (uint32_t i = 0; i < plan->member_count; i++)
+        json_add(nodes, describe_member(plan, &plan->members[i]));
+    json_print(JSON_OBJECT_OF({"version", json_of_count(plan->now->version)},
+                              {"partitions", json_of_count(plan->now->partition_count)},
+                              {"partitions_to_move", json_of_count(plan->moving)},
+                              {"copies_to_make", json_of_count(plan->to_get)},
+                              {"planned", json_of_lines(buffer_bytes(&changes))},
+                              {"warnings", json_of_lines(buffer_bytes(&plan->warnings))},
+                              {"nodes", nodes}));
     buffer_deinit(&changes);
 }

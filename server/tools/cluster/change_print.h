@@ -14,7 +14,5 @@ void change_print_summary(const struct change_plan *plan);
 void change_print_json(const struct change_plan *plan);
 /* Each line of the text, after these words. */
 void change_print_lines(FILE *file, const struct buffer *text, const char *before);
-/* A further field of an object, with an array of the lines. */
-void change_print_json_lines(const char *name, const struct buffer *lines);
 
 #endif

@@ -5,6 +5,7 @@
 #include "engine/cluster/peer_message.h"
 #include "server/options/options.h"
 #include "server/subcommand.h"
+#include "server/text/json_values.h"
 #include "server/tools/cluster/change_client.h"
 #include "server/tools/cluster/cluster_options.h"
 #include "server/tools/cluster/cluster_versions.h"
@@ -179,25 +180,24 @@ static void print_text(const struct upgrade *upgrade) {
 }
 
 static void print_json(const struct upgrade *upgrade) {
-    const char *problem =
-        upgrade->outcome == OUTCOME_FAILED ? upgrade->client.problem.sentence : "";
-    printf("{\"state\":\"%s\",\"problem\":", OUTCOME_NAMES[upgrade->outcome]);
-    client_print_json(problem, strlen(problem));
-    client_print_json_figure("cluster_version", upgrade->before != 0,
-                             upgrade->outcome == OUTCOME_RAISED ? upgrade->target
-                                                                : upgrade->before);
-    client_print_json_figure("target_version", upgrade->target != 0, upgrade->target);
-    (void)fputs(",\"nodes\":[", stdout);
+    json_t *nodes = json_array();
     for (uint32_t place = 0; place < upgrade->view.node_count; place++) {
         uint32_t i = upgrade->view.by_name[place];
-        const char *name = upgrade->view.nodes[i].name;
         uint32_t spoken = cluster_versions_spoken(&upgrade->view.answers[i]);
-        (void)fputs(place > 0 ? ",{\"name\":" : "{\"name\":", stdout);
-        client_print_json(name, strlen(name));
-        client_print_json_figure("cluster_version_supported", spoken != 0, spoken);
-        printf(",\"ready\":%s}", is_obstacle(upgrade, i) ? "false" : "true");
+        json_add(nodes,
+                 JSON_OBJECT_OF({"name", json_of_text(upgrade->view.nodes[i].name)},
+                                {"cluster_version_supported", json_of_known(spoken != 0, spoken)},
+                                {"ready", json_boolean(!is_obstacle(upgrade, i))}));
     }
-    puts("]}");
+    const char *problem =
+        upgrade->outcome == OUTCOME_FAILED ? upgrade->client.problem.sentence : "";
+    uint32_t version = upgrade->outcome == OUTCOME_RAISED ? upgrade->target : upgrade->before;
+    json_print(
+        JSON_OBJECT_OF({"state", json_of_text(OUTCOME_NAMES[upgrade->outcome])},
+                       {"problem", json_of_text(problem)},
+                       {"cluster_version", json_of_known(upgrade->before != 0, version)},
+                       {"target_version", json_of_known(upgrade->target != 0, upgrade->target)},
+                       {"nodes", nodes}));
 }
 
 /* --- the command line ------------------------------------------------------------------------- */

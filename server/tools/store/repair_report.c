@@ -1,6 +1,6 @@
 #include "server/tools/store/repair_report.h"
 
-#include "server/tools/client.h"
+#include "server/text/json_values.h"
 #include "server/tools/store/subcommand_store.h"
 
 #include <inttypes.h>
@@ -36,12 +36,13 @@ void repair_report_lost(struct repair_report *report, const struct damage *damag
         print_text(name, damage);
         return;
     }
-    printf("%s\n{\"file\":\"%s\",\"offset\":%" PRIu64 ",\"after\":%s,", first ? "" : ",", name,
-           damage->offset, damage->after ? "true" : "false");
-    client_print_json_data("from", buffer_bytes(&damage->from));
-    putchar(',');
-    client_print_json_data("to", buffer_bytes(&damage->to));
-    putchar('}');
+    json_t *range =
+        JSON_OBJECT_OF({"file", json_of_text(name)}, {"offset", json_of_count(damage->offset)},
+                       {"after", json_boolean(damage->after)});
+    json_set_data(range, "from", buffer_bytes(&damage->from));
+    json_set_data(range, "to", buffer_bytes(&damage->to));
+    puts(first ? "" : ",");
+    json_put(range);
 }
 
 void repair_report_aside(struct repair_report *report, struct file_id file, struct file_id kept) {
@@ -49,10 +50,12 @@ void repair_report_aside(struct repair_report *report, struct file_id file, stru
     file_name(file, name);
     file_name(kept, other);
     bool first = report->aside++ == 0;
-    if (report->json)
-        printf("%s\n{\"file\":\"%s\",\"kept\":\"%s\"}", first ? "],\"aside\":[" : ",", name, other);
-    else
+    if (!report->json) {
         printf("set aside: %s, kept as %s\n", name, other);
+        return;
+    }
+    puts(first ? "],\"aside\":[" : ",");
+    json_put(JSON_OBJECT_OF({"file", json_of_text(name)}, {"kept", json_of_text(other)}));
 }
 
 void repair_report_say(const struct repair_report *report, const char *sentence) {

@@ -1,8 +1,5 @@
 #include "server/tools/store/store_report.h"
 
-#include "engine/base/text.h"
-#include "server/text/quoting.h"
-
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -11,14 +8,15 @@
 enum { TEXT_MAX = 400 };
 
 void store_report_init(struct store_report *report, bool json, bool quiet, uint64_t file_count) {
-    *report = (struct store_report){.json = json, .quiet = quiet, .file_count = file_count};
+    *report = (struct store_report){
+        .json = json, .quiet = quiet, .file_count = file_count, .listed = json_array()};
     clock_gettime(CLOCK_MONOTONIC, &report->begun);
     if (json && !quiet)
         fputs("{\"files\":[", stdout);
 }
 
 void store_report_deinit(struct store_report *report) {
-    buffer_deinit(&report->line);
+    json_decref(report->listed);
     free(report->damaged);
 }
 
@@ -44,7 +42,7 @@ void store_report_begin(struct store_report *report, struct file_id file) {
     file_name(file, name);
     report->file = file;
     report->file_problems = 0;
-    buffer_clear(&report->line);
+    json_array_clear(report->listed);
     show_progress(report, name);
 }
 
@@ -73,11 +71,8 @@ void store_report_problem(struct store_report *report, uint64_t offset, const ch
         printf("%-24s DAMAGED   at offset %llu: %s\n", name, (unsigned long long)offset, text);
         return;
     }
-    text_append(&report->line, report->line.size > 0 ? ",{\"offset\":" : "{\"offset\":");
-    text_append_u64(&report->line, offset);
-    text_append(&report->line, ",\"what\":");
-    append_json_text(&report->line, text);
-    text_append(&report->line, "}");
+    json_add(report->listed,
+             JSON_OBJECT_OF({"offset", json_of_count(offset)}, {"what", json_of_text(text)}));
 }
 
 void store_report_end(struct store_report *report, const char *summary, ...) {
@@ -91,12 +86,14 @@ void store_report_end(struct store_report *report, const char *summary, ...) {
     if (report->quiet)
         return;
     clear_progress(report);
-    if (report->json)
-        printf("%s\n{\"file\":\"%s\",\"sound\":%s,\"summary\":\"%s\",\"problems\":[%.*s]}",
-               report->files_done > 1 ? "," : "", name,
-               report->file_problems == 0 ? "true" : "false", text, (int)report->line.size,
-               report->line.size > 0 ? (const char *)report->line.data : "");
-    else if (report->file_problems == 0)
+    if (report->json) {
+        puts(report->files_done > 1 ? "," : "");
+        json_put(JSON_OBJECT_OF(
+            {"file", json_of_text(name)}, {"sound", json_boolean(report->file_problems == 0)},
+            {"summary", json_of_text(text)}, {"problems", json_incref(report->listed)}));
+        return;
+    }
+    if (report->file_problems == 0)
         printf("%-24s ok        %s\n", name, text);
     else if (report->file_problems > STORE_REPORT_PROBLEMS_SHOWN)
         printf("%-24s           and %llu further problems\n", name,

@@ -12,6 +12,7 @@
 #define DUNLIN_SERVER_STORE_REPORT_H
 
 #include "engine/base/file.h"
+#include "server/text/json_values.h"
 
 #include <time.h>
 
@@ -22,7 +23,7 @@ struct store_report {
     uint64_t file_count, files_done, damaged_files, problems;
     struct file_id file;     /* the present one */
     uint64_t file_problems;  /* of it */
-    struct buffer line;      /* of JSON, about the present one */
+    json_t *listed;          /* its problems, for programs */
     struct file_id *damaged; /* files with problems */
     struct timespec begun;
     bool shows_progress;

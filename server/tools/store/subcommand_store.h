@@ -30,8 +30,8 @@ void store_print_bytes(struct bytes bytes, const struct store_options *options);
 void store_print_key(struct bytes key, const struct store_options *options);
 /* What this machine believes the time of day to be. */
 struct wall_time store_wall(void);
-/* As a date in UTC; JSON: in milliseconds since 1970. */
-void store_print_expiry(struct wall_time expires, const struct store_options *options);
+/* As a date in UTC. */
+void store_print_expiry(struct wall_time expires);
 /* One entry of a store, on one line. Of one that expires it tells when, or that it has. */
 void store_print_entry(const struct store_entry *entry, const struct store_options *options);
 

@@ -2,11 +2,11 @@
 #include "server/tools/store/subcommand_store.h"
 
 #include "server/subcommand.h"
-#include "server/tools/client.h"
 #include "server/tools/store/store_view.h"
 
 #include "engine/data/entry_key.h"
 #include "engine/data/generation.h"
+#include "server/text/json_values.h"
 
 #include <inttypes.h>
 #include <time.h>
@@ -56,33 +56,25 @@ void store_print_key(struct bytes key, const struct store_options *options) {
     store_print_bytes(decoded.key, options);
 }
 
-static void print_json_key(struct bytes key) {
+static json_t *describe_key(struct bytes key) {
+    static const char *const SPACES[] = {[ENTRY_DATA] = "data",
+                                         [ENTRY_HINT] = "hint",
+                                         [ENTRY_DEADLINE] = "deadline",
+                                         [ENTRY_GRAVE] = "grave",
+                                         [ENTRY_META] = "meta"};
     struct entry_key decoded;
-    if (!entry_key_decode(key, &decoded)) {
-        fputs("{\"space\":\"other\",", stdout);
-        client_print_json_data("key", key);
-        return;
-    }
-    switch (decoded.space) {
-    case ENTRY_DATA:
-        printf("{\"space\":\"data\",\"partition\":%u,\"leaf\":%u", decoded.partition, decoded.leaf);
-        break;
-    case ENTRY_HINT:
-        printf("{\"space\":\"hint\",\"target\":\"%016" PRIx64 "\",\"partition\":%u,\"leaf\":%u",
-               decoded.target, decoded.partition, decoded.leaf);
-        break;
-    case ENTRY_DEADLINE:
-    case ENTRY_GRAVE:
-        printf("{\"space\":\"%s\",\"at\":%" PRIu64 ",\"partition\":%u,\"leaf\":%u",
-               decoded.space == ENTRY_GRAVE ? "grave" : "deadline", decoded.at, decoded.partition,
-               decoded.leaf);
-        break;
-    case ENTRY_META:
-        fputs("{\"space\":\"meta\"", stdout);
-        break;
-    }
-    putchar(',');
-    client_print_json_data("key", decoded.key);
+    bool is_known = entry_key_decode(key, &decoded);
+    json_t *entry =
+        JSON_OBJECT_OF({"space", json_of_text(is_known ? SPACES[decoded.space] : "other")});
+    if (is_known && decoded.space == ENTRY_HINT)
+        json_set(entry, "target", json_sprintf("%016" PRIx64, decoded.target));
+    if (is_known && (decoded.space == ENTRY_DEADLINE || decoded.space == ENTRY_GRAVE))
+        json_set(entry, "at", json_of_count(decoded.at));
+    if (is_known && decoded.space != ENTRY_META)
+        json_extend(entry, JSON_FIELDS({"partition", json_of_count(decoded.partition)},
+                                       {"leaf", json_of_count(decoded.leaf)}));
+    json_set_data(entry, "key", is_known ? decoded.key : key);
+    return entry;
 }
 
 /* The siblings of a data entry, with null for a tombstone, or the one value of another entry. They
@@ -114,14 +106,13 @@ struct wall_time store_wall(void) {
     return (struct wall_time){(uint64_t)time.tv_sec * 1000 + (uint64_t)time.tv_nsec / 1000000};
 }
 
-void store_print_expiry(struct wall_time expires, const struct store_options *options) {
+void store_print_expiry(struct wall_time expires) {
     time_t seconds = (time_t)(expires.milliseconds / 1000);
     struct tm parts;
     char text[64];
     /* The time of a key that is kept practically for ever may lie after all years that have
      * names. */
-    if (!options->json && expires.milliseconds / 1000 < (uint64_t)1 << 40 &&
-        gmtime_r(&seconds, &parts) != NULL &&
+    if (expires.milliseconds / 1000 < (uint64_t)1 << 40 && gmtime_r(&seconds, &parts) != NULL &&
         strftime(text, sizeof text, "%Y-%m-%dT%H:%M:%S", &parts) > 0)
         printf("%s.%03" PRIu64 "Z", text, expires.milliseconds % 1000);
     else
@@ -129,48 +120,43 @@ void store_print_expiry(struct wall_time expires, const struct store_options *op
 }
 
 /* One for each value, if any has one. */
-static void print_json_deadlines(const uint64_t *deadlines, uint32_t count) {
+static void set_deadlines(json_t *object, const uint64_t *deadlines, uint32_t count) {
     uint64_t any = 0;
     for (uint32_t i = 0; i < count; i++)
         any |= deadlines[i];
-    for (uint32_t i = 0; any != 0 && i < count; i++) {
-        fputs(i == 0 ? ",\"deadlines\":[" : ",", stdout);
-        if (deadlines[i] == DEADLINE_NONE)
-            fputs("null", stdout);
-        else
-            printf("%" PRIu64, deadlines[i]);
-    }
-    fputs(any != 0 ? "]" : "", stdout);
+    if (any == 0)
+        return;
+    json_t *array = json_array();
+    for (uint32_t i = 0; i < count; i++)
+        json_add(array, json_of_known(deadlines[i] != DEADLINE_NONE, deadlines[i]));
+    json_set(object, "deadlines", array);
 }
 
-static void print_json_entry(const struct store_entry *entry, const struct store_options *options) {
-    print_json_key(entry->key);
-    if (entry->removed) {
-        fputs(",\"removed\":true}\n", stdout);
-        return;
-    }
+static json_t *describe_entry(const struct store_entry *entry) {
+    json_t *object = describe_key(entry->key);
+    if (entry->removed)
+        return json_extend(object, JSON_FIELDS({"removed", json_true()}));
     if (entry->expires.milliseconds != 0) {
-        fputs(",\"expires\":", stdout);
-        store_print_expiry(entry->expires, options);
-        printf(",\"expired\":%s", has_expired(entry->expires, store_wall()) ? "true" : "false");
+        json_set(object, "expires", json_of_count(entry->expires.milliseconds));
+        json_set(object, "expired", json_boolean(has_expired(entry->expires, store_wall())));
     }
     const struct bytes *values[OBJECT_SIBLINGS_MAX];
     uint64_t deadlines[OBJECT_SIBLINGS_MAX];
     uint32_t count = find_values(entry, values, deadlines);
-    client_print_json_values(values, count);
-    print_json_deadlines(deadlines, count);
-    fputs("}\n", stdout);
+    json_set_values(object, values, count);
+    set_deadlines(object, deadlines, count);
+    return object;
 }
 
 void store_print_entry(const struct store_entry *entry, const struct store_options *options) {
     if (options->json) {
-        print_json_entry(entry, options);
+        json_print(describe_entry(entry));
         return;
     }
     store_print_key(entry->key, options);
     if (entry->expires.milliseconds != 0) {
         fputs(has_expired(entry->expires, store_wall()) ? " expired " : " expires ", stdout);
-        store_print_expiry(entry->expires, options);
+        store_print_expiry(entry->expires);
     }
     fputs(entry->removed ? " removed" : " =", stdout);
     const struct bytes *values[OBJECT_SIBLINGS_MAX];
@@ -184,7 +170,7 @@ void store_print_entry(const struct store_entry *entry, const struct store_optio
             store_print_bytes(*values[i], options);
         if (deadlines[i] != DEADLINE_NONE) {
             fputs(" until ", stdout);
-            store_print_expiry((struct wall_time){deadlines[i]}, options);
+            store_print_expiry((struct wall_time){deadlines[i]});
         }
     }
     putchar('\n');

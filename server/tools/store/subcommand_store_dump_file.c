@@ -8,17 +8,16 @@
 #include "engine/store/log/log_batch.h"
 #include "engine/store/log/log_reader.h"
 #include "engine/store/log/log_removal.h"
-#include "server/tools/client.h"
+#include "server/text/json_values.h"
 
 #include <inttypes.h>
 
 static void print_range(struct bytes from, struct bytes to, const struct store_options *options) {
     if (options->json) {
-        putchar('{');
-        client_print_json_data("removed_from", from);
-        putchar(',');
-        client_print_json_data("to_before", to);
-        puts("}");
+        json_t *range = json_object();
+        json_set_data(range, "removed_from", from);
+        json_set_data(range, "to_before", to);
+        json_print(range);
         return;
     }
     fputs("removed range from ", stdout);
@@ -37,7 +36,7 @@ static void print_ranges(const struct removed_ranges *ranges, const struct store
 static void print_expiries(const struct expiries *expiries, const struct store_options *options) {
     for (uint32_t i = 0; !options->json && i < expiries->count; i++) {
         fputs("expiring until ", stdout);
-        store_print_expiry(expiries->steps[i].to, options);
+        store_print_expiry(expiries->steps[i].to);
         printf(": %" PRIu64 "\n", expiries->steps[i].count);
     }
 }
@@ -147,6 +146,18 @@ static void print_batch(const struct store_batch *batch, const struct store_opti
     }
 }
 
+static void print_removal(struct bytes prefix, const struct store_options *options) {
+    if (options->json) {
+        json_t *removal = json_object();
+        json_set_data(removal, "removed_prefix", prefix);
+        json_print(removal);
+        return;
+    }
+    fputs("    removes all that begins with ", stdout);
+    store_print_bytes(prefix, options);
+    putchar('\n');
+}
+
 static void print_batches(const struct record *record, const struct store_options *options) {
     struct reader reader = reader_of(record->payload);
     struct store_batch batch;
@@ -155,12 +166,7 @@ static void print_batches(const struct record *record, const struct store_option
         if (!options->json)
             printf("  batch %" PRIu64 "\n", record->sequence + i);
         if (log_removal_is_next(&reader) && log_removal_decode(&reader, &removal)) {
-            fputs(options->json ? "{" : "    removes all that begins with ", stdout);
-            if (options->json)
-                client_print_json_data("removed_prefix", removal.prefix);
-            else
-                store_print_bytes(removal.prefix, options);
-            fputs(options->json ? "}\n" : "\n", stdout);
+            print_removal(removal.prefix, options);
         } else if (log_batch_decode(&reader, &batch)) {
             print_batch(&batch, options);
         } else {
@@ -184,16 +190,21 @@ static void print_table(const struct manifest_table *table, const struct store_o
 
 static void print_json_state(const struct manifest_state *state) {
     const struct manifest_facts *facts = &state->facts;
-    printf("{\"next_file\":%" PRIu64 ",\"flushed\":%" PRIu64 ",\"log_first\":%" PRIu64
-           ",\"open_from\":%" PRIu64 ",\"closed\":%s,\"rolled_back\":%s,\"tables\":[",
-           facts->next_file, facts->flushed_sequence, facts->log_first, facts->open_from,
-           facts->closed ? "true" : "false", facts->rolled_back ? "true" : "false");
-    for (uint32_t i = 0; i < state->table_count; i++)
-        printf("%s{\"level\":%" PRIu32 ",\"number\":%" PRIu64 ",\"bytes\":%" PRIu64
-               ",\"entries\":%" PRIu64 "}",
-               i > 0 ? "," : "", state->tables[i].level, state->tables[i].file->number,
-               state->tables[i].file->size, state->tables[i].file->entry_count);
-    printf("],\"damages\":%" PRIu32 "}\n", state->damages.count);
+    json_t *tables = json_array();
+    for (uint32_t i = 0; i < state->table_count; i++) {
+        const struct table_file *file = state->tables[i].file;
+        json_add(tables, JSON_OBJECT_OF({"level", json_of_count(state->tables[i].level)},
+                                        {"number", json_of_count(file->number)},
+                                        {"bytes", json_of_count(file->size)},
+                                        {"entries", json_of_count(file->entry_count)}));
+    }
+    json_print(JSON_OBJECT_OF({"next_file", json_of_count(facts->next_file)},
+                              {"flushed", json_of_count(facts->flushed_sequence)},
+                              {"log_first", json_of_count(facts->log_first)},
+                              {"open_from", json_of_count(facts->open_from)},
+                              {"closed", json_boolean(facts->closed)},
+                              {"rolled_back", json_boolean(facts->rolled_back)}, {"tables", tables},
+                              {"damages", json_of_count(state->damages.count)}));
 }
 
 static void print_state(const struct manifest_state *state, const struct store_options *options) {

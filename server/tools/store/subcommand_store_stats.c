@@ -2,6 +2,7 @@
 #include "server/tools/store/subcommand_store.h"
 
 #include "server/subcommand.h"
+#include "server/text/json_values.h"
 #include "server/tools/store/store_view.h"
 #include "server/tools/store/table_check.h"
 
@@ -144,40 +145,43 @@ static void print_text(const struct stats *stats, const struct found_manifest *f
            found->state.facts.rolled_back ? ", rolled back" : "");
 }
 
-static void print_figures(const struct figures *figures) {
-    printf("\"tables\":%" PRIu64 ",\"bytes\":%" PRIu64 ",\"entries\":%" PRIu64
-           ",\"removed\":%" PRIu64 ",\"expiring\":%" PRIu64 ",\"expired\":%" PRIu64
-           ",\"ranges\":%" PRIu64 ",\"key_bytes\":%" PRIu64 ",\"value_bytes\":%" PRIu64
-           ",\"data_bytes\":%" PRIu64 ",\"metadata_bytes\":%" PRIu64,
-           figures->tables, figures->bytes, figures->entries, figures->removed, figures->expiring,
-           figures->expired, figures->ranges, figures->key_bytes, figures->value_bytes,
-           figures->data_bytes, figures->metadata_bytes);
+static json_t *add_figures(json_t *object, const struct figures *of) {
+    return json_extend(
+        object,
+        JSON_FIELDS(
+            {"tables", json_of_count(of->tables)}, {"bytes", json_of_count(of->bytes)},
+            {"entries", json_of_count(of->entries)}, {"removed", json_of_count(of->removed)},
+            {"expiring", json_of_count(of->expiring)}, {"expired", json_of_count(of->expired)},
+            {"ranges", json_of_count(of->ranges)}, {"key_bytes", json_of_count(of->key_bytes)},
+            {"value_bytes", json_of_count(of->value_bytes)},
+            {"data_bytes", json_of_count(of->data_bytes)},
+            {"metadata_bytes", json_of_count(of->metadata_bytes)}));
 }
 
 static void print_json(const struct stats *stats, const struct found_manifest *found) {
-    fputs("{\"levels\":[", stdout);
-    for (uint32_t level = 0, shown = 0; level < STORE_LEVELS; level++) {
-        if (stats->levels[level].tables == 0)
-            continue;
-        printf("%s{\"level\":%" PRIu32 ",", shown++ > 0 ? "," : "", level);
-        print_figures(&stats->levels[level]);
-        putchar('}');
+    json_t *levels = json_array();
+    for (uint32_t level = 0; level < STORE_LEVELS; level++) {
+        if (stats->levels[level].tables > 0)
+            json_add(levels, add_figures(JSON_OBJECT_OF({"level", json_of_count(level)}),
+                                         &stats->levels[level]));
     }
-    fputs("],", stdout);
-    print_figures(&stats->all);
+    json_t *all = add_figures(JSON_OBJECT_OF({"levels", levels}), &stats->all);
+    double amplification = ratio(stats->all.key_bytes + stats->all.value_bytes, stats->live_bytes);
     if (stats->is_whole)
-        printf(",\"live_entries\":%" PRIu64 ",\"live_bytes\":%" PRIu64
-               ",\"space_amplification\":%.3f",
-               stats->live_entries, stats->live_bytes,
-               ratio(stats->all.key_bytes + stats->all.value_bytes, stats->live_bytes));
-    printf(",\"logs\":%" PRIu64 ",\"log_bytes\":%" PRIu64 ",\"oldest_log\":%" PRIu64
-           ",\"checkpoints\":%" PRIu64 ",\"checkpoint_bytes\":%" PRIu64 ",\"damages\":%" PRIu64
-           ",\"set_aside\":%" PRIu64 ",\"manifest\":%" PRIu64
-           ",\"closed\":%s,\"rolled_back\":%s}\n",
-           stats->log_count, stats->log_bytes, stats->oldest_log, stats->checkpoint_count,
-           stats->checkpoint_bytes, stats->damages, stats->set_aside, found->file.number,
-           found->state.facts.closed ? "true" : "false",
-           found->state.facts.rolled_back ? "true" : "false");
+        json_extend(all, JSON_FIELDS({"live_entries", json_of_count(stats->live_entries)},
+                                     {"live_bytes", json_of_count(stats->live_bytes)},
+                                     {"space_amplification", json_of_decimal(amplification, 3)}));
+    json_extend(all, JSON_FIELDS({"logs", json_of_count(stats->log_count)},
+                                 {"log_bytes", json_of_count(stats->log_bytes)},
+                                 {"oldest_log", json_of_count(stats->oldest_log)},
+                                 {"checkpoints", json_of_count(stats->checkpoint_count)},
+                                 {"checkpoint_bytes", json_of_count(stats->checkpoint_bytes)},
+                                 {"damages", json_of_count(stats->damages)},
+                                 {"set_aside", json_of_count(stats->set_aside)},
+                                 {"manifest", json_of_count(found->file.number)},
+                                 {"closed", json_boolean(found->state.facts.closed)},
+                                 {"rolled_back", json_boolean(found->state.facts.rolled_back)}));
+    json_print(all);
 }
 
 int store_stats(const struct stopped_store *stopped, const struct store_options *options) {

@@ -1,3 +1,4 @@
+#include "server/text/json_values.h"
 #include "server/text/quoting.h"
 
 #include <setjmp.h>
@@ -30,15 +31,41 @@ static void json_holds_only_utf8(void **state) {
     SAYS(append_json_text(&to, "\xed\xa0\x80"), "\"\\u00ed\\u00a0\\u0080\"");
 }
 
-static void data_that_is_not_utf8_is_also_written_in_base64(void **state) {
+static void base64_is_padded(void **state) {
     (void)state;
-    SAYS(append_json_data(&to, "key", bytes_of_text("\xc3\xbc")), "\"key\":\"\xc3\xbc\"");
-    SAYS(append_json_data(&to, "key", bytes_of_text("\xfc")),
-         "\"key\":\"\\u00fc\",\"key_base64\":\"/A==\"");
     SAYS(append_json_base64(&to, bytes_of_text("")), "\"\"");
     SAYS(append_json_base64(&to, bytes_of_text("bird")), "\"YmlyZA==\"");
     SAYS(append_json_base64(&to, bytes_of_text("birds")), "\"YmlyZHM=\"");
     SAYS(append_json_base64(&to, bytes_of_text("dunlin")), "\"ZHVubGlu\"");
+}
+
+static json_t *with_data(const char *data) {
+    json_t *object = json_object();
+    json_set_data(object, "key", bytes_of_text(data));
+    return object;
+}
+
+static void data_that_is_not_utf8_is_also_written_in_base64(void **state) {
+    (void)state;
+    SAYS(json_append(&to, with_data("\xc3\xbc")), "{\"key\":\"\xc3\xbc\"}");
+    SAYS(json_append(&to, with_data("\xfc")), "{\"key\":\"\\u00fc\",\"key_base64\":\"/A==\"}");
+}
+
+static void json_numbers_keep_all_digits_and_fields_their_order(void **state) {
+    (void)state;
+    SAYS(json_append(&to, JSON_OBJECT_OF({"z", json_of_count(UINT64_MAX)},
+                                         {"a", json_of_decimal(0.25, 4)},
+                                         {"m", json_of_known(false, 1)})),
+         "{\"z\":18446744073709551615,\"a\":0.2500,\"m\":null}");
+}
+
+/* U+FFFF is how json_values.c marks what it writes as it is. */
+static void no_text_leaves_its_json_string(void **state) {
+    (void)state;
+    SAYS(json_append(&to,
+                     json_of_lines(bytes_of_text("\xef\xbf\xbftrue\n\"\xef\xbf\xbf,\\\n\nend"))),
+         "[\"\\ufffftrue\",\"\\\"\\uffff,\\\\\",\"\",\"end\"]");
+    SAYS(json_append(&to, json_of_bytes(bytes_of("a\0b", 3))), "\"a\\u0000b\"");
 }
 
 /* libyaml judges. */
@@ -100,7 +127,10 @@ static void a_shell_reads_back_the_word_that_was_quoted(void **state) {
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(json_holds_only_utf8),
+        cmocka_unit_test(base64_is_padded),
         cmocka_unit_test(data_that_is_not_utf8_is_also_written_in_base64),
+        cmocka_unit_test(json_numbers_keep_all_digits_and_fields_their_order),
+        cmocka_unit_test(no_text_leaves_its_json_string),
         cmocka_unit_test(yaml_reads_back_the_text_that_was_quoted),
         cmocka_unit_test(xml_holds_no_markup_of_others),
         cmocka_unit_test(a_line_stays_one_line),
