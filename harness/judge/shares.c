@@ -17,7 +17,7 @@ static const struct share {
 };
 enum { SHARE_COUNT = sizeof SHARES / sizeof SHARES[0] };
 
-/* Rounded down, so that 100% means all. */
+/* Rounded towards the worse, so that 100% means all, and 0.0% none. */
 void shares_append(const uint64_t figures[FIGURE_COUNT], struct buffer *to) {
     size_t before = to->size;
     for (const struct share *share = SHARES; share < SHARES + SHARE_COUNT; share++) {
@@ -26,6 +26,13 @@ void shares_append(const uint64_t figures[FIGURE_COUNT], struct buffer *to) {
             append_format(to, "%s%s %" PRIu64 "%% of %" PRIu64,
                           to->size == before ? "judged: " : ", ", share->name,
                           100 * figures[share->judged] / all, all);
+    }
+    uint64_t values = figures[FIGURE_VALUES_AT_END];
+    if (values > 0) {
+        uint64_t permille = (1000 * figures[FIGURE_VALUES_UNGUARDED] + values - 1) / values;
+        append_format(to,
+                      "%s%" PRIu64 ".%" PRIu64 "%% of %" PRIu64 " values could vanish unnoticed",
+                      to->size == before ? "judged: " : "; ", permille / 10, permille % 10, values);
     }
     if (to->size > before)
         append_format(to, "\n");
@@ -36,5 +43,7 @@ void shares_append_json(const uint64_t figures[FIGURE_COUNT], struct buffer *to)
         append_format(to, "%s\"%s\": {\"judged\": %" PRIu64 ", \"of\": %" PRIu64 "}",
                       share == SHARES ? "{" : ", ", share->name, figures[share->judged],
                       figures[share->all]);
-    append_format(to, "}");
+    append_format(to, ", \"lost_writes\": {\"judged\": %" PRIu64 ", \"of\": %" PRIu64 "}}",
+                  figures[FIGURE_VALUES_AT_END] - figures[FIGURE_VALUES_UNGUARDED],
+                  figures[FIGURE_VALUES_AT_END]);
 }
