@@ -12,11 +12,32 @@ static void tell(struct simulated_disk *disk, const struct disk_accident *accide
     bool is_in_table =
         accident->file.kind == FILE_TABLE &&
         (accident->kind != ACCIDENT_MISDIRECTED || accident->other.kind == FILE_TABLE);
-    if (accident->kind != ACCIDENT_SLOW)
+    if (accident->kind != ACCIDENT_SLOW) {
         ++*(is_in_table ? &disk->accidents.in_tables : &disk->accidents.elsewhere);
+        *LIST_ADD(&disk->spoilt) = *accident;
+    }
     const struct world_observer *observer = disk->timeline->observer;
     if (observer != NULL && observer->accident != NULL)
         observer->accident(observer->context, disk->timeline->now, disk->host, accident);
+}
+
+/* A checkpoint links the same file under the same number. */
+static bool reads_from(const struct disk_operation *read, struct file_id file, uint64_t offset,
+                       uint64_t size) {
+    return read->entry->id.kind == file.kind && read->entry->id.number == file.number &&
+           read->offset < offset + size && offset < read->offset + read->size;
+}
+
+void disk_note_read(struct simulated_disk *disk, const struct disk_operation *operation,
+                    enum disk_status status) {
+    bool meets = status == DISK_ERROR;
+    for (uint32_t i = 0; !meets && i < disk->spoilt.count; i++) {
+        const struct disk_accident *at = &disk->spoilt.items[i];
+        meets = reads_from(operation, at->file, at->offset, at->size) ||
+                (at->kind == ACCIDENT_MISDIRECTED &&
+                 reads_from(operation, at->other, at->other_offset, at->size));
+    }
+    disk->accidents.met += meets;
 }
 
 static struct instant later_by(struct instant at, const struct distribution *distribution,

@@ -183,8 +183,11 @@ static enum disk_status perform(struct simulated_disk *disk, struct disk_operati
         return disk_do_write(disk, operation);
     case EFFECT_ALLOCATE:
         return disk_do_allocate(disk, operation);
-    case EFFECT_READ:
-        return do_read(disk, operation, delivery);
+    case EFFECT_READ: {
+        enum disk_status status = do_read(disk, operation, delivery);
+        disk_note_read(disk, operation, status);
+        return status;
+    }
     case EFFECT_SYNC:
     case EFFECT_SYNC_DIRECTORY:
         return disk_do_sync(disk, operation);

@@ -71,6 +71,7 @@ void simulated_disk_deinit(struct simulated_disk *disk) {
         disk_finish_operation(disk, disk->first);
     disk_drop_snapshot(disk, &disk->snapshot);
     disk_drop_snapshot(disk, &disk->checkpoint);
+    LIST_DEINIT(&disk->spoilt);
     disk_directory_deinit(&disk->directory);
     file_memory_deinit(&disk->memory);
     object_pool_deinit(&disk->operation_pool);

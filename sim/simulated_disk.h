@@ -12,6 +12,7 @@
 #define DUNLIN_SIM_SIMULATED_DISK_H
 
 #include "engine/base/effect.h"
+#include "engine/base/list.h"
 #include "sim/disk_directory.h"
 #include "sim/random_stream.h"
 #include "sim/timeline.h"
@@ -61,6 +62,7 @@ struct simulated_disk {
     struct instant transfers_until, reads_until; /* its bandwidth is taken: by all; by reads */
     uint64_t crashes, counts;
     struct disk_accidents accidents;
+    LIST_OF(struct disk_accident) spoilt; /* by name, so that it outlasts a rollback */
     struct disk_snapshot snapshot, checkpoint;
     struct moment_stream latency_stream, read_error_stream, write_error_stream, sync_error_stream;
     struct moment_stream rot_stream, lost_write_stream, misdirected_write_stream;

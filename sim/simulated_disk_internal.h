@@ -26,6 +26,9 @@ void disk_write_in_part(struct simulated_disk *disk, struct disk_operation *oper
 void disk_pass_time(struct simulated_disk *disk, struct instant at);
 /* The file must be there; false when the bit lies in a hole. bit / 8 < its durable length. */
 bool disk_flip_bit(struct simulated_disk *disk, struct directory_entry *entry, uint64_t bit);
+/* Counts the read among `accidents.met`, if it is one. */
+void disk_note_read(struct simulated_disk *disk, const struct disk_operation *operation,
+                    enum disk_status status);
 /* Loses or misdirects a write that the program was told had succeeded, if chance wants it. */
 void disk_write_goes_astray(struct simulated_disk *disk, const struct disk_operation *operation);
 

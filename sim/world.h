@@ -269,6 +269,7 @@ struct disk_accident {
 
 struct disk_accidents {
     uint64_t in_tables, elsewhere;
+    uint64_t met; /* reads that failed, or were given bytes that an accident has spoilt */
 };
 
 /* An observer sees every event and effect in order, for narration, traces and comparison, and the

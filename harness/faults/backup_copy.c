@@ -27,6 +27,7 @@ struct judging {
     struct buffer key, entry;
     struct backup_merge merge;
     struct id_set live;
+    const struct opened *last; /* that was read */
 };
 
 void backup_copy_deinit(struct backup_copy *copy) {
@@ -127,6 +128,7 @@ static bool merge_key(struct judging *judging, struct bytes key) {
     backup_merge_begin(&judging->merge);
     for (uint32_t i = 0; is_sound && i < judging->count; i++) {
         struct opened *opened = &judging->opened[i];
+        judging->last = opened;
         struct entry_key entry = {.space = ENTRY_DATA,
                                   .partition = partition,
                                   .leaf = merkle_leaf_of_key(key),
@@ -179,6 +181,13 @@ static bool merge_all(struct judging *judging, const struct backup_copy *copy,
     return true;
 }
 
+static void blame_unreadable(struct history *history, uint32_t node, struct instant now) {
+    if (!truth_disk_was_harmed(history, node))
+        history_fail(history, VIOLATION(ORACLE_LOST_WRITES, now, .node = named(node)),
+                     "the backup of %s cannot be read, although its disk has damaged nothing",
+                     history->scenario->cluster.nodes[node].name);
+}
+
 bool backup_copy_judge(const struct backup_copy *copy, struct history *history,
                        struct instant now) {
     struct judging *judging = memory_allocate_zeroed(1, sizeof *judging);
@@ -188,11 +197,14 @@ bool backup_copy_judge(const struct backup_copy *copy, struct history *history,
     while (is_sound && judging->count < copy->checkpoints.count) {
         struct opened *opened = &judging->opened[judging->count];
         opened->checkpoint = &copy->checkpoints.items[judging->count++];
+        judging->last = opened;
         is_sound = open_checkpoint(opened, MAP_CLASSES_MAX * judging->map->partition_count);
     }
     /* As an operator does: verify first, and rely only on what has passed. */
     is_sound = is_sound && merge_all(judging, copy, history, now, false) &&
                merge_all(judging, copy, history, now, true);
+    if (!is_sound)
+        blame_unreadable(history, judging->last->checkpoint->node, now);
     for (uint32_t i = 0; i < judging->count; i++) {
         store_destroy(judging->opened[i].store);
         effects_deinit(&judging->opened[i].effects);

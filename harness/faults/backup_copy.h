@@ -13,6 +13,7 @@
 #include "harness/judge/history.h"
 
 struct copied_checkpoint {
+    uint32_t node;
     struct buffer knowledge;
     LIST_OF(struct file_entry) files;
     LIST_OF(struct buffer) contents; /* of the files that were begun, in their order */
@@ -24,7 +25,8 @@ struct backup_copy {
     LIST_OF(struct copied_checkpoint) checkpoints;
 };
 
-/* Merges the copies of each key that clients have written, and asks the oracles about it. */
+/* Merges the copies of each key that clients have written, and asks the oracles about it. False
+ * when a checkpoint cannot be read, which only harm to its node's disk excuses. */
 MUST_USE bool backup_copy_judge(const struct backup_copy *copy, struct history *history,
                                 struct instant now);
 void backup_copy_deinit(struct backup_copy *copy);

@@ -4,6 +4,7 @@
 #include "engine/data/backup_protocol.h"
 #include "harness/clients/reply_reader.h"
 #include "harness/faults/backup_copy.h"
+#include "harness/judge/truth_notes.h"
 
 enum { SILENCE_SECONDS = 2 };
 
@@ -98,16 +99,6 @@ static void dial(struct backup_job *job, struct bytes name, const char *command)
 
 /* --- what is asked next ----------------------------------------------------------------------- */
 
-static void finish(struct backup_job *job) {
-    struct history *history = job->history;
-    struct instant now = world_now(job->world);
-    bool is_sound = backup_copy_judge(&job->copy, history, now);
-    if (!is_sound && !truth_data_was_lost(history))
-        history_fail(history, VIOLATION(ORACLE_LOST_WRITES, now),
-                     "the backup cannot be read, although no disk has damaged anything");
-    end(job, is_sound);
-}
-
 /* False when the checkpoint has all its bytes. */
 static bool ask_for_chunk(struct backup_job *job) {
     struct copied_checkpoint *checkpoint = &job->copy.checkpoints.items[job->at];
@@ -156,7 +147,7 @@ static void read_next(struct backup_job *job) {
             return;
         hang_up(job, job->pins.items[job->at].link, false);
     }
-    finish(job);
+    end(job, backup_copy_judge(&job->copy, job->history, world_now(job->world)));
 }
 
 static void pin_next(struct backup_job *job) {
@@ -218,7 +209,8 @@ static bool take_pin(struct backup_job *job, const struct bytes *parts) {
                    cluster_map_contents(map)->birth == ours->birth;
     cluster_map_destroy(map);
     struct copied_checkpoint *checkpoint = LIST_ADD(&job->copy.checkpoints);
-    *checkpoint = (struct copied_checkpoint){0};
+    *checkpoint = (struct copied_checkpoint){
+        .node = truth_node_of(job->history, ours->members[job->pins.items[job->at].member].id)};
     buffer_append(&checkpoint->knowledge, parts[BACKUP_PART_KNOWLEDGE]);
     take_files(checkpoint, parts[BACKUP_PART_FILES]);
     return is_same;

@@ -66,9 +66,9 @@ void injector_note_outdated(struct injector *injector, uint32_t node);
 bool injector_node_gives_up(const struct injector *injector, uint32_t node);
 /* False while it has the disk of another node. */
 bool injector_has_own_disk(const struct injector *injector, uint32_t node);
-/* Whether what the node says to others is to be changed on the way (liar.h). */
 /* Tells the ground truth what condition the nodes are in now (uptime.h). */
 void injector_grade_nodes(struct injector *injector);
+/* Whether what the node says to others is to be changed on the way (liar.h). */
 bool injector_node_lies(const struct injector *injector, uint32_t node);
 
 #endif

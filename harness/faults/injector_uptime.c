@@ -144,8 +144,10 @@ static void disturb_node(struct injector *injector, const struct action *action,
     injector->nodes[node].has_moved |= action->kind == ACT_MOVE || action->kind == ACT_READDRESS;
     if (action->kind != ACT_SETTINGS)
         return;
-    if (!scenario_places_alike(settings_of(injector, node), action->settings->cluster))
+    if (!scenario_places_alike(settings_of(injector, node), action->settings->cluster)) {
         uptime->nodes[node].has_settled = false;
+        uptime->nodes[node].has_other_files = true;
+    }
     uptime->nodes[node].replanned_at = world_now(injector->world).nanoseconds;
     uptime->nodes[node].is_slow =
         obstacle_of_timeout(injector->scenario, node, &action->settings->cluster->node) != NULL;

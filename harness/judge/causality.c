@@ -187,7 +187,7 @@ static bool delete_may_cover(struct history *history, uint32_t id, struct instan
 /* A write that replicas discard as deleted leaves no value that names it either. */
 static bool discard_may_cover(struct history *history, uint32_t id) {
     const struct key_record *key = &history->keys[history->writes[id].key];
-    uint32_t other = key->has_write_below_floor ? key->last_write : 0;
+    uint32_t other = key->below_floor_at != 0 ? key->last_write : 0;
     for (; other != 0; other = history->writes[other].previous) {
         if (history->writes[other].is_below_floor &&
             (other == id || history_may_cover(history, other, id)))

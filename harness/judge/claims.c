@@ -49,6 +49,8 @@ bool claims_roles(const struct claims *claims, uint32_t node, uint32_t key, stru
     const struct cluster_map *map = beliefs->map(beliefs->context, node);
     if (map != NULL)
         truth_standing_by(claims->history, map, name, &roles->standing, roles->keyspaces);
+    else
+        truth_standing_at_founding(claims->history, node, key, &roles->standing);
     roles->was = roles->will = roles->leaving = roles->uncounted = (struct node_set){0};
     for (uint32_t i = 0; i < roles->standing.owner_count; i++) {
         const struct key_owner *owner = &roles->standing.owners[i];

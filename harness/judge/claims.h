@@ -23,7 +23,7 @@
 #include "harness/judge/ledger.h"
 
 /* How to ask a running node what it claims of its copy (engine/node/key_standing.h), and the time.
- * Where the node goes by a cluster map, owners and members are read from that map. */
+ * Owners and members are read from the map that the node goes by, or from the scenario. */
 struct beliefs {
     void *context;
     /* False when the node does not serve. */

@@ -85,6 +85,13 @@ struct falsehood *claims_refute(struct claims *claims, enum oracle oracle, uint3
 #define claims_fail(claims, oracle) claims_fail_rule(claims, oracle, __func__)
 void claims_fail_rule(struct claims *claims, enum oracle oracle, const char *rule);
 
+/* --- claims_watermark.c */
+
+/* Whether a replica may lack the sibling: no reader is shown it, and no replica holds what it has
+ * removed. Before some node claims to know its time, it may not. `holder` may be null. */
+bool claims_may_be_collected(const struct claims *claims, const struct copy *holder,
+                             const struct held_sibling *sibling);
+
 /* --- what claims_copies.c asks before a copy changes, and after */
 
 void claims_check_minted(struct claims *claims, struct version *version);

@@ -4,6 +4,7 @@
 #include "harness/judge/claims_internal.h"
 
 #include "engine/base/text.h"
+#include "harness/judge/quorum_rule.h"
 #include "server/text/quoting.h"
 
 static uint32_t least_of(uint32_t left, uint32_t right) {
@@ -42,21 +43,15 @@ static void demand(struct claims *claims, const struct side *side, const char *q
     claims_fail(claims, ORACLE_ACKNOWLEDGEMENTS);
 }
 
-static struct node_set centre_of(const struct claims *claims, uint32_t node) {
-    const struct scenario_node *nodes = claims->history->scenario->cluster.nodes;
-    struct node_set centre = {0};
-    for (uint32_t i = 0; i < claims->ledger.node_count; i++)
-        node_set_put(&centre, i, strcmp(nodes[i].datacentre, nodes[node].datacentre) == 0);
-    return centre;
-}
-
 /* `local` in a data centre without replicas may mean any other one. */
 static void check_centres(struct claims *claims, const struct side *side) {
-    struct node_set own = node_set_common(centre_of(claims, side->coordinator), side->replicas);
+    const struct scenario_cluster *cluster = &claims->history->scenario->cluster;
+    struct node_set own =
+        node_set_common(quorum_rule_centre(cluster, side->coordinator), side->replicas);
     bool is_local = side->keyspace->w_place == QUORUM_LOCAL;
     struct node_set left = is_local && !node_set_is_empty(own) ? own : side->replicas;
     while (!node_set_is_empty(left)) {
-        struct node_set centre = centre_of(claims, node_set_lowest(left));
+        struct node_set centre = quorum_rule_centre(cluster, node_set_lowest(left));
         struct node_set replicas = node_set_common(side->replicas, centre);
         struct node_set logged = node_set_common(side->logged, centre);
         uint32_t wanted = most_of(node_set_count(replicas));
@@ -234,11 +229,15 @@ void claims_check_given_away(struct claims *claims, uint32_t key, const struct c
     struct roles roles;
     if (copy->is_doubtful || !claims_roles(claims, copy->node, key, &roles))
         return;
+    struct node_set receivers = node_set_has(roles_staying(&roles), copy->target)
+                                    ? node_set_of(copy->target)
+                                    : node_set_first(claims->ledger.node_count);
     for (uint32_t i = 0; i < copy->siblings.count; i++) {
         const struct version *version = copy->siblings.items[i].version;
         /* What a receiver discards below its `known` is the concern of the watermark's oracle. */
         if (!ledger_is_current(&claims->ledger, version) || version->is_excused ||
-            version->is_discarded || (version_has_ended(version) && copy->target == AS_DATA))
+            node_set_meets(version->discarded_by, receivers) ||
+            (version_has_ended(version) && copy->target == AS_DATA))
             continue;
         if (copy->target == AS_DATA ? !may_be_dropped(claims, copy, version, &roles)
                                     : !is_delivered(claims, copy, version, &roles))

@@ -9,20 +9,11 @@
 #include "engine/node/replica/trees.h"
 #include "server/text/quoting.h"
 
-/* What is below some node's `known` and shows to no reader may be collected at any time, and
- * sessions skip it. */
-static bool may_be_collected(const struct claims *claims, const struct held_sibling *sibling) {
-    const struct version *version = sibling->version;
-    return !timestamp_is_later(sibling->at, claims->most_known) &&
-           (version_has_ended(version) || version->is_excused ||
-            !ledger_is_current(&claims->ledger, version));
-}
-
 /* Whether the holder has had the sibling since before `moment`, and `own` has not heard of it. */
-static bool lacks(const struct claims *claims, const struct copy *own,
+static bool lacks(const struct claims *claims, const struct copy *own, const struct copy *holder,
                   const struct held_sibling *sibling, uint64_t moment) {
     return sibling->since < moment && copy_lacks(own, sibling) &&
-           !may_be_collected(claims, sibling);
+           !claims_may_be_collected(claims, holder, sibling);
 }
 
 /* --- a session -------------------------------------------------------------------------------- */
@@ -56,7 +47,7 @@ static void check_compared(struct claims *claims, uint32_t node, uint32_t peer, 
          i++) {
         const struct held_sibling *sibling = &theirs->siblings.items[i];
         struct roles roles;
-        if (lacks(claims, own, sibling, claims->nodes[node].sessions_begun[peer]) &&
+        if (lacks(claims, own, theirs, sibling, claims->nodes[node].sessions_begun[peer]) &&
             claims_roles(claims, node, key, &roles) && roles.standing.tree == tree &&
             node_set_has(roles.owners, node) && node_set_has(roles.owners, peer))
             report_session(claims, node, theirs, sibling, &roles);
@@ -129,7 +120,7 @@ static void check_against(struct claims *claims, uint32_t node, uint32_t key,
             continue;
         uint64_t moment = owner_since(claims, node, &roles);
         bool leaves = node_set_has(roles.leaving, holder->node);
-        if (lacks(claims, own, sibling, moment) &&
+        if (lacks(claims, own, holder, sibling, moment) &&
             !(leaves && may_stay_on_leaver(claims, sibling->version, moment)))
             report_in_sync(claims, node, holder, sibling, &roles);
     }

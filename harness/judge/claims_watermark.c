@@ -24,6 +24,48 @@ static void append_known(const struct claims *claims, uint32_t key, const struct
     claims_append_timestamp(claims, roles->standing.known, to);
 }
 
+/* --- what may be collected -------------------------------------------------------------------- */
+
+/* A value that the holder has had since before the delete, and that `own` has superseded. */
+static const struct held_sibling *find_deleted(const struct copy *own, const struct copy *holder,
+                                               const struct held_sibling *tombstone) {
+    for (uint32_t i = 0; !copy_knows(holder, tombstone) && i < holder->siblings.count; i++) {
+        const struct held_sibling *value = &holder->siblings.items[i];
+        if (!value->version->deletes && value->since < tombstone->version->minted_at &&
+            copy_sibling(own, value->version) == NULL && copy_knows(own, value))
+            return value;
+    }
+    return NULL;
+}
+
+/* A replica that stays, has never had the tombstone, and holds such a value. Null: none. */
+static const struct copy *find_unaware(const struct claims *claims, const struct copy *own,
+                                       const struct held_sibling *tombstone) {
+    const struct version *version = tombstone->version;
+    const struct ledger_key *key = &claims->ledger.keys[version->key];
+    for (uint32_t i = 0; !own->is_doubtful && i < key->copies.count; i++) {
+        const struct copy *holder = &key->copies.items[i];
+        struct roles roles;
+        if (find_deleted(own, holder, tombstone) != NULL && holder->target == AS_DATA &&
+            !holder->is_doubtful && !node_set_has(version->data.stored, holder->node) &&
+            claims_roles(claims, own->node, version->key, &roles) &&
+            node_set_has(node_set_common(roles.was, roles.will), holder->node) &&
+            claims_must_keep(version, &roles))
+            return holder;
+    }
+    return NULL;
+}
+
+bool claims_may_be_collected(const struct claims *claims, const struct copy *holder,
+                             const struct held_sibling *sibling) {
+    const struct version *version = sibling->version;
+    if (timestamp_is_later(sibling->at, claims->most_known))
+        return false;
+    return version->is_excused || !ledger_is_current(&claims->ledger, version) ||
+           (version_has_ended(version) &&
+            (holder == NULL || find_unaware(claims, holder, sibling) == NULL));
+}
+
 /* --- known ------------------------------------------------------------------------------------ */
 
 static bool can_reach_owners(const struct claims *claims, uint32_t node, const struct copy *holder,
@@ -48,7 +90,8 @@ static void check_known_against(struct claims *claims, uint32_t node, uint32_t k
             !claims_must_keep(version, &roles) || !can_reach_owners(claims, node, holder, &roles))
             continue;
         /* A node that is filled after the watermark has passed a delete is not sent it. */
-        if (version_has_ended(version) && !timestamp_is_later(version->at, claims->most_watermark))
+        if (!timestamp_is_later(version->at, claims->most_watermark) &&
+            claims_may_be_collected(claims, holder, sibling))
             continue;
         struct falsehood *falsehood = claims_refute(claims, ORACLE_WATERMARK, node, version);
         if (falsehood == NULL)
@@ -96,7 +139,7 @@ void claims_discarded(struct claims *claims, uint32_t node, struct bytes name, s
                                   : NULL;
     if (version == NULL)
         return;
-    version->is_discarded = true;
+    node_set_add(&version->discarded_by, node);
     if (copy_is_doubtful(ledger_copy(&claims->ledger, key, node, AS_DATA)) ||
         version_has_ended(version) || !ledger_is_current(&claims->ledger, version) ||
         !claims_roles(claims, node, key, &roles) || !claims_must_keep(version, &roles))
@@ -152,7 +195,7 @@ void claims_promise(struct claims *claims, uint32_t node, struct timestamp promi
 
 /* A tombstone may be that of any delete that is still open. */
 static void note_below_floor(struct history *history, const struct version *version) {
-    history->keys[version->key].has_write_below_floor = true;
+    history->keys[version->key].below_floor_at = version->minted_at;
     if (version->generation != NULL)
         version->generation->is_below_floor = true;
     if (version->write != 0)
@@ -185,49 +228,27 @@ void claims_check_minted(struct claims *claims, struct version *version) {
 
 /* --- the watermark ---------------------------------------------------------------------------- */
 
-/* A value that the holder has had since before the delete, and that `own` has superseded. */
-static const struct held_sibling *find_deleted(const struct copy *own, const struct copy *holder,
-                                               const struct held_sibling *tombstone) {
-    for (uint32_t i = 0; !copy_knows(holder, tombstone) && i < holder->siblings.count; i++) {
-        const struct held_sibling *value = &holder->siblings.items[i];
-        if (!value->version->deletes && value->since < tombstone->version->minted_at &&
-            copy_sibling(own, value->version) == NULL && copy_knows(own, value))
-            return value;
-    }
-    return NULL;
-}
-
 /* `watermark` is 0 when the node removes the tombstone. */
 static void check_all_know(struct claims *claims, const struct copy *own,
                            const struct held_sibling *tombstone, struct timestamp watermark) {
     const struct version *version = tombstone->version;
-    const struct ledger_key *key = &claims->ledger.keys[version->key];
-    for (uint32_t i = 0; !own->is_doubtful && i < key->copies.count; i++) {
-        const struct copy *holder = &key->copies.items[i];
-        const struct held_sibling *value = find_deleted(own, holder, tombstone);
-        struct roles roles;
-        if (value == NULL || holder->target != AS_DATA || holder->is_doubtful ||
-            node_set_has(version->data.stored, holder->node) ||
-            !claims_roles(claims, own->node, version->key, &roles) ||
-            !node_set_has(node_set_common(roles.was, roles.will), holder->node) ||
-            !claims_must_keep(version, &roles))
-            continue;
-        struct falsehood *falsehood = claims_refute(claims, ORACLE_WATERMARK, own->node, version);
-        if (falsehood == NULL)
-            return;
-        text_append(&falsehood->claim, watermark.value == 0 ? "removes the tombstone of "
-                                                            : "moves the GC watermark to ");
-        if (watermark.value != 0) {
-            claims_append_timestamp(claims, watermark, &falsehood->claim);
-            text_append(&falsehood->claim, ", past ");
-        }
-        claims_append_version(claims, version, &falsehood->claim);
-        append_stamped(claims, tombstone->at, &falsehood->claim);
-        append_format(&falsehood->truth, "%s has not heard of it, and still holds ",
-                      claims_name(claims, holder->node));
-        claims_append_version(claims, value->version, &falsehood->truth);
-        claims_fail(claims, ORACLE_WATERMARK);
+    const struct copy *holder = find_unaware(claims, own, tombstone);
+    struct falsehood *falsehood =
+        holder == NULL ? NULL : claims_refute(claims, ORACLE_WATERMARK, own->node, version);
+    if (falsehood == NULL)
+        return;
+    text_append(&falsehood->claim,
+                watermark.value == 0 ? "removes the tombstone of " : "moves the GC watermark to ");
+    if (watermark.value != 0) {
+        claims_append_timestamp(claims, watermark, &falsehood->claim);
+        text_append(&falsehood->claim, ", past ");
     }
+    claims_append_version(claims, version, &falsehood->claim);
+    append_stamped(claims, tombstone->at, &falsehood->claim);
+    append_format(&falsehood->truth, "%s has not heard of it, and still holds ",
+                  claims_name(claims, holder->node));
+    claims_append_version(claims, find_deleted(own, holder, tombstone)->version, &falsehood->truth);
+    claims_fail(claims, ORACLE_WATERMARK);
 }
 
 void claims_watermark(struct claims *claims, uint32_t node, struct timestamp watermark) {

@@ -37,7 +37,6 @@ struct chosen_map {
 struct decisions {
     struct history *history;
     struct claims *claims;
-    bool has_met_liar; /* what honest nodes decide may rest on lies from then on */
     LIST_OF(struct chosen_map) chosen;
     struct object object;
     struct decider nodes[SCENARIO_NODES_MAX];

@@ -190,13 +190,12 @@ static bool writes_back(const struct keyspace_config *keyspace, uint8_t r) {
            keyspace->r + keyspace->w > keyspace->n && r >= keyspace->r;
 }
 
-/* What is older than some node's `known` may be collected as soon as it arrives. */
 static void demand_write_back(const struct matter *matter, const struct sibling *sibling) {
     const struct claims *claims = matter->decisions->claims;
     const struct roles *roles = &matter->roles;
     struct held_sibling held = {
         .version = ledger_version(&claims->ledger, matter->key, sibling->dot), .at = sibling->at};
-    if (held.version == NULL || !timestamp_is_later(sibling->at, claims->most_known))
+    if (held.version == NULL || claims_may_be_collected(claims, NULL, &held))
         return;
     struct node_set holders = held.version->data.stored;
     for (uint32_t node = 0; node_set_next(roles->owners, &node); node++) {

@@ -127,10 +127,11 @@ struct key_record {
     uint32_t last_write, last_delete, last_update;
     uint64_t hinted_at, fallback_asked_at; /* when a hint was last stored, or read; 0: never */
     uint64_t queried_at;                   /* when a strict write last had its timestamp */
+    uint64_t below_floor_at;               /* when something was last minted there; 0: never */
     uint32_t write_count;
     uint32_t frontier_count;
     uint32_t frontier[FRONTIER_MAX];
-    bool has_blind_write, has_write_below_floor;
+    bool has_blind_write;
     bool has_updates; /* or deadlines */
 };
 

@@ -48,6 +48,7 @@ struct version {
     struct generation *generation; /* generations.h; null: a tombstone, or nobody follows them */
     struct reached data, hints;
     struct node_set lost_by;             /* a fault has destroyed their copies */
+    struct node_set discarded_by;        /* as already deleted */
     uint64_t least_deadline, redated_at; /* lapses.c: of its copies, and since when */
     uint32_t key;
     uint32_t number; /* among those of its key, from 0 */
@@ -58,7 +59,6 @@ struct version {
     bool was_acknowledged_in_move;
     bool deletes;
     bool is_superseded; /* on some node */
-    bool is_discarded;  /* by some node, as already deleted */
     bool is_removed;    /* by some node, as expired */
     bool has_lapsed;    /* a deadline of it has passed, and counts no more */
     bool is_excused;    /* faults have destroyed all its copies, or let it be minted too early */

@@ -23,9 +23,10 @@ static bool is_promised(const struct history *history, uint32_t key,
     uint32_t base = history->updates->models[key].base;
     struct span span = {history->writes[base].begun, now.nanoseconds};
     bool has_met_fallback = record->hinted_at > span.from || record->fallback_asked_at > span.from;
+    bool is_below_floor = record->below_floor_at != 0 && record->below_floor_at >= span.from;
     return keyspace->r + keyspace->w > keyspace->n && keyspace->r_place != QUORUM_LOCAL &&
-           !(keyspace->sloppy && has_met_fallback) && !history->updates->is_blind &&
-           !truth_key_has_lost(history, key, span) && !record->has_write_below_floor &&
+           !(keyspace->sloppy && has_met_fallback) && !history->truth.has_met_liar &&
+           !truth_key_has_lost(history, key, span) && !is_below_floor &&
            (base == 0 || !truth_may_miss(history, base, keyspace->n - keyspace->r, span));
 }
 

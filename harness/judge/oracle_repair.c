@@ -1,5 +1,7 @@
 #include "harness/judge/oracle_repair.h"
 
+#include "harness/judge/uptime.h"
+
 /* A node that knows of its loss asks at once. Others wait for their turn in anti-entropy. */
 enum { REFILL_SECONDS = 10, SESSIONS = 10, SESSIONS_PER_NODE = 4 };
 /* A node that serves requests may repair at this fraction of limits.repair_rate. */
@@ -18,15 +20,20 @@ static bool may_be_superseded(struct history *history, uint32_t id) {
     return false;
 }
 
-static uint64_t time_for_sessions(const struct history *history) {
-    const struct scenario_cluster *cluster = &history->scenario->cluster;
-    return (SESSIONS + SESSIONS_PER_NODE * (uint64_t)cluster->node_count) *
-           cluster->node.anti_entropy_interval.nanoseconds;
+static uint64_t later(uint64_t left, uint64_t right) {
+    return left > right ? left : right;
 }
 
-uint64_t oracle_repair_time_min(const struct history *history) {
-    return duration_of_seconds(REFILL_SECONDS).nanoseconds +
-           (truth_data_was_lost(history) ? 0 : time_for_sessions(history));
+/* UINT64_MAX: one of the replicas runs none. */
+static uint64_t time_for_sessions(const struct uptime *uptime, struct node_set replicas) {
+    uint64_t longest = 0;
+    for (uint32_t node = 0; node_set_next(replicas, &node); node++) {
+        uint64_t interval = uptime->nodes[node].config->anti_entropy_interval.nanoseconds;
+        if (interval == 0)
+            return UINT64_MAX;
+        longest = later(longest, interval);
+    }
+    return (SESSIONS + SESSIONS_PER_NODE * (uint64_t)uptime->node_count) * longest;
 }
 
 static uint64_t time_to_refill(const struct history *history, const struct ledger *ledger) {
@@ -44,7 +51,8 @@ static uint64_t time_to_refill(const struct history *history, const struct ledge
 static bool is_refilled(const struct history *history, uint32_t node,
                         const struct held_sibling *held) {
     uint64_t lost_at = truth_known_loss_at(history, node);
-    return lost_at == truth_last_loss(history) && held->since < lost_at;
+    return lost_at == truth_last_loss(history) && held->since < lost_at &&
+           truth_map_changed_at(history) < lost_at;
 }
 
 static void report_missing(struct history *history, uint32_t id, uint32_t node, uint32_t holder,
@@ -63,9 +71,23 @@ static void report_missing(struct history *history, uint32_t id, uint32_t node, 
 struct audit {
     struct history *history;
     const struct ledger *ledger;
-    uint64_t quiet_since, refill;
+    uint64_t refill;
     struct instant now;
+    uint64_t quiet_since, sessions; /* for the present key */
 };
+
+/* Since when these replicas have been well, linked, and in their places; else UINT64_MAX. */
+static uint64_t at_rest_since(const struct history *history, struct node_set replicas) {
+    const struct uptime *uptime = history->truth.uptime;
+    uint64_t since = truth_map_changed_at(history);
+    for (uint32_t node = 0; node_set_next(replicas, &node); node++) {
+        const struct node_uptime *record = &uptime->nodes[node];
+        if (record->is_slow || record->has_other_files)
+            return UINT64_MAX;
+        since = later(since, later(uptime_well_since(uptime, node, replicas), record->doubted_at));
+    }
+    return since;
+}
 
 static void check_spread(const struct audit *audit, uint32_t holder,
                          const struct held_sibling *held, struct node_set replicas) {
@@ -74,22 +96,42 @@ static void check_spread(const struct audit *audit, uint32_t holder,
     const struct write_record *write = &history->writes[version->write];
     if (version->write == 0 || version->deletes || write->outcome != WRITE_ACKNOWLEDGED)
         return;
-    uint64_t since = write->completed > audit->quiet_since ? write->completed : audit->quiet_since;
+    uint64_t since = later(write->completed, audit->quiet_since);
     uint64_t quiet_for = audit->now.nanoseconds - since;
     for (uint32_t node = 0; quiet_for >= audit->refill && node_set_next(replicas, &node); node++) {
         const struct copy *own = ledger_copy(audit->ledger, version->key, node, AS_DATA);
-        bool is_due = quiet_for - audit->refill >= time_for_sessions(history) ||
-                      is_refilled(history, node, held);
+        bool is_due =
+            quiet_for - audit->refill >= audit->sessions || is_refilled(history, node, held);
         if (is_due && copy_lacks(own, held) && !may_be_superseded(history, version->write))
             report_missing(history, version->write, node, holder, quiet_for, audit->now);
     }
 }
 
+/* None while the key moves. */
+static struct node_set replicas_at_rest(const struct history *history, uint32_t key) {
+    struct replicas replicas = truth_replicas(history, key);
+    struct node_set nodes = replicas.phase == MOVING_NOT ? replicas.was : (struct node_set){0};
+    for (uint32_t node = 0; node_set_next(nodes, &node); node++)
+        node_set_put(&nodes, node, !history->scenario->cluster.nodes[node].only_coordinates);
+    return nodes;
+}
+
 void oracle_check_repair(struct history *history, const struct ledger *ledger, uint64_t quiet_since,
                          struct instant now) {
-    struct audit audit = {history, ledger, quiet_since, time_to_refill(history, ledger), now};
+    if (now.nanoseconds - quiet_since < duration_of_seconds(REFILL_SECONDS).nanoseconds)
+        return;
+    struct audit audit = {.history = history,
+                          .ledger = ledger,
+                          .refill = time_to_refill(history, ledger),
+                          .now = now};
     for (uint32_t key = 0; key < history->key_count && !history->verdict.failed; key++) {
-        struct node_set replicas = history_replicas_of(history, key);
+        if (ledger->keys[key].newest == NULL)
+            continue;
+        struct node_set replicas = replicas_at_rest(history, key);
+        audit.quiet_since = later(quiet_since, at_rest_since(history, replicas));
+        audit.sessions = time_for_sessions(history->truth.uptime, replicas);
+        if (audit.quiet_since >= now.nanoseconds || audit.sessions == UINT64_MAX)
+            continue;
         for (uint32_t node = 0; node_set_next(replicas, &node); node++) {
             const struct copy *copy = ledger_copy(ledger, key, node, AS_DATA);
             for (uint32_t i = 0; copy != NULL && !copy->is_doubtful && i < copy->siblings.count;

@@ -294,7 +294,7 @@ static void count_shares(struct history *history, const struct ledger *ledger, u
 
 void oracle_check_updates(struct history *history, const struct ledger *ledger, uint32_t key,
                           struct instant now) {
-    if (history->updates == NULL || history->updates->is_blind)
+    if (history->updates == NULL || history->truth.has_met_liar)
         return;
     count_shares(history, ledger, key);
     judge(&(struct audit){
@@ -304,7 +304,7 @@ void oracle_check_updates(struct history *history, const struct ledger *ledger, 
 void oracle_check_backed_up_updates(struct history *history, uint32_t key,
                                     const struct object *object, struct instant began,
                                     struct instant now) {
-    if (history->updates == NULL || history->updates->is_blind)
+    if (history->updates == NULL || history->truth.has_met_liar)
         return;
     struct backed_up backup = {0};
     generations_read_backup(history, key, object, &backup, now);

@@ -53,7 +53,6 @@ struct updates {
     LIST_OF(uint32_t) dated; /* writes that name a time of day, and that their node may yet read */
     LIST_OF(struct version *) redated; /* lapses.c: those that an update may have extended */
     uint64_t next_look;                /* at them */
-    bool is_blind;                     /* a node has lied, so stores are not followed any more */
 };
 
 /* --- history_updates.c */

@@ -100,13 +100,25 @@ static bool founds_balanced(const struct scenario_cluster *cluster) {
            (cluster->node.placement == FOUNDING_AUTO && cluster->founder_count >= BALANCED_FROM);
 }
 
+/* A logical clock does not follow one that is more than a day ahead. A node without its own past
+ * then learns only by gossip what the replicas have promised to refuse. */
+static bool is_a_day_behind(const struct need *need, uint32_t node) {
+    enum { DAY_SECONDS = 24 * 3600 };
+    return truth_clock_lead(need->history, UINT64_MAX, node,
+                            (struct span){need->begun, UINT64_MAX}) >
+           duration_of_seconds(DAY_SECONDS).nanoseconds;
+}
+
 /* It takes writes once it has met all replicas, at the latest; and it knows a balanced placement
  * once it has met all founders. */
 static bool is_informed(const struct need *need, uint32_t node, bool writes) {
     const struct scenario_cluster *cluster = &need->history->scenario->cluster;
     bool is_balanced = founds_balanced(cluster);
-    if (!need->is_sure || !may_have_to_learn(need, node) || !(writes || is_balanced) ||
-        need->uptime->nodes[node].informed_since < need->begun)
+    if (!need->is_sure || !may_have_to_learn(need, node) || !(writes || is_balanced))
+        return true;
+    if (writes && is_a_day_behind(need, node))
+        return false;
+    if (need->uptime->nodes[node].informed_since < need->begun)
         return true;
     struct node_set others = need->owners;
     if (is_balanced)
@@ -343,27 +355,12 @@ static bool is_met_by_all(struct need *need, const struct ended_request *request
            uptime_are_linked(need->history, members_since(need->history, need->begun), need->begun);
 }
 
-/* Compaction begins again at each bad block that it meets, and writers wait for it. Availability is
- * not promised while a disk fails. */
-static bool meets_damage(const struct need *need, uint64_t timeout) {
-    for (uint32_t node = 0; node_set_next(need->owners, &node); node++) {
-        uint64_t found = need->uptime->nodes[node].doubted_at;
-        if (truth_data_lost_at(need->history, node) != 0 && found != 0 &&
-            found + timeout >= need->begun)
-            return true;
-    }
-    return false;
-}
-
-/* A node does not follow clocks that are more than a day ahead of its own. So its timestamps may
- * lie below what the replicas have promised to refuse. */
-static bool is_stamped_too_early(const struct need *need, const struct ended_request *request,
-                                 struct instant now) {
-    enum { DAY_SECONDS = 24 * 3600 };
-    struct span span = {.from = request->begun, .until = now.nanoseconds};
-    return request->writes && bytes_start_with(request->why, bytes_of_text("-INDOUBT")) &&
-           truth_clock_lead(need->history, span.until, request->node, span) >
-               duration_of_seconds(DAY_SECONDS).nanoseconds;
+/* Other nodes take part only as fallbacks, for a replica that is not linked. */
+static bool may_be_slow(const struct need *need, uint32_t asked) {
+    struct node_set parties = node_set_union(need->owners, node_set_of(asked));
+    if (need->keyspace.sloppy && !uptime_are_linked(need->history, parties, need->begun))
+        parties = node_set_first(need->uptime->node_count);
+    return uptime_may_be_slow(need->uptime, parties, need->begun);
 }
 
 enum quorum_reach quorum_reach_of(const struct history *history,
@@ -379,19 +376,15 @@ enum quorum_reach quorum_reach_of(const struct history *history,
             request->node) ||
         !place_key(&need, request->node) || !is_met(&need, request))
         return REACH_NONE;
-    struct node_set parties = need.keyspace.sloppy
-                                  ? node_set_first(uptime->node_count)
-                                  : node_set_union(need.owners, node_set_of(request->node));
     uint64_t timeout = uptime->nodes[request->node].config->request_timeout.nanoseconds;
-    if (2 * (now.nanoseconds - request->begun) > timeout &&
-        (uptime_may_be_slow(uptime, parties, request->begun) || meets_damage(&need, timeout)))
+    if (2 * (now.nanoseconds - request->begun) > timeout && may_be_slow(&need, request->node))
         return REACH_UNCERTAIN;
     /* What would wait for a replica that is far behind is refused at once. */
     bool is_shed =
         bytes_start_with(request->why, bytes_of_text("-BUSY")) &&
         uptime_may_be_slow(uptime, node_set_union(need.owners, node_set_of(request->node)),
                            request->begun);
-    if (is_shed || is_stamped_too_early(&need, request, now))
+    if (is_shed)
         return REACH_UNCERTAIN;
     need.is_sure = true;
     return is_met_by_all(&need, request) ? REACH_CERTAIN : REACH_UNCERTAIN;

@@ -36,6 +36,8 @@ struct truth {
     struct truth_disks *disks;
     struct truth_clocks *clocks;
     struct truth_maps *maps;
+    /* Members are trusted, so what any node stores or says may rest on lies from then on. */
+    bool has_met_liar;
 };
 
 /* --- copies */
@@ -77,6 +79,8 @@ bool truth_had_loss(const struct history *history, uint32_t node, struct span sp
 uint64_t truth_known_loss_at(const struct history *history, uint32_t node);
 /* Whether the disk has corrupted or failed anything since it was last emptied. */
 bool truth_disk_is_harmed(const struct history *history, uint32_t node);
+/* The same at any time. */
+bool truth_disk_was_harmed(const struct history *history, uint32_t node);
 /* True when all that a node has shown from `since` to `at` was on its disk by then, and the disk
  * has lost nothing since. */
 bool history_is_on_disk(const struct history *history, uint32_t node, uint64_t since, uint64_t at);
@@ -96,7 +100,5 @@ uint64_t truth_clock_skew(const struct history *history, struct span span);
 
 /* The nodes that own the key when the map rests; none, while that is not known. */
 struct node_set history_owners_of(const struct history *history, uint32_t key);
-/* The same without those that only coordinate. */
-struct node_set history_replicas_of(const struct history *history, uint32_t key);
 
 #endif

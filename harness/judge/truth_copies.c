@@ -13,7 +13,7 @@
 struct copy_event {
     struct lost_copy lost; /* of an arrival, only the node and the time */
     bool is_arrival, is_irreparable;
-    uint64_t repaired_at;
+    uint64_t lacked_from, repaired_at;
     uint32_t machines; /* that served at the time of the loss */
     uint32_t earlier;  /* of the same write; 0: none */
 };
@@ -82,9 +82,9 @@ void truth_note_arrival(struct history *history, uint32_t id, uint32_t node, uin
                                                  .is_arrival = true});
 }
 
-/* A crash may take a repair back before it is synced. The earlier loss then goes on. 0: none. */
-static uint32_t undo_repair(struct history *history, const struct lost_copy *lost) {
-    struct copy_event *events = history->truth.copies->events.items;
+/* A crash may take a repair back before it is synced. Returns the loss that was repaired, or 0. */
+static uint32_t loss_undone(const struct history *history, const struct lost_copy *lost) {
+    const struct copy_event *events = history->truth.copies->events.items;
     uint32_t i = fate_of(history, lost->write)->last_event;
     while (i != 0 && (events[i].is_arrival || events[i].lost.node != lost->node))
         i = events[i].earlier;
@@ -93,7 +93,6 @@ static uint32_t undo_repair(struct history *history, const struct lost_copy *los
         events[i].repaired_at == UINT64_MAX ||
         !truth_may_be_unsynced(history, lost->node, events[i].repaired_at, lost->at))
         return 0;
-    events[i].repaired_at = UINT64_MAX;
     return i;
 }
 
@@ -105,12 +104,13 @@ uint32_t truth_note_lost(struct history *history, struct lost_copy lost) {
     key->unrepaired++;
     key->lacked.until = UINT64_MAX;
     fate_of(history, lost.write)->has_lost_copy = true;
-    uint32_t earlier = undo_repair(history, &lost);
+    uint32_t earlier = loss_undone(history, &lost);
+    struct copy_event event = {.lost = lost, .machines = history->serving_machines};
     if (earlier != 0)
-        return earlier;
-    return add_event(history, (struct copy_event){.lost = lost,
-                                                  .repaired_at = UINT64_MAX,
-                                                  .machines = history->serving_machines});
+        event = history->truth.copies->events.items[earlier];
+    event.lacked_from = lost.at;
+    event.repaired_at = UINT64_MAX;
+    return add_event(history, event);
 }
 
 void truth_note_irreparable(struct history *history, uint32_t loss) {
@@ -151,7 +151,6 @@ bool truth_note_astray(struct history *history, uint32_t id, uint32_t replicas) 
 
 void history_note_below_floor(struct history *history, uint32_t id) {
     history->writes[id].is_below_floor = true;
-    history->keys[history->writes[id].key].has_write_below_floor = true;
 }
 
 /* --- the losses of one write ------------------------------------------------------------------ */
@@ -177,7 +176,7 @@ static bool is_allowed(const struct history *history, const struct lost_copy *lo
 
 static bool is_lacking(const struct copy_event *event, struct span span) {
     return !event->is_arrival &&
-           spans_overlap((struct span){event->lost.at, event->repaired_at}, span);
+           spans_overlap((struct span){event->lacked_from, event->repaired_at}, span);
 }
 
 /* A store reports damage itself, and only a later fault can make it forget that. */

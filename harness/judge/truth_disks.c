@@ -234,6 +234,10 @@ bool truth_disk_is_harmed(const struct history *history, uint32_t node) {
     return disk_of(history, node)->is_harmed;
 }
 
+bool truth_disk_was_harmed(const struct history *history, uint32_t node) {
+    return disk_of(history, node)->was_ever_harmed;
+}
+
 /* --- syncs ------------------------------------------------------------------------------------ */
 
 static void note_pause(struct disk *disk, bool is_of_disk, bool lasts, uint64_t at) {

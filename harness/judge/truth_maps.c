@@ -6,12 +6,14 @@
 #include "engine/base/memory.h"
 #include "engine/data/slot.h"
 #include "engine/node/core/map_promises.h"
+#include "harness/judge/uptime.h"
 
 struct truth_maps {
     uint64_t ids[SCENARIO_NODES_MAX];
     struct cluster_map *newest;              /* null: the founders' placement holds */
     const struct scenario_cluster *settings; /* the last that a node was given */
     uint64_t changed_at;
+    uint8_t *founding; /* a copy of the first `history->owners`; null: not known */
 };
 
 struct truth_maps *truth_maps_create(const struct scenario_cluster *cluster) {
@@ -24,6 +26,7 @@ struct truth_maps *truth_maps_create(const struct scenario_cluster *cluster) {
 
 void truth_maps_destroy(struct truth_maps *maps) {
     cluster_map_destroy(maps->newest);
+    memory_release(maps->founding);
     memory_release(maps);
 }
 
@@ -37,6 +40,11 @@ uint32_t truth_node_of(const struct history *history, uint64_t id) {
 
 uint64_t truth_id_of(const struct history *history, uint32_t node) {
     return history->truth.maps->ids[node];
+}
+
+void truth_note_founding(struct history *history) {
+    size_t size = (size_t)history->key_count * NODE_REPLICAS_MAX + 1;
+    history->truth.maps->founding = memcpy(memory_allocate(size), history->owners, size);
 }
 
 void truth_note_map(struct history *history, const struct cluster_map *map, bool is_newest,
@@ -109,6 +117,23 @@ void truth_standing_by(const struct history *history, const struct cluster_map *
         owner_for(history, &contents->members[will->members[i]], standing)->will = true;
 }
 
+void truth_standing_at_founding(const struct history *history, uint32_t node, uint32_t key,
+                                struct key_standing *standing) {
+    const struct scenario_cluster *cluster = &history->scenario->cluster;
+    const uint8_t *owners = history->truth.maps->founding;
+    if (owners == NULL || history->truth.uptime->nodes[node].has_other_files)
+        return;
+    owners += (size_t)key * NODE_REPLICAS_MAX;
+    standing->phase = MOVING_NOT;
+    standing->owner_count = 0;
+    for (uint32_t i = 0; i < NODE_REPLICAS_MAX && owners[i] < cluster->node_count; i++)
+        standing->owners[standing->owner_count++] =
+            (struct key_owner){.id = truth_id_of(history, owners[i]),
+                               .was = true,
+                               .will = true,
+                               .only_coordinates = cluster->nodes[owners[i]].only_coordinates};
+}
+
 /* Settings that lower n take the key from the last of its owners. */
 static struct replicas founders_replicas(const struct history *history, uint32_t key, uint32_t n) {
     struct node_set owners = history_owners_of(history, key);
@@ -151,11 +176,4 @@ struct node_set history_owners_of(const struct history *history, uint32_t key) {
          i++)
         node_set_add(&set, owners[i]);
     return set;
-}
-
-struct node_set history_replicas_of(const struct history *history, uint32_t key) {
-    struct node_set owners = history_owners_of(history, key);
-    for (uint32_t node = 0; node_set_next(owners, &node); node++)
-        node_set_put(&owners, node, !history->scenario->cluster.nodes[node].only_coordinates);
-    return owners;
 }

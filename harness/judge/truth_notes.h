@@ -132,6 +132,8 @@ struct replicas {
 
 struct truth_maps *truth_maps_create(const struct scenario_cluster *cluster);
 void truth_maps_destroy(struct truth_maps *maps);
+/* `history->owners` are those by the founders' first settings. */
+void truth_note_founding(struct history *history);
 /* A node goes by this map from now on. `is_newest` also if the newer ones are lost. */
 void truth_note_map(struct history *history, const struct cluster_map *map, bool is_newest,
                     uint64_t now);
@@ -146,6 +148,9 @@ struct replicas truth_replicas(const struct history *history, uint32_t key);
 void truth_standing_by(const struct history *history, const struct cluster_map *map,
                        struct bytes key, struct key_standing *standing,
                        struct keyspace_config keyspaces[2]);
+/* Sets the owners as the founders' first settings name them, unless the node has had others. */
+void truth_standing_at_founding(const struct history *history, uint32_t node, uint32_t key,
+                                struct key_standing *standing);
 /* SCENARIO_NODES_MAX when no node has this id. */
 uint32_t truth_node_of(const struct history *history, uint64_t id);
 uint64_t truth_id_of(const struct history *history, uint32_t node);

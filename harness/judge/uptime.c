@@ -87,6 +87,14 @@ void uptime_disturb_node(struct uptime *uptime, uint32_t node, uint64_t until) {
     uptime->nodes[node].spell.since = later(uptime->nodes[node].spell.since, until);
 }
 
+/* Compaction begins again at each bad block that it meets, and writers wait for it. */
+void uptime_note_damage(struct uptime *uptime, uint32_t node, struct instant now) {
+    struct node_uptime *record = &uptime->nodes[node];
+    uptime_disturb_node(uptime, node, now.nanoseconds);
+    record->doubted_at = now.nanoseconds;
+    record->slow_until = instant_after(now, record->config->request_timeout).nanoseconds;
+}
+
 void uptime_disturb_link(struct uptime *uptime, uint32_t host, uint32_t node, uint64_t until) {
     struct spell *spell = &uptime_link(uptime, host, node)->spell;
     spell->since = later(spell->since, until);
@@ -95,8 +103,9 @@ void uptime_disturb_link(struct uptime *uptime, uint32_t host, uint32_t node, ui
 }
 
 static uint64_t changed_at(const struct uptime *uptime, uint32_t node, uint32_t other) {
+    const struct link_uptime *link = uptime_link(uptime, node, other);
     return later(later(uptime->nodes[node].spell.since, uptime->nodes[other].spell.since),
-                 uptime_link(uptime, node, other)->spell.since);
+                 later(link->spell.since, link->outdated_at));
 }
 
 static bool may_suspect(const struct uptime *uptime, uint32_t node, uint32_t peer, uint64_t now) {
@@ -108,19 +117,17 @@ static bool may_suspect(const struct uptime *uptime, uint32_t node, uint32_t pee
 void uptime_note_answer(struct uptime *uptime, uint32_t node, uint32_t peer, struct instant now) {
     struct link_uptime *link = uptime_link(uptime, node, peer);
     link->closed_at = UINT64_MAX;
-    if (link->answered_at == UINT64_MAX || link->answered_at <= changed_at(uptime, node, peer) ||
-        may_suspect(uptime, node, peer, now.nanoseconds))
+    if (!link->is_outdated &&
+        (link->answered_at == UINT64_MAX || link->answered_at <= changed_at(uptime, node, peer) ||
+         may_suspect(uptime, node, peer, now.nanoseconds)))
         link->answered_at = now.nanoseconds;
     link->last_answer = now.nanoseconds;
-    if (link->renewed_at == UINT64_MAX && !link->is_outdated)
-        link->renewed_at = now.nanoseconds;
 }
 
 void uptime_note_outdated(struct uptime *uptime, uint32_t node, uint32_t peer, struct instant now) {
     struct link_uptime *link = uptime_link(uptime, node, peer);
     link->is_outdated = true;
     link->outdated_at = now.nanoseconds;
-    link->renewed_at = UINT64_MAX;
 }
 
 void uptime_note_closed(struct uptime *uptime, uint32_t node, uint32_t peer, struct instant now) {
@@ -167,9 +174,7 @@ enum contact uptime_contact(const struct history *history, uint32_t node, uint32
                    !may_suspect(uptime, node, other, uptime->last_step);
     bool must_answer = link->spell.condition == CONDITION_WELL && !may_refuse &&
                        uptime_has_settled(history, changed, begun);
-    bool is_being_replaced = link->outdated_at != 0 && link->renewed_at >= begun &&
-                             !uptime_has_settled(history, link->outdated_at, begun);
-    if (are_ready && !is_being_replaced && (answers || must_answer))
+    if (are_ready && (answers || must_answer))
         return CONTACT_LINKED;
     return link->closed_at < begun || has_been_absent(history, link->spell, begun) ||
                    has_been_absent(history, uptime->nodes[other].spell, begun)
@@ -203,7 +208,7 @@ uint64_t uptime_well_since(const struct uptime *uptime, uint32_t node, struct no
 bool uptime_may_be_slow(const struct uptime *uptime, struct node_set nodes, uint64_t begun) {
     bool may = false;
     for (uint32_t node = 0; node_set_next(nodes, &node); node++) {
-        may |= uptime->nodes[node].is_slow;
+        may |= uptime->nodes[node].is_slow || uptime->nodes[node].slow_until > begun;
         for (uint32_t other = node + 1; node_set_next(nodes, &other); other++) {
             struct spell link = uptime_link(uptime, node, other)->spell;
             may |= link.condition == CONDITION_AILING ||

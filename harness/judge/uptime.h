@@ -34,9 +34,11 @@ struct node_uptime {
     struct spell spell;
     const struct node_config *config; /* of its process */
     bool is_slow;            /* by the scenario's own settings, a request may not fit its timeout */
+    bool has_other_files;    /* they place keys otherwise than the first ones, or once did */
     bool is_still;           /* its process is paused */
     bool may_be_refused;     /* its disk may be of a cluster or a map that the others have left */
     uint64_t impaired_until; /* while it was asked to stop: by something else that it suffers */
+    uint64_t slow_until;     /* its store works around damage that its disk has shown it */
     uint64_t disk_bytes;
     uint64_t removed_at;   /* from the cluster; 0 if it was well until then */
     uint64_t replanned_at; /* when it last took another map or other settings; 0: never */
@@ -57,11 +59,9 @@ struct link_uptime {
     /* On a connection that is still open: the first answer in this spell, and the last. On a link
      * that ails, the first since a silence that was long enough for a suspicion. */
     uint64_t answered_at, last_answer;
-    uint64_t closed_at; /* since then it has had no connection; UINT64_MAX: it has one */
-    /* When the host was last told to replace its connection, and the first answer on the next one.
-     * Both are 0 if it never was. */
-    uint64_t outdated_at, renewed_at;
-    bool is_outdated; /* that connection is still open */
+    uint64_t closed_at;   /* since then it has had no connection; UINT64_MAX: it has one */
+    uint64_t outdated_at; /* when the host was last told to replace its connection */
+    bool is_outdated;     /* that connection is still open, and its answers show nothing */
 };
 
 /* Where a key lives, by the map or the settings that one node goes by. */
@@ -101,6 +101,8 @@ void uptime_set_link(struct uptime *uptime, uint32_t host, uint32_t node, enum c
 /* Something has happened to it, whose effects last until then. */
 void uptime_disturb_node(struct uptime *uptime, uint32_t node, uint64_t until);
 void uptime_disturb_link(struct uptime *uptime, uint32_t host, uint32_t node, uint64_t until);
+/* Its disk has answered a read with an error, or with spoilt bytes. */
+void uptime_note_damage(struct uptime *uptime, uint32_t node, struct instant now);
 /* On the connection that `node` has dialled. */
 void uptime_note_answer(struct uptime *uptime, uint32_t node, uint32_t peer, struct instant now);
 void uptime_note_outdated(struct uptime *uptime, uint32_t node, uint32_t peer, struct instant now);

@@ -54,7 +54,8 @@ void inspector_keep_final(struct inspector *inspector, const struct question *qu
 void inspector_keep_refusal(struct inspector *inspector, const struct question *question,
                             struct bytes refusal) {
     size_t place = (size_t)question->key * NODE_REPLICAS_MAX + question->owner;
-    bool is_lost = truth_data_was_lost(inspector->setup.history) &&
+    uint32_t owner = inspector_owner_of(inspector, question->key, question->owner);
+    bool is_lost = owner != NO_OWNER && truth_data_lost_at(inspector->setup.history, owner) != 0 &&
                    bytes_start_with(refusal, bytes_of_text("-ERR the store")) &&
                    inspector_owner_count(inspector, question->key) == 1;
     if (question->sample || !inspector->inspecting || !is_lost || inspector->digests[place] != 0)

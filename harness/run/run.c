@@ -1,6 +1,7 @@
 #include "harness/run/run.h"
 
 #include "harness/judge/request_log.h"
+#include "harness/judge/truth_notes.h"
 #include "harness/run/run_claims.h"
 #include "harness/run/run_decisions.h"
 #include "harness/run/run_internal.h"
@@ -148,6 +149,7 @@ struct run *run_create_with(const struct scenario *scenario, uint64_t seed,
     world_stream(run->world, 0, "audits", &run->audit.prng);
     run_place_keys(run);
     run->history->owners = run->owners;
+    truth_note_founding(run->history);
     run->injector = injector_create(scenario, run->world, run->history, run->samples);
     for (uint32_t i = 0; i < scenario->cluster.node_count; i++)
         injector_meet_node(run->injector, i, &run->nodes[i].config, &run->nodes[i].node);

@@ -170,7 +170,7 @@ void run_watch_backlogs(struct run *run) {
 }
 
 const char *run_backlogs_obstacle(const struct run *run) {
-    if (run->versions.has_met_liar)
+    if (run->history->truth.has_met_liar)
         return "a node has lied";
     return run->backlogs != NULL && run->backlogs->is_over && !run->backlogs->is_judged
                ? "the load is never steady for long enough"

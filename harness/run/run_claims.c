@@ -7,7 +7,6 @@
 
 struct run_claims {
     struct claims *claims;
-    bool has_met_liar; /* what honest nodes say may rest on lies from then on */
     struct node_set serving;
     uint64_t maps[SCENARIO_NODES_MAX];
 };
@@ -56,7 +55,7 @@ const struct claims *run_claims(const struct run *run) {
 }
 
 struct claims *run_following_claims(const struct run *run) {
-    return run->claims->has_met_liar ? NULL : run->claims->claims;
+    return run->history->truth.has_met_liar ? NULL : run->claims->claims;
 }
 
 void run_note_start(struct run *run, uint32_t host) {
@@ -137,10 +136,7 @@ static void take_claim(struct claims *claims, uint32_t host, const struct mark_l
 void run_check_claims(struct run *run, uint32_t host, const struct mark_log *log) {
     struct run_claims *state = run->claims;
     const struct node *node = run->nodes[host].node;
-    state->has_met_liar |= injector_node_lies(run->injector, host);
-    if (run->history->updates != NULL)
-        run->history->updates->is_blind = state->has_met_liar;
-    if (state->has_met_liar)
+    if (run->history->truth.has_met_liar)
         return;
     bool begins_to_serve = !node_set_has(state->serving, host) && has_read_its_records(node);
     if (begins_to_serve)

@@ -1,6 +1,9 @@
 #include "harness/run/run_internal.h"
 
 #include "engine/base/text.h"
+#include "harness/judge/obstacles.h"
+#include "harness/judge/truth_notes.h"
+#include "harness/judge/uptime.h"
 #include "harness/run/run_report.h"
 #include "sim/world_traffic.h"
 
@@ -274,14 +277,35 @@ bool run_converge(struct run *run, struct instant until) {
 
 /* --- serving again ---------------------------------------------------------------------------- */
 
-/* A partition of which data was lost counts towards reads only when it has been compared with all
- * its owners, and one with a single owner may never be whole again. Members may have left. */
-static bool may_be_asked(const struct run *run) {
-    const struct scenario_cluster *cluster = run->cluster;
-    bool heals = cluster->node.anti_entropy_interval.nanoseconds > 0;
-    for (uint32_t i = 0; i < cluster->node.keyspace_count; i++)
-        heals &= cluster->keyspaces[i].n > 1 && run->history->serving_machines > 1;
-    return run->history->obstacle == NULL && (heals || !truth_data_was_lost(run->history));
+static struct node_set replicas_of_text(const struct run *run, struct bytes key) {
+    const struct node *member = run_any_member(run);
+    struct node_set replicas = {0};
+    struct key_standing standing;
+    if (member == NULL || node_phase(member) != NODE_SERVING)
+        return node_set_first(run->scenario->cluster.node_count);
+    node_key_standing(member, key, &standing);
+    for (uint32_t i = 0; i < standing.owner_count; i++)
+        node_set_add(&replicas, truth_node_of(run->history, standing.owners[i].id));
+    return replicas;
+}
+
+/* A replica that has lost data counts towards reads only when it has compared with the others, and
+ * a single one may never be whole again. */
+static bool may_be_asked(const struct run *run, uint32_t asked, struct bytes key) {
+    const struct history *history = run->history;
+    struct node_set replicas = replicas_of_text(run, key);
+    struct node_set parties = node_set_union(replicas, node_set_of(asked));
+    bool heals =
+        run->cluster->node.anti_entropy_interval.nanoseconds > 0 && node_set_count(replicas) > 1;
+    for (uint32_t node = 0; node_set_next(parties, &node); node++) {
+        const struct node_uptime *record = &history->truth.uptime->nodes[node];
+        if ((!heals && node_set_has(replicas, node) && truth_data_lost_at(history, node) != 0) ||
+            obstacle_of_node(run->scenario, node, record->config,
+                             &run->scenario->cluster.nodes[node].disk, record->disk_bytes) != NULL)
+            return false;
+    }
+    return history->obstacle == NULL ||
+           !uptime_may_be_slow(history->truth.uptime, parties, UINT64_MAX);
 }
 
 bool run_visit(struct run *run, struct instant until) {
@@ -291,9 +315,9 @@ bool run_visit(struct run *run, struct instant until) {
                                 EXCHANGES * run->history->slack +
                                 (truth_data_was_lost(run->history) ? EXCHANGES * exchange : 0)};
     struct instant end = instant_after(injector_aftermath_end(run->injector), patience);
-    if (!may_be_asked(run))
+    visitor_begin(run->visitor, may_be_asked);
+    if (visitor_is_done(run->visitor))
         return true;
-    visitor_begin(run->visitor);
     world_start_host(run->world, run_visitor_host(run));
     while (!visitor_is_done(run->visitor) &&
            instant_before(world_now(run->world), instant_earlier(end, until))) {

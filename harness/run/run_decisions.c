@@ -157,8 +157,7 @@ static void take_step(struct run *run, uint32_t host, const struct mark_log *log
 
 void run_check_decisions(struct run *run, uint32_t host, const struct mark_log *log,
                          const struct effects *effects) {
-    run->decisions->has_met_liar |= injector_node_lies(run->injector, host);
-    if (!run->decisions->has_met_liar)
+    if (!run->history->truth.has_met_liar)
         take_step(run, host, log);
     for (size_t i = 0; i < effects->count; i++) {
         if (effects->items[i].kind == EFFECT_CLOSE)

@@ -120,7 +120,7 @@ static void audit_indexes(struct run *run, struct buffer *left) {
 
 bool run_keeps_nothing_expired(struct run *run) {
     const struct updates *updates = run->history->updates;
-    if (updates == NULL || updates->is_blind || !has_had_deadlines(run->history))
+    if (updates == NULL || run->history->truth.has_met_liar || !has_had_deadlines(run->history))
         return true;
     if (run->expired_by == 0 && must_remove(run))
         run->expired_by = slowest_clock(run) + SOON_SECONDS * (uint64_t)1000;

@@ -80,7 +80,6 @@ struct left_hints {
 struct version_watch {
     uint32_t founds[SCENARIO_NODES_MAX]; /* the newest that each has spoken on an empty disk */
     uint32_t highest;                    /* that some node has used */
-    bool has_met_liar;
 };
 
 struct agreement_watch {
@@ -168,8 +167,6 @@ __attribute__((format(printf, 2, 3))) struct violation *run_note_obstacle(struct
                                                                           const char *format, ...);
 /* False, with the reason in why_not, while the map changes. When it rests, it places the keys. */
 bool run_map_rests(struct run *run);
-/* Why `repair` cannot judge; null: it can. */
-const char *run_repair_obstacle(const struct run *run);
 /* After each step of a node. */
 void run_watch_space(struct run *run, uint32_t host);
 void run_name_unjudged(const struct run *run, struct run_result *result);

@@ -39,12 +39,16 @@ static void judge_activity(struct run *run) {
 /* --- do the owners agree? --------------------------------------------------------------------- */
 
 /* Every exchange of trees makes two owners agree, so a few of them for each node are enough. */
-static bool had_exchanges_enough(const struct run *run) {
+static bool had_exchanges_enough(const struct run *run, uint32_t key) {
     const struct scenario *scenario = run->scenario;
     uint64_t wanted = EXCHANGES_ENOUGH + EXCHANGES_PER_NODE * scenario->cluster.node_count;
     uint64_t interval = scenario->cluster.node.anti_entropy_interval.nanoseconds;
-    return interval > 0 && scenario->converge_within.nanoseconds / interval >= wanted &&
-           truth_last_loss(run->history) == 0;
+    struct node_set owners = history_owners_of(run->history, key);
+    for (uint32_t node = 0; node_set_next(owners, &node); node++) {
+        if (truth_had_loss(run->history, node, WHOLE_RUN))
+            return false;
+    }
+    return interval > 0 && scenario->converge_within.nanoseconds / interval >= wanted;
 }
 
 /* Whether an owner may lack a write of the key for good: the write failed, or something was wrong
@@ -69,14 +73,14 @@ static bool may_have_missed(const struct run *run, uint32_t key) {
 
 static void judge_agreement(struct run *run, uint32_t key) {
     if (inspector_agrees_on(run->inspector, key) ||
-        (!had_exchanges_enough(run) && may_have_missed(run, key)))
+        (!had_exchanges_enough(run, key) && may_have_missed(run, key)))
         return;
     struct buffer text = {0};
     inspector_describe(run->inspector, key, &text);
     history_fail(
         run->history, VIOLATION(ORACLE_AGREEMENT, world_now(run->world), .key = named(key)),
         "owners differ at the end, and %s: %.*s",
-        had_exchanges_enough(run) ? "had time enough to find out" : "nothing had gone wrong",
+        had_exchanges_enough(run, key) ? "had time enough to find out" : "nothing had gone wrong",
         (int)text.size, (const char *)text.data);
     buffer_deinit(&text);
 }

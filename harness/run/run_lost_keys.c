@@ -53,7 +53,8 @@ void run_check_lost_keys(struct run *run, uint32_t host) {
     struct lost_key *lost = &run->nodes[host].lost;
     if (!lost->exists)
         return;
-    lost->exists = !injector_node_gives_up(run->injector, host) && !run->versions.has_met_liar &&
+    lost->exists = !injector_node_gives_up(run->injector, host) &&
+                   !run->history->truth.has_met_liar &&
                    node_map_version(node) / MAP_FORCED_LEAP == lost->map / MAP_FORCED_LEAP &&
                    !(run->roll != NULL && roll_has_lost(run->roll, host));
     if (!lost->exists || node_map_version(node) == lost->map)

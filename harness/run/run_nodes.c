@@ -171,6 +171,8 @@ static void node_host_step(void *instance, const struct event *event, struct eff
         outdate_link(node_host->run, host, *event, effects);
     else
         node_step(node_host->node, event, effects);
+    node_host->run->history->truth.has_met_liar |=
+        injector_node_lies(node_host->run->injector, host);
     run_charge_step(node_host->run, host, event, effects);
     run_note_truth(node_host->run, host, event);
     updates_note_step(node_host->run->history, host, event->wall, world_now(node_host->run->world));

@@ -19,6 +19,8 @@ static bool note_accidents(struct run *run, uint32_t host) {
     bool is_elsewhere = all.elsewhere != seen->elsewhere;
     if (is_elsewhere || all.in_tables != seen->in_tables)
         truth_note_accident(run->history, host, !is_elsewhere, world_now(run->world).nanoseconds);
+    if (all.met != seen->met && truth_disk_is_harmed(run->history, host))
+        uptime_note_damage(run->history->truth.uptime, host, world_now(run->world));
     *seen = all;
     return is_elsewhere;
 }
@@ -107,24 +109,14 @@ void run_note_truth(struct run *run, uint32_t host, const struct event *event) {
 
 /* --- repair ----------------------------------------------------------------------------------- */
 
-/* Since when repair has had all that it needs; UINT64_MAX: it has not, or not for long enough. */
-static uint64_t quiet_since(const struct run *run) {
-    const struct history *history = run->history;
-    uint64_t since = run->last_action_at > truth_last_loss(history) ? run->last_action_at
-                                                                    : truth_last_loss(history);
-    bool can_repair = run_repair_obstacle(run) == NULL;
-    bool is_quiet =
-        history->faults_active == 0 &&
-        uptime_well_since(history->truth.uptime, 0,
-                          node_set_first(run->scenario->cluster.node_count)) != UINT64_MAX &&
-        world_now(run->world).nanoseconds - since >= oracle_repair_time_min(history);
-    return can_repair && is_quiet ? since : UINT64_MAX;
-}
-
+/* Repair is promised once the faults have ended. */
 void run_check_repair(struct run *run) {
-    uint64_t since = quiet_since(run);
-    if (since != UINT64_MAX && run_following_claims(run) != NULL)
-        oracle_check_repair(run->history, claims_ledger(run_claims(run)), since,
+    struct history *history = run->history;
+    uint64_t loss = truth_last_loss(history);
+    if (history->faults_active == 0 && run_following_claims(run) != NULL &&
+        run->scenario->expect.modes[ORACLE_CONVERGENCE] == ORACLE_CHECKED)
+        oracle_check_repair(history, claims_ledger(run_claims(run)),
+                            run->last_action_at > loss ? run->last_action_at : loss,
                             world_now(run->world));
     run->last_action_at = world_now(run->world).nanoseconds;
 }

@@ -18,17 +18,19 @@ void run_watch_space(struct run *run, uint32_t host) {
         run->history->obstacle = obstacle_of_space(&run->scenario->cluster, host, used);
 }
 
-const char *run_repair_obstacle(const struct run *run) {
+static const char *repair_obstacle(const struct run *run) {
     const struct history *history = run->history;
     if (history->obstacle != NULL)
         return history->obstacle;
-    if (!history->keys_stay || run->cluster != &run->scenario->cluster)
-        return "keys move, or settings change";
+    for (uint32_t node = 0; node < run->scenario->cluster.node_count; node++) {
+        if (history->truth.uptime->nodes[node].has_other_files)
+            return "settings change where keys lie";
+    }
     if (run->cluster->node.anti_entropy_interval.nanoseconds == 0)
         return "anti-entropy is off";
     if (run->scenario->expect.modes[ORACLE_CONVERGENCE] != ORACLE_CHECKED)
         return "convergence is not checked";
-    return history->figures[FIGURE_HALTS] > 0 ? "a node has halted" : NULL;
+    return NULL;
 }
 
 /* "availability, repair (disks fail); in_sync (a node has lied)" */
@@ -63,9 +65,8 @@ void run_name_unjudged(const struct run *run, struct run_result *result) {
                                            ORACLE_SERIAL_UPDATES};
     static const enum oracle CLAIMS[] = {CLAIM_ORACLES(AS_ENUMERATOR)};
     size_t count = sizeof LIVENESS / sizeof LIVENESS[0] - (run->history->updates == NULL);
-    name(run, LIVENESS, run->history->obstacle == NULL ? 1 : count, run_repair_obstacle(run),
-         result);
+    name(run, LIVENESS, run->history->obstacle == NULL ? 1 : count, repair_obstacle(run), result);
     name(run, CLAIMS, sizeof CLAIMS / sizeof CLAIMS[0],
-         run->versions.has_met_liar ? "a node has lied" : NULL, result);
+         run->history->truth.has_met_liar ? "a node has lied" : NULL, result);
     name(run, &(enum oracle){ORACLE_BACKLOGS}, 1, run_backlogs_obstacle(run), result);
 }

@@ -69,19 +69,13 @@ static void note_fallbacks(struct run *run, const struct mark_hit *hit, uint64_t
         run->history->keys[key.id].fallback_asked_at = now;
 }
 
-/* A node finds damage only when it reads there, which may be long after the fault. */
+/* A node may learn of an old disk long after the fault. */
 static void note_hit(struct run *run, uint32_t host, const struct mark_hit *hit, uint64_t now) {
-    struct uptime *uptime = run->history->truth.uptime;
-    struct node_uptime *record = &uptime->nodes[host];
-    bool finds_loss = hit->mark == MARK_PARTITION_OUT_OF_SYNC || hit->mark == MARK_DAMAGE_NOTICED ||
-                      hit->mark == MARK_BLOCK_QUARANTINED || hit->mark == MARK_TABLE_QUARANTINED;
+    struct node_uptime *record = &run->history->truth.uptime->nodes[host];
     if (hit->mark == MARK_PARTITION_IN_SYNC)
         record->synced_at[hit->partition] = now;
-    if (!finds_loss || truth_data_lost_at(run->history, host) == 0)
-        return;
-    record->doubted_at = now;
-    if (hit->mark != MARK_PARTITION_OUT_OF_SYNC)
-        uptime_disturb_node(uptime, host, now);
+    if (hit->mark == MARK_PARTITION_OUT_OF_SYNC && truth_data_lost_at(run->history, host) != 0)
+        record->doubted_at = now;
 }
 
 void run_watch_uptime(struct run *run, uint32_t host, const struct mark_log *log) {

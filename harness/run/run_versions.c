@@ -117,7 +117,7 @@ void run_check_versions(struct run *run, uint32_t host, const struct mark_log *l
         run->history->figures[FIGURE_OUTDATED_PROGRAMS]++;
         injector_note_outdated(run->injector, host);
     }
-    if ((watch->has_met_liar |= injector_node_lies(run->injector, host)))
+    if (run->history->truth.has_met_liar)
         return;
     uint32_t allowed = version > PEER_PROTOCOL_OLDEST ? version : PEER_PROTOCOL_OLDEST;
     check_entries(run, host, log, allowed);

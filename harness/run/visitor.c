@@ -13,6 +13,7 @@ struct visit {
     struct link_id link;
     struct buffer input;
     uint32_t step;
+    uint64_t left_out;  /* a bit for each keyspace */
     struct instant due; /* when to try again, or to give an answer up */
     char complaint[COMPLAINT_MAX];
 };
@@ -75,12 +76,22 @@ static void connect_to(struct visitor *visitor, uint32_t node, struct effects *e
     buffer_deinit(&address);
 }
 
+static void append_key(const struct visitor *visitor, uint32_t node, uint32_t keyspace,
+                       struct buffer *key) {
+    buffer_append(key, visitor->scenario->cluster.keyspaces[keyspace].prefix);
+    text_append(key, "visitor:");
+    text_append(key, visitor->scenario->cluster.nodes[node].name);
+}
+
+static void pass_left_out(struct visit *visit) {
+    while ((visit->left_out >> visit->step / 2 & 1) != 0)
+        visit->step += 2;
+}
+
 static void ask(struct visitor *visitor, uint32_t node, struct effects *effects) {
     struct visit *visit = &visitor->visits[node];
     struct buffer key = {0}, command = {0};
-    buffer_append(&key, visitor->scenario->cluster.keyspaces[visit->step / 2].prefix);
-    text_append(&key, "visitor:");
-    text_append(&key, visitor->scenario->cluster.nodes[node].name);
+    append_key(visitor, node, visit->step / 2, &key);
     bool writes = visit->step % 2 == 0;
     struct bytes words[3] = {bytes_of_text(writes ? "SET" : "GET"), buffer_bytes(&key),
                              bytes_of_text("was here")};
@@ -124,6 +135,7 @@ static void take_reply(struct visitor *visitor, uint32_t node, struct bytes byte
     bool failed = visit->input.data[0] == '-';
     visit->state = VISIT_READY;
     visit->step += !failed;
+    pass_left_out(visit);
     visit->due = now;
     if (failed) {
         complain(visit, buffer_bytes(&visit->input));
@@ -187,7 +199,21 @@ void visitor_skip(struct visitor *visitor, const struct run *run,
     visitor->has_node = has_node;
 }
 
-void visitor_begin(struct visitor *visitor) {
+void visitor_begin(struct visitor *visitor,
+                   bool (*may_ask)(const struct run *run, uint32_t node, struct bytes key)) {
+    const struct scenario_cluster *cluster = &visitor->scenario->cluster;
+    struct buffer key = {0};
+    CHECK(cluster->node.keyspace_count < 64);
+    for (uint32_t node = 0; node < cluster->node_count; node++) {
+        for (uint32_t keyspace = 0; keyspace < cluster->node.keyspace_count; keyspace++) {
+            buffer_clear(&key);
+            append_key(visitor, node, keyspace, &key);
+            if (!may_ask(visitor->run, node, buffer_bytes(&key)))
+                visitor->visits[node].left_out |= (uint64_t)1 << keyspace;
+        }
+        pass_left_out(&visitor->visits[node]);
+    }
+    buffer_deinit(&key);
     visitor->begun = true;
 }
 

@@ -6,7 +6,7 @@
  * Whatever faults a cluster has met, every node must serve again once they are over.
  *
  *     struct visitor *visitor = visitor_create(scenario, world);
- *     visitor_begin(visitor);                              // its host has been started
+ *     visitor_begin(visitor, may_ask);                     // its host has been started
  *     ... run the world ... visitor_is_done(visitor)
  *     visitor_complaint(visitor, &text);                   // what a node said last
  */
@@ -24,7 +24,9 @@ struct program visitor_program(struct visitor *visitor);
 struct run;
 void visitor_skip(struct visitor *visitor, const struct run *run,
                   bool (*has_node)(const struct run *run, uint32_t node));
-void visitor_begin(struct visitor *visitor);
+/* Nor is a key for which `may_ask` is false. */
+void visitor_begin(struct visitor *visitor,
+                   bool (*may_ask)(const struct run *run, uint32_t node, struct bytes key));
 bool visitor_is_done(const struct visitor *visitor);
 void visitor_complaint(const struct visitor *visitor, struct buffer *to);
 

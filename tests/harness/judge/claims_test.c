@@ -267,6 +267,30 @@ static void a_tombstone_stays_while_an_owner_has_its_value(void **state) {
     is_refuted(ORACLE_WATERMARK, "n2 has not heard of it");
 }
 
+static void a_claim_to_know_excuses_no_tombstone_whose_value_is_left(void **state) {
+    (void)state;
+    const uint32_t tree = 0;
+    hold(N2, 1);
+    store(N1, AS_DATA, 2, true);
+    claims_known(bench.claims, N1, 0, (struct timestamp){20});
+    claims_session_begun(bench.claims, N2, id_of(N1));
+    holds_so_far();
+    claims_session_complete(bench.claims, N2, id_of(N1), bytes_of(&tree, sizeof tree));
+    is_refuted(ORACLE_COMPARED, "n2 has compared partition 0 with n1");
+}
+
+static void a_founder_cannot_name_other_replicas_than_its_settings_do(void **state) {
+    (void)state;
+    static const uint8_t OWNERS[NODE_REPLICAS_MAX + 1] = {N1, N2, N3, 0xff};
+    bench.recorded.history->owners = OWNERS;
+    truth_note_founding(bench.recorded.history);
+    place(MOVING_NOT, 013, 013);
+    hold(N1, 1);
+    hold(N4, 1);
+    acknowledge(1, AS_KEYSPACE);
+    is_refuted(ORACLE_ACKNOWLEDGEMENTS, "w = 2 of n1 n2 n3, but it is written only on n1");
+}
+
 static void a_copy_counts_for_w_once_it_is_written(void **state) {
     (void)state;
     hold(N1, 1);
@@ -400,6 +424,8 @@ int main(void) {
         CLAIM(no_write_is_minted_below_a_promise),
         CLAIM(no_promise_passes_a_hint),
         CLAIM(a_tombstone_stays_while_an_owner_has_its_value),
+        CLAIM(a_claim_to_know_excuses_no_tombstone_whose_value_is_left),
+        CLAIM(a_founder_cannot_name_other_replicas_than_its_settings_do),
         CLAIM(a_copy_counts_for_w_once_it_is_written),
         CLAIM(a_copy_counts_for_dw_once_it_is_synced),
         CLAIM(a_write_in_a_move_needs_both_placements),

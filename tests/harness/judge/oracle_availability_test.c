@@ -1,4 +1,5 @@
 #include "harness/judge/obstacles.h"
+#include "harness/judge/truth_notes.h"
 #include "harness/judge/uptime.h"
 #include "tests/harness/support/recorded_history.h"
 
@@ -203,6 +204,56 @@ static void a_timeout_below_five_round_trips_excuses_only_late_failures(void **s
     recorded_end(&recorded);
 }
 
+static void damage_that_a_replica_has_read_excuses_late_failures_for_one_timeout(void **state) {
+    (void)state;
+    struct recorded recorded;
+    begin(&recorded, FIVE);
+    struct uptime *uptime = recorded.history->truth.uptime;
+    uint64_t timeout = recorded.scenario->cluster.node.request_timeout.nanoseconds;
+    uptime_note_damage(uptime, N4, (struct instant){second(20).nanoseconds - 1});
+    assert_true(is_blamed(&recorded, (struct ended_request){0}, 20, timeout));
+    uptime_note_damage(uptime, N3, (struct instant){second(20).nanoseconds - 1});
+    assert_false(is_blamed(&recorded, (struct ended_request){0}, 20, timeout));
+    assert_true(read_is_blamed(&recorded, 20));
+    assert_true(is_blamed(&recorded, (struct ended_request){0}, 21 + timeout / SECOND, timeout));
+    recorded_end(&recorded);
+}
+
+static void a_link_that_is_replaced_counts_from_an_answer_on_the_next_connection(void **state) {
+    (void)state;
+    struct recorded recorded;
+    begin(&recorded, "name: all\nclients: [{}]\ncluster: {keyspace: {r: 3, sloppy: false}}\n");
+    struct uptime *uptime = recorded.history->truth.uptime;
+    uptime_note_outdated(uptime, N1, N2, second(20));
+    uptime_note_answer(uptime, N1, N2, second(21));
+    assert_false(read_is_blamed(&recorded, 22));
+    assert_true(is_blamed(&recorded, (struct ended_request){.node = N2}, 22, 1000));
+    uptime_note_closed(uptime, N1, N2, second(22));
+    uptime_note_answer(uptime, N1, N2, second(22));
+    assert_true(read_is_blamed(&recorded, 23));
+    recorded_end(&recorded);
+}
+
+static void a_clock_a_day_behind_excuses_only_writes_of_a_node_that_has_lost_data(void **state) {
+    (void)state;
+    enum { HOUR = 3600 * 1000 };
+    struct recorded recorded;
+    begin(&recorded, FIVE);
+    struct history *history = recorded.history;
+    uint64_t epoch = recorded.scenario->world.epoch.milliseconds;
+    struct ended_request write = {.writes = true};
+    truth_note_clock(history, N2, (struct wall_time){epoch}, true, 0);
+    truth_note_clock(history, N1, (struct wall_time){epoch - 25 * HOUR}, true, 0);
+    history->truth.uptime->nodes[N1].has_settled = true;
+    assert_true(is_blamed(&recorded, write, 60, 1000));
+    truth_note_wipe(history, N1, 1);
+    assert_false(is_blamed(&recorded, write, 60, 1000));
+    assert_true(read_is_blamed(&recorded, 60));
+    truth_note_clock(history, N1, (struct wall_time){epoch}, false, second(61).nanoseconds);
+    assert_true(is_blamed(&recorded, write, 62, 1000));
+    recorded_end(&recorded);
+}
+
 /* `cuts` are pairs of hosts; 6 is the client. */
 static bool fails_in_partition(const char *keyspace, const char *cuts, uint32_t through,
                                bool writes) {
@@ -306,6 +357,9 @@ int main(void) {
         cmocka_unit_test(a_client_that_gives_up_before_an_answer_is_due_blames_nobody),
         cmocka_unit_test(settings_that_make_requests_fail_are_obstacles),
         cmocka_unit_test(a_timeout_below_five_round_trips_excuses_only_late_failures),
+        cmocka_unit_test(damage_that_a_replica_has_read_excuses_late_failures_for_one_timeout),
+        cmocka_unit_test(a_link_that_is_replaced_counts_from_an_answer_on_the_next_connection),
+        cmocka_unit_test(a_clock_a_day_behind_excuses_only_writes_of_a_node_that_has_lost_data),
         cmocka_unit_test(a_partition_excuses_only_who_reaches_no_quorum),
         cmocka_unit_test(a_stop_that_does_not_end_is_noticed),
         cmocka_unit_test(copies_that_share_a_rack_are_noticed),

@@ -5,9 +5,7 @@
 #include "engine/data/body.h"
 #include "harness/clients/written_value.h"
 #include "harness/judge/uptime.h"
-#include "harness/scenario/expected_reply.h"
 #include "tests/harness/support/recorded_history.h"
-#include "tests/harness/support/scenario_text.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -375,6 +373,19 @@ static void overlapping_increments_add_up_in_the_model(void **state) {
     assert_oracle_speaks(&bench.recorded, ORACLE_REDIS_MODEL);
 }
 
+static void a_write_below_the_floor_is_excused_only_until_the_next_set(void **state) {
+    (void)state;
+    pass(10);
+    bench.history->keys[0].below_floor_at = now().nanoseconds;
+    get((struct shown){0});
+    assert_int_equal(bench.history->figures[FIGURE_REPLIES_MODELLED], 0);
+    uint32_t id = ask(ACTION_SET, 0, 0);
+    store_value(id, 0);
+    fail_as(id, WRITE_ACKNOWLEDGED);
+    get((struct shown){0});
+    assert_oracle_speaks(&bench.recorded, ORACLE_REDIS_MODEL);
+}
+
 static void two_increments_do_not_meet_one_value(void **state) {
     (void)state;
     uint32_t first = ask(ACTION_INCR, 5, 0), second = ask(ACTION_INCR, 7, 0);
@@ -394,30 +405,6 @@ static void two_clients_win_nx_only_after_a_fault(void **state) {
     link->condition = CONDITION_WELL;
     answer(ids[2], (struct write_answer){0});
     assert_oracle_speaks(&bench.recorded, ORACLE_SERIAL_UPDATES);
-}
-
-/* --- scenario files --------------------------------------------------------------------------- */
-
-static void expected_replies_are_words_codes_and_ranges(void **state) {
-    (void)state;
-    assert_true(expected_reply_matches("-2..5", "-2") && expected_reply_matches("7", "7"));
-    assert_true(expected_reply_matches("error", "BUSY") && expected_reply_matches("no", "no"));
-    assert_false(expected_reply_matches("-2..5", "6") || expected_reply_matches("0", "nil"));
-    assert_false(expected_reply_matches("error", "no") || expected_reply_matches("FULL", "BUSY"));
-}
-
-#define WITH(terms) "name: x\nclients: [{name: a}]\noperations: [{at: 1s, client: a1, " terms "}]\n"
-
-static void terms_that_make_no_sense_are_refused(void **state) {
-    (void)state;
-    scenario_text_assert_refused(WITH("get: k0, ttl: 1s"), "", "does not go with get");
-    scenario_text_assert_refused(WITH("set: k0, by: 2"), "", "does not go with set");
-    scenario_text_assert_refused(WITH("get: k0, ttl_form: ex"), "", "does not go with get");
-    scenario_text_assert_refused(WITH("getex: k0, expire_if: gt"), "", "does not go with getex");
-    scenario_text_assert_refused(WITH("set: k0, ttl: 0"), "", "is below 1ms");
-    scenario_text_assert_refused(WITH("set: k0, ttl: 1s..2s"), "", "is a range");
-    scenario_text_assert_refused(WITH("set: k0, reply: OK"), "", "is none of ok, no");
-    scenario_text_assert_refused(WITH("incr: k0, reply: 5..3"), "", "is none of ok, no");
 }
 
 #define TEST(name) cmocka_unit_test_setup_teardown(name, begin, end)
@@ -444,10 +431,9 @@ int main(void) {
         TEST(a_value_may_be_gone_only_when_it_has_expired),
         TEST(an_expired_value_uncovers_no_older_one),
         TEST(overlapping_increments_add_up_in_the_model),
+        TEST(a_write_below_the_floor_is_excused_only_until_the_next_set),
         TEST(two_increments_do_not_meet_one_value),
         TEST(two_clients_win_nx_only_after_a_fault),
-        cmocka_unit_test(expected_replies_are_words_codes_and_ranges),
-        cmocka_unit_test(terms_that_make_no_sense_are_refused),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -122,6 +122,15 @@ static void a_missing_copy_must_be_back_in_time(void **state) {
     assert_fails(run_trial(trial), ORACLE_REPAIR, "n1 still lacks write #1 to k0");
 }
 
+static void repair_is_judged_in_a_scenario_that_moves_keys(void **state) {
+    (void)state;
+    struct trial trial = {.duration = "16s",
+                          .faults = "{at: 1s, for: 100ms, kind: disk_wipe, nodes: n1}, "
+                                    "{at: 15s, kind: reweigh, nodes: n2}",
+                          .sabotage = SABOTAGE_TREES_SKIPPED};
+    assert_fails(run_trial(trial), ORACLE_REPAIR, "n1 still lacks write #1 to k0");
+}
+
 #define ALL_WIPED_AFTER(operations, faults)                                                        \
     "name: test\nduration: 12s\nclients: [{name: c, count: 1, keys: 1}]\n"                         \
     "operations: [" operations "]\nexpect: {durability: checked}\n"                                \
@@ -166,6 +175,7 @@ int main(void) {
         cmocka_unit_test(a_deadline_that_was_removed_in_time_hides_no_loss),
         cmocka_unit_test(values_that_could_vanish_unnoticed_are_counted),
         cmocka_unit_test(a_missing_copy_must_be_back_in_time),
+        cmocka_unit_test(repair_is_judged_in_a_scenario_that_moves_keys),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
