@@ -89,6 +89,8 @@ cluster:
   reconnect_after: {between: 10ms..500ms}
   handoff_interval: {between: 100ms..2s}
   anti_entropy_interval: {between: 200ms..4s}
+  work_cost: {one_of: [~, {entry: 1us, kibibyte: 100ns}], weights: [11, 1]}
+  flow_control: {one_of: [~, true], weights: [3, 1]}
   restart_after_halt: {one_of: [~, {between: 100ms..3s}]}
   read_repair: {one_of: [true, false], weights: [3, 1]}
   ask_all: {one_of: [~, true], weights: [3, 1]}
@@ -150,6 +152,7 @@ disk:
   read_latency: {one_of: [~, {low: 50us, high: {between: 1ms..100ms}}], weights: [3, 1]}
   write_latency: {one_of: [~, {low: 10us, high: {between: 1ms..20ms}}], weights: [3, 1]}
   sync_latency: {one_of: [~, {low: 500us, high: {between: 1ms..50ms}}], weights: [3, 1]}
+  bandwidth: {one_of: [~, {between: 32MiB..256MiB}], weights: [7, 1]}
   after_sync_error: {one_of: [forgets, shows]}
 
 clients:
@@ -172,6 +175,7 @@ clients:
       keys: {one_of: [1, {between: 2..10}, {between: 10..300}]}
       distribution: {one_of: [uniform, zipf, sequential]}
       value_size: {one_of: [~, 16..64, 16..4KiB, 1KiB..64KiB], weights: [4, 4, 4, 1]}
+      values: {one_of: [~, random], weights: [5, 1]}
       mix:
         get: {between: 0..3}
         read: {between: 0..3}
@@ -257,6 +261,12 @@ clients:
           one_of: [{set: 4, get: 1}, {set: 4, remove: 1, get: 1}, {put: 4, delete: 1, read: 1}, {setnx: 1}]
           weights: [3, 2, 2, 1]
     weights: [1, 7]
+  # Tables that are there before the faults begin.
+  - one_of:
+      - ~
+      - {preload: true, count: 4, key_prefix: {one_of: [k, p]}, keys: {between: 100..400},
+         value_size: 16..2KiB, values: random}
+    weights: [15, 1]
 
 faults:
   - repeat: 0..5
@@ -377,6 +387,14 @@ faults:
       - ~
       - {repeat: 3..12, of: {at: 500ms..3900ms, for: {between: 20ms..200ms}, kind: pause, nodes: "pick:2"}}
     weights: [5, 1]
+  # Machines at their limits.
+  - one_of:
+      - ~
+      - at: {between: 500ms..3900ms}
+        for: {between: 100ms..3s}
+        nodes: {one_of: [random, "random:2", all]}
+        <<: {one_of: [{kind: short_memory}, {kind: disk, disk: {bandwidth: {between: 64KiB..1MiB}}}]}
+    weights: [5, 1]
   # Faults in the step in which a protocol is most exposed.
   - one_of:
       - ~
@@ -406,3 +424,6 @@ expect:
   # A seed may draw a cluster that no client can reach, or clients that give up before any answer
   # can come.
   activity: measured
+  # Enough to send a key with 64 large siblings to all replicas. A seed that has this bound and no
+  # work_cost is drawn again.
+  longest_step: {one_of: [~, 5ms]}

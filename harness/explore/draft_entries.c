@@ -169,7 +169,8 @@ static const struct {
              "{write_latency: {low: 10ms..1280ms}}|{read_latency: {low: 10ms..1280ms}}|"
              "{capacity: 4KiB}|{capacity: 4KiB, reports_free_space: true}|{capacity: 64KiB}|"
              "{read_error: 1/4}|{write_error: 1/4}|{sync_error: 1/2}|{refusal: 1/4}|{refusal: 1/1}|"
-             "{bit_rot: 1/20}|{lost_write: 1/20}|{misdirected_write: 1/20}"},
+             "{bit_rot: 1/20}|{lost_write: 1/20}|{misdirected_write: 1/20}|"
+             "{bandwidth: 16KiB}"},
     {"link", "{latency: {low: 10ms..2560ms}}|{latency: {low: 1ms, high: 10ms..1280ms}}|"
              "{latency: {low: 2ms..128ms}}|{loss: 1/10}|{flip: 1/10}|{bandwidth: 16KiB}"},
     {"datacentre", "east|west"},

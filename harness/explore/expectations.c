@@ -82,11 +82,24 @@ static void let_moves_end(const struct draft *draft) {
     }
 }
 
+/* No step does more than a few of the scheduler's largest slices. */
+static void bound_steps(const struct draft *draft) {
+    enum { ENTRIES_MAX = 4000, KIBIBYTES_MAX = 4000 };
+    const struct tree *cost = tree_find(draft->tree, "cluster.work_cost");
+    if (cost == NULL)
+        tree_set(draft->tree, "expect.longest_step", NULL);
+    else
+        tree_set_nanoseconds(draft->tree, "expect.longest_step",
+                             ENTRIES_MAX * tree_nanoseconds(cost, "entry") +
+                                 KIBIBYTES_MAX * tree_nanoseconds(cost, "kibibyte"));
+}
+
 /* Replicas get time for many rounds of the slowest repair. Where the repairs that are switched on
  * are not enough, they need not agree at all, and the run does not wait for it. */
 void draft_set_expectations(const struct draft *draft) {
     enum { ROUNDS = 60 };
     let_moves_end(draft);
+    bound_steps(draft);
     uint64_t exchange = draft_timing(draft, "anti_entropy_interval");
     uint64_t handoff = draft_timing(draft, "handoff_interval");
     uint64_t patience = 180 * SECOND + ROUNDS * (exchange > handoff ? exchange : handoff);

@@ -275,6 +275,17 @@ const struct theme THEMES[] = {
      .steps = "load",
      .histories = {"write load erase wait|- load any:A end look",
                    "write load bit_rot|bad_sector:A look write|erase load look"}},
+
+    /* Machines whose processors, disks and memory have limits. */
+    {.percent = 8,
+     .settings = {{"cluster.work_cost", "{entry: 1us..4us, kibibyte: 1us..4us}"},
+                  {"cluster.flow_control", "true|true|~"},
+                  {"disk.bandwidth", "~|16MiB|128MiB"},
+                  {"cluster.store.memtable", "2KiB|8KiB|~"}},
+     .kinds = "short_memory short_memory disk slow",
+     .marks = "command_awaits_admission|write_waits_for_|write_turned_away|flush_",
+     .flow = "{mix: {set: 4, get: 1}, values: random}",
+     .steps = "load (short_memory|disk:A"},
 };
 /* clang-format on */
 
