@@ -28,12 +28,7 @@ static void ask_node(const char *address, struct survey *survey) {
     const struct client_options options = {
         .address = address, .answer_seconds = ANSWER_SECONDS, .server_name = survey->host};
     struct client_problem problem;
-    redisContext *connection = client_try_to_open(&options, &problem);
-    redisReply *info = NULL;
-    if (connection != NULL) {
-        info = client_try_to_ask(connection, 1, (const char *[]){"INFO"}, NULL, &problem);
-        redisFree(connection);
-    }
+    redisReply *info = client_ask_once(&options, &problem, "INFO");
     if (info == NULL) {
         if (problem.has_connected && survey->doubt.size == 0)
             append_format(&survey->doubt, "cannot ask %s: %s", address, problem.sentence);
@@ -76,7 +71,7 @@ static struct cluster_map *fetch_map(const struct server_config *config,
     struct change_client client = {.access = &access};
     struct cluster_map *map = NULL;
     if (!change_client_read(&client)) {
-        text_append(why, client.problem.sentence);
+        text_append(why, client.node.problem.sentence);
     } else if (!bytes_equal(cluster_map_contents(client.map)->cluster, config->node.cluster)) {
         append_format(why, "the node at %s belongs to the cluster ", survey->best);
         text_append_quoted(why, cluster_map_contents(client.map)->cluster, MAP_TEXT_MAX);

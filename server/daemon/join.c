@@ -94,7 +94,7 @@ static bool await_membership(struct change_client *client, const struct server_c
         bool is_staged = change_client_edit(client, stage_self, self);
         join_settings_show(client, config, false);
         if (!is_staged) {
-            service_manager_waits("a place in the cluster's plan", client->problem.sentence);
+            service_manager_waits("a place in the cluster's plan", client->node.problem.sentence);
             was_told = false;
         } else if (!was_told) {
             warn_of_space(client, config);
@@ -106,7 +106,7 @@ static bool await_membership(struct change_client *client, const struct server_c
         sleep(1);
         if (!change_client_read(client) && client->is_outdated) {
             text_append(problem, "cannot join: ");
-            text_append(problem, client->problem.sentence);
+            text_append(problem, client->node.problem.sentence);
             return false;
         }
     }
@@ -203,7 +203,7 @@ static struct cluster_map *ask_to_join(const struct server_config *config,
     struct cluster_map *map = NULL;
     if (!change_client_read(&client)) {
         text_append(problem, "cannot join: ");
-        text_append(problem, client.problem.sentence);
+        text_append(problem, client.node.problem.sentence);
     } else if (await_membership(&client, config, problem) &&
                !is_twin(&client, self_of(config), problem)) {
         map = client.map;

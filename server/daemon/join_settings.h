@@ -10,7 +10,7 @@
 #include "server/tools/cluster/change_client.h"
 
 /* To the member that gave the map. With `warns`, each difference is logged. */
-void join_settings_show(const struct change_client *client, const struct server_config *config,
+void join_settings_show(struct change_client *client, const struct server_config *config,
                         bool warns);
 
 #endif

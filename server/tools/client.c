@@ -1,29 +1,54 @@
 #include "server/tools/client.h"
 
-#include "server/daemon/address.h"
 #include "server/tools/client_tls.h"
 
 #include <errno.h>
+#include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 
 enum { CONNECT_SECONDS = 3, HANDSHAKE_SECONDS = 30 };
 
-/* Null when the login is refused. */
-static redisContext *log_in(redisContext *connection, struct client_problem *problem) {
+void client_close(struct client *client) {
+    if (client->connection != NULL)
+        redisFree(client->connection);
+    client->connection = NULL;
+}
+
+/* Closes the connection, and returns false. */
+__attribute__((format(printf, 2, 3))) static bool fail(struct client *client, const char *format,
+                                                       ...) {
+    va_list arguments;
+    va_start(arguments, format);
+    (void)vsnprintf(client->problem.sentence, sizeof client->problem.sentence, format, arguments);
+    va_end(arguments);
+    client->problem.is_said_by_node = false;
+    client_close(client);
+    return false;
+}
+
+bool client_is_refused(const struct client *client, const char *code) {
+    return client->problem.is_said_by_node && error_has_code(client->problem.sentence, code);
+}
+
+bool client_complain(const struct client *client) {
+    (void)fprintf(stderr, "dunlin: %s\n", client->problem.sentence);
+    return false;
+}
+
+/* --- connecting ------------------------------------------------------------------------------- */
+
+static bool log_in(struct client *client) {
     struct login login = connect_login();
     if (login.user == NULL && login.password == NULL)
-        return connection;
-    const char *argv[3] = {"AUTH", login.user};
-    int argc = login.user == NULL ? 2 : 3;
-    argv[argc - 1] = login.password == NULL ? "" : login.password;
-    redisReply *reply = client_try_to_ask(connection, argc, argv, NULL, problem);
-    if (reply == NULL) {
-        redisFree(connection);
-        return NULL;
-    }
+        return true;
+    const char *password = login.password == NULL ? "" : login.password;
+    redisReply *reply = login.user == NULL ? client_ask(client, "AUTH %s", password)
+                                           : client_ask(client, "AUTH %s %s", login.user, password);
+    if (reply == NULL)
+        client_close(client);
     freeReplyObject(reply);
-    return connection;
+    return client->connection != NULL;
 }
 
 /* hiredis tries only one family of a name's addresses. It does name the error of a lookup. */
@@ -44,90 +69,98 @@ static redisContext *connect_to_any(const char *host, int port) {
 }
 
 /* True also when this process connects in plain text. */
-static bool begin_tls(redisContext *connection, const char *address, const char *host, int seconds,
-                      struct client_problem *problem) {
+static bool begin_tls(struct client *client, const char *host, int seconds) {
     struct buffer cause = {0};
     const struct tls_context *context = connect_tls_context(&cause);
-    if (context != NULL && client_tls_begin(connection, context, host,
+    if (context != NULL && client_tls_begin(client->connection, context, host,
                                             seconds > 0 ? seconds : HANDSHAKE_SECONDS, &cause))
         return true;
-    bool is_plain = cause.size == 0;
-    if (!is_plain)
-        snprintf(problem->sentence, sizeof problem->sentence, "TLS with %s fails: %.*s", address,
-                 (int)cause.size, (const char *)cause.data);
+    bool is_plain = cause.size == 0 || fail(client, "TLS with %s fails: %.*s", client->address,
+                                            (int)cause.size, (const char *)cause.data);
     buffer_deinit(&cause);
     return is_plain;
 }
 
-redisContext *client_try_to_open(const struct client_options *options,
-                                 struct client_problem *problem) {
+bool client_open(struct client *client, const struct client_options *options) {
     const char *address = options->address != NULL ? options->address : CLIENT_DEFAULT_ADDRESS;
-    problem->is_said_by_node = problem->has_connected = false;
+    client_close(client);
+    (void)snprintf(client->address, sizeof client->address, "%s", address);
+    client->problem.is_said_by_node = client->problem.has_connected = false;
     char host[ADDRESS_TEXT_SIZE];
     int port;
-    if (!address_split(address, host, &port)) {
-        snprintf(problem->sentence, sizeof problem->sentence,
-                 "'%s' is not an address: write HOST:PORT", address);
-        return NULL;
-    }
-    redisContext *connection = connect_to_any(host, port);
-    if (connection == NULL || connection->err != 0) {
-        snprintf(problem->sentence, sizeof problem->sentence,
-                 "no node answers at %s (%s); is it running? --address tells where", address,
-                 connection == NULL ? "out of memory" : connection->errstr);
-        if (connection != NULL)
-            redisFree(connection);
-        return NULL;
-    }
-    problem->has_connected = true;
+    if (!address_split(address, host, &port))
+        return fail(client, "'%s' is not an address: write HOST:PORT", address);
+    client->connection = connect_to_any(host, port);
+    if (client->connection == NULL || client->connection->err != 0)
+        return fail(client, "no node answers at %s (%s); is it running? --address tells where",
+                    address,
+                    client->connection == NULL ? "out of memory" : client->connection->errstr);
+    client->problem.has_connected = true;
     const char *name = options->server_name != NULL ? options->server_name : host;
-    if (!begin_tls(connection, address, name, options->answer_seconds, problem)) {
-        redisFree(connection);
-        return NULL;
-    }
-    if (options->answer_seconds > 0) {
-        struct timeval patience = {.tv_sec = options->answer_seconds};
-        (void)redisSetTimeout(connection, patience);
-    }
-    return log_in(connection, problem);
+    if (!begin_tls(client, name, options->answer_seconds))
+        return false;
+    if (options->answer_seconds > 0)
+        (void)redisSetTimeout(client->connection,
+                              (struct timeval){.tv_sec = options->answer_seconds});
+    return log_in(client);
 }
 
-redisReply *client_try_to_ask(redisContext *connection, int argc, const char **argv,
-                              const size_t *sizes, struct client_problem *problem) {
-    redisReply *reply = redisCommandArgv(connection, argc, argv, sizes);
-    problem->is_said_by_node = false;
-    if (reply == NULL && connection->err == REDIS_ERR_IO && errno == EAGAIN) {
-        snprintf(problem->sentence, sizeof problem->sentence,
-                 "the node at %s:%d takes connections, but does not answer", connection->tcp.host,
-                 connection->tcp.port);
+/* --- asking ----------------------------------------------------------------------------------- */
+
+redisReply *client_receive(struct client *client) {
+    void *received = NULL;
+    if (client->connection == NULL)
+        return NULL;
+    if (redisGetReply(client->connection, &received) != REDIS_OK) {
+        if (client->connection->err == REDIS_ERR_IO && errno == EAGAIN)
+            fail(client, "the node at %s takes connections, but does not answer", client->address);
+        else
+            fail(client, "the node at %s closed the connection (%s)", client->address,
+                 client->connection->errstr);
         return NULL;
     }
-    if (reply == NULL) {
-        snprintf(problem->sentence, sizeof problem->sentence, "the node closed the connection (%s)",
-                 connection->errstr);
-        return NULL;
-    }
-    if (reply->type == REDIS_REPLY_ERROR) {
-        snprintf(problem->sentence, sizeof problem->sentence, "%s", reply->str);
-        problem->is_said_by_node = true;
-        freeReplyObject(reply);
-        return NULL;
-    }
+    redisReply *reply = received;
+    if (reply->type != REDIS_REPLY_ERROR)
+        return reply;
+    (void)snprintf(client->problem.sentence, sizeof client->problem.sentence, "%s", reply->str);
+    client->problem.is_said_by_node = true;
+    freeReplyObject(reply);
+    return NULL;
+}
+
+static redisReply *ask(struct client *client, const char *format, va_list arguments) {
+    if (client->connection != NULL)
+        CHECK(redisvAppendCommand(client->connection, format, arguments) == REDIS_OK);
+    return client_receive(client);
+}
+
+redisReply *client_ask(struct client *client, const char *format, ...) {
+    va_list arguments;
+    va_start(arguments, format);
+    redisReply *reply = ask(client, format, arguments);
+    va_end(arguments);
     return reply;
 }
 
-redisContext *client_open(const struct client_options *options) {
-    struct client_problem problem;
-    redisContext *connection = client_try_to_open(options, &problem);
-    if (connection == NULL)
-        fprintf(stderr, "dunlin: %s\n", problem.sentence);
-    return connection;
+redisReply *client_ask_words(struct client *client, const char **words) {
+    int count = 0;
+    while (words[count] != NULL)
+        count++;
+    if (client->connection != NULL)
+        CHECK(redisAppendCommandArgv(client->connection, count, words, NULL) == REDIS_OK);
+    return client_receive(client);
 }
 
-redisReply *client_ask(redisContext *connection, int argc, const char **argv, const size_t *sizes) {
-    struct client_problem problem;
-    redisReply *reply = client_try_to_ask(connection, argc, argv, sizes, &problem);
-    if (reply == NULL)
-        fprintf(stderr, "dunlin: %s\n", problem.sentence);
+redisReply *client_ask_once(const struct client_options *options, struct client_problem *problem,
+                            const char *format, ...) {
+    struct client client = {0};
+    client_open(&client, options);
+    va_list arguments;
+    va_start(arguments, format);
+    redisReply *reply = ask(&client, format, arguments);
+    va_end(arguments);
+    client_close(&client);
+    if (problem != NULL)
+        *problem = client.problem;
     return reply;
 }

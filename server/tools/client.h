@@ -1,13 +1,25 @@
-/* client: a connection to one node for the commands that talk to a running cluster (hiredis
- * underneath). */
+/* client: a connection to one node, for all that talks to a running cluster. hiredis carries it.
+ *
+ *     struct client client = {0};
+ *     client_open(&client, &(struct client_options){.address = "10.0.0.1:7000"});
+ *     redisReply *reply = client_ask(&client, "DGET %s", key);
+ *     if (reply == NULL)
+ *         client_complain(&client);
+ *     freeReplyObject(reply);
+ *     client_close(&client);
+ *
+ * A client that is not connected gives no reply and keeps its problem, so one test after the last
+ * question is enough. replies.h reads the fields of replies.
+ */
 #ifndef DUNLIN_SERVER_CLIENT_H
 #define DUNLIN_SERVER_CLIENT_H
 
 #include "engine/base/bytes.h"
 #include "engine/base/units.h"
+#include "server/daemon/address.h"
 #include "server/tools/connect_options.h"
+#include "server/tools/replies.h"
 
-#include <hiredis/hiredis.h>
 #include <stdbool.h>
 
 #define CLIENT_DEFAULT_ADDRESS "127.0.0.1:7000"
@@ -31,18 +43,33 @@ struct cluster_access {
 struct client_problem {
     char sentence[512];
     bool is_said_by_node; /* it answers that it does not do it; else there is no answer */
-    bool has_connected;   /* after client_try_to_open(): something listens there */
+    bool has_connected;   /* after client_open(): something listens there */
 };
 
-/* Null when it cannot be reached or the password is wrong; then a sentence went to standard error.
- */
-redisContext *client_open(const struct client_options *options);
-/* Sends one command; null or an error reply ends in a sentence on standard error and null. */
-redisReply *client_ask(redisContext *connection, int argc, const char **argv, const size_t *sizes);
-/* The same two, with the sentence in `problem`. */
-redisContext *client_try_to_open(const struct client_options *options,
-                                 struct client_problem *problem);
-redisReply *client_try_to_ask(redisContext *connection, int argc, const char **argv,
-                              const size_t *sizes, struct client_problem *problem);
+/* The zero value is not connected. */
+struct client {
+    redisContext *connection; /* null: not connected */
+    char address[ADDRESS_TEXT_SIZE];
+    struct client_problem problem; /* why the last call has failed */
+};
+
+/* Ends an earlier connection, connects and logs in. */
+bool client_open(struct client *client, const struct client_options *options);
+void client_close(struct client *client);
+
+/* The next reply; null when it is an error. When none comes, the connection is closed too. */
+redisReply *client_receive(struct client *client);
+/* Each sends a command and receives: in the format of redisCommand(), or as words that a null
+ * pointer ends. */
+redisReply *client_ask(struct client *client, const char *format, ...);
+redisReply *client_ask_words(struct client *client, const char **words);
+/* Connects for one command. `problem` may be null. */
+redisReply *client_ask_once(const struct client_options *options, struct client_problem *problem,
+                            const char *format, ...);
+
+/* Whether the problem is an error of the node that begins with this code, such as "NOAUTH". */
+bool client_is_refused(const struct client *client, const char *code);
+/* Prints the problem on standard error, and returns false. */
+bool client_complain(const struct client *client);
 
 #endif

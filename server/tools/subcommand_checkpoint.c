@@ -6,6 +6,7 @@
 #include "server/options/options.h"
 #include "server/text/json_values.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -30,20 +31,17 @@ static const char USAGE[] =
     "  dunlin checkpoint list --json\n"
     "  dunlin checkpoint remove 3\n";
 
-static redisReply *ask(const struct client_options *options, int argc, const char **words) {
-    redisContext *connection = client_open(options);
-    if (connection == NULL)
-        return NULL;
-    size_t sizes[3];
-    for (int i = 0; i < argc; i++)
-        sizes[i] = strlen(words[i]);
-    redisReply *reply = client_ask(connection, argc, words, sizes);
-    redisFree(connection);
+static redisReply *ask(const struct client_options *options, const char *format,
+                       const char *number) {
+    struct client_problem problem;
+    redisReply *reply = client_ask_once(options, &problem, format, number);
+    if (reply == NULL)
+        fprintf(stderr, "dunlin: %s\n", problem.sentence);
     return reply;
 }
 
 static int create(const struct client_options *options, bool json) {
-    redisReply *reply = ask(options, 2, (const char *[]){"DCHECKPOINT", "CREATE"});
+    redisReply *reply = ask(options, "DCHECKPOINT CREATE", NULL);
     if (reply == NULL)
         return EXIT_FAILED;
     char name[CHECKPOINT_NAME_SIZE];
@@ -57,17 +55,8 @@ static int create(const struct client_options *options, bool json) {
     return EXIT_DONE;
 }
 
-/* The number after a name in a reply of names and numbers in turn. */
-static long long number_behind(const redisReply *row, const char *name) {
-    for (size_t i = 0; i + 1 < row->elements; i += 2) {
-        if (row->element[i]->str != NULL && strcmp(row->element[i]->str, name) == 0)
-            return row->element[i + 1]->integer;
-    }
-    return 0;
-}
-
 static int list(const struct client_options *options, bool json) {
-    redisReply *reply = ask(options, 2, (const char *[]){"DCHECKPOINT", "LIST"});
+    redisReply *reply = ask(options, "DCHECKPOINT LIST", NULL);
     if (reply == NULL)
         return EXIT_FAILED;
     json_t *rows = json ? json_array() : NULL;
@@ -76,16 +65,15 @@ static int list(const struct client_options *options, bool json) {
     for (size_t i = 0; i < reply->elements; i++) {
         const redisReply *row = reply->element[i];
         char name[CHECKPOINT_NAME_SIZE];
-        long long number = number_behind(row, "number");
+        uint64_t number = map_number(row, "number"), tables = map_number(row, "tables"),
+                 bytes = map_number(row, "bytes");
         checkpoint_name((uint32_t)number, name);
         if (json)
-            json_add(rows, JSON_OBJECT_OF({"number", json_integer(number)},
-                                          {"directory", json_of_text(name)},
-                                          {"tables", json_integer(number_behind(row, "tables"))},
-                                          {"bytes", json_integer(number_behind(row, "bytes"))}));
+            json_add(rows, JSON_OBJECT_OF(
+                               {"number", json_of_count(number)}, {"directory", json_of_text(name)},
+                               {"tables", json_of_count(tables)}, {"bytes", json_of_count(bytes)}));
         else
-            printf("%-20s %8lld %14lld\n", name, number_behind(row, "tables"),
-                   number_behind(row, "bytes"));
+            printf("%-20s %8" PRIu64 " %14" PRIu64 "\n", name, tables, bytes);
     }
     if (json)
         json_print(rows);
@@ -115,7 +103,7 @@ static int drop(const struct client_options *options, const char *text, bool jso
                 text);
         return EXIT_USAGE;
     }
-    redisReply *reply = ask(options, 3, (const char *[]){"DCHECKPOINT", "REMOVE", number});
+    redisReply *reply = ask(options, "DCHECKPOINT REMOVE %s", number);
     if (reply == NULL)
         return EXIT_FAILED;
     freeReplyObject(reply);

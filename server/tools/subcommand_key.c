@@ -74,21 +74,17 @@ static int parse(struct key_command *command, const char *name, int argc, char *
     return EXIT_DONE;
 }
 
-static redisReply *ask(redisContext *connection, const char *const *texts) {
-    const char *argv[KEY_ARGUMENTS_MAX];
-    size_t sizes[KEY_ARGUMENTS_MAX];
-    int argc = 0;
-    for (; argc < KEY_ARGUMENTS_MAX && texts[argc] != NULL; argc++) {
-        argv[argc] = texts[argc];
-        sizes[argc] = strlen(texts[argc]);
-    }
-    return client_ask(connection, argc, argv, sizes);
+static redisReply *ask(struct client *client, const char **words) {
+    redisReply *reply = client_ask_words(client, words);
+    if (reply == NULL)
+        client_complain(client);
+    return reply;
 }
 
-static redisReply *read_key(redisContext *connection, const struct key_command *command) {
+static redisReply *read_key(struct client *client, const struct key_command *command) {
     const char *texts[] = {"DGET", command->key, command->quorum != NULL ? "R" : NULL,
                            command->quorum, NULL};
-    redisReply *reply = ask(connection, texts);
+    redisReply *reply = ask(client, texts);
     if (reply != NULL && (reply->type != REDIS_REPLY_ARRAY || reply->elements == 0)) {
         fputs("dunlin: the node's answer is not what DGET returns; is it a dunlin node?\n", stderr);
         freeReplyObject(reply);
@@ -128,10 +124,9 @@ int subcommand_get(int argc, char **argv) {
     int code = parse(&command, "dunlin get", argc, argv, 1);
     if (code != EXIT_DONE)
         return code;
-    redisContext *connection = client_open(&command.client);
-    if (connection == NULL)
-        return EXIT_FAILED;
-    redisReply *reply = read_key(connection, &command);
+    struct client client = {0};
+    client_open(&client, &command.client);
+    redisReply *reply = read_key(&client, &command);
     code = EXIT_FAILED;
     if (reply != NULL) {
         code = reply->elements > 1 ? EXIT_DONE : EXIT_FAILED;
@@ -141,24 +136,24 @@ int subcommand_get(int argc, char **argv) {
             print_siblings(reply, command.json);
         freeReplyObject(reply);
     }
-    redisFree(connection);
+    client_close(&client);
     return code;
 }
 
 /* Writes or deletes under the given context, or under what a read finds. */
-static redisReply *change_key(redisContext *connection, const struct key_command *command) {
+static redisReply *change_key(struct client *client, const struct key_command *command) {
     redisReply *seen = NULL;
     const char *context = command->context;
     if (context == NULL) {
         struct key_command as_configured = *command;
         as_configured.quorum = NULL;
-        seen = read_key(connection, &as_configured);
+        seen = read_key(client, &as_configured);
         if (seen == NULL)
             return NULL;
         context = seen->element[0]->str;
     }
-    const char *texts[KEY_ARGUMENTS_MAX] = {command->value != NULL ? "DSET" : "DDEL", command->key,
-                                            context, command->value};
+    const char *texts[KEY_ARGUMENTS_MAX + 1] = {command->value != NULL ? "DSET" : "DDEL",
+                                                command->key, context, command->value};
     int count = command->value != NULL ? 4 : 3;
     if (command->quorum != NULL) {
         texts[count++] = "W";
@@ -168,7 +163,7 @@ static redisReply *change_key(redisContext *connection, const struct key_command
         texts[count++] = "PX";
         texts[count++] = command->ttl_milliseconds;
     }
-    redisReply *reply = ask(connection, texts);
+    redisReply *reply = ask(client, texts);
     if (seen != NULL)
         freeReplyObject(seen);
     return reply;
@@ -179,10 +174,9 @@ static int run_change(const char *name, int argc, char **argv, int texts) {
     int code = parse(&command, name, argc, argv, texts);
     if (code != EXIT_DONE)
         return code;
-    redisContext *connection = client_open(&command.client);
-    if (connection == NULL)
-        return EXIT_FAILED;
-    redisReply *reply = change_key(connection, &command);
+    struct client client = {0};
+    client_open(&client, &command.client);
+    redisReply *reply = change_key(&client, &command);
     code = reply != NULL ? EXIT_DONE : EXIT_FAILED;
     if (reply != NULL) {
         if (command.json)
@@ -192,7 +186,7 @@ static int run_change(const char *name, int argc, char **argv, int texts) {
             fprintf(stderr, "context %s\n", reply->str);
         freeReplyObject(reply);
     }
-    redisFree(connection);
+    client_close(&client);
     return code;
 }
 

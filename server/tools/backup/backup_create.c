@@ -7,13 +7,14 @@
  */
 #include "engine/base/text.h"
 #include "engine/data/backup_protocol.h"
+#include "engine/data/stored_formats.h"
 #include "server/files/store_directory.h"
 #include "server/subcommand.h"
 #include "server/text/json_values.h"
 #include "server/tools/backup/backup_commands.h"
 #include "server/tools/backup/backup_fetch.h"
 #include "server/tools/cluster/amounts.h"
-#include "server/tools/cluster/node_answer.h"
+#include "server/tools/cluster/change_plan.h"
 
 #include <ftw.h>
 #include <inttypes.h>
@@ -75,11 +76,12 @@ static bool take_pin(struct backup_index *index, struct backup_checkpoint *check
            (backup_measure_file(path.text, file, NULL) || transfer_say_errno(path.text));
 }
 
-static bool explain_refusal(const struct member_link *link) {
-    if (strstr(link->problem.sentence, "unknown command") != NULL)
+static bool explain_refusal(const struct member_links *links, const struct member_link *link) {
+    if (client_is_refused(&link->node, "ERR") &&
+        info_number(link->info, "format_peer_protocol") < PROTOCOL_TYPES)
         return transfer_say("%s runs a release without backups: upgrade it first", link->name);
     (void)member_link_complain(link);
-    if (strstr(link->problem.sentence, "moving") != NULL)
+    if (change_partitions_moving(cluster_map_contents(links->client.map)) > 0)
         (void)transfer_say("`dunlin cluster commit --wait` returns when the moves have ended");
     return false;
 }
@@ -88,7 +90,7 @@ static bool pin(struct backup_fetch *fetch, const struct member_links *links,
                 const struct member_link *member, const char *suffix) {
     struct member_link *link = LIST_ADD(&fetch->pins);
     *link = *member;
-    link->connection = NULL;
+    link->node.connection = NULL;
     link->info = NULL;
     struct backup_checkpoint *checkpoint = LIST_ADD(&fetch->index.checkpoints);
     *checkpoint = (struct backup_checkpoint){0};
@@ -99,9 +101,9 @@ static bool pin(struct backup_fetch *fetch, const struct member_links *links,
     struct retry retry = {0};
     if (!member_links_connect(links, link))
         return member_link_complain(link);
-    while ((reply = member_link_ask(link, "DBACKUP BEGIN")) == NULL) {
-        if (link->connection == NULL || !retry_after(&retry, link->problem.sentence))
-            return explain_refusal(link);
+    while ((reply = client_ask(&link->node, "DBACKUP BEGIN")) == NULL) {
+        if (link->node.connection == NULL || !retry_after(&retry, link->node.problem.sentence))
+            return explain_refusal(links, link);
     }
     bool is_pinned = take_pin(&fetch->index, checkpoint, link, reply);
     freeReplyObject(reply);

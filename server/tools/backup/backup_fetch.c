@@ -2,6 +2,7 @@
 
 #include "engine/data/backup_protocol.h"
 #include "engine/data/entry_key.h"
+#include "engine/data/stored_formats.h"
 #include "server/files/store_directory.h"
 
 #include <fcntl.h>
@@ -27,9 +28,9 @@ static bool renew_leases(struct backup_fetch *fetch, const struct member_link *b
     fetch->renewed = change_milliseconds_now();
     for (uint32_t i = 0; i < fetch->pins.count; i++) {
         struct member_link *link = &fetch->pins.items[i];
-        if (link == busy || link->connection == NULL)
+        if (link == busy || link->node.connection == NULL)
             continue;
-        redisReply *reply = member_link_ask(link, "DBACKUP RENEW");
+        redisReply *reply = client_ask(&link->node, "DBACKUP RENEW");
         if (reply == NULL)
             return member_link_complain(link);
         freeReplyObject(reply);
@@ -54,10 +55,10 @@ static bool store_chunk(const struct job *job, const redisReply *reply, uint64_t
 }
 
 static bool take_chunk(const struct job *job, int descriptor, uint64_t offset) {
-    redisReply *reply = member_link_receive(job->link);
+    redisReply *reply = client_receive(&job->link->node);
     if (reply == NULL)
         return transfer_say("%s: %s: %s", job->link->name, job->file->name,
-                            job->link->problem.sentence);
+                            job->link->node.problem.sentence);
     bool is_taken = reply_is_strings(reply, descriptor >= 0 ? 2 : 1) ||
                     transfer_say("%s: unexpected reply to DBACKUP", job->link->name);
     if (is_taken) {
@@ -76,7 +77,7 @@ static bool read_from_node(const struct job *job, int descriptor) {
     for (uint64_t offset = 0; offset < size; offset += BACKUP_CHUNK_BYTES) {
         for (; asked < size && asked - offset < (uint64_t)CHUNKS_IN_FLIGHT * BACKUP_CHUNK_BYTES;
              asked += BACKUP_CHUNK_BYTES)
-            (void)redisAppendCommand(job->link->connection, "DBACKUP %s %s %llu",
+            (void)redisAppendCommand(job->link->node.connection, "DBACKUP %s %s %llu",
                                      descriptor >= 0 ? "READ" : "SUM", job->file->name,
                                      (unsigned long long)asked);
         if (!take_chunk(job, descriptor, offset) || !renew_leases(job->fetch, job->link))
@@ -156,7 +157,7 @@ static bool scan_gaps(const struct backup_fetch *fetch, struct member_link *link
             from.space != ENTRY_DATA)
             from = (struct entry_key){0};
         unsigned long long cursor = 1 + ((unsigned)from.partition << 8 | from.leaf);
-        redisReply *reply = member_link_ask(link, "SCAN %llu COUNT 1000 HELD", cursor);
+        redisReply *reply = client_ask(&link->node, "SCAN %llu COUNT 1000 HELD", cursor);
         is_told = is_told && reply != NULL;
         freeReplyObject(reply);
     }
@@ -172,13 +173,14 @@ static void tell_node(const struct backup_fetch *fetch, struct member_link *link
                            link->name, survey->name);
         return;
     }
-    redisReply *reply = member_link_ask(link, "DBACKUP SCRUB %s", survey->name);
-    bool is_old = reply == NULL && strstr(link->problem.sentence, "unknown subcommand") != NULL;
+    redisReply *reply = client_ask(&link->node, "DBACKUP SCRUB %s", survey->name);
+    bool is_old = reply == NULL && client_is_refused(&link->node, "ERR") &&
+                  info_number(link->info, "format_peer_protocol") < PROTOCOL_ACTORS;
     if (reply != NULL || (is_old && scan_gaps(fetch, link, first)))
         (void)transfer_say("%s was told of the damage in its %s", link->name, survey->name);
     else
         (void)transfer_say("warning: %s was not told of the damage in its %s: %s", link->name,
-                           survey->name, link->problem.sentence);
+                           survey->name, link->node.problem.sentence);
     freeReplyObject(reply);
 }
 

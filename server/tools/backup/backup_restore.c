@@ -80,7 +80,7 @@ static bool restore_keyspaces(const struct cluster_access *access,
               change_client_edit(&client, commit, NULL) &&
               change_wait(&client, (struct duration){0});
     if (!is_done) {
-        (void)transfer_say("%s", client.problem.sentence);
+        (void)transfer_say("%s", client.node.problem.sentence);
         (void)transfer_say("no key was restored. With --keep-keyspaces the cluster keeps its own "
                            "keyspaces");
         if (client.map != NULL && cluster_map_contents(client.map)->staged_count > 0)

@@ -172,8 +172,9 @@ static bool ask_what_moved(const struct backup_options *options, const struct ba
                            uint32_t *moved) {
     struct change_client client = {.access = &options->common.access};
     struct move move;
-    bool is_known = (change_client_read(&client) || transfer_say("%s", client.problem.sentence)) &&
-                    find_move(&move, index, client.map, options->node);
+    bool is_known =
+        (change_client_read(&client) || transfer_say("%s", client.node.problem.sentence)) &&
+        find_move(&move, index, client.map, options->node);
     *moved = is_known ? count_moved(&move) : 0;
     change_client_close(&client);
     return is_known;

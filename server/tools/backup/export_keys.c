@@ -7,7 +7,6 @@
 #include "engine/node/client/resp.h"
 #include "server/tools/backup/import_sources.h"
 #include "server/tools/cluster/change_plan.h"
-#include "server/tools/cluster/node_answer.h"
 
 #include <inttypes.h>
 
@@ -74,9 +73,9 @@ static redisReply *ask_patiently(struct export *export, struct member_link *link
     redisReply *reply = NULL;
     do {
         if (member_links_connect(export->links, link))
-            reply = member_link_ask(link, format, word.data, word.size);
-    } while (reply == NULL && strncmp(link->problem.sentence, "SIBLINGS", 8) != 0 &&
-             retry_after(&retry, link->problem.sentence));
+            reply = client_ask(&link->node, format, word.data, word.size);
+    } while (reply == NULL && !client_is_refused(&link->node, "SIBLINGS") &&
+             retry_after(&retry, link->node.problem.sentence));
     return reply;
 }
 
@@ -87,7 +86,7 @@ static bool write_sibling(struct export *export, struct member_link *link, struc
     (void)snprintf(detail, sizeof detail, "%zu values", siblings->elements - 1);
     transfer_name_key(export->progress, NAMED_SIBLINGS, key, detail);
     redisReply *winner = ask_patiently(export, link, "GET", key, "");
-    if (winner == NULL && strncmp(link->problem.sentence, "SIBLINGS", 8) != 0)
+    if (winner == NULL && !client_is_refused(&link->node, "SIBLINGS"))
         return member_link_complain(link);
     const redisReply *value = winner != NULL ? winner : siblings->element[siblings->elements - 1];
     bool is_written =
@@ -133,7 +132,7 @@ static bool take_values(struct export *export, bool is_pipelined) {
         struct member_link *link = &export->links->items[wanted->member];
         struct bytes key = bytes_of(export->keys.data + wanted->from, wanted->size);
         redisReply *reply = is_pipelined
-                                ? member_link_receive(link)
+                                ? client_receive(&link->node)
                                 : ask_patiently(export, link, "DGET", key, read_options(export));
         if (reply == NULL && !is_pipelined)
             return member_link_complain(link);
@@ -149,7 +148,7 @@ static bool take_values(struct export *export, bool is_pipelined) {
 static bool export_batch(struct export *export) {
     for (uint32_t i = 0; i < export->batch.count; i++) {
         const struct wanted *wanted = &export->batch.items[i];
-        redisContext *connection = export->links->items[wanted->member].connection;
+        redisContext *connection = export->links->items[wanted->member].node.connection;
         if (connection != NULL)
             (void)redisAppendCommand(connection, export->asks_expiry ? "DGET %b EXPIRY" : "DGET %b",
                                      export->keys.data + wanted->from, wanted->size);
@@ -227,7 +226,7 @@ static bool export_all(struct export *export) {
 /* A partition that moves may be gone from one member's list before it shows in another's. */
 static bool is_at_rest(struct change_client *client, uint64_t version) {
     if (!change_client_read(client))
-        return transfer_say("%s", client->problem.sentence);
+        return transfer_say("%s", client->node.problem.sentence);
     const struct map_contents *map = cluster_map_contents(client->map);
     bool has_moved = change_partitions_moving(map) > 0;
     for (uint32_t i = 0; i < map->partition_count; i++)

@@ -19,7 +19,7 @@ struct examined {
 
 /* The key has had another type since the last look, or has one now. */
 static bool is_wrong_type(const struct member_link *redis) {
-    return redis->connection != NULL && strncmp(redis->problem.sentence, "WRONGTYPE", 9) == 0;
+    return client_is_refused(&redis->node, "WRONGTYPE");
 }
 
 static bool is_wanted(struct import *import, struct bytes key, const char *type, long long size) {
@@ -55,9 +55,9 @@ static uint64_t deadline_of(struct import *import, struct bytes key, long long m
 /* Reads the replies to TYPE, PTTL and STRLEN. */
 static bool examine(struct import *import, struct member_link *redis, struct bytes key,
                     struct examined *examined) {
-    redisReply *type = member_link_receive(redis);
-    redisReply *ttl = type == NULL ? NULL : member_link_receive(redis);
-    redisReply *length = ttl == NULL ? NULL : member_link_receive(redis);
+    redisReply *type = client_receive(&redis->node);
+    redisReply *ttl = type == NULL ? NULL : client_receive(&redis->node);
+    redisReply *length = ttl == NULL ? NULL : client_receive(&redis->node);
     bool is_read = ttl != NULL && type->str != NULL && (length != NULL || is_wrong_type(redis));
     examined->size = length == NULL ? 0 : length->integer;
     if (is_read && is_wanted(import, key, type->str, examined->size))
@@ -72,7 +72,7 @@ static bool examine(struct import *import, struct member_link *redis, struct byt
 
 static bool take_value(struct import *import, struct member_link *redis, struct bytes key,
                        uint64_t deadline) {
-    redisReply *reply = member_link_receive(redis);
+    redisReply *reply = client_receive(&redis->node);
     if (reply == NULL && !is_wrong_type(redis))
         return member_link_complain(redis);
     if (reply == NULL) {
@@ -87,7 +87,7 @@ static bool take_value(struct import *import, struct member_link *redis, struct 
 }
 
 static void append(struct member_link *redis, const char *command, const redisReply *key) {
-    (void)redisAppendCommand(redis->connection, "%s %b", command, key->str, key->len);
+    (void)redisAppendCommand(redis->node.connection, "%s %b", command, key->str, key->len);
 }
 
 /* Redis buffers all replies to a pipeline, so one asks for a bounded number of bytes. */
@@ -131,10 +131,10 @@ static bool scan_database(struct import *import, struct member_link *redis, uint
     char cursor[DETAIL_SIZE] = "0", detail[DETAIL_SIZE];
     (void)snprintf(detail, sizeof detail, "database %" PRIu64, database);
     bool is_done =
-        database == 0 || redis_check_reply(redis, member_link_ask(redis, "SELECT %llu",
-                                                                  (unsigned long long)database));
+        database == 0 || redis_check_reply(redis, client_ask(&redis->node, "SELECT %llu",
+                                                             (unsigned long long)database));
     for (bool has_more = true; is_done && has_more; has_more = strcmp(cursor, "0") != 0) {
-        redisReply *reply = member_link_ask(redis, "SCAN %s COUNT %d", cursor, SCAN_COUNT);
+        redisReply *reply = client_ask(&redis->node, "SCAN %s COUNT %d", cursor, SCAN_COUNT);
         if (reply == NULL || !reply_is_scan(reply))
             return redis_check_reply(redis, reply) &&
                    transfer_say("Redis: unexpected reply to SCAN");

@@ -3,7 +3,6 @@
 #include "engine/base/list.h"
 #include "engine/data/slot.h"
 #include "engine/node/client/resp.h"
-#include "server/tools/cluster/node_answer.h"
 
 enum { BATCH_COMMANDS = 1024, BATCH_BYTES = 2 << 20, REDIAL_MILLISECONDS = 5000 };
 
@@ -36,7 +35,7 @@ struct key_loader {
 /* Releases without a cluster version do not have the field. */
 static bool lacks_version(struct change_client *client) {
     char version[16];
-    redisReply *info = change_client_ask(client, 2, (const char *[]){"INFO", "cluster"});
+    redisReply *info = client_ask(&client->node, "INFO cluster");
     bool lacks = info != NULL && info_text(info, "cluster_version", version, sizeof version) &&
                  strcmp(version, "0") == 0;
     freeReplyObject(info);
@@ -47,7 +46,7 @@ bool key_loader_await_cluster(const struct cluster_access *access) {
     static const char UNMET[] = "the node has yet to meet its cluster: start all members";
     struct change_client client = {.access = access};
     struct retry retry = {0};
-    bool is_ready = change_client_read(&client) || transfer_say("%s", client.problem.sentence);
+    bool is_ready = change_client_read(&client) || transfer_say("%s", client.node.problem.sentence);
     while (is_ready && lacks_version(&client))
         is_ready = retry_after(&retry, UNMET) || transfer_say("%s", UNMET);
     change_client_close(&client);
@@ -91,7 +90,7 @@ static uint32_t route(const struct member_links *links, struct bytes key) {
     const struct map_contents *map = cluster_map_contents(links->client.map);
     uint16_t partition = partition_of_slot(slot_of_key(key), map->partition_count);
     uint32_t member = map->partitions[partition].owners.members[0];
-    for (uint32_t i = 0; i < links->count && links->items[member].connection == NULL; i++)
+    for (uint32_t i = 0; i < links->count && links->items[member].node.connection == NULL; i++)
         member = (member + 1) % links->count;
     return member;
 }
@@ -104,14 +103,14 @@ static void send_batch(struct key_loader *loader) {
         if (write->state != WRITE_DUE)
             continue;
         write->member = route(loader->links, key_of(batch, write));
-        redisContext *connection = loader->links->items[write->member].connection;
+        redisContext *connection = loader->links->items[write->member].node.connection;
         if (connection != NULL)
             (void)redisAppendFormattedCommand(
                 connection, (const char *)batch->text.data + write->from, write->size);
     }
     /* An error shows when the replies are read. */
     for (uint32_t i = 0; i < loader->links->count; i++) {
-        redisContext *connection = loader->links->items[i].connection;
+        redisContext *connection = loader->links->items[i].node.connection;
         int is_sent = connection == NULL;
         while (!is_sent && redisBufferWrite(connection, &is_sent) == REDIS_OK)
             continue;
@@ -125,14 +124,14 @@ static enum write_state receive(struct key_loader *loader, const struct write *w
     enum write_state state = WRITE_DONE;
     struct client_problem refusal = {0};
     for (uint32_t i = 0; i < write->commands; i++) {
-        redisReply *reply = member_link_receive(link);
+        redisReply *reply = client_receive(&link->node);
         if (reply != NULL) {
             state = reply->type == REDIS_REPLY_NIL && write->commands == 1 ? WRITE_NEEDLESS : state;
             freeReplyObject(reply);
-        } else if (strncmp(link->problem.sentence, "REFUSED ", 8) == 0) {
-            refusal = link->problem;
+        } else if (client_is_refused(&link->node, "REFUSED")) {
+            refusal = link->node.problem;
         } else {
-            loader->problem = link->problem;
+            loader->problem = link->node.problem;
             state = WRITE_DUE;
         }
     }
@@ -255,7 +254,7 @@ bool key_loader_add(struct key_loader *loader, struct bytes key, const struct by
     if (!swap_batches(loader) || !complete_batch(loader))
         return false;
     struct member_link *link = &loader->links->items[route(loader->links, key)];
-    redisReply *exists = member_link_ask(link, "EXISTS %b", key.data, key.size);
+    redisReply *exists = client_ask(&link->node, "EXISTS %b", key.data, key.size);
     bool is_done = exists == NULL
                        ? member_link_complain(link)
                        : exists->integer > 0 || put(loader, key, values, deadlines, count, false);
@@ -267,6 +266,6 @@ bool key_loader_finish(struct key_loader *loader) {
     if (loader->has_failed || !swap_batches(loader) || !complete_batch(loader))
         return false;
     for (uint32_t i = 0; i < loader->links->count; i++)
-        freeReplyObject(member_link_ask(&loader->links->items[i], "DPROBE DISK"));
+        freeReplyObject(client_ask(&loader->links->items[i].node, "DPROBE DISK"));
     return true;
 }

@@ -5,8 +5,6 @@
 #include "server/tools/backup/transfer.h"
 #include "server/tools/cluster/node_answer.h"
 
-#include <errno.h>
-#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -22,60 +20,13 @@ bool member_links_have_expiry(const struct member_links *links) {
 }
 
 void member_link_close(struct member_link *link) {
-    if (link->connection != NULL)
-        redisFree(link->connection);
+    client_close(&link->node);
     freeReplyObject(link->info);
-    link->connection = NULL;
     link->info = NULL;
 }
 
-redisReply *member_link_receive(struct member_link *link) {
-    struct client_problem *problem = &link->problem;
-    void *received = NULL;
-    if (link->connection == NULL)
-        return NULL;
-    if (redisGetReply(link->connection, &received) != REDIS_OK) {
-        bool is_silent = link->connection->err == REDIS_ERR_IO && errno == EAGAIN;
-        (void)snprintf(problem->sentence, sizeof problem->sentence, "no answer from %s (%s)",
-                       link->address, is_silent ? "timed out" : link->connection->errstr);
-        problem->is_said_by_node = false;
-        member_link_close(link);
-        return NULL;
-    }
-    redisReply *reply = received;
-    if (reply->type != REDIS_REPLY_ERROR)
-        return reply;
-    copy_text(problem->sentence, sizeof problem->sentence, reply_bytes(reply));
-    problem->is_said_by_node = true;
-    freeReplyObject(reply);
-    return NULL;
-}
-
-redisReply *member_link_ask(struct member_link *link, const char *format, ...) {
-    if (link->connection == NULL)
-        return NULL;
-    va_list arguments;
-    va_start(arguments, format);
-    int status = redisvAppendCommand(link->connection, format, arguments);
-    va_end(arguments);
-    CHECK(status == REDIS_OK);
-    return member_link_receive(link);
-}
-
 bool member_link_complain(const struct member_link *link) {
-    return transfer_say("%s: %s", link->name, link->problem.sentence);
-}
-
-bool reply_is_strings(const redisReply *reply, size_t least) {
-    bool fits = reply->type == REDIS_REPLY_ARRAY && reply->elements >= least;
-    for (size_t i = 0; fits && i < reply->elements; i++)
-        fits = reply->element[i]->type == REDIS_REPLY_STRING;
-    return fits;
-}
-
-bool reply_is_scan(const redisReply *reply) {
-    return reply->type == REDIS_REPLY_ARRAY && reply->elements == 2 &&
-           reply->element[0]->type == REDIS_REPLY_STRING && reply_is_strings(reply->element[1], 0);
+    return transfer_say("%s: %s", link->name, link->node.problem.sentence);
 }
 
 /* --- connecting ------------------------------------------------------------------------------- */
@@ -83,21 +34,22 @@ bool reply_is_scan(const redisReply *reply) {
 static bool dial(struct member_link *link) {
     const struct client_options options = {.address = link->address,
                                            .answer_seconds = ANSWER_SECONDS * 5};
-    link->connection = client_try_to_open(&options, &link->problem);
-    link->info = member_link_ask(link, "INFO");
+    member_link_close(link);
+    client_open(&link->node, &options);
+    link->info = client_ask(&link->node, "INFO");
     if (link->info == NULL) {
         member_link_close(link);
         return false;
     }
-    (void)redisSetTimeout(link->connection, (struct timeval){.tv_sec = MEMBER_ANSWER_SECONDS});
+    (void)redisSetTimeout(link->node.connection, (struct timeval){.tv_sec = MEMBER_ANSWER_SECONDS});
     return true;
 }
 
 bool member_links_connect(const struct member_links *links, struct member_link *link) {
-    if (link->connection != NULL)
+    if (link->node.connection != NULL)
         return true;
     if (link->address[0] == 0) {
-        (void)snprintf(link->problem.sentence, sizeof link->problem.sentence,
+        (void)snprintf(link->node.problem.sentence, sizeof link->node.problem.sentence,
                        "its client address is not known: give it with another --address");
         return false;
     }
@@ -109,7 +61,7 @@ bool member_links_connect(const struct member_links *links, struct member_link *
     bool is_foreign = id[0] != 0 && links->cluster_id[0] != 0 && strcmp(id, links->cluster_id) != 0;
     if (strcmp(name, link->name) == 0 && !is_foreign)
         return true;
-    (void)snprintf(link->problem.sentence, sizeof link->problem.sentence,
+    (void)snprintf(link->node.problem.sentence, sizeof link->node.problem.sentence,
                    "%s answers at %s: give this member's address with another --address",
                    is_foreign ? "another cluster" : "another node", link->address);
     member_link_close(link);
@@ -134,7 +86,7 @@ static void set_address(struct member_links *links, struct bytes name, struct by
 
 /* Addresses may have been corrected since the map was made. Older releases have no DADDRESS. */
 static void take_present_addresses(struct member_links *links) {
-    redisReply *rows = change_client_ask(&links->client, 1, (const char *[]){"DADDRESS"});
+    redisReply *rows = client_ask(&links->client.node, "DADDRESS");
     for (size_t i = 0; rows != NULL && i < rows->elements; i++) {
         const redisReply *row = rows->element[i];
         if (row->elements >= 3)
@@ -159,7 +111,7 @@ static void take_given_address(struct member_links *links, const char *address) 
 bool member_links_open(struct member_links *links, const struct cluster_access *access) {
     *links = (struct member_links){.client = {.access = access}};
     if (!change_client_read(&links->client))
-        return transfer_say("%s", links->client.problem.sentence);
+        return transfer_say("%s", links->client.node.problem.sentence);
     const struct map_contents *map = cluster_map_contents(links->client.map);
     links->count = map->member_count;
     links->items = memory_allocate_zeroed(links->count, sizeof *links->items);

@@ -6,7 +6,7 @@
  *
  *     struct member_links links;
  *     if (member_links_open(&links, &access) && member_links_connect_all(&links))
- *         reply = member_link_ask(&links.items[0], "DBSIZE");
+ *         reply = client_ask(&links.items[0].node, "DBSIZE");
  *     member_links_close(&links);
  */
 #ifndef DUNLIN_SERVER_MEMBER_LINKS_H
@@ -18,10 +18,9 @@ enum { MEMBER_ID_TEXT_SIZE = 48 };
 
 struct member_link {
     char name[MAP_NAME_MAX + 1], address[MAP_TEXT_MAX + 1];
-    bool is_absent;           /* it was added, but has never started */
-    redisContext *connection; /* null: not connected */
-    redisReply *info;         /* what it said when it was connected */
-    struct client_problem problem;
+    bool is_absent; /* it was added, but has never started */
+    struct client node;
+    redisReply *info; /* what it said when it was connected */
 };
 
 struct member_links {
@@ -34,7 +33,7 @@ struct member_links {
 /* Reads the map and connects to no member yet. False after a message. Close it either way. */
 MUST_USE bool member_links_open(struct member_links *links, const struct cluster_access *access);
 void member_links_close(struct member_links *links);
-/* Connects unless it is connected. False with link->problem. */
+/* Connects unless it is connected. False with link->node.problem. */
 bool member_links_connect(const struct member_links *links, struct member_link *link);
 /* All but the absent ones. False after a message for each that does not answer. */
 MUST_USE bool member_links_connect_all(struct member_links *links);
@@ -46,19 +45,7 @@ uint64_t member_links_count_keys(const struct member_links *links);
 bool member_links_have_expiry(const struct member_links *links);
 void member_link_close(struct member_link *link);
 
-/* Null with link->problem when the reply is an error; also closes the link when there is none. */
-redisReply *member_link_receive(struct member_link *link);
-/* Sends a command in the format of redisCommand(), then as member_link_receive(). */
-redisReply *member_link_ask(struct member_link *link, const char *format, ...);
-/* Prints link->problem with the member's name. Returns false. */
+/* Prints link->node.problem with the member's name. Returns false. */
 bool member_link_complain(const struct member_link *link);
-
-static inline struct bytes reply_bytes(const redisReply *reply) {
-    return bytes_of(reply->str, reply->len);
-}
-/* True for an array of at least so many strings, and nothing else. */
-bool reply_is_strings(const redisReply *reply, size_t least);
-/* True for a cursor and an array of keys. */
-bool reply_is_scan(const redisReply *reply);
 
 #endif

@@ -3,7 +3,6 @@
 #include "engine/base/hash.h"
 #include "server/daemon/address.h"
 #include "server/tools/client_tls.h"
-#include "server/tools/cluster/node_answer.h"
 
 #include <stdio.h>
 
@@ -19,7 +18,7 @@ bool redis_check_reply(struct member_link *redis, redisReply *reply) {
 static bool begin_tls(struct member_link *redis, const char *host, const struct tls_files *files) {
     struct setting_problem problem = {0};
     struct tls_context *context = tls_context_open(files, &problem);
-    bool is_open = context != NULL && client_tls_begin(redis->connection, context, host,
+    bool is_open = context != NULL && client_tls_begin(redis->node.connection, context, host,
                                                        REDIS_ANSWER_SECONDS, &problem.why);
     if (!is_open)
         (void)transfer_say("TLS with Redis at %s fails: %.*s", redis->address,
@@ -34,25 +33,26 @@ bool redis_connect(struct member_link *redis, const struct redis_source *source)
     char host[ADDRESS_TEXT_SIZE];
     int port;
     (void)snprintf(redis->name, sizeof redis->name, "Redis");
+    (void)snprintf(redis->node.address, sizeof redis->node.address, "%s", redis->address);
     if (!address_split(redis->address, host, &port))
         return transfer_say("'%s' is not an address: write HOST:PORT", redis->address);
-    redis->connection =
+    redis->node.connection =
         redisConnectWithTimeout(host, port, (struct timeval){.tv_sec = REDIS_CONNECT_SECONDS});
-    CHECK(redis->connection != NULL);
-    if (redis->connection->err != 0)
+    CHECK(redis->node.connection != NULL);
+    if (redis->node.connection->err != 0)
         return transfer_say("no Redis answers at %s (%s)", redis->address,
-                            redis->connection->errstr);
+                            redis->node.connection->errstr);
     if (source->tls.authority != NULL && !begin_tls(redis, host, &source->tls))
         return false;
-    (void)redisSetTimeout(redis->connection, (struct timeval){.tv_sec = REDIS_ANSWER_SECONDS});
+    (void)redisSetTimeout(redis->node.connection, (struct timeval){.tv_sec = REDIS_ANSWER_SECONDS});
     if (source->password != NULL &&
         !redis_check_reply(
             redis, source->user != NULL
-                       ? member_link_ask(redis, "AUTH %s %s", source->user, source->password)
-                       : member_link_ask(redis, "AUTH %s", source->password)))
+                       ? client_ask(&redis->node, "AUTH %s %s", source->user, source->password)
+                       : client_ask(&redis->node, "AUTH %s", source->password)))
         return false;
-    redis->info = member_link_ask(redis, "INFO");
-    if (redis->info == NULL && strncmp(redis->problem.sentence, "NOAUTH", 6) == 0)
+    redis->info = client_ask(&redis->node, "INFO");
+    if (redis->info == NULL && client_is_refused(&redis->node, "NOAUTH"))
         return transfer_say("Redis asks for a password: give it with --redis-password");
     return redis->info != NULL || member_link_complain(redis);
 }
@@ -100,7 +100,7 @@ static bool has_all_its_keys(const struct member_link *redis) {
 }
 
 static bool mix_slots(struct member_link *redis, uint64_t *state) {
-    redisReply *reply = member_link_ask(redis, "CLUSTER NODES");
+    redisReply *reply = client_ask(&redis->node, "CLUSTER NODES");
     if (reply == NULL)
         return member_link_complain(redis);
     struct node_line node;
@@ -165,7 +165,7 @@ static bool add_master(struct redis_servers *servers, const struct member_link *
 /* CLUSTER SLOTS has the names that the cluster wants clients to use, as its certificates do. A
  * range is [first, last, [host, port, ...], replicas...]. */
 static bool add_owners(struct redis_servers *servers, struct member_link *seed) {
-    redisReply *ranges = member_link_ask(seed, "CLUSTER SLOTS");
+    redisReply *ranges = client_ask(&seed->node, "CLUSTER SLOTS");
     if (ranges == NULL)
         return member_link_complain(seed);
     bool is_done = ranges->elements > 0 || transfer_say("Redis: the cluster has no slots");
@@ -182,7 +182,7 @@ static bool add_owners(struct redis_servers *servers, struct member_link *seed) 
 
 /* A new master has keys before it has a slot. One that has failed over has neither. */
 static bool add_masters_without_slots(struct redis_servers *servers, struct member_link *seed) {
-    redisReply *reply = member_link_ask(seed, "CLUSTER NODES");
+    redisReply *reply = client_ask(&seed->node, "CLUSTER NODES");
     if (reply == NULL)
         return member_link_complain(seed);
     struct node_line node;

@@ -26,8 +26,7 @@ static const char USAGE[] =
 
 /* Values over it are not even fetched. A member with a lower limit refuses them itself. */
 static uint64_t ask_value_limit(struct change_client *client) {
-    redisReply *reply =
-        change_client_ask(client, 3, (const char *[]){"CONFIG", "GET", "value-bytes-max"});
+    redisReply *reply = client_ask(&client->node, "CONFIG GET value-bytes-max");
     uint64_t limit = 0;
     if (reply == NULL || !reply_is_strings(reply, 2) ||
         !text_parse_u64(reply_bytes(reply->element[1]), &limit))

@@ -128,9 +128,9 @@ void transfer_put_deadline(struct buffer *to, uint64_t deadline) {
 }
 
 bool retry_after(struct retry *retry, const char *error) {
-    static const char *const FINAL[] = {"FULL ", "ERR ", "NOAUTH ", "WRONGPASS ", "REFUSED "};
+    static const char *const FINAL[] = {"FULL", "ERR", "NOAUTH", "WRONGPASS", "REFUSED"};
     for (size_t i = 0; i < sizeof FINAL / sizeof FINAL[0]; i++) {
-        if (bytes_start_with(bytes_of_text(error), bytes_of_text(FINAL[i])))
+        if (error_has_code(error, FINAL[i]))
             return false;
     }
     uint64_t now = change_milliseconds_now();

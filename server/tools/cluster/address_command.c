@@ -37,7 +37,7 @@ struct move {
 /* A process that has answered. */
 struct found_node {
     const char *address;
-    redisContext *connection;
+    struct client client;
     redisReply *members;
     char name[NAME_SIZE], run_id[ID_SIZE], cluster_id[ID_SIZE];
     bool goes_by_file;
@@ -102,29 +102,22 @@ static bool is_table(const redisReply *members) {
 
 static void hang_up(struct found_node *node) {
     freeReplyObject(node->members);
-    if (node->connection != NULL)
-        redisFree(node->connection);
-}
-
-static redisReply *ask_word(struct readdressing *work, const struct found_node *node,
-                            const char *word) {
-    return client_try_to_ask(node->connection, 1, &word, (const size_t[]){strlen(word)},
-                             &work->problem);
+    client_close(&node->client);
 }
 
 static bool ask(struct readdressing *work, struct found_node *node) {
     const struct client_options options = {.address = node->address,
                                            .answer_seconds = 3 * ANSWER_SECONDS};
-    node->connection = client_try_to_open(&options, &work->problem);
-    redisReply *info = node->connection == NULL ? NULL : ask_word(work, node, "INFO");
-    if (info == NULL)
-        return false;
+    client_open(&node->client, &options);
+    redisReply *info = client_ask(&node->client, "INFO");
+    node->members = info == NULL ? NULL : client_ask(&node->client, "DADDRESS");
+    if (node->members == NULL)
+        work->problem = node->client.problem;
     (void)info_text(info, "node_name", node->name, sizeof node->name);
     (void)info_text(info, "run_id", node->run_id, sizeof node->run_id);
     (void)info_text(info, "cluster_id", node->cluster_id, sizeof node->cluster_id);
     node->goes_by_file = info_number(info, "map_voters") == 0;
     freeReplyObject(info);
-    node->members = ask_word(work, node, "DADDRESS");
     return node->members != NULL && is_table(node->members);
 }
 
@@ -200,15 +193,15 @@ static bool may_move(const struct readdressing *work, const struct move *move) {
     return is_member;
 }
 
-static bool tell(const struct readdressing *work, const struct found_node *node) {
+static bool tell(const struct readdressing *work, struct found_node *node) {
     for (uint32_t i = 0; i < work->moves.count; i++) {
         const struct move *move = &work->moves.items[i];
         if (find_member(node, move->name) == NULL)
             continue;
-        const char *words[] = {"DADDRESS", move->name, move->peers, move->clients};
-        redisReply *reply = client_ask(node->connection, 4, words, NULL);
+        redisReply *reply =
+            client_ask(&node->client, "DADDRESS %s %s %s", move->name, move->peers, move->clients);
         if (reply == NULL)
-            return false;
+            return client_complain(&node->client);
         freeReplyObject(reply);
     }
     printf("told %s at %s\n", node->name, node->address);

@@ -5,26 +5,16 @@
 #include "engine/node/replica/readiness.h"
 #include "server/text/quoting.h"
 #include "server/tools/cluster/change_plan.h"
-#include "server/tools/cluster/node_answer.h"
 
 #include <stdio.h>
 #include <string.h>
 
-/* The member's row in a reply to CLUSTER MEMBERS; null when there is none. */
-static const redisReply *row_of(const redisReply *members, const struct map_member *member) {
-    for (size_t i = 0; members != NULL && i < members->elements; i++) {
-        if (bytes_equal(bytes_of_text(map_text(members->element[i], "name")), member->name))
-            return members->element[i];
-    }
-    return NULL;
-}
-
 /* Down is a member that neither the asked node nor this command reaches. */
 static void find_down(struct change_client *client, const struct map_contents *map, bool *is_down) {
-    redisReply *members = change_client_ask(client, 2, (const char *[]){"CLUSTER", "MEMBERS"});
+    redisReply *members = client_ask(&client->node, "CLUSTER MEMBERS");
     for (uint32_t i = 0; i < map->member_count; i++) {
         const struct map_member *member = &map->members[i];
-        const redisReply *row = row_of(members, member);
+        const redisReply *row = map_named(members, member->name);
         is_down[i] = row != NULL && map_number(row, "reached") == 0 &&
                      member->standing != STANDING_LOST && !map_member_is_absent(member) &&
                      !change_member_answers(member);
@@ -39,8 +29,8 @@ static void ask_who_needs(const struct map_contents *map, const bool *is_down, u
         const struct map_member *member = &map->members[i];
         if (is_down[i] || member->standing == STANDING_LOST || map_member_is_absent(member))
             continue;
-        redisReply *members = change_member_ask(member, 2, (const char *[]){"CLUSTER", "MEMBERS"});
-        const redisReply *row = row_of(members, &map->members[leaver]);
+        redisReply *members = change_member_ask(member, "CLUSTER MEMBERS");
+        const redisReply *row = map_named(members, map->members[leaver].name);
         if (row != NULL && map_text(row, "needed")[0] != 0) {
             text_append_quoted(why, member->name, MAP_NAME_MAX);
             text_append(why, " ");
@@ -68,7 +58,7 @@ static void tell(const struct map_contents *map, const struct map_member *member
 /* Only a move that runs can tell for certain. Before the commit, any such damage is a warning. */
 static void ask_for_lost_keys(const struct map_member *member, bool is_planned, struct buffer *to) {
     char reason[sizeof READINESS_LOST_KEYS] = "";
-    redisReply *info = change_member_info(member);
+    redisReply *info = change_member_ask(member, "INFO");
     if (info == NULL)
         return;
     (void)info_text(info, "move_waits_for", reason, sizeof reason);

@@ -1,8 +1,6 @@
 #include "server/tools/cluster/change_client.h"
 
-#include "server/daemon/address.h"
 #include "server/daemon/notes.h"
-#include "server/tools/cluster/node_answer.h"
 
 #include <poll.h>
 #include <stdio.h>
@@ -24,41 +22,25 @@ uint64_t change_milliseconds_now(void) {
 }
 
 static void say(struct change_client *client, const char *sentence) {
-    snprintf(client->problem.sentence, sizeof client->problem.sentence, "%s", sentence);
+    snprintf(client->node.problem.sentence, sizeof client->node.problem.sentence, "%s", sentence);
 }
 
 static void take_sentence(struct change_client *client, const struct buffer *problem) {
-    snprintf(client->problem.sentence, sizeof client->problem.sentence, "%.*s", (int)problem->size,
-             (const char *)problem->data);
-}
-
-static void hang_up(struct change_client *client) {
-    if (client->connection != NULL)
-        redisFree(client->connection);
-    client->connection = NULL;
+    snprintf(client->node.problem.sentence, sizeof client->node.problem.sentence, "%.*s",
+             (int)problem->size, (const char *)problem->data);
 }
 
 void change_client_close(struct change_client *client) {
-    hang_up(client);
+    client_close(&client->node);
     cluster_map_destroy(client->map);
     client->map = NULL;
-}
-
-redisReply *change_client_ask(struct change_client *client, int count, const char **words) {
-    size_t sizes[4];
-    CHECK(count <= 4);
-    for (int i = 0; i < count; i++)
-        sizes[i] = strlen(words[i]);
-    return client->connection == NULL
-               ? NULL
-               : client_try_to_ask(client->connection, count, words, sizes, &client->problem);
 }
 
 /* --- reading ---------------------------------------------------------------------------------- */
 
 /* False when the node has none, or an older one than is known. */
 static bool take_map(struct change_client *client) {
-    redisReply *reply = change_client_ask(client, 1, (const char *[]){"DMAP"});
+    redisReply *reply = client_ask(&client->node, "DMAP");
     if (reply == NULL)
         return false;
     struct buffer problem = {0};
@@ -85,9 +67,7 @@ static bool take_map(struct change_client *client) {
 static bool ask_at(struct change_client *client, const char *address, const char *server_name) {
     const struct client_options options = {
         .address = address, .answer_seconds = DMAP_SECONDS, .server_name = server_name};
-    hang_up(client);
-    client->connection = client_try_to_open(&options, &client->problem);
-    return client->connection != NULL && take_map(client);
+    return client_open(&client->node, &options) && take_map(client);
 }
 
 static bool ask_members(struct change_client *client) {
@@ -103,7 +83,7 @@ static bool ask_members(struct change_client *client) {
 }
 
 bool change_client_read(struct change_client *client) {
-    if (client->connection != NULL && take_map(client))
+    if (take_map(client))
         return true;
     for (int round = 0; round < ROUNDS && !client->is_outdated; round++) {
         for (uint32_t i = 0; i < client->access->count && !client->is_outdated; i++) {
@@ -131,38 +111,25 @@ static const char NO_MAJORITY[] =
 static const char NOT_ALL[] = "--force needs every node that is not given up, and they do not all "
                               "reach one another: nothing has changed";
 
-static bool is_unavailable(const struct change_client *client) {
-    return strncmp(client->problem.sentence, "UNAVAILABLE", 11) == 0;
-}
-
-static void send_proposal(struct change_client *client, const struct cluster_map *next) {
-    struct bytes bytes = cluster_map_bytes(next);
-    const char *words[] = {"DMAP", "PROPOSE", (const char *)bytes.data};
-    const size_t sizes[] = {4, 7, bytes.size};
-    redisReply *reply = client_try_to_ask(client->connection, 3, words, sizes, &client->problem);
-    if (reply != NULL)
-        freeReplyObject(reply);
-    else if (!client->problem.is_said_by_node)
-        hang_up(client);
-}
-
 /* What the node answers does not tell everything: it may end, or be in doubt. The next map does. So
  * the same proposal is sent until there is a newer map, and that does no harm. */
 static enum outcome propose(struct change_client *client, const struct cluster_map *next) {
     uint64_t version = cluster_map_contents(client->map)->version;
+    struct bytes bytes = cluster_map_bytes(next);
     uint64_t until = change_milliseconds_now() + PROPOSE_MILLISECONDS;
     while (change_milliseconds_now() < until) {
-        client->problem.sentence[0] = 0;
-        send_proposal(client, next);
-        struct client_problem problem = client->problem;
+        if (client->node.connection != NULL)
+            client->node.problem = (struct client_problem){0};
+        freeReplyObject(client_ask(&client->node, "DMAP PROPOSE %b", bytes.data, bytes.size));
+        struct client_problem problem = client->node.problem;
         if (!change_client_read(client))
             return FAILED;
         if (cluster_map_stems_from(client->map, cluster_map_digest(next)))
             return MADE;
         if (cluster_map_contents(client->map)->version > version)
             return OVERTAKEN;
-        client->problem = problem;
-        if (is_unavailable(client)) {
+        client->node.problem = problem;
+        if (client_is_refused(&client->node, "UNAVAILABLE")) {
             say(client, cluster_map_is_forced(client->map, next) ? NOT_ALL : NO_MAJORITY);
             return FAILED;
         }
@@ -193,7 +160,7 @@ bool change_client_edit(struct change_client *client, change_edit *edit, const v
     return outcome == MADE;
 }
 
-redisReply *change_member_ask(const struct map_member *member, int count, const char **words) {
+redisReply *change_member_ask(const struct map_member *member, const char *command) {
     enum { INFO_SECONDS = 2 };
     char address[MAP_TEXT_MAX + 1];
     if (member->client_address.size == 0)
@@ -201,22 +168,12 @@ redisReply *change_member_ask(const struct map_member *member, int count, const 
     snprintf(address, sizeof address, "%.*s", (int)member->client_address.size,
              (const char *)member->client_address.data);
     const struct client_options options = {.address = address, .answer_seconds = INFO_SECONDS};
-    struct client_problem problem;
-    redisContext *connection = client_try_to_open(&options, &problem);
-    if (connection == NULL)
-        return NULL;
-    redisReply *reply = client_try_to_ask(connection, count, words, NULL, &problem);
-    redisFree(connection);
-    return reply;
-}
-
-redisReply *change_member_info(const struct map_member *member) {
-    return change_member_ask(member, 1, (const char *[]){"INFO"});
+    return client_ask_once(&options, NULL, command);
 }
 
 bool change_member_answers(const struct map_member *member) {
     char name[MAP_NAME_MAX + 2];
-    redisReply *info = change_member_info(member);
+    redisReply *info = change_member_ask(member, "INFO");
     bool answers = info != NULL && info_text(info, "node_name", name, sizeof name) &&
                    bytes_equal(bytes_of_text(name), member->name);
     freeReplyObject(info);

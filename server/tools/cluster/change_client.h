@@ -5,7 +5,7 @@
  *     struct change_client client = {.access = &access};
  *     if (change_client_read(&client)) ...                       // client.map
  *     if (change_client_edit(&client, stage, &change)) ...       // client.map is the one after it
- *     else puts(client.problem.sentence);
+ *     else puts(client.node.problem.sentence);
  *     change_client_close(&client);
  *
  * Another operator, or the cluster itself, may change the map at the same moment. Then the edit is
@@ -19,10 +19,9 @@
 
 struct change_client {
     const struct cluster_access *access;
-    redisContext *connection;
+    struct client node;      /* that gave the map; its problem is that of any call here */
     struct cluster_map *map; /* the newest that a node gave; null: none yet */
-    struct client_problem problem;
-    bool is_outdated; /* the cluster needs a newer program: asking again does not help */
+    bool is_outdated;        /* the cluster needs a newer program: asking again does not help */
 };
 
 /* Makes the next map from the one that it gets. Null: there is nothing to do, or it cannot be done
@@ -34,12 +33,9 @@ typedef struct cluster_map *change_edit(const struct cluster_map *map, const voi
 bool change_client_read(struct change_client *client);
 /* True when the members have agreed on the edit, or there was nothing to do. */
 bool change_client_edit(struct change_client *client, change_edit *edit, const void *wanted);
-/* Asks the node that gave the map; null when it does not answer. */
-redisReply *change_client_ask(struct change_client *client, int count, const char **words);
 void change_client_close(struct change_client *client);
-/* What this member answers to a command, or to INFO; null when it does not answer. */
-redisReply *change_member_ask(const struct map_member *member, int count, const char **words);
-redisReply *change_member_info(const struct map_member *member);
+/* What this member answers to a command without arguments; null when it does not answer. */
+redisReply *change_member_ask(const struct map_member *member, const char *command);
 /* Whether a node of the member's name answers at its address for clients. */
 bool change_member_answers(const struct map_member *member);
 /* On a clock that never steps. */

@@ -188,7 +188,7 @@ static int run(struct change_options *options, const struct command *command, ch
     if (change_client_read(&options->client))
         code = options->forces ? change_force(options, words, count) : command->run(options);
     else
-        fprintf(stderr, "dunlin: %s\n", options->client.problem.sentence);
+        fprintf(stderr, "dunlin: %s\n", options->client.node.problem.sentence);
     change_client_close(&options->client);
     return code;
 }

@@ -5,7 +5,6 @@
 #include "engine/cluster/cluster_map_change.h"
 #include "server/subcommand.h"
 #include "server/tools/cluster/change_wait.h"
-#include "server/tools/cluster/node_answer.h"
 
 #include <stdio.h>
 
@@ -38,7 +37,7 @@ static bool mark_lost(const struct cluster_map *map, const struct force *force,
 /* Members that are given up while they run could go on with a map of their own. */
 static bool ask_member(const struct map_member *member, struct map_fate *fate,
                        struct buffer *problem) {
-    redisReply *info = change_member_info(member);
+    redisReply *info = change_member_ask(member, "INFO");
     bool answers = info != NULL, is_ready = answers && info_number(info, "loading") == 0;
     fate->life = info_number(info, "map_life");
     freeReplyObject(info);
@@ -73,7 +72,7 @@ int change_force(struct change_options *options, char **names, int count) {
     struct change_client *client = &options->client;
     const struct force force = {names, count};
     if (!change_client_edit(client, edit, &force)) {
-        fprintf(stderr, "dunlin: %s\n", client->problem.sentence);
+        fprintf(stderr, "dunlin: %s\n", client->node.problem.sentence);
         return EXIT_FAILED;
     }
     fputs("dunlin: all nodes that stay have agreed, and the map can change again\n", stderr);
@@ -81,6 +80,6 @@ int change_force(struct change_options *options, char **names, int count) {
         return EXIT_DONE;
     bool have_moved = change_wait(client, options->common.patience);
     fprintf(stderr, "dunlin: %s\n",
-            have_moved ? "all partitions have moved" : client->problem.sentence);
+            have_moved ? "all partitions have moved" : client->node.problem.sentence);
     return have_moved ? EXIT_DONE : EXIT_STILL_MOVES;
 }

@@ -19,27 +19,17 @@
 enum { PAUSE_MILLISECONDS = 300, HAND_OVER_MILLISECONDS = 60000 };
 
 static int fail(const struct change_options *options) {
-    fprintf(stderr, "dunlin: %s\n", options->client.problem.sentence);
+    fprintf(stderr, "dunlin: %s\n", options->client.node.problem.sentence);
     return EXIT_FAILED;
 }
 
-/* Reads lines as "member3:status=dead,name=n4". */
 static void mark_down_nodes(struct change_client *client, struct change_plan *plan) {
-    redisReply *reply = change_client_ask(client, 2, (const char *[]){"INFO", "cluster"});
-    const char *line = reply == NULL ? NULL : reply->str;
-    while (line != NULL && (line = strstr(line, "\nmember")) != NULL) {
-        line++;
-        size_t size = strcspn(line, "\r\n");
-        const char *status = strstr(line, ":status="), *name = strstr(line, ",name=");
-        if (status == NULL || name == NULL || name > line + size ||
-            strncmp(status, ":status=alive", 13) == 0)
-            continue;
-        struct bytes found = bytes_of(name + 6, (size_t)(line + size - name - 6));
-        for (uint32_t i = 0; i < plan->member_count; i++)
-            plan->members[i].is_down |= bytes_equal(plan->members[i].member->name, found);
+    redisReply *members = client_ask(&client->node, "CLUSTER MEMBERS");
+    for (uint32_t i = 0; i < plan->member_count; i++) {
+        const redisReply *row = map_named(members, plan->members[i].member->name);
+        plan->members[i].is_down = row != NULL && strcmp(map_text(row, "status"), "alive") != 0;
     }
-    if (reply != NULL)
-        freeReplyObject(reply);
+    freeReplyObject(members);
 }
 
 static void warn_of_settings(struct change_plan *plan) {
@@ -71,7 +61,7 @@ static bool show(struct change_options *options, void (*print)(const struct chan
         fflush(stdout); /* before the progress, also in a pipe */
         change_plan_free(&plan);
     }
-    snprintf(options->client.problem.sentence, sizeof options->client.problem.sentence,
+    snprintf(options->client.node.problem.sentence, sizeof options->client.node.problem.sentence,
              "the plan cannot be committed (%.*s): `dunlin cluster cancel` drops it",
              (int)problem.size, (const char *)problem.data);
     buffer_deinit(&problem);
@@ -110,7 +100,7 @@ static bool commit(struct change_options *options) {
         /* The hand-over may have begun after the last look. */
     } while (!is_done && !cluster_map_may_commit(options->client.map) &&
              cluster_map_contents(options->client.map)->staged_count > 0 &&
-             options->client.connection != NULL);
+             options->client.node.connection != NULL);
     buffer_deinit(&plan);
     return is_done;
 }

@@ -3,7 +3,6 @@
 #include "engine/base/text.h"
 #include "server/tools/cluster/amounts.h"
 #include "server/tools/cluster/change_client.h"
-#include "server/tools/cluster/node_answer.h"
 
 /* Compaction writes new tables before it removes the old ones. */
 enum { SPACE_PERCENT = 150 };
@@ -12,7 +11,7 @@ void change_sizes_ask(struct change_plan *plan) {
     uint64_t bytes = 0, copies = 0;
     for (uint32_t i = 0; i < plan->member_count && plan->to_get > 0; i++) {
         struct plan_member *row = &plan->members[i];
-        redisReply *info = row->is_down ? NULL : change_member_info(row->member);
+        redisReply *info = row->is_down ? NULL : change_member_ask(row->member, "INFO");
         if (info == NULL)
             continue;
         row->free_bytes = info_number(info, "disk_free_bytes");

@@ -4,7 +4,6 @@
 #include "server/tools/cluster/amounts.h"
 #include "server/tools/cluster/change_blockers.h"
 #include "server/tools/cluster/change_plan.h"
-#include "server/tools/cluster/node_answer.h"
 
 #include <poll.h>
 #include <stdio.h>
@@ -40,9 +39,9 @@ static void describe_member(const struct map_contents *map, const struct map_mem
     (void)info_text(info, "move_waits_for", reason, sizeof reason);
     text_append(to, reason);
     uint64_t seconds_left = is_blocked ? 0 : info_number(info, "filled_in_seconds");
-    struct amount progress = amount_of_progress(info_number(info, "filled_percent"), seconds_left);
-    if (strstr(reason, " partition") != NULL)
-        text_append(to, progress.text);
+    uint64_t percent = info_number(info, "filled_percent");
+    if (reason[0] != 0 && percent < 100)
+        text_append(to, amount_of_progress(percent, seconds_left).text);
 }
 
 static int compare_members(const void *left, const void *right) {
@@ -64,7 +63,7 @@ static bool describe_progress(const struct change_client *client, bool is_blocke
     }
     qsort(members, count, sizeof *members, compare_members);
     for (uint32_t i = 0; i < count; i++) {
-        redisReply *info = change_member_info(members[i]);
+        redisReply *info = change_member_ask(members[i], "INFO");
         struct buffer reason = {0};
         describe_member(map, members[i], info, is_blocked, &reason);
         if (phase[0] == 0)
@@ -136,8 +135,8 @@ static void tell_of_blockers(struct change_client *client, bool ends_line, struc
 /* What the operator reads last when the time is over. */
 static void conclude(struct change_client *client, uint32_t moving, bool all_answer,
                      const struct buffer *blockers, const struct buffer *progress) {
-    char *sentence = client->problem.sentence;
-    size_t room = sizeof client->problem.sentence;
+    char *sentence = client->node.problem.sentence;
+    size_t room = sizeof client->node.problem.sentence;
     if (blockers->size > 0) {
         fprintf(stderr, "%.*s", (int)blockers->size, (const char *)blockers->data);
         snprintf(sentence, room, "%u partitions still move, and will not end before that", moving);

@@ -1,7 +1,7 @@
 /* change_wait: how far the moves of partitions are, until there are none.
  *
  *     if (!change_wait(&client, duration_of_seconds(300)))
- *         puts(client.problem.sentence);              // "n5 does not answer, and ..."
+ *         puts(client.node.problem.sentence);              // "n5 does not answer, and ..."
  */
 #ifndef DUNLIN_SERVER_CHANGE_WAIT_H
 #define DUNLIN_SERVER_CHANGE_WAIT_H

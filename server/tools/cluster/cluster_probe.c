@@ -65,22 +65,16 @@ static void take_disk(struct probe_member *member, const redisReply *reply) {
     probe_times_add(&member->synced, (double)reply->element[3]->integer / 1e3 - written);
 }
 
-static bool ask(struct probe_member *member, redisContext *connection, enum question question) {
-    static const struct {
-        int count;
-        const char *words[2];
-        size_t sizes[2];
-    } QUESTION_WORDS[QUESTIONS] = {[ASKS_PING] = {1, {"PING"}, {4}},
-                                   [ASKS_READ] = {2, {"DLOCAL", "probe"}, {6, 5}},
-                                   [ASKS_PEERS] = {2, {"DPROBE", "PEERS"}, {6, 5}},
-                                   [ASKS_DISK] = {2, {"DPROBE", "DISK"}, {6, 4}}};
-    const char *words[2] = {QUESTION_WORDS[question].words[0], QUESTION_WORDS[question].words[1]};
+static bool ask(struct probe_member *member, struct client *client, enum question question) {
+    static const char *const COMMANDS[QUESTIONS] = {[ASKS_PING] = "PING",
+                                                    [ASKS_READ] = "DLOCAL probe",
+                                                    [ASKS_PEERS] = "DPROBE PEERS",
+                                                    [ASKS_DISK] = "DPROBE DISK"};
     double began = now_in_microseconds();
-    redisReply *reply = client_ask(connection, QUESTION_WORDS[question].count, words,
-                                   QUESTION_WORDS[question].sizes);
+    redisReply *reply = client_ask(client, COMMANDS[question]);
     double took = now_in_microseconds() - began;
     if (reply == NULL)
-        return false;
+        return client_complain(client);
     pthread_mutex_lock(&member->probe->lock);
     if (question == ASKS_PING)
         probe_times_add(&member->probe->pings, took);
@@ -111,17 +105,16 @@ static void *ask_on(void *context) {
     struct cluster_probe *probe = asker->member->probe;
     struct client_options options = *probe->options;
     options.address = asker->member->address;
-    redisContext *connection = client_open(&options);
+    struct client client = {0};
+    bool good = client_open(&client, &options) || client_complain(&client);
     double end = now_in_microseconds() + probe->seconds * 1e6;
     double gap = 1e6 * CONNECTIONS * probe->count / probe->rate;
-    bool good = connection != NULL;
     uint32_t turn = asker->random[2];
     while (good && now_in_microseconds() < end) {
         rest(-log(1 - erand48(asker->random)) * gap);
-        good = ask(asker->member, connection, TURNS[turn++ % (sizeof TURNS / sizeof TURNS[0])]);
+        good = ask(asker->member, &client, TURNS[turn++ % (sizeof TURNS / sizeof TURNS[0])]);
     }
-    if (connection != NULL)
-        redisFree(connection);
+    client_close(&client);
     pthread_mutex_lock(&probe->lock);
     probe->failed |= !good;
     pthread_mutex_unlock(&probe->lock);
@@ -153,31 +146,33 @@ double cluster_probe_error(const struct cluster_probe *probe) {
 }
 
 static int compare_names(const void *left, const void *right) {
-    const struct member_row *a = left, *b = right;
-    return strcmp(a->name, b->name);
+    return strcmp(map_text(*(redisReply *const *)left, "name"),
+                  map_text(*(redisReply *const *)right, "name"));
 }
 
 struct cluster_probe *cluster_probe_create(const struct client_options *options) {
-    redisContext *connection = client_open(options);
-    if (connection == NULL)
+    struct client_problem problem;
+    redisReply *rows = client_ask_once(options, &problem, "CLUSTER MEMBERS");
+    if (rows == NULL) {
+        fprintf(stderr, "dunlin: %s\n", problem.sentence);
         return NULL;
-    struct member_row *rows = calloc(MEMBER_ROWS_MAX, sizeof *rows);
+    }
     struct cluster_probe *probe = calloc(1, sizeof *probe);
-    CHECK(rows != NULL && probe != NULL);
-    unsigned count = member_rows_ask(connection, rows);
-    redisFree(connection);
-    qsort(rows, count, sizeof *rows, compare_names);
+    CHECK(probe != NULL);
+    if (rows->elements > 0)
+        qsort(rows->element, rows->elements, sizeof *rows->element, compare_names);
     probe->options = options;
     pthread_mutex_init(&probe->lock, NULL);
-    for (unsigned i = 0; i < count && probe->count < PROBE_MEMBERS_MAX; i++) {
-        if (!rows[i].seen_alive)
+    for (size_t i = 0; i < rows->elements && probe->count < PROBE_MEMBERS_MAX; i++) {
+        const redisReply *row = rows->element[i];
+        if (map_number(row, "reached") == 0)
             continue;
         struct probe_member *member = &probe->members[probe->count++];
         member->probe = probe;
-        strcpy(member->name, rows[i].name);
-        strcpy(member->address, rows[i].address);
+        snprintf(member->name, sizeof member->name, "%s", map_text(row, "name"));
+        snprintf(member->address, sizeof member->address, "%s", map_text(row, "address"));
     }
-    free(rows);
+    freeReplyObject(rows);
     if (probe->count > 1)
         return probe;
     fputs("dunlin: this cluster has no second member that answers\n", stderr);

@@ -19,16 +19,16 @@
 #ifndef DUNLIN_SERVER_CLUSTER_PROBE_H
 #define DUNLIN_SERVER_CLUSTER_PROBE_H
 
-#include "server/tools/cluster/member_row.h"
+#include "server/tools/client.h"
 #include "server/tools/cluster/probe_times.h"
 
 #include <pthread.h>
 
-enum { PROBE_MEMBERS_MAX = 64 };
+enum { PROBE_MEMBERS_MAX = 64, MEMBER_TEXT_SIZE = 64 };
 
 /* What one member says, in microseconds. */
 struct probe_member {
-    char name[MEMBER_TEXT_SIZE], address[MEMBER_TEXT_SIZE + 8];
+    char name[MEMBER_TEXT_SIZE], address[ADDRESS_TEXT_SIZE];
     struct probe_times written, synced; /* `synced` begins when the write is in the log */
     struct probe_times peers[PROBE_MEMBERS_MAX];
     double usual[PROBE_MEMBERS_MAX]; /* about the median of each */

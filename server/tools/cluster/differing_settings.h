@@ -11,7 +11,7 @@
 #include "server/tools/client.h"
 
 /* What to ask a node. */
-#define DIFFERING_SETTINGS_QUESTION 2, ((const char *[]){"DSETTINGS", "DIFFERING"})
+#define DIFFERING_SETTINGS_QUESTION "DSETTINGS DIFFERING"
 
 /* Adds a node's answer to the lines. Null is that of a silent node, or of release 0.3. */
 void differing_settings_add(struct buffer *lines, const redisReply *answer);

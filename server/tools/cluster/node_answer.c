@@ -12,33 +12,19 @@
 #include <time.h>
 
 enum {
-    WORDS_MAX = 3,
-    NUMBER_SIZE = 24,
-    NAME_SIZE = 64,
     PARTITIONS_PER_PAGE = 1024, /* as a node sends them */
     SAMPLE_MILLISECONDS = 50,   /* a write has reached all its replicas by then */
 };
 
 /* --- one node --------------------------------------------------------------------------------- */
 
-/* Null, with a sentence in the answer, when the node gives none. */
-static redisReply *ask(redisContext *connection, struct node_answer *answer, int count,
-                       const char **words) {
-    size_t sizes[WORDS_MAX];
-    for (int i = 0; i < count; i++)
-        sizes[i] = strlen(words[i]);
-    return client_try_to_ask(connection, count, words, sizes, &answer->problem);
-}
-
-static bool ask_pages(redisContext *connection, struct node_answer *answer, const char *what,
+static bool ask_pages(struct client *client, struct node_answer *answer, const char *what,
                       struct pages *pages) {
     uint64_t partitions = info_number(answer->info, "partitions");
     pages->replies = calloc(SLOT_COUNT / PARTITIONS_PER_PAGE, sizeof(redisReply *));
     CHECK(pages->replies != NULL);
     for (uint64_t from = 0; from < partitions && from < SLOT_COUNT; from += PARTITIONS_PER_PAGE) {
-        char first[NUMBER_SIZE];
-        snprintf(first, sizeof first, "%llu", (unsigned long long)from);
-        redisReply *reply = ask(connection, answer, 3, (const char *[]){"CLUSTER", what, first});
+        redisReply *reply = client_ask(client, "CLUSTER %s %llu", what, (unsigned long long)from);
         if (reply == NULL)
             return false;
         pages->replies[pages->count++] = reply;
@@ -46,39 +32,39 @@ static bool ask_pages(redisContext *connection, struct node_answer *answer, cons
     return true;
 }
 
-static bool ask_all(redisContext *connection, struct node_answer *answer, bool lists) {
-    answer->info = ask(connection, answer, 1, (const char *[]){"INFO"});
+static bool ask_all(struct client *client, struct node_answer *answer, bool lists) {
+    answer->info = client_ask(client, "INFO");
     if (answer->info == NULL)
         return false;
-    answer->members = ask(connection, answer, 2, (const char *[]){"CLUSTER", "MEMBERS"});
-    answer->keyspaces = ask(connection, answer, 2, (const char *[]){"CLUSTER", "KEYSPACES"});
+    answer->members = client_ask(client, "CLUSTER MEMBERS");
+    answer->keyspaces = client_ask(client, "CLUSTER KEYSPACES");
     if (answer->members == NULL || answer->keyspaces == NULL)
         return false;
     if (lists)
-        return ask_pages(connection, answer, "PREFERENCES", &answer->preferences);
+        return ask_pages(client, answer, "PREFERENCES", &answer->preferences);
     char first[2] = "";
     if (info_text(answer->info, "differing_settings", first, sizeof first) && first[0] != 0)
-        answer->settings = ask(connection, answer, DIFFERING_SETTINGS_QUESTION);
-    if (!ask_pages(connection, answer, "COPIES", &answer->copies[0]))
+        answer->settings = client_ask(client, DIFFERING_SETTINGS_QUESTION);
+    if (!ask_pages(client, answer, "COPIES", &answer->copies[0]))
         return false;
     poll(NULL, 0, SAMPLE_MILLISECONDS);
-    if (!ask_pages(connection, answer, "COPIES", &answer->copies[1]))
+    if (!ask_pages(client, answer, "COPIES", &answer->copies[1]))
         return false;
     /* Again, so that its version of the map is at least that of all the other answers. */
     freeReplyObject(answer->info);
-    answer->info = ask(connection, answer, 1, (const char *[]){"INFO"});
+    answer->info = client_ask(client, "INFO");
     return answer->info != NULL;
 }
 
 static struct node_answer ask_node(const struct client_options *options, bool lists) {
     struct node_answer answer = {.kind = NODE_SILENT};
-    redisContext *connection = client_try_to_open(options, &answer.problem);
-    if (connection != NULL && ask_all(connection, &answer, lists))
+    struct client client = {0};
+    if (client_open(&client, options) && ask_all(&client, &answer, lists))
         answer.kind = NODE_ANSWERED;
-    else if (answer.problem.is_said_by_node)
+    else if (client.problem.is_said_by_node)
         answer.kind = NODE_REFUSED;
-    if (connection != NULL)
-        redisFree(connection);
+    answer.problem = client.problem;
+    client_close(&client);
     return answer;
 }
 
@@ -210,45 +196,4 @@ void ask_nodes(const char *const *addresses, uint32_t count, bool lists,
         question->answer = (struct node_answer){0};
     }
     leave(round);
-}
-
-/* --- reading what they say -------------------------------------------------------------------- */
-
-bool info_text(const redisReply *info, const char *name, char *to, size_t room) {
-    char wanted[NAME_SIZE];
-    snprintf(wanted, sizeof wanted, "\n%s:", name);
-    const char *found = info == NULL || info->str == NULL ? NULL : strstr(info->str, wanted);
-    if (found == NULL)
-        return false;
-    found += strlen(wanted);
-    snprintf(to, room, "%.*s", (int)strcspn(found, "\r\n"), found);
-    return true;
-}
-
-uint64_t info_number(const redisReply *info, const char *name) {
-    char text[NUMBER_SIZE] = "";
-    return info_text(info, name, text, sizeof text) ? strtoull(text, NULL, 10) : 0;
-}
-
-uint64_t info_stored_bytes(const redisReply *info) {
-    return info_number(info, "table_bytes") + info_number(info, "memtable_bytes") +
-           info_number(info, "frozen_memtable_bytes");
-}
-
-static const redisReply *field_of(const redisReply *map, const char *name) {
-    for (size_t i = 0; i + 1 < map->elements; i += 2) {
-        if (map->element[i]->str != NULL && strcmp(map->element[i]->str, name) == 0)
-            return map->element[i + 1];
-    }
-    return NULL;
-}
-
-const char *map_text(const redisReply *map, const char *name) {
-    const redisReply *field = field_of(map, name);
-    return field == NULL || field->str == NULL ? "" : field->str;
-}
-
-uint64_t map_number(const redisReply *map, const char *name) {
-    const redisReply *field = field_of(map, name);
-    return field == NULL ? 0 : (uint64_t)field->integer;
 }

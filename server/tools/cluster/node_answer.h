@@ -7,7 +7,7 @@
  * are left to end by themselves.
  *
  *     struct node_answer answers[2];
- *     ask_nodes((const char *const[]){"10.0.0.1:7000", "10.0.0.2:7000"}, 2, NULL, false, answers);
+ *     ask_nodes((const char *const[]){"10.0.0.1:7000", "10.0.0.2:7000"}, 2, false, answers);
  *     if (answers[0].kind == NODE_ANSWERED) ... info_number(answers[0].info, "hints_pending")
  *     node_answer_free(&answers[0]);
  */
@@ -46,15 +46,5 @@ struct node_answer {
 void ask_nodes(const char *const *addresses, uint32_t count, bool lists,
                struct node_answer *answers);
 void node_answer_free(struct node_answer *answer);
-
-/* A line of INFO: false when there is none. */
-bool info_text(const redisReply *info, const char *name, char *to, size_t room);
-/* 0 when there is none. */
-uint64_t info_number(const redisReply *info, const char *name);
-/* What the store holds, in tables and in memory. */
-uint64_t info_stored_bytes(const redisReply *info);
-/* A field of a map: "" or 0 when there is none. */
-const char *map_text(const redisReply *map, const char *name);
-uint64_t map_number(const redisReply *map, const char *name);
 
 #endif

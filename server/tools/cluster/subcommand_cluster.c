@@ -60,8 +60,8 @@ static int show_status(struct seeds *seeds, bool json) {
 
 /* What waiting does not change. */
 static bool is_hopeless(const struct cluster_view *view) {
-    return view->state == CLUSTER_UNREACHABLE && (strncmp(view->problem, "NOAUTH", 6) == 0 ||
-                                                  strncmp(view->problem, "WRONGPASS", 9) == 0);
+    return view->state == CLUSTER_UNREACHABLE &&
+           (error_has_code(view->problem, "NOAUTH") || error_has_code(view->problem, "WRONGPASS"));
 }
 
 static int show_health(struct seeds *seeds, const struct cluster_options *options) {

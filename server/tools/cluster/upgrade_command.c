@@ -58,7 +58,7 @@ static bool is_obstacle(const struct upgrade *upgrade, uint32_t node) {
 }
 
 static enum outcome fail(struct upgrade *upgrade, const char *sentence) {
-    struct client_problem *problem = &upgrade->client.problem;
+    struct client_problem *problem = &upgrade->client.node.problem;
     (void)snprintf(problem->sentence, sizeof problem->sentence, "%.*s",
                    (int)sizeof problem->sentence - 1, sentence);
     return OUTCOME_FAILED;
@@ -171,7 +171,7 @@ static void print_text(const struct upgrade *upgrade) {
         print_obstacles(upgrade);
         return;
     case OUTCOME_FAILED:
-        (void)fprintf(stderr, "dunlin: %s\n", upgrade->client.problem.sentence);
+        (void)fprintf(stderr, "dunlin: %s\n", upgrade->client.node.problem.sentence);
         return;
     }
     if (upgrade->went_by_files)
@@ -190,7 +190,7 @@ static void print_json(const struct upgrade *upgrade) {
                                 {"ready", json_boolean(!is_obstacle(upgrade, i))}));
     }
     const char *problem =
-        upgrade->outcome == OUTCOME_FAILED ? upgrade->client.problem.sentence : "";
+        upgrade->outcome == OUTCOME_FAILED ? upgrade->client.node.problem.sentence : "";
     uint32_t version = upgrade->outcome == OUTCOME_RAISED ? upgrade->target : upgrade->before;
     json_print(
         JSON_OBJECT_OF({"state", json_of_text(OUTCOME_NAMES[upgrade->outcome])},

@@ -1,0 +1,69 @@
+#include "server/tools/replies.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+enum { NUMBER_SIZE = 24, NAME_SIZE = 64 };
+
+bool reply_is_strings(const redisReply *reply, size_t least) {
+    bool fits = reply->type == REDIS_REPLY_ARRAY && reply->elements >= least;
+    for (size_t i = 0; fits && i < reply->elements; i++)
+        fits = reply->element[i]->type == REDIS_REPLY_STRING;
+    return fits;
+}
+
+bool reply_is_scan(const redisReply *reply) {
+    return reply->type == REDIS_REPLY_ARRAY && reply->elements == 2 &&
+           reply->element[0]->type == REDIS_REPLY_STRING && reply_is_strings(reply->element[1], 0);
+}
+
+bool error_has_code(const char *error, const char *code) {
+    return bytes_equal(bytes_of(error, strcspn(error, " ")), bytes_of_text(code));
+}
+
+bool info_text(const redisReply *info, const char *name, char *to, size_t room) {
+    char wanted[NAME_SIZE];
+    snprintf(wanted, sizeof wanted, "\n%s:", name);
+    const char *found = info == NULL || info->str == NULL ? NULL : strstr(info->str, wanted);
+    if (found == NULL)
+        return false;
+    found += strlen(wanted);
+    snprintf(to, room, "%.*s", (int)strcspn(found, "\r\n"), found);
+    return true;
+}
+
+uint64_t info_number(const redisReply *info, const char *name) {
+    char text[NUMBER_SIZE] = "";
+    return info_text(info, name, text, sizeof text) ? strtoull(text, NULL, 10) : 0;
+}
+
+uint64_t info_stored_bytes(const redisReply *info) {
+    return info_number(info, "table_bytes") + info_number(info, "memtable_bytes") +
+           info_number(info, "frozen_memtable_bytes");
+}
+
+static const redisReply *field_of(const redisReply *map, const char *name) {
+    for (size_t i = 0; i + 1 < map->elements; i += 2) {
+        if (map->element[i]->str != NULL && strcmp(map->element[i]->str, name) == 0)
+            return map->element[i + 1];
+    }
+    return NULL;
+}
+
+const char *map_text(const redisReply *map, const char *name) {
+    const redisReply *field = field_of(map, name);
+    return field == NULL || field->str == NULL ? "" : field->str;
+}
+
+uint64_t map_number(const redisReply *map, const char *name) {
+    const redisReply *field = field_of(map, name);
+    return field == NULL ? 0 : (uint64_t)field->integer;
+}
+
+const redisReply *map_named(const redisReply *maps, struct bytes name) {
+    for (size_t i = 0; maps != NULL && i < maps->elements; i++) {
+        if (bytes_equal(bytes_of_text(map_text(maps->element[i], "name")), name))
+            return maps->element[i];
+    }
+    return NULL;
+}

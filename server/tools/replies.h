@@ -1,0 +1,32 @@
+/* replies: the fields of what a node answers. Its sentences are for people: tools show them, and
+ * decide by fields and by the codes of errors. */
+#ifndef DUNLIN_SERVER_REPLIES_H
+#define DUNLIN_SERVER_REPLIES_H
+
+#include "engine/base/bytes.h"
+
+#include <hiredis/hiredis.h>
+
+static inline struct bytes reply_bytes(const redisReply *reply) {
+    return bytes_of(reply->str, reply->len);
+}
+/* True for an array of at least so many strings, and nothing else. */
+bool reply_is_strings(const redisReply *reply, size_t least);
+/* True for a cursor and an array of keys. */
+bool reply_is_scan(const redisReply *reply);
+/* Whether the first word of an error is this code. */
+bool error_has_code(const char *error, const char *code);
+
+/* A line of INFO: false when there is none. */
+bool info_text(const redisReply *info, const char *name, char *to, size_t room);
+/* 0 when there is none. */
+uint64_t info_number(const redisReply *info, const char *name);
+/* What the store holds, in tables and in memory. */
+uint64_t info_stored_bytes(const redisReply *info);
+/* A field of a map: "" or 0 when there is none. */
+const char *map_text(const redisReply *map, const char *name);
+uint64_t map_number(const redisReply *map, const char *name);
+/* Of an array of maps, such as CLUSTER MEMBERS, the one with this name; null when there is none. */
+const redisReply *map_named(const redisReply *maps, struct bytes name);
+
+#endif
