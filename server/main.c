@@ -1,16 +1,24 @@
 /* dunlin: the daemon, and the commands around it.
  *
- *     daemon/     one node: sockets, configuration, signals, log lines
- *     files/      the store's files: locked, read, written, mapped, synced
- *     memory/     what the engine allocates, and what happens when there is none left
- *     library/    the store alone, for other programs
- *     release/    version, commit and format versions
- *     options/    command lines and their help, from tables
- *     packaging/  what is installed beside the programs: man pages, units, Debian packages
- *     tls/        certificates, and TLS as a transform of bytes
- *     tools/      the other commands; tools/cluster/ has those that ask all nodes of a cluster,
- *                 tools/store/ those for the files of a stopped node
+ * A folder includes only those above it in this list:
  *
+ *     text/       quoting, JSON, files of secrets
+ *     options/    command lines and their help, from tables
+ *     yaml/       the reader of configuration files and scenarios
+ *     release/    version, commit and format versions
+ *     recording/  the file of `dunlin serve --record`
+ *     memory/     what the engine allocates, and what happens when there is none left
+ *     files/      the store's files: locked, read, written, mapped, synced
+ *     library/    the store alone, for other programs
+ *     log/        log lines, as text or JSON
+ *     tls/        certificates, and TLS as a transform of bytes
+ *     client/     connections to running nodes, their replies, and their cluster map
+ *     plan/       what a cluster map means: which partitions would move, which nodes may fail
+ *     daemon/     one node: sockets, configuration, signals
+ *     tools/      the other commands: tools/store/ for the files of a stopped node, tools/cluster/
+ *                 for all nodes of a cluster, tools/backup/ for its keys
+ *
+ * packaging/ has what is installed beside the programs: man pages, units, Debian packages.
  * What a client can ask (commands, passwords, the figures of INFO) is in engine/node/client/.
  */
 #include "server/release/release.h"

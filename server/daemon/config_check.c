@@ -1,7 +1,7 @@
 #include "server/daemon/config_check.h"
 
 #include "engine/base/text.h"
-#include "server/daemon/address.h"
+#include "server/client/address.h"
 #include "server/daemon/advertise.h"
 
 #include <errno.h>

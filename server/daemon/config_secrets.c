@@ -1,7 +1,7 @@
 #include "server/daemon/config_secrets.h"
 
 #include "engine/base/text.h"
-#include "server/daemon/address.h"
+#include "server/client/address.h"
 #include "server/daemon/server_config.h"
 #include "server/text/quoting.h"
 #include "server/text/secret_file.h"

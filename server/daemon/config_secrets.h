@@ -9,7 +9,7 @@
 #define DUNLIN_SERVER_CONFIG_SECRETS_H
 
 #include "engine/base/arena.h"
-#include "server/tools/connect_options.h"
+#include "server/client/connect_options.h"
 
 struct config_problem;
 struct server_config;

@@ -2,13 +2,12 @@
 
 #include "engine/base/hash.h"
 #include "engine/base/text.h"
-#include "server/daemon/address.h"
+#include "server/client/address.h"
+#include "server/client/change_client.h"
 #include "server/daemon/join.h"
 #include "server/daemon/service_manager.h"
 #include "server/files/empty_directory.h"
 #include "server/text/quoting.h"
-#include "server/tools/cluster/change_client.h"
-#include "server/tools/cluster/node_answer.h"
 
 #include <errno.h>
 #include <stdio.h>

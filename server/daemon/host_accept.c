@@ -3,10 +3,10 @@
  * When the system has no descriptor or memory left for another link, new clients wait in the queue
  * of the listening socket. The node tries again in a moment, so it neither spins nor drops them.
  */
-#include "server/daemon/address.h"
+#include "server/client/address.h"
 #include "server/daemon/host_internal.h"
 #include "server/daemon/listeners.h"
-#include "server/daemon/notes.h"
+#include "server/log/notes.h"
 
 #include "engine/base/text.h"
 

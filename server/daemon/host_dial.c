@@ -1,8 +1,8 @@
 /* Links that the node dials: the address first, by the resolver when it is a name, then the
  * connection. */
-#include "server/daemon/address.h"
+#include "server/client/address.h"
 #include "server/daemon/host_internal.h"
-#include "server/daemon/notes.h"
+#include "server/log/notes.h"
 
 #include "engine/base/text.h"
 

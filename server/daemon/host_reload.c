@@ -4,7 +4,7 @@
 #include "server/daemon/config_changes.h"
 #include "server/daemon/config_check.h"
 #include "server/daemon/host_internal.h"
-#include "server/daemon/notes.h"
+#include "server/log/notes.h"
 #include "server/text/quoting.h"
 
 #include "engine/base/text.h"

@@ -6,7 +6,7 @@
  *     SIGPIPE SIGXFSZ           ignored (main.c): the call that failed says so
  */
 #include "server/daemon/host_internal.h"
-#include "server/daemon/notes.h"
+#include "server/log/notes.h"
 
 #include "engine/base/text.h"
 

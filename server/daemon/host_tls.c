@@ -1,5 +1,5 @@
 #include "server/daemon/host_internal.h"
-#include "server/daemon/notes.h"
+#include "server/log/notes.h"
 #include "server/text/quoting.h"
 
 #include "engine/base/hash.h"

@@ -12,7 +12,7 @@
 
 #include "engine/base/event.h"
 #include "engine/base/list.h"
-#include "server/daemon/address.h"
+#include "server/client/address.h"
 #include "server/daemon/tls_config.h"
 #include "server/tls/tls_session.h"
 

@@ -5,8 +5,8 @@
  * its quorums.
  */
 #include "server/daemon/host_internal.h"
-#include "server/daemon/notes.h"
 #include "server/daemon/server_config.h"
+#include "server/log/notes.h"
 
 #include "engine/base/text.h"
 #include "engine/node/client/strangers.h"

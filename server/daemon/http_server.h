@@ -16,7 +16,7 @@
 #ifndef DUNLIN_SERVER_HTTP_SERVER_H
 #define DUNLIN_SERVER_HTTP_SERVER_H
 
-#include "server/daemon/address.h"
+#include "server/client/address.h"
 
 enum {
     HTTP_CONNECTIONS_MAX = 16,

@@ -4,13 +4,13 @@
 #include "engine/base/text.h"
 #include "engine/cluster/cluster_map_change.h"
 #include "engine/cluster/member_address.h"
-#include "server/daemon/address.h"
+#include "server/client/address.h"
+#include "server/client/change_client.h"
+#include "server/client/connect_options.h"
 #include "server/daemon/join_settings.h"
 #include "server/daemon/service_manager.h"
 #include "server/files/store_directory.h"
-#include "server/tools/cluster/change_client.h"
-#include "server/tools/cluster/change_sizes.h"
-#include "server/tools/connect_options.h"
+#include "server/plan/change_sizes.h"
 
 #include <fcntl.h>
 #include <limits.h>

@@ -6,8 +6,8 @@
 #ifndef DUNLIN_SERVER_JOIN_SETTINGS_H
 #define DUNLIN_SERVER_JOIN_SETTINGS_H
 
+#include "server/client/change_client.h"
 #include "server/daemon/server_config.h"
-#include "server/tools/cluster/change_client.h"
 
 /* To the member that gave the map. With `warns`, each difference is logged. */
 void join_settings_show(struct change_client *client, const struct server_config *config,

@@ -2,7 +2,7 @@
 #ifndef DUNLIN_SERVER_LISTENERS_H
 #define DUNLIN_SERVER_LISTENERS_H
 
-#include "server/daemon/address.h"
+#include "server/client/address.h"
 
 struct listeners {
     int descriptors[ADDRESS_RESULTS_MAX]; /* they do not block */

@@ -16,7 +16,7 @@
 #ifndef DUNLIN_SERVER_RESOLVER_H
 #define DUNLIN_SERVER_RESOLVER_H
 
-#include "server/daemon/address.h"
+#include "server/client/address.h"
 
 enum {
     RESOLVER_PATIENCE_MILLISECONDS = 1000,

@@ -12,10 +12,10 @@
 #define DUNLIN_SERVER_SERVER_CONFIG_H
 
 #include "engine/node/node.h"
+#include "server/client/client.h"
 #include "server/daemon/config_secrets.h"
-#include "server/daemon/notes.h"
 #include "server/daemon/tls_config.h"
-#include "server/tools/client.h"
+#include "server/log/notes.h"
 
 /* Flags of the command line; null or empty means "as the file says". */
 struct server_overrides {

@@ -1,7 +1,7 @@
 #include "server/daemon/service_manager.h"
 
 #include "engine/base/hash.h"
-#include "server/daemon/notes.h"
+#include "server/log/notes.h"
 #include "server/text/quoting.h"
 
 #include <errno.h>

@@ -3,8 +3,8 @@
 
 #include "engine/base/text.h"
 #include "engine/cluster/member_address.h"
+#include "server/client/client.h"
 #include "server/text/quoting.h"
-#include "server/tools/client.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -8,7 +8,7 @@
 #define DUNLIN_SERVER_INIT_PLAN_H
 
 #include "engine/base/list.h"
-#include "server/daemon/address.h"
+#include "server/client/address.h"
 #include "server/yaml/config_file.h"
 
 enum init_secret { INIT_ADMIN_PASSWORD, INIT_APP_PASSWORD, INIT_PEER_SECRET, INIT_SECRETS };

@@ -1,6 +1,6 @@
 /* dunlin checkpoint: makes, lists and removes checkpoints of a running node's store. */
+#include "server/client/client.h"
 #include "server/subcommand.h"
-#include "server/tools/client.h"
 
 #include "engine/base/file.h"
 #include "server/options/options.h"

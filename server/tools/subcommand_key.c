@@ -1,9 +1,9 @@
 /* dunlin get, put, del: one key, with its causal context in the open. */
 #include "engine/base/quantity.h"
+#include "server/client/client.h"
 #include "server/options/options.h"
 #include "server/subcommand.h"
 #include "server/text/json_values.h"
-#include "server/tools/client.h"
 
 #include <inttypes.h>
 #include <stdio.h>

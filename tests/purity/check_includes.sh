@@ -3,6 +3,7 @@
 #   - rooms include and call only lower rooms (base < data < store, cluster < node), and nothing
 #     looks out of the engine;
 #   - of a room, the engine includes only the door, and what the room keeps no other file changes;
+#   - the folders of the server include only lower ones;
 #   - simulator and server never meet, and headers form no cycle;
 #   - the engine includes few system headers and imports what its host lends it, string functions,
 #     xxhash, lz4, zstd and nettle's SHA-256 alone;
@@ -37,6 +38,9 @@ recovery/recovery"
 # ground that all stand on.
 NODE_DOORS="peers/peers replica/replica shape/shape repair/repair coordinator/coordinator
 coordinator/operation client/clients"
+# The folders of the server, lowest first. All may include the headers in server/ itself.
+SERVER_FOLDERS="text options yaml release recording memory files library log tls client plan daemon
+tools tools/store tools/cluster tools/backup"
 SYSTEM_HEADERS='^(stdbool|stddef|stdint|string|limits|xxhash|lz4|zstd|'
 SYSTEM_HEADERS+='nettle/(hmac|memops|sha2))\.h$'
 # The host lends memory (engine/base/memory.h) and stops at a failed check; nothing else comes from
@@ -70,7 +74,15 @@ may_include() {
     harness* | reports)
         engine_folders; echo server/{text,options,yaml,release,recording} sim reports
         folders_below harness ;;
-    server*) engine_folders; folders_below server ;;
+    server) engine_folders; echo server server/release ;;
+    server/*)
+        engine_folders; echo server
+        [[ " ${SERVER_FOLDERS//$'\n'/ } " = *" ${1#server/} "* ]] || return
+        for room in $SERVER_FOLDERS; do
+            echo "server/$room"
+            [ "server/$room" = "$1" ] && return
+        done
+        ;;
     esac
 }
 engine_folders() { printf 'engine/%s\n' $ROOMS; }

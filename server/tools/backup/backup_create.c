@@ -9,12 +9,12 @@
 #include "engine/data/backup_protocol.h"
 #include "engine/data/stored_formats.h"
 #include "server/files/store_directory.h"
+#include "server/plan/amounts.h"
+#include "server/plan/change_plan.h"
 #include "server/subcommand.h"
 #include "server/text/json_values.h"
 #include "server/tools/backup/backup_commands.h"
 #include "server/tools/backup/backup_fetch.h"
-#include "server/tools/cluster/amounts.h"
-#include "server/tools/cluster/change_plan.h"
 
 #include <ftw.h>
 #include <inttypes.h>

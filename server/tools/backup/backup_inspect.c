@@ -1,10 +1,10 @@
 /* dunlin backup list and dunlin backup verify: neither needs a cluster. */
 #include "engine/base/text.h"
+#include "server/plan/amounts.h"
 #include "server/subcommand.h"
 #include "server/text/json_values.h"
 #include "server/tools/backup/backup_commands.h"
 #include "server/tools/backup/backup_reader.h"
-#include "server/tools/cluster/amounts.h"
 
 #include <inttypes.h>
 #include <stdio.h>

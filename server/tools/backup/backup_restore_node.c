@@ -5,12 +5,12 @@
  * their former owner, and are written through the client port once the node runs.
  */
 #include "engine/data/slot.h"
+#include "server/plan/change_plan.h"
 #include "server/subcommand.h"
 #include "server/tools/backup/backup_commands.h"
 #include "server/tools/backup/backup_reader.h"
 #include "server/tools/backup/backup_survey.h"
 #include "server/tools/backup/key_loader.h"
-#include "server/tools/cluster/change_plan.h"
 #include "server/tools/store/subcommand_store.h"
 
 #include <inttypes.h>

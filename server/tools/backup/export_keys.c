@@ -5,8 +5,8 @@
 #include "engine/data/merkle.h"
 #include "engine/data/slot.h"
 #include "engine/node/client/resp.h"
+#include "server/plan/change_plan.h"
 #include "server/tools/backup/import_sources.h"
-#include "server/tools/cluster/change_plan.h"
 
 #include <inttypes.h>
 

@@ -3,7 +3,6 @@
 #include "engine/base/memory.h"
 #include "engine/cluster/peer_message.h"
 #include "server/tools/backup/transfer.h"
-#include "server/tools/cluster/node_answer.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,8 +1,8 @@
 #include "server/tools/backup/redis_servers.h"
 
 #include "engine/base/hash.h"
-#include "server/daemon/address.h"
-#include "server/tools/client_tls.h"
+#include "server/client/address.h"
+#include "server/client/client_tls.h"
 
 #include <stdio.h>
 

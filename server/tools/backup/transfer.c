@@ -2,9 +2,9 @@
 
 #include "engine/base/text.h"
 #include "engine/node/client/resp.h"
+#include "server/client/change_client.h"
+#include "server/plan/amounts.h"
 #include "server/subcommand.h"
-#include "server/tools/cluster/amounts.h"
-#include "server/tools/cluster/change_client.h"
 
 #include <errno.h>
 #include <inttypes.h>

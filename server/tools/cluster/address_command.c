@@ -5,7 +5,6 @@
 #include "server/options/options.h"
 #include "server/subcommand.h"
 #include "server/tools/cluster/cluster_options.h"
-#include "server/tools/cluster/node_answer.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -3,8 +3,8 @@
 #include "engine/base/text.h"
 #include "engine/cluster/move_quorum.h"
 #include "engine/node/replica/readiness.h"
+#include "server/plan/change_plan.h"
 #include "server/text/quoting.h"
-#include "server/tools/cluster/change_plan.h"
 
 #include <stdio.h>
 #include <string.h>

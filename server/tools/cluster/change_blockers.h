@@ -12,7 +12,7 @@
 #ifndef DUNLIN_SERVER_CHANGE_BLOCKERS_H
 #define DUNLIN_SERVER_CHANGE_BLOCKERS_H
 
-#include "server/tools/cluster/change_client.h"
+#include "server/client/change_client.h"
 
 /* Appends two lines for each node that is waited for; nothing when the moves end by themselves.
  * The map may be one that a commit would make. */

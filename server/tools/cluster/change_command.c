@@ -1,11 +1,11 @@
 #include "server/tools/cluster/change_command.h"
 
 #include "engine/base/text.h"
-#include "server/daemon/address.h"
+#include "server/client/address.h"
 #include "server/options/options.h"
+#include "server/plan/change_keyspace.h"
 #include "server/subcommand.h"
 #include "server/tools/cluster/change_force.h"
-#include "server/tools/cluster/change_keyspace.h"
 #include "server/tools/cluster/change_run.h"
 
 #include <stdio.h>

@@ -1,8 +1,8 @@
 #include "server/tools/cluster/change_print.h"
 
+#include "server/plan/amounts.h"
+#include "server/plan/change_keyspace.h"
 #include "server/text/json_values.h"
-#include "server/tools/cluster/amounts.h"
-#include "server/tools/cluster/change_keyspace.h"
 
 #include <stdio.h>
 #include <string.h>

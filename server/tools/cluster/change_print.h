@@ -2,7 +2,7 @@
 #ifndef DUNLIN_SERVER_CHANGE_PRINT_H
 #define DUNLIN_SERVER_CHANGE_PRINT_H
 
-#include "server/tools/cluster/change_plan.h"
+#include "server/plan/change_plan.h"
 
 #include <stdio.h>
 

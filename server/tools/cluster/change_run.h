@@ -6,7 +6,7 @@
 #ifndef DUNLIN_SERVER_CHANGE_RUN_H
 #define DUNLIN_SERVER_CHANGE_RUN_H
 
-#include "server/tools/cluster/change_client.h"
+#include "server/client/change_client.h"
 #include "server/tools/cluster/change_stage.h"
 #include "server/tools/cluster/cluster_options.h"
 

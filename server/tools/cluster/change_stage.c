@@ -4,8 +4,8 @@
 #include "engine/base/text.h"
 #include "engine/cluster/cluster_map_change.h"
 #include "engine/cluster/cluster_map_text.h"
-#include "server/tools/cluster/change_keyspace.h"
-#include "server/tools/cluster/change_plan.h"
+#include "server/plan/change_keyspace.h"
+#include "server/plan/change_plan.h"
 
 static struct cluster_map *refuse(struct buffer *problem, const char *name, const char *why) {
     text_append(problem, name);

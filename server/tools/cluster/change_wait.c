@@ -1,9 +1,9 @@
 #include "server/tools/cluster/change_wait.h"
 
 #include "engine/base/text.h"
-#include "server/tools/cluster/amounts.h"
+#include "server/plan/amounts.h"
+#include "server/plan/change_plan.h"
 #include "server/tools/cluster/change_blockers.h"
-#include "server/tools/cluster/change_plan.h"
 
 #include <poll.h>
 #include <stdio.h>

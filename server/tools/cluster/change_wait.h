@@ -7,7 +7,7 @@
 #define DUNLIN_SERVER_CHANGE_WAIT_H
 
 #include "engine/base/units.h"
-#include "server/tools/cluster/change_client.h"
+#include "server/client/change_client.h"
 
 /* Tells the progress on standard error. False when the time is over, or no node answers any more.
  * Without a patience (0), it waits for as long as it takes. */

@@ -2,7 +2,7 @@
 #ifndef DUNLIN_SERVER_CLUSTER_OPTIONS_H
 #define DUNLIN_SERVER_CLUSTER_OPTIONS_H
 
-#include "server/tools/client.h"
+#include "server/client/client.h"
 
 struct cluster_options {
     struct cluster_access access;

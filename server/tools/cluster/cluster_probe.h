@@ -19,7 +19,7 @@
 #ifndef DUNLIN_SERVER_CLUSTER_PROBE_H
 #define DUNLIN_SERVER_CLUSTER_PROBE_H
 
-#include "server/tools/client.h"
+#include "server/client/client.h"
 #include "server/tools/cluster/probe_times.h"
 
 #include <pthread.h>

@@ -11,8 +11,8 @@
 #ifndef DUNLIN_SERVER_CLUSTER_VIEW_H
 #define DUNLIN_SERVER_CLUSTER_VIEW_H
 
+#include "server/plan/tolerance.h"
 #include "server/tools/cluster/node_answer.h"
-#include "server/tools/cluster/tolerance.h"
 
 /* The last column is the exit code of `dunlin cluster health`. */
 #define CLUSTER_STATES(X)                                                                          \

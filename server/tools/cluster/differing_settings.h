@@ -8,7 +8,7 @@
 #ifndef DUNLIN_SERVER_DIFFERING_SETTINGS_H
 #define DUNLIN_SERVER_DIFFERING_SETTINGS_H
 
-#include "server/tools/client.h"
+#include "server/client/client.h"
 
 /* What to ask a node. */
 #define DIFFERING_SETTINGS_QUESTION "DSETTINGS DIFFERING"

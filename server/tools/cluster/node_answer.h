@@ -14,11 +14,11 @@
 #ifndef DUNLIN_SERVER_NODE_ANSWER_H
 #define DUNLIN_SERVER_NODE_ANSWER_H
 
-#include "server/tools/client.h"
+#include "server/client/client.h"
 
 #include <stdint.h>
 
-enum { ANSWER_SECONDS = 3, SAMPLES = 2 };
+enum { SAMPLES = 2 };
 
 enum answer_kind {
     NODE_SILENT,  /* cannot be reached, or does not answer in time */

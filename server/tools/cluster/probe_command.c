@@ -15,9 +15,6 @@ static const char USAGE[] =
     "example:\n"
     "  dunlin cluster probe measured.yaml --address 10.0.0.2:7000\n";
 
-/* A member whose process stands still must not hold up the others. */
-enum { ANSWER_SECONDS = 3 };
-
 enum { SECONDS_AT_ONCE = 20, SECONDS_MAX = 120 };
 #define ERROR_MAX 0.05
 

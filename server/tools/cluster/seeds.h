@@ -13,7 +13,7 @@
 #ifndef DUNLIN_SERVER_SEEDS_H
 #define DUNLIN_SERVER_SEEDS_H
 
-#include "server/tools/client.h"
+#include "server/client/client.h"
 #include "server/tools/cluster/cluster_view.h"
 
 enum { SEEDS_LEARNED_MAX = 3 };

@@ -1,6 +1,6 @@
 #include "server/tools/cluster/status_screen.h"
 
-#include "server/tools/cluster/amounts.h"
+#include "server/plan/amounts.h"
 #include "server/tools/cluster/change_print.h"
 #include "server/tools/cluster/cluster_versions.h"
 

@@ -1,8 +1,8 @@
 /* dunlin cluster: how a running cluster is, for people (status) and for scripts (health). */
+#include "server/client/change_client.h"
 #include "server/options/options.h"
 #include "server/subcommand.h"
 #include "server/tools/cluster/address_command.h"
-#include "server/tools/cluster/change_client.h"
 #include "server/tools/cluster/change_command.h"
 #include "server/tools/cluster/cluster_options.h"
 #include "server/tools/cluster/probe_command.h"

@@ -3,10 +3,10 @@
 #include "engine/base/hash.h"
 #include "engine/cluster/cluster_map_change.h"
 #include "engine/cluster/peer_message.h"
+#include "server/client/change_client.h"
 #include "server/options/options.h"
 #include "server/subcommand.h"
 #include "server/text/json_values.h"
-#include "server/tools/cluster/change_client.h"
 #include "server/tools/cluster/cluster_options.h"
 #include "server/tools/cluster/cluster_versions.h"
 

@@ -1,7 +1,7 @@
-#include "server/daemon/log_json.h"
+#include "server/log/log_json.h"
 
-#include "server/daemon/notes.h"
 #include "server/last_words.h"
+#include "server/log/notes.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,8 +1,8 @@
 /* A plan says what it makes worse, and `dunlin cluster` with --now begins what it was asked for,
  * and nothing that somebody else has planned. */
 #include "engine/base/prng.h"
-#include "server/tools/cluster/amounts.h"
-#include "server/tools/cluster/change_sizes.h"
+#include "server/plan/amounts.h"
+#include "server/plan/change_sizes.h"
 #include "server/tools/cluster/node_answer.h"
 #include "tests/server/support/conversation.h"
 

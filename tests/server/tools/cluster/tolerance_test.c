@@ -1,6 +1,6 @@
 /* How many more nodes may fail: compared with what happens when they do, in every way that there
  * is, for small clusters drawn at random. */
-#include "server/tools/cluster/tolerance.h"
+#include "server/plan/tolerance.h"
 
 #include "engine/base/prng.h"
 

@@ -1,4 +1,4 @@
-#include "server/daemon/address.h"
+#include "server/client/address.h"
 
 #include "engine/base/text.h"
 

@@ -1,8 +1,8 @@
-#include "server/tools/cluster/change_sizes.h"
+#include "server/plan/change_sizes.h"
 
 #include "engine/base/text.h"
-#include "server/tools/cluster/amounts.h"
-#include "server/tools/cluster/change_client.h"
+#include "server/client/change_client.h"
+#include "server/plan/amounts.h"
 
 /* Compaction writes new tables before it removes the old ones. */
 enum { SPACE_PERCENT = 150 };

@@ -15,7 +15,7 @@
 #define DUNLIN_SERVER_CHANGE_CLIENT_H
 
 #include "engine/cluster/cluster_map.h"
-#include "server/tools/client.h"
+#include "server/client/client.h"
 
 struct change_client {
     const struct cluster_access *access;

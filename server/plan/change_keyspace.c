@@ -1,9 +1,9 @@
-#include "server/tools/cluster/change_keyspace.h"
+#include "server/plan/change_keyspace.h"
 
 #include "engine/base/text.h"
 #include "engine/cluster/cluster_map_text.h"
 #include "engine/node/core/map_promises.h"
-#include "server/daemon/strict_warnings.h"
+#include "server/plan/strict_warnings.h"
 
 #include <string.h>
 

@@ -1,4 +1,4 @@
-#include "server/tools/connect_options.h"
+#include "server/client/connect_options.h"
 
 #include "engine/base/text.h"
 #include "server/text/quoting.h"

@@ -9,7 +9,7 @@
 #ifndef DUNLIN_SERVER_CHANGE_SIZES_H
 #define DUNLIN_SERVER_CHANGE_SIZES_H
 
-#include "server/tools/cluster/change_plan.h"
+#include "server/plan/change_plan.h"
 
 /* Asks the members that are up, and notes `copy_bytes` and each one's `free_bytes` in the plan. */
 void change_sizes_ask(struct change_plan *plan);

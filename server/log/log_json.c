@@ -1,4 +1,4 @@
-#include "server/daemon/log_json.h"
+#include "server/log/log_json.h"
 
 #include "engine/base/text.h"
 #include "server/text/quoting.h"

@@ -16,9 +16,9 @@
 
 #include "engine/base/bytes.h"
 #include "engine/base/units.h"
-#include "server/daemon/address.h"
-#include "server/tools/connect_options.h"
-#include "server/tools/replies.h"
+#include "server/client/address.h"
+#include "server/client/connect_options.h"
+#include "server/client/replies.h"
 
 #include <stdbool.h>
 
@@ -31,6 +31,8 @@ struct client_options {
     const char *server_name; /* that its certificate must have; null: the host in `address` */
 };
 
+/* How long a node may take to tell how it is. */
+enum { ANSWER_SECONDS = 3 };
 enum { CLUSTER_ADDRESSES_MAX = 16 };
 
 /* How a cluster is reached before any of its members is known. */

@@ -1,11 +1,11 @@
-#include "server/tools/cluster/change_plan.h"
+#include "server/plan/change_plan.h"
 
 #include "engine/base/hash.h"
 #include "engine/base/memory.h"
 #include "engine/base/text.h"
 #include "engine/cluster/cluster_map_change.h"
 #include "engine/cluster/cluster_map_text.h"
-#include "server/tools/cluster/change_keyspace.h"
+#include "server/plan/change_keyspace.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,4 +1,4 @@
-#include "server/daemon/strict_warnings.h"
+#include "server/plan/strict_warnings.h"
 
 #include "engine/base/text.h"
 #include "server/text/quoting.h"

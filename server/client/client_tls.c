@@ -1,4 +1,4 @@
-#include "server/tools/client_tls.h"
+#include "server/client/client_tls.h"
 
 #include "engine/base/text.h"
 #include "server/tls/tls_session.h"

@@ -1,6 +1,6 @@
-#include "server/tools/cluster/change_client.h"
+#include "server/client/change_client.h"
 
-#include "server/daemon/notes.h"
+#include "server/log/notes.h"
 
 #include <poll.h>
 #include <stdio.h>

@@ -1,4 +1,4 @@
-#include "server/tools/replies.h"
+#include "server/client/replies.h"
 
 #include <stdio.h>
 #include <stdlib.h>

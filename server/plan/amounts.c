@@ -1,4 +1,4 @@
-#include "server/tools/cluster/amounts.h"
+#include "server/plan/amounts.h"
 
 #include <stdio.h>
 

@@ -1,4 +1,4 @@
-#include "server/tools/cluster/tolerance.h"
+#include "server/plan/tolerance.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,6 +1,6 @@
-#include "server/tools/client.h"
+#include "server/client/client.h"
 
-#include "server/tools/client_tls.h"
+#include "server/client/client_tls.h"
 
 #include <errno.h>
 #include <stdarg.h>
