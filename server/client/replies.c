@@ -23,12 +23,12 @@ bool error_has_code(const char *error, const char *code) {
 
 bool info_text(const redisReply *info, const char *name, char *to, size_t room) {
     char wanted[NAME_SIZE];
-    snprintf(wanted, sizeof wanted, "\n%s:", name);
+    (void)snprintf(wanted, sizeof wanted, "\n%s:", name);
     const char *found = info == NULL || info->str == NULL ? NULL : strstr(info->str, wanted);
     if (found == NULL)
         return false;
     found += strlen(wanted);
-    snprintf(to, room, "%.*s", (int)strcspn(found, "\r\n"), found);
+    (void)snprintf(to, room, "%.*s", (int)strcspn(found, "\r\n"), found);
     return true;
 }
 

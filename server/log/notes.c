@@ -42,7 +42,7 @@ static void write_line(enum note_level level, struct bytes sentence,
     gmtime_r(&time.tv_sec, &utc);
     char stamp[48], line[LOG_LINE_BYTES_MAX];
     size_t size = strftime(stamp, sizeof stamp, "%Y-%m-%dT%H:%M:%S", &utc);
-    snprintf(stamp + size, sizeof stamp - size, ".%03ldZ", time.tv_nsec / 1000000);
+    (void)snprintf(stamp + size, sizeof stamp - size, ".%03ldZ", time.tv_nsec / 1000000);
     if (style.is_json) {
         size = log_json_format(
             &(struct log_record){stamp, level_name(level), style.node, sentence, fields}, line);
@@ -94,7 +94,7 @@ __attribute__((format(printf, 3, 0))) static void report(enum note_level level,
     if (style.is_json)
         write_line(level, bytes_of_text(sentence), fields);
     else
-        fprintf(stderr, "dunlin: %s%s\n", level == NOTE_WARNING ? "warning: " : "", sentence);
+        (void)fprintf(stderr, "dunlin: %s%s\n", level == NOTE_WARNING ? "warning: " : "", sentence);
     free(sentence);
 }
 

@@ -81,7 +81,8 @@ static bool explain_refusal(const struct member_links *links, const struct membe
         info_number(link->info, "format_peer_protocol") < PROTOCOL_TYPES)
         return transfer_say("%s runs a release without backups: upgrade it first", link->name);
     (void)member_link_complain(link);
-    if (change_partitions_moving(cluster_map_contents(links->client.map)) > 0)
+    if (client_is_refused(&link->node, "REFUSED") &&
+        change_partitions_moving(cluster_map_contents(links->client.map)) > 0)
         (void)transfer_say("`dunlin cluster commit --wait` returns when the moves have ended");
     return false;
 }
