@@ -49,7 +49,7 @@ bool sibling_has_expired(const struct sibling *sibling, struct wall_time now) {
 }
 
 bool sibling_lives(const struct sibling *sibling, struct wall_time now) {
-    return (sibling->flags & (SIBLING_TOMBSTONE | SIBLING_OVERTAKEN)) == 0 &&
+    return (sibling->flags & (SIBLING_TOMBSTONE | SIBLING_OVERTAKEN | SIBLING_SHED)) == 0 &&
            !sibling_has_expired(sibling, now);
 }
 
@@ -149,7 +149,7 @@ static void present_siblings(struct object *object, struct wall_time now, struct
             sibling->expires_at_milliseconds =
                 is_winner ? survey.winner_deadline : sibling_deadline(sibling);
         } else {
-            sibling->flags |= SIBLING_TOMBSTONE;
+            sibling->flags = (uint8_t)((sibling->flags & ~SIBLING_SHED) | SIBLING_TOMBSTONE);
             sibling->value = (struct bytes){0};
             sibling->expires_at_milliseconds = DEADLINE_NONE;
         }

@@ -2,6 +2,7 @@
 
 #include "engine/base/hash.h"
 #include "engine/data/dot_order.h"
+#include "engine/data/object_shed.h"
 
 /* Ranks siblings with one timestamp. Hidden ones come first, so that a tie which an earlier release
  * decided by dot stays decided. */
@@ -13,7 +14,10 @@ static int tie_rank(const struct sibling *sibling) {
     return (sibling->flags & SIBLING_TOMBSTONE) != 0 ? 1 : 2;
 }
 
+/* A hash says nothing of the order of values, so what is shed comes first. */
 static int compare_contents(const struct sibling *left, const struct sibling *right) {
+    if (sibling_is_shed(left) != sibling_is_shed(right))
+        return sibling_is_shed(left) ? -1 : 1;
     int order = bytes_compare(left->value, right->value);
     uint64_t ours = left->expires_at_milliseconds, theirs = right->expires_at_milliseconds;
     return order != 0 ? order : (ours > theirs) - (ours < theirs);
@@ -213,6 +217,8 @@ enum object_status object_merge(struct object *object, const struct object *othe
     uint32_t count = drop_surplus(merged, merge_siblings(object, other, merged));
     if (!vector_join(&object->vector, &other->vector))
         return OBJECT_FULL;
+    object_give_values(object, merged, count);
+    object_give_values(other, merged, count);
     /* Superseded siblings give theirs too: one twin may have superseded the other. */
     if (has_bodies(object))
         object_give_bodies(object, merged, count, arena);
@@ -232,10 +238,11 @@ const struct sibling *object_sibling(const struct object *object, struct dot dot
 }
 
 static bool is_copy(const struct sibling *sibling, const struct object_write *write) {
+    struct sibling written = sibling_of(write, sibling->dot);
     return sibling->at.value == write->at.value &&
            ((sibling->flags & SIBLING_BLIND) != 0) == write->blind &&
            ((sibling->flags & SIBLING_TOMBSTONE) != 0) == write->tombstone &&
-           (write->tombstone || (bytes_equal(sibling->value, write->value) &&
+           (write->tombstone || (siblings_share_value(sibling, &written) &&
                                  sibling->expires_at_milliseconds == write->deadline));
 }
 

@@ -46,6 +46,7 @@ enum {
      * write supersedes it, because another replica may hold it with a later timestamp from release
      * 0.2. Were each to drop what it hides, their merge would be empty. */
     SIBLING_OVERTAKEN = 4,
+    SIBLING_SHED = 8, /* it has expired, and only a hash of its value is left: object_shed.h */
 };
 
 /* A blind write hides every older sibling. A write that supersedes it by its context must go on

@@ -4,6 +4,7 @@
 #include "engine/base/hash.h"
 #include "engine/data/body.h"
 #include "engine/data/dot_order.h"
+#include "engine/data/object_shed.h"
 #include "engine/data/stored_formats.h"
 
 static bool is_blind_value(const struct sibling *sibling) {
@@ -13,7 +14,7 @@ static bool is_blind_value(const struct sibling *sibling) {
 bool siblings_are_twins(const struct sibling *left, const struct sibling *right) {
     return left->at.value == right->at.value && is_blind_value(left) && is_blind_value(right) &&
            left->expires_at_milliseconds == right->expires_at_milliseconds &&
-           bytes_equal(left->value, right->value);
+           siblings_share_value(left, right);
 }
 
 const struct sibling *object_twin(const struct object *object, const struct sibling *sibling) {
@@ -27,7 +28,8 @@ const struct sibling *object_twin(const struct object *object, const struct sibl
 /* Bytes from outside may give one dot two different writes. The body of one must not end up on
  * the other if it is not valid there. */
 static bool is_same_write(const struct sibling *left, const struct sibling *right) {
-    return dot_compare(left->dot, right->dot) == 0 && left->value.size == right->value.size &&
+    return dot_compare(left->dot, right->dot) == 0 &&
+           (left->value.size == right->value.size || siblings_share_value(left, right)) &&
            ((left->flags ^ right->flags) & (SIBLING_BLIND | SIBLING_TOMBSTONE)) == 0;
 }
 
@@ -85,7 +87,7 @@ uint32_t object_cluster_version(struct bytes encoded) {
     if (!object_decode(encoded, &object))
         return version;
     for (uint32_t i = 0; i < object.sibling_count; i++) {
-        if (body_of(object.siblings[i].body).has_windows)
+        if (body_of(object.siblings[i].body).has_windows || sibling_is_shed(&object.siblings[i]))
             return PROTOCOL_ACTORS;
         if (!sibling_is_plain(&object.siblings[i]))
             version = PROTOCOL_TYPES;

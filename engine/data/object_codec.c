@@ -3,9 +3,10 @@
 
 #include "engine/data/body.h"
 #include "engine/data/dot_order.h"
+#include "engine/data/object_shed.h"
 
 enum {
-    SIBLING_FLAGS_KNOWN = SIBLING_TOMBSTONE | SIBLING_BLIND | SIBLING_OVERTAKEN,
+    SIBLING_FLAGS_KNOWN = SIBLING_TOMBSTONE | SIBLING_BLIND | SIBLING_OVERTAKEN | SIBLING_SHED,
     SIBLING_EXPIRES = 0x80, /* in encoded flags: an expiry follows */
     SIBLING_REACHES = 0x40, /* likewise: its reach */
     SIBLING_UPDATED = 0x20, /* likewise: its body */
@@ -84,7 +85,9 @@ static bool decode_sibling(struct reader *from, const struct version_vector *vec
                    (vector->gap_count == 0 || !vector_has_gap(vector, sibling->dot));
     bool flags_known = (sibling->flags & ~SIBLING_FLAGS_KNOWN) == 0;
     bool expiry_needed = !expires || sibling->expires_at_milliseconds != 0;
-    return !from->failed && covered && flags_known && expiry_needed && reach_valid;
+    bool shed_valid = !sibling_is_shed(sibling) ||
+                      (sibling->value.size == SHED_HASH_BYTES && !sibling_is_plain(sibling));
+    return !from->failed && covered && shed_valid && flags_known && expiry_needed && reach_valid;
 }
 
 /* Format 1 begins its vector with the plain number of entries, and has no gaps. */
@@ -96,8 +99,8 @@ static bool decode_vector(struct reader *from, uint8_t format, struct version_ve
 
 static bool fits_format(const struct sibling *sibling, uint8_t format) {
     return format != OBJECT_VERSION_OF_0_1 ||
-           ((sibling->flags & SIBLING_OVERTAKEN) == 0 && sibling->reach.value == 0 &&
-            sibling->body.size == 0);
+           ((sibling->flags & (SIBLING_OVERTAKEN | SIBLING_SHED)) == 0 &&
+            sibling->reach.value == 0 && sibling->body.size == 0);
 }
 
 static bool decode_all(struct reader *from, struct object *object) {

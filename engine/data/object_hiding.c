@@ -1,6 +1,8 @@
 /* Which siblings of an object are hidden from readers, and what is kept of them. */
 #include "engine/data/object.h"
 
+#include "engine/data/object_shed.h"
+
 /* What hides siblings: the newest last-write-wins write, and the greatest reach. */
 struct hiders {
     struct sibling blind; /* without flags: there is none */
@@ -36,7 +38,8 @@ static bool is_within(const struct sibling *sibling, struct timestamp reach) {
  * shows, and the flag is all that tells the two apart in a digest. */
 static bool is_hidden(const struct sibling *sibling, const struct hiders *hiders) {
     return sibling_is_hidden_tombstone(sibling) || is_within(sibling, hiders->reach) ||
-           (hiders->blind.flags != 0 && sibling_is_older(sibling, &hiders->blind));
+           (hiders->blind.flags != 0 && sibling_is_older(sibling, &hiders->blind) &&
+            !siblings_tie_undecided(sibling, &hiders->blind));
 }
 
 void object_settle(struct object *object) {
@@ -44,10 +47,11 @@ void object_settle(struct object *object) {
     for (uint32_t i = 0; i < object->sibling_count; i++) {
         struct sibling *sibling = &object->siblings[i];
         if (is_within(sibling, hiders.deleted))
-            *sibling = (struct sibling){.dot = sibling->dot,
-                                        .at = sibling->at,
-                                        .reach = sibling->reach,
-                                        .flags = sibling->flags | SIBLING_TOMBSTONE};
+            *sibling = (struct sibling){
+                .dot = sibling->dot,
+                .at = sibling->at,
+                .reach = sibling->reach,
+                .flags = (uint8_t)((sibling->flags & ~SIBLING_SHED) | SIBLING_TOMBSTONE)};
         uint8_t hidden = is_hidden(sibling, &hiders) ? SIBLING_OVERTAKEN : 0;
         sibling->flags = (uint8_t)((sibling->flags & ~SIBLING_OVERTAKEN) | hidden);
     }

@@ -239,6 +239,12 @@ void store_tell_space(struct store *store, uint64_t free_bytes, uint64_t reserve
 /* False when only the reserve is left: the owner is to refuse a write that adds data, and it is
  * counted as refused. store_write() itself does not look at the reserve. */
 MUST_USE bool store_admits_data(struct store *store);
+uint64_t store_reserve_bytes(const struct store *store);
+/* Whether more than this part of the reserve is free. False when the disk keeps none. */
+bool store_has_reserve_left(const struct store *store, uint32_t percent);
+/* A removal takes space before it frees some. True while the store needs what is left of the
+ * reserve to free that of earlier ones: removals that can wait are to wait. */
+bool store_must_free_first(const struct store *store);
 /* The owner has deleted so many bytes by writing a marker in their place. */
 void store_note_deleted(struct store *store, uint64_t bytes);
 /* Everything up to this sequence number is in the operating system's cache / synced. */

@@ -4,6 +4,7 @@
 #include "engine/base/text.h"
 #include "harness/clients/reply_reader.h"
 #include "harness/clients/written_value.h"
+#include "harness/judge/generations.h"
 
 /* --- what an object holds --------------------------------------------------------------------- */
 
@@ -35,6 +36,8 @@ void recorder_read_object(struct recorder *recorder, uint32_t key, uint32_t host
             continue;
         if (sibling->flags & SIBLING_TOMBSTONE)
             id = id_of_tombstone(recorder, key, host, sibling->dot);
+        else if (sibling->flags & SIBLING_SHED)
+            id = generations_shed_write(recorder->run->history, key, sibling->dot);
         else if (!written_value_decode(sibling->value, key, &id))
             continue;
         (void)id_set_add(&recorder->ids, id);

@@ -151,12 +151,13 @@ static void take_live(struct judging *judging, struct history *history, uint32_t
     judging->live.count = 0;
     for (uint32_t i = 0; i < object->sibling_count; i++) {
         const struct sibling *sibling = &object->siblings[i];
-        uint32_t id;
+        bool is_shed = (sibling->flags & SIBLING_SHED) != 0;
+        uint32_t id = is_shed ? generations_shed_write(history, key, sibling->dot) : 0;
         if ((sibling->flags & SIBLING_TOMBSTONE) != 0 ||
             body_of(sibling->body).type == BODY_COUNTER)
             continue;
-        if (written_value_decode(sibling->value, key, &id) && id < history->write_count &&
-            history->writes[id].outcome != WRITE_NOT_WRITTEN)
+        if ((id != 0 || written_value_decode(sibling->value, key, &id)) &&
+            id < history->write_count && history->writes[id].outcome != WRITE_NOT_WRITTEN)
             (void)id_set_add(&judging->live, id);
         else
             history_saw_phantom(history, key, sibling->value, now);

@@ -89,6 +89,7 @@ static void store_copy(struct claims *claims, const struct stored *stored) {
         ledger_note_repairs(ledger, stored->key, stored->node, now.nanoseconds);
     if (is_found)
         return;
+    claims_check_shed(claims, stored->key, stored->node);
     if (changes < ledger->keys[stored->key].changes.count &&
         truth_is_astray(claims->history, stored->node))
         note_astray(claims, stored, changes);

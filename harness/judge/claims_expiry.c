@@ -4,6 +4,7 @@
 #include "harness/judge/claims_internal.h"
 
 #include "engine/base/text.h"
+#include "engine/data/generation.h"
 #include "harness/judge/oracle_updates.h"
 #include "server/text/quoting.h"
 
@@ -97,6 +98,35 @@ void claims_check_expired(struct claims *claims, uint32_t key, const struct copy
             check_removal(claims, version, own, &roles);
         version->is_removed = generation->has_expired;
         claims->history->figures[FIGURE_EXPIRED_REMOVED] += generation->has_expired;
+    }
+}
+
+/* Every clock must have passed the deadline of a copy without a value, also if that deadline came
+ * by a later update. Other nodes may copy what one has rightly shed. */
+void claims_check_shed(struct claims *claims, uint32_t key, uint32_t node) {
+    const struct history *history = claims->history;
+    for (uint32_t i = 0; history->updates != NULL && i < claims->object.sibling_count; i++) {
+        const struct sibling *sibling = &claims->object.siblings[i];
+        if ((sibling->flags & SIBLING_SHED) == 0)
+            continue;
+        const struct version *version = ledger_version(&claims->ledger, key, sibling->dot);
+        struct generation *generation = version->generation;
+        uint32_t slowest = find_slowest(claims, node);
+        uint64_t clock = history->updates->clocks.highest[slowest];
+        uint64_t deadline = sibling_deadline(sibling);
+        generation->shed_by = clock > generation->shed_by ? clock : generation->shed_by;
+        struct falsehood *falsehood = deadline == 0 || deadline > generation->shed_by
+                                          ? claims_refute(claims, ORACLE_EXPIRY, node, version)
+                                          : NULL;
+        if (falsehood == NULL)
+            continue;
+        text_append(&falsehood->claim, "sheds the value ");
+        generation_append(history, generation, &falsehood->claim);
+        text_append(&falsehood->claim, " with ");
+        deadline_append(history, deadline, &falsehood->claim);
+        append_format(&falsehood->truth, "it has not expired by the clock of %s",
+                      claims_name(claims, slowest));
+        claims_fail(claims, ORACLE_EXPIRY);
     }
 }
 

@@ -103,6 +103,8 @@ void claims_check_collected(struct claims *claims, uint32_t key, const struct co
                             const struct object *next);
 void claims_check_expired(struct claims *claims, uint32_t key, const struct copy *copy,
                           const struct object *next);
+/* After the node has stored claims->object. */
+void claims_check_shed(struct claims *claims, uint32_t key, uint32_t node);
 void claims_check_given_away(struct claims *claims, uint32_t key, const struct copy *copy);
 void claims_check_known(struct claims *claims, uint32_t node, uint32_t key);
 void claims_check_handover(struct claims *claims, uint32_t node, uint32_t key);

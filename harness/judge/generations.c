@@ -410,6 +410,12 @@ const struct holding *generation_held_by(const struct generation *generation,
     return NULL;
 }
 
+uint32_t generations_shed_write(const struct history *history, uint32_t key, struct dot dot) {
+    const struct version *version =
+        history->updates == NULL ? NULL : ledger_version(history->updates->ledger, key, dot);
+    return version == NULL || version->deletes ? 0 : version->write;
+}
+
 bool holding_includes(const struct holding *holding, const struct step *step) {
     const struct step **tip = step_list_find(&holding->tips, step->actor, step->until);
     for (const struct fold *fold = holding->fold; tip == NULL && fold != NULL; fold = fold->before)

@@ -67,6 +67,7 @@ struct generation {
     uint64_t born;
     uint64_t written_deadline;
     uint64_t latest_deadline; /* of all that it has had; UINT64_MAX: it has been without one */
+    uint64_t shed_by; /* the slowest clock when a node last dropped its value; 0: none has */
     bool has_had_deadline;
     bool has_expired;    /* some node's clock has reached a deadline that it has had */
     bool is_below_floor; /* see history_note_below_floor() */
@@ -137,6 +138,8 @@ static inline bool version_has_ended(const struct version *version) {
 /* Null when the copy does not show the generation. */
 const struct holding *generation_held_by(const struct generation *generation,
                                          const struct copy *copy);
+/* The write whose value a node has shed under this dot; 0 when no store has had the value. */
+uint32_t generations_shed_write(const struct history *history, uint32_t key, struct dot dot);
 /* The step of this share in the list; null when there is none. */
 const struct step **step_list_find(const struct step_list *tips, uint64_t actor,
                                    struct timestamp until);

@@ -81,7 +81,7 @@ void oracle_check_map(struct history *history, const struct cluster_map *map, st
 
 /* One replica's answer about one key (DLOCAL). */
 struct replica_state {
-    uint64_t digest; /* over the whole answer: equal for replicas that hold the same */
+    uint64_t digest; /* equal for replicas that hold the same writes and updates */
     uint32_t tombstones;
     bool has_counter; /* that an increment has founded: no write made it, so it has no id */
     struct id_set live;

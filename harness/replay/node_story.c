@@ -200,6 +200,8 @@ static void append_siblings(const struct teller *teller, struct bytes encoded) {
                       (uint32_t)sibling->dot.actor, sibling->dot.counter);
         if ((sibling->flags & SIBLING_TOMBSTONE) != 0)
             text_append(teller->to, " (a delete)");
+        else if ((sibling->flags & SIBLING_SHED) != 0)
+            text_append(teller->to, " (expired)");
         else
             append_word(teller, sibling->value, false);
     }

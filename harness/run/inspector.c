@@ -4,15 +4,18 @@
 #include "engine/base/text.h"
 #include "harness/clients/reply_reader.h"
 #include "harness/clients/written_value.h"
+#include "harness/judge/generations.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 enum {
     TICK_MILLISECONDS = 100,
     SAMPLE_PATIENCE_SECONDS = 2,
     FINAL_PATIENCE_SECONDS = 10,
-    DLOCAL_FIELDS = 5
 };
+
+enum { FIELD_ACTOR, FIELD_COUNTER, FIELD_TIMESTAMP, FIELD_KIND, FIELD_VALUE, DLOCAL_FIELDS };
 
 struct inspector *inspector_create(const struct inspector_setup *setup) {
     struct inspector *inspector = calloc(1, sizeof *inspector);
@@ -116,45 +119,73 @@ static void ask_sample(struct inspector *inspector, struct effects *effects) {
 
 /* --- answers ---------------------------------------------------------------------------------- */
 
-/* [[actor, counter, timestamp, "value" or "tombstone", value]...]; deadline and sum may follow. */
+struct shown_sibling {
+    struct dot dot;
+    bool is_tombstone, is_shed;
+    struct bytes value;
+};
+
+/* [actor, counter, timestamp, kind, value]; deadline and sum may follow. The digest gets all but
+ * the kind and the value, in which replicas may differ once one has shed it. */
+static bool decode_sibling(struct reply_reader *reader, struct shown_sibling *sibling,
+                           uint64_t *digest) {
+    struct reply reply;
+    if (reply_next(reader, &reply) != REPLY_WHOLE || reply.kind != REPLY_ARRAY ||
+        reply.integer < DLOCAL_FIELDS)
+        return false;
+    for (int64_t field = 0, fields = reply.integer; field < fields; field++) {
+        if (reply_next(reader, &reply) != REPLY_WHOLE)
+            return false;
+        if (field == FIELD_KIND) {
+            sibling->is_tombstone = bytes_equal(reply.text, bytes_of_text("tombstone"));
+            sibling->is_shed = bytes_equal(reply.text, bytes_of_text("expired"));
+        } else if (field == FIELD_VALUE) {
+            sibling->value = reply.text;
+        } else if (field == FIELD_ACTOR) {
+            char digits[2 * sizeof(uint64_t) + 1] = {0};
+            if (reply.text.size != sizeof digits - 1)
+                return false;
+            memcpy(digits, reply.text.data, reply.text.size);
+            sibling->dot.actor = strtoull(digits, NULL, 16);
+            *digest = hash_mix(*digest, sibling->dot.actor);
+        } else {
+            if (field == FIELD_COUNTER)
+                sibling->dot.counter = (uint64_t)reply.integer;
+            *digest = hash_mix(*digest, (uint64_t)reply.integer);
+        }
+    }
+    return true;
+}
+
+/* A shed value counts as the write that it was. */
 static bool decode_state(struct inspector *inspector, struct bytes bytes, uint32_t key) {
+    struct history *history = inspector->setup.history;
     struct reply_reader reader = {.bytes = bytes};
     struct reply reply;
     struct replica_state *state = &inspector->state;
     state->live.count = 0;
     state->tombstones = 0;
     state->has_counter = false;
-    state->digest = hash64(bytes) | 1;
+    state->digest = 1;
     if (reply_next(&reader, &reply) != REPLY_WHOLE || reply.kind != REPLY_ARRAY)
         return false;
-    for (int64_t i = 0, count = reply.integer; i < count; i++) {
-        bool tombstone = false;
-        struct bytes value = {0};
-        if (reply_next(&reader, &reply) != REPLY_WHOLE || reply.kind != REPLY_ARRAY ||
-            reply.integer < DLOCAL_FIELDS)
+    for (int64_t i = 0; i < reply.integer; i++) {
+        struct shown_sibling sibling = {0};
+        if (!decode_sibling(&reader, &sibling, &state->digest))
             return false;
-        for (int64_t field = 0, fields = reply.integer; field < fields; field++) {
-            if (reply_next(&reader, &reply) != REPLY_WHOLE)
-                return false;
-            if (field == DLOCAL_FIELDS - 2)
-                tombstone = bytes_equal(reply.text, bytes_of_text("tombstone"));
-            if (field == DLOCAL_FIELDS - 1)
-                value = reply.text;
-        }
-        uint32_t id = 0;
-        state->tombstones += tombstone;
-        bool is_counter =
-            !tombstone && value.size == 0 && inspector->setup.history->keys[key].last_update != 0;
+        uint32_t id = sibling.is_shed ? generations_shed_write(history, key, sibling.dot) : 0;
+        bool is_counter = !sibling.is_tombstone && !sibling.is_shed && sibling.value.size == 0 &&
+                          history->keys[key].last_update != 0;
+        state->tombstones += sibling.is_tombstone;
         state->has_counter |= is_counter;
-        if (tombstone || is_counter)
-            continue;
-        if (!written_value_decode(value, key, &id)) {
-            history_saw_phantom(inspector->setup.history, key, value,
-                                world_now(inspector->setup.world));
+        bool is_written = !sibling.is_tombstone && !is_counter;
+        if (is_written && id == 0 && !written_value_decode(sibling.value, key, &id)) {
+            history_saw_phantom(history, key, sibling.value, world_now(inspector->setup.world));
             return false;
         }
-        if (!id_set_add(&state->live, id))
+        if (is_written && !id_set_add(&state->live, id))
             return false;
+        state->digest = hash_mix(state->digest, (uint64_t)id << 1 | sibling.is_tombstone) | 1;
     }
     return true;
 }

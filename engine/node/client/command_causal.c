@@ -16,6 +16,7 @@
 #include "engine/data/context.h"
 #include "engine/data/stored_formats.h"
 #include "engine/data/generation.h"
+#include "engine/data/object_shed.h"
 #include "engine/node/client/command_internal.h"
 
 /* Reads one option and its number into `quorum`. `least` is the smallest number that makes
@@ -180,8 +181,9 @@ void command_put_held(struct session *session, const struct call *call,
         resp_put_bulk(out, buffer_bytes(actor));
         resp_put_integer(out, (int64_t)sibling->dot.counter);
         resp_put_integer(out, (int64_t)sibling->at.value);
-        resp_put_text(out, is_tombstone ? "tombstone" : "value");
-        resp_put_bulk(out, is_tombstone ? (struct bytes){0} : sibling->value);
+        bool is_shed = sibling_is_shed(sibling);
+        resp_put_text(out, is_tombstone ? "tombstone" : is_shed ? "expired" : "value");
+        resp_put_bulk(out, is_tombstone || is_shed ? (struct bytes){0} : sibling->value);
         if (sibling_is_plain(sibling))
             continue;
         struct body body = body_of(sibling->body);

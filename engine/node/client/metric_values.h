@@ -41,7 +41,7 @@ metric_value metric_write_release, metric_write_run_id, metric_write_port, metri
 
 /* metric_values_background.c */
 metric_value metric_write_backlogs, metric_write_background_work, metric_write_largest_backlog,
-    metric_write_writes_delayed;
+    metric_write_writes_delayed, metric_write_values_shed;
 
 /* metric_values_commands.c */
 metric_value metric_write_error_replies, metric_write_failed_logins, metric_write_command_calls,

@@ -1,6 +1,7 @@
 /* What the scheduler shows of background work. */
 #include "engine/node/client/metric_values.h"
 #include "engine/node/core/core.h"
+#include "engine/node/replica/replica.h"
 
 static const struct group_state *label_group(struct metric_writer *out,
                                              const struct metric_sources *from, uint32_t group) {
@@ -30,4 +31,8 @@ void metric_write_largest_backlog(struct metric_writer *out, struct metric_sourc
 
 void metric_write_writes_delayed(struct metric_writer *out, struct metric_sources *from) {
     metric_number(out, from->engine->scheduler.writes_delayed);
+}
+
+void metric_write_values_shed(struct metric_writer *out, struct metric_sources *from) {
+    metric_number(out, expiry_shed(from->engine));
 }

@@ -93,7 +93,7 @@ enum { NODE_NAME_MAX = 63, NODE_KEYSPACES_MAX = 32, NODE_REPLICAS_MAX = 8 };
       "entries of the slow log; 0: none are kept")                                                 \
     X(limits, hints, SETTING_SIZE(0, UINT64_MAX), hint_bytes_max, "1GiB", "bytes of hints")        \
     X(limits, disk_reserve, SETTING_SIZE(0, UINT64_MAX), disk_reserve_bytes, "256MiB",             \
-      "free space that only deletes may use, at most a quarter of the disk: see "                  \
+      "free space for deletes and dead keys' removal, at most a quarter of the disk: see "         \
       "[A full disk](runbook.md#a-disk-is-full-or-failing). 0: none")                              \
     X(limits, repair_rate, SETTING_SIZE(0, UINT64_MAX), repair_rate, "64MiB",                      \
       "bytes a second that the node sends and asks for to bring nodes up to date, while it "       \

@@ -3,6 +3,7 @@
 #include "engine/base/mark.h"
 #include "engine/base/text.h"
 #include "engine/data/entry_key.h"
+#include "engine/data/stored_formats.h"
 #include "engine/node/core/core.h"
 #include "engine/node/peers/peers.h"
 #include "engine/node/replica/replica.h"
@@ -72,6 +73,9 @@ void expiry_index(struct node *node, const struct placement *place, struct bytes
         (struct store_entry){.key = name_entry(&expiry->new_name, due, place, key)};
     expiry->first_due = least(expiry->first_due, due);
     expiry->first_left = least(expiry->first_left, due);
+    /* What has expired already comes from a hint or a repair, which is shed as it is stored. */
+    if (due < expiry->shed_until && due >= expiry_sheds_until(node).milliseconds)
+        expiry->shed_until = due;
 }
 
 /* --- the cutoff ------------------------------------------------------------------------------- */
@@ -88,6 +92,19 @@ static uint32_t slowest_member(const struct node *node) {
             slowest = member;
     }
     return slowest;
+}
+
+static struct wall_time slowest_clock(const struct node *node) {
+    return wall_of(node, slowest_member(node));
+}
+
+/* By its own clock a node that is ahead would shed values that others still serve. */
+struct wall_time expiry_sheds_until(const struct node *node) {
+    bool is_short =
+        node->replica->expiry.has_been_full || store_condition(node->store) == STORE_CONDITION_FULL;
+    if (!is_short || !cluster_allows(node, PROTOCOL_ACTORS))
+        return (struct wall_time){0};
+    return slowest_clock(node);
 }
 
 /* What the node knows can shrink: by damage, or when it gains a partition. */
@@ -125,7 +142,7 @@ void expiry_start(struct node *node) {
 
 void expiry_on_watermark(struct node *node) {
     struct expiry *expiry = &node->replica->expiry;
-    struct wall_time slowest = wall_of(node, slowest_member(node));
+    struct wall_time slowest = slowest_clock(node);
     follow_clocks_back(node, &expiry->pending, slowest);
     follow_clocks_back(node, &expiry->passed, slowest);
     if (expiry_knows(node, &expiry->pending)) {
@@ -133,7 +150,9 @@ void expiry_on_watermark(struct node *node) {
         expiry->passed = expiry->pending;
         expiry->pending = (struct expiry_cutoff){0};
         expiry->has_new_cutoff = true;
+        expiry->has_been_full = false;
     }
+    expiry->has_been_full |= store_condition(node->store) == STORE_CONDITION_FULL;
     if (expiry->pending.wall.milliseconds != 0)
         horizon_want(node, expiry->pending.noted_at);
     /* Without a new cutoff the walk only looks whether the first entry is still there. */
@@ -144,7 +163,7 @@ void expiry_on_watermark(struct node *node) {
 /* A promise costs every member a durable write, so only an entry that is due asks for one. */
 void expiry_note_cutoff(struct node *node) {
     struct expiry *expiry = &node->replica->expiry;
-    struct wall_time slowest = wall_of(node, slowest_member(node));
+    struct wall_time slowest = slowest_clock(node);
     bool is_due = expiry->first_due < slowest.milliseconds;
     MARK_IF(node, !is_due && expiry_lag_milliseconds(node) > 0, EXPIRY_WAITS_FOR_CLOCK);
     if (!is_due || expiry->pending.wall.milliseconds != 0)
@@ -158,6 +177,10 @@ void expiry_note_cutoff(struct node *node) {
 
 uint64_t expiry_removed(const struct node *node) {
     return node->replica->expiry.removed;
+}
+
+uint64_t expiry_shed(const struct node *node) {
+    return node->replica->expiry.shed;
 }
 
 uint64_t expiry_lag_milliseconds(const struct node *node) {

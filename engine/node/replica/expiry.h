@@ -13,6 +13,10 @@
  *        the node now holds every update that any member made before that time of day.
  *     3. It walks the index, and removes what had expired by then and has not changed since.
  *
+ * Step 2 waits until every node has stored the writes that it has missed, and a full one cannot. So
+ * from running out of space until the next cutoff has passed, a node sheds the values that have
+ * expired by the slowest clock (engine/data/object_shed.h). That needs no watermark.
+ *
  * The index has one entry for each object with a deadline, written in the object's batch. Entries
  * of partitions that have moved away stay until they are due.
  *
@@ -33,18 +37,26 @@ struct expiry_cutoff {
     struct timestamp noted_at;
 };
 
+enum expiry_purpose {
+    EXPIRY_LOOKS, /* for the first entry */
+    EXPIRY_REMOVES,
+    EXPIRY_SHEDS,
+};
+
 struct expiry {
     struct expiry_cutoff pending; /* waits for the watermark */
     struct expiry_cutoff passed;
     bool has_new_cutoff; /* no walk has removed up to `passed` yet */
+    bool has_been_full;  /* since `passed` was set */
 
     uint64_t first_due; /* no entry is earlier; 0: unknown; UINT64_MAX: there is none */
     struct index_walk walk;
-    bool walk_removes;   /* else it only looks for the first entry */
+    enum expiry_purpose purpose; /* of the walk */
     uint64_t first_left; /* the earliest entry that the walk has left, or that came meanwhile */
+    uint64_t shed_until; /* the values of earlier entries are shed, or about to be */
 
     struct buffer old_name, new_name; /* keys in the store, for the batch at hand */
-    uint64_t removed;
+    uint64_t removed, shed;
 };
 
 void expiry_init(struct node *node);
@@ -58,6 +70,8 @@ uint64_t expiry_due(const struct object *object);
 void expiry_index(struct node *node, const struct placement *place, struct bytes key,
                   uint64_t due_before, const struct object *object, struct store_batch *batch);
 
+/* Values that have expired by this time are to be shed. 0: none are. */
+struct wall_time expiry_sheds_until(const struct node *node);
 /* Whether every owner may remove this generation, and none can hold a later update of it. */
 bool expiry_has_passed(const struct node *node, const struct sibling *sibling);
 
@@ -70,6 +84,7 @@ void expiry_continue(struct node *node);
 
 /* Keys, since the node started. */
 uint64_t expiry_removed(const struct node *node);
+uint64_t expiry_shed(const struct node *node);
 /* For how long the oldest key that is still stored has been expired, by this node's clock. */
 uint64_t expiry_lag_milliseconds(const struct node *node);
 /* What keeps expired keys from being removed: "n3 is away". Nothing while none waits, or for no

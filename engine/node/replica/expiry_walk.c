@@ -3,6 +3,7 @@
 
 #include "engine/base/mark.h"
 #include "engine/data/entry_key.h"
+#include "engine/data/object_shed.h"
 #include "engine/node/core/core.h"
 #include "engine/node/replica/replica.h"
 
@@ -72,11 +73,39 @@ static enum store_status store_rest(struct node *node, const struct entry_key *e
     return status;
 }
 
+/* The digest stays, and with it the Merkle leaf. What is in quarantine may be an older value. */
+static enum store_status shed_values(struct node *node, struct bytes key, uint64_t waiter) {
+    struct placement place = placement_of(node, key);
+    struct bytes found = {0};
+    enum store_status status = replica_find(node, &place, 0, key, waiter, &found);
+    if (status != STORE_OK)
+        return status == STORE_ABSENT || status == STORE_CORRUPT ? STORE_OK : status;
+    struct object object;
+    struct buffer shed = {0};
+    if (!object_decode(found, &object) ||
+        !object_encode_shed(&object, expiry_sheds_until(node), &shed))
+        return STORE_OK;
+    struct store_batch batch = {.count = 1};
+    batch.entries[0] = (struct store_entry){.key = replica_entry(node->replica, &place, 0, key),
+                                            .value = buffer_bytes(&shed)};
+    uint64_t sequence;
+    status = replica_store_collect(node, &batch, &sequence);
+    if (status == STORE_OK) {
+        MARK(node, EXPIRED_VALUE_SHED, .key = key);
+        store_note_deleted(node->store, key.size + found.size);
+        node->replica->expiry.shed++;
+    }
+    buffer_deinit(&shed);
+    return status;
+}
+
 /* The object may have changed since the entry was read, so only the object counts. */
 static enum store_status visit_entry(struct node *node, struct bytes name, uint64_t waiter) {
     struct entry_key entry;
     if (!entry_key_decode(name, &entry))
         return remove_stale_entry(node, name);
+    if (node->replica->expiry.purpose == EXPIRY_SHEDS)
+        return shed_values(node, entry.key, waiter);
     struct placement place = placement_of(node, entry.key);
     struct bytes found = {0};
     enum store_status status = replica_get_to_collect(node, &place, entry.key, waiter, &found);
@@ -97,7 +126,9 @@ static enum store_status visit_entry(struct node *node, struct bytes name, uint6
 
 static bool is_due(struct node *node, uint64_t at) {
     const struct expiry *expiry = &node->replica->expiry;
-    return expiry->walk_removes && at < expiry->passed.wall.milliseconds &&
+    if (expiry->purpose == EXPIRY_SHEDS)
+        return !expiry->has_new_cutoff && at < expiry_sheds_until(node).milliseconds;
+    return expiry->purpose == EXPIRY_REMOVES && at < expiry->passed.wall.milliseconds &&
            expiry_knows(node, &expiry->passed);
 }
 
@@ -109,11 +140,19 @@ void expiry_init(struct node *node) {
 
 void expiry_walk_begin(struct node *node) {
     struct expiry *expiry = &node->replica->expiry;
-    expiry->walk_removes = expiry->has_new_cutoff;
+    /* Before the first entry the store has only markers of removed ones to pass over. */
+    uint64_t from = expiry->first_due;
+    uint64_t unshed = from > expiry->shed_until ? from : expiry->shed_until;
+    bool sheds = from != 0 && unshed < expiry_sheds_until(node).milliseconds;
+    expiry->purpose = expiry->has_new_cutoff ? EXPIRY_REMOVES : sheds ? EXPIRY_SHEDS : EXPIRY_LOOKS;
     expiry->has_new_cutoff = false;
     expiry->first_left = UINT64_MAX;
-    /* Before the first entry the store has only markers of removed ones to pass over. */
-    index_walk_rewind(&expiry->walk, expiry->first_due);
+    if (expiry->purpose == EXPIRY_SHEDS) {
+        leave(expiry, from);
+        from = unshed;
+        expiry->shed_until = UINT64_MAX;
+    }
+    index_walk_rewind(&expiry->walk, from);
     index_walk_resume(node, &expiry->walk);
 }
 
@@ -125,6 +164,8 @@ void expiry_continue(struct node *node) {
     /* After every slice, so that the lag shrinks while a long walk goes on. */
     uint64_t earliest = index_walk_earliest(&expiry->walk);
     expiry->first_due = earliest < expiry->first_left ? earliest : expiry->first_left;
+    if (has_ended && expiry->purpose == EXPIRY_SHEDS && earliest < expiry->shed_until)
+        expiry->shed_until = earliest;
     if (has_ended)
         expiry_note_cutoff(node);
 }

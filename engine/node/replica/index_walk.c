@@ -74,7 +74,9 @@ static enum store_status scan(struct node *node, struct index_walk *walk,
 static bool try_visit(struct node *node, struct index_walk *walk, uint32_t place) {
     struct index_visit *visit = &walk->visits[place];
     uint64_t waiter = waiter_of(walk, place);
-    enum store_status status = walk->rules.visit(node, buffer_bytes(&visit->name), waiter);
+    bool lacks_space = store_must_free_first(node->store);
+    enum store_status status =
+        lacks_space ? STORE_FULL : walk->rules.visit(node, buffer_bytes(&visit->name), waiter);
     if (status == STORE_BUSY)
         replica_wait_first_for_room(node, waiter);
     if (status == STORE_OK)

@@ -1,9 +1,10 @@
 #include "engine/node/replica/merge.h"
 
 #include "engine/base/mark.h"
+#include "engine/data/object_shed.h"
 #include "engine/node/core/core.h"
-#include "engine/node/peers/peers.h"
 #include "engine/node/core/narration.h"
+#include "engine/node/peers/peers.h"
 
 static enum peer_status status_of_store(enum store_status status) {
     if (status == STORE_FULL)
@@ -189,6 +190,38 @@ static bool forgets_delete(const struct merge *merge) {
            (merge->old_tombstone.value != 0 || merge->old_due != 0);
 }
 
+/* Dead keys are removed only after this node has stored every write that it has missed. So a full
+ * disk gives those a part of its reserve. Deletes and removal need the rest. */
+enum { REPAIRS_LEAVE_PERCENT = 50 };
+
+static enum store_status store_if_admitted(struct node *node, const struct merge *merge,
+                                           const struct store_batch *batch, uint64_t *sequence) {
+    if (reaper_grave_in(batch) != NULL &&
+        !reaper_admits_delete(node, merge->write->key, merge->old.size, merge->value.size))
+        return STORE_FULL;
+    return replica_store_write(node, batch, sequence);
+}
+
+/* For a hint or a repair, whose object is the first entry of the batch. */
+static enum store_status store_missed(struct node *node, const struct merge *merge,
+                                      struct store_batch *batch, uint64_t *sequence) {
+    struct wall_time passed = expiry_sheds_until(node);
+    struct buffer shed = {0};
+    bool sheds = passed.milliseconds != 0 && object_encode_shed(merge->received, passed, &shed);
+    if (sheds)
+        batch->entries[0].value = buffer_bytes(&shed);
+    bool dead_keys_wait =
+        sheds || node->replica->reaper.graves > 0 || expiry_lag_milliseconds(node) > 0;
+    bool uses_reserve = dead_keys_wait && store_condition(node->store) == STORE_CONDITION_FULL &&
+                        store_has_reserve_left(node->store, REPAIRS_LEAVE_PERCENT);
+    enum store_status status = uses_reserve ? replica_store_collect(node, batch, sequence)
+                                            : store_if_admitted(node, merge, batch, sequence);
+    MARK_IF(node, uses_reserve && status == STORE_OK, REPAIR_USES_RESERVE);
+    node->replica->expiry.shed += sheds && status == STORE_OK;
+    buffer_deinit(&shed);
+    return status;
+}
+
 static enum store_status store_merged(struct node *node, struct merge *merge, uint64_t *sequence) {
     bool is_hint = merge->write->target != 0;
     if (forgets_delete(merge)) {
@@ -213,7 +246,9 @@ static enum store_status store_merged(struct node *node, struct merge *merge, ui
         expiry_index(node, &merge->place, merge->write->key, merge->old_due, merge->received,
                      &batch);
     }
-    enum store_status status = replica_store_write(node, &batch, sequence);
+    bool was_missed = !is_hint && merge->write->dot.counter == 0;
+    enum store_status status = was_missed ? store_missed(node, merge, &batch, sequence)
+                                          : store_if_admitted(node, merge, &batch, sequence);
     if (status == STORE_OK && grave.size > 0 && merge->old.size > merge->value.size)
         store_note_deleted(node->store, merge->old.size - merge->value.size);
     buffer_deinit(&grave);

@@ -51,6 +51,16 @@ void reaper_add_grave(struct node *node, const struct placement *place, struct b
     horizon_want(node, node->clock.last);
 }
 
+/* Collection writes before it frees, so tombstones that had taken all of the reserve would stay. */
+bool reaper_admits_delete(struct node *node, struct bytes key, size_t old_size, size_t size) {
+    enum { TOMBSTONE_BYTES = 64 /* beside the key, here and in its grave */, RESERVE_ONE_IN = 4 };
+    uint64_t cost = 2 * key.size + TOMBSTONE_BYTES;
+    uint64_t waiting = node->replica->reaper.graves * cost;
+    return old_size >= size + cost ||
+           waiting <= store_reserve_bytes(node->store) / RESERVE_ONE_IN ||
+           store_admits_data(node->store);
+}
+
 const struct store_entry *reaper_grave_in(const struct store_batch *batch) {
     for (uint32_t i = 0; i < batch->count; i++) {
         if (batch->entries[i].key.data[0] == ENTRY_GRAVE)

@@ -48,6 +48,10 @@ struct timestamp reaper_newest_tombstone(const struct object *object);
 void reaper_add_grave(struct node *node, const struct placement *place, struct bytes key,
                       const struct object *object, struct timestamp before,
                       struct store_batch *batch, struct buffer *grave);
+/* Whether the disk takes a delete that changes the size of the key's object so. A full one takes
+ * all that free space, and others until the tombstones that wait fill a part of its reserve. */
+MUST_USE bool reaper_admits_delete(struct node *node, struct bytes key, size_t old_size,
+                                   size_t size);
 /* The grave that a batch adds or removes, of which there is at most one; or null. */
 const struct store_entry *reaper_grave_in(const struct store_batch *batch);
 /* The store has taken the batch: only now its grave counts. */

@@ -123,7 +123,8 @@ static bool has_company(const struct object *object, struct dot own, struct wall
 }
 
 static enum mint_outcome write_and_store(struct node *node, struct replica_mint *mint,
-                                         const struct placement *place, struct object *object) {
+                                         const struct placement *place, struct object *object,
+                                         size_t old_size) {
     uint64_t old_digest = object_digest(object, mint->key);
     struct timestamp old_tombstone = reaper_newest_tombstone(object);
     uint64_t last = vector_counter(&object->vector, node->identity.actor);
@@ -147,8 +148,9 @@ static enum mint_outcome write_and_store(struct node *node, struct replica_mint 
         buffer_deinit(mint->object);
         return MINT_FULL;
     }
-    enum store_status status =
-        store_minted(node, mint, place, object, tally, old_tombstone, old_due);
+    enum store_status status = STORE_FULL;
+    if (!mint->tombstone || reaper_admits_delete(node, mint->key, old_size, mint->object->size))
+        status = store_minted(node, mint, place, object, tally, old_tombstone, old_due);
     if (status != STORE_OK) {
         buffer_clear(mint->object);
         return outcome_of(status);
@@ -167,7 +169,7 @@ static enum mint_outcome write_and_store(struct node *node, struct replica_mint 
 enum mint_outcome replica_mint_over(struct node *node, struct replica_mint *mint,
                                     const struct placement *place, struct object *object,
                                     size_t old_size) {
-    enum mint_outcome outcome = write_and_store(node, mint, place, object);
+    enum mint_outcome outcome = write_and_store(node, mint, place, object, old_size);
     if (outcome == MINT_DONE && mint->tombstone && old_size > mint->object->size)
         store_note_deleted(node->store, old_size - mint->object->size);
     return outcome;

@@ -8,6 +8,8 @@ enum {
     URGENT_ONE_IN = 4,    /* of the reserve: enough for a pass when space is short */
     KEPT_ONE_IN = 2,      /* of the reserve: out of the reach of ordinary compactions */
     SMALLEST_ONE_IN = 32, /* of a memtable: less is never worth a pass */
+    LAST_PERCENT = 35,    /* of the reserve: for the log segment and the table of a pass */
+    LAST_ONE_IN = 32,     /* of the reserve: enough for a pass when no more than that is left */
     QUIET_SECONDS = 2,
     QUIET_LOG_BYTES = 64 << 10, /* in that time */
 };
@@ -50,6 +52,8 @@ void store_tell_space(struct store *store, uint64_t free_bytes, uint64_t reserve
     bool is_short = free_bytes <= needed;
     reclaim->short_from_log_bytes =
         store->log->bytes_written + (is_short ? 0 : (free_bytes - needed) / 2 + 1);
+    uint64_t unflushed = smaller(needed - reclaim->reserve_bytes, free_bytes);
+    reclaim->full_from_log_bytes = store->log->bytes_written + (free_bytes - unflushed) / 2;
     if (is_short && !reclaim->was_short)
         effects_note(effects, NOTE_WARNING, bytes_of_text(RECLAIM_SHORT_OF_SPACE));
     if (!is_short && reclaim->was_short)
@@ -75,6 +79,20 @@ bool store_admits_data(struct store *store) {
     return !is_short;
 }
 
+uint64_t store_reserve_bytes(const struct store *store) {
+    return store->work->reclaim.reserve_bytes;
+}
+
+bool store_has_reserve_left(const struct store *store, uint32_t percent) {
+    const struct reclaim *reclaim = &store->work->reclaim;
+    uint64_t logged = store->log->bytes_written + log_writer_backlog(store->log);
+    return logged + reclaim->reserve_bytes / 100 * percent / 2 < reclaim->full_from_log_bytes;
+}
+
+static bool has_last_of_reserve(const struct store *store) {
+    return reclaim_is_short_of_space(store) && !store_has_reserve_left(store, LAST_PERCENT);
+}
+
 /* --- when a pass begins ----------------------------------------------------------------------- */
 
 void store_note_deleted(struct store *store, uint64_t bytes) {
@@ -98,6 +116,8 @@ static bool is_worth_a_pass(const struct store *store) {
     uint64_t least = version_bytes(store->live->version) / 100 * COMPACTION_REST_PERCENT;
     if (reclaim_is_short_of_space(store))
         least = smaller(least, reclaim->reserve_bytes / URGENT_ONE_IN);
+    if (has_last_of_reserve(store))
+        least = smaller(least, reclaim->reserve_bytes / LAST_ONE_IN);
     if (least < store->config.memtable_bytes / SMALLEST_ONE_IN)
         least = store->config.memtable_bytes / SMALLEST_ONE_IN;
     return reclaim->deleted_bytes > least || bytes_under_removals(store) > least;
@@ -112,6 +132,11 @@ bool reclaim_is_urgent(const struct store *store) {
 static bool may_work(const struct store *store) {
     return (store->work->rests || store->work->reclaim.is_quiet || reclaim_is_urgent(store)) &&
            store->live->quarantine.damages.count == 0 && store->live->closing == CLOSE_NOT_ASKED;
+}
+
+bool store_must_free_first(const struct store *store) {
+    return has_last_of_reserve(store) && may_work(store) &&
+           (store->work->reclaim.phase != RECLAIM_IDLE || is_worth_a_pass(store));
 }
 
 static void begin(struct store *store) {

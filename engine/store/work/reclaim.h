@@ -41,7 +41,8 @@ struct reclaim {
     /* The store is short of space once the log has written so many bytes in all; UINT64_MAX while
      * nothing is known of the disk. */
     uint64_t short_from_log_bytes;
-    bool was_short; /* at the last store_tell_space() */
+    uint64_t full_from_log_bytes; /* likewise, when the reserve is used up too */
+    bool was_short;               /* at the last store_tell_space() */
 };
 
 void reclaim_init(struct reclaim *reclaim);

@@ -77,9 +77,9 @@ static json_t *describe_key(struct bytes key) {
     return entry;
 }
 
-/* The siblings of a data entry, with null for a tombstone, or the one value of another entry. They
- * last until the next call. Each includes its increments, and has a deadline or 0. Returns their
- * number. */
+/* The siblings of a data entry, with null for a tombstone or a shed value, or the one value of
+ * another entry. They last until the next call. Each includes its increments, and has a deadline or
+ * 0. Returns their number. */
 static uint32_t find_values(const struct store_entry *entry, const struct bytes **values,
                             uint64_t *deadlines) {
     static struct object object;
@@ -95,7 +95,8 @@ static uint32_t find_values(const struct store_entry *entry, const struct bytes 
         struct sibling *sibling = &object.siblings[i];
         sibling->value = sibling_value(sibling, digits[i]);
         deadlines[i] = sibling_deadline(sibling);
-        values[i] = (sibling->flags & SIBLING_TOMBSTONE) != 0 ? NULL : &sibling->value;
+        bool has_value = (sibling->flags & (SIBLING_TOMBSTONE | SIBLING_SHED)) == 0;
+        values[i] = has_value ? &sibling->value : NULL;
     }
     return object.sibling_count;
 }
@@ -165,7 +166,7 @@ void store_print_entry(const struct store_entry *entry, const struct store_optio
     for (uint32_t i = 0; i < count; i++) {
         putchar(' ');
         if (values[i] == NULL)
-            fputs("deleted", stdout);
+            fputs(deadlines[i] == DEADLINE_NONE ? "deleted" : "shed", stdout);
         else
             store_print_bytes(*values[i], options);
         if (deadlines[i] != DEADLINE_NONE) {

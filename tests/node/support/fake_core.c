@@ -411,6 +411,11 @@ void moves_explain(const struct node *node, struct buffer *to) {
     (void)to;
 }
 
+uint64_t expiry_shed(const struct node *node) {
+    (void)node;
+    return 0;
+}
+
 uint64_t expiry_removed(const struct node *node) {
     (void)node;
     return 0;
