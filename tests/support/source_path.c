@@ -5,6 +5,10 @@
 #include <stdarg.h>
 #include <stdio.h>
 
+#ifndef SOURCE_TOP /* the build sets it; the linter does not */
+#define SOURCE_TOP "."
+#endif
+
 const char *source_path(const char *format, ...) {
     static char path[4096] = SOURCE_TOP "/";
     size_t top = sizeof SOURCE_TOP;
