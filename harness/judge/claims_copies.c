@@ -85,10 +85,10 @@ static void store_copy(struct claims *claims, const struct stored *stored) {
     struct version *minted = ledger_store(ledger, stored, &claims->object, now);
     if (claims->history->updates != NULL)
         store_updates(claims, stored, now);
-    if (stored->target == AS_DATA)
-        ledger_note_repairs(ledger, stored->key, stored->node, now.nanoseconds);
     if (is_found)
         return;
+    if (stored->target == AS_DATA)
+        ledger_note_repairs(ledger, stored->key, stored->node, now.nanoseconds);
     claims_check_shed(claims, stored->key, stored->node);
     if (changes < ledger->keys[stored->key].changes.count &&
         truth_is_astray(claims->history, stored->node))
@@ -224,8 +224,11 @@ static void remove_unread(struct ledger *ledger, uint32_t key) {
 
 void claims_end_reading(struct claims *claims, uint32_t node) {
     struct ledger *ledger = &claims->ledger;
-    for (uint32_t key = 0; key < claims->history->key_count; key++)
+    for (uint32_t key = 0; key < claims->history->key_count; key++) {
         remove_unread(ledger, key);
+        /* Only now is it known whether what was found lies in a damaged range. */
+        ledger_note_repairs(ledger, key, node, claims_now(claims));
+    }
     const struct remembered *lost = ledger_find_losses(
         ledger, node, &(struct loss_cause){.fate = claims->fate}, claims_now(claims));
     if (lost != NULL)
