@@ -35,12 +35,13 @@ enum operation_kind {
     OPERATION_BACKUP_BEGIN,      /* node_backup.h */
     OPERATION_BACKUP_READ,       /* of the file named in `key`, at the offset in `cursor` */
     OPERATION_BACKUP_RENEW,
-    OPERATION_LIST, /* the cluster's keys from `cursor` and `key` on: key_page.h */
+    OPERATION_LIST,         /* the cluster's keys from `cursor` and `key` on: key_page.h */
     OPERATION_BACKUP_SCRUB, /* of the table named in `key` */
     OPERATION_KINDS,
 };
 
 enum {
+    QUORUM_EVERY = 0xfe,   /* all replicas, however many there are */
     QUORUM_DEFAULT = 0xff, /* as the key's keyspace has it */
     /* what a read may answer without having asked for room; peers know it too */
     OPERATION_ROOM_SMALL = 16 << 10,

@@ -9,7 +9,7 @@ static bool choose_quorum(uint8_t asked, uint8_t configured, uint8_t n, uint8_t 
     if (asked == QUORUM_DEFAULT)
         *chosen = configured < n ? configured : n;
     else
-        *chosen = asked;
+        *chosen = asked == QUORUM_EVERY ? n : asked;
     return *chosen <= n;
 }
 
@@ -259,6 +259,13 @@ bool quorum_hands_to(const struct request *request, uint32_t place) {
                     (request->keyspace->before.w_place == QUORUM_LOCAL ||
                      request->keyspace->after.w_place == QUORUM_LOCAL);
     return !is_local || request->centres.of[place] == request->centres.of[0];
+}
+
+bool quorum_hands_to_no_reader(const struct request *request) {
+    uint32_t places = 0;
+    for (uint32_t place = 0; place < request->n; place++)
+        places |= (uint32_t)quorum_hands_to(request, place) << place;
+    return (places & request->readers) == 0;
 }
 
 bool quorum_lets_stand_in(const struct request *request, uint32_t owner, uint32_t place) {

@@ -67,6 +67,8 @@ bool quorum_takes_instead(const struct request *request, uint32_t place, uint32_
 /* Whether this owner means the same as this node by the quorum of a write: what is local here must
  * be local there. */
 bool quorum_hands_to(const struct request *request, uint32_t place);
+/* Whether no such owner answers reads, as in a data centre that is being added or removed. */
+bool quorum_hands_to_no_reader(const struct request *request);
 /* Whether the next member of the list may stand in for this owner: in its data centre only, where
  * the keyspace names data centres. */
 bool quorum_lets_stand_in(const struct request *request, uint32_t owner, uint32_t place);

@@ -10,6 +10,12 @@
 
 /* --- choosing --------------------------------------------------------------------------------- */
 
+/* Only an owner that is filled can apply an update. One elsewhere does not know which replicas are
+ * local here, so it is told to wait for all. Release 0.3 would ignore that. */
+static bool goes_elsewhere(const struct node *node, const struct request *request) {
+    return quorum_hands_to_no_reader(request) && cluster_allows(node, PROTOCOL_ACTORS);
+}
+
 static bool may_apply(struct node *node, const struct request *request, uint32_t place) {
     uint32_t member = request->list[place];
     uint32_t candidates = request->readers & ~(uint32_t)(request->left_out | request->passed_over);
@@ -17,7 +23,7 @@ static bool may_apply(struct node *node, const struct request *request, uint32_t
         return false;
     if (request->from_peer)
         return is_self(node, member);
-    return quorum_hands_to(request, place) &&
+    return (quorum_hands_to(request, place) || goes_elsewhere(node, request)) &&
            (is_self(node, member) || peer_is_usable_since(node, member, request->began));
 }
 
@@ -43,7 +49,8 @@ static bool delegate(struct node *node, struct request *request, uint32_t member
     struct peer_message message = {
         .kind = PEER_UPDATE,
         .request = request->number,
-        .quorum = {.timeout_milliseconds = request_milliseconds_left(node, request)},
+        .quorum = {.w = goes_elsewhere(node, request) ? QUORUM_EVERY : 0,
+                   .timeout_milliseconds = request_milliseconds_left(node, request)},
         .digest = request->room,
         .key = buffer_bytes(&request->key),
         .payload = buffer_bytes(&request->value),
