@@ -1,5 +1,6 @@
 # The disks take about 270 writes a second, and for six seconds three times as many are asked for.
 # Begun all at once, they would take longer than request_timeout, and leave hints besides.
+# At least 80 % of 270 a second must be done, and what is admitted must finish.
 name: overload
 proves: an overloaded cluster refuses what it cannot do, keeps its throughput, and recovers at once
 duration: 11s
@@ -20,6 +21,6 @@ expect:
   marks: [command_awaits_admission, overload_refused]
   figures:
     - {figure: writes, clients: flood, at_least: 1300}
-    - {figure: writes_in_doubt, at_most: 100}
+    - {figure: writes_in_doubt, at_most: 0}
     - {figure: suspicions, at_most: 0}
     - {figure: availability_permille, clients: after, at_least: 100%}

@@ -1,6 +1,7 @@
-# n3 manages about 100 writes a second. Two groups send it 240, and only one of them needs it.
+# n3 manages about 100 writes a second. Two groups send it 240, and only one of them needs it. That
+# one must get 80 % of what n3 can do in six seconds.
 name: overloaded_replica
-proves: an overloaded replica is left out where the quorum allows, and stays unsuspected
+proves: a slow replica is left out where possible, and what needs it is finished or refused
 duration: 8s
 cluster:
   nodes: 3
@@ -18,4 +19,6 @@ expect:
   marks: [slow_replica_spared, jammed_replica_needed]
   figures:
     - {figure: availability_permille, clients: most, at_least: 100%}
+    - {figure: writes, clients: every, at_least: 480}
+    - {figure: writes_in_doubt, at_most: 0}
     - {figure: suspicions, at_most: 0}

@@ -1,14 +1,16 @@
 /* admission_queue: sessions whose next command waits for room in one of the node's windows
- * (coordinator/admission.h). Readers and writers have a line each.
+ * (coordinator/admission.h). Readers and writers have a line each. A third one is for those that
+ * need a member which overflows, so that they hold up nobody else.
  *
  *     there is room        the first in line begins its commands, ADMISSION_TURN at most
  *     it has waited for three quarters of request_timeout
  *                          they are answered BUSY, and so are those that it has sent behind them
  *
  * A session that waits is hardly read, so a client that sends more than the cluster can do is
- * slowed down before it is refused. Commands that name no key never wait here.
+ * slowed down before it is refused. Nobody is refused while the window is still being doubled, nor
+ * a writer that outwaits the store. Commands that name no key never wait here.
  *
- *     if (node_ask_turn(node, &session->place, true) == TURN_LATER)
+ *     if (node_ask_turn(node, &session->place, &wish) == TURN_LATER)
  *         return;                                      // session_take_turn() will follow
  */
 #ifndef DUNLIN_NODE_ADMISSION_QUEUE_H
@@ -24,6 +26,15 @@ enum { ADMISSION_TURN = 64 };
 
 enum turn { TURN_NOW, TURN_LATER, TURN_REFUSED };
 
+enum { ADMISSION_BOTTLENECKS = ADMISSION_CLASSES, ADMISSION_LINES };
+
+/* The keys are `count` words, each `step` after the one before. */
+struct admission_wish {
+    enum admission_class class;
+    const struct bytes *keys;
+    uint32_t count, step;
+};
+
 struct admission_line {
     struct admission_place *first, *last;
 };
@@ -34,16 +45,17 @@ struct admission_place {
     struct admission_line *line; /* null: it does not wait */
     struct admission_place *before, *behind;
     struct instant since;
+    uint32_t bottleneck; /* in their line: the member */
 };
 
 struct admission_queue {
-    struct admission_line lines[ADMISSION_CLASSES];
+    struct admission_line lines[ADMISSION_LINES];
     struct deadline timer;
     uint32_t refused; /* sessions, so far */
     struct instant refusals_resume;
     /* While a session has its turn. */
     struct admission_place *served;
-    enum admission_class served_class;
+    uint32_t served_line;
     uint32_t commands_left;
     bool refuses;
 };

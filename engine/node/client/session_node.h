@@ -22,7 +22,8 @@ const struct host_report *node_host_report(const struct node *node);
 /* Where sessions count what they hold. */
 struct budget *node_budget(struct node *node);
 /* Whether a command on keys may begin: admission_queue.h. */
-MUST_USE enum turn node_ask_turn(struct node *node, struct admission_place *place, bool writes);
+MUST_USE enum turn node_ask_turn(struct node *node, struct admission_place *place,
+                                 const struct admission_wish *wish);
 /* It need not be waiting. */
 void node_give_up_turn(struct node *node, struct admission_place *place);
 /* The client has given the password, or has taken it back by RESET. */

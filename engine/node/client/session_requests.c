@@ -91,7 +91,13 @@ static enum turn ask_turn(struct session *session, const struct footprint *footp
                       call->command->ask != NULL && !command_walks_keys(call->command);
     if (!names_keys || session->is_admitted)
         return TURN_NOW;
-    return node_ask_turn(session->node, &session->place, footprint->writes);
+    struct admission_wish wish = {
+        .class = footprint->writes ? ADMISSION_WRITES : ADMISSION_READS,
+        .keys = &call->words[call->command->first_key],
+        .count = command_key_count(call->command, call->count),
+        .step = call->command->key_step,
+    };
+    return node_ask_turn(session->node, &session->place, &wish);
 }
 
 /* Begins a command unless it has to wait for an earlier one. */

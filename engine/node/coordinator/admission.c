@@ -4,20 +4,29 @@
 #include "engine/base/memory.h"
 #include "engine/node/coordinator/coordinator_internal.h"
 
-enum { OWN_LIMIT_MIN = 4, MEMBER_LIMIT_MIN = 16 };
-
-const char ADMISSION_JAMMED[] = "a replica that is needed is overloaded";
+enum { OWN_LIMIT_MIN = 4, MEMBER_LIMIT_MIN = 4, SPARED_FROM = 16, JAMMED_FROM = 24 };
 
 static struct duration part_of_timeout(const struct node *node, uint64_t parts) {
     return (struct duration){node->config.request_timeout.nanoseconds / parts};
 }
 
+/* Nothing is known yet of what the cluster can do. A node that needs 16 ms for each request
+ * finishes so many in time. */
+static uint32_t first_limit(const struct node *node) {
+    enum { LEAST = 24, MOST = 256 };
+    uint64_t count =
+        node->config.request_timeout.nanoseconds / duration_of_milliseconds(16).nanoseconds;
+    return count < LEAST ? LEAST : count > MOST ? MOST : (uint32_t)count;
+}
+
 /* Its target is above the node's own, so that the clients wait first when all are overloaded. */
 static void init_member(struct node *node, uint32_t member) {
-    window_init(&node->coordinator->admission.members[member],
-                &(struct window_rules){.target = part_of_timeout(node, 4),
+    node->coordinator->admission.members[member] = (struct admission_member){0};
+    window_init(&node->coordinator->admission.members[member].window,
+                &(struct window_rules){.target = part_of_timeout(node, 8),
                                        .threshold_max = part_of_timeout(node, 2),
-                                       .limit_min = MEMBER_LIMIT_MIN});
+                                       .limit_min = MEMBER_LIMIT_MIN,
+                                       .limit_first = first_limit(node) * 2 / 3});
 }
 
 /* The target bounds the quickest requests, and others take several times as many round trips. */
@@ -27,7 +36,8 @@ void admission_init(struct node *node) {
         window_init(&admission->own[i],
                     &(struct window_rules){.target = part_of_timeout(node, 16),
                                            .threshold_max = part_of_timeout(node, 2),
-                                           .limit_min = OWN_LIMIT_MIN});
+                                           .limit_min = OWN_LIMIT_MIN,
+                                           .limit_first = first_limit(node)});
     admission->members = memory_allocate_zeroed(node->member_places, sizeof *admission->members);
     for (uint32_t member = 0; member < node->member_places; member++)
         init_member(node, member);
@@ -50,25 +60,53 @@ void admission_check(const struct node *node) {
     for (uint32_t i = 0; i < coordinator->requests.chunk_count * REQUEST_CHUNK; i++) {
         const struct admission_tickets *held =
             &coordinator->requests.chunks[i / REQUEST_CHUNK][i % REQUEST_CHUNK].tickets;
-        tickets += held->count + (held->own.load != 0);
+        tickets += held->count + held->coming + (held->own.load != 0);
     }
     for (uint32_t i = 0; i < ADMISSION_CLASSES; i++)
         counted += coordinator->admission.own[i].count;
     for (uint32_t member = 0; member < node->member_places; member++)
-        counted += coordinator->admission.members[member].count;
+        counted += coordinator->admission.members[member].window.count +
+                   coordinator->admission.members[member].coming;
     CHECK(tickets == counted);
 }
 
 /* --- the life of a request -------------------------------------------------------------------- */
 
-static struct window *window_of(struct node *node, uint32_t member) {
+static struct admission_member *member_of(struct node *node, uint32_t member) {
     return &node->coordinator->admission.members[member];
+}
+
+static struct window *window_of(struct node *node, uint32_t member) {
+    return &member_of(node, member)->window;
+}
+
+/* Its time belongs to the commands that cannot do without it. */
+static bool is_wanted(struct node *node, uint32_t member) {
+    return peer_was_wanted(node->peers->members[member], part_of_timeout(node, 2), node->now);
+}
+
+/* Or all who wait for a member would begin at once, before the first of them has asked it. */
+static void announce(struct node *node, struct request *request) {
+    struct admission_tickets *tickets = &request->tickets;
+    for (uint32_t i = 0; i < request->n && tickets->coming < NODE_REPLICAS_MAX; i++) {
+        if (is_self(node, request->list[i]))
+            continue;
+        tickets->members[tickets->coming++] = request->list[i];
+        member_of(node, request->list[i])->coming++;
+    }
+}
+
+static void end_announcement(struct node *node, struct admission_tickets *tickets) {
+    while (tickets->coming > 0)
+        member_of(node, tickets->members[--tickets->coming])->coming--;
 }
 
 void admission_begin(struct node *node, struct request *request) {
     struct admission_tickets *tickets = &request->tickets;
     bool reads = request->kind == REQUEST_GET || request->kind == REQUEST_LOCAL;
     tickets->class = reads ? ADMISSION_READS : ADMISSION_WRITES;
+    if (request->kind == REQUEST_PUT)
+        announce(node, request);
     /* What a peer has forwarded was admitted there. */
     if (request->link.value != UINT64_MAX)
         tickets->own = window_enter(&node->coordinator->admission.own[tickets->class], node->now);
@@ -79,6 +117,7 @@ void admission_answered(struct node *node, struct request *request) {
     if (tickets->own.load != 0)
         window_leave(&node->coordinator->admission.own[tickets->class], tickets->own, node->now);
     tickets->own.load = 0;
+    end_announcement(node, tickets);
 }
 
 void admission_release(struct node *node, struct request *request) {
@@ -92,6 +131,12 @@ void admission_release(struct node *node, struct request *request) {
 /* A request that waits for more answers than a key has replicas is rare, and counts as less. */
 void admission_ask(struct node *node, struct request *request, uint32_t member) {
     struct admission_tickets *tickets = &request->tickets;
+    end_announcement(node, tickets);
+    /* The member's window holds back such requests, and the node's would hold back others too. */
+    if (tickets->own.load != 0 && is_wanted(node, member)) {
+        window_abandon(&node->coordinator->admission.own[tickets->class], tickets->own);
+        tickets->own.load = 0;
+    }
     if (tickets->count == NODE_REPLICAS_MAX)
         return;
     tickets->members[tickets->count] = (uint16_t)member;
@@ -115,12 +160,23 @@ void admission_hear(struct node *node, struct request *request, uint32_t member)
 
 /* --- members that are slow -------------------------------------------------------------------- */
 
+/* A short queue is not worth hints. */
 bool admission_is_behind(struct node *node, uint32_t member) {
-    return window_is_behind(window_of(node, member), node->now);
+    struct window *window = window_of(node, member);
+    return (window_is_behind(window, node->now) && window->count >= SPARED_FROM) ||
+           is_wanted(node, member);
 }
 
-bool admission_is_jammed(struct node *node, uint32_t member) {
-    return window_is_jammed(window_of(node, member), node->now);
+static bool is_jammed(struct node *node, uint32_t member) {
+    struct window *window = window_of(node, member);
+    return (window_is_jammed(window, node->now) && window->count >= JAMMED_FROM) ||
+           is_wanted(node, member);
+}
+
+/* Nobody waits for one that is known to be down. */
+bool admission_overflows(struct node *node, uint32_t member) {
+    return window_overflows(window_of(node, member), member_of(node, member)->coming, node->now) &&
+           is_member(node, member) && peer_is_usable(node, member);
 }
 
 bool admission_awaits_queues(struct node *node, const struct request *request) {
@@ -168,7 +224,7 @@ uint32_t admission_spare(struct node *node, const struct request *request, uint3
         node->figures.clients_waiting > 0 ||
         node->coordinator->admission.own[request->tickets.class].congested_rounds > 0;
     if (is_overloaded || !are_enough(node, request, usable & ~spared, 0, needed)) {
-        spared &= owners_that(node, request, admission_is_jammed);
+        spared &= owners_that(node, request, is_jammed);
         uint32_t fallbacks = coordinator_usable_fallbacks(node, request);
         spared = are_enough(node, request, usable & ~spared, fallbacks, needed) ? spared : 0;
     }
@@ -176,12 +232,62 @@ uint32_t admission_spare(struct node *node, const struct request *request, uint3
     return spared;
 }
 
-bool admission_needs_jammed(struct node *node, const struct request *plan, unsigned needed) {
-    uint32_t jammed = owners_that(node, plan, admission_is_jammed);
-    if (jammed == 0)
-        return false;
-    uint32_t usable = coordinator_usable_owners(node, plan);
-    uint32_t fallbacks = coordinator_usable_fallbacks(node, plan);
-    return are_enough(node, plan, usable, fallbacks, needed) &&
-           !are_enough(node, plan, usable & ~jammed, fallbacks, needed);
+/* Spares most commands the placement of their keys. */
+static bool any_overflows(struct node *node) {
+    for (uint32_t member = 0; member < node->member_places; member++) {
+        if (window_of(node, member)->count + member_of(node, member)->coming >= MEMBER_LIMIT_MIN &&
+            admission_overflows(node, member))
+            return true;
+    }
+    return false;
+}
+
+/* Of several, one may be dead and the others only busy. */
+static uint32_t last_heard(const struct node *node, const struct request *plan, uint32_t places) {
+    const struct forward_watch *watches = node->coordinator->forwards;
+    uint32_t last = MEMBER_NONE;
+    for (uint32_t i = 0; i < plan->n; i++) {
+        uint32_t member = plan->list[i];
+        if ((places >> i & 1) != 0 &&
+            (last == MEMBER_NONE ||
+             instant_before(watches[last].heard_at, watches[member].heard_at)))
+            last = member;
+    }
+    CHECK(last != MEMBER_NONE);
+    return last;
+}
+
+uint32_t admission_bottleneck(struct node *node, struct bytes key, enum admission_class class) {
+    static const struct wished_quorums USUAL = {QUORUM_DEFAULT, QUORUM_DEFAULT, QUORUM_DEFAULT,
+                                                QUORUM_DEFAULT, QUORUM_DEFAULT};
+    if (!any_overflows(node))
+        return MEMBER_NONE;
+    struct placement place = placement_of(node, key);
+    struct request plan = {0};
+    if (!coordinator_plan(node, &place, &USUAL, &plan))
+        return MEMBER_NONE;
+    unsigned needed = class == ADMISSION_READS ? QUORUM_OF_READ : QUORUM_OF_WRITE;
+    uint32_t usable = coordinator_usable_owners(node, &plan);
+    uint32_t fallbacks = coordinator_usable_fallbacks(node, &plan);
+    uint32_t full = usable & owners_that(node, &plan, admission_overflows);
+    if (!are_enough(node, &plan, usable, fallbacks, needed) ||
+        are_enough(node, &plan, usable & ~full, fallbacks, needed))
+        return MEMBER_NONE;
+    uint32_t member = last_heard(node, &plan, full);
+    if (quorum_count(full) == 1)
+        peer_note_wanted(node->peers->members[member], node->now);
+    return member;
+}
+
+/* --- waiting ---------------------------------------------------------------------------------- */
+
+/* With what a timely request takes, the client has its answer within request_timeout. */
+struct duration admission_patience(const struct node *node) {
+    uint64_t timeout = node->config.request_timeout.nanoseconds;
+    return (struct duration){timeout - timeout / 4};
+}
+
+bool admission_outwaits_store(const struct node *node) {
+    return members_count(node) == 1 && node->phase == NODE_SERVING &&
+           store_condition(node->store) == STORE_CONDITION_SOUND;
 }

@@ -8,8 +8,8 @@
  * requests down narrows them: processors, replicas, or a store that throttles its writers.
  *
  * A member that is behind is left out of requests whose quorum can do without it, as if it were
- * down. So it has time for those that need it. When even these are too many, it is jammed, and they
- * are refused before anything is written.
+ * down. So it has time for those that need it. When even these are too many, its window overflows,
+ * and they wait before anything is written.
  *
  *     usable &= ~admission_spare(node, request, usable, QUORUM_OF_WRITE);
  *     admission_ask(node, request, member);
@@ -25,18 +25,24 @@ struct request;
 
 enum admission_class { ADMISSION_READS, ADMISSION_WRITES, ADMISSION_CLASSES };
 
+struct admission_member {
+    struct window window;
+    uint32_t coming; /* writes that will ask it once this node's store has them */
+};
+
 struct admission {
     struct window own[ADMISSION_CLASSES];
-    struct window *members;
+    struct admission_member *members;
 };
 
 /* What one request holds in the windows. */
 struct admission_tickets {
     struct window_ticket own;
     enum admission_class class;
-    uint32_t count;
+    uint32_t count, coming; /* of `members`: those asked; before that, those that will be */
     uint16_t members[NODE_REPLICAS_MAX];
     struct window_ticket asked[NODE_REPLICAS_MAX];
+    bool awaits_owner; /* an update, whose owner overflows */
 };
 
 enum needed_quorums { QUORUM_OF_READ = 1, QUORUM_OF_WRITE = 2 };
@@ -58,13 +64,15 @@ void admission_hear(struct node *node, struct request *request, uint32_t member)
 /* Which of the `usable` owners are not to be asked: a bit for each place of the request's list. */
 uint32_t admission_spare(struct node *node, const struct request *request, uint32_t usable,
                          unsigned needed);
-/* Whether the quorums can be met only with a member that is jammed. */
-bool admission_needs_jammed(struct node *node, const struct request *plan, unsigned needed);
+/* A member that overflows, if the key's quorum cannot do without such; else MEMBER_NONE. */
+uint32_t admission_bottleneck(struct node *node, struct bytes key, enum admission_class class);
 bool admission_is_behind(struct node *node, uint32_t member);
-bool admission_is_jammed(struct node *node, uint32_t member);
+bool admission_overflows(struct node *node, uint32_t member);
+/* How long a command waits for admission before it is refused. */
+struct duration admission_patience(const struct node *node);
+/* Whether writes wait for this node's store as long as it takes: no other node could do better. */
+bool admission_outwaits_store(const struct node *node);
 /* Whether all that the request waits for are working off a queue. A hedge would only add to it. */
 bool admission_awaits_queues(struct node *node, const struct request *request);
-
-extern const char ADMISSION_JAMMED[];
 
 #endif

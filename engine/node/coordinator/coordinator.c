@@ -1,4 +1,3 @@
-#include "engine/base/mark.h"
 #include "engine/base/memory.h"
 #include "engine/node/coordinator/coordinator_internal.h"
 
@@ -136,21 +135,8 @@ bool coordinator_prepare(struct node *node, const struct operation *operation,
     return refusal == NULL && !is_open;
 }
 
-static bool needs_jammed_replica(struct node *node, const struct request *plan,
-                                 enum request_kind kind) {
-    unsigned reads = kind == REQUEST_GET || kind == REQUEST_UPDATE ? QUORUM_OF_READ : 0;
-    unsigned writes = kind == REQUEST_PUT || kind == REQUEST_UPDATE ? QUORUM_OF_WRITE : 0;
-    return kind != REQUEST_LOCAL && admission_needs_jammed(node, plan, reads | writes);
-}
-
 struct request *coordinator_acquire(struct node *node, const struct request *plan,
                                     enum request_kind kind, const struct operation *operation) {
-    if (needs_jammed_replica(node, plan, kind)) {
-        MARK(node, JAMMED_REPLICA_NEEDED);
-        node->figures.overload_refusals++;
-        coordinator_fail_operation(node, operation, OPERATION_BUSY, ADMISSION_JAMMED);
-        return NULL;
-    }
     struct request *request = request_acquire(node, kind);
     if (request == NULL) {
         coordinator_fail_operation(node, operation, OPERATION_BUSY,

@@ -151,11 +151,22 @@ static void expire(struct node *node, struct request *request) {
     }
 }
 
+static bool outwaits_store(struct node *node, const struct request *request) {
+    bool writes = request->phase == REQUEST_APPLYING ||
+                  (request->kind == REQUEST_PUT && request->phase != REQUEST_ANSWERED);
+    const struct node_link *link = link_find(node, request->link);
+    return writes && admission_outwaits_store(node) && link != NULL && !link->may_be_gone;
+}
+
 void coordinator_on_timer(struct node *node, uint64_t number) {
     struct request *request = request_find(node, number);
     CHECK(request != NULL);
+    if (instant_reached(node->now, request->expires) && outwaits_store(node, request))
+        request->expires = instant_after(node->now, node->config.request_timeout);
     if (instant_reached(node->now, request->expires))
         expire(node, request);
+    else if (request->tickets.awaits_owner)
+        update_route(node, request);
     else
         hedge(node, request);
 }

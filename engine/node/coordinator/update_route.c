@@ -72,7 +72,24 @@ static void withdraw(struct node *node, struct request *request) {
         request_move(node, request, REQUEST_ROUTING);
     request_restart(node, request);
     request->revision = 0;
+    request->tickets.awaits_owner = false;
     buffer_clear(&request->object);
+}
+
+/* No other owner may apply it. Nothing has been done yet, so the wait takes none of its time. */
+static void await_owner(struct node *node, struct request *request) {
+    enum { LOOKS_PER_TIMEOUT = 32 };
+    if (instant_reached(node->now, instant_after(request->began, admission_patience(node)))) {
+        MARK(node, JAMMED_REPLICA_NEEDED);
+        node->figures.overload_refusals++;
+        coordinator_put_refuse(node, request, OPERATION_BUSY,
+                               "a replica that is needed is overloaded");
+        return;
+    }
+    struct duration pause = {node->config.request_timeout.nanoseconds / LOOKS_PER_TIMEOUT};
+    request->tickets.awaits_owner = true;
+    request->expires = instant_after(request->expires, pause);
+    deadlines_set(&node->deadlines, &request->timer, instant_after(node->now, pause));
 }
 
 /* `status` and `reason` are the answer if no owner is left. */
@@ -82,9 +99,8 @@ static void route(struct node *node, struct request *request, enum operation_sta
     /* Ends: each round passes over one owner. */
     for (uint32_t place; (place = find_first_owner(node, request)) < request->n;) {
         uint32_t member = request->list[place];
-        if (!is_self(node, member) && admission_is_jammed(node, member)) {
-            node->figures.overload_refusals++;
-            coordinator_put_refuse(node, request, OPERATION_BUSY, ADMISSION_JAMMED);
+        if (!is_self(node, member) && admission_overflows(node, member)) {
+            await_owner(node, request);
             return;
         }
         if (!is_self(node, member)) {

@@ -10,14 +10,17 @@ static uint64_t larger(uint64_t left, uint64_t right) {
 
 void window_init(struct window *window, const struct window_rules *rules) {
     CHECK(rules->target.nanoseconds <= rules->threshold_max.nanoseconds);
-    CHECK(rules->limit_min > 0 && rules->limit_min <= WINDOW_LIMIT_FIRST);
-    *window = (struct window){.rules = *rules, .limit = WINDOW_LIMIT_FIRST};
+    CHECK(rules->limit_min > 0 && rules->limit_min <= rules->limit_first);
+    *window = (struct window){.rules = *rules, .limit = rules->limit_first};
 }
 
-/* In nanoseconds, and never 0. */
+/* In nanoseconds, and never 0. A base may be the queue that others have made, so it counts only up
+ * to a bound. */
 static uint64_t threshold(const struct window *window) {
-    uint64_t wanted = window->base.nanoseconds + window->rules.target.nanoseconds;
-    return larger(1, smaller(wanted, window->rules.threshold_max.nanoseconds));
+    uint64_t target = window->rules.target.nanoseconds;
+    uint64_t most =
+        larger(window->rules.threshold_max.nanoseconds, window->least.nanoseconds + target);
+    return larger(1, smaller(window->base.nanoseconds + target, most));
 }
 
 /* --- rounds ----------------------------------------------------------------------------------- */
@@ -28,7 +31,7 @@ static bool is_late_without_queue(const struct window *window) {
     if (now.load == 0 || first.load == 0 ||
         now.took.nanoseconds > window->rules.threshold_max.nanoseconds)
         return false;
-    return now.load <= larger(first.load / 2, window->rules.limit_min) &&
+    return now.load <= larger(first.load / 2, 2 * (uint64_t)window->rules.limit_min) &&
            now.took.nanoseconds >= first.took.nanoseconds - first.took.nanoseconds / 4;
 }
 
@@ -61,6 +64,7 @@ static void end_round(struct window *window, struct instant now) {
     window->previous_began = window->round_began;
     window->round_began = now;
     window->quickest = (struct window_sample){0};
+    window->slowest_before = window->slowest;
     window->slowest = (struct duration){0};
     window->was_full = false;
 }
@@ -86,9 +90,13 @@ bool window_is_behind(struct window *window, struct instant now) {
     return window->congested_rounds > 0 && window->count >= window->limit;
 }
 
-bool window_is_jammed(struct window *window, struct instant now) {
+bool window_overflows(struct window *window, uint32_t coming, struct instant now) {
     pass_time(window, now);
-    return window->congested_rounds > 1 && window->count >= window->limit + window->limit / 2;
+    return window->count + coming >= window->limit + (uint64_t)window->limit / 2;
+}
+
+bool window_is_jammed(struct window *window, struct instant now) {
+    return window_overflows(window, 0, now) && window->congested_rounds > 1;
 }
 
 /* --- requests --------------------------------------------------------------------------------- */
@@ -111,25 +119,44 @@ void window_abandon(struct window *window, struct window_ticket ticket) {
     CHECK(window->fresh <= window->count && window->recent <= window->count - window->fresh);
 }
 
-static void widen(struct window *window, struct window_sample timely) {
+/* Answers come in bursts, so a single quick one that has stood in a queue proves little. */
+static void widen(struct window *window, struct window_sample timely, struct instant now) {
     enum { PARTS = 64 };
     if (2 * (uint64_t)timely.load <= window->limit)
         return;
-    uint64_t part = larger(1, timely.took.nanoseconds / PARTS);
-    uint64_t parts = smaller(threshold(window) / part, 2 * (uint64_t)PARTS);
+    uint64_t queued = timely.took.nanoseconds - window->least.nanoseconds;
+    uint64_t parts = 2 * (uint64_t)PARTS;
+    if (queued <= window->rules.target.nanoseconds / 8) {
+        window->doubles_until = instant_after(now, (struct duration){threshold(window)});
+    } else {
+        uint64_t slowest = larger(window->slowest.nanoseconds, window->slowest_before.nanoseconds);
+        parts = smaller(parts, threshold(window) / larger(1, slowest / PARTS));
+    }
     window->limit = (uint32_t)larger(window->limit, timely.load * parts / PARTS);
+}
+
+/* Until then, a long way could not be told from a queue. */
+static void take_first(struct window *window, struct window_sample first) {
+    window->least = window->base = first.took;
+    window->limit = window->rules.limit_first;
+    window->congested_rounds = 0;
 }
 
 void window_leave(struct window *window, struct window_ticket ticket, struct instant now) {
     struct window_sample sample = {.took = duration_between(ticket.at, now), .load = ticket.load};
+    /* Where work is done in batches, those that came later hold it up as well. */
+    struct window_sample amid = {sample.took, (uint32_t)larger(ticket.load, window->count)};
     pass_time(window, now);
     window_abandon(window, ticket);
     /* What ends in the step that began it has stood in no queue. */
     if (sample.took.nanoseconds == 0)
         return;
+    if (window->least.nanoseconds == 0)
+        take_first(window, sample);
+    window->least.nanoseconds = smaller(window->least.nanoseconds, sample.took.nanoseconds);
     if (window->quickest.load == 0 || sample.took.nanoseconds < window->quickest.took.nanoseconds)
-        window->quickest = sample;
+        window->quickest = amid;
     window->slowest.nanoseconds = larger(window->slowest.nanoseconds, sample.took.nanoseconds);
     if (sample.took.nanoseconds <= threshold(window))
-        widen(window, sample);
+        widen(window, sample, now);
 }

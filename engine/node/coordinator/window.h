@@ -5,10 +5,12 @@
  *
  *     a timely request      the limit rises to what would just be timely, by Little's law, and to
  *                           twice the load that the request met at most
+ *     one as quick as any   it met no queue: the limit rises to twice its load
  *     a round in which some are late, and none is timely
  *                           the limit is halved
  *     as late with half the load, or with next to none
- *                           distance or a slow disk is the cause: their time becomes the base
+ *                           distance or a slow disk is the cause: their time becomes the base,
+ *                           as does that of the first request of all
  *
  * The quickest request decides, as in CoDel: a standing queue delays all of them, but a dead peer
  * or a bad key only some.
@@ -26,11 +28,9 @@
 #include "engine/base/check.h"
 #include "engine/base/units.h"
 
-enum { WINDOW_LIMIT_FIRST = 256 };
-
 struct window_rules {
     struct duration target, threshold_max;
-    uint32_t limit_min;
+    uint32_t limit_min, limit_first;
 };
 
 /* A request's time, and how many were in flight when it began, itself included. 0: none. */
@@ -46,8 +46,10 @@ struct window {
     uint32_t fresh, recent; /* of these: begun in this round; in the one before */
     struct instant round_began, previous_began;
     struct duration base;
+    struct duration least;         /* that any request has taken; 0: none has ended */
+    struct instant doubles_until;  /* it has just been doubled, and may be again */
     struct window_sample quickest; /* of this round */
-    struct duration slowest;
+    struct duration slowest, slowest_before;
     struct window_sample first_late; /* of the rounds since the last timely request */
     /* Rounds since one was late. It ends with a timely one in which the limit was not reached. */
     uint32_t congested_rounds;
@@ -67,7 +69,9 @@ bool window_has_room(struct window *window, struct instant now);
 struct instant window_round_ends(const struct window *window);
 /* Requests have been late, and as many are in flight as the limit allows. */
 bool window_is_behind(struct window *window, struct instant now);
-/* That has lasted for more than a round, and half as many again are in flight. */
+/* With those that are about to enter, half as many again are in flight as the limit allows. */
+bool window_overflows(struct window *window, uint32_t coming, struct instant now);
+/* It overflows, and requests have been late for more than a round. */
 bool window_is_jammed(struct window *window, struct instant now);
 
 /* Also without room. */

@@ -50,6 +50,7 @@ struct peer {
     enum peer_phase phase;
     struct node_link *dialled;
     struct node_link *accepted;
+    struct instant wanted_at; /* peer_note_wanted(); 0: never */
     uint64_t actor;        /* the last one that the member was heard to use */
     uint64_t map;          /* the version that it went by when it let this node in */
     struct deadline timer; /* when to dial again, or to give up on a greeting or a silent link */
@@ -129,5 +130,16 @@ void peer_send_frame(struct node *node, uint32_t member, struct bytes frame);
 void peer_reply(struct node *node, struct link_id link, struct peer_message *message);
 /* False while a large answer must wait for what the peer has not taken yet. */
 bool peer_takes_large(const struct node *node, struct link_id link);
+
+/* A command has to wait for this member alone. Other work for it gives way for a while. */
+static inline void peer_note_wanted(struct peer *peer, struct instant now) {
+    peer->wanted_at = now;
+}
+
+static inline bool peer_was_wanted(const struct peer *peer, struct duration within,
+                                   struct instant now) {
+    return peer->wanted_at.nanoseconds != 0 &&
+           instant_before(now, instant_after(peer->wanted_at, within));
+}
 
 #endif

@@ -142,10 +142,13 @@ static void forget_lost_hints(struct node *node, uint32_t member) {
 /* Fills the window, and ends the pass when there is nothing left. */
 static void go_on(struct node *node, uint32_t member) {
     struct handoff *handoff = handoff_at(node, member);
+    struct duration lately = {4 * node->config.request_timeout.nanoseconds};
+    bool gives_way = peer_was_wanted(node->peers->members[member], lately, node->now);
+    uint32_t window = gives_way ? 1 : HANDOFF_WINDOW;
     struct buffer prefix = {0};
     entry_key_hint_prefix(node->member_ids[member], &prefix);
     while (handoff->phase == HANDOFF_RUNNING && !handoff->exhausted &&
-           handoff->in_flight < HANDOFF_WINDOW &&
+           handoff->in_flight < window &&
            pace_has_room(&handoff->pace, handoff->bytes_in_flight)) {
         struct store_entry entry;
         struct entry_key key;

@@ -8,7 +8,7 @@
 #include <cmocka.h>
 
 static const uint64_t MILLISECOND = 1000000;
-enum { FLIGHTS = 1 << 16, LIMIT_MIN = 4 };
+enum { FLIGHTS = 1 << 16, LIMIT_MIN = 4, LIMIT_FIRST = 256 };
 
 struct server {
     struct window window;
@@ -33,7 +33,8 @@ static void begin(uint64_t cost, uint64_t distance) {
     server.distance = distance;
     window_init(&server.window, &(struct window_rules){.target = duration_of_milliseconds(250),
                                                        .threshold_max = duration_of_seconds(1),
-                                                       .limit_min = LIMIT_MIN});
+                                                       .limit_min = LIMIT_MIN,
+                                                       .limit_first = LIMIT_FIRST});
 }
 
 static void enter(struct instant now) {
@@ -101,14 +102,21 @@ static void distance_is_not_taken_for_a_queue(void **state) {
     assert_int_equal(offer(2, 5000).kept_waiting, 0);
 }
 
+static void the_first_answer_tells_the_distance(void **state) {
+    (void)state;
+    begin(MILLISECOND / 100, 1200 * MILLISECOND);
+    (void)offer(2, 7000);
+    assert_int_equal(offer(2, 2000).kept_waiting, 0);
+}
+
 static void requests_that_hang_make_room_and_jam_the_window(void **state) {
     (void)state;
     begin(0, 100000ull * MILLISECOND);
     (void)offer(10, 200);
-    assert_int_equal(server.window.count, WINDOW_LIMIT_FIRST);
+    assert_int_equal(server.window.count, LIMIT_FIRST);
     assert_false(window_is_behind(&server.window, (struct instant){server.now}));
     (void)offer(10, 1800);
-    assert_in_range(server.window.count, WINDOW_LIMIT_FIRST + 1, 2 * WINDOW_LIMIT_FIRST);
+    assert_in_range(server.window.count, LIMIT_FIRST + 1, 2 * LIMIT_FIRST);
     assert_true(window_is_behind(&server.window, (struct instant){server.now}));
     assert_true(window_is_jammed(&server.window, (struct instant){server.now}));
 }
@@ -119,6 +127,7 @@ int main(void) {
         cmocka_unit_test(under_overload_the_server_is_busy_and_requests_are_timely),
         cmocka_unit_test(the_limit_follows_a_server_that_slows_down_and_recovers),
         cmocka_unit_test(distance_is_not_taken_for_a_queue),
+        cmocka_unit_test(the_first_answer_tells_the_distance),
         cmocka_unit_test(requests_that_hang_make_room_and_jam_the_window),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

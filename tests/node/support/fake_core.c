@@ -180,8 +180,9 @@ struct budget *node_budget(struct node *node) {
     return &node->budget;
 }
 
-enum turn node_ask_turn(struct node *node, struct admission_place *place, bool writes) {
-    (void)node, (void)place, (void)writes;
+enum turn node_ask_turn(struct node *node, struct admission_place *place,
+                        const struct admission_wish *wish) {
+    (void)node, (void)place, (void)wish;
     return TURN_NOW;
 }
 
