@@ -98,8 +98,10 @@ void uptime_note_damage(struct uptime *uptime, uint32_t node, struct instant now
 void uptime_disturb_link(struct uptime *uptime, uint32_t host, uint32_t node, uint64_t until) {
     struct spell *spell = &uptime_link(uptime, host, node)->spell;
     spell->since = later(spell->since, until);
-    if (host < uptime->node_count)
-        uptime_link(uptime, node, host)->spell = *spell;
+    if (host >= uptime->node_count)
+        return;
+    uptime_link(uptime, node, host)->spell = *spell;
+    uptime_link(uptime, node, host)->cut_at = uptime_link(uptime, host, node)->cut_at = until;
 }
 
 static uint64_t changed_at(const struct uptime *uptime, uint32_t node, uint32_t other) {
@@ -159,6 +161,16 @@ static bool has_been_absent(const struct history *history, struct spell spell, u
     return spell.condition == CONDITION_ABSENT && uptime_has_settled(history, spell.since, begun);
 }
 
+/* A connection that died silently is noticed only once it is used. Gossip uses each within two
+ * rounds of the members, and a pause comes before the next dial. */
+static uint64_t found_dead_by(const struct history *history, uint64_t cut_at) {
+    const struct scenario_cluster *cluster = &history->scenario->cluster;
+    uint64_t rounds = 2 * (cluster->node_count - 1) * cluster->node.gossip_interval.nanoseconds;
+    uint64_t time = rounds + cluster->node.reconnect_after.nanoseconds;
+    uint64_t in_settling = cluster->node.suspect_after_min.nanoseconds;
+    return cut_at == 0 || time < in_settling ? cut_at : cut_at + time - in_settling;
+}
+
 enum contact uptime_contact(const struct history *history, uint32_t node, uint32_t other,
                             uint64_t begun) {
     const struct uptime *uptime = history->truth.uptime;
@@ -172,8 +184,9 @@ enum contact uptime_contact(const struct history *history, uint32_t node, uint32
     bool answers = changed < link->answered_at && link->answered_at < begun &&
                    link->spell.condition != CONDITION_ABSENT &&
                    !may_suspect(uptime, node, other, uptime->last_step);
+    uint64_t settles_from = later(changed, found_dead_by(history, link->cut_at));
     bool must_answer = link->spell.condition == CONDITION_WELL && !may_refuse &&
-                       uptime_has_settled(history, changed, begun);
+                       uptime_has_settled(history, settles_from, begun);
     if (are_ready && (answers || must_answer))
         return CONTACT_LINKED;
     return link->closed_at < begun || has_been_absent(history, link->spell, begun) ||

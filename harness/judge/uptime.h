@@ -56,6 +56,7 @@ struct node_uptime {
 /* From a host to a node. The spell is the same in both directions. */
 struct link_uptime {
     struct spell spell;
+    uint64_t cut_at; /* when a fault last may have killed its connections silently; 0: never */
     /* On a connection that is still open: the first answer in this spell, and the last. On a link
      * that ails, the first since a silence that was long enough for a suspicion. */
     uint64_t answered_at, last_answer;
