@@ -6,6 +6,7 @@
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
 #include "engine/node/lifecycle.h"
+#include "engine/node/repair/repair.h"
 #include "engine/node/replica/replica.h"
 #include "engine/node/reshape.h"
 #include "engine/node/shape/shape.h"
@@ -151,6 +152,7 @@ static bool take_record(struct node *node, enum store_status status, struct node
             shape_load(node, value);
         else
             shape_join(node);
+        healing_note_map_read(node);
         start->has_saved_map = status == STORE_OK;
         start->phase = START_READ_CLUSTER;
         return reshape_begin(node);

@@ -4,7 +4,9 @@
 #include "engine/data/body.h"
 #include "engine/data/entry_key.h"
 #include "engine/data/merkle.h"
+#include "engine/data/node_record.h"
 #include "engine/data/slot.h"
+#include "engine/node/replica/only_copy.h"
 #include "engine/store/store.h"
 #include "harness/clients/written_value.h"
 #include "harness/judge/oracle.h"
@@ -182,6 +184,22 @@ static bool merge_all(struct judging *judging, const struct backup_copy *copy,
     return true;
 }
 
+/* The tool calls a backup damaged if each checkpoint has the cluster map in quarantine. That
+ * excuses it only if the cluster does have a newer map. */
+static bool lacks_members(const struct judging *judging, const struct history *history) {
+    struct buffer key = {0};
+    bool lacks = history->newest_map > judging->map->version;
+    node_record_key(NODE_RECORD_MAP, &key);
+    for (uint32_t i = 0; lacks && i < judging->count; i++) {
+        struct store_damage damage = {0};
+        lacks = false;
+        while (store_next_damage(judging->opened[i].store, damage.id, &damage))
+            lacks |= damage_meets_prefix(&damage, buffer_bytes(&key));
+    }
+    buffer_deinit(&key);
+    return lacks;
+}
+
 static void blame_unreadable(struct history *history, uint32_t node, struct instant now) {
     if (!truth_disk_was_harmed(history, node))
         history_fail(history, VIOLATION(ORACLE_LOST_WRITES, now, .node = named(node)),
@@ -202,7 +220,8 @@ bool backup_copy_judge(const struct backup_copy *copy, struct history *history,
         is_sound = open_checkpoint(opened, MAP_CLASSES_MAX * judging->map->partition_count);
     }
     /* As an operator does: verify first, and rely only on what has passed. */
-    is_sound = is_sound && merge_all(judging, copy, history, now, false) &&
+    is_sound = is_sound && !lacks_members(judging, history) &&
+               merge_all(judging, copy, history, now, false) &&
                merge_all(judging, copy, history, now, true);
     if (!is_sound)
         blame_unreadable(history, judging->last->checkpoint->node, now);

@@ -17,14 +17,14 @@ void write_floor_tell(struct node *node, uint32_t member) {
 }
 
 /* The first map follows from the settings, so every node has it. */
-static bool is_heard(const struct node *node, uint32_t member) {
+bool write_floor_is_heard(const struct node *node, uint32_t member) {
     const struct peer *peer = node->peers->members[member];
     return peer->has_told_floor && (peer->floor_map <= 1 || peer->floor_map <= node->map);
 }
 
 /* A member that was given up judges no write any more. */
 static bool is_awaited(const struct node *node, uint32_t member) {
-    return !is_self(node, member) && !is_heard(node, member) &&
+    return !is_self(node, member) && !write_floor_is_heard(node, member) &&
            member_parting(node, member) != MEMBER_IS_LOST;
 }
 
@@ -42,7 +42,7 @@ static bool has_heard_enough(const struct node *node) {
     for (uint32_t member = 0; members_next(node, &member); member++) {
         if (is_awaited(node, member))
             has_heard_all = false;
-        else if (!is_self(node, member) && is_heard(node, member) &&
+        else if (!is_self(node, member) && write_floor_is_heard(node, member) &&
                  node->peers->members[member]->floor_is_valid)
             return true;
     }

@@ -39,5 +39,7 @@ MUST_USE bool write_floor_hear(struct node *node, uint32_t member,
 void write_floor_look(struct node *node);
 /* Whether this node may give a timestamp to a write of a key with these owners. */
 bool write_floor_allows(const struct node *node, const uint16_t *owners, uint32_t count);
+/* Whether the member has told its floor to this process, and this node has that member's map. */
+bool write_floor_is_heard(const struct node *node, uint32_t member);
 
 #endif

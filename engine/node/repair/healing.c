@@ -4,6 +4,7 @@
 #include "engine/base/mark.h"
 #include "engine/base/text.h"
 #include "engine/data/entry_key.h"
+#include "engine/data/node_record.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
 #include "engine/node/peers/peers.h"
@@ -114,8 +115,27 @@ void healing_note_new_actor(struct node *node) {
         node->repair->healing.actor_covers = damage.id;
 }
 
+/* It has met a member, and has that one's map. */
+static bool has_confirmed_map(const struct node *node) {
+    for (uint32_t member = 0; members_next(node, &member); member++) {
+        if (!is_self(node, member) && write_floor_is_heard(node, member))
+            return true;
+    }
+    return false;
+}
+
+void healing_note_map_read(struct node *node) {
+    struct store_damage damage = {0};
+    while (store_next_damage(node->store, damage.id, &damage))
+        node->repair->healing.before_map = damage.id;
+}
+
 enum healing_find healing_look(struct node *node) {
     struct healing *healing = &node->repair->healing;
+    if (healing->awaits_members && has_confirmed_map(node)) {
+        healing->awaits_members = false;
+        schedule(node, (struct duration){0});
+    }
     uint64_t changes = store_damage_changes(node->store);
     if (changes == healing->changes && healing->last_taken > 0 && !healing->has_news)
         return HEALING_FINDS_NOTHING;
@@ -174,6 +194,26 @@ static bool can_be_healed(struct node *node, const struct store_damage *damage) 
     return !single || !meets_space(damage, ENTRY_DATA);
 }
 
+/* A node that has lost its map goes by its first one, and saves that. Only the quarantine still
+ * says that members may have joined since, so it stays until the node has heard one. */
+static bool may_hide_members(const struct node *node, const struct store_damage *damage) {
+    if (damage->id > node->repair->healing.before_map || has_confirmed_map(node))
+        return false;
+    struct buffer key = {0};
+    node_record_key(NODE_RECORD_MAP, &key);
+    bool meets = damage_meets_prefix(damage, buffer_bytes(&key));
+    buffer_deinit(&key);
+    return meets;
+}
+
+static void await_members(struct node *node) {
+    if (!node->repair->healing.awaits_members)
+        narrate(node, NOTE_WARNING,
+                "may have lost its cluster map: that part of its disk stays in quarantine until it "
+                "has met another member, or is given up");
+    node->repair->healing.awaits_members = true;
+}
+
 /* True when everything is here again, if only in memory. */
 static bool is_complete(struct node *node, const struct store_damage *damage) {
     if (damage->id > node->repair->healing.last_taken || node->identity.is_unsaved ||
@@ -222,7 +262,10 @@ static bool look_for_healed(struct node *node) {
     bool waits = false, beyond_waits = false, durable = is_durable(node);
     while (store_next_damage(node->store, damage.id, &damage)) {
         bool heals = can_be_healed(node, &damage);
-        if (!heals && damage.id <= node->repair->healing.beyond_last)
+        bool hides_members = may_hide_members(node, &damage);
+        if (hides_members)
+            await_members(node);
+        if (heals ? hides_members : damage.id <= node->repair->healing.beyond_last)
             continue;
         /* Those beyond healing are told of in their order. */
         bool ready = durable && is_complete(node, &damage) && (heals || !beyond_waits);

@@ -32,6 +32,8 @@ struct healing {
     uint64_t changes;      /* of the store's damages, when they were last looked at */
     uint64_t last_taken;   /* id of the damage */
     uint64_t actor_covers; /* damages up to this id were known when the actor was drawn */
+    uint64_t before_map;   /* and up to this one, when the map was read at the start */
+    bool awaits_members;   /* one of these may have taken the map, and no member has told it */
     bool has_news;         /* something was found since the last look that found nothing */
     struct task task;
     /* damages of which the others have given back what they have, and the rest is lost */
@@ -47,6 +49,8 @@ void healing_init(struct node *node);
 MUST_USE enum healing_find healing_look(struct node *node);
 /* At the start: the actor that was just drawn covers what is lost already. */
 void healing_note_new_actor(struct node *node);
+/* At the start, when the record of the cluster map has been read. */
+void healing_note_map_read(struct node *node);
 /* A recount's next slice, and a look at what may be healed by now. */
 void healing_continue(struct node *node);
 void healing_wake(struct node *node);

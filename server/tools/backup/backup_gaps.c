@@ -2,6 +2,7 @@
 
 #include "engine/base/text.h"
 #include "engine/data/entry_key.h"
+#include "engine/data/node_record.h"
 #include "server/tools/backup/transfer.h"
 
 #include <inttypes.h>
@@ -111,10 +112,36 @@ static const struct map_keyspace *lacking_in(const struct backup_gaps *gaps,
     return lacking;
 }
 
+static bool has_lost_map(const struct backup_gaps *gaps, uint32_t checkpoint) {
+    struct buffer key = {0};
+    bool has_lost = false;
+    node_record_key(NODE_RECORD_MAP, &key);
+    for (const struct backup_gap *gap = gaps->items; gap < gaps->items + gaps->count; gap++)
+        has_lost |= gap->checkpoint == checkpoint && gap->is_quarantined &&
+                    has_key(gap, buffer_bytes(&key));
+    buffer_deinit(&key);
+    return has_lost;
+}
+
+/* The members' maps have been compared, so one that is sound vouches for all. */
+static bool may_lack_members(const struct backup_gaps *gaps, const struct backup_index *index) {
+    for (uint32_t i = 0; i < index->checkpoints.count; i++) {
+        if (!has_lost_map(gaps, i))
+            return false;
+    }
+    return true;
+}
+
 uint32_t backup_gaps_report(const struct backup_gaps *gaps, const struct backup_index *index) {
     uint32_t partitions = cluster_map_contents(index->map)->partition_count, count = 0;
     if (gaps->count == 0)
         return 0;
+    if (may_lack_members(gaps, index)) {
+        (void)transfer_say(
+            "no member of the backup has a sound cluster map: if others have joined, "
+            "their keys are missing");
+        return partitions;
+    }
     for (uint32_t i = 0; i < partitions; i++) {
         const struct map_keyspace *keyspace = lacking_in(gaps, index, i);
         if (keyspace == NULL || ++count > PARTITIONS_NAMED_MAX)

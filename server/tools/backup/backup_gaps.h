@@ -24,6 +24,7 @@ struct backup_gap {
     struct file_id file;    /* that is damaged */
     struct buffer from, to; /* keys of the store, both included; an empty `to` is the end of all */
     bool is_later;          /* it came about after the backup was made */
+    bool is_quarantined;    /* the node knew of it */
 };
 struct backup_gaps {
     struct backup_gap *items;

@@ -29,6 +29,7 @@ static void take_quarantine(struct backup_survey *survey) {
                                                .to = buffer_bytes(&damage->to),
                                                .after = damage->after},
                         false);
+        survey->gaps->items[survey->gaps->count - 1].is_quarantined = true;
     }
     if (known->count > 0)
         (void)transfer_say("warning: %s: the node had keys in quarantine", survey->folder.text);

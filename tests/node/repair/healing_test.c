@@ -122,6 +122,26 @@ static void a_damaged_manifest_is_healed(void **state) {
     small_cluster_destroy(cluster);
 }
 
+/* It has no keys, so the damage takes only its own records. */
+static void a_lost_map_stays_in_quarantine_until_a_member_is_met(void **state) {
+    (void)state;
+    for (uint32_t nodes = 1; nodes <= 2; nodes++) {
+        struct small_cluster *cluster = create(nodes);
+        small_cluster_run(cluster, duration_of_seconds(1));
+        assert_string_equal(small_cluster_ask(cluster, 0, "SAVE", NULL), "+OK");
+        small_cluster_stop(cluster, 0);
+        assert_true(small_cluster_damage(cluster, 0, FILE_TABLE, 10, 1 << 20) > 0);
+        for (uint32_t start = 0; start < 2; start++) {
+            small_cluster_start(cluster, 0);
+            small_cluster_run(cluster, duration_of_seconds(5));
+            assert_int_equal(info_of(cluster, 0, "damages_beyond_healing:"), 0);
+            assert_int_equal(info_of(cluster, 0, "damages:") > 0, nodes == 1);
+            small_cluster_stop(cluster, 0);
+        }
+        small_cluster_destroy(cluster);
+    }
+}
+
 static void with_handoff(struct node_config *config) {
     small_tables(config);
     config->handoff_interval = duration_of_milliseconds(500);
@@ -386,6 +406,7 @@ int main(void) {
         cmocka_unit_test(lost_blocks_are_healed_while_the_node_serves),
         cmocka_unit_test(tables_that_cannot_be_opened_are_healed),
         cmocka_unit_test(a_damaged_manifest_is_healed),
+        cmocka_unit_test(a_lost_map_stays_in_quarantine_until_a_member_is_met),
         cmocka_unit_test(hints_that_a_disk_has_lost_are_not_waited_for),
         cmocka_unit_test(what_a_node_has_noted_outlives_a_damage),
         cmocka_unit_test(a_damage_is_healed_while_clients_write_all_the_time),

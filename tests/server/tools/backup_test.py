@@ -358,6 +358,23 @@ class MissingData(BackupTest):
         self.assertIn("lacks the keys", self.dunlin("store", "dump", cluster.data("n1"),
                                                     "--prefix", "none", code=1))
 
+    def test_a_node_alone_that_has_lost_its_map_may_lack_members(self):
+        cluster = self.cluster(1, QUICK)
+        ask(cluster.port, "SAVE")
+        cluster.kill("n1")
+        flip(cluster.data("n1"), 0.01)
+        for _ in ("it finds the damage", "it has saved its records again"):
+            cluster.launch("n1")
+            cluster.wait()
+            wait_until(lambda: "may have lost its cluster map" in cluster.log("n1"), "it warns")
+            self.assertIn("if others have joined", self.dunlin(
+                "backup", "create", self.backups, "--address", cluster.address, code=3))
+            cluster.kill("n1")
+        self.dunlin("store", "repair", cluster.data("n1"), "--give-up", "--yes")
+        cluster.launch("n1")
+        cluster.wait()
+        self.create(cluster)
+
     def test_a_backup_that_rots_gives_each_key_from_a_sound_copy(self):
         cluster, new = self.filled(3), self.cluster(1)
         self.settle(cluster)
