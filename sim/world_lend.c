@@ -13,12 +13,11 @@ static uint64_t written_length(const struct file_image *image) {
 }
 
 /* The lender keeps its references, so no block of its own comes into the borrower's pool. */
-static void lend_file(struct simulated_disk *to, const struct directory_entry *from,
+static void lend_file(struct simulated_disk *to, struct file_id id, const struct file_image *image,
                       enum lending lending) {
-    const struct file_image *image = &from->current->cached;
-    bool is_cut = lending == LEND_WRITTEN_LOGS && from->id.kind == FILE_LOG;
+    bool is_cut = lending == LEND_WRITTEN_LOGS && id.kind == FILE_LOG;
     uint64_t length = is_cut ? written_length(image) : image->length;
-    struct directory_entry *entry = disk_directory_acquire(&to->directory, from->id);
+    struct directory_entry *entry = disk_directory_acquire(&to->directory, id);
     struct simulated_file *file = disk_directory_create(&to->directory, entry);
     file_image_copy_range(&file->cached, &to->timeline->chunks, image, 0, length);
     to->used_bytes += length;
@@ -33,8 +32,19 @@ void world_lend_disk(struct world *to, uint32_t to_host, const struct world *fro
     for (const struct directory_entry *entry = from->hosts[from_host]->disk.directory.first;
          entry != NULL; entry = entry->next) {
         if (entry->current != NULL)
-            lend_file(disk, entry, lending);
+            lend_file(disk, entry->id, &entry->current->cached, lending);
     }
+    disk_directory_sync_all(&disk->directory);
+}
+
+void world_lend_checkpoint(struct world *to, uint32_t to_host, const struct world *from,
+                           uint32_t from_host) {
+    CHECK(to != from && from_host < from->host_count);
+    world_wipe_disk(to, to_host);
+    struct simulated_disk *disk = &to->hosts[to_host]->disk;
+    const struct disk_snapshot *kept = &from->hosts[from_host]->disk.checkpoint;
+    for (uint64_t i = 0; i < kept->count; i++)
+        lend_file(disk, kept->files[i].id, &kept->files[i].image, LEND_WRITTEN_LOGS);
     disk_directory_sync_all(&disk->directory);
 }
 

@@ -20,6 +20,9 @@ enum lending {
  * destroyed before `from` goes on. */
 void world_lend_disk(struct world *to, uint32_t to_host, const struct world *from,
                      uint32_t from_host, enum lending lending);
+/* The same for the checkpoint that world_keep_checkpoint() has copied off that disk. */
+void world_lend_checkpoint(struct world *to, uint32_t to_host, const struct world *from,
+                           uint32_t from_host);
 /* Stays the same for as long as programs see the same files with the same bytes. Never 0. */
 uint64_t world_disk_stamp(const struct world *world, uint32_t host);
 

@@ -164,7 +164,9 @@ static void on_timeout(struct client *client, struct instant now, struct effects
         return;
     }
     close_link(&client->links[client->node], effects);
+    client->is_out_of_patience = true;
     client_give_up(client);
+    client->is_out_of_patience = false;
     finish_unanswered(client, now, effects);
 }
 

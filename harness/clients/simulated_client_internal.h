@@ -50,6 +50,7 @@ struct client {
     enum client_phase phase;
     struct instant zero;      /* what its clock said when the world began */
     struct instant due;       /* of the next operation, or of this one's end */
+    bool is_out_of_patience;  /* while it gives a request up for that reason */
     struct request_record request, latest; /* this one or the next; the last that has ended */
     struct backlog backlog;
     uint64_t slipped;         /* time that it has lost, and that is no whole request yet */

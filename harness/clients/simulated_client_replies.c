@@ -98,10 +98,12 @@ static void note_end(struct client *client, uint64_t begun, uint32_t id, enum re
         .client = client->setup->client,
         .key = id != 0 ? write->key : client->key,
         .node = client->setup->nodes[client->node],
+        .write = id,
         .writes = id != 0,
         .is_update = write->is_update,
         .is_conditional = action_is(write->action, ACTION_CONDITIONAL) || write->as_delete != 0,
         .end = end,
+        .is_given_up = client->is_out_of_patience,
         .why = why};
     oracle_check_request(client->history, &request, client_now(client));
 }

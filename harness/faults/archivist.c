@@ -14,6 +14,7 @@ struct errand {
     bool is_asked;
     struct link_id link;       /* 0: none is open */
     struct instant started_at; /* of the process that is asked */
+    struct instant dialled_at;
     struct kept_checkpoint wanted, kept;
 };
 
@@ -90,6 +91,7 @@ static void dial(struct archivist *archivist, uint32_t node, struct effects *eff
     text_append(&address, archivist->injector->scenario->cluster.nodes[node].name);
     text_append(&address, ":7000");
     errand->is_asked = false;
+    errand->dialled_at = world_now(archivist->injector->world);
     errand->link = (struct link_id){2 * archivist->links_made++ + 1};
     effects_connect(effects, errand->link, arena_copy(&effects->arena, buffer_bytes(&address)));
     buffer_deinit(&address);
@@ -104,9 +106,18 @@ static void take_copy(struct archivist *archivist, uint32_t node) {
                            injector->started_at[node].nanoseconds == errand->started_at.nanoseconds;
     bool is_sound =
         !injector->damaged[node] && truth_data_lost_at(injector->history, node) != UINT64_MAX;
-    if (is_same_process && is_sound && !errand->is_asked &&
-        world_keep_checkpoint(injector->world, node))
+    if (!is_same_process || !is_sound || errand->is_asked)
+        return;
+    if (world_keep_checkpoint(injector->world, node)) {
         errand->kept = errand->wanted;
+        injector->check_checkpoint(injector->nodes_context, node, errand->dialled_at);
+    } else {
+        history_fail(
+            injector->history,
+            VIOLATION(ORACLE_ACKNOWLEDGEMENTS, world_now(injector->world), .node = named(node)),
+            "%s answers SAVE with OK, but its disk has no complete checkpoint",
+            injector->scenario->cluster.nodes[node].name);
+    }
 }
 
 static void take_link_event(struct archivist *archivist, uint32_t node, const struct event *event,

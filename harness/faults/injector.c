@@ -56,9 +56,12 @@ void injector_watch_settings(struct injector *injector, void *context,
 }
 
 struct program injector_archivist(struct injector *injector, void *context,
-                                  bool (*keeps_no_hints)(void *context, uint32_t node)) {
+                                  bool (*keeps_no_hints)(void *context, uint32_t node),
+                                  void (*check_checkpoint)(void *context, uint32_t node,
+                                                           struct instant asked)) {
     injector->nodes_context = context;
     injector->keeps_no_hints = keeps_no_hints;
+    injector->check_checkpoint = check_checkpoint;
     injector->archivist = archivist_create(injector);
     return archivist_program(injector->archivist);
 }

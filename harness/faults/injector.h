@@ -29,9 +29,11 @@ void injector_watch_settings(struct injector *injector, void *context,
 void injector_meet_administrators(struct injector *injector,
                                   struct administrator *const *administrators, struct roll *roll);
 /* The program of the host that takes checkpoints (archivist.h). `keeps_no_hints` is false also for
- * a node that cannot tell. */
+ * a node that cannot tell. `check_checkpoint` is called when one has been copied off its disk. */
 struct program injector_archivist(struct injector *injector, void *context,
-                                  bool (*keeps_no_hints)(void *context, uint32_t node));
+                                  bool (*keeps_no_hints)(void *context, uint32_t node),
+                                  void (*check_checkpoint)(void *context, uint32_t node,
+                                                           struct instant asked));
 /* Where the run keeps a node's settings, and the node while it runs. */
 void injector_meet_node(struct injector *injector, uint32_t node, const struct node_config *config,
                         struct node *const *running);

@@ -42,6 +42,7 @@ struct injector {
     struct archivist *archivist;
     void *nodes_context;
     bool (*keeps_no_hints)(void *context, uint32_t node);
+    void (*check_checkpoint)(void *context, uint32_t node, struct instant asked);
     struct mover *mover; /* null: no fault needs these two */
     struct impostor *impostor;
     bool was_moving; /* at the last look the mover was busy */

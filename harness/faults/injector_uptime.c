@@ -3,6 +3,7 @@
 
 #include "harness/judge/key_promises.h"
 #include "harness/judge/obstacles.h"
+#include "harness/judge/reachable_quorum.h"
 #include "harness/judge/uptime.h"
 
 /* A node that has stood still refuses writes for this long after its next step. */
@@ -139,7 +140,10 @@ static void disturb_node(struct injector *injector, const struct action *action,
     uint64_t waking = waking_time(injector, node, standstill_by(injector, action, node));
     if (waking == 0 && (action->kind == ACT_CLOCK_STEP || action->kind == ACT_FREEZE))
         return;
+    uint64_t now = world_now(injector->world).nanoseconds;
+    bool drains = action->kind == ACT_STOP && cluster_was_undisturbed(injector->history, node, now);
     uptime_disturb_node(uptime, node, until + waking);
+    uptime->nodes[node].drains_since = drains ? now : 0;
     uptime->nodes[node].impaired_until = until;
     injector->nodes[node].has_moved |= action->kind == ACT_MOVE || action->kind == ACT_READDRESS;
     if (action->kind != ACT_SETTINGS)

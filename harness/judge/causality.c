@@ -167,8 +167,8 @@ bool history_may_cover(struct history *history, uint32_t later, uint32_t earlier
     return false;
 }
 
-/* A delete leaves no value that names it. So every delete that was not refused may have taken the
- * write away, and so may its own expiry. */
+/* A delete leaves no value that names it. So every delete that may have taken effect may have taken
+ * the write away, and so may its own expiry. */
 static bool delete_may_cover(struct history *history, uint32_t id, struct instant now) {
     uint32_t other = history->keys[history->writes[id].key].last_delete;
     for (uint32_t steps = 0; other != 0; steps++) {
@@ -176,7 +176,7 @@ static bool delete_may_cover(struct history *history, uint32_t id, struct instan
         if (steps > SEARCH_STEPS_MAX)
             return give_up(history);
         if (write->outcome != WRITE_NOT_WRITTEN && write->begun <= now.nanoseconds &&
-            (write->deletes || write->has_expired) &&
+            (truth_may_have_deleted(history, other) || write->has_expired) &&
             (other == id ? write->has_expired : history_may_cover(history, other, id)))
             return true;
         other = write->previous_delete;

@@ -4,6 +4,7 @@
  * for the harm. Each states what must be true of the copies, and none asks how the node decided.
  *
  *     claims_copies.c     follows the stores; what a start finds     acknowledgements
+ *     claims_checkpoint.c "the checkpoint is made"                   acknowledgements
  *     claims_sync.c       "I am in sync", "I have compared"          in_sync, compared
  *     claims_watermark.c  "I know all writes up to T", and its uses  watermark
  *     claims_expiry.c     "this has expired everywhere"              expiry
@@ -105,6 +106,9 @@ void claims_watermark(struct claims *claims, uint32_t node, struct timestamp wat
 void claims_discarded(struct claims *claims, uint32_t node, struct bytes key, struct dot dot);
 void claims_acknowledged(struct claims *claims, uint32_t node, struct bytes key, struct dot dot,
                          struct asked_quorums asked);
+/* It has made the checkpoint that it was asked for after `asked`. `entries` are the names and
+ * values in that, with a length before each. */
+void claims_checkpoint(struct claims *claims, uint32_t node, uint64_t asked, struct bytes entries);
 void claims_vote(struct claims *claims, uint32_t node, bool accepts,
                  const struct agreement_message *vote);
 /* It tells a member or an operator that it has this version of the map for good. */

@@ -1,6 +1,7 @@
 /* Keeps the ledger up to date, and checks that a node starts with all that it had called safe. */
 #include "harness/judge/claims_internal.h"
 
+#include "engine/base/hash.h"
 #include "engine/base/text.h"
 #include "engine/data/entry_key.h"
 #include "engine/data/merkle.h"
@@ -115,6 +116,7 @@ void claims_entry(struct claims *claims, uint32_t node, struct bytes name, struc
     if ((entry.space == ENTRY_HINT && stored.target == AS_DATA) ||
         !ledger_find_key(&claims->ledger, entry.key, &stored.key))
         return;
+    stored.digest = hash64(value);
     if (value.size == 0)
         remove_copy(claims, &stored);
     else if (object_decode(value, &claims->object))
@@ -133,17 +135,22 @@ void claims_advance(struct claims *claims, uint32_t node, uint64_t written, uint
 
 /* --- faults ----------------------------------------------------------------------------------- */
 
-static bool is_in_range(const struct claims *claims, uint32_t key, uint32_t target,
-                        struct bytes from, struct bytes to) {
+void claims_append_entry_name(const struct claims *claims, uint32_t key, uint32_t target,
+                              struct buffer *to) {
     const struct ledger_key *record = &claims->ledger.keys[key];
-    struct buffer name = {0};
     entry_key_encode(
         &(struct entry_key){.space = target == AS_DATA ? ENTRY_DATA : ENTRY_HINT,
                             .target = target == AS_DATA ? 0 : truth_id_of(claims->history, target),
                             .partition = (uint16_t)record->partition,
                             .leaf = merkle_leaf_of_key(record->name),
                             .key = record->name},
-        &name);
+        to);
+}
+
+static bool is_in_range(const struct claims *claims, uint32_t key, uint32_t target,
+                        struct bytes from, struct bytes to) {
+    struct buffer name = {0};
+    claims_append_entry_name(claims, key, target, &name);
     bool is_inside = bytes_compare(from, buffer_bytes(&name)) <= 0 &&
                      (to.size == 0 || bytes_compare(buffer_bytes(&name), to) <= 0);
     buffer_deinit(&name);

@@ -85,6 +85,12 @@ struct falsehood *claims_refute(struct claims *claims, enum oracle oracle, uint3
 #define claims_fail(claims, oracle) claims_fail_rule(claims, oracle, __func__)
 void claims_fail_rule(struct claims *claims, enum oracle oracle, const char *rule);
 
+/* --- claims_copies.c */
+
+/* Under which the store has the copy (entry_key.h). */
+void claims_append_entry_name(const struct claims *claims, uint32_t key, uint32_t target,
+                              struct buffer *to);
+
 /* --- claims_watermark.c */
 
 /* Whether a replica may lack the sibling: no reader is shown it, and no replica holds what it has

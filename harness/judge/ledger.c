@@ -286,6 +286,8 @@ struct version *ledger_store(struct ledger *ledger, const struct stored *stored,
     copy->siblings.count = copy->vector.count = copy->gaps.count = 0;
     copy->sequence = stored->sequence == 0 ? 1 : stored->sequence;
     copy->size = stored->size;
+    copy->digest = stored->digest;
+    copy->stored_at = now.nanoseconds;
     copy->is_doubtful = copy->is_unread = false;
     for (uint32_t i = 0; i < ledger->scratch.count; i++)
         *LIST_ADD(&copy->siblings) = ledger->scratch.items[i];

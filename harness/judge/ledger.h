@@ -78,6 +78,7 @@ struct copy {
     LIST_OF(struct dots) gaps;
     LIST_OF(struct held_sibling) siblings;
     uint64_t sequence, size; /* of the store's write that brought it; bytes */
+    uint64_t stored_at, digest;
     /* Its disk is damaged there. The node may have this, something older, or nothing. */
     bool is_doubtful;
     bool is_unread; /* the disk is being read, and has not shown it yet */
@@ -161,7 +162,7 @@ struct ledger {
 struct stored {
     uint32_t key, node, target;
     uint64_t sequence; /* 0: it was found on the disk */
-    uint64_t size;
+    uint64_t size, digest;
 };
 
 void ledger_init(struct ledger *ledger, struct history *history);

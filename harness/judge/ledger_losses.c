@@ -49,6 +49,8 @@ void ledger_note_change(struct ledger *ledger, struct version *version,
     struct change change = {.version = version, .steps = effect == NULL ? NULL : effect->steps};
     uint32_t count = key->changes.count;
     bool is_named = effect == NULL && !version->deletes;
+    if (effect == NULL)
+        truth_note_minted(ledger->history, version->key, version->deletes, version->minted_at);
     if (!is_named)
         list_writes_under_way(ledger->history, key, version->key);
     for (uint32_t i = 0; !is_named && i < key->under_way.count; i++) {

@@ -48,8 +48,10 @@ enum request_end {
 struct ended_request {
     uint64_t begun, connected;
     uint32_t client, key, node;
+    uint32_t write; /* 0: it reads */
     bool writes, is_update, is_conditional;
     enum request_end end;
+    bool is_given_up; /* by the client */
     struct bytes why; /* it has failed */
 };
 

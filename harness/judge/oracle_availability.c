@@ -78,6 +78,25 @@ static void report_failure(struct history *history, const struct ended_request *
     buffer_deinit(&key);
 }
 
+/* A node that drains answers the commands that it has read. A stored value shows that it has. */
+static void check_drained(struct history *history, const struct ended_request *request,
+                          struct instant now) {
+    const struct uptime *uptime = history->truth.uptime;
+    struct spell link =
+        uptime_link(uptime, uptime->node_count + request->client, request->node)->spell;
+    if (request->end == REQUEST_END_SUCCESS || request->is_given_up || request->write == 0 ||
+        !uptime_drains_calmly(uptime, request->node) ||
+        !truth_was_stored(history, request->write) || link.condition != CONDITION_WELL ||
+        link.since >= request->connected)
+        return;
+    history_fail(history,
+                 VIOLATION(ORACLE_GRACEFUL_STOP, now, .node = named(request->node),
+                           .writes = {request->write}),
+                 "%s drains, and leaves write #%u in doubt, which it had begun: %.*s",
+                 history->scenario->cluster.nodes[request->node].name, request->write,
+                 (int)request->why.size, (const char *)request->why.data);
+}
+
 void oracle_check_request(struct history *history, const struct ended_request *request,
                           struct instant now) {
     if (refuses_own_context(history, request)) {
@@ -87,6 +106,7 @@ void oracle_check_request(struct history *history, const struct ended_request *r
                      (const char *)request->why.data);
         return;
     }
+    check_drained(history, request, now);
     enum quorum_reach reach = quorum_reach_of(history, request, now);
     history->figures[FIGURE_REQUESTS_WITH_QUORUM] += reach != REACH_NONE;
     /* A context may be of a seal that a lost disk has taken along. */

@@ -150,7 +150,8 @@ static void mark_superseded(struct history *history, uint32_t key, const struct 
     for (; id != 0; id = history->writes[id].previous_delete) {
         const struct write_record *write = &history->writes[id];
         if (write->outcome != WRITE_NOT_WRITTEN &&
-            (write->deletes || write->has_expired || history->keys[key].revived_at >= before))
+            (write->deletes ? truth_may_have_deleted(history, id)
+                            : write->has_expired || history->keys[key].revived_at >= before))
             reach(&reached, id);
     }
     for (id = history->keys[key].last_write; id != 0; id = history->writes[id].previous) {

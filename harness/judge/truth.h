@@ -58,6 +58,11 @@ bool truth_may_miss(const struct history *history, uint32_t id, uint32_t unasked
 /* The same for a quorum of writes, in which such a replica does take part. */
 bool truth_may_pass_over(const struct history *history, uint32_t id, uint32_t unasked,
                          struct span write);
+/* Whether the delete may have taken effect: it was acknowledged, or some store has taken a new
+ * tombstone of its key since it began. */
+bool truth_may_have_deleted(const struct history *history, uint32_t id);
+/* Whether any store has taken its value. */
+bool truth_was_stored(const struct history *history, uint32_t id);
 /* Whether a fault has destroyed any copy of the write, and whether no replica had one then. */
 bool truth_has_lost_copy(const struct history *history, uint32_t id);
 bool truth_has_left_replicas(const struct history *history, uint32_t id);

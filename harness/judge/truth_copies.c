@@ -29,6 +29,8 @@ struct key_fate {
     uint32_t unrepaired;
     bool has_lost;
     struct span lacked; /* from its first loss to its last repair */
+    bool is_followed;   /* the ledger has told of it */
+    uint64_t buried_at; /* when its last tombstone was minted */
 };
 
 struct truth_copies {
@@ -75,6 +77,13 @@ void truth_note_stored(struct history *history, uint32_t id) {
     fate->is_stored = true;
     if (fate->was_gone && !history->writes[id].deletes && !history->writes[id].is_update)
         fate->gone.until = fate->gone.from;
+}
+
+void truth_note_minted(struct history *history, uint32_t key, bool is_tombstone, uint64_t now) {
+    struct key_fate *fate = &history->truth.copies->keys[key];
+    fate->is_followed = true;
+    if (is_tombstone)
+        fate->buried_at = now;
 }
 
 void truth_note_arrival(struct history *history, uint32_t id, uint32_t node, uint64_t now) {
@@ -288,6 +297,19 @@ static bool answer(const struct history *history, uint32_t id, struct question q
 }
 
 /* --- questions -------------------------------------------------------------------------------- */
+
+bool truth_may_have_deleted(const struct history *history, uint32_t id) {
+    const struct write_record *write = &history->writes[id];
+    const struct key_fate *key = &history->truth.copies->keys[write->key];
+    return write->deletes && write->outcome != WRITE_NOT_WRITTEN &&
+           (write->outcome == WRITE_ACKNOWLEDGED || !key->is_followed ||
+            history->truth.has_met_liar || key->buried_at >= write->begun);
+}
+
+bool truth_was_stored(const struct history *history, uint32_t id) {
+    const struct write_record *write = &history->writes[id];
+    return fate_of(history, id)->is_stored && !write->deletes && !write->is_update;
+}
 
 bool history_is_excused(const struct history *history, uint32_t id) {
     return answer(history, id, (struct question){.span = {UINT64_MAX, UINT64_MAX}});

@@ -33,6 +33,8 @@ struct truth_copies *truth_copies_create(uint32_t key_count);
 void truth_copies_destroy(struct truth_copies *copies);
 /* A store has taken something that the write may have caused. */
 void truth_note_stored(struct history *history, uint32_t id);
+/* A store has taken a version of the key that none has had before. */
+void truth_note_minted(struct history *history, uint32_t key, bool is_tombstone, uint64_t now);
 /* The write's value has reached the node for the first time. */
 void truth_note_arrival(struct history *history, uint32_t id, uint32_t node, uint64_t now);
 /* Returns the number of the loss, for the next two. */

@@ -65,6 +65,8 @@ void uptime_set_node(struct history *history, uint32_t node, enum condition cond
     struct spell before = record->spell;
     if (!change(&record->spell, condition, now))
         return;
+    if (before.condition == CONDITION_ABSENT)
+        record->drains_since = 0;
     uint64_t whole_since = later(later(record->whole_since, record->informed_since), before.since);
     record->has_settled |= before.condition == CONDITION_WELL && whole_since < now.nanoseconds &&
                            now.nanoseconds - whole_since > start_time(history);
@@ -84,6 +86,7 @@ void uptime_set_link(struct uptime *uptime, uint32_t host, uint32_t node, enum c
 }
 
 void uptime_disturb_node(struct uptime *uptime, uint32_t node, uint64_t until) {
+    uptime->nodes[node].drains_since = 0;
     uptime->nodes[node].spell.since = later(uptime->nodes[node].spell.since, until);
 }
 
@@ -157,6 +160,21 @@ bool uptime_is_ready(const struct history *history, uint32_t node, uint64_t begu
            (record->ready_since < begun || uptime_has_settled(history, record->spell.since, begun));
 }
 
+bool uptime_drains_calmly(const struct uptime *uptime, uint32_t node) {
+    uint64_t since = uptime->nodes[node].drains_since;
+    for (uint32_t one = 0; since != 0 && one < uptime->node_count; one++) {
+        const struct node_uptime *record = &uptime->nodes[one];
+        if (record->replanned_at >= since || (one != node && record->spell.since >= since))
+            return false;
+        for (uint32_t other = 0; other < uptime->node_count; other++) {
+            const struct link_uptime *link = uptime_link(uptime, one, other);
+            if (later(link->spell.since, link->outdated_at) >= since)
+                return false;
+        }
+    }
+    return since != 0;
+}
+
 static bool has_been_absent(const struct history *history, struct spell spell, uint64_t begun) {
     return spell.condition == CONDITION_ABSENT && uptime_has_settled(history, spell.since, begun);
 }
@@ -189,7 +207,8 @@ enum contact uptime_contact(const struct history *history, uint32_t node, uint32
                        uptime_has_settled(history, settles_from, begun);
     if (are_ready && (answers || must_answer))
         return CONTACT_LINKED;
-    return link->closed_at < begun || has_been_absent(history, link->spell, begun) ||
+    return link->closed_at < begun || uptime_drains_calmly(uptime, other) ||
+                   has_been_absent(history, link->spell, begun) ||
                    has_been_absent(history, uptime->nodes[other].spell, begun)
                ? CONTACT_APART
                : CONTACT_UNSURE;

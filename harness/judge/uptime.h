@@ -39,6 +39,9 @@ struct node_uptime {
     bool may_be_refused;     /* its disk may be of a cluster or a map that the others have left */
     uint64_t impaired_until; /* while it was asked to stop: by something else that it suffers */
     uint64_t slow_until;     /* its store works around damage that its disk has shown it */
+    /* When it was asked to stop, if nothing was wrong with any member then, and nothing else has
+     * happened to it since; otherwise 0. */
+    uint64_t drains_since;
     uint64_t disk_bytes;
     uint64_t removed_at;   /* from the cluster; 0 if it was well until then */
     uint64_t replanned_at; /* when it last took another map or other settings; 0: never */
@@ -112,7 +115,7 @@ void uptime_note_closed(struct uptime *uptime, uint32_t node, uint32_t peer, str
 /* --- questions, each about the time from `begun` until now */
 
 enum contact {
-    CONTACT_APART,  /* the node cannot have waited for the other */
+    CONTACT_APART,  /* the node cannot have waited in vain for the other */
     CONTACT_UNSURE, /* something is wrong between them, or was until lately */
     CONTACT_LINKED,
 };
@@ -125,6 +128,8 @@ static inline struct link_uptime *uptime_link(const struct uptime *uptime, uint3
 /* Whether something that changed then has been noticed by all. */
 bool uptime_has_settled(const struct history *history, uint64_t changed, uint64_t begun);
 bool uptime_is_ready(const struct history *history, uint32_t node, uint64_t begun);
+/* Whether it stops gracefully or has done so, and that is all that is wrong with the cluster. */
+bool uptime_drains_calmly(const struct uptime *uptime, uint32_t node);
 /* A node that is ready is linked with itself. */
 enum contact uptime_contact(const struct history *history, uint32_t node, uint32_t other,
                             uint64_t begun);

@@ -100,7 +100,7 @@ static void add_clients(struct run *run) {
     program = visitor_program(run->visitor);
     add_observing_host(run, nodes + client + 1, &program);
     if (scenario_has_archivist(run->scenario)) {
-        program = injector_archivist(run->injector, run, keeps_no_hints);
+        program = injector_archivist(run->injector, run, keeps_no_hints, run_check_checkpoint);
         add_observing_host(run, world_host_count(run->world), &program);
     }
     if (scenario_has_mover(run->scenario))

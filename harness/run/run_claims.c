@@ -4,6 +4,7 @@
 #include "engine/cluster/peer_message.h"
 #include "harness/judge/oracle_updates.h"
 #include "harness/run/run_internal.h"
+#include "harness/run/survey.h"
 
 struct run_claims {
     struct claims *claims;
@@ -66,6 +67,17 @@ void run_note_start(struct run *run, uint32_t host) {
     claims_start(state->claims, host, run->nodes[host].config.store.sync == STORE_SYNC_ALWAYS);
     node_set_remove(&state->serving, host);
     state->maps[host] = 0;
+}
+
+void run_check_checkpoint(void *context, uint32_t host, struct instant asked) {
+    struct run *run = context;
+    struct claims *claims = run_following_claims(run);
+    struct buffer entries = {0};
+    if (claims == NULL || truth_disk_is_harmed(run->history, host))
+        return;
+    survey_checkpoint(run, host, &entries);
+    claims_checkpoint(claims, host, asked.nanoseconds, buffer_bytes(&entries));
+    buffer_deinit(&entries);
 }
 
 /* --- a step ----------------------------------------------------------------------------------- */

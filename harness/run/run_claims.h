@@ -16,5 +16,7 @@ void run_check_claims(struct run *run, uint32_t host, const struct mark_log *log
 const struct claims *run_claims(const struct run *run);
 /* Null once a node has lied: stores are not followed from then on. */
 struct claims *run_following_claims(const struct run *run);
+/* The node has answered a SAVE that was sent after `asked`. `context` is the run. */
+void run_check_checkpoint(void *context, uint32_t host, struct instant asked);
 
 #endif

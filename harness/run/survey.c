@@ -79,10 +79,10 @@ static enum lending lending_of(const struct run *run, uint32_t host) {
     return truth_disk_is_harmed(run->history, host) ? LEND_ALL : LEND_WRITTEN_LOGS;
 }
 
-static void recover(struct run *run, uint32_t host) {
-    struct node_host *node = &run->nodes[host];
+static void recover(struct run *run, uint32_t host, bool is_checkpoint, struct buffer *found,
+                    struct buffer *damage) {
     struct surveyor surveyor = {
-        .config = node->config.store, .found = &node->surveyed, .damage = &node->surveyed_damage};
+        .config = run->nodes[host].config.store, .found = found, .damage = damage};
     surveyor.config.salvages = true;
     surveyor.config.log_allocates = false; /* nothing will be written to the next segment */
     /* As in the node itself. A store with fewer tallies refuses the tables. */
@@ -97,7 +97,10 @@ static void recover(struct run *run, uint32_t host) {
     world_defaults_fill(&defaults);
     struct world *world = world_create(1, &defaults);
     uint32_t here = world_add_host(world, "surveyor", &program);
-    world_lend_disk(world, here, run->world, host, lending_of(run, host));
+    if (is_checkpoint)
+        world_lend_checkpoint(world, here, run->world, host);
+    else
+        world_lend_disk(world, here, run->world, host, lending_of(run, host));
     world_start_host(world, here);
     struct instant end = instant_after(world_now(world), duration_of_seconds(PATIENCE_SECONDS));
     while (world_host_is_up(world, here) && instant_before(world_now(world), end) &&
@@ -113,7 +116,7 @@ static void tell(struct run *run, uint32_t host, const struct buffer *pairs, voi
     if (stamp != node->surveyed_stamp) {
         buffer_clear(&node->surveyed);
         buffer_clear(&node->surveyed_damage);
-        recover(run, host);
+        recover(run, host, false, &node->surveyed, &node->surveyed_damage);
         node->surveyed_stamp = stamp;
     }
     struct reader reader = reader_of(buffer_bytes(pairs));
@@ -130,6 +133,12 @@ void survey_disk(struct run *run, uint32_t host, void *context, survey_note *not
 
 void survey_damage(struct run *run, uint32_t host, void *context, survey_note *note) {
     tell(run, host, &run->nodes[host].surveyed_damage, context, note);
+}
+
+void survey_checkpoint(struct run *run, uint32_t host, struct buffer *entries) {
+    struct buffer damage = {0};
+    recover(run, host, true, entries, &damage);
+    buffer_deinit(&damage);
 }
 
 void survey_forget(struct run *run) {

@@ -20,6 +20,9 @@ void survey_disk(struct run *run, uint32_t host, void *context, survey_note *not
 /* The same for the ranges of entries that cannot be read, with their first and last name. An empty
  * last one is the end of all. */
 void survey_damage(struct run *run, uint32_t host, void *context, survey_note *note);
+/* Appends the entries of the checkpoint that was last copied off the disk: names and values, with a
+ * length before each. */
+void survey_checkpoint(struct run *run, uint32_t host, struct buffer *entries);
 /* At the end of the run. */
 void survey_forget(struct run *run);
 

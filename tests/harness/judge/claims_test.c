@@ -4,6 +4,7 @@
 
 #include "engine/base/hash.h"
 #include "engine/data/entry_key.h"
+#include "engine/data/merkle.h"
 #include "engine/data/node_record.h"
 #include "tests/harness/support/recorded_history.h"
 
@@ -291,6 +292,34 @@ static void a_founder_cannot_name_other_replicas_than_its_settings_do(void **sta
     is_refuted(ORACLE_ACKNOWLEDGEMENTS, "w = 2 of n1 n2 n3, but it is written only on n1");
 }
 
+/* The checkpoint has the object that was stored last. */
+static void make_checkpoint(uint64_t asked, struct buffer *entries) {
+    struct buffer name = {0}, value = {0};
+    struct entry_key entry = entry_for(AS_DATA);
+    entry.leaf = merkle_leaf_of_key(KEY);
+    entry_key_encode(&entry, &name);
+    object_encode(&bench.object, &value);
+    buffer_put_bytes(entries, buffer_bytes(&name));
+    buffer_put_bytes(entries, buffer_bytes(&value));
+    claims_checkpoint(bench.claims, N1, asked, buffer_bytes(entries));
+    buffer_deinit(&name);
+    buffer_deinit(&value);
+}
+
+static void a_checkpoint_has_what_the_node_held_when_it_was_asked(void **state) {
+    (void)state;
+    struct buffer entries = {0};
+    hold(N1, 1);
+    make_checkpoint(bench.now + 1, &entries);
+    uint64_t asked = bench.now;
+    hold(N1, 2);
+    claims_checkpoint(bench.claims, N1, asked, buffer_bytes(&entries));
+    holds_so_far();
+    claims_checkpoint(bench.claims, N1, bench.now + 1, buffer_bytes(&entries));
+    buffer_deinit(&entries);
+    is_refuted(ORACLE_ACKNOWLEDGEMENTS, "n1 has made the checkpoint");
+}
+
 static void a_copy_counts_for_w_once_it_is_written(void **state) {
     (void)state;
     hold(N1, 1);
@@ -426,6 +455,7 @@ int main(void) {
         CLAIM(a_tombstone_stays_while_an_owner_has_its_value),
         CLAIM(a_claim_to_know_excuses_no_tombstone_whose_value_is_left),
         CLAIM(a_founder_cannot_name_other_replicas_than_its_settings_do),
+        CLAIM(a_checkpoint_has_what_the_node_held_when_it_was_asked),
         CLAIM(a_copy_counts_for_w_once_it_is_written),
         CLAIM(a_copy_counts_for_dw_once_it_is_synced),
         CLAIM(a_write_in_a_move_needs_both_placements),

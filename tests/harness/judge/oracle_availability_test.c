@@ -254,6 +254,41 @@ static void a_clock_a_day_behind_excuses_only_writes_of_a_node_that_has_lost_dat
     recorded_end(&recorded);
 }
 
+static void drain(struct recorded *recorded, uint32_t node, uint64_t seconds) {
+    uptime_set_node(recorded->history, node, CONDITION_AILING, second(seconds));
+    recorded->history->truth.uptime->nodes[node].drains_since = second(seconds).nanoseconds;
+}
+
+static void a_replica_that_drains_excuses_nothing_unless_more_is_wrong(void **state) {
+    (void)state;
+    struct recorded recorded;
+    begin(&recorded, FIVE);
+    struct ended_request update = {.node = N2, .writes = true, .is_update = true};
+    uptime_note_answer(recorded.history->truth.uptime, N2, N1, second(1));
+    drain(&recorded, N1, 19);
+    assert_true(is_blamed(&recorded, update, 20, 1000));
+    uptime_disturb_node(recorded.history->truth.uptime, N1, second(19).nanoseconds);
+    assert_false(is_blamed(&recorded, update, 20, 1000));
+    recorded_end(&recorded);
+}
+
+static void a_node_that_drains_answers_the_writes_that_it_has_begun(void **state) {
+    (void)state;
+    struct recorded recorded;
+    begin(&recorded, FIVE);
+    uint32_t id = history_begin_write(recorded.history, &(struct write_request){.copies = 2},
+                                      &(struct id_set){0}, second(19));
+    struct ended_request closed = {.writes = true, .write = id, .end = REQUEST_END_SILENCE};
+    closed.begun = closed.connected = second(19).nanoseconds;
+    drain(&recorded, N1, 20);
+    oracle_check_request(recorded.history, &closed, second(21));
+    assert_oracle_silent(&recorded);
+    truth_note_stored(recorded.history, id);
+    oracle_check_request(recorded.history, &closed, second(21));
+    assert_oracle_speaks(&recorded, ORACLE_GRACEFUL_STOP);
+    recorded_end(&recorded);
+}
+
 /* `cuts` are pairs of hosts; 6 is the client. */
 static bool fails_in_partition(const char *keyspace, const char *cuts, uint32_t through,
                                bool writes) {
@@ -360,6 +395,8 @@ int main(void) {
         cmocka_unit_test(damage_that_a_replica_has_read_excuses_late_failures_for_one_timeout),
         cmocka_unit_test(a_link_that_is_replaced_counts_from_an_answer_on_the_next_connection),
         cmocka_unit_test(a_clock_a_day_behind_excuses_only_writes_of_a_node_that_has_lost_data),
+        cmocka_unit_test(a_replica_that_drains_excuses_nothing_unless_more_is_wrong),
+        cmocka_unit_test(a_node_that_drains_answers_the_writes_that_it_has_begun),
         cmocka_unit_test(a_partition_excuses_only_who_reaches_no_quorum),
         cmocka_unit_test(a_stop_that_does_not_end_is_noticed),
         cmocka_unit_test(copies_that_share_a_rack_are_noticed),

@@ -276,6 +276,7 @@ static void a_time_of_day_deletes_only_when_it_has_passed(void **state) {
     assert_oracle_speaks(&bench.recorded, ORACLE_LOST_WRITES);
     bench.history->verdict.failed = false;
     answer(ask_until(ACTION_EXPIRE, EPOCH + 1000), (struct write_answer){0});
+    truth_note_minted(bench.history, 0, true, now().nanoseconds);
     recorded_finish(&bench.recorded, 0, NULL, 0);
     assert_oracle_silent(&bench.recorded);
 }

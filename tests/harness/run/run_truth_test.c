@@ -165,6 +165,16 @@ static void values_that_could_vanish_unnoticed_are_counted(void **state) {
     assert_int_equal(result.figures[FIGURE_VALUES_UNGUARDED], 1);
 }
 
+/* The client cannot know that its delete has reached no store. */
+static void a_delete_in_doubt_that_left_no_tombstone_hides_no_loss(void **state) {
+    (void)state;
+    assert_fails(run_text(ALL_WIPED_AFTER("{at: 1s, client: c1, node: n1, set: k0}, "
+                                          "{at: 2100ms, client: c1, node: n1, remove: k0}",
+                                          ", {at: 2s, for: 1s, kind: pause, nodes: n1}"
+                                          ", {at: 2500ms, for: 1s, kind: crash, nodes: n1}")),
+                 ORACLE_DURABILITY, "write #1");
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(faults_that_a_copy_has_outlived_excuse_nothing),
@@ -173,6 +183,7 @@ int main(void) {
         cmocka_unit_test(faults_that_destroy_every_copy_in_turn_are_an_excuse),
         cmocka_unit_test(a_later_clock_step_hides_no_loss),
         cmocka_unit_test(a_deadline_that_was_removed_in_time_hides_no_loss),
+        cmocka_unit_test(a_delete_in_doubt_that_left_no_tombstone_hides_no_loss),
         cmocka_unit_test(values_that_could_vanish_unnoticed_are_counted),
         cmocka_unit_test(a_missing_copy_must_be_back_in_time),
         cmocka_unit_test(repair_is_judged_in_a_scenario_that_moves_keys),
