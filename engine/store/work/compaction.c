@@ -1,150 +1,10 @@
 #include "engine/store/work/compaction.h"
 
-#include "engine/base/disk_status.h"
 #include "engine/base/mark.h"
-#include "engine/base/memory.h"
-#include "engine/base/text.h"
 #include "engine/store/work/compaction_expiry.h"
+#include "engine/store/work/compaction_merge.h"
 #include "engine/store/work/compaction_pick.h"
 #include "engine/store/work/work.h"
-
-static const struct version_level *upper_level(const struct compaction *compaction) {
-    return &compaction->version->levels[compaction->level];
-}
-
-static const struct version_level *lower_level(const struct compaction *compaction) {
-    return &compaction->version->levels[compaction->to];
-}
-
-static void add_lower_source(struct compaction *compaction) {
-    if (compaction->lower_count > 0)
-        merge_add_run(&compaction->merge, lower_level(compaction)->tables + compaction->lower_at,
-                      compaction->lower_count);
-}
-
-static void add_sources(struct compaction *compaction) {
-    const struct version *version = compaction->version;
-    if (compaction->level > 0)
-        merge_add_run(&compaction->merge, upper_level(compaction)->tables + compaction->upper_at,
-                      compaction->upper_count);
-    for (uint32_t run = 0; compaction->level == 0 && run < version->run_count; run++) {
-        struct table_file *const *tables;
-        uint32_t count = sweep_tables_in(&version->runs[run], &compaction->piece, &tables);
-        if (count > 0)
-            merge_add_run(&compaction->merge, tables, count);
-    }
-    add_lower_source(compaction);
-}
-
-static void enter_part(struct compaction *compaction, enum compaction_part part,
-                       struct bytes from) {
-    compaction->part = part;
-    merge_clear(&compaction->merge);
-    if (part == COMPACTION_INSIDE)
-        add_sources(compaction);
-    else
-        add_lower_source(compaction);
-    compaction->step = merge_seek(&compaction->merge, from);
-}
-
-/* Goes on with the next part, for as long as the merge has come to the end of one. */
-static void pass_parts(struct compaction *compaction) {
-    const struct sweep_piece *piece = &compaction->piece;
-    while (compaction->is_piece && compaction->part != COMPACTION_BEHIND) {
-        bool is_before = compaction->part == COMPACTION_BEFORE;
-        struct bytes end = is_before ? piece->from : piece->to;
-        if (end.size == 0 ||
-            (compaction->step != MERGE_END &&
-             (compaction->step != MERGE_ENTRY || bytes_compare(compaction->merge.key, end) < 0)))
-            return;
-        enter_part(compaction, is_before ? COMPACTION_INSIDE : COMPACTION_BEHIND, end);
-    }
-}
-
-/* All younger runs are read only to find out what they hide. */
-static void add_reclaim_sources(struct compaction *compaction) {
-    const struct version *version = compaction->version;
-    uint32_t younger = reclaim_younger_runs(version, compaction->level, compaction->reclaimed);
-    for (uint32_t i = 0; i < younger; i++)
-        merge_add_run(&compaction->merge, version->runs[i].tables, version->runs[i].count);
-    merge_add_run(&compaction->merge, upper_level(compaction)->tables + compaction->upper_at, 1);
-}
-
-/* The removed ranges of the inputs go on for as long as something below may lie in them. */
-static void carry_ranges(struct compaction *compaction, const struct version_level *level,
-                         uint32_t at, uint32_t count, const struct sweep_piece *within) {
-    for (uint32_t i = at; i < at + count; i++) {
-        const struct removed_ranges *ranges = table_ranges(level->tables[i]->table);
-        for (uint32_t k = 0; k < ranges->count; k++) {
-            struct bytes from = buffer_bytes(&ranges->items[k].from);
-            struct bytes to = buffer_bytes(&ranges->items[k].to);
-            from = bytes_compare(from, within->from) < 0 ? within->from : from;
-            to = sweep_piece_ends_by(within, to) ? within->to : to;
-            if (bytes_compare(from, to) < 0 &&
-                version_range_is_deeper(compaction->version, compaction->to, from, to))
-                table_output_remove(&compaction->output, from, to);
-        }
-    }
-}
-
-/* A table could not be written. */
-static void on_output(struct store *store, struct disk_wait *wait, const struct disk_done *done,
-                      struct effects *effects) {
-    if (!table_output_on_done(wait, done->status, effects))
-        store->work->compaction.phase = COMPACTION_ABANDONING;
-}
-
-static uint64_t lost_of(const struct version_level *level, uint32_t at, uint32_t count) {
-    uint64_t lost = 0;
-    for (uint32_t i = at; i < at + count; i++)
-        lost += level->tables[i]->lost_count;
-    return lost;
-}
-
-static uint64_t lost_of_inputs(const struct compaction *compaction) {
-    return lost_of(upper_level(compaction), compaction->upper_at, compaction->upper_count) +
-           lost_of(lower_level(compaction), compaction->lower_at, compaction->lower_count);
-}
-
-/* Entries from a block that was lost since then must not come back. A piece also counts on what
- * earlier ones have written. */
-static bool has_lost_input(const struct store *store, struct compaction *compaction) {
-    uint64_t changes = store->live->quarantine.changes;
-    if (compaction->damages_seen == changes)
-        return false;
-    compaction->damages_seen = changes;
-    return compaction->is_piece || lost_of_inputs(compaction) != compaction->lost_blocks ||
-           (compaction->reclaimed != NULL && store->live->quarantine.damages.count > 0);
-}
-
-static void begin_merge(struct store *store) {
-    struct compaction *compaction = &store->work->compaction;
-    const struct table_file *reclaimed = compaction->reclaimed;
-    if (reclaimed != NULL)
-        add_reclaim_sources(compaction);
-    else
-        add_sources(compaction);
-    compaction->stream_count = compaction->merge.count;
-    compaction->streams =
-        memory_allocate_zeroed(compaction->stream_count, sizeof *compaction->streams);
-    for (uint32_t i = 0; i < compaction->stream_count; i++)
-        block_stream_init(&compaction->streams[i], &store->tickets);
-    table_output_init(&compaction->output, store, compaction->to, TROUBLE_COMPACTION, on_output);
-    compaction->lost_blocks = lost_of_inputs(compaction);
-    carry_ranges(compaction, upper_level(compaction), compaction->upper_at, compaction->upper_count,
-                 &compaction->piece);
-    carry_ranges(compaction, lower_level(compaction), compaction->lower_at, compaction->lower_count,
-                 &(struct sweep_piece){0});
-    /* In level 0, its place among the runs is its age. */
-    if (reclaimed != NULL)
-        compaction->output.run = reclaimed->run;
-    if (compaction->is_piece)
-        enter_part(compaction, COMPACTION_BEFORE, (struct bytes){0});
-    else
-        compaction->step =
-            merge_seek(&compaction->merge,
-                       reclaimed != NULL ? table_file_smallest(reclaimed) : (struct bytes){0});
-}
 
 /* Damage, or a pass of reclaim.h, may take from the level below what a sweep has put there. */
 static bool pick_next(struct store *store, struct compaction_pick *pick) {
@@ -207,139 +67,13 @@ static bool begin(struct store *store, struct effects *effects) {
     list_replaced(compaction);
     compaction->phase = COMPACTION_MERGING;
     if (!compaction->moves)
-        begin_merge(store);
+        compaction_merge_begin(store);
     return true;
-}
-
-/* What is removed, or has expired, hides what lies deeper. */
-static bool must_keep(const struct compaction *compaction, struct wall_time wall) {
-    const struct merge *merge = &compaction->merge;
-    if (compaction->reclaimed != NULL)
-        return merge->current == &merge->sources[merge->count - 1];
-    return (!merge->removed && !has_expired(merge->expires, wall)) ||
-           version_is_deeper(compaction->version, compaction->to, compaction->merge.key);
-}
-
-/* Hands the merge the block that it waits for. False when that has to be read first. */
-static bool feed(struct compaction *compaction, uint64_t *bytes) {
-    struct run_cursor *run = &compaction->merge.waiting->run;
-    struct block_stream *stream =
-        &compaction->streams[compaction->merge.waiting - compaction->merge.sources];
-    struct bytes raw;
-    if (!block_stream_take(stream, run_cursor_table(run), &run->handle, &raw))
-        return false;
-    run_cursor_feed_raw(run, raw);
-    *bytes += raw.size;
-    compaction->step = merge_resume(&compaction->merge);
-    return true;
-}
-
-/* Entries of level 0 cease to be told from older ones by their run. Below level 0, a run says only
- * when its entries were last compacted. */
-static void note_answer(struct store *store) {
-    const struct compaction *compaction = &store->work->compaction;
-    const struct merge *merge = &compaction->merge;
-    if (compaction->lower_count > 0 && merge->current == &merge->sources[merge->count - 1])
-        return;
-    const struct table_file *file = run_cursor_table(&merge->current->run);
-    quarantine_answer(store, merge->key, file->run);
-}
-
-static void take_entry(struct store *store, uint64_t *bytes) {
-    struct compaction *compaction = &store->work->compaction;
-    if (compaction->reclaimed != NULL &&
-        !table_file_reaches(compaction->reclaimed, compaction->merge.key)) {
-        compaction->step = MERGE_END;
-        return;
-    }
-    *bytes += compaction->merge.key.size + compaction->merge.value.size;
-    if (compaction->level == 0 && store->live->quarantine.damages.count > 0)
-        note_answer(store);
-    if (must_keep(compaction, store->wall))
-        table_output_add(&compaction->output, &compaction->merge);
-    compaction->step = merge_next(&compaction->merge);
-}
-
-/* Returns how many bytes were worked off. */
-static uint64_t merge_slice(struct store *store, uint64_t slice) {
-    struct compaction *compaction = &store->work->compaction;
-    uint64_t bytes = 0;
-    table_output_set_write_bytes(&compaction->output, slice);
-    /* Reading and writing both count, an entry at the least as one byte. */
-    for (pass_parts(compaction); bytes < 2 * slice; pass_parts(compaction)) {
-        if (compaction->step == MERGE_NEEDS_BLOCK) {
-            if (!feed(compaction, &bytes))
-                return bytes;
-        } else if (compaction->step == MERGE_ENTRY && table_output_has_room(&compaction->output)) {
-            take_entry(store, &bytes);
-        } else {
-            break;
-        }
-    }
-    if (compaction->step == MERGE_END)
-        table_output_end(&compaction->output);
-    return bytes;
-}
-
-static bool reads_are_pending(const struct compaction *compaction) {
-    for (uint32_t i = 0; i < compaction->stream_count; i++) {
-        if (compaction->streams[i].wait.pending)
-            return true;
-    }
-    return false;
-}
-
-/* A read that failed is tried again, block by block; one that was refused, after a pause. */
-static struct table_file *take_failed_read(struct store *store, struct block_stream *stream,
-                                           struct effects *effects) {
-    if (disk_status_is_refusal(stream->status)) {
-        trouble_note(store, TROUBLE_COMPACTION, "read", table_file_id(stream->file), stream->status,
-                     effects);
-        return stream->file;
-    }
-    struct block_handle handle;
-    if (block_stream_failed_block(stream, &handle))
-        quarantine_block(store, stream->file, &handle, effects);
-    stream->file->read_failures = 1;
-    return stream->file;
-}
-
-/* The table of which something could not be read, or null. What is lost is known by now. */
-static struct table_file *failed_input(struct store *store, struct effects *effects) {
-    struct compaction *compaction = &store->work->compaction;
-    if (compaction->step == MERGE_CORRUPT) {
-        struct run_cursor *run = &compaction->merge.waiting->run;
-        quarantine_block(store, run_cursor_table(run), &run->handle, effects);
-        return run_cursor_table(run);
-    }
-    for (uint32_t i = 0; i < compaction->stream_count; i++) {
-        if (compaction->streams[i].failed)
-            return take_failed_read(store, &compaction->streams[i], effects);
-    }
-    return NULL;
-}
-
-static void abandon(struct compaction *compaction, const struct table_file *damaged,
-                    struct effects *effects) {
-    compaction->phase = COMPACTION_ABANDONING;
-    char name[FILE_NAME_SIZE];
-    file_name(table_file_id(damaged), name);
-    struct buffer sentence = {0};
-    text_append(&sentence, "compaction begins anew: ");
-    text_append(&sentence, name);
-    text_append(&sentence, " cannot be read");
-    effects_note(effects, NOTE_WARNING, arena_copy(&effects->arena, buffer_bytes(&sentence)));
-    buffer_deinit(&sentence);
 }
 
 static void end_job(struct store *store) {
     struct compaction *compaction = &store->work->compaction;
-    for (uint32_t i = 0; i < compaction->stream_count; i++)
-        block_stream_deinit(&compaction->streams[i]);
-    memory_release(compaction->streams);
-    compaction->streams = NULL;
-    compaction->stream_count = 0;
-    merge_clear(&compaction->merge);
+    compaction_merge_end(compaction);
     table_list_deinit(&compaction->replaced);
     table_output_deinit(&compaction->output);
     compaction->phase = COMPACTION_IDLE;
@@ -357,7 +91,7 @@ static void drop_outputs(struct store *store) {
 
 static void installed(struct store *store, struct effects *effects) {
     struct compaction *compaction = &store->work->compaction;
-    CHECK(!reads_are_pending(compaction));
+    CHECK(!compaction_merge_is_reading(compaction));
     const struct version_level *upper = upper_level(compaction);
     struct version_edit edit = {.added_level = compaction->to, .removed = compaction->replaced};
     list_tables(&edit.added, &(struct version_level){.tables = compaction->output.made.items}, 0,
@@ -425,7 +159,7 @@ bool compaction_pump(struct store *store, uint64_t slice, struct instant now,
     if (compaction->phase == COMPACTION_IDLE && !begin(store, effects))
         return false;
     if (compaction->phase == COMPACTION_MERGING && !compaction->moves &&
-        has_lost_input(store, compaction))
+        compaction_merge_lost_input(store, compaction))
         compaction->phase = COMPACTION_ABANDONING;
     if (compaction->phase == COMPACTION_MERGING && !compaction->output.ended &&
         reclaim_stops_compaction(store)) {
@@ -437,22 +171,15 @@ bool compaction_pump(struct store *store, uint64_t slice, struct instant now,
         slice > 0) {
         if (!pacing_may_merge(store, now))
             return false;
-        pacing_note_merged(store, merge_slice(store, slice), now);
-        const struct table_file *damaged = failed_input(store, effects);
-        if (damaged != NULL)
-            abandon(compaction, damaged, effects);
-        for (uint32_t i = 0; damaged == NULL && i < compaction->stream_count; i++)
-            block_stream_pump(&compaction->streams[i], effects);
-        if (damaged == NULL)
-            table_output_pump(&compaction->output, effects);
+        compaction_merge_slice(store, slice, now, effects);
     }
     /* What is lost is passed over, also while it is being read ahead: that read comes back to its
      * stream. */
     if (compaction->phase == COMPACTION_MERGING && (compaction->moves || compaction->output.done) &&
-        !reads_are_pending(compaction))
+        !compaction_merge_is_reading(compaction))
         begin_install(store, effects);
     if (compaction->phase == COMPACTION_ABANDONING) {
-        if (reads_are_pending(compaction) || table_output_waits(&compaction->output))
+        if (compaction_merge_is_reading(compaction) || table_output_waits(&compaction->output))
             return false;
         drop_outputs(store);
         return true;

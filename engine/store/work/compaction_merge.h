@@ -1,0 +1,31 @@
+/* compaction_merge: reads the input tables of a compaction, and writes what is kept of them.
+ * compaction.c says when that begins, and installs the result.
+ *
+ *     compaction_merge_begin(store);
+ *     compaction_merge_slice(store, bytes, now, effects);    // until compaction->output.done
+ *     compaction_merge_end(compaction);
+ */
+#ifndef DUNLIN_STORE_COMPACTION_MERGE_H
+#define DUNLIN_STORE_COMPACTION_MERGE_H
+
+#include "engine/store/work/compaction.h"
+
+static inline const struct version_level *upper_level(const struct compaction *compaction) {
+    return &compaction->version->levels[compaction->level];
+}
+
+static inline const struct version_level *lower_level(const struct compaction *compaction) {
+    return &compaction->version->levels[compaction->to];
+}
+
+void compaction_merge_begin(struct store *store);
+/* An input that cannot be read leaves the compaction in COMPACTION_ABANDONING. */
+void compaction_merge_slice(struct store *store, uint64_t slice, struct instant now,
+                            struct effects *effects);
+/* Whether damage that was found since the last call voids what has been written. */
+bool compaction_merge_lost_input(const struct store *store, struct compaction *compaction);
+bool compaction_merge_is_reading(const struct compaction *compaction);
+/* Also if it has not begun. */
+void compaction_merge_end(struct compaction *compaction);
+
+#endif
