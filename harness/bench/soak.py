@@ -29,8 +29,9 @@ WORST = {"write pressure": "write_pressure", "frozen memtables": "frozen_memtabl
          "expiry lag (s)": "expiry_lag_seconds"}
 PANELS = [("requests a second", ["rate", "failed"]), ("p99.9 (ms)", ["p99.9"]),
           ("memory (MB)", ["memory"]), ("disk (MB)", ["disk"]),
-          ("backlog of the store", ["write pressure", "frozen memtables"]),
-          ("backlog of removal", ["tombstones", "hints", "expiry lag (s)"])]
+          ("write pressure (of 1,000)", ["write pressure"]),
+          ("frozen memtables", ["frozen memtables"]),
+          ("tombstones and hints", ["tombstones", "hints"]), ("expiry lag (s)", ["expiry lag (s)"])]
 
 Row = dict[str, float]
 
@@ -99,15 +100,16 @@ def plot(run: Run, folder: Path) -> None:
         writer = csv.DictWriter(file, list(run.rows[0]))
         writer.writeheader()
         writer.writerows(run.rows)
-    script = ["set terminal pngcairo size 1200,900 noenhanced", f"set output '{run.name}.png'",
-              "set datafile separator ','", "set grid", "set key top left",
+    script = ["set terminal pngcairo size 1200,1100 noenhanced", f"set output '{run.name}.png'",
+              "set datafile separator ','", "set grid", "set key top left horizontal",
               "set xlabel 'seconds'", f"set xrange [0:{len(run.rows)}]",
-              "set yrange [0:1<*]", "set offsets 0, 0, graph 0.05, 0",
-              f"set multiplot layout 3,2 title '{run.name}'"]
+              f"set multiplot layout 4,2 title '{run.name}'"]
     for title, columns in PANELS:
         lines = (f"'{run.name}.csv' using 'second':'{column}' with lines linewidth 2 "
                  + (f"title '{column}'" if len(columns) > 1 else "notitle") for column in columns)
-        script += [f"set title '{title}'", "plot " + ", ".join(lines)]
+        # The 1 comes first, because nothing is greater than a NaN. The legend is above the lines.
+        top = 1.25 * max(1.0, *(row[column] for row in run.rows for column in columns))
+        script += [f"set title '{title}'", f"set yrange [0:{top}]", "plot " + ", ".join(lines)]
     subprocess.run(["gnuplot"], input="\n".join(script), text=True, cwd=folder, check=True)
     print(f"{run.name}: {run.requests:,} requests, plotted in {folder / run.name}.png", flush=True)
 
