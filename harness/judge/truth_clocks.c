@@ -44,13 +44,18 @@ static int64_t last_of(const struct offsets *offsets) {
     return offsets->items[offsets->count - 1].milliseconds;
 }
 
+/* docs/causality.md, "Timestamps". */
+static int64_t with_margin(int64_t lead) {
+    return lead + (lead / 32 < 1000 ? lead / 32 : 1000);
+}
+
 void truth_note_clock(struct history *history, uint32_t node, struct wall_time wall, bool starts,
                       uint64_t now) {
     struct truth_clocks *clocks = history->truth.clocks;
     struct offsets *shown = &clocks->shown[node];
     int64_t offset =
         (int64_t)(wall.milliseconds - history->scenario->world.epoch.milliseconds - now / MILLION);
-    int64_t stamped = starts ? offset + clocks->leads[node] : offset;
+    int64_t stamped = starts ? offset + with_margin(clocks->leads[node]) : offset;
     if (clocks->ahead.count == 0 || offset < clocks->least)
         clocks->least = offset;
     if (shown->count == 0 || last_of(shown) != offset)

@@ -1,0 +1,64 @@
+# A restarted node's timestamps ran ahead of every wall clock by its margin, which the oracles did
+# not count as skew.
+name: restart_adds_to_the_skew
+duration: 663ms
+converge_within: 4m
+seed_offset: 827571
+cluster:
+  nodes: 5
+  node_settings:
+    - {nodes: all, datacentre: west}
+    - {nodes: "n1 n3", datacentre: east}
+    - {nodes: n1, clock: {offset: 33s}}
+  keyspace:
+    n: {east: 1, west: 3}
+    r: local
+    w: 2
+    dw: 0
+    pr: 0
+    pw: 0
+    sloppy: false
+    strict: true
+  partitions: 2
+  vnodes: 16
+  request_timeout: 270ms
+  gossip_interval: 170ms
+  suspect_after: 1900ms
+  dead_after: 1500ms
+  hedge_after: 1700us
+  handoff_interval: 53ms
+  anti_entropy_interval: 1s
+  read_repair: false
+  scan: cluster
+  dbsize: cluster
+  restart_after_halt: 380ms
+  store: {sync: always, sync_interval: 22ms, log_segment: 16KiB, block: 1KiB}
+  clock: {offset: 1s, drift_per_million: 500}
+  founders: 5
+network:
+  datacentres:
+    - {from: east, to: west, link: {latency: {low: 2ms, high: 12ms}}}
+  connection_timeout: 56s
+  link: {latency: {low: 30ms}}
+disk:
+  sector: 64
+  unsynced: lost
+  read_latency: {low: 100us}
+  write_latency: {low: 50us}
+  sync_latency: {low: 1ms}
+clients:
+  - {name: a, count: 1, key_prefix: "oc:", context: last, request: {w: 1}}
+operations:
+  - {at: 200ms, client: a1, put: "oc:4"}
+  - {at: 560ms, client: a1, put: "oc:4"}
+faults:
+  - {at: 380ms, kind: crash, nodes: "n1 n3", for: 20ms, how: kill}
+  - {at: 400ms, kind: partition, for: 100ms, groups: ["n1 n2", "n3 n4 n5"], one_way: true}
+  - {at: 400ms, kind: audit, operation: set}
+  - {at: 474ms, kind: restore, nodes: n3, for: 10ms}
+  - {at: 500ms, kind: audit}
+  - {at: 550ms, kind: audit}
+expect: {activity: off}
+reaches:
+  - {figure: writes, at_least: 1}
+  - {figure: restarts, at_least: 1}
