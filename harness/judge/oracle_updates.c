@@ -223,6 +223,20 @@ static void report_lost(struct audit *audit, uint32_t id) {
          &text);
 }
 
+/* Faults have taken the write from the owners, and a hint that has replaced the generation waits. */
+static bool is_left_in_hint(const struct audit *audit, const struct generation *generation,
+                            uint32_t id) {
+    if (audit->backup != NULL || !truth_has_left_replicas(audit->history, id))
+        return false;
+    const struct ledger_key *key = &audit->ledger->keys[audit->key];
+    for (uint32_t i = 0; i < key->copies.count; i++) {
+        const struct copy *copy = &key->copies.items[i];
+        if (copy->target != AS_DATA && generation_held_by(generation, copy) == NULL)
+            return true;
+    }
+    return false;
+}
+
 /* For generations that began with a write, oracle_end.c asks the same. */
 static void check_replaced(struct audit *audit, const struct generation *generation) {
     const struct history *history = audit->history;
@@ -238,7 +252,7 @@ static void check_replaced(struct audit *audit, const struct generation *generat
                                 truth_clock_lead(history, generation->born,
                                                  write->is_update ? ANY_NODE : write->node,
                                                  (struct span){write->begun, write->completed}) ||
-            history_is_excused(history, id))
+            history_is_excused(history, id) || is_left_in_hint(audit, generation, id))
             continue;
         struct buffer text = {0};
         generation_append(history, generation, &text);
