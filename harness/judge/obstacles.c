@@ -28,6 +28,11 @@ static uint64_t longest(const struct distribution *of) {
     return most < ENDLESS && of->plus < ENDLESS ? most + of->plus : ENDLESS;
 }
 
+uint64_t obstacles_sync_time(const struct disk_settings *disk) {
+    uint64_t time = longest(&disk->sync_latency), factor = greater(disk->slow_factor, 1);
+    return time < ENDLESS / factor ? time * factor : ENDLESS;
+}
+
 /* The slowest of what the scenario has outside its faults, in nanoseconds. */
 struct pace {
     uint64_t link, disk, step;

@@ -10,6 +10,7 @@
 #include "harness/judge/truth_notes.h"
 
 #include "engine/base/list.h"
+#include "harness/judge/obstacles.h"
 
 enum { MILLION = 1000000 };
 /* A sync, or a write to the log, takes no longer than this. */
@@ -43,7 +44,8 @@ struct disk {
     LIST_OF(uint64_t) losses; /* of data, synced or not */
     LIST_OF(struct pause) pauses;
     uint64_t data_lost_at, replaced_at;
-    bool does_harm, fails_writes; /* by its settings */
+    uint64_t slow_sync, slow_until; /* how long a fault lets syncs take, and when the last ends */
+    bool does_harm, fails_writes;   /* by its settings */
     bool is_harmed, was_ever_harmed;
     bool may_have_gone_back; /* silently, since the node last started */
 
@@ -157,11 +159,22 @@ void truth_note_rollback(struct history *history, uint32_t node, uint64_t now) {
     disk->is_harmed |= disk->was_ever_harmed;
 }
 
+/* DISK_TIME has room for the sync that is under way, and for the next one. */
+static void note_sync_time(struct disk *disk, uint64_t time, uint64_t now) {
+    if (time > DISK_TIME / 2) {
+        disk->slow_sync = time > disk->slow_sync ? time : disk->slow_sync;
+        disk->slow_until = UINT64_MAX;
+    } else if (disk->slow_until == UINT64_MAX) {
+        disk->slow_until = now + disk->slow_sync;
+    }
+}
+
 /* A failed write or sync takes nothing from a node that acknowledges only what was synced. */
 void truth_note_disk_settings(struct history *history, uint32_t node,
                               const struct disk_settings *settings, uint64_t now) {
     struct disk *disk = disk_of(history, node);
     struct disk_settings judged = *settings;
+    note_sync_time(disk, obstacles_sync_time(settings), now);
     if (history->scenario->cluster.node.store.sync == STORE_SYNC_ALWAYS)
         judged.write_error_per_million = judged.sync_error_per_million = 0;
     if (disk->does_harm || disk_settings_harm(&judged))
@@ -277,13 +290,15 @@ static uint64_t stood_still(const struct disk *disk, struct span span) {
 
 /* How long a write may wait for the disk, of the time that its node runs: the sync begins when the
  * interval is over, and takes its time. */
-static uint64_t unsynced_for(const struct history *history) {
+static uint64_t unsynced_for(const struct history *history, uint32_t node, uint64_t since) {
     const struct store_config *store = &history->scenario->cluster.node.store;
+    const struct disk *disk = disk_of(history, node);
+    uint64_t syncs = since < disk->slow_until ? 2 * disk->slow_sync : DISK_TIME;
     switch (store->sync) {
     case STORE_SYNC_ALWAYS:
-        return DISK_TIME;
+        return syncs;
     case STORE_SYNC_INTERVAL:
-        return store->sync_interval.nanoseconds + DISK_TIME;
+        return store->sync_interval.nanoseconds + syncs;
     case STORE_SYNC_NEVER:
         return UINT64_MAX;
     }
@@ -294,12 +309,12 @@ bool truth_may_be_unsynced(const struct history *history, uint32_t node, uint64_
                            uint64_t at) {
     return at <= since ||
            at - since - stood_still(disk_of(history, node), (struct span){since, at}) <=
-               unsynced_for(history);
+               unsynced_for(history, node, since);
 }
 
 bool history_is_on_disk(const struct history *history, uint32_t node, uint64_t since, uint64_t at) {
-    return at - since >= unsynced_for(history) && history->refused_until[node] <= since &&
-           truth_data_lost_at(history, node) < since;
+    return at - since >= unsynced_for(history, node, since) &&
+           history->refused_until[node] <= since && truth_data_lost_at(history, node) < since;
 }
 
 /* --- what a node can know --------------------------------------------------------------------- */
