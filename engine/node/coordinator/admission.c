@@ -183,7 +183,9 @@ bool admission_awaits_queues(struct node *node, const struct request *request) {
     const struct admission_tickets *tickets = &request->tickets;
     for (uint32_t i = 0; i < tickets->count; i++) {
         struct instant heard = node->coordinator->forwards[tickets->members[i]].heard_at;
-        if (tickets->asked[i].load <= OWN_LIMIT_MIN ||
+        bool has_queue =
+            tickets->asked[i].load > OWN_LIMIT_MIN || node->figures.clients_waiting > 0;
+        if (!has_queue ||
             instant_reached(node->now, instant_after(heard, node->config.hedge_after)))
             return false;
     }
