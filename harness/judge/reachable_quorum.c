@@ -379,13 +379,6 @@ enum quorum_reach quorum_reach_of(const struct history *history,
     uint64_t timeout = uptime->nodes[request->node].config->request_timeout.nanoseconds;
     if (2 * (now.nanoseconds - request->begun) > timeout && may_be_slow(&need, request->node))
         return REACH_UNCERTAIN;
-    /* What would wait for a replica that is far behind is refused at once. */
-    bool is_shed =
-        bytes_start_with(request->why, bytes_of_text("-BUSY")) &&
-        uptime_may_be_slow(uptime, node_set_union(need.owners, node_set_of(request->node)),
-                           request->begun);
-    if (is_shed)
-        return REACH_UNCERTAIN;
     need.is_sure = true;
     return is_met_by_all(&need, request) ? REACH_CERTAIN : REACH_UNCERTAIN;
 }

@@ -183,7 +183,7 @@ static bool has_been_absent(const struct history *history, struct spell spell, u
  * rounds of the members, and a pause comes before the next dial. */
 static uint64_t found_dead_by(const struct history *history, uint64_t cut_at) {
     const struct scenario_cluster *cluster = &history->scenario->cluster;
-    uint64_t rounds = 2 * (cluster->node_count - 1) * cluster->node.gossip_interval.nanoseconds;
+    uint64_t rounds = 2 * cluster->node.gossip_interval.nanoseconds * (cluster->node_count - 1);
     uint64_t time = rounds + cluster->node.reconnect_after.nanoseconds;
     uint64_t in_settling = cluster->node.suspect_after_min.nanoseconds;
     return cut_at == 0 || time < in_settling ? cut_at : cut_at + time - in_settling;

@@ -1,5 +1,5 @@
-# Drawn by scenarios/anything.yaml, seed 1882. A read gets -BUSY because the link to a replica
-# that it needs has carried nothing for a second. That breaks no promise.
+# Drawn by scenarios/anything.yaml, seed 1882. The link to a replica that a read needs has
+# carried nothing for a second. The read must wait, and not be refused at once.
 name: read_shed_over_a_bad_link
 duration: 6500ms
 converge_within: 180s

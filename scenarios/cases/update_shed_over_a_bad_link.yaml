@@ -1,5 +1,5 @@
-# Drawn by scenarios/anything.yaml, seed 1405. An update gets -BUSY while a link between its
-# replicas carries nothing, and is not yet suspect. That breaks no promise.
+# Drawn by scenarios/anything.yaml, seed 1405. A link between the replicas of an update carries
+# nothing, and is not yet suspect. The update must wait, and not be refused at once.
 name: update_shed_over_a_bad_link
 duration: 3900ms
 converge_within: 180s
