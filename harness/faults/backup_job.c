@@ -123,13 +123,13 @@ static bool ask_for_chunk(struct backup_job *job) {
 }
 
 /* The tool has a table scrubbed in which it finds damage. This asks it of every table that it has
- * read to its end, once some disk may have done harm. False when it does not ask. */
+ * read to its end, once its disk has done harm. False when it does not ask. */
 static bool ask_for_scrub(struct backup_job *job) {
     const struct copied_checkpoint *checkpoint = &job->copy.checkpoints.items[job->at];
     uint32_t last = checkpoint->contents.count - 1;
     const struct file_entry *entry = &checkpoint->files.items[last];
     if (entry->file.kind != FILE_TABLE || checkpoint->contents.items[last].size < entry->size ||
-        !truth_data_was_lost(job->history))
+        !truth_disk_was_harmed(job->history, checkpoint->node))
         return false;
     char name[FILE_NAME_SIZE];
     file_name(entry->file, name);

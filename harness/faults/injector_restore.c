@@ -7,7 +7,7 @@ static bool copies_are_settled(const struct injector *injector) {
         if (!injector->keeps_no_hints(injector->nodes_context, i))
             return false;
     }
-    return injector->history->keys_stay;
+    return scenario_keys_stay(injector->scenario);
 }
 
 void injector_checkpoint(struct injector *injector, const struct action *action, uint32_t node) {

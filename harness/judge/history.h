@@ -221,7 +221,6 @@ struct history {
     uint64_t newest_map;       /* the newest version that any node has gone by */
     uint32_t serving_machines; /* by that map; before the first one, those of the founders */
     const uint8_t *owners;     /* borrowed: [key][NODE_REPLICAS_MAX]; null: not known */
-    bool keys_stay;            /* no setting that changes gives keys other owners */
     struct verdict verdict;
     uint64_t figures[FIGURE_COUNT];
     uint64_t group_figures[SCENARIO_GROUPS_MAX][FIGURE_GROUP_COUNT];

@@ -20,10 +20,6 @@ static bool may_be_superseded(struct history *history, uint32_t id) {
     return false;
 }
 
-static uint64_t later(uint64_t left, uint64_t right) {
-    return left > right ? left : right;
-}
-
 /* UINT64_MAX: one of the replicas runs none. */
 static uint64_t time_for_sessions(const struct uptime *uptime, struct node_set replicas) {
     uint64_t longest = 0;
@@ -31,7 +27,7 @@ static uint64_t time_for_sessions(const struct uptime *uptime, struct node_set r
         uint64_t interval = uptime->nodes[node].config->anti_entropy_interval.nanoseconds;
         if (interval == 0)
             return UINT64_MAX;
-        longest = later(longest, interval);
+        longest = larger_of(longest, interval);
     }
     return (SESSIONS + SESSIONS_PER_NODE * (uint64_t)uptime->node_count) * longest;
 }
@@ -84,7 +80,8 @@ static uint64_t at_rest_since(const struct history *history, struct node_set rep
         const struct node_uptime *record = &uptime->nodes[node];
         if (record->is_slow || record->has_other_files)
             return UINT64_MAX;
-        since = later(since, later(uptime_well_since(uptime, node, replicas), record->doubted_at));
+        since = larger_of(since,
+                          larger_of(uptime_well_since(uptime, node, replicas), record->doubted_at));
     }
     return since;
 }
@@ -96,7 +93,7 @@ static void check_spread(const struct audit *audit, uint32_t holder,
     const struct write_record *write = &history->writes[version->write];
     if (version->write == 0 || version->deletes || write->outcome != WRITE_ACKNOWLEDGED)
         return;
-    uint64_t since = later(write->completed, audit->quiet_since);
+    uint64_t since = larger_of(write->completed, audit->quiet_since);
     uint64_t quiet_for = audit->now.nanoseconds - since;
     for (uint32_t node = 0; quiet_for >= audit->refill && node_set_next(replicas, &node); node++) {
         const struct copy *own = ledger_copy(audit->ledger, version->key, node, AS_DATA);
@@ -128,7 +125,7 @@ void oracle_check_repair(struct history *history, const struct ledger *ledger, u
         if (ledger->keys[key].newest == NULL)
             continue;
         struct node_set replicas = replicas_at_rest(history, key);
-        audit.quiet_since = later(quiet_since, at_rest_since(history, replicas));
+        audit.quiet_since = larger_of(quiet_since, at_rest_since(history, replicas));
         audit.sessions = time_for_sessions(history->truth.uptime, replicas);
         if (audit.quiet_since >= now.nanoseconds || audit.sessions == UINT64_MAX)
             continue;

@@ -27,10 +27,6 @@ struct sight {
     struct node_set linked, unsure;
 };
 
-static uint64_t most(uint64_t left, uint64_t right) {
-    return left > right ? left : right;
-}
-
 static bool place_key(struct need *need, uint32_t node) {
     const struct uptime *uptime = need->uptime;
     struct key_replicas *place = &need->place;
@@ -68,12 +64,13 @@ static bool has_had_time_to_refill(const struct need *need, uint32_t node) {
     const struct node_uptime *record = &need->uptime->nodes[node];
     uint64_t lost_at = truth_data_lost_at(need->history, node), bytes = 0;
     struct node_set replicas = node_set_union(need->owners, need->place.of_partition);
-    uint64_t since = most(uptime_well_since(need->uptime, node, replicas),
-                          most(most(record->doubted_at, record->replanned_at), lost_at));
+    uint64_t since =
+        larger_of(uptime_well_since(need->uptime, node, replicas),
+                  larger_of(larger_of(record->doubted_at, record->replanned_at), lost_at));
     if (since == 0)
         return uptime_has_settled(need->history, 0, need->begun);
     for (uint32_t other = 0; node_set_next(replicas, &other); other++)
-        bytes = most(bytes, need->uptime->nodes[other].disk_bytes);
+        bytes = larger_of(bytes, need->uptime->nodes[other].disk_bytes);
     uint64_t rate = record->config->repair_rate;
     uint64_t seconds = REFILL_SECONDS + (rate == 0 ? 0 : bytes * THROTTLED_BY / rate);
     return since < need->begun &&
@@ -179,12 +176,13 @@ static bool can_write(const struct need *need, const struct sight *sight, struct
     for (uint32_t side = 0; side < 2; side++) {
         const struct keyspace_config *keyspace = side == 0 ? need->place.before : need->place.after;
         struct node_set owners = side == 0 ? need->place.was : need->place.will;
-        uint64_t w = most(most(keyspace->w, keyspace->dw), most(group->w, group->dw));
+        uint64_t w =
+            larger_of(larger_of(keyspace->w, keyspace->dw), larger_of(group->w, group->dw));
         if (is_conditional && keyspace->w_place != QUORUM_LOCAL)
-            w = most(w, most_of(node_set_count(owners)));
+            w = larger_of(w, most_of(node_set_count(owners)));
         if (needs_all_of(need, sight, keyspace) ||
             !has(need, sight, owners, w, keyspace->w_place, fallbacks) ||
-            !has(need, sight, owners, most(keyspace->pw, group->pw), QUORUM_ANYWHERE,
+            !has(need, sight, owners, larger_of(keyspace->pw, group->pw), QUORUM_ANYWHERE,
                  (struct node_set){0}))
             return false;
     }
@@ -208,14 +206,14 @@ static struct sight among_those_in_sync(const struct need *need, struct sight si
 
 static bool hears_enough(const struct need *need, const struct sight *in_sync, uint64_t r) {
     const struct keyspace_config *keyspace = &need->keyspace;
-    return has(need, in_sync, need->readers, most(r, most(keyspace->r, keyspace->pr)),
+    return has(need, in_sync, need->readers, larger_of(r, larger_of(keyspace->r, keyspace->pr)),
                keyspace->r_place, (struct node_set){0});
 }
 
 /* A strict read may have to write what it has found. */
 static bool can_read(const struct need *need, const struct sight *sight) {
     struct sight in_sync = among_those_in_sync(need, *sight);
-    return hears_enough(need, &in_sync, most(need->group->r, need->group->pr)) &&
+    return hears_enough(need, &in_sync, larger_of(need->group->r, need->group->pr)) &&
            !may_wait_in_vain(need, sight) &&
            (!need->keyspace.strict || can_write(need, &in_sync, (struct node_set){0}, false));
 }
@@ -299,7 +297,8 @@ static bool can_update(const struct need *need, const struct sight *sight, bool 
 static bool is_met(const struct need *need, const struct ended_request *request) {
     const struct client_group *group = need->group;
     struct sight sight = sight_of(need, request->node);
-    uint64_t named = most(most(most(group->r, group->pr), most(group->w, group->dw)), group->pw);
+    uint64_t named = larger_of(
+        larger_of(larger_of(group->r, group->pr), larger_of(group->w, group->dw)), group->pw);
     if (named > node_set_count(node_set_minus(need->place.was, need->place.uncounted)) ||
         named > node_set_count(node_set_minus(need->place.will, need->place.uncounted)) ||
         !node_set_has(sight.linked, request->node) || !is_informed(need, request->node, false))

@@ -30,6 +30,10 @@ static inline bool spans_overlap(struct span left, struct span right) {
     return left.from <= right.until && right.from <= left.until;
 }
 
+static inline uint64_t larger_of(uint64_t left, uint64_t right) {
+    return left > right ? left : right;
+}
+
 struct truth {
     struct uptime *uptime; /* who was up, and who reached whom */
     struct truth_copies *copies;
@@ -74,8 +78,6 @@ bool truth_key_has_lost(const struct history *history, uint32_t key, struct span
 /* When a fault last took synced data from the node, which may rightly put it out of sync for any
  * key; 0: never. While its disk goes on doing harm, that is UINT64_MAX. */
 uint64_t truth_data_lost_at(const struct history *history, uint32_t node);
-/* Whether that has happened to any node. */
-bool truth_data_was_lost(const struct history *history);
 /* When any node last lost data, synced or not; 0: never. */
 uint64_t truth_last_loss(const struct history *history);
 /* Whether the node did so in this span. */

@@ -65,7 +65,6 @@ struct disk {
 struct truth_disks {
     struct disk of[SCENARIO_NODES_MAX];
     uint64_t last_loss;
-    bool data_was_lost;
 };
 
 static struct disk *disk_of(const struct history *history, uint32_t node) {
@@ -99,7 +98,6 @@ static void note_loss(struct history *history, struct disk *disk, uint64_t now) 
 
 static void note_data_lost(struct history *history, struct disk *disk, uint64_t now) {
     note_loss(history, disk, now);
-    history->truth.disks->data_was_lost = true;
     disk->data_lost_at = history->truth.disks->last_loss;
 }
 
@@ -219,10 +217,6 @@ void truth_note_disk_read(struct history *history, uint32_t node, uint64_t safe)
 uint64_t truth_data_lost_at(const struct history *history, uint32_t node) {
     const struct disk *disk = disk_of(history, node);
     return disk->does_harm ? UINT64_MAX : disk->data_lost_at;
-}
-
-bool truth_data_was_lost(const struct history *history) {
-    return history->truth.disks->data_was_lost;
 }
 
 uint64_t truth_last_loss(const struct history *history) {

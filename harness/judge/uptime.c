@@ -8,10 +8,6 @@
 /* The first start of a cluster takes no longer, and a node has saved by then what is in sync. */
 enum { START_SECONDS = 2 };
 
-static uint64_t later(uint64_t left, uint64_t right) {
-    return left > right ? left : right;
-}
-
 static void forget_process(struct node_uptime *node) {
     node->ready_since = node->informed_since = node->whole_since = UINT64_MAX;
 }
@@ -50,7 +46,7 @@ void uptime_destroy(struct uptime *uptime) {
 static bool change(struct spell *spell, enum condition condition, struct instant now) {
     if (spell->condition == condition)
         return false;
-    *spell = (struct spell){condition, later(spell->since, now.nanoseconds)};
+    *spell = (struct spell){condition, larger_of(spell->since, now.nanoseconds)};
     return true;
 }
 
@@ -67,7 +63,8 @@ void uptime_set_node(struct history *history, uint32_t node, enum condition cond
         return;
     if (before.condition == CONDITION_ABSENT)
         record->drains_since = 0;
-    uint64_t whole_since = later(later(record->whole_since, record->informed_since), before.since);
+    uint64_t whole_since =
+        larger_of(larger_of(record->whole_since, record->informed_since), before.since);
     record->has_settled |= before.condition == CONDITION_WELL && whole_since < now.nanoseconds &&
                            now.nanoseconds - whole_since > start_time(history);
     if (condition != CONDITION_ABSENT)
@@ -87,7 +84,7 @@ void uptime_set_link(struct uptime *uptime, uint32_t host, uint32_t node, enum c
 
 void uptime_disturb_node(struct uptime *uptime, uint32_t node, uint64_t until) {
     uptime->nodes[node].drains_since = 0;
-    uptime->nodes[node].spell.since = later(uptime->nodes[node].spell.since, until);
+    uptime->nodes[node].spell.since = larger_of(uptime->nodes[node].spell.since, until);
 }
 
 /* Compaction begins again at each bad block that it meets, and writers wait for it. */
@@ -100,7 +97,7 @@ void uptime_note_damage(struct uptime *uptime, uint32_t node, struct instant now
 
 void uptime_disturb_link(struct uptime *uptime, uint32_t host, uint32_t node, uint64_t until) {
     struct spell *spell = &uptime_link(uptime, host, node)->spell;
-    spell->since = later(spell->since, until);
+    spell->since = larger_of(spell->since, until);
     if (host >= uptime->node_count)
         return;
     uptime_link(uptime, node, host)->spell = *spell;
@@ -109,8 +106,8 @@ void uptime_disturb_link(struct uptime *uptime, uint32_t host, uint32_t node, ui
 
 static uint64_t changed_at(const struct uptime *uptime, uint32_t node, uint32_t other) {
     const struct link_uptime *link = uptime_link(uptime, node, other);
-    return later(later(uptime->nodes[node].spell.since, uptime->nodes[other].spell.since),
-                 later(link->spell.since, link->outdated_at));
+    return larger_of(larger_of(uptime->nodes[node].spell.since, uptime->nodes[other].spell.since),
+                     larger_of(link->spell.since, link->outdated_at));
 }
 
 static bool may_suspect(const struct uptime *uptime, uint32_t node, uint32_t peer, uint64_t now) {
@@ -154,7 +151,7 @@ bool uptime_has_settled(const struct history *history, uint64_t changed, uint64_
     return changed < begun && begun - changed > (changed == 0 ? start_time(history) : time);
 }
 
-bool uptime_is_ready(const struct history *history, uint32_t node, uint64_t begun) {
+static bool is_ready(const struct history *history, uint32_t node, uint64_t begun) {
     const struct node_uptime *record = &history->truth.uptime->nodes[node];
     return record->spell.condition == CONDITION_WELL && record->spell.since < begun &&
            (record->ready_since < begun || uptime_has_settled(history, record->spell.since, begun));
@@ -168,7 +165,7 @@ bool uptime_drains_calmly(const struct uptime *uptime, uint32_t node) {
             return false;
         for (uint32_t other = 0; other < uptime->node_count; other++) {
             const struct link_uptime *link = uptime_link(uptime, one, other);
-            if (later(link->spell.since, link->outdated_at) >= since)
+            if (larger_of(link->spell.since, link->outdated_at) >= since)
                 return false;
         }
     }
@@ -193,8 +190,7 @@ enum contact uptime_contact(const struct history *history, uint32_t node, uint32
                             uint64_t begun) {
     const struct uptime *uptime = history->truth.uptime;
     const struct link_uptime *link = uptime_link(uptime, node, other);
-    bool are_ready =
-        uptime_is_ready(history, node, begun) && uptime_is_ready(history, other, begun);
+    bool are_ready = is_ready(history, node, begun) && is_ready(history, other, begun);
     if (node == other)
         return are_ready ? CONTACT_LINKED : CONTACT_UNSURE;
     uint64_t changed = changed_at(uptime, node, other);
@@ -202,7 +198,7 @@ enum contact uptime_contact(const struct history *history, uint32_t node, uint32
     bool answers = changed < link->answered_at && link->answered_at < begun &&
                    link->spell.condition != CONDITION_ABSENT &&
                    !may_suspect(uptime, node, other, uptime->last_step);
-    uint64_t settles_from = later(changed, found_dead_by(history, link->cut_at));
+    uint64_t settles_from = larger_of(changed, found_dead_by(history, link->cut_at));
     bool must_answer = link->spell.condition == CONDITION_WELL && !may_refuse &&
                        uptime_has_settled(history, settles_from, begun);
     if (are_ready && (answers || must_answer))
@@ -232,7 +228,7 @@ uint64_t uptime_well_since(const struct uptime *uptime, uint32_t node, struct no
             uptime->nodes[other].may_be_refused ||
             uptime_link(uptime, node, other)->spell.condition != CONDITION_WELL)
             return UINT64_MAX;
-        since = later(since, changed_at(uptime, node, other));
+        since = larger_of(since, changed_at(uptime, node, other));
     }
     return since;
 }

@@ -127,7 +127,6 @@ static inline struct link_uptime *uptime_link(const struct uptime *uptime, uint3
 
 /* Whether something that changed then has been noticed by all. */
 bool uptime_has_settled(const struct history *history, uint64_t changed, uint64_t begun);
-bool uptime_is_ready(const struct history *history, uint32_t node, uint64_t begun);
 /* Whether it stops gracefully or has done so, and that is all that is wrong with the cluster. */
 bool uptime_drains_calmly(const struct uptime *uptime, uint32_t node);
 /* A node that is ready is linked with itself. */

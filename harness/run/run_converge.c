@@ -308,19 +308,34 @@ static bool may_be_asked(const struct run *run, uint32_t asked, struct bytes key
            !uptime_may_be_slow(history->truth.uptime, parties, UINT64_MAX);
 }
 
-bool run_visit(struct run *run, struct instant until) {
+static bool has_lost_nothing(const struct run *run, uint32_t asked, struct bytes key) {
+    struct node_set parties = node_set_union(replicas_of_text(run, key), node_set_of(asked));
+    for (uint32_t node = 0; node_set_next(parties, &node); node++) {
+        if (truth_data_lost_at(run->history, node) != 0)
+            return false;
+    }
+    return true;
+}
+
+/* A node that has lost data has some rounds of anti-entropy more. */
+static struct instant end_of_visit(const struct run *run, struct instant began) {
     enum { VISIT_SECONDS_MAX = 30, EXCHANGES = 6 };
     uint64_t exchange = run->scenario->cluster.node.anti_entropy_interval.nanoseconds;
-    struct duration patience = {duration_of_seconds(VISIT_SECONDS_MAX).nanoseconds +
-                                EXCHANGES * run->history->slack +
-                                (truth_data_was_lost(run->history) ? EXCHANGES * exchange : 0)};
-    struct instant end = instant_after(injector_aftermath_end(run->injector), patience);
+    uint64_t patience =
+        duration_of_seconds(VISIT_SECONDS_MAX).nanoseconds + EXCHANGES * run->history->slack +
+        (visitor_waits_for(run->visitor, has_lost_nothing) ? 0 : EXCHANGES * exchange);
+    return instant_after(began, (struct duration){patience});
+}
+
+bool run_visit(struct run *run, struct instant until) {
+    struct instant began = injector_aftermath_end(run->injector);
     visitor_begin(run->visitor, may_be_asked);
     if (visitor_is_done(run->visitor))
         return true;
     world_start_host(run->world, run_visitor_host(run));
-    while (!visitor_is_done(run->visitor) &&
-           instant_before(world_now(run->world), instant_earlier(end, until))) {
+    while (
+        !visitor_is_done(run->visitor) &&
+        instant_before(world_now(run->world), instant_earlier(end_of_visit(run, began), until))) {
         world_run_until(run->world,
                         instant_after(world_now(run->world), duration_of_milliseconds(10)));
         /* The operator's work may be unfinished if the run has not waited for convergence. */
@@ -330,7 +345,7 @@ bool run_visit(struct run *run, struct instant until) {
         return true;
     struct buffer text = {0};
     visitor_complaint(run->visitor, &text);
-    if (!instant_before(world_now(run->world), end))
+    if (!instant_before(world_now(run->world), end_of_visit(run, began)))
         history_fail(
             run->history, VIOLATION(ORACLE_AVAILABILITY, world_now(run->world)),
             "nothing has been wrong for %.3f s, and requests still fail %.*s",

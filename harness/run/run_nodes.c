@@ -86,15 +86,16 @@ static uint64_t newest_map_known(const struct run *run, uint32_t host, uint64_t 
 
 /* Whether faults have taken the newest map from every disk: all members serve, and none has it. */
 static bool is_newest_map_lost(const struct run *run, uint64_t known) {
-    if (run->roll == NULL || !truth_data_was_lost(run->history) ||
-        known >= run->history->newest_map)
+    if (run->roll == NULL || known >= run->history->newest_map)
         return false;
+    bool has_lost_data = false;
     for (uint32_t i = 0; i < run->scenario->cluster.node_count; i++) {
         const struct node *node = run->nodes[i].node;
         if (roll_needs(run->roll, i) && (node == NULL || node_phase(node) != NODE_SERVING))
             return false;
+        has_lost_data |= truth_data_lost_at(run->history, i) != 0;
     }
-    return true;
+    return has_lost_data;
 }
 
 /* What the node owns no more by its new map it may drop. */

@@ -217,6 +217,21 @@ void visitor_begin(struct visitor *visitor,
     visitor->begun = true;
 }
 
+bool visitor_waits_for(const struct visitor *visitor,
+                       bool (*holds)(const struct run *run, uint32_t node, struct bytes key)) {
+    struct buffer key = {0};
+    bool waits = false;
+    for (uint32_t node = 0; !waits && node < visitor->scenario->cluster.node_count; node++) {
+        if (is_done(visitor, &visitor->visits[node]))
+            continue;
+        buffer_clear(&key);
+        append_key(visitor, node, visitor->visits[node].step / 2, &key);
+        waits = holds(visitor->run, node, buffer_bytes(&key));
+    }
+    buffer_deinit(&key);
+    return waits;
+}
+
 bool visitor_is_done(const struct visitor *visitor) {
     for (uint32_t i = 0; i < visitor->scenario->cluster.node_count; i++) {
         if (!is_done(visitor, &visitor->visits[i]))

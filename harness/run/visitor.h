@@ -27,6 +27,9 @@ void visitor_skip(struct visitor *visitor, const struct run *run,
 /* Nor is a key for which `may_ask` is false. */
 void visitor_begin(struct visitor *visitor,
                    bool (*may_ask)(const struct run *run, uint32_t node, struct bytes key));
+/* Whether some node has yet to answer about a key for which this is true. */
+bool visitor_waits_for(const struct visitor *visitor,
+                       bool (*holds)(const struct run *run, uint32_t node, struct bytes key));
 bool visitor_is_done(const struct visitor *visitor);
 void visitor_complaint(const struct visitor *visitor, struct buffer *to);
 
