@@ -340,6 +340,8 @@ void truth_note_start(struct history *history, uint32_t node, uint64_t now) {
 
 void truth_note_saved_map(struct history *history, uint32_t node, uint64_t version, uint64_t now) {
     struct disk *disk = disk_of(history, node);
+    if (disk->is_harmed && version < disk->saved_map && disk->saved_map > disk->lost_map)
+        disk->lost_map = disk->saved_map;
     disk->saved_map = version;
     if (lacks_map(disk))
         return;
