@@ -37,6 +37,7 @@ struct chosen_map {
 struct decisions {
     struct history *history;
     struct claims *claims;
+    uint32_t version; /* the highest that a node has used, as the oracle `versions` allowed */
     LIST_OF(struct chosen_map) chosen;
     struct object object;
     struct decider nodes[SCENARIO_NODES_MAX];

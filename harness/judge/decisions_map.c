@@ -177,10 +177,9 @@ void decisions_check_proposal(struct decisions *decisions, uint32_t node, struct
     decider->life = life;
     const struct map_contents *map = cluster_map_contents(decider->present);
     const struct map_contents *next = cluster_map_contents(decider->proposed);
-    /* A node may hear that the version has risen before it has the map that says so. */
+    /* The map may name an older version than the cluster uses: then nothing is raised. */
     uint32_t version = cluster_map_protocol(decider->proposed);
-    if (version > cluster_map_protocol(decider->present) &&
-        version > truth_cluster_version(decisions->history))
+    if (version > cluster_map_protocol(decider->present) && version > decisions->version)
         check_raise(decisions, node, next);
     if (check_owners(decisions, node, map, next) || (next->is_joint && !map->is_joint))
         check_phase_end(decisions, node, map);

@@ -67,11 +67,6 @@ void truth_note_settings(struct history *history, const struct scenario_cluster 
     history->truth.maps->changed_at = now;
 }
 
-uint32_t truth_cluster_version(const struct history *history) {
-    const struct cluster_map *newest = history->truth.maps->newest;
-    return newest == NULL ? 0 : cluster_map_protocol(newest);
-}
-
 uint64_t truth_map_changed_at(const struct history *history) {
     return history->truth.maps->changed_at;
 }

@@ -144,8 +144,6 @@ void truth_note_settings(struct history *history, const struct scenario_cluster 
                          uint64_t now);
 /* When a node last took other settings, or another map than the founders'; 0: never. */
 uint64_t truth_map_changed_at(const struct history *history);
-/* The cluster's version by the newest map; 0: there is only the founders'. */
-uint32_t truth_cluster_version(const struct history *history);
 /* By the newest map. */
 struct replicas truth_replicas(const struct history *history, uint32_t key);
 /* Sets phase, owners and keyspaces as the map names them. `keyspaces` is room for the latter. */

@@ -13,6 +13,7 @@
 #include "engine/node/core/view.h"
 #include "harness/run/run_internal.h"
 
+#include "harness/judge/decisions.h"
 #include <string.h>
 
 static void fail(struct run *run, uint32_t host, const char *what, const char *detail) {
@@ -44,7 +45,7 @@ static void check_rise(struct run *run, uint32_t host, const struct node *node, 
     if (version > PEER_PROTOCOL_OLDEST && version_of_chosen_map(node) < version &&
         !may_found_cluster(run, node, version))
         fail(run, host, "takes the new version into use", "");
-    run->versions.highest = version;
+    run->versions.highest = run->decisions->version = version;
 }
 
 /* The first version that may store it. */
