@@ -95,6 +95,29 @@ static bool is_unready_leaver(const struct map_contents *map, const struct move_
            !(members[member].has_map && members[member].is_ready);
 }
 
+static bool is_replica(const struct map_owners *owners, uint32_t n, uint32_t member) {
+    for (uint32_t i = 0; i < owners->count && i < n; i++) {
+        if (owners->members[i] == member)
+            return true;
+    }
+    return false;
+}
+
+/* The fewest copies that a write needs among the next replicas, where the member can be a fallback.
+ * That is less than w if they are fewer, or if the keyspace lowers it. */
+static uint32_t least_next_quorum(const struct map_contents *map, const struct map_keyspace *now,
+                                  const struct map_keyspace *target, uint32_t member) {
+    uint32_t least = now->w;
+    for (uint32_t i = 0; i < map->partition_count; i++) {
+        const struct map_partition *partition = &map->partitions[i];
+        if (!map_partition_moves(map, partition) || is_replica(&partition->owners, now->n, member))
+            continue;
+        least = target->w < least ? target->w : least;
+        least = partition->next.count < least ? partition->next.count : least;
+    }
+    return least;
+}
+
 /* A sloppy write may reach the next replicas by hints alone, and dead leavers may keep all. */
 static struct move_wait hints(const struct map_contents *map, const struct move_member *members,
                               uint32_t member) {
@@ -106,6 +129,13 @@ static struct move_wait hints(const struct map_contents *map, const struct move_
     for (uint32_t i = 0; i < map->keyspace_count; i++) {
         if (map->keyspaces[i].sloppy && gone >= map->keyspaces[i].w)
             return (struct move_wait){MOVE_NEEDS_WRITES, member, &map->keyspaces[i]};
+    }
+    uint32_t count;
+    const struct map_keyspace *targets = map_target_keyspaces(map, &count);
+    for (uint32_t i = 0; i < count; i++) {
+        const struct map_keyspace *now = present_terms(map, &targets[i]);
+        if (now->sloppy && gone >= least_next_quorum(map, now, &targets[i], member))
+            return (struct move_wait){MOVE_NEEDS_HINTS, member, now};
     }
     return (struct move_wait){0};
 }
@@ -232,6 +262,9 @@ void move_quorum_explain(const struct move_wait *wait, struct buffer *to) {
     case MOVE_NEEDS_WRITES:
     case MOVE_NEEDS_READS:
         explain_quorum(wait->keyspace, wait->reason == MOVE_NEEDS_READS, to);
+        break;
+    case MOVE_NEEDS_HINTS:
+        text_append(to, "it may keep the only hints for the few replicas that remain");
         break;
     case MOVE_NEEDS_REPLICAS:
         text_append(to, "all owners of some of its partitions are down");

@@ -31,6 +31,7 @@ enum move_reason {
     MOVE_NEEDS_WRITES,   /* with others that are down, it may have all copies of a write */
     MOVE_NEEDS_READS,    /* with others that are down, it may answer reads by the old map */
     MOVE_NEEDS_REPLICAS, /* all replicas of a partition are down */
+    MOVE_NEEDS_HINTS,    /* its hints may be all that the next replicas were given */
 };
 
 struct move_wait {
