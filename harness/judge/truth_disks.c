@@ -327,8 +327,12 @@ void truth_note_start(struct history *history, uint32_t node, uint64_t now) {
     }
     if (disk->has_started)
         disk->witnesses = (struct node_set){0};
-    bool waits = !node_set_is_empty(disk->witnesses) && !disk->may_have_gone_back;
-    uint64_t patience = history->scenario->cluster.node.request_timeout.nanoseconds / 4;
+    /* A lost map may have been the only one that names those who joined. */
+    const struct scenario_cluster *cluster = &history->scenario->cluster;
+    uint32_t known = lacks_map(disk) ? cluster->founder_count : cluster->node_count;
+    bool waits =
+        node_set_meets(disk->witnesses, node_set_first(known)) && !disk->may_have_gone_back;
+    uint64_t patience = cluster->node.request_timeout.nanoseconds / 4;
     if (disk->knows.hides_rollback || disk->may_have_gone_back)
         *LIST_ADD(&disk->unaware) = (struct span){waits ? now + patience : now, UINT64_MAX};
     if (lacks_map(disk))
