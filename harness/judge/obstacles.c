@@ -28,6 +28,17 @@ static uint64_t longest(const struct distribution *of) {
     return most < ENDLESS && of->plus < ENDLESS ? most + of->plus : ENDLESS;
 }
 
+bool obstacles_slow_down_pages(const struct scenario *scenario) {
+    enum { BLOCKS = 50 };
+    const struct scenario_cluster *cluster = &scenario->cluster;
+    for (uint32_t i = 0; i < cluster->node_count; i++) {
+        if (BLOCKS * longest(&cluster->nodes[i].disk.read_latency) >
+            cluster->node.request_timeout.nanoseconds)
+            return true;
+    }
+    return false;
+}
+
 uint64_t obstacles_sync_time(const struct disk_settings *disk) {
     uint64_t time = longest(&disk->sync_latency), factor = greater(disk->slow_factor, 1);
     return time < ENDLESS / factor ? time * factor : ENDLESS;

@@ -29,6 +29,8 @@ const char *obstacle_of_scenario(const struct scenario *scenario);
 
 /* Nanoseconds that its slow links, disks and steps add to a request. */
 uint64_t obstacles_slack(const struct scenario *scenario);
+/* Whether a page of a scan, which reads block after block, may time out on some disk. */
+bool obstacles_slow_down_pages(const struct scenario *scenario);
 /* The most nanoseconds that a sync takes on this disk. */
 uint64_t obstacles_sync_time(const struct disk_settings *disk);
 bool obstacles_spare_links(const struct scenario *scenario);

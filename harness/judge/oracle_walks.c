@@ -1,6 +1,7 @@
 #include "harness/judge/oracle_walks.h"
 
 #include "harness/judge/key_promises.h"
+#include "harness/judge/obstacles.h"
 #include "harness/judge/reachable_quorum.h"
 
 #include <stdlib.h>
@@ -120,6 +121,9 @@ void walk_count(struct history *history, const struct walk_record *walk, int64_t
 /* A page may need any replica of any partition. */
 void walk_fail(struct history *history, const struct walk_record *walk, uint32_t node,
                struct bytes error, struct instant now) {
+    uint64_t timeout = history->scenario->cluster.node.request_timeout.nanoseconds;
+    if (now.nanoseconds - walk->begun >= timeout && obstacles_slow_down_pages(history->scenario))
+        return;
     if (bytes_start_with(error, bytes_of_text("-UNAVAILABLE")) &&
         cluster_was_undisturbed(history, node, walk->begun))
         history_fail(history, VIOLATION(ORACLE_AVAILABILITY, now, .node = named(node)),
