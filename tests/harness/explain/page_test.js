@@ -65,7 +65,8 @@ const claims = {
     await page.click("#whole");
     const box = await page.locator("#chart").boundingBox();
     await page.mouse.click(box.x + box.width / 2, box.y + 80);
-    assert.ok(Math.abs(parseFloat(await current(page)) - 3) < 1, await current(page));
+    const share = await page.evaluate(() => shown[view.cursor].at / run.end);
+    assert.ok(Math.abs(share - 0.5) < 0.15, await current(page));
     assert.equal(await page.locator("#state tr").count(), 3);
     assert.ok(await page.locator("#state .chip").count() >= 2);
   },
