@@ -25,8 +25,7 @@ void first_placement_use(struct node *node, bool is_balanced, enum placement_cer
     struct layout other = node->layout;
     other.is_balanced = !is_balanced;
     first->other_digest = layout_digest(&other);
-    if (certainty == PLACEMENT_GUESSED_FROM_SETTINGS)
-        layout_build_ring(&other, &first->other_ring);
+    layout_build_ring(&other, &first->other_ring);
 }
 
 void first_placement_guess(struct node *node, bool has_keys) {
@@ -71,7 +70,10 @@ bool first_placement_hear(struct node *node, uint64_t digest, struct reader *fro
 
 bool first_placement_is_open(const struct node *node, const struct placement *place) {
     const struct first_placement *first = first_of(node);
-    if (first->certainty != PLACEMENT_GUESSED_FROM_SETTINGS)
+    struct store_damage damage;
+    /* Only in a sound store do keys without a layout prove the ring of release 0.1. */
+    if (first->certainty == PLACEMENT_CERTAIN || (first->certainty == PLACEMENT_GUESSED_FROM_DATA &&
+                                                  !store_next_damage(node->store, 0, &damage)))
         return false;
     const uint16_t *other = ring_preference(&first->other_ring, place->partition);
     for (uint32_t i = 0; i < place->n; i++) {

@@ -11,8 +11,8 @@
  *     no keys, and its settings ask for balance     evenly       GUESSED_FROM_SETTINGS
  *
  * A guess becomes certain when a certain member agrees, or all members do. Until then a node that
- * began empty serves only keys that both placements give the same owners: they stay where they are
- * if it has to follow another.
+ * began empty, or whose disk is damaged, serves only keys that both placements give the same
+ * owners: they stay where they are if it has to follow another.
  */
 #ifndef DUNLIN_NODE_FIRST_PLACEMENT_H
 #define DUNLIN_NODE_FIRST_PLACEMENT_H

@@ -1,0 +1,53 @@
+# A node of a balanced cluster lost its layout to bit rot, took itself for one of the ring, and
+# answered for keys that it never had.
+name: damaged_log_takes_the_placement
+duration: 781ms
+converge_within: 348s
+seed_offset: 785985
+cluster:
+  nodes: 3
+  keyspace: {n: 1, r: 1, w: 1, dw: 1, pr: 0, pw: 0, sloppy: false, strict: true}
+  partitions: 4
+  vnodes: 1
+  placement: balanced
+  request_timeout: 16250us
+  gossip_interval: 58ms
+  suspect_after: 200ms
+  dead_after: 1s
+  hedge_after: 0
+  handoff_interval: 2800ms
+  anti_entropy_interval: 170ms
+  read_repair: true
+  scan: cluster
+  dbsize: cluster
+  restart_after_halt: 1500ms
+  store:
+    sync: interval
+    sync_interval: 1900ms
+    log_segment: 16KiB
+    table: 4KiB
+    block: 1KiB
+    memtable: 4KiB
+  node_settings:
+    - {nodes: n2, clock: {offset: 19s}}
+network: {connection_timeout: 4400ms, link: {latency: {low: 5ms}}}
+disk:
+  sync_latency: {low: 15ms}
+  unsynced: drawn
+  read_latency: {low: 100us}
+  write_latency: {low: 50us}
+clients:
+  - {name: b, count: 1, key_prefix: "eb:"}
+  - {name: flow, count: 1, key_prefix: "eb:f"}
+operations:
+  - {at: 100ms, client: b1, remove: "eb:12"}
+  - {at: 100ms, client: flow1, remove: "eb:f2"}
+  - {at: 100ms, client: b1, set: "eb:7", size: 419}
+faults:
+  - {at: 690ms, kind: crash, nodes: n2, for: 10ms, how: kill}
+  - {at: 700ms, kind: bit_rot, nodes: n2, bits: 4}
+  - {at: 780ms, kind: audit}
+expect: {activity: off}
+reaches:
+  - {figure: flushes, at_least: 1}
+  - {figure: restarts, at_least: 1}
