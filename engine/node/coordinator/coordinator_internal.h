@@ -194,6 +194,8 @@ void coordinator_put_demand_syncs(struct node *node, struct request *request);
 void coordinator_put_ask(struct node *node, struct request *request);
 /* Asks the replicas that were left out because they are behind: the quorum needs them after all. */
 void coordinator_put_ask_spared(struct node *node, struct request *request);
+/* The same once half of its time is over: one that it counts on instead may be silent. */
+void coordinator_put_ask_spared_late(struct node *node, struct request *request);
 /* The next usable fallback takes the write with a hint for this one of the first n, unless another
  * one did so before. */
 void coordinator_put_ask_stand_in(struct node *node, struct request *request, uint8_t primary);

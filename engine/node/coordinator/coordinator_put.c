@@ -270,6 +270,8 @@ void coordinator_put_hedge(struct node *node, struct request *request) {
             coordinator_put_ask_stand_in(node, request, i);
         coordinator_put_ask_without(node, request, slot->relay);
     }
+    if (request->phase == REQUEST_COLLECTING)
+        coordinator_put_ask_spared_late(node, request);
 }
 
 void coordinator_put_expire(struct node *node, struct request *request) {

@@ -87,6 +87,14 @@ static uint32_t open_slots(struct node *node, struct request *request) {
     return usable;
 }
 
+static bool spares_any(const struct request *request) {
+    for (uint32_t i = 0; i < request->n; i++) {
+        if (request->slots[i].is_spared)
+            return true;
+    }
+    return false;
+}
+
 void coordinator_put_ask(struct node *node, struct request *request) {
     struct buffer frames[2] = {{0}, {0}};
     uint32_t usable = open_slots(node, request), relays = 0;
@@ -103,7 +111,7 @@ void coordinator_put_ask(struct node *node, struct request *request) {
                             frame_for(node, request, (relays >> i & 1) != 0, frames));
     }
     /* A relay may be cut off from an owner that this node reaches, and does not say so. */
-    if (relays != 0)
+    if (relays != 0 || spares_any(request))
         request_hedge_in_any_case(node, request);
     buffer_deinit(&frames[0]);
     buffer_deinit(&frames[1]);
@@ -120,6 +128,15 @@ void coordinator_put_ask_spared(struct node *node, struct request *request) {
             ask(node, request, slot);
         slot->is_spared = false;
     }
+}
+
+void coordinator_put_ask_spared_late(struct node *node, struct request *request) {
+    struct duration half = {duration_between(request->began, request->expires).nanoseconds / 2};
+    struct instant due = instant_after(request->began, half);
+    if (instant_reached(node->now, due))
+        coordinator_put_ask_spared(node, request);
+    else if (spares_any(request))
+        deadlines_set(&node->deadlines, &request->timer, due);
 }
 
 void coordinator_put_ask_without(struct node *node, struct request *request, uint32_t relay) {
