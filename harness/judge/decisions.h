@@ -77,6 +77,7 @@ void decisions_check_mint(struct decisions *decisions, const struct decision *de
 
 /* --- decisions_map.c. `map` is the one that the node goes by; null: that of its settings. */
 
+bool decisions_lacks_floor(const struct decisions *decisions, uint32_t node);
 void decisions_check_floor(struct decisions *decisions, uint32_t node,
                            const struct cluster_map *map);
 void decisions_check_proposal(struct decisions *decisions, uint32_t node, struct bytes present,

@@ -45,11 +45,16 @@ static bool is_member(const struct decisions *decisions, const struct cluster_ma
            cluster_map_contents(map)->members[place].standing != STANDING_LOST;
 }
 
+/* An old disk that has replaced the empty one has its floor. */
+bool decisions_lacks_floor(const struct decisions *decisions, uint32_t node) {
+    return decisions->nodes[node].lacks_floor && !truth_was_rolled_back(decisions->history, node);
+}
+
 void decisions_check_floor(struct decisions *decisions, uint32_t node,
                            const struct cluster_map *map) {
     struct decider *decider = &decisions->nodes[node];
     uint32_t count = decisions->history->scenario->cluster.node_count, unmet = count;
-    bool lacks_floor = decider->lacks_floor;
+    bool lacks_floor = decisions_lacks_floor(decisions, node);
     decider->lacks_floor = false;
     for (uint32_t i = 0; i < count; i++) {
         lacks_floor &= decider->tap.floors[i] != FLOOR_TOLD_VALID;

@@ -349,7 +349,7 @@ void decisions_check_mint(struct decisions *decisions, const struct decision *de
     if (!take_up(decisions, decision, &matter))
         return;
     demand_query(&matter, dot);
-    if (!decider->lacks_floor)
+    if (!decisions_lacks_floor(decisions, decision->node))
         return;
     struct node_set unmet = node_set_minus(matter.roles.owners, matter.roles.leaving);
     for (uint32_t node = 0; node < decisions->claims->ledger.node_count; node++) {

@@ -47,6 +47,7 @@ struct disk {
     uint64_t slow_sync, slow_until; /* how long a fault lets syncs take, and when the last ends */
     bool does_harm, fails_writes;   /* by its settings */
     bool is_harmed, was_ever_harmed;
+    bool is_old_copy;
     bool may_have_gone_back; /* silently, since the node last started */
 
     uint64_t started_at;
@@ -117,6 +118,7 @@ static void replace(struct history *history, uint32_t node, struct knowledge kno
     end_unawareness(disk, now);
     disk->fate.is_replaced = true;
     disk->fate.spares = 0;
+    disk->is_old_copy = knows.hides_rollback;
     disk->replaced_at = now;
     disk->knows = disk->knew = knows;
     disk->lost_map = disk->saved_map > disk->lost_map ? disk->saved_map : disk->lost_map;
@@ -421,6 +423,10 @@ bool truth_had_old_map(const struct history *history, uint64_t version, struct s
 bool truth_is_astray(const struct history *history, uint32_t node) {
     const struct disk *disk = disk_of(history, node);
     return lacks_map(disk) && !disk->is_warned;
+}
+
+bool truth_was_rolled_back(const struct history *history, uint32_t node) {
+    return disk_of(history, node)->is_old_copy;
 }
 
 bool truth_has_old_floor(const struct history *history, uint32_t node) {

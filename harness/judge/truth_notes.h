@@ -113,6 +113,8 @@ bool truth_was_unaware(const struct history *history, uint32_t node, uint64_t lo
 bool truth_had_old_map(const struct history *history, uint64_t version, struct span span);
 /* Whether the node has lost a map, and may take writes by an older one now. */
 bool truth_is_astray(const struct history *history, uint32_t node);
+/* Whether its disk was last replaced by an old copy, and not by an empty or restored one. */
+bool truth_was_rolled_back(const struct history *history, uint32_t node);
 /* Whether its write floor is from a disk that has gone back, and it has heard no intact member. */
 bool truth_has_old_floor(const struct history *history, uint32_t node);
 
