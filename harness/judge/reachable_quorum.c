@@ -279,6 +279,10 @@ static bool can_apply(const struct need *need, uint32_t owner, bool is_condition
 static bool can_update(const struct need *need, const struct sight *sight, bool is_conditional) {
     struct node_set takers = takers_of(need, sight->node);
     bool needs_each = node_set_is_empty(takers);
+    struct node_set centre = quorum_rule_centre(&need->history->scenario->cluster, sight->node);
+    /* Before version 8, replicas that answer no reads keep a local update from going elsewhere. */
+    if (needs_each && need->place.has_old_version && node_set_meets(need->owners, centre))
+        return false;
     takers = node_set_minus(needs_each ? need->readers : takers, need->place.uncounted);
     for (uint32_t i = 0; i < need->place.owner_count; i++) {
         uint32_t owner = need->place.order[i];

@@ -75,6 +75,7 @@ struct key_replicas {
     struct node_set was, will, uncounted; /* as in struct roles */
     struct node_set of_partition;         /* its replicas in any keyspace */
     bool moves, is_joint;
+    bool has_old_version; /* the node uses an older cluster version than this program's */
     const struct keyspace_config *before, *after;
     struct keyspace_config keyspaces[2]; /* what those two point to */
     uint8_t order[RING_LIST_MAX];        /* the owners, in the order of the preference list */

@@ -3,6 +3,7 @@
 #include "harness/run/run_internal.h"
 
 #include "engine/data/entry_key.h"
+#include "engine/data/stored_formats.h"
 #include "engine/node/core/core.h"
 #include "engine/node/peers/peers.h"
 #include "engine/node/replica/replica.h"
@@ -39,6 +40,7 @@ static bool find_replicas(void *context, uint32_t node, uint32_t key, struct key
                                    .keyspaces = {*roles.standing.before, *roles.standing.after},
                                    .owner_count = roles.standing.owner_count,
                                    .is_in_sync = roles.standing.is_in_sync};
+    found->has_old_version = node_cluster_version(run->nodes[node].node) < PROTOCOL_ACTORS;
     found->of_partition = replicas_of(run, run->nodes[node].node, (uint16_t)found->partition);
     for (uint32_t i = 0; i < found->owner_count; i++)
         found->order[i] = (uint8_t)claims_node_of(run_claims(run), roles.standing.owners[i].id);
