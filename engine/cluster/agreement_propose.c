@@ -4,8 +4,9 @@
 #include "engine/cluster/cluster_map_change.h"
 
 /* After a refusal a proposer rests for a random time, which grows with its attempts: two that
- * disturb each other soon miss each other. */
-enum { REST_PARTS = 8, REST_DOUBLINGS_MAX = 4 };
+ * disturb each other soon miss each other.
+ * The longest rests leave time for a whole round with a voter whose syncs take a second. */
+enum { REST_PARTS = 8, REST_DOUBLINGS_MAX = 7 };
 
 void proposal_reset(struct proposal *proposal) {
     cluster_map_destroy(proposal->own);
@@ -18,7 +19,11 @@ static void end(struct agreement *agreement, enum agreement_outcome outcome) {
     MARK_IF(agreement, outcome == AGREEMENT_IN_DOUBT, PAXOS_PROPOSAL_IN_DOUBT);
     MARK_IF(agreement, outcome == AGREEMENT_UNAVAILABLE, PAXOS_PROPOSAL_UNAVAILABLE);
     *LIST_ADD(&agreement->outcomes) = outcome;
+    /* Proposers that can never win try again at once. Their rests must go on growing, or they
+     * would outbid for ever the forced map that ends their trouble. */
+    uint32_t attempts = outcome == AGREEMENT_UNAVAILABLE ? agreement->proposal.attempts : 0;
     proposal_reset(&agreement->proposal);
+    agreement->proposal.attempts = attempts > REST_DOUBLINGS_MAX / 2 ? attempts : 0;
 }
 
 /* --- the two steps of an attempt -------------------------------------------------------------- */
