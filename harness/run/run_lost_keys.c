@@ -5,6 +5,7 @@
 
 #include "engine/data/entry_key.h"
 #include "engine/node/core/core.h"
+#include "harness/judge/truth_notes.h"
 
 static struct placement place_key(const struct run *run, const struct node *node, uint32_t key,
                                   struct buffer *text) {
@@ -38,7 +39,9 @@ void run_note_lost_keys(struct run *run, uint32_t host) {
     struct buffer text = {0};
     for (uint32_t key = 0; key < run->history->key_count; key++) {
         struct placement place = place_key(run, node, key, &text);
+        /* One that has lost its layout may guess wrongly which keys are its own. */
         if (place.n != 1 || !place.self_is_owner ||
+            !node_set_has(truth_replicas(run->history, key).was, host) ||
             !is_quarantined(node, &place, buffer_bytes(&text)))
             continue;
         *lost = (struct lost_key){.exists = true, .key = key, .map = node_map_version(node)};
