@@ -341,10 +341,12 @@ const char *truth_refutes_excuse(const struct history *history, uint32_t id) {
 /* A node with an old disk may also ask replicas that the key has left. */
 bool truth_may_miss(const struct history *history, uint32_t id, uint32_t unasked,
                     struct span read) {
+    uint32_t key = history->writes[id].key;
+    bool is_alone = history->scenario->cluster.founder_count == 1 ||
+                    node_set_count(history_owners_of(history, key)) == 1;
     return answer(history, id, (struct question){LOSSES_UNNOTICED, unasked, read}) ||
-           (truth_had_old_map(history, UINT64_MAX, read) &&
-            truth_had_old_map(history, truth_replicas(history, history->writes[id].key).since,
-                              read));
+           (truth_had_old_map(history, UINT64_MAX, is_alone, read) &&
+            truth_had_old_map(history, truth_replicas(history, key).since, is_alone, read));
 }
 
 bool truth_may_pass_over(const struct history *history, uint32_t id, uint32_t unasked,

@@ -407,13 +407,14 @@ bool truth_was_unaware(const struct history *history, uint32_t node, uint64_t lo
     return false;
 }
 
-bool truth_had_old_map(const struct history *history, uint64_t version, struct span span) {
+bool truth_had_old_map(const struct history *history, uint64_t version, bool is_alone,
+                       struct span span) {
     for (uint32_t node = 0; node < history->scenario->cluster.node_count; node++) {
         const struct disk *disk = disk_of(history, node);
         for (uint32_t i = 0; i < disk->astray.count; i++) {
             const struct time_astray *astray = &disk->astray.items[i];
             if (astray->map < version && spans_overlap(astray->span, span) &&
-                truth_was_unaware(history, node, 0, span))
+                (truth_was_unaware(history, node, 0, span) || (is_alone && disk->is_old_copy)))
                 return true;
         }
     }

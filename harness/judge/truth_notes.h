@@ -109,8 +109,10 @@ void truth_note_turned_away(struct history *history, uint32_t node, uint64_t now
  * had told it. */
 bool truth_was_unaware(const struct history *history, uint32_t node, uint64_t lost_at,
                        struct span span);
-/* Whether such a node went by a map in this span that is older than this version. */
-bool truth_had_old_map(const struct history *history, uint64_t version, struct span span);
+/* Whether such a node went by a map in this span that is older than this version. One that
+ * `is_alone` with a key by that map goes on answering for it when it has been told. */
+bool truth_had_old_map(const struct history *history, uint64_t version, bool is_alone,
+                       struct span span);
 /* Whether the node has lost a map, and may take writes by an older one now. */
 bool truth_is_astray(const struct history *history, uint32_t node);
 /* Whether its disk was last replaced by an old copy, and not by an empty or restored one. */
