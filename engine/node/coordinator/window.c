@@ -61,7 +61,7 @@ static void end_round(struct window *window, struct instant now) {
         window->base.nanoseconds = smaller(window->base.nanoseconds, window->slowest.nanoseconds);
     window->recent = window->fresh;
     window->fresh = 0;
-    window->previous_began = window->round_began;
+    window->round++;
     window->round_began = now;
     window->quickest = (struct window_sample){0};
     window->slowest_before = window->slowest;
@@ -106,15 +106,15 @@ struct window_ticket window_enter(struct window *window, struct instant now) {
     window->fresh++;
     window->count++;
     window->was_full |= window->count >= window->limit;
-    return (struct window_ticket){.at = now, .load = window->count};
+    return (struct window_ticket){.at = now, .load = window->count, .round = window->round};
 }
 
 void window_abandon(struct window *window, struct window_ticket ticket) {
     CHECK(ticket.load > 0 && window->count > 0);
     window->count--;
-    if (!instant_before(ticket.at, window->round_began))
+    if (ticket.round == window->round)
         window->fresh--;
-    else if (!instant_before(ticket.at, window->previous_began))
+    else if (ticket.round + 1 == window->round)
         window->recent--;
     CHECK(window->fresh <= window->count && window->recent <= window->count - window->fresh);
 }

@@ -44,7 +44,8 @@ struct window {
     uint32_t limit;
     uint32_t count;         /* in flight */
     uint32_t fresh, recent; /* of these: begun in this round; in the one before */
-    struct instant round_began, previous_began;
+    struct instant round_began;
+    uint32_t round;
     struct duration base;
     struct duration least;         /* that any request has taken; 0: none has ended */
     struct instant doubles_until;  /* it has just been doubled, and may be again */
@@ -58,7 +59,8 @@ struct window {
 
 struct window_ticket {
     struct instant at;
-    uint32_t load; /* 0: it has not entered */
+    uint32_t load;  /* 0: it has not entered */
+    uint32_t round; /* the time cannot tell it: a round may end in the instant of an entry */
 };
 
 void window_init(struct window *window, const struct window_rules *rules);

@@ -121,6 +121,18 @@ static void requests_that_hang_make_room_and_jam_the_window(void **state) {
     assert_true(window_is_jammed(&server.window, (struct instant){server.now}));
 }
 
+/* An answer can shorten the round, so that it ends in the instant in which another has entered. */
+static void a_request_belongs_to_the_round_that_it_entered(void **state) {
+    (void)state;
+    begin(0, 0);
+    struct instant now = {server.now};
+    struct window_ticket ticket = window_enter(&server.window, now);
+    server.window.round_began.nanoseconds -= 500 * MILLISECOND;
+    assert_true(window_has_room(&server.window, now));
+    window_abandon(&server.window, ticket);
+    assert_int_equal(server.window.fresh + server.window.recent, 0);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(below_capacity_nothing_waits),
@@ -128,6 +140,7 @@ int main(void) {
         cmocka_unit_test(the_limit_follows_a_server_that_slows_down_and_recovers),
         cmocka_unit_test(distance_is_not_taken_for_a_queue),
         cmocka_unit_test(the_first_answer_tells_the_distance),
+        cmocka_unit_test(a_request_belongs_to_the_round_that_it_entered),
         cmocka_unit_test(requests_that_hang_make_room_and_jam_the_window),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
