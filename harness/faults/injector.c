@@ -140,6 +140,7 @@ void injector_let_in(struct injector *injector, uint32_t node) {
     if (injector->meant_down[node] || world_host_is_up(injector->world, node))
         return;
     injector->started_at[node] = world_now(injector->world);
+    injector->nodes[node].was_told_to_stop = false;
     world_start_host(injector->world, node);
 }
 

@@ -81,6 +81,7 @@ void injector_start(struct injector *injector, uint32_t node) {
         return;
     /* A stop that ended between two looks is over. */
     injector->stop_asked[node] = INSTANT_NEVER;
+    injector->nodes[node].was_told_to_stop = false;
     injector->started_at[node] = world_now(injector->world);
     injector->history->figures[FIGURE_RESTARTS]++;
     replica_samples_forget(injector->samples, node, world_now(injector->world));
@@ -122,6 +123,7 @@ static void stop_node(struct injector *injector, const struct action *action, ui
     if (!world_host_is_up(injector->world, node) || injector->paused[node])
         return;
     injector->stop_asked[node] = world_now(injector->world);
+    injector->nodes[node].was_told_to_stop = true;
     world_stop_listening(injector->world, node);
     world_stop_host(injector->world, node);
 }

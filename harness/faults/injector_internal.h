@@ -53,6 +53,7 @@ struct injector {
         bool has_snapshot;
         const struct scenario_cluster *settings; /* that a fault has given it; null: none */
         bool is_slowed, lacks_memory, has_moved;
+        bool was_told_to_stop; /* its present process; a pause ends only the wait for that */
         struct instant paused_at;
         /* As the node last served: */
         uint64_t durable_map;         /* its version, when the node last served */
@@ -78,7 +79,7 @@ struct injector {
     bool meant_down[SCENARIO_NODES_MAX], paused[SCENARIO_NODES_MAX];
     bool killed[SCENARIO_NODES_MAX]; /* until it serves again, nothing syncs what it had written */
     struct instant stop_asked[SCENARIO_NODES_MAX]; /* INSTANT_NEVER: not, or it has ended */
-    uint64_t halted_at[SCENARIO_NODES_MAX]; /* 0: it has not given up */
+    uint64_t halted_at[SCENARIO_NODES_MAX];        /* 0: it has not given up */
     bool lies[SCENARIO_NODES_MAX];
     struct clock_settings clocks[SCENARIO_NODES_MAX];
     uint32_t disk_of[SCENARIO_NODES_MAX]; /* whose disk a node has */

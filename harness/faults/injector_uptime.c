@@ -46,8 +46,7 @@ static void grade_node(struct injector *injector, uint32_t node) {
     record->may_be_refused = injector->nodes[node].had_old_disk || injector->was_founded_again ||
                              record->removed_at != UINT64_MAX;
     bool ails = injector_is_impaired(injector, node) || is_misled(injector, node) ||
-                injector->meant_down[node] ||
-                injector->stop_asked[node].nanoseconds != INSTANT_NEVER.nanoseconds;
+                injector->meant_down[node] || injector->nodes[node].was_told_to_stop;
     uptime_set_node(injector->history, node,
                     !world_host_is_up(injector->world, node) ? CONDITION_ABSENT
                     : ails                                   ? CONDITION_AILING

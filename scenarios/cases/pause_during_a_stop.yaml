@@ -1,0 +1,50 @@
+# A node was suspended after it was told to stop, and the oracle then took it for well while it
+# drained.
+name: pause_during_a_stop
+duration: 47ms
+converge_within: 408s
+seed_offset: 578630
+cluster:
+  nodes: 2
+  keyspace:
+    n: 2
+    r: 2
+    w: 1
+    dw: 1
+    pr: 0
+    pw: 0
+    sloppy: false
+    strict: false
+    atomicity: best_effort
+    siblings: winner
+  partitions: 2
+  vnodes: 1
+  placement: balanced
+  request_timeout: 380ms
+  gossip_interval: 190ms
+  suspect_after: 440ms
+  dead_after: 710ms
+  hedge_after: 0
+  handoff_interval: 2700ms
+  anti_entropy_interval: 3800ms
+  read_repair: false
+  scan: cluster
+  restart_after_halt: 1200ms
+  store: {sync: never, sync_interval: 33ms, log_segment: 64KiB, table: 32KiB}
+  node_settings:
+    - {nodes: n1, old_program: true, old_version: 7}
+network: {connection_timeout: 670ms, link: {latency: {low: 300us}}}
+disk:
+  unsynced: lost
+  write_latency: {low: 6800us}
+  read_latency: {low: 100us}
+  sync_latency: {low: 1ms}
+clients:
+  - {name: b, count: 1, key_prefix: "xk:"}
+operations:
+  - {at: 35ms, client: b1, incr: "xk:0"}
+faults:
+  - {at: 36ms, kind: upgrade, nodes: n2, for: 1ms}
+  - {at: 36ms, kind: suspend, nodes: n2, for: 1ms}
+  - {at: 40ms, kind: audit}
+expect: {sample_every: 25ms, activity: off}
