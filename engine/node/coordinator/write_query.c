@@ -132,7 +132,6 @@ void write_query_ask(struct node *node, struct request *request) {
     for (uint32_t i = 0; i < request->n; i++)
         asked |= (uint32_t)coordinator_can_read(node, request, i) << i;
     asked &= request->readers;
-    asked &= ~admission_spare(node, request, asked, QUORUM_OF_READ);
     for (uint8_t i = 0; i < request->n; i++) {
         bool is_asked = (asked >> i & 1) != 0;
         request->slots[i] = (struct request_slot){.member = request->list[i],
