@@ -69,7 +69,9 @@ static uint32_t open_slots(struct node *node, struct request *request) {
             is_self(node, member) || peer_is_usable_since(node, member, request->began);
         usable |= (uint32_t)is_usable << i;
     }
-    uint32_t spared = admission_spare(node, request, usable, QUORUM_OF_WRITE);
+    /* Without hints, one that is spared would lack the write until anti-entropy comes. */
+    bool keeps_hints = node->config.handoff_interval.nanoseconds != 0;
+    uint32_t spared = keeps_hints ? admission_spare(node, request, usable, QUORUM_OF_WRITE) : 0;
     usable &= ~spared;
     for (uint32_t i = 0; i < request->n; i++) {
         uint32_t member = request->list[i];
