@@ -70,7 +70,8 @@ static uint32_t open_slots(struct node *node, struct request *request) {
         usable |= (uint32_t)is_usable << i;
     }
     /* Without hints, one that is spared would lack the write until anti-entropy comes. */
-    bool keeps_hints = node->config.handoff_interval.nanoseconds != 0;
+    bool keeps_hints =
+        request->keyspace->config.sloppy && node->config.handoff_interval.nanoseconds != 0;
     uint32_t spared = keeps_hints ? admission_spare(node, request, usable, QUORUM_OF_WRITE) : 0;
     usable &= ~spared;
     for (uint32_t i = 0; i < request->n; i++) {
