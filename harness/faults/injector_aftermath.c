@@ -19,7 +19,7 @@ struct instant injector_aftermath_end(const struct injector *injector) {
 }
 
 /* A store doubles the delay between its tries. So when the disk works again, the next try is at
- * most as far away as the first refusal. */
+ * most as far away as the first refusal. A start makes its first two tries at once. */
 static void note_retry(struct injector *injector, const struct action *action, uint32_t node) {
     uint64_t now = world_now(injector->world).nanoseconds;
     uint64_t *first = &injector->nodes[node].first_refusal;
@@ -33,7 +33,7 @@ static void note_retry(struct injector *injector, const struct action *action, u
                                                         ? TROUBLE_FULL_DELAY_MILLISECONDS_MAX
                                                         : TROUBLE_DELAY_MILLISECONDS_MAX);
     uint64_t delay =
-        now - *first + duration_of_milliseconds(TROUBLE_DELAY_MILLISECONDS_MIN).nanoseconds;
+        now - *first + 2 * duration_of_milliseconds(TROUBLE_DELAY_MILLISECONDS_MIN).nanoseconds;
     last_until(injector, now + (delay < most.nanoseconds ? delay : most.nanoseconds));
     /* The try may still follow an earlier refusal of another kind. */
     most = duration_of_milliseconds(TROUBLE_DELAY_MILLISECONDS_MAX);

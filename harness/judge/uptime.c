@@ -1,6 +1,7 @@
 #include "harness/judge/uptime.h"
 
 #include "engine/base/memory.h"
+#include "engine/store/live/trouble.h"
 #include "harness/judge/history.h"
 #include "harness/judge/obstacles.h"
 #include "harness/scenario/name_set.h"
@@ -90,7 +91,10 @@ void uptime_disturb_node(struct uptime *uptime, uint32_t node, uint64_t until) {
 /* Compaction begins again at each bad block that it meets, and writers wait for it. */
 void uptime_note_damage(struct uptime *uptime, uint32_t node, struct instant now) {
     struct node_uptime *record = &uptime->nodes[node];
-    uptime_disturb_node(uptime, node, now.nanoseconds);
+    /* One that meets it in its start reads there again and again, and serves nothing meanwhile. */
+    struct duration retry = duration_of_milliseconds(
+        record->ready_since == UINT64_MAX ? TROUBLE_DELAY_MILLISECONDS_MAX : 0);
+    uptime_disturb_node(uptime, node, instant_after(now, retry).nanoseconds);
     record->doubted_at = now.nanoseconds;
     record->slow_until = instant_after(now, record->config->request_timeout).nanoseconds;
 }
