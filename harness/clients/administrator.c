@@ -130,7 +130,8 @@ static bool has_copies(const struct cluster_map *map, const struct order *order)
     uint32_t count;
     const struct map_keyspace *targets = map_target_keyspaces(cluster_map_contents(map), &count);
     const struct map_keyspace *found = map_keyspace_of(targets, count, wished.prefix);
-    return found->n == wished.n && centres_equal(&found->centres, &wished.centres);
+    return bytes_equal(found->prefix, wished.prefix) && found->n == wished.n &&
+           centres_equal(&found->centres, &wished.centres);
 }
 
 /* `map` is the one that has what the present order asked for, or one that refuses it for good. */
