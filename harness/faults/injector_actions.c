@@ -228,6 +228,10 @@ static void swap_pair(struct injector *injector, uint32_t left, uint32_t right) 
     uint32_t kept = injector->disk_of[left];
     injector->disk_of[left] = injector->disk_of[right];
     injector->disk_of[right] = kept;
+    /* What a power loss took shows only when the disk is back, and no sync can come before. */
+    struct instant now = world_now(injector->world);
+    history_note_refusals(injector->history, left, injector->disk_of[left] != left, now);
+    history_note_refusals(injector->history, right, injector->disk_of[right] != right, now);
     replica_samples_forget(injector->samples, left, world_now(injector->world));
     replica_samples_forget(injector->samples, right, world_now(injector->world));
     world_swap_disks(injector->world, left, right);

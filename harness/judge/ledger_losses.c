@@ -243,7 +243,12 @@ static enum loss_kind kind_of(const struct ledger *ledger, uint32_t node,
     return was->sequence > store->written ? LOSS_UNCOUNTED : LOSS_UNEXPLAINED;
 }
 
-/* A hint stands for its replica, so its loss matters until that one has the change. */
+static bool awaits_sync(const struct ledger *ledger, uint32_t key, uint32_t node) {
+    const struct copy *copy = ledger_copy(ledger, key, node, AS_DATA);
+    return copy != NULL && copy->sequence > ledger->nodes[node].durable;
+}
+
+/* A hint stands for its replica, so its loss matters until that one has synced the change. */
 static void note_loss(struct ledger *ledger, uint32_t node, const struct remembered *was,
                       enum loss_kind kind, uint64_t now) {
     struct ledger_key *key = &ledger->keys[was->key];
@@ -251,7 +256,8 @@ static void note_loss(struct ledger *ledger, uint32_t node, const struct remembe
     bool is_hint = was->target != AS_DATA;
     if (change->steps == NULL && (was->is_held || !is_hint))
         node_set_add(&change->version->lost_by, node);
-    if (is_hint && node_knows(ledger, change, was->target, AS_DATA))
+    if (is_hint && node_knows(ledger, change, was->target, AS_DATA) &&
+        !awaits_sync(ledger, was->key, was->target))
         return;
     struct unrepaired lack = {.change = was->change, .node = is_hint ? was->target : node};
     if (change->write != 0)
