@@ -30,6 +30,7 @@ struct judging {
     struct backup_merge merge;
     struct id_set live;
     const struct opened *last; /* that was read */
+    struct node_set salvaged;  /* whose checkpoints have the present key in quarantine */
 };
 
 void backup_copy_deinit(struct backup_copy *copy) {
@@ -114,6 +115,8 @@ static bool merge_entry(struct judging *judging, struct opened *opened,
            opened->effects.count > 0)
         perform_all(opened);
     bool is_salvaged = status == STORE_CORRUPT && opened->has_quarantine;
+    if (is_salvaged)
+        node_set_add(&judging->salvaged, opened->checkpoint->node);
     if (status == STORE_ABSENT)
         value = (struct bytes){0};
     else if (status != STORE_OK && !is_salvaged)
@@ -126,6 +129,7 @@ static bool merge_key(struct judging *judging, struct bytes key) {
     uint16_t partition = partition_of_slot(slot_of_key(key), map->partition_count);
     uint32_t key_class = map_keyspace_of(map->keyspaces, map->keyspace_count, key)->key_class;
     bool is_sound = true;
+    judging->salvaged = (struct node_set){0};
     arena_clear(&judging->values);
     backup_merge_begin(&judging->merge);
     for (uint32_t i = 0; is_sound && i < judging->count; i++) {
@@ -166,6 +170,18 @@ static void take_live(struct judging *judging, struct history *history, uint32_t
     }
 }
 
+/* Harm to disks has taken as many copies as a write needs, perhaps before their nodes have noticed.
+ * The tool calls such a backup damaged. */
+static bool is_damaged(const struct judging *judging, const struct history *history) {
+    const struct map_contents *map = judging->map;
+    uint32_t lost = 0;
+    for (uint32_t node = 0; node_set_next(judging->salvaged, &node); node++)
+        lost += truth_disk_was_harmed(history, node);
+    return lost >= judging->count ||
+           lost >=
+               map_keyspace_of(map->keyspaces, map->keyspace_count, buffer_bytes(&judging->key))->w;
+}
+
 static bool merge_all(struct judging *judging, const struct backup_copy *copy,
                       struct history *history, struct instant now, bool judges) {
     for (uint32_t key = 0; key < history->key_count; key++) {
@@ -175,7 +191,7 @@ static bool merge_all(struct judging *judging, const struct backup_copy *copy,
         history_key_text(history, key, &judging->key);
         if (!merge_key(judging, buffer_bytes(&judging->key)))
             return false;
-        if (!judges)
+        if (!judges || is_damaged(judging, history))
             continue;
         take_live(judging, history, key, now);
         oracle_check_backup(history, key, &judging->live, copy->began, now);
