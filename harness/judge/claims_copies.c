@@ -66,10 +66,13 @@ static void note_astray(struct claims *claims, const struct stored *stored, uint
     if (!claims_roles(claims, stored->node, stored->key, &roles) ||
         (replicas.since <= roles.standing.placed_by && node_set_equal(replicas.was, roles.was)))
         return;
+    struct node_set keepers =
+        node_set_common(roles.was, node_set_union(replicas.was, replicas.will));
     for (uint32_t i = first_change; i < key->changes.count; i++) {
         const struct change *change = &key->changes.items[i];
         if (change->write == 0 ||
-            truth_note_astray(claims->history, change->write, node_set_count(roles.was)))
+            truth_note_astray(claims->history, change->write, node_set_count(roles.was),
+                              node_set_count(keepers)))
             change->version->is_excused |= change->steps == NULL;
     }
 }

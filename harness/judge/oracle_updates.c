@@ -223,7 +223,7 @@ static void report_lost(struct audit *audit, uint32_t id) {
          &text);
 }
 
-/* Faults have taken the write from the owners, and a hint that has replaced the generation waits. */
+/* Faults took the write from the owners, and a hint that replaces the generation still waits. */
 static bool is_left_in_hint(const struct audit *audit, const struct generation *generation,
                             uint32_t id) {
     if (audit->backup != NULL || !truth_has_left_replicas(audit->history, id))

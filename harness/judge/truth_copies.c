@@ -21,13 +21,14 @@ struct copy_event {
 struct write_fate {
     uint32_t last_event;
     bool is_stored, has_lost_copy, is_astray;
+    bool is_misplaced; /* its quorum may count former replicas */
     bool was_gone;
     struct span gone;
 };
 
 struct key_fate {
     uint32_t unrepaired;
-    bool has_lost;
+    bool has_lost, has_misplaced_write;
     struct span lacked; /* from its first loss to its last repair */
     bool is_followed;   /* the ledger has told of it */
     uint64_t buried_at; /* when its last tombstone was minted */
@@ -151,11 +152,15 @@ static uint32_t least_of(uint32_t left, uint32_t right) {
     return left < right ? left : right;
 }
 
-bool truth_note_astray(struct history *history, uint32_t id, uint32_t replicas) {
+bool truth_note_astray(struct history *history, uint32_t id, uint32_t replicas, uint32_t keepers) {
     struct write_record *write = &history->writes[id];
-    write->copies = (uint8_t)least_of(write->copies, replicas);
-    write->durable_copies = (uint8_t)least_of(write->durable_copies, replicas);
-    return fate_of(history, id)->is_astray = write->copies <= 1;
+    uint32_t copies = least_of(write->copies, replicas);
+    uint32_t kept = copies - least_of(copies, replicas - keepers);
+    write->copies = (uint8_t)(kept == 0 ? copies : kept);
+    write->durable_copies = (uint8_t)least_of(write->durable_copies, write->copies);
+    fate_of(history, id)->is_misplaced = kept < copies;
+    history->truth.copies->keys[write->key].has_misplaced_write |= kept < copies;
+    return fate_of(history, id)->is_astray = copies <= 1 || kept == 0;
 }
 
 void history_note_below_floor(struct history *history, uint32_t id) {
@@ -345,6 +350,7 @@ bool truth_may_miss(const struct history *history, uint32_t id, uint32_t unasked
     bool is_alone = history->scenario->cluster.founder_count == 1 ||
                     node_set_count(history_owners_of(history, key)) == 1;
     return answer(history, id, (struct question){LOSSES_UNNOTICED, unasked, read}) ||
+           fate_of(history, id)->is_misplaced ||
            (truth_had_old_map(history, UINT64_MAX, is_alone, read) &&
             truth_had_old_map(history, truth_replicas(history, key).since, is_alone, read));
 }
@@ -368,5 +374,5 @@ bool truth_has_left_replicas(const struct history *history, uint32_t id) {
 
 bool truth_key_has_lost(const struct history *history, uint32_t key, struct span span) {
     const struct key_fate *fate = &history->truth.copies->keys[key];
-    return fate->has_lost && spans_overlap(fate->lacked, span);
+    return fate->has_misplaced_write || (fate->has_lost && spans_overlap(fate->lacked, span));
 }
