@@ -128,6 +128,13 @@ bool promises_refusal(const struct history *history, uint32_t key) {
     return refuses;
 }
 
+bool promises_one_owner(const struct history *history, uint32_t key) {
+    bool has_one = true;
+    for (uint32_t i = 0; i < history->given.count; i++)
+        has_one &= keyspace_of(history, i, key)->w_place != QUORUM_LOCAL;
+    return has_one;
+}
+
 /* What a local read has shown, another data centre may not have. */
 static bool promises_order(const struct keyspace_config *keyspace) {
     return keyspace->strict && !keyspace->sloppy && keyspace->r_place != QUORUM_LOCAL &&

@@ -30,6 +30,8 @@ bool promises_listing(const struct history *history, uint32_t id, uint64_t begun
                       uint32_t *unasked);
 /* Whether the key's keyspace refuses conditional writes, and always has. */
 bool promises_refusal(const struct history *history, uint32_t key);
+/* Whether all data centres send the key's updates to one owner, and always have. */
+bool promises_one_owner(const struct history *history, uint32_t key);
 /* Until when the key's keyspace is linearizable; 0: it never is. */
 uint64_t promises_order_until(const struct history *history, uint32_t key);
 

@@ -48,7 +48,7 @@ static bool is_unbroken(const struct history *history, const struct write_record
     uint64_t since = one->begun < other->begun ? one->begun : other->begun;
     if (series->breaks_under_way > 0 || series->broken_until >= since ||
         (expired_at != 0 && expired_at + skew_until(history, now.nanoseconds) >= since) ||
-        updates_keyspace_of(history, one->key).w_place == QUORUM_LOCAL)
+        !promises_one_owner(history, one->key))
         return false;
     struct node_set asked = node_set_union(node_set_of(one->node), node_set_of(other->node));
     return replicas_were_undisturbed(history, one->key, asked,
