@@ -11,6 +11,7 @@
 
 #include "engine/base/list.h"
 #include "harness/judge/obstacles.h"
+#include "harness/judge/uptime.h"
 
 enum { MILLION = 1000000 };
 /* A sync, or a write to the log, takes no longer than this. */
@@ -132,6 +133,11 @@ void truth_note_power_loss(struct history *history, uint32_t node, bool was_shut
     disk->fate.has_lost_power = true;
     if (!was_shut_down && history->scenario->cluster.node.store.sync != STORE_SYNC_ALWAYS)
         note_loss(history, disk, now);
+    /* Its note of what is in sync may wait for a sync as long as its writes do. */
+    if (!was_shut_down && history->scenario->cluster.node.store.sync == STORE_SYNC_NEVER) {
+        history->truth.uptime->nodes[node].whole_since = UINT64_MAX;
+        history->truth.uptime->nodes[node].has_settled = false;
+    }
 }
 
 void truth_note_wipe(struct history *history, uint32_t node, uint64_t now) {
