@@ -3,6 +3,7 @@
 #include "engine/base/hash.h"
 #include "engine/cluster/peer_message.h"
 #include "engine/data/slot.h"
+#include "engine/node/client/metric_values.h"
 #include "engine/node/client/session_node.h"
 #include "engine/node/coordinator/reach.h"
 #include "engine/node/peers/clock_skew.h"
@@ -412,9 +413,30 @@ void moves_explain(const struct node *node, struct buffer *to) {
     (void)to;
 }
 
-uint64_t expiry_shed(const struct node *node) {
-    (void)node;
-    return 0;
+/* The real ones read the scheduler, which this node does not have. */
+void metric_write_backlogs(struct metric_writer *out, struct metric_sources *from) {
+    (void)from;
+    metric_number(out, 0);
+}
+
+void metric_write_background_work(struct metric_writer *out, struct metric_sources *from) {
+    (void)from;
+    metric_number(out, 0);
+}
+
+void metric_write_largest_backlog(struct metric_writer *out, struct metric_sources *from) {
+    (void)from;
+    metric_number(out, 0);
+}
+
+void metric_write_writes_delayed(struct metric_writer *out, struct metric_sources *from) {
+    (void)from;
+    metric_number(out, 0);
+}
+
+void metric_write_values_shed(struct metric_writer *out, struct metric_sources *from) {
+    (void)from;
+    metric_number(out, 0);
 }
 
 uint64_t expiry_removed(const struct node *node) {
