@@ -14,7 +14,12 @@
  *     tls/        certificates, and TLS as a transform of bytes
  *     client/     connections to running nodes, their replies, and their cluster map
  *     plan/       what a cluster map means: which partitions would move, which nodes may fail
- *     daemon/     one node: sockets, configuration, signals
+ *     daemon/     one node, `dunlin serve`. Below it, in this order:
+ *         system/     descriptors, listening sockets, name lookups, systemd
+ *         config/     the node's file and flags: read, checked, compared
+ *         join/       finding a cluster, and being let in
+ *         monitor/    /metrics, /live and /ready
+ *         host/       the event loop, which gives the engine its sockets, files and time
  *     tools/      the other commands: tools/store/ for the files of a stopped node, tools/cluster/
  *                 for all nodes of a cluster, tools/backup/ for its keys
  *

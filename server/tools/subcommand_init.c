@@ -1,6 +1,6 @@
 /* dunlin init: the configuration files of a new cluster, or of nodes that join one. It writes all
  * of them or none, and never replaces a file: that might hold the only copy of a password. */
-#include "server/daemon/server_config.h"
+#include "server/daemon/config/server_config.h"
 #include "server/options/options.h"
 #include "server/subcommand.h"
 #include "server/text/quoting.h"

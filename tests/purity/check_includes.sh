@@ -39,7 +39,8 @@ recovery/recovery"
 NODE_DOORS="peers/peers replica/replica shape/shape repair/repair coordinator/coordinator
 coordinator/operation client/clients"
 # The folders of the server, lowest first. All may include the headers in server/ itself.
-SERVER_FOLDERS="text options yaml release recording memory files library log tls client plan daemon
+SERVER_FOLDERS="text options yaml release recording memory files library log tls client plan
+daemon/system daemon/config daemon/join daemon/monitor daemon/host daemon
 tools tools/store tools/cluster tools/backup"
 SYSTEM_HEADERS='^(stdbool|stddef|stdint|string|limits|xxhash|lz4|zstd|'
 SYSTEM_HEADERS+='nettle/(hmac|memops|sha2))\.h$'

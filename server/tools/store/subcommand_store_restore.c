@@ -3,7 +3,7 @@
 
 #include "engine/cluster/agreement.h"
 #include "engine/data/node_record.h"
-#include "server/daemon/join.h"
+#include "server/daemon/join/join.h"
 #include "server/files/empty_directory.h"
 #include "server/subcommand.h"
 #include "server/tools/store/store_check.h"

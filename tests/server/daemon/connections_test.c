@@ -1,6 +1,6 @@
 /* Connections of clients: how they are listed, and how they end when their clients do not end
  * them. */
-#include "server/daemon/host_internal.h"
+#include "server/daemon/host/host_internal.h"
 #include "tests/server/support/conversation.h"
 
 #include <netinet/tcp.h>

@@ -1,6 +1,6 @@
 /* File descriptors are shared out: a node refuses clients beyond their share, so they take none
  * from files and peers. */
-#include "server/daemon/descriptors.h"
+#include "server/daemon/system/descriptors.h"
 #include "tests/server/support/conversation.h"
 
 #include <netinet/in.h>

@@ -1,6 +1,6 @@
 /* The resolver asks a name server that does as a test says, far more often than it may wait for
  * answers at once. Each question is answered with what is true by then. */
-#include "server/daemon/resolver.h"
+#include "server/daemon/system/resolver.h"
 #include "tests/server/support/name_answer.h"
 
 #include <netdb.h>

@@ -1,5 +1,5 @@
 /* What a node's file says wrongly is refused with its line, its key and what may stand there. */
-#include "server/daemon/server_config.h"
+#include "server/daemon/config/server_config.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,0 +1,273 @@
+#include "server/daemon/config/server_config.h"
+
+#include "engine/base/text.h"
+#include "engine/node/core/budget.h"
+#include "engine/node/core/limits_fit.h"
+#include "server/client/address.h"
+#include "server/daemon/config/advertise.h"
+#include "server/memory/machine_memory.h"
+#include "server/plan/strict_warnings.h"
+#include "server/text/quoting.h"
+#include "server/tls/tls_rehearsal.h"
+#include "server/yaml/config_file.h"
+#include "server/yaml/config_reader.h"
+#include "server/yaml/former_values.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#define LIMITS_MEMORY_DEFAULT_MAX ((uint64_t)1 << 30)
+static const char DEFAULT_LISTEN[] = "127.0.0.1:7000";
+static const char DEFAULT_LISTEN_PEERS[] = "127.0.0.1:8000";
+static const char DEFAULT_DIRECTORY[] = "dunlin-data";
+static const char DEFAULT_NODE[] = "n1";
+
+struct settings {
+    struct bytes text; /* of the file */
+    struct config_problem problem;
+};
+
+/* `group` is where the file has the keys, or "--" for flags. */
+static void apply(struct settings *settings, const char *group, const struct setting_table *table,
+                  const void *texts, void *config) {
+    struct setting_problem problem = {0};
+    if (!settings_read(table, texts, config, &problem))
+        config_refuse_setting(&settings->problem, settings->text, group, &problem);
+}
+
+/* A quarter of what this process may use. The store takes its own part, and some of what is counted
+ * once exists in several copies. */
+static uint64_t default_memory(void) {
+    uint64_t quarter = machine_memory() / 4;
+    if (quarter > LIMITS_MEMORY_DEFAULT_MAX)
+        return LIMITS_MEMORY_DEFAULT_MAX;
+    return quarter < BUDGET_BYTES_MIN ? BUDGET_BYTES_MIN : quarter;
+}
+
+/* An eighth of it, in whole mebibytes. The system's page cache holds more of the tables. */
+static uint64_t default_cache(void) {
+    uint64_t mebibytes = machine_memory() / 8 >> 20;
+    return (mebibytes > 0 ? mebibytes : 1) << 20;
+}
+
+/* Limits that the file leaves out are made small enough for a small memory, without a word. */
+static void apply_limits(struct settings *settings, const struct limits_texts *limits,
+                         struct node_config *node) {
+    const struct limits_texts first = {.memory = limits->memory};
+    struct buffer unsaid = {0};
+    node->memory_bytes_max = default_memory();
+    apply(settings, "limits.", &LIMITS_TABLE, &first, node);
+    limits_fit(node, &unsaid);
+    buffer_deinit(&unsaid);
+    apply(settings, "limits.", &LIMITS_TABLE, limits, node);
+}
+
+static void set_text(const char *text, struct bytes *bytes) {
+    if (text != NULL)
+        *bytes = bytes_of_text(text);
+}
+
+static void apply_members(struct server_config *config, bool discovers) {
+    const struct config_file *file = config->file;
+    for (uint32_t i = 0; i < file->members_count; i++)
+        config->is_founder |= bytes_equal(bytes_of_text(file->members[i].name), config->node.name);
+    bool is_alone = file->members_count == 0 || (discovers && !config->is_founder);
+    config->node.member_count = is_alone ? 1 : file->members_count;
+    config->members = calloc(config->node.member_count, sizeof config->members[0]);
+    CHECK(config->members != NULL);
+    config->node.members = config->members;
+    if (is_alone) {
+        config->members[0] = (struct member_config){.name = config->node.name,
+                                                    .address = bytes_of_text(config->listen_peers),
+                                                    .client_address = bytes_of_text(config->listen),
+                                                    .weight = 1};
+        return;
+    }
+    for (uint32_t i = 0; i < file->members_count; i++) {
+        const struct member_file *from = &file->members[i];
+        struct member_config *to = &config->members[i];
+        set_text(from->name, &to->name);
+        set_text(from->address, &to->address);
+        to->client_address = to->address;
+        set_text(from->client_address, &to->client_address);
+        set_text(from->host, &to->host);
+        set_text(from->rack, &to->rack);
+        set_text(from->datacentre, &to->datacentre);
+        to->weight = from->weight == 0 ? 1 : from->weight;
+    }
+}
+
+static void apply_keyspaces(struct settings *settings, struct server_config *config) {
+    const struct config_file *file = config->file;
+    bool has_default = false;
+    for (uint32_t i = 0; i < file->keyspaces_count; i++)
+        has_default |= file->keyspaces[i].prefix == NULL || file->keyspaces[i].prefix[0] == 0;
+    uint32_t count = file->keyspaces_count + (has_default ? 0 : 1);
+    config->keyspaces = calloc(count, sizeof config->keyspaces[0]);
+    CHECK(config->keyspaces != NULL);
+    for (uint32_t i = 0; i < count; i++) {
+        struct setting_problem problem = {0};
+        char group[32];
+        snprintf(group, sizeof group, "keyspaces[%u].", i);
+        config->keyspaces[i] = keyspace_config_default();
+        if (i < file->keyspaces_count &&
+            !keyspace_config_read(&config->keyspaces[i], &file->keyspaces[i], &problem))
+            config_refuse_setting(&settings->problem, settings->text, group, &problem);
+        strict_warnings_append(&config->keyspaces[i], config->node.store.sync == STORE_SYNC_ALWAYS,
+                               &config->warnings);
+    }
+    config->node.keyspaces = config->keyspaces;
+    config->node.keyspace_count = count;
+}
+
+/* Cuts the file's text into its addresses. */
+static void apply_join(struct settings *settings, struct server_config *config, bool discovers) {
+    struct cluster_access *join = &config->join;
+    char *left = config->file->join, host[ADDRESS_TEXT_SIZE];
+    int port;
+    for (const char *address; (address = strsep(&left, " ")) != NULL;) {
+        if (discovers)
+            config_refuse(&settings->problem, settings->text, "join",
+                          "--discover joins by itself: leave this key out");
+        else if (!address_split(address, host, &port))
+            config_refuse(&settings->problem, settings->text, "join",
+                          "'%s' is not an address: write HOST:PORT, or a list of them", address);
+        else if (join->count == CLUSTER_ADDRESSES_MAX)
+            config_refuse(&settings->problem, settings->text, "join", "has more than %d addresses",
+                          CLUSTER_ADDRESSES_MAX);
+        else
+            join->addresses[join->count++] = address;
+    }
+}
+
+static const char *first_of(const char *first, const char *second, const char *third) {
+    return first != NULL ? first : second != NULL ? second : third;
+}
+
+static void apply_log_style(struct settings *settings, struct server_config *config,
+                            const struct server_overrides *overrides) {
+    const char *from_file = config->file != NULL ? config->file->log_format : NULL;
+    const char *format = first_of(overrides->log_format, from_file, "text");
+    config->log.is_json = text_equal_ignoring_case(bytes_of_text(format), "json");
+    if (!config->log.is_json && !text_equal_ignoring_case(bytes_of_text(format), "text"))
+        config_refuse(&settings->problem, settings->text,
+                      overrides->log_format != NULL ? "--log_format" : "log_format",
+                      "'%s' is not one of: text, json", format);
+    snprintf(config->log.node, sizeof config->log.node, "%s",
+             config->file != NULL ? first_of(overrides->node, config->file->node, DEFAULT_NODE)
+                                  : first_of(overrides->node, "", NULL));
+}
+
+static void apply_all(struct settings *settings, struct server_config *config,
+                      const struct server_overrides *overrides) {
+    const struct config_file *file = config->file;
+    struct node_config *node = &config->node;
+    former_values_translate(config->file, &config->warnings);
+    node_config_default(node);
+    config->directory = first_of(overrides->directory, file->directory, DEFAULT_DIRECTORY);
+    config->listen = first_of(overrides->listen, file->listen, DEFAULT_LISTEN);
+    config->listen_peers =
+        first_of(overrides->listen_peers, file->listen_peers, DEFAULT_LISTEN_PEERS);
+    config->listen_metrics = first_of(overrides->listen_metrics, file->listen_metrics, NULL);
+    config->advertise = first_of(overrides->advertise, file->advertise, NULL);
+    config->advertise_peers = first_of(overrides->advertise_peers, file->advertise_peers, NULL);
+    node->cluster = bytes_of_text(first_of(file->cluster, "dunlin", NULL));
+    node->name = bytes_of_text(first_of(overrides->node, file->node, DEFAULT_NODE));
+    apply(settings, "", &GENERAL_TABLE, &file->general, node);
+    apply(settings, "--", &GENERAL_TABLE, &overrides->general, node);
+    node->store.cache_bytes = default_cache();
+    apply(settings, "store.", &STORE_TABLE, &file->store, &node->store);
+    apply(settings, "--", &STORE_TABLE, &overrides->store, &node->store);
+    apply(settings, "timing.", &TIMING_TABLE, &file->timing, node);
+    apply_limits(settings, &file->limits, node);
+    if (file->limits.memory == NULL)
+        limits_fit(node, &config->warnings);
+    apply_members(config, overrides->discover != NULL);
+    advertise_apply(config);
+    apply_join(settings, config, overrides->discover != NULL);
+    apply_keyspaces(settings, config);
+}
+
+/* What is only wrong together: "limits.memory: must be at least ...". */
+static void check_whole(struct settings *settings, const struct node_config *node) {
+    struct buffer sentence = {0};
+    if (!settings->problem.found && !node_config_is_valid(node, &sentence)) {
+        buffer_put_u8(&sentence, 0);
+        char *key = (char *)sentence.data, *end = strstr(key, ": ");
+        CHECK(end != NULL);
+        *end = 0;
+        config_refuse(&settings->problem, settings->text, key, "%s", end + 2);
+    }
+    buffer_deinit(&sentence);
+}
+
+/* A node that dials nobody with TLS still starts: it may have less demanding clients. */
+static void check_handshake(struct settings *settings, struct server_config *config) {
+    struct tls_config *tls = &config->tls;
+    struct buffer why = {0};
+    if (settings->problem.found || tls->context == NULL || tls_rehearse(tls->context, &why))
+        return;
+    if (config->node.member_count > 1 && tls->settings.peers != TLS_PEERS_ACCEPT)
+        config_refuse(&settings->problem, settings->text, "tls", "%.*s", (int)why.size,
+                      (const char *)why.data);
+    else
+        append_format(&config->warnings, "tls: %.*s\n", (int)why.size, (const char *)why.data);
+    tls->fails_handshakes = true;
+    buffer_deinit(&why);
+}
+
+/* A flag has no line; it is the key with other dashes. */
+static void tell(const struct config_problem *found, const char *path, struct buffer *problem) {
+    if (path != NULL && strncmp(found->key, "--", 2) != 0) {
+        config_problem_append(found, path, problem);
+        return;
+    }
+    for (const char *at = found->key; *at != 0; at++)
+        buffer_put_u8(problem, *at == '_' ? '-' : (uint8_t)*at);
+    text_append(problem, ": ");
+    text_append(problem, found->why);
+}
+
+bool server_config_load(struct server_config *config, const char *path,
+                        const struct server_overrides *overrides, struct buffer *problem) {
+    struct settings settings = {0};
+    struct buffer text = {0};
+    memset(config, 0, sizeof *config);
+    if (path == NULL)
+        text_append(&text, "{}");
+    if (path == NULL || config_read_text(path, CONFIG_FILE_MEBIBYTES_MAX, &text, &settings.problem))
+        config->file = config_file_load(buffer_bytes(&text), &settings.problem);
+    settings.text = buffer_bytes(&text);
+    apply_log_style(&settings, config, overrides);
+    if (config->file != NULL) {
+        apply_all(&settings, config, overrides);
+        config_secrets_apply(config, overrides, path, settings.text, &settings.problem);
+        check_whole(&settings, &config->node);
+        const struct tls_config_source tls = {path, settings.text, &config->file->tls,
+                                              &overrides->tls, config->node.name};
+        tls_config_load(&config->tls, &tls, &settings.problem);
+        check_handshake(&settings, config);
+    }
+    buffer_deinit(&text);
+    if (!settings.problem.found)
+        return true;
+    tell(&settings.problem, path, problem);
+    struct log_style log = config->log;
+    server_config_deinit(config);
+    config->log = log;
+    return false;
+}
+
+void server_config_deinit(struct server_config *config) {
+    if (config->file != NULL)
+        config_file_free(config->file);
+    arena_deinit(&config->secrets.memory);
+    tls_context_close(config->tls.context);
+    free(config->members);
+    free(config->keyspaces);
+    buffer_deinit(&config->warnings);
+    buffer_deinit(&config->announced);
+    buffer_deinit(&config->map);
+    free(config->cluster);
+    memset(config, 0, sizeof *config);
+}

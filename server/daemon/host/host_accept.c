@@ -1,0 +1,113 @@
+/* Links that others open: listening and accepting.
+ *
+ * When the system has no descriptor or memory left for another link, new clients wait in the queue
+ * of the listening socket. The node tries again in a moment, so it neither spins nor drops them.
+ */
+#include "server/client/address.h"
+#include "server/daemon/host/host_internal.h"
+#include "server/daemon/system/listeners.h"
+#include "server/log/notes.h"
+
+#include "engine/base/text.h"
+
+#include <errno.h>
+#include <string.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+enum { ACCEPTS_PER_TURN_MAX = 64, PAUSE_MILLISECONDS = 100 };
+
+static void tell_node(struct host_link *link, enum link_role role) {
+    char remote[ADDRESS_TEXT_SIZE];
+    address_of_peer(&link->socket, remote);
+    struct event event = {.kind = EVENT_LINK_ACCEPTED,
+                          .link = link->id,
+                          .role = role,
+                          .remote = bytes_of_text(remote)};
+    host_step(link->host, &event);
+}
+
+static void take(struct host_listener *listener, int descriptor) {
+    struct host *host = listener->host;
+    struct host_link *link = host_create_link(host, (struct link_id){2 * ++host->links_accepted});
+    if (uv_tcp_open(&link->socket, descriptor) != 0) {
+        close(descriptor);
+        host_forget_link(link);
+        return;
+    }
+    host_socket_keep_alive(descriptor, host->keepalive);
+    link->is_client = listener->role == LINK_CLIENT;
+    if (link->is_client)
+        link->kept = HOST_KEPT_CLIENT_BYTES;
+    host_begin_link(link);
+    tell_node(link, listener->role);
+}
+
+static void on_knock(uv_poll_t *poll, int status, int events);
+
+static void on_pause_over(uv_timer_t *timer) {
+    struct host_listener *listener = timer->data;
+    uv_poll_start(&listener->poll, UV_READABLE, on_knock);
+}
+
+static void pause_listener(struct host_listener *listener, int number) {
+    uv_poll_stop(&listener->poll);
+    uv_timer_start(&listener->pause, on_pause_over, PAUSE_MILLISECONDS, 0);
+    if (listener->is_troubled)
+        return;
+    listener->is_troubled = true;
+    struct buffer sentence = {0};
+    text_append(&sentence, "cannot accept connections for now: ");
+    text_append(&sentence, strerror(number));
+    note_print(NOTE_WARNING, buffer_bytes(&sentence));
+    buffer_deinit(&sentence);
+}
+
+static void on_knock(uv_poll_t *poll, int status, int events) {
+    (void)status;
+    (void)events;
+    struct host_listener *listener = poll->data;
+    for (int i = 0; i < ACCEPTS_PER_TURN_MAX && listener->descriptor >= 0; i++) {
+        int descriptor = accept4(listener->descriptor, NULL, NULL, SOCK_NONBLOCK | SOCK_CLOEXEC);
+        if (descriptor >= 0) {
+            listener->is_troubled = false;
+            take(listener, descriptor);
+        } else if (errno == EAGAIN) {
+            return;
+        } else if (listeners_must_pause(errno)) {
+            pause_listener(listener, errno);
+            return;
+        } /* else this one has gone away again */
+    }
+}
+
+static void add_listener(struct host *host, enum link_role role, int descriptor) {
+    struct host_listener *listener = &host->listeners[host->listener_count++];
+    *listener = (struct host_listener){.host = host, .role = role, .descriptor = descriptor};
+    uv_timer_init(&host->loop, &listener->pause);
+    CHECK(uv_poll_init(&host->loop, &listener->poll, descriptor) == 0);
+    listener->pause.data = listener->poll.data = listener;
+    uv_poll_start(&listener->poll, UV_READABLE, on_knock);
+}
+
+bool host_listen(struct host *host, enum link_role role, const char *address,
+                 struct buffer *problem) {
+    struct listeners listeners;
+    if (!listeners_open(&listeners, address, problem))
+        return false;
+    for (uint32_t i = 0; i < listeners.count; i++)
+        add_listener(host, role, listeners.descriptors[i]);
+    return true;
+}
+
+void host_stop_listening(struct host *host) {
+    for (unsigned i = 0; i < host->listener_count; i++) {
+        struct host_listener *listener = &host->listeners[i];
+        if (listener->descriptor < 0)
+            continue;
+        uv_close((uv_handle_t *)&listener->poll, NULL);
+        uv_close((uv_handle_t *)&listener->pause, NULL);
+        close(listener->descriptor);
+        listener->descriptor = -1;
+    }
+}

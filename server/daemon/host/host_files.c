@@ -1,0 +1,319 @@
+/* Files: short writes are made at once (into the page cache), reads from the page cache too, and
+ * names change at once. What may take long goes to the thread pool: whatever may wait for the disk,
+ * long writes, and giving back a removed file's space. Completions are handed to the node at the
+ * end of the turn, never within the step that asked.
+ *
+ * Writes to one file keep their order: one that follows a write in the pool waits for it.
+ */
+#include "server/daemon/host/host_internal.h"
+
+#include <fcntl.h>
+#include <stdlib.h>
+#include <sys/uio.h>
+#include <unistd.h>
+
+/* An operation in the thread pool. */
+struct pool_operation {
+    uv_work_t work; /* first */
+    struct host *host;
+    enum effect_kind kind;
+    struct store_file *file; /* acquired; null when a directory is synced */
+    uint32_t checkpoint;     /* whose directory that is */
+    uint64_t ticket, offset;
+    uint64_t writes;     /* of a sync: those that it covers */
+    struct buffer bytes; /* to be written, or read */
+    uint64_t size;
+    enum disk_status status;
+};
+
+static void complete(struct host *host, uint64_t ticket, enum disk_status status,
+                     struct buffer bytes) {
+    *LIST_ADD(&host->completions) =
+        (struct host_completion){.ticket = ticket, .status = status, .bytes = bytes};
+}
+
+/* The last one to go closes a file that was removed: only then the kernel gives back its pages. */
+static void close_removed(struct store_file *file) {
+    close(file->descriptor);
+    file->descriptor = -1;
+}
+
+/* Tells the kernel to begin with a long write. Otherwise a later sync, also of another file, has
+ * much to do at once, and short writes wait for it. The file's own sync tells of errors. */
+static void write_in_thread(struct pool_operation *operation) {
+    int descriptor = operation->file->descriptor;
+    size_t size = operation->bytes.size;
+    operation->status =
+        store_file_write(descriptor, operation->offset, buffer_bytes(&operation->bytes));
+    if (size >= HOST_LONG_WRITE_BYTES && operation->status == DISK_OK)
+        (void)sync_file_range(descriptor, (off_t)operation->offset, (off_t)size,
+                              SYNC_FILE_RANGE_WRITE);
+}
+
+static void pool_run(uv_work_t *work) {
+    struct pool_operation *operation = (struct pool_operation *)work;
+    if (operation->kind == EFFECT_WRITE)
+        write_in_thread(operation);
+    else if (operation->kind == EFFECT_REMOVE)
+        close_removed(operation->file);
+    else if (operation->kind == EFFECT_SYNC_DIRECTORY)
+        operation->status =
+            store_directory_sync(&operation->host->directory, operation->checkpoint);
+    else if (operation->kind == EFFECT_SYNC)
+        operation->status = store_file_sync(operation->file->descriptor);
+    else if (operation->kind == EFFECT_ALLOCATE)
+        operation->status = store_file_allocate(operation->file->descriptor, operation->size);
+    else
+        operation->status = store_file_read(operation->file->descriptor, operation->offset,
+                                            operation->size, &operation->bytes);
+}
+
+static void pool_done(uv_work_t *work, int status);
+
+static void enter_pool(struct pool_operation *operation) {
+    operation->host->in_pool++;
+    CHECK(uv_queue_work(&operation->host->loop, &operation->work, pool_run, pool_done) == 0);
+}
+
+/* The first of the writes to a file that are in the pool, or wait for it; null: none. */
+static struct pool_operation *first_write(const struct host *host, const struct store_file *file) {
+    for (uint32_t i = 0; i < host->writes.count; i++) {
+        if (host->writes.items[i]->file == file)
+            return host->writes.items[i];
+    }
+    return NULL;
+}
+
+/* The next write to the same file may begin. */
+static void end_write(struct pool_operation *operation) {
+    struct host *host = operation->host;
+    operation->file->writes++;
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < host->writes.count; i++) {
+        if (host->writes.items[i] != operation)
+            host->writes.items[kept++] = host->writes.items[i];
+    }
+    host->writes.count = kept;
+    struct pool_operation *next = first_write(host, operation->file);
+    if (next != NULL)
+        enter_pool(next);
+    buffer_deinit(&operation->bytes);
+}
+
+static void pool_done(uv_work_t *work, int status) {
+    struct pool_operation *operation = (struct pool_operation *)work;
+    CHECK(status == 0);
+    struct store_file *file = operation->file;
+    operation->host->in_pool--;
+    operation->host->syncs -= operation->kind == EFFECT_SYNC;
+    if (operation->kind == EFFECT_WRITE)
+        end_write(operation);
+    if (operation->kind == EFFECT_SYNC && operation->status == DISK_OK)
+        file->writes_synced = operation->writes;
+    if (file != NULL)
+        store_directory_release(&operation->host->directory, file);
+    complete(operation->host, operation->ticket, operation->status, operation->bytes);
+    free(operation);
+}
+
+/* `file` is acquired, or null. */
+static struct pool_operation *prepare(struct host *host, const struct effect *effect,
+                                      struct store_file *file) {
+    struct pool_operation *operation = calloc(1, sizeof *operation);
+    CHECK(operation != NULL);
+    operation->host = host;
+    operation->kind = effect->kind;
+    operation->file = file;
+    operation->checkpoint = effect->file.checkpoint;
+    operation->ticket = effect->ticket;
+    operation->offset = effect->offset;
+    operation->writes = file != NULL ? file->writes : 0;
+    operation->size = effect->size;
+    return operation;
+}
+
+static void start_in_pool(struct host *host, const struct effect *effect, struct store_file *file) {
+    host->syncs += effect->kind == EFFECT_SYNC;
+    enter_pool(prepare(host, effect, file));
+}
+
+static void write_in_pool(struct host *host, const struct effect *effect, struct store_file *file) {
+    struct pool_operation *operation = prepare(host, effect, file);
+    buffer_append(&operation->bytes, effect->bytes);
+    bool is_first = first_write(host, file) == NULL;
+    *LIST_ADD(&host->writes) = operation;
+    if (is_first)
+        enter_pool(operation);
+}
+
+/* While anything on the disk is synced, the file system's journal makes even short writes wait. Of
+ * other processes' syncs only such a write tells. */
+static bool may_take_long(const struct host *host, const struct effect *write) {
+    return write->bytes.size >= HOST_LONG_WRITE_BYTES || host->syncs > 0 ||
+           uv_hrtime() < host->disk_is_busy_until;
+}
+
+/* A write that waits for a thread would wait for another one's sync. */
+static bool goes_to_pool(const struct host *host, const struct effect *write,
+                         const struct store_file *file) {
+    return first_write(host, file) != NULL ||
+           (host->in_pool < HOST_POOL_THREADS && may_take_long(host, write));
+}
+
+static enum disk_status write_at_once(struct host *host, const struct effect *effect,
+                                      struct store_file *file) {
+    uint64_t began = uv_hrtime();
+    enum disk_status status = store_file_write(file->descriptor, effect->offset, effect->bytes);
+    uint64_t ended = uv_hrtime();
+    file->writes++;
+    if (ended - began > HOST_WRITE_WAITED_NANOSECONDS)
+        host->disk_is_busy_until = ended + HOST_BUSY_DISK_NANOSECONDS;
+    return status;
+}
+
+/* A log segment that is used again may have left the page cache. A write to a part of a page would
+ * then wait until the disk has read the rest. So the kernel reads the pages ahead of the writes. */
+static void read_log_ahead(const struct effect *write, int descriptor) {
+    uint64_t end = write->offset + write->bytes.size;
+    if (write->offset == 0 || write->offset / HOST_LOG_AHEAD_BYTES != end / HOST_LOG_AHEAD_BYTES)
+        (void)posix_fadvise(descriptor, (off_t)end, 2 * HOST_LOG_AHEAD_BYTES, POSIX_FADV_WILLNEED);
+}
+
+static void perform_write(struct host *host, const struct effect *effect) {
+    enum disk_status status;
+    struct store_file *file =
+        store_directory_acquire(&host->directory, effect->file, true, &status);
+    if (file == NULL) {
+        complete(host, effect->ticket, status, (struct buffer){0});
+        return;
+    }
+    if (effect->file.kind == FILE_LOG && effect->bytes.size < HOST_LONG_WRITE_BYTES)
+        read_log_ahead(effect, file->descriptor);
+    if (goes_to_pool(host, effect, file)) {
+        write_in_pool(host, effect, file);
+        return;
+    }
+    status = write_at_once(host, effect, file);
+    store_directory_release(&host->directory, file);
+    complete(host, effect->ticket, status, (struct buffer){0});
+}
+
+/* The name goes at once. A large file's pages take the kernel many milliseconds, so its last
+ * descriptor is closed in the pool. */
+static void perform_remove(struct host *host, const struct effect *effect) {
+    enum disk_status status;
+    struct store_file *file =
+        store_directory_acquire(&host->directory, effect->file, false, &status);
+    status = store_directory_remove(&host->directory, effect->file);
+    if (file != NULL && file->users == 1 && status == DISK_OK) {
+        start_in_pool(host, effect, file);
+        return;
+    }
+    if (file != NULL)
+        store_directory_release(&host->directory, file);
+    complete(host, effect->ticket, status, (struct buffer){0});
+}
+
+/* Reads at once what is in the page cache: most reads never leave the loop's thread. */
+static bool read_without_waiting(struct host *host, const struct effect *effect, int descriptor) {
+    struct buffer bytes = {0};
+    struct iovec part = {.iov_base = buffer_reserve(&bytes, effect->size), .iov_len = effect->size};
+    ssize_t got = preadv2(descriptor, &part, 1, (off_t)effect->offset, RWF_NOWAIT);
+    if (got < 0 || (uint64_t)got != effect->size) {
+        buffer_deinit(&bytes);
+        return false;
+    }
+    bytes.size = (size_t)got;
+    complete(host, effect->ticket, DISK_OK, bytes);
+    return true;
+}
+
+/* Operations that may wait for the disk: reads, syncs, and taking space. */
+static void perform_slowly(struct host *host, const struct effect *effect) {
+    enum disk_status status;
+    bool creates = effect->kind == EFFECT_ALLOCATE;
+    struct store_file *file =
+        store_directory_acquire(&host->directory, effect->file, creates, &status);
+    if (file == NULL) {
+        complete(host, effect->ticket, status, (struct buffer){0});
+    } else if (effect->kind == EFFECT_READ &&
+               read_without_waiting(host, effect, file->descriptor)) {
+        store_directory_release(&host->directory, file);
+    } else {
+        start_in_pool(host, effect, file);
+    }
+}
+
+static void perform_on_names(struct host *host, const struct effect *effect) {
+    enum disk_status status;
+    if (effect->kind == EFFECT_RENAME)
+        status = store_directory_rename(&host->directory, effect->file, effect->to);
+    else
+        status = store_directory_link(&host->directory, effect->file, effect->to);
+    complete(host, effect->ticket, status, (struct buffer){0});
+}
+
+/* The listing travels as an array of struct file_entry in the completion's bytes. */
+static void perform_list(struct host *host, const struct effect *effect) {
+    struct buffer entries = {0};
+    enum disk_status status =
+        store_directory_list(&host->directory, effect->file.checkpoint, &entries);
+    complete(host, effect->ticket, status, entries);
+    host->completions.items[host->completions.count - 1].is_list = true;
+}
+
+void host_perform_disk(struct host *host, const struct effect *effect) {
+    if (effect->kind == EFFECT_WRITE)
+        perform_write(host, effect);
+    else if (effect->kind == EFFECT_REMOVE)
+        perform_remove(host, effect);
+    else if (effect->kind == EFFECT_SYNC_DIRECTORY)
+        start_in_pool(host, effect, NULL);
+    else if (effect->kind == EFFECT_LIST)
+        perform_list(host, effect);
+    else if (effect->kind == EFFECT_READ || effect->kind == EFFECT_SYNC ||
+             effect->kind == EFFECT_ALLOCATE)
+        perform_slowly(host, effect);
+    else
+        perform_on_names(host, effect);
+}
+
+bool host_deliver_completions(struct host *host) {
+    if (host->completions.count == 0)
+        return false;
+    /* Steps add further completions. So the present ones are taken out first, and new ones wait for
+     * the next round. */
+    struct host_completions completions = host->completions;
+    host->completions = (struct host_completions){0};
+    for (uint32_t i = 0; i < completions.count; i++) {
+        struct host_completion *completion = &completions.items[i];
+        struct bytes bytes = buffer_bytes(&completion->bytes);
+        struct event event = {.kind = EVENT_DISK_DONE,
+                              .disk = {.ticket = completion->ticket, .status = completion->status}};
+        if (completion->is_list) {
+            event.disk.files = (const void *)bytes.data;
+            event.disk.file_count = bytes.size / sizeof(struct file_entry);
+        } else {
+            event.disk.bytes = bytes;
+        }
+        host_step(host, &event);
+        buffer_deinit(&completion->bytes);
+    }
+    LIST_DEINIT(&completions);
+    return true;
+}
+
+uint64_t host_look_at_space(struct host *host) {
+    uint64_t now = uv_now(&host->loop);
+    if (now < host->space_is_known_until)
+        return 0;
+    host->space_is_known_until = now + HOST_SPACE_MILLISECONDS;
+    return store_file_free_bytes(host->directory.descriptor);
+}
+
+void host_close_files(struct host *host) {
+    store_directory_close(&host->directory);
+    for (uint32_t i = 0; i < host->completions.count; i++)
+        buffer_deinit(&host->completions.items[i].bytes);
+    LIST_DEINIT(&host->completions);
+}

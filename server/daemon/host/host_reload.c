@@ -1,0 +1,87 @@
+/* SIGHUP: reads the file and all that it names again. Everything is checked before anything is
+ * applied, and applying cannot fail, so the node has either the old settings or the new ones. */
+#include "server/daemon/config/compared_settings.h"
+#include "server/daemon/config/config_changes.h"
+#include "server/daemon/config/config_check.h"
+#include "server/daemon/host/host_internal.h"
+#include "server/log/notes.h"
+#include "server/text/quoting.h"
+
+#include "engine/base/text.h"
+
+#include <sys/stat.h>
+
+static void log_line(enum note_level level, const char *words, struct bytes more) {
+    struct buffer line = {0};
+    text_append(&line, words);
+    append_one_line(&line, more);
+    note_print(level, buffer_bytes(&line));
+    buffer_deinit(&line);
+}
+
+/* A pipe has been read to its end, and would look like a file without a password. */
+static bool can_read_again(const char *path, struct buffer *problem) {
+    struct stat status;
+    if (path == NULL || stat(path, &status) != 0 || S_ISREG(status.st_mode))
+        return true;
+    append_format(problem, "%s is not a regular file", path);
+    return false;
+}
+
+/* As the next start would see the file. */
+static bool check_for_restart(const struct host_source *source, struct buffer *keys,
+                              struct buffer *problem) {
+    struct server_config config;
+    if (!server_config_load(&config, source->path, source->overrides, problem))
+        return false;
+    bool is_own = bytes_equal(config.node.name, source->started->node.name);
+    if (is_own)
+        config_changes_append(source->started, &config, keys);
+    else
+        append_format(problem, "the file is that of another node, %.*s", (int)config.node.name.size,
+                      (const char *)config.node.name.data);
+    bool is_valid = is_own && config_check(&config, NULL, problem);
+    server_config_deinit(&config);
+    return is_valid;
+}
+
+/* The node keeps its addresses. Those decide whether it may do without a password. */
+static bool load_for_now(const struct host_source *source, struct server_config *config,
+                         struct buffer *problem) {
+    struct server_overrides overrides = *source->overrides;
+    overrides.listen = source->started->listen;
+    overrides.listen_peers = source->started->listen_peers;
+    return server_config_load(config, source->path, &overrides, problem);
+}
+
+static void apply(struct host *host, const struct server_config *config) {
+    notes_set_style(&config->log);
+    notes_set_level(config->node.note_level);
+    struct buffer compared = {0};
+    compared_settings_append(&compared, host->source.started, config);
+    struct node_config node = config->node;
+    node.compared = buffer_bytes(&compared);
+    host_step(host, &(struct event){.kind = EVENT_RELOAD, .config = &node});
+    buffer_deinit(&compared);
+    host_tls_configure(host, &config->tls);
+    log_line(NOTE_INFO, "has reloaded its configuration", (struct bytes){0});
+}
+
+void host_reload(struct host *host) {
+    struct buffer problem = {0}, keys = {0};
+    struct server_config config;
+    host->report.reload_failed = !can_read_again(host->source.path, &problem) ||
+                                 !check_for_restart(&host->source, &keys, &problem) ||
+                                 !load_for_now(&host->source, &config, &problem);
+    if (host->report.reload_failed) {
+        log_line(NOTE_ERROR, "cannot reload, and keeps the old settings: ", buffer_bytes(&problem));
+    } else {
+        apply(host, &config);
+        server_config_deinit(&config);
+        if (keys.size > 0)
+            log_line(NOTE_WARNING,
+                     "these settings have changed, and need a restart: ", buffer_bytes(&keys));
+    }
+    buffer_deinit(&problem);
+    buffer_deinit(&keys);
+}
