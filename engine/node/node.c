@@ -1,6 +1,7 @@
 #include "engine/node/node.h"
 
 #include "engine/base/mark.h"
+#include "engine/node/admin/admin.h"
 #include "engine/node/background.h"
 #include "engine/node/client/clients.h"
 #include "engine/node/coordinator/coordinator.h"

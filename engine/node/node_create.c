@@ -1,12 +1,14 @@
 #include "engine/base/hash.h"
 #include "engine/base/memory.h"
 #include "engine/data/stored_formats.h"
+#include "engine/node/admin/admin.h"
 #include "engine/node/background.h"
 #include "engine/node/client/clients.h"
 #include "engine/node/coordinator/coordinator.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/keyspaces.h"
 #include "engine/node/lifecycle.h"
+#include "engine/node/listing/listing.h"
 #include "engine/node/peers/peers.h"
 #include "engine/node/repair/repair.h"
 #include "engine/node/replica/replica.h"
@@ -34,6 +36,7 @@ static void allocate_rooms(struct node *node) {
     node->replica = memory_allocate_zeroed(1, sizeof *node->replica);
     node->repair = memory_allocate_zeroed(1, sizeof *node->repair);
     node->coordinator = memory_allocate_zeroed(1, sizeof *node->coordinator);
+    node->admin = memory_allocate_zeroed(1, sizeof *node->admin);
     node->shape = memory_allocate_zeroed(1, sizeof *node->shape);
     node->clients = memory_allocate_zeroed(1, sizeof *node->clients);
     node->lifecycle = memory_allocate_zeroed(1, sizeof *node->lifecycle);
@@ -44,6 +47,7 @@ static void release_rooms(struct node *node) {
     memory_release(node->replica);
     memory_release(node->repair);
     memory_release(node->coordinator);
+    memory_release(node->admin);
     memory_release(node->shape);
     memory_release(node->clients);
     memory_release(node->lifecycle);
@@ -106,6 +110,8 @@ void node_destroy(struct node *node) {
     scheduler_deinit(&node->scheduler);
     clients_deinit(node);
     shape_deinit(node);
+    node_backup_deinit(node);
+    listing_deinit(node);
     coordinator_deinit(node);
     repair_deinit(node);
     replica_deinit(node->replica);

@@ -3,6 +3,7 @@
 #include "engine/node/client/clients.h"
 #include "engine/node/coordinator/coordinator.h"
 #include "engine/node/core/core.h"
+#include "engine/node/dispatch/dispatch.h"
 #include "engine/node/peers/peers.h"
 #include "engine/node/repair/repair.h"
 #include "engine/node/replica/replica.h"
@@ -23,7 +24,7 @@ void switch_changes(struct node *node) {
         handoff_stop(node, change.member);
         exchange_stop(node, change.member);
         if (change.kind == PEER_LOST)
-            coordinator_member_lost(node, change.member);
+            dispatch_member_lost(node, change.member);
         else
             address_book_dial_failed(node, change.member);
     }
@@ -58,7 +59,7 @@ static void wake(struct node *node, uint64_t number) {
     case NUMBER_START:
         break; /* the start is advanced in every step */
     case NUMBER_REQUEST:
-        coordinator_wake(node, number);
+        dispatch_wake(node, number);
         break;
     case NUMBER_JOB:
         switch_answer(node, replica_wake(node, number));
@@ -125,7 +126,7 @@ void switch_taken(struct node *node, uint32_t member) {
 static void fire(struct node *node, const struct deadline *deadline) {
     switch ((enum timer_kind)deadline->kind) {
     case TIMER_REQUEST:
-        coordinator_on_timer(node, deadline->owner);
+        dispatch_on_timer(node, deadline->owner);
         switch_answers(node, ANSWERS_RELEASED);
         break;
     case TIMER_PEER:

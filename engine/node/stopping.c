@@ -5,6 +5,7 @@
 #include "engine/node/coordinator/coordinator.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
+#include "engine/node/dispatch/dispatch.h"
 #include "engine/node/lifecycle.h"
 #include "engine/node/peers/peers.h"
 #include "engine/node/replica/replica.h"
@@ -25,7 +26,7 @@ void node_fail(struct node *node, struct bytes why) {
     /* Sessions may answer with new operations: these are refused from now on. */
     node->phase = NODE_STOPPING;
     node->close_began = true;
-    coordinator_fail_all(node);
+    dispatch_fail_all(node);
     halt(node, kept);
 }
 
@@ -34,7 +35,7 @@ void node_fail(struct node *node, struct bytes why) {
 static void begin_close(struct node *node) {
     deadlines_cancel(&node->deadlines, &node->lifecycle->stop_timer);
     MARK_IF(node, node->coordinator->requests.under_way > 0, DRAIN_CUT_SHORT);
-    coordinator_end_all(node);
+    dispatch_end_all(node);
     node->close_began = true;
     for (size_t position = 0; link_at(node, position) != NULL; position++)
         link_close(node, link_at(node, position));

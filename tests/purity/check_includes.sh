@@ -27,7 +27,9 @@ ROOMS="base data
 store/table store/cache store/memtable store/log store/live store/read store/work store/recovery
 store
 cluster
-node/core node/peers node/replica node/shape node/repair node/coordinator node/client node"
+node/core node/peers node/replica node/shape node/repair node/coordinator
+node/listing node/admin node/dispatch
+node/client node"
 # The words of a floor are in its contract: its rooms may include that, and call nothing of it.
 CONTRACTS="engine/store/store.h engine/node/node.h"
 # What joins the rooms of the store, for these alone; and the door of each.
@@ -37,7 +39,8 @@ recovery/recovery"
 # The doors of the node's rooms; clients see of the coordinator what they ask it. The core is the
 # ground that all stand on.
 NODE_DOORS="peers/peers replica/replica shape/shape repair/repair coordinator/coordinator
-coordinator/operation client/clients"
+coordinator/operation listing/listing listing/key_page admin/admin dispatch/dispatch
+client/clients"
 # The folders of the server, lowest first. All may include the headers in server/ itself.
 SERVER_FOLDERS="text options yaml release recording memory files library log tls client plan
 daemon/system daemon/config daemon/join daemon/monitor daemon/host daemon
@@ -145,7 +148,7 @@ check_owners() {
     find engine/store engine/node -name '*.c' | sort | xargs perl -ne '
         BEGIN {
             %room = map { $_ => $_ } qw(cache log live read work recovery),
-                                     qw(peers replica repair coordinator);
+                                     qw(peers replica repair coordinator admin);
             @room{qw(memtables clients)} = qw(memtable client);
             $rooms = join "|", keys %room;
             $set = qr{[\w.>\[\]-]*\s*(?:=(?!=)|[-+|&^]=|\+\+|--)};

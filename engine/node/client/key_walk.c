@@ -4,6 +4,7 @@
 #include "engine/node/client/command_internal.h"
 #include "engine/node/client/glob.h"
 #include "engine/node/coordinator/operation.h"
+#include "engine/node/listing/key_page.h"
 
 /* An operation on a key has the index 1 + its offset in `pending`. */
 enum { INDEX_OF_PAGE = 0, REASON_SHOWN_BYTES = 256 };

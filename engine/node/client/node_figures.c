@@ -1,5 +1,6 @@
 /* What a node shows of itself to those who look without touching: INFO, the host, oracles. */
 #include "engine/data/merkle.h"
+#include "engine/node/admin/admin.h"
 #include "engine/node/client/clients.h"
 #include "engine/node/coordinator/coordinator.h"
 #include "engine/node/core/core.h"
@@ -69,9 +70,9 @@ void node_figures(const struct node *node, struct node_figures *figures) {
     figures->actor = node->identity.actor;
     figures->map_life = shape_life(node);
     count_voters(node, figures);
-    figures->checkpoint_at = node->coordinator->checkpoint.completed_at;
-    figures->checkpoint_is_made = node->coordinator->checkpoint.number != 0;
-    figures->checkpoint_failed = node->coordinator->checkpoint.failed;
+    figures->checkpoint_at = node->admin->checkpoint.completed_at;
+    figures->checkpoint_is_made = node->admin->checkpoint.number != 0;
+    figures->checkpoint_failed = node->admin->checkpoint.failed;
     figures->partitions_not_held = node->replica->trust.out_of_sync;
     figures->partitions_to_compare = node->replica->trust.to_compare;
     figures->partitions_recounted = node->replica->recount.done;

@@ -11,13 +11,11 @@ void coordinator_init(struct node *node) {
 }
 
 void coordinator_deinit(struct node *node) {
-    node_backup_deinit(node);
     admission_deinit(&node->coordinator->admission);
     request_pool_deinit(&node->coordinator->requests);
     memory_release(node->coordinator->farewells);
     memory_release(node->coordinator->repairs);
     memory_release(node->coordinator->forwards);
-    memory_release(node->coordinator->scan_keys);
 }
 
 void coordinator_add_member(struct node *node, uint32_t member) {
@@ -231,69 +229,4 @@ uint32_t coordinator_usable_fallbacks(struct node *node, const struct request *r
     for (uint32_t i = request->n; i < request->list_size && request->keyspace->config.sloppy; i++)
         places |= (uint32_t)fallback_is_usable(node, request, request->list[i]) << i;
     return places;
-}
-
-/* --- what sessions ask for -------------------------------------------------------------------- */
-
-void node_submit(struct node *node, const struct operation *operation) {
-    if (node->phase != NODE_SERVING && (node->phase != NODE_STOPPING || node->close_began)) {
-        coordinator_fail_operation(node, operation, OPERATION_UNAVAILABLE, "this node is stopping");
-        return;
-    }
-    if (operation->is_turned_away) {
-        coordinator_fail_operation(node, operation, OPERATION_BUSY, "this node is overloaded");
-        return;
-    }
-    const char *refusal = settings_match_refusal(node);
-    bool is_local = operation->kind != OPERATION_GET && operation->kind != OPERATION_PUT &&
-                    operation->kind != OPERATION_DELETE && operation->kind != OPERATION_UPDATE &&
-                    operation->kind != OPERATION_SCAN &&
-                    operation->kind != OPERATION_LIST;
-    if (refusal != NULL && !is_local) {
-        coordinator_fail_operation(node, operation, OPERATION_UNAVAILABLE, refusal);
-        return;
-    }
-    switch (operation->kind) {
-    case OPERATION_GET:
-        coordinator_get(node, operation);
-        return;
-    case OPERATION_PUT:
-    case OPERATION_DELETE:
-        coordinator_put(node, operation);
-        return;
-    case OPERATION_UPDATE:
-        coordinator_update(node, operation);
-        return;
-    case OPERATION_LOCAL:
-        coordinator_local(node, operation);
-        return;
-    case OPERATION_SCAN:
-        scan_begin(node, operation);
-        return;
-    case OPERATION_LIST:
-        listing_begin(node, operation);
-        return;
-    case OPERATION_CHECKPOINT_BEGIN:
-    case OPERATION_CHECKPOINT:
-    case OPERATION_CHECKPOINT_REMOVE:
-        node_checkpoint_submit(node, operation);
-        return;
-    case OPERATION_MAP:
-    case OPERATION_MAP_PROPOSE:
-        node_map_submit(node, operation);
-        return;
-    case OPERATION_PROBE_PEERS:
-    case OPERATION_PROBE_DISK:
-        node_probe_submit(node, operation);
-        return;
-    case OPERATION_BACKUP_BEGIN:
-    case OPERATION_BACKUP_READ:
-    case OPERATION_BACKUP_RENEW:
-    case OPERATION_BACKUP_SCRUB:
-        node_backup_submit(node, operation);
-        return;
-    case OPERATION_KINDS:
-        break;
-    }
-    CHECK_UNREACHABLE("an operation has one of the kinds");
 }

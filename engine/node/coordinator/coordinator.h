@@ -18,12 +18,6 @@
 #include "engine/cluster/peer_message.h"
 #include "engine/node/coordinator/farewell.h"
 #include "engine/node/coordinator/forward_watch.h"
-#include "engine/node/coordinator/listed.h"
-#include "engine/node/coordinator/listing.h"
-#include "engine/node/coordinator/node_backup.h"
-#include "engine/node/coordinator/node_checkpoint.h"
-#include "engine/node/coordinator/node_map.h"
-#include "engine/node/coordinator/node_probe.h"
 #include "engine/node/coordinator/relay.h"
 #include "engine/node/coordinator/relink.h"
 #include "engine/node/coordinator/request.h"
@@ -40,16 +34,10 @@ struct repairs_under_way {
 struct coordinator {
     struct request_pool requests;
     struct admission admission;
-    struct node_checkpoint checkpoint;
-    struct node_backups backups;
-    struct node_map map;
-    struct node_probes probes;
     struct standstill standstill;
     struct farewell *farewells;        /* by member */
     struct repairs_under_way *repairs; /* by member */
     struct forward_watch *forwards;    /* by member */
-    struct bytes *scan_keys;           /* room for the answer of a scan */
-    size_t scan_key_capacity;
 };
 
 void coordinator_init(struct node *node);
@@ -59,12 +47,30 @@ void coordinator_add_member(struct node *node, uint32_t member);
 /* Between two steps. */
 void coordinator_check(const struct node *node);
 
-/* Clients' sessions ask by node_submit(), see operation.h. These are a put and an update that
- * another node hands over. */
+/* What clients' sessions ask: see operation.h. */
+void coordinator_get(struct node *node, const struct operation *operation);
+void coordinator_put(struct node *node, const struct operation *operation);
+void coordinator_update(struct node *node, const struct operation *operation);
+void coordinator_local(struct node *node, const struct operation *operation);
+/* A put and an update that another node hands over. */
 void coordinator_put_for_peer(struct node *node, struct link_id link,
                               const struct peer_message *message);
 void coordinator_update_for_peer(struct node *node, struct link_id link,
                                  const struct peer_message *message);
+
+/* --- for other kinds of requests, too */
+
+/* Answers the client or node that asked. The request is still there afterwards. */
+void coordinator_fail(struct node *node, struct request *request, enum operation_status status,
+                      const char *reason);
+/* Answers a session directly, for operations that never became requests. */
+void coordinator_fail_operation(struct node *node, const struct operation *operation,
+                                enum operation_status status, const char *reason);
+/* The member has refused because it goes by another map. Gives it this node's, which is the newer
+ * one or will soon be replaced. True when the member is to be asked again. After too many refusals
+ * the slot stays open instead, until a newer map comes or the request expires: a leaving node gets
+ * the map that removes it only when the other node has that on disk. */
+MUST_USE bool coordinator_gives_map(struct node *node, struct request_slot *slot);
 
 /* --- what a request waits for. One that is gone is not missed. */
 
@@ -72,21 +78,20 @@ void coordinator_update_for_peer(struct node *node, struct link_id link,
 void coordinator_on_reply(struct node *node, uint32_t member, const struct peer_message *message);
 /* This node's own replica has answered. Without an origin, it has not yet. */
 void coordinator_answered(struct node *node, const struct replica_answer *answer);
-/* The member's link closed. */
+/* The member's link closed. Then each request is told. */
 void coordinator_member_lost(struct node *node, uint32_t member);
+void coordinator_request_lost(struct node *node, struct request *request, uint32_t member);
 /* Partitions have other owners since a map later than `former`. */
 void coordinator_owners_changed(struct node *node, uint64_t former);
 /* A block has come, or there is room in the store. */
-void coordinator_wake(struct node *node, uint64_t number);
-void coordinator_on_timer(struct node *node, uint64_t number);
+void coordinator_wake(struct node *node, struct request *request);
+void coordinator_on_timer(struct node *node, struct request *request);
 
 /* --- how requests end that nobody ends */
 
 /* Of those that have answered their client, only so many wait for their last replicas. */
 void coordinator_end_surplus(struct node *node);
-/* The store is to be closed: all have had their time. */
-void coordinator_end_all(struct node *node);
-/* The store has failed. */
-void coordinator_fail_all(struct node *node);
+/* Whoever waits is answered, and a put leaves hints for those that owe an answer. */
+void coordinator_expire(struct node *node, struct request *request);
 
 #endif

@@ -79,33 +79,17 @@ void coordinator_answered(struct node *node, const struct replica_answer *answer
 void coordinator_member_lost(struct node *node, uint32_t member) {
     node->coordinator->repairs[member] = (struct repairs_under_way){0};
     node->coordinator->forwards[member].is_silent = false;
-    /* Requests that begin while this walks do not wait for the member: it is not usable. */
-    uint32_t capacity = request_capacity(node);
-    for (uint32_t i = 0; i < capacity; i++) {
-        struct request *request = request_at(node, i);
-        if (request == NULL)
-            continue;
-        switch (request->kind) {
-        case REQUEST_GET:
-            coordinator_get_lost(node, request, member);
-            break;
-        case REQUEST_PUT:
-            coordinator_put_lost(node, request, member);
-            break;
-        case REQUEST_HANDED_PUT:
-            coordinator_hand_lost(node, request, member);
-            break;
-        case REQUEST_UPDATE:
-            update_lost(node, request, member);
-            break;
-        case REQUEST_LISTING:
-            listing_lost(node, request, member);
-            break;
-        case REQUEST_LOCAL:
-        case REQUEST_SCAN:
-            break;
-        }
-    }
+}
+
+void coordinator_request_lost(struct node *node, struct request *request, uint32_t member) {
+    if (request->kind == REQUEST_GET)
+        coordinator_get_lost(node, request, member);
+    else if (request->kind == REQUEST_PUT)
+        coordinator_put_lost(node, request, member);
+    else if (request->kind == REQUEST_HANDED_PUT)
+        coordinator_hand_lost(node, request, member);
+    else if (request->kind == REQUEST_UPDATE)
+        update_lost(node, request, member);
 }
 
 static void hedge(struct node *node, struct request *request) {
@@ -121,12 +105,9 @@ static void hedge(struct node *node, struct request *request) {
         coordinator_put_hedge(node, request);
     else if (request->kind == REQUEST_HANDED_PUT)
         coordinator_hand_hedge(node, request);
-    else if (request->kind == REQUEST_LISTING)
-        listing_on_timer(node, request);
 }
 
-/* Whoever waits is answered, and a put leaves hints for those that owe an answer. */
-static void expire(struct node *node, struct request *request) {
+void coordinator_expire(struct node *node, struct request *request) {
     switch (request->kind) {
     case REQUEST_GET:
         coordinator_get_expire(node, request);
@@ -141,8 +122,6 @@ static void expire(struct node *node, struct request *request) {
         update_expire(node, request);
         break;
     case REQUEST_LISTING:
-        listing_expire(node, request);
-        break;
     case REQUEST_LOCAL:
     case REQUEST_SCAN:
         coordinator_fail(node, request, OPERATION_UNAVAILABLE, "the disk did not answer in time");
@@ -158,44 +137,24 @@ static bool outwaits_store(struct node *node, const struct request *request) {
     return writes && admission_outwaits_store(node) && link != NULL && !link->may_be_gone;
 }
 
-void coordinator_on_timer(struct node *node, uint64_t number) {
-    struct request *request = request_find(node, number);
-    CHECK(request != NULL);
+void coordinator_on_timer(struct node *node, struct request *request) {
     if (instant_reached(node->now, request->expires) && outwaits_store(node, request))
         request->expires = instant_after(node->now, node->config.request_timeout);
     if (instant_reached(node->now, request->expires))
-        expire(node, request);
+        coordinator_expire(node, request);
     else if (request->tickets.awaits_owner)
         update_route(node, request);
     else
         hedge(node, request);
 }
 
-void coordinator_wake(struct node *node, uint64_t number) {
-    struct request *request = request_find(node, number);
-    if (request == NULL)
-        return;
-    switch (request->kind) {
-    case REQUEST_PUT:
+void coordinator_wake(struct node *node, struct request *request) {
+    if (request->kind == REQUEST_PUT)
         coordinator_put_wake(node, request);
-        break;
-    case REQUEST_UPDATE:
-        if (request->phase == REQUEST_APPLYING)
-            update_apply(node, request);
-        break;
-    case REQUEST_LOCAL:
+    else if (request->phase == REQUEST_APPLYING)
+        update_apply(node, request);
+    else if (request->kind == REQUEST_LOCAL)
         coordinator_local_wake(node, request);
-        break;
-    case REQUEST_SCAN:
-        scan_wake(node, request);
-        break;
-    case REQUEST_LISTING:
-        listing_wake(node, request);
-        break;
-    case REQUEST_GET:
-    case REQUEST_HANDED_PUT:
-        break;
-    }
 }
 
 /* --- ends ------------------------------------------------------------------------------------- */
@@ -209,27 +168,5 @@ void coordinator_end_surplus(struct node *node) {
             coordinator_put_finish(node, request);
         else
             request_release(node, request);
-    }
-}
-
-/* The hints that answered puts still owe must not be lost with them. */
-void coordinator_end_all(struct node *node) {
-    uint32_t capacity = request_capacity(node);
-    for (uint32_t i = 0; i < capacity; i++) {
-        struct request *request = request_at(node, i);
-        if (request != NULL)
-            expire(node, request);
-    }
-}
-
-void coordinator_fail_all(struct node *node) {
-    uint32_t capacity = request_capacity(node);
-    for (uint32_t i = 0; i < capacity; i++) {
-        struct request *request = request_at(node, i);
-        if (request == NULL)
-            continue;
-        if (request->phase != REQUEST_ANSWERED)
-            coordinator_fail(node, request, OPERATION_FAILED, "this node's store has failed");
-        request_release(node, request);
     }
 }

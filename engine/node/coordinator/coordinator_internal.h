@@ -17,7 +17,6 @@
  *     update_route.c             which owner applies an update
  *     update_apply.c             what that owner does
  *     relay.c                    a write that crosses the distance once
- *     scan.c                     the keys of this node
  */
 #ifndef DUNLIN_NODE_COORDINATOR_INTERNAL_H
 #define DUNLIN_NODE_COORDINATOR_INTERNAL_H
@@ -29,12 +28,6 @@
 
 /* --- coordinator.c: what gets and puts share */
 
-/* Answers the client or node that asked. The request is still there afterwards. */
-void coordinator_fail(struct node *node, struct request *request, enum operation_status status,
-                      const char *reason);
-/* Answers a session directly, for operations that never became requests. */
-void coordinator_fail_operation(struct node *node, const struct operation *operation,
-                                enum operation_status status, const char *reason);
 /* Fills the plan's list and quorums (quorum.h). False when a quorum is greater than the number of
  * replicas. */
 MUST_USE bool coordinator_plan(const struct node *node, const struct placement *place,
@@ -53,7 +46,6 @@ struct request *coordinator_acquire(struct node *node, const struct request *pla
                                     enum request_kind kind, const struct operation *operation);
 
 /* --- coordinator_get_local.c */
-void coordinator_local(struct node *node, const struct operation *operation);
 void coordinator_local_wake(struct node *node, struct request *request);
 /* Whether this node's own answer counts for a read as planned. */
 bool coordinator_local_counts(const struct node *node, const struct request *plan);
@@ -70,7 +62,6 @@ const char *coordinator_why_unavailable(const struct node *node, uint16_t partit
                                         const char *otherwise);
 
 /* --- coordinator_get.c */
-void coordinator_get(struct node *node, const struct operation *operation);
 /* Asks the replicas. The request may be gone afterwards. */
 void coordinator_get_begin(struct node *node, struct request *request);
 /* Whether a read can begin. `centre` as for coordinator_put_reaches_enough(). */
@@ -141,7 +132,6 @@ void write_query_take(struct node *node, struct request *request, uint32_t membe
 void write_query_fail(struct node *node, struct request *request);
 
 /* --- coordinator_put_begin.c, coordinator_put.c */
-void coordinator_put(struct node *node, const struct operation *operation);
 /* False when no write may begin for this client now; then it has its answer. */
 MUST_USE bool coordinator_put_is_welcome(struct node *node, const struct operation *operation);
 struct duration coordinator_timeout_for_peer(const struct node *node,
@@ -209,11 +199,6 @@ MUST_USE bool coordinator_put_ask_behind(struct node *node, struct request *requ
 
 /* --- coordinator_anew.c: while partitions get other owners */
 
-/* The member has refused because it goes by another map. Gives it this node's, which is the newer
- * one or will soon be replaced. True when the member is to be asked again. After too many refusals
- * the slot stays open instead, until a newer map comes or the request expires: a leaving node gets
- * the map that removes it only when the other node has that on disk. */
-MUST_USE bool coordinator_gives_map(struct node *node, struct request_slot *slot);
 /* Whether the slot is open although its member owes no answer. */
 bool coordinator_awaits_map(const struct request_slot *slot);
 
@@ -264,7 +249,6 @@ void update_expire(struct node *node, struct request *request);
 void update_anew(struct node *node, struct request *request);
 
 /* --- update_apply.c */
-void coordinator_update(struct node *node, const struct operation *operation);
 /* Whether this node could read, apply and replicate it now. If not, it sets `reason`. */
 bool update_can_begin(struct node *node, const struct request *request, const char **reason);
 /* A quorum and this node have answered the read. The request may be gone afterwards. */
@@ -275,9 +259,5 @@ void update_apply(struct node *node, struct request *request);
 void update_complete(struct node *node, const struct request *request, struct bytes before);
 /* Sets kind and number of the reply, and sends it to the node that has asked. */
 void update_reply(struct node *node, const struct request *request, struct peer_message *reply);
-
-/* --- scan.c */
-void scan_begin(struct node *node, const struct operation *operation);
-void scan_wake(struct node *node, struct request *request);
 
 #endif

@@ -12,7 +12,6 @@
 #define DUNLIN_NODE_OPERATION_H
 
 #include "engine/data/update.h"
-#include "engine/node/coordinator/key_page.h"
 #include "engine/node/coordinator/reach.h"
 #include "engine/node/core/budget.h"
 #include "engine/node/core/view.h"
@@ -91,6 +90,8 @@ struct operation_time {
     struct duration took;
     bool is_answered; /* else none came in time */
 };
+
+struct key_page;
 
 struct operation_result {
     enum operation_status status;

@@ -182,7 +182,6 @@ void request_release(struct node *node, struct request *request) {
     if (request->phase != REQUEST_FREE)
         request_move(node, request, REQUEST_FREE);
     deadlines_cancel(&node->deadlines, &request->timer);
-    listing_destroy(request->listing);
     clear_buffer(&request->key);
     clear_buffer(&request->value);
     clear_buffer(&request->context);
@@ -286,7 +285,6 @@ void request_pool_deinit(struct request_pool *pool) {
     for (uint32_t i = 0; i < pool->chunk_count; i++) {
         for (uint32_t j = 0; j < REQUEST_CHUNK; j++) {
             struct request *request = &pool->chunks[i][j];
-            listing_destroy(request->listing);
             buffer_deinit(&request->key);
             buffer_deinit(&request->value);
             buffer_deinit(&request->context);

@@ -153,6 +153,7 @@ struct node {
     struct replica *replica;
     struct repair *repair;
     struct coordinator *coordinator;
+    struct admin *admin;
     struct shape *shape;
     struct clients *clients;
     struct lifecycle *lifecycle;

@@ -1,6 +1,6 @@
 #include "tests/node/support/fake_core_parts.h"
 
-#include "engine/node/coordinator/key_page.h"
+#include "engine/node/listing/key_page.h"
 
 #include <stdlib.h>
 

@@ -1,6 +1,8 @@
 #include "engine/base/memory.h"
 #include "engine/data/entry_key.h"
-#include "engine/node/coordinator/coordinator_internal.h"
+#include "engine/node/core/core.h"
+#include "engine/node/listing/listed.h"
+#include "engine/node/listing/listing.h"
 
 /* A cursor is 1 + (partition << 8 | leaf): a scan always answers with whole Merkle leaves, which
  * are small and lie in key order, so no key that stays is ever missed, whatever else changes. */
@@ -8,20 +10,15 @@
 enum { SCAN_EXAMINED_MAX = 4096, SCAN_POSITION_END = 1 << 22 };
 
 static void complete(struct node *node, struct request *request, uint64_t cursor) {
-    if (request->found > node->coordinator->scan_key_capacity) {
-        node->coordinator->scan_keys = memory_resize(
-            node->coordinator->scan_keys, request->found * sizeof *node->coordinator->scan_keys);
-        node->coordinator->scan_key_capacity = request->found;
-    }
+    struct bytes *keys = memory_allocate_zeroed(request->found + 1, sizeof *keys);
     struct reader reader = reader_of(buffer_bytes(&request->object));
     for (uint32_t i = 0; i < request->found; i++)
-        node->coordinator->scan_keys[i] = reader_bytes(&reader);
+        keys[i] = reader_bytes(&reader);
     CHECK(reader_finished(&reader));
-    struct operation_result result = {.status = OPERATION_OK,
-                                      .cursor = cursor,
-                                      .keys = node->coordinator->scan_keys,
-                                      .key_count = request->found};
+    struct operation_result result = {
+        .status = OPERATION_OK, .cursor = cursor, .keys = keys, .key_count = request->found};
     node->complete(node, request->link, request->tag, &result);
+    memory_release(keys);
     request_release(node, request);
 }
 

@@ -1,15 +1,19 @@
-#include "engine/node/coordinator/node_backup.h"
+#include "engine/node/admin/node_backup.h"
 
 #include "engine/base/text.h"
 #include "engine/data/backup_merge.h"
 #include "engine/data/backup_protocol.h"
-#include "engine/node/coordinator/coordinator_internal.h"
+#include "engine/node/admin/admin.h"
+#include "engine/node/coordinator/coordinator.h"
+#include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
+#include "engine/node/peers/peers.h"
+#include "engine/node/replica/replica.h"
 #include "engine/node/shape/shape.h"
 #include "engine/store/store_pin.h"
 
 static struct node_backup *backup_of(struct node *node, struct link_id link) {
-    struct node_backups *backups = &node->coordinator->backups;
+    struct node_backups *backups = &node->admin->backups;
     for (uint32_t i = 0; i < backups->count; i++) {
         if (backups->items[i].link.value == link.value)
             return &backups->items[i];
@@ -18,7 +22,7 @@ static struct node_backup *backup_of(struct node *node, struct link_id link) {
 }
 
 static void release(struct node *node, struct node_backup *backup) {
-    struct node_backups *backups = &node->coordinator->backups;
+    struct node_backups *backups = &node->admin->backups;
     if (backup->pin != NULL)
         store_pin_close(backup->pin);
     buffer_deinit(&backup->knowledge);
@@ -26,8 +30,8 @@ static void release(struct node *node, struct node_backup *backup) {
 }
 
 void node_backup_deinit(struct node *node) {
-    while (node->coordinator->backups.count > 0)
-        release(node, &node->coordinator->backups.items[0]);
+    while (node->admin->backups.count > 0)
+        release(node, &node->admin->backups.items[0]);
 }
 
 /* Completing an operation may run the client's next command, so it comes last. */
@@ -172,7 +176,7 @@ static void begin_read(struct node *node, struct node_backup *backup,
 /* --- operations ------------------------------------------------------------------------------- */
 
 static void begin(struct node *node, const struct operation *operation) {
-    struct node_backups *backups = &node->coordinator->backups;
+    struct node_backups *backups = &node->admin->backups;
     struct node_backup *backup = backup_of(node, operation->link);
     if (backup != NULL)
         release(node, backup);
@@ -208,7 +212,7 @@ void node_backup_submit(struct node *node, const struct operation *operation) {
 }
 
 void node_backup_settle(struct node *node) {
-    struct node_backups *backups = &node->coordinator->backups;
+    struct node_backups *backups = &node->admin->backups;
     /* From the end, because a release moves the last one. */
     for (uint32_t i = backups->count; i-- > 0;) {
         struct node_backup *backup = &backups->items[i];

@@ -1,6 +1,7 @@
-#include "engine/node/coordinator/node_map.h"
+#include "engine/node/admin/node_map.h"
 
-#include "engine/node/coordinator/coordinator_internal.h"
+#include "engine/node/admin/admin.h"
+#include "engine/node/core/core.h"
 #include "engine/node/shape/shape.h"
 
 static void refuse(struct node *node, const struct operation *operation, struct buffer *problem) {
@@ -30,7 +31,7 @@ void node_map_submit(struct node *node, const struct operation *operation) {
         if (operation->asker != NULL)
             map_log_asked(&node->shape->log, operation->value, operation->asker->user,
                           operation->asker->client);
-        node->coordinator->map =
+        node->admin->map =
             (struct node_map){.is_awaited = true, .link = operation->link, .tag = operation->tag};
     }
     buffer_deinit(&problem);
@@ -43,7 +44,7 @@ void node_map_settle(struct node *node) {
         [AGREEMENT_UNAVAILABLE] = OPERATION_UNAVAILABLE,
         [AGREEMENT_IN_DOUBT] = OPERATION_IN_DOUBT,
     };
-    struct node_map *waiting = &node->coordinator->map;
+    struct node_map *waiting = &node->admin->map;
     enum agreement_outcome outcome;
     while (shape_next_outcome(node, &outcome)) {
         struct operation_result result = {.status = STATUSES[outcome],

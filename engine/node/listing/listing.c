@@ -1,8 +1,9 @@
-#include "engine/node/coordinator/listing.h"
+#include "engine/node/listing/listing.h"
 
 #include "engine/base/mark.h"
-#include "engine/node/coordinator/coordinator_internal.h"
-#include "engine/node/coordinator/listing_merge.h"
+#include "engine/node/core/core.h"
+#include "engine/node/listing/listing_merge.h"
+#include "engine/node/peers/peers.h"
 #include "engine/node/repair/repair.h"
 #include "engine/node/shape/shape.h"
 
@@ -24,13 +25,24 @@ struct listing {
     uint64_t damage_before;
 };
 
-void listing_destroy(struct listing *listing) {
-    if (listing == NULL)
-        return;
+static void destroy(struct listing *listing) {
     listing_merge_deinit(&listing->merge);
     key_range_deinit(&listing->own);
     memory_release(listing->slots);
     memory_release(listing);
+}
+
+void listing_release(struct node *node, struct request *request) {
+    destroy(request->listing);
+    request_release(node, request);
+}
+
+void listing_deinit(struct node *node) {
+    for (uint32_t i = 0; i < request_capacity(node); i++) {
+        struct request *request = request_at(node, i);
+        if (request != NULL && request->kind == REQUEST_LISTING)
+            destroy(request->listing);
+    }
 }
 
 /* Null when too many requests are under way. */
@@ -55,10 +67,9 @@ static void complete(struct node *node, struct request *request, const struct ke
     struct listing *listing = request->listing;
     struct link_id link = request->link;
     uint64_t tag = request->tag;
-    request->listing = NULL;
     request_release(node, request);
     node->complete(node, link, tag, &(struct operation_result){.page = page});
-    listing_destroy(listing);
+    destroy(listing);
 }
 
 static void fail(struct node *node, struct request *request) {
@@ -68,7 +79,7 @@ static void fail(struct node *node, struct request *request) {
     buffer_put_u8(&reason, 0);
     coordinator_fail(node, request, OPERATION_UNAVAILABLE, (const char *)reason.data);
     buffer_deinit(&reason);
-    request_release(node, request);
+    listing_release(node, request);
 }
 
 /* True when the request has ended for that reason. */
@@ -179,7 +190,7 @@ void listing_wake(struct node *node, struct request *request) {
         return;
     }
     peer_reply(node, request->link, &answer);
-    request_release(node, request);
+    listing_release(node, request);
 }
 
 static void list_own(struct node *node, struct request *request, const struct key_range *range) {
@@ -293,6 +304,7 @@ void listing_begin(struct node *node, const struct operation *operation) {
 /* --- time ------------------------------------------------------------------------------------- */
 
 void listing_on_timer(struct node *node, struct request *request) {
+    deadlines_set(&node->deadlines, &request->timer, request->expires);
     if (request->listing->phase != LISTING_YIELDING) {
         request->listing->phase = LISTING_LATE;
         judge(node, request);
@@ -303,7 +315,7 @@ void listing_on_timer(struct node *node, struct request *request) {
 
 void listing_expire(struct node *node, struct request *request) {
     if (request->from_peer)
-        request_release(node, request); /* the peer has given up, too */
+        listing_release(node, request); /* the peer has given up, too */
     else
         fail(node, request);
 }

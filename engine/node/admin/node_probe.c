@@ -1,12 +1,16 @@
-#include "engine/node/coordinator/node_probe.h"
+#include "engine/node/admin/node_probe.h"
 
 #include "engine/data/entry_key.h"
-#include "engine/node/coordinator/coordinator_internal.h"
+#include "engine/node/admin/admin.h"
+#include "engine/node/coordinator/coordinator.h"
+#include "engine/node/core/core.h"
+#include "engine/node/peers/peers.h"
+#include "engine/node/replica/replica.h"
 
 enum { VALUE_BYTES = 100 }; /* about what a small write appends */
 
 static void ask_members(struct node *node, struct node_probe *probe) {
-    uint32_t members = node->member_places, *next = &node->coordinator->probes.next;
+    uint32_t members = node->member_places, *next = &node->admin->probes.next;
     uint32_t wanted = node->classes[KEYS_ANY].before - 1u;
     for (uint32_t i = 0; i < members && probe->count < wanted; i++) {
         uint32_t member = (*next + i) % members;
@@ -49,7 +53,7 @@ static struct node_probe *find_free(struct node_probes *probes) {
 }
 
 void node_probe_submit(struct node *node, const struct operation *operation) {
-    struct node_probes *probes = &node->coordinator->probes;
+    struct node_probes *probes = &node->admin->probes;
     struct node_probe *probe = find_free(probes);
     if (probe == NULL) {
         coordinator_fail_operation(node, operation, OPERATION_REFUSED,
@@ -82,7 +86,7 @@ static void take_answer(struct node *node, struct node_probe *probe, uint32_t me
 
 /* Replies to those that are over find none. */
 void node_probe_answered(struct node *node, uint32_t member, const struct peer_message *message) {
-    struct node_probes *probes = &node->coordinator->probes;
+    struct node_probes *probes = &node->admin->probes;
     if (number_kind(message->request) != NUMBER_PROBE)
         return;
     for (uint32_t i = 0; i < NODE_PROBES_MAX; i++) {
@@ -121,7 +125,7 @@ static void settle(struct node *node, struct node_probe *probe) {
 }
 
 void node_probe_settle(struct node *node) {
-    struct node_probes *probes = &node->coordinator->probes;
+    struct node_probes *probes = &node->admin->probes;
     for (uint32_t i = 0; i < NODE_PROBES_MAX; i++) {
         if (probes->items[i].is_under_way)
             settle(node, &probes->items[i]);

@@ -1,6 +1,7 @@
-#include "engine/node/coordinator/node_checkpoint.h"
+#include "engine/node/admin/node_checkpoint.h"
 
-#include "engine/node/coordinator/coordinator_internal.h"
+#include "engine/node/admin/admin.h"
+#include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
 
 static struct operation_result result_of(enum store_status status) {
@@ -19,7 +20,7 @@ static struct operation_result result_of(enum store_status status) {
 }
 
 static void begin(struct node *node, const struct operation *operation) {
-    struct node_checkpoint *checkpoint = &node->coordinator->checkpoint;
+    struct node_checkpoint *checkpoint = &node->admin->checkpoint;
     uint32_t number = 0;
     /* The store may have finished the last one in this step, while its client still waits. */
     enum store_status status =
@@ -49,7 +50,7 @@ void node_checkpoint_submit(struct node *node, const struct operation *operation
 }
 
 void node_checkpoint_settle(struct node *node) {
-    struct node_checkpoint *checkpoint = &node->coordinator->checkpoint;
+    struct node_checkpoint *checkpoint = &node->admin->checkpoint;
     if (checkpoint->number == 0)
         return;
     enum checkpoint_state state = store_checkpoint_state(node->store, checkpoint->number);

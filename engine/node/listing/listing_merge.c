@@ -1,9 +1,10 @@
-#include "engine/node/coordinator/listing_merge.h"
+#include "engine/node/listing/listing_merge.h"
 
 #include "engine/base/mark.h"
 #include "engine/base/text.h"
 #include "engine/data/generation.h"
-#include "engine/node/coordinator/coordinator_internal.h"
+#include "engine/node/core/core.h"
+#include "engine/node/peers/peers.h"
 
 /* However many members answer, the merged list ends with the entry that reaches this size. */
 enum { MERGED_BYTES_MAX = 2 * KEY_RANGE_BYTES_MAX };

@@ -16,7 +16,7 @@
 #define DUNLIN_NODE_LISTING_H
 
 #include "engine/cluster/peer_message.h"
-#include "engine/node/coordinator/request.h"
+#include "engine/node/coordinator/coordinator.h"
 
 void listing_begin(struct node *node, const struct operation *operation);
 /* PEER_LIST. False when the message is malformed. */
@@ -29,7 +29,14 @@ void listing_wake(struct node *node, struct request *request);
 /* The request's timer, before its deadline. */
 void listing_on_timer(struct node *node, struct request *request);
 void listing_expire(struct node *node, struct request *request);
-/* Null is fine. */
-void listing_destroy(struct listing *listing);
+/* Ends it without an answer. */
+void listing_release(struct node *node, struct request *request);
+/* Before the coordinator's. */
+void listing_deinit(struct node *node);
+
+/* --- scan.c: one page of this node's own keys (listed.h), as a request of the kind REQUEST_SCAN */
+
+void scan_begin(struct node *node, const struct operation *operation);
+void scan_wake(struct node *node, struct request *request);
 
 #endif

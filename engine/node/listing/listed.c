@@ -1,5 +1,7 @@
-#include "engine/node/coordinator/listed.h"
-#include "engine/node/coordinator/coordinator_internal.h"
+#include "engine/node/listing/listed.h"
+
+#include "engine/cluster/membership.h"
+#include "engine/node/core/core.h"
 
 static bool answers(const struct node *node, uint32_t member) {
     return is_self(node, member) || membership_is_usable(node->membership, member);
