@@ -161,6 +161,30 @@ bool settings_are_valid(const struct setting_table *table, const void *config,
     return true;
 }
 
+/* --- values ----------------------------------------------------------------------------------- */
+
+uint64_t setting_number(const struct setting_row *row, const void *config) {
+    CHECK(row->kind != SETTING_IS_TEXT && row->kind != SETTING_IS_LIST);
+    return load((const uint8_t *)config + row->at, row->size);
+}
+
+bool setting_set_number(const struct setting_row *row, void *config, uint64_t number) {
+    CHECK(row->kind != SETTING_IS_TEXT && row->kind != SETTING_IS_LIST);
+    struct buffer why = {0};
+    bool fits = is_valid(row, config, number, &why);
+    buffer_deinit(&why);
+    if (fits)
+        store((uint8_t *)config + row->at, row->size, number);
+    return fits;
+}
+
+bool setting_is_equal(const struct setting_row *row, const void *left, const void *right) {
+    const void *ours = (const uint8_t *)left + row->at, *theirs = (const uint8_t *)right + row->at;
+    if (row->kind == SETTING_IS_TEXT)
+        return bytes_equal(*(const struct bytes *)ours, *(const struct bytes *)theirs);
+    return memcmp(ours, theirs, row->size) == 0;
+}
+
 /* --- reading ---------------------------------------------------------------------------------- */
 
 static bool read_list(const struct setting_row *row, struct bytes text, uint8_t *to) {

@@ -3,10 +3,10 @@
  *     X(store, log_spares, SETTING_NUMBER(0, 4), log_spares, "1", "old segments that are kept")
  *       group  key         what it may be        field       default  what it does
  *
- * The rows are in engine/store/store_config.h and engine/node/core/node_config.h, where they make
- * the fields of the configuration. The daemon and the simulator read their files by them, and
- * `dunlin settings` prints docs/settings.md from them. Values come as texts, in a struct that has a
- * member for each key; null means that the key was left out:
+ * The rows are in store_config.h, keyspace_config.h and node_config.h, where they make the fields
+ * of the configuration. The daemon and the simulator read their files by them, and `dunlin
+ * settings` prints docs/settings.md from them. Values come as texts, in a struct that has a member
+ * for each key; null means that the key was left out:
  *
  *     struct store_texts texts = {.log_spares = "9"};
  *     struct setting_problem problem = {0};
@@ -113,6 +113,11 @@ MUST_USE bool settings_are_valid(const struct setting_table *table, const void *
 /* The words of a switch, for one that is no setting. */
 MUST_USE bool setting_parse_switch(struct bytes text, bool *is_on);
 #define SETTING_NUMBER_HINT ": write digits only, as in 2 or 15_000"
+
+/* Of a row that is neither a text nor a list. Setting it fails when the number is out of bounds. */
+uint64_t setting_number(const struct setting_row *row, const void *config);
+MUST_USE bool setting_set_number(const struct setting_row *row, void *config, uint64_t number);
+bool setting_is_equal(const struct setting_row *row, const void *left, const void *right);
 
 /* Sets the defaults. */
 void settings_reset(const struct setting_table *table, void *config);

@@ -115,9 +115,9 @@ bool cluster_map_is_forced(const struct cluster_map *map, const struct cluster_m
     return next->contents.version == map->contents.version + MAP_FORCED_LEAP;
 }
 
-const struct map_keyspace *map_keyspace_of(const struct map_keyspace *keyspaces, uint32_t count,
-                                           struct bytes key) {
-    const struct map_keyspace *found = &keyspaces[0];
+const struct keyspace_config *map_keyspace_of(const struct keyspace_config *keyspaces,
+                                              uint32_t count, struct bytes key) {
+    const struct keyspace_config *found = &keyspaces[0];
     for (uint32_t i = 1; i < count; i++) {
         if (bytes_start_with(key, keyspaces[i].prefix) &&
             keyspaces[i].prefix.size >= found->prefix.size)
@@ -126,7 +126,8 @@ const struct map_keyspace *map_keyspace_of(const struct map_keyspace *keyspaces,
     return found;
 }
 
-const struct map_keyspace *map_target_keyspaces(const struct map_contents *map, uint32_t *count) {
+const struct keyspace_config *map_target_keyspaces(const struct map_contents *map,
+                                                   uint32_t *count) {
     bool changes = map->next_keyspace_count > 0;
     *count = changes ? map->next_keyspace_count : map->keyspace_count;
     return changes ? map->next_keyspaces : map->keyspaces;

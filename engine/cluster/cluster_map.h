@@ -19,11 +19,12 @@
 #define DUNLIN_CLUSTER_CLUSTER_MAP_H
 
 #include "engine/base/bytes.h"
-#include "engine/data/centres.h"
+#include "engine/data/keyspace_config.h"
 #include "engine/data/ring.h"
 
 enum {
-    MAP_FORMAT_VERSION = 2, /* only of a map that needs it: docs/formats/cluster_map.md */
+    /* Only of a map that needs it: docs/formats/cluster_map.md */
+    MAP_FORMAT_VERSION = 1 + KEYSPACE_ADDED,
     MAP_MEMBERS_MAX = 1024,
     MAP_PARTITIONS_MAX = 16384,
     MAP_OWNERS_MAX = 8,
@@ -92,23 +93,8 @@ struct map_partition {
     uint32_t moved;         /* how often it has got other owners */
 };
 
-enum map_atomicity { MAP_ATOMICITY_AUTO, MAP_BEST_EFFORT, MAP_REFUSES_BEST_EFFORT };
-
-/* A keyspace has the keys that begin with its prefix. The settings of the same names explain the
- * rest (docs/settings.md). */
-struct map_keyspace {
-    struct bytes name, prefix;
-    uint8_t n, r, w, dw, pr, pw;
-    struct centres centres; /* n of each data centre; none: the replicas may be anywhere */
-    enum quorum_place r_place, w_place; /* where those must be that r and w count */
-    bool sloppy, strict;
-    bool siblings_are_errors;
-    enum map_atomicity atomicity;
-    uint8_t key_class; /* keyspaces with one class have the same owners: cluster_map_keyspaces.h */
-};
-
 /* Whether each read asks a replica that has the last write: anywhere, or in its data centre. */
-static inline bool map_reads_meet_writes(const struct map_keyspace *keyspace) {
+static inline bool map_reads_meet_writes(const struct keyspace_config *keyspace) {
     return keyspace->r + keyspace->w > keyspace->n ||
            (keyspace->r_place == QUORUM_LOCAL && keyspace->w_place != QUORUM_ANYWHERE);
 }
@@ -127,7 +113,7 @@ struct map_change {
     enum map_change_kind kind;
     struct bytes name;
     struct map_member member; /* its id and standing do not matter */
-    struct map_keyspace keyspace;
+    struct keyspace_config keyspace;
 };
 
 struct map_contents {
@@ -142,11 +128,11 @@ struct map_contents {
     uint32_t member_count;
     struct map_partition *partitions; /* as many as a power of two */
     uint32_t partition_count;
-    struct map_keyspace *keyspaces; /* by ascending prefix; the first has the empty one */
+    struct keyspace_config *keyspaces; /* by ascending prefix; the first has the empty one */
     uint32_t keyspace_count;
     /* What keyspaces become when all partitions have moved, in the same order; none: they stay.
      * From the beginning keys are filed by the classes in here. */
-    struct map_keyspace *next_keyspaces;
+    struct keyspace_config *next_keyspaces;
     uint32_t next_keyspace_count;
     uint64_t filed; /* the version with which keys got these classes; 0: they always had them */
     struct map_change *staged; /* planned, in this order, and not yet begun */
@@ -183,10 +169,10 @@ bool cluster_map_is_banned(const struct cluster_map *map, uint64_t id);
 /* Whether `next`, which was made from `map`, was made by cluster_map_force(). */
 bool cluster_map_is_forced(const struct cluster_map *map, const struct cluster_map *next);
 /* Which of the keyspaces has the key, or has the keys that begin with it. */
-const struct map_keyspace *map_keyspace_of(const struct map_keyspace *keyspaces, uint32_t count,
-                                           struct bytes key);
+const struct keyspace_config *map_keyspace_of(const struct keyspace_config *keyspaces,
+                                              uint32_t count, struct bytes key);
 /* What keyspaces will be in the end: the next ones, or those that there are. */
-const struct map_keyspace *map_target_keyspaces(const struct map_contents *map, uint32_t *count);
+const struct keyspace_config *map_target_keyspaces(const struct map_contents *map, uint32_t *count);
 /* Where the partition's data will be in the end: its next owners, or those that it has. */
 const struct map_owners *map_partition_target(const struct map_partition *partition);
 /* Whether the partition is on its way to its next owners. It is not before all newcomers among them

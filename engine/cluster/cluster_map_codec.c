@@ -33,7 +33,7 @@ static uint32_t count_keyspace_places(const struct map_contents *contents) {
 }
 
 /* The keyspaces in force, the next ones, the staged changes. Null for a change of another kind. */
-static struct map_keyspace *keyspace_at(const struct map_contents *contents, uint32_t place) {
+static struct keyspace_config *keyspace_at(const struct map_contents *contents, uint32_t place) {
     if (place < contents->keyspace_count)
         return &contents->keyspaces[place];
     place -= contents->keyspace_count;
@@ -43,13 +43,21 @@ static struct map_keyspace *keyspace_at(const struct map_contents *contents, uin
     return change->kind == MAP_KEYSPACE ? &change->keyspace : NULL;
 }
 
-bool map_sets_atomicity(const struct map_contents *contents) {
+bool map_sets_added(const struct map_contents *contents, uint32_t number) {
     for (uint32_t i = 0; i < count_keyspace_places(contents); i++) {
-        const struct map_keyspace *keyspace = keyspace_at(contents, i);
-        if (keyspace != NULL && keyspace->atomicity != MAP_ATOMICITY_AUTO)
+        const struct keyspace_config *keyspace = keyspace_at(contents, i);
+        if (keyspace != NULL && setting_number(keyspace_added_row(number), keyspace) != 0)
             return true;
     }
     return false;
+}
+
+/* Each format has one added setting more than the one before. A map has the first that will do. */
+static uint32_t format_of(const struct map_contents *contents) {
+    uint32_t count = KEYSPACE_ADDED;
+    while (count > 0 && !map_sets_added(contents, count - 1))
+        count--;
+    return FORMAT_FIRST + count;
 }
 
 /* --- encoding --------------------------------------------------------------------------------- */
@@ -70,24 +78,25 @@ static void put_member(const struct map_member *member, struct buffer *to) {
     buffer_put_varint(to, member->life);
 }
 
-static void put_keyspace(const struct map_keyspace *keyspace, struct buffer *to) {
+static void put_keyspace(const struct keyspace_config *keyspace, struct buffer *to) {
     buffer_put_bytes(to, keyspace->prefix);
     buffer_put_bytes(to, keyspace->name);
     const uint8_t numbers[] = {keyspace->n,  keyspace->r,  keyspace->w,
                                keyspace->dw, keyspace->pr, keyspace->pw};
     buffer_append(to, bytes_of(numbers, sizeof numbers));
-    buffer_put_u8(to, (uint8_t)((keyspace->sloppy ? FLAG_SLOPPY : 0) |
-                                (keyspace->strict ? FLAG_STRICT : 0) |
-                                (keyspace->siblings_are_errors ? FLAG_SIBLINGS_ARE_ERRORS : 0) |
-                                (keyspace->centres.count > 0 ? FLAG_CENTRES : 0) |
-                                (int)keyspace->r_place << READ_PLACE_SHIFT |
-                                (int)keyspace->w_place << WRITE_PLACE_SHIFT));
+    buffer_put_u8(
+        to, (uint8_t)((keyspace->sloppy ? FLAG_SLOPPY : 0) | (keyspace->strict ? FLAG_STRICT : 0) |
+                      (keyspace->siblings == KEYSPACE_ERROR ? FLAG_SIBLINGS_ARE_ERRORS : 0) |
+                      (keyspace->centres.count > 0 ? FLAG_CENTRES : 0) |
+                      (int)keyspace->r_place << READ_PLACE_SHIFT |
+                      (int)keyspace->w_place << WRITE_PLACE_SHIFT));
     buffer_put_u8(to, keyspace->key_class);
     if (keyspace->centres.count > 0)
         centres_encode(&keyspace->centres, to);
 }
 
-static void put_keyspaces(const struct map_keyspace *keyspaces, uint32_t count, struct buffer *to) {
+static void put_keyspaces(const struct keyspace_config *keyspaces, uint32_t count,
+                          struct buffer *to) {
     buffer_put_varint(to, count);
     for (uint32_t i = 0; i < count; i++)
         put_keyspace(&keyspaces[i], to);
@@ -121,18 +130,18 @@ static void put_change(const struct map_change *change, struct buffer *to) {
         put_keyspace(&change->keyspace, to);
 }
 
-static void put_atomicities(const struct map_contents *contents, struct buffer *to) {
+static void put_added(const struct map_contents *contents, uint32_t number, struct buffer *to) {
     for (uint32_t i = 0; i < count_keyspace_places(contents); i++) {
-        const struct map_keyspace *keyspace = keyspace_at(contents, i);
+        const struct keyspace_config *keyspace = keyspace_at(contents, i);
         if (keyspace != NULL)
-            buffer_put_u8(to, (uint8_t)keyspace->atomicity);
+            buffer_put_varint(to, setting_number(keyspace_added_row(number), keyspace));
     }
 }
 
 void map_contents_encode(const struct map_contents *contents, struct buffer *to) {
     size_t begun = to->size;
-    bool sets_atomicity = map_sets_atomicity(contents);
-    buffer_put_u8(to, sets_atomicity ? MAP_FORMAT_VERSION : FORMAT_FIRST);
+    uint32_t format = format_of(contents);
+    buffer_put_u8(to, (uint8_t)format);
     buffer_put_varint(to, contents->version);
     buffer_put_u64(to, contents->birth);
     for (uint32_t i = 0; i < map_lineage_size(contents->version); i++)
@@ -155,8 +164,8 @@ void map_contents_encode(const struct map_contents *contents, struct buffer *to)
     buffer_put_varint(to, contents->banned_count);
     for (uint32_t i = 0; i < contents->banned_count; i++)
         buffer_put_u64(to, contents->banned[i]);
-    if (sets_atomicity)
-        put_atomicities(contents, to);
+    for (uint32_t i = 0; FORMAT_FIRST + i < format; i++)
+        put_added(contents, i, to);
     buffer_put_u32(to, checksum32(bytes_of(to->data + begun, to->size - begun)));
 }
 
@@ -207,7 +216,7 @@ static enum quorum_place take_quorum_place(struct reader *from, int number) {
     return from->failed ? QUORUM_ANYWHERE : (enum quorum_place)number;
 }
 
-static void take_keyspace(struct reader *from, struct map_keyspace *keyspace) {
+static void take_keyspace(struct reader *from, struct keyspace_config *keyspace) {
     keyspace->prefix = take_text(from, MAP_TEXT_MAX);
     keyspace->name = take_text(from, MAP_TEXT_MAX);
     uint8_t *const numbers[] = {&keyspace->n,  &keyspace->r,  &keyspace->w,
@@ -217,7 +226,7 @@ static void take_keyspace(struct reader *from, struct map_keyspace *keyspace) {
     uint8_t flags = reader_u8(from);
     keyspace->sloppy = (flags & FLAG_SLOPPY) != 0;
     keyspace->strict = (flags & FLAG_STRICT) != 0;
-    keyspace->siblings_are_errors = (flags & FLAG_SIBLINGS_ARE_ERRORS) != 0;
+    keyspace->siblings = (flags & FLAG_SIBLINGS_ARE_ERRORS) != 0 ? KEYSPACE_ERROR : KEYSPACE_WINNER;
     keyspace->r_place = take_quorum_place(from, flags >> READ_PLACE_SHIFT & PLACE_MASK);
     keyspace->w_place = take_quorum_place(from, flags >> WRITE_PLACE_SHIFT & PLACE_MASK);
     keyspace->key_class = reader_u8(from);
@@ -227,8 +236,9 @@ static void take_keyspace(struct reader *from, struct map_keyspace *keyspace) {
     from->failed |= keyspace->centres.count == 0;
 }
 
-static struct map_keyspace *take_keyspaces(struct reader *from, uint32_t *count) {
-    struct map_keyspace *keyspaces = take_list(from, MAP_KEYSPACES_MAX, sizeof *keyspaces, count);
+static struct keyspace_config *take_keyspaces(struct reader *from, uint32_t *count) {
+    struct keyspace_config *keyspaces =
+        take_list(from, MAP_KEYSPACES_MAX, sizeof *keyspaces, count);
     for (uint32_t i = 0; i < *count; i++)
         take_keyspace(from, &keyspaces[i]);
     return keyspaces;
@@ -265,14 +275,13 @@ static void take_change(struct reader *from, struct map_change *change) {
         take_keyspace(from, &change->keyspace);
 }
 
-/* A map has only one encoding, so format 2 must be needed. */
-static void take_atomicities(struct reader *from, struct map_contents *contents) {
+static void take_added(struct reader *from, uint32_t number, struct map_contents *contents) {
     for (uint32_t i = 0; i < count_keyspace_places(contents); i++) {
-        struct map_keyspace *keyspace = keyspace_at(contents, i);
-        if (keyspace != NULL)
-            keyspace->atomicity = (enum map_atomicity)take_number(from, MAP_REFUSES_BEST_EFFORT);
+        struct keyspace_config *keyspace = keyspace_at(contents, i);
+        if (keyspace != NULL &&
+            !setting_set_number(keyspace_added_row(number), keyspace, reader_varint(from)))
+            from->failed = true;
     }
-    from->failed |= !map_sets_atomicity(contents);
 }
 
 static void take_head(struct reader *from, struct map_contents *contents) {
@@ -318,9 +327,10 @@ bool map_contents_decode(struct bytes bytes, struct map_contents *contents) {
         take_list(&from, MAP_BANNED_MAX, sizeof *contents->banned, &contents->banned_count);
     for (uint32_t i = 0; i < contents->banned_count; i++)
         contents->banned[i] = reader_u64(&from);
-    if (format > FORMAT_FIRST)
-        take_atomicities(&from, contents);
-    return reader_finished(&from);
+    for (uint32_t i = 0; !from.failed && FORMAT_FIRST + i < format; i++)
+        take_added(&from, i, contents);
+    /* A map has only one encoding, so its format must be needed. */
+    return reader_finished(&from) && format == format_of(contents);
 }
 
 void map_contents_deinit(struct map_contents *contents) {

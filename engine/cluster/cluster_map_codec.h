@@ -17,9 +17,10 @@
 
 #include "engine/cluster/cluster_map.h"
 
+/* Whether a keyspace, in force, next or staged, sets this one of the added settings
+ * (keyspace_config.h). */
+bool map_sets_added(const struct map_contents *contents, uint32_t number);
 /* The lengths of texts and the counts must keep their bounds. */
-/* Whether a keyspace, in force, next or staged, sets its atomicity. That needs format 2. */
-bool map_sets_atomicity(const struct map_contents *contents);
 void map_contents_encode(const struct map_contents *contents, struct buffer *to);
 /* False when the bytes are damaged, or of another format. Says nothing of whether the contents make
  * sense. */

@@ -115,11 +115,11 @@ static void compare_members(struct difference *difference) {
 
 /* --- keyspaces -------------------------------------------------------------------------------- */
 
-static bool is_among(const struct map_keyspace *keyspace, const struct map_keyspace *keyspaces,
-                     uint32_t count) {
+static bool is_among(const struct keyspace_config *keyspace,
+                     const struct keyspace_config *keyspaces, uint32_t count) {
     if (count == 0)
         return false;
-    const struct map_keyspace *other = map_keyspace_of(keyspaces, count, keyspace->prefix);
+    const struct keyspace_config *other = map_keyspace_of(keyspaces, count, keyspace->prefix);
     return bytes_equal(other->prefix, keyspace->prefix) &&
            are_changes_equal(&(struct map_change){.kind = MAP_KEYSPACE, .keyspace = *keyspace},
                              &(struct map_change){.kind = MAP_KEYSPACE, .keyspace = *other});
@@ -132,7 +132,7 @@ static void compare_keyspaces(struct difference *difference) {
             map_describe_keyspace(&after->keyspaces[i], add(difference, "in force: keyspace "));
     }
     for (uint32_t i = 0; i < after->next_keyspace_count; i++) {
-        const struct map_keyspace *next = &after->next_keyspaces[i];
+        const struct keyspace_config *next = &after->next_keyspaces[i];
         if (!is_among(next, after->keyspaces, after->keyspace_count) &&
             !is_among(next, before->next_keyspaces, before->next_keyspace_count))
             map_describe_keyspace(next, add(difference, "changing: keyspace "));

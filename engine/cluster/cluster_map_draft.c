@@ -67,7 +67,7 @@ static void arrange_members(struct map_contents *draft) {
 void map_draft_arrange(struct map_contents *draft) {
     arrange_members(draft);
     for (uint32_t i = 1; i < draft->keyspace_count; i++) {
-        struct map_keyspace keyspace = draft->keyspaces[i];
+        struct keyspace_config keyspace = draft->keyspaces[i];
         uint32_t at = i;
         for (; at > 0 && bytes_compare(draft->keyspaces[at - 1].prefix, keyspace.prefix) > 0; at--)
             draft->keyspaces[at] = draft->keyspaces[at - 1];

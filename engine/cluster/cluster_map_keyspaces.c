@@ -4,7 +4,7 @@
 
 /* --- setting ---------------------------------------------------------------------------------- */
 
-void map_draft_set_keyspace(struct map_contents *draft, const struct map_keyspace *keyspace) {
+void map_draft_set_keyspace(struct map_contents *draft, const struct keyspace_config *keyspace) {
     if (draft->next_keyspace_count == 0) {
         draft->next_keyspace_count = draft->keyspace_count;
         memcpy(draft->next_keyspaces, draft->keyspaces,
@@ -27,8 +27,8 @@ struct copy_counts {
 };
 
 static struct copy_counts counts_of(const struct map_contents *draft,
-                                    const struct map_keyspace *next) {
-    const struct map_keyspace *now =
+                                    const struct keyspace_config *next) {
+    const struct keyspace_config *now =
         map_keyspace_of(draft->keyspaces, draft->keyspace_count, next->prefix);
     return (struct copy_counts){now->n, next->n};
 }
@@ -41,7 +41,7 @@ static bool are_equal(struct copy_counts left, struct copy_counts right) {
 static bool classes_hold(const struct map_contents *draft) {
     struct copy_counts classes[MAP_CLASSES_MAX] = {0};
     for (uint32_t i = 0; i < draft->next_keyspace_count; i++) {
-        const struct map_keyspace *next = &draft->next_keyspaces[i];
+        const struct keyspace_config *next = &draft->next_keyspaces[i];
         struct copy_counts counts = counts_of(draft, next);
         struct copy_counts *known = &classes[next->key_class];
         if (known->now != 0 && !are_equal(*known, counts))
@@ -71,33 +71,19 @@ static bool file_anew(struct map_contents *draft) {
 
 /* --- settling --------------------------------------------------------------------------------- */
 
-static bool promises_are_equal(const struct map_keyspace *left, const struct map_keyspace *right) {
-    return left->n == right->n && left->r == right->r && left->w == right->w &&
-           left->dw == right->dw && left->pr == right->pr && left->pw == right->pw &&
-           left->sloppy == right->sloppy && left->strict == right->strict &&
-           left->r_place == right->r_place && left->w_place == right->w_place &&
-           centres_equal(&left->centres, &right->centres);
-}
-
-bool map_keyspaces_are_equal(const struct map_keyspace *left, const struct map_keyspace *right) {
-    return bytes_equal(left->prefix, right->prefix) && bytes_equal(left->name, right->name) &&
-           left->siblings_are_errors == right->siblings_are_errors &&
-           left->atomicity == right->atomicity && promises_are_equal(left, right);
-}
-
 static bool any_promise_changes(const struct map_contents *draft) {
     for (uint32_t i = 0; i < draft->next_keyspace_count; i++) {
-        const struct map_keyspace *next = &draft->next_keyspaces[i];
-        if (!promises_are_equal(
+        const struct keyspace_config *next = &draft->next_keyspaces[i];
+        if (!keyspace_promises_are_equal(
                 map_keyspace_of(draft->keyspaces, draft->keyspace_count, next->prefix), next))
             return true;
     }
     return false;
 }
 
-static void arrange(struct map_keyspace *keyspaces, uint32_t count) {
+static void arrange(struct keyspace_config *keyspaces, uint32_t count) {
     for (uint32_t i = 1; i < count; i++) {
-        struct map_keyspace keyspace = keyspaces[i];
+        struct keyspace_config keyspace = keyspaces[i];
         uint32_t at = i;
         for (; at > 0 && bytes_compare(keyspaces[at - 1].prefix, keyspace.prefix) > 0; at--)
             keyspaces[at] = keyspaces[at - 1];

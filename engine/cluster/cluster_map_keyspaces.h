@@ -18,10 +18,7 @@
 
 #include "engine/cluster/cluster_map.h"
 
-/* In all settings; the class of keys is none. */
-bool map_keyspaces_are_equal(const struct map_keyspace *left, const struct map_keyspace *right);
-
-void map_draft_set_keyspace(struct map_contents *draft, const struct map_keyspace *keyspace);
+void map_draft_set_keyspace(struct map_contents *draft, const struct keyspace_config *keyspace);
 /* After the last of these. False when keyspaces would differ in too many ways at once. */
 MUST_USE bool map_draft_settle_keyspaces(struct map_contents *draft, struct buffer *problem);
 /* All partitions have moved: what was to come is there. */

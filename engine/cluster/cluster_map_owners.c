@@ -7,7 +7,7 @@
 /* A partition has as many owners as the keyspace that wants the most. */
 static uint32_t owners_wanted(const struct map_contents *draft) {
     uint32_t wanted = 1, count;
-    const struct map_keyspace *keyspaces = map_target_keyspaces(draft, &count);
+    const struct keyspace_config *keyspaces = map_target_keyspaces(draft, &count);
     for (uint32_t i = 0; i < count; i++)
         wanted = keyspaces[i].n > wanted ? keyspaces[i].n : wanted;
     return wanted;
@@ -17,7 +17,7 @@ static struct spread spread_of(const struct map_contents *draft) {
     struct spread spread;
     const struct centres *lists[MAP_KEYSPACES_MAX];
     uint32_t count;
-    const struct map_keyspace *keyspaces = map_target_keyspaces(draft, &count);
+    const struct keyspace_config *keyspaces = map_target_keyspaces(draft, &count);
     CHECK(count <= MAP_KEYSPACES_MAX);
     for (uint32_t i = 0; i < count; i++)
         lists[i] = &keyspaces[i].centres;

@@ -168,7 +168,7 @@ static bool partitions_are_valid(const struct map_contents *contents, const uint
 
 /* --- keyspaces -------------------------------------------------------------------------------- */
 
-static const char *fault_of_keyspace(const struct map_keyspace *keyspace) {
+static const char *fault_of_keyspace(const struct keyspace_config *keyspace) {
     if (keyspace->name.size == 0)
         return "it needs a name";
     if (!text_fits(keyspace->name) || !text_fits(keyspace->prefix))
@@ -190,14 +190,14 @@ static const char *fault_of_keyspace(const struct map_keyspace *keyspace) {
     return NULL;
 }
 
-static bool keyspaces_are_valid(const struct map_keyspace *keyspaces, uint32_t count,
+static bool keyspaces_are_valid(const struct keyspace_config *keyspaces, uint32_t count,
                                 struct buffer *problem) {
     if (count < 1 || count > MAP_KEYSPACES_MAX)
         return complain(problem, "there must be from 1 to 32 keyspaces");
     if (keyspaces[0].prefix.size != 0)
         return complain(problem, "one keyspace must have the empty prefix, for all other keys");
     for (uint32_t i = 0; i < count; i++) {
-        const struct map_keyspace *keyspace = &keyspaces[i];
+        const struct keyspace_config *keyspace = &keyspaces[i];
         const char *fault = fault_of_keyspace(keyspace);
         int order = i == 0 ? -1 : bytes_compare(keyspace[-1].prefix, keyspace->prefix);
         if (fault == NULL && order == 0)
@@ -226,7 +226,7 @@ static uint32_t count_hosts(const struct map_contents *contents, struct bytes ce
 
 /* "keyspace shop: there are only 2 hosts in data centre west, for 3 replicas" */
 static bool centres_have_room(const struct map_contents *contents,
-                              const struct map_keyspace *keyspace, struct buffer *problem) {
+                              const struct keyspace_config *keyspace, struct buffer *problem) {
     for (uint32_t i = 0; i < keyspace->centres.count; i++) {
         const struct centre *centre = &keyspace->centres.list[i];
         uint32_t hosts = count_hosts(contents, centre->name);
@@ -242,7 +242,7 @@ static bool centres_have_room(const struct map_contents *contents,
 /* Of what keyspaces will be in the end: until then, a data centre may be on its way out. */
 static bool centres_are_valid(const struct map_contents *contents, struct buffer *problem) {
     uint32_t count;
-    const struct map_keyspace *keyspaces = map_target_keyspaces(contents, &count);
+    const struct keyspace_config *keyspaces = map_target_keyspaces(contents, &count);
     for (uint32_t i = 0; i < count; i++) {
         if (!centres_have_room(contents, &keyspaces[i], problem))
             return false;
@@ -293,12 +293,24 @@ static uint64_t *hosts_of(const struct map_contents *contents) {
     return hosts;
 }
 
+static bool added_are_allowed(const struct map_contents *contents, struct buffer *problem) {
+    for (uint32_t i = 0; i < KEYSPACE_ADDED; i++) {
+        if (contents->protocol >= keyspace_added_since(i) || !map_sets_added(contents, i))
+            continue;
+        text_append(problem, "the setting ");
+        text_append(problem, keyspace_added_row(i)->key);
+        text_append(problem, " needs the cluster's version ");
+        text_append_u64(problem, keyspace_added_since(i));
+        return complain(problem, ": run `dunlin cluster upgrade` first");
+    }
+    return true;
+}
+
 bool map_terms_are_valid(const struct map_contents *contents, struct buffer *problem) {
     if (contents->version == 0 || contents->protocol == 0)
         return complain(problem, "the versions of map and protocol begin with 1");
-    if (contents->protocol < PROTOCOL_TYPES && map_sets_atomicity(contents))
-        return complain(problem, "the setting atomicity needs the cluster's version 7: run `dunlin "
-                                 "cluster upgrade` first");
+    if (!added_are_allowed(contents, problem))
+        return false;
     if (!banned_are_valid(contents, problem) || !members_are_valid(contents, problem) ||
         !keyspaces_are_valid(contents->keyspaces, contents->keyspace_count, problem) ||
         !staged_are_valid(contents, problem))

@@ -16,7 +16,7 @@ static void append_quorum(struct buffer *to, const char *what, uint32_t figure,
         text_append(to, place == QUORUM_LOCAL ? "local" : "each");
 }
 
-void map_describe_keyspace(const struct map_keyspace *keyspace, struct buffer *to) {
+void map_describe_keyspace(const struct keyspace_config *keyspace, struct buffer *to) {
     text_append_quoted(to, keyspace->name, MAP_TEXT_MAX);
     text_append(to, ": n ");
     if (keyspace->centres.count > 0)
@@ -33,9 +33,16 @@ void map_describe_keyspace(const struct map_keyspace *keyspace, struct buffer *t
         append_figure(to, ", pw ", keyspace->pw);
     text_append(to, keyspace->sloppy ? "" : ", not sloppy");
     text_append(to, keyspace->strict ? ", strict" : "");
-    text_append(to, keyspace->siblings_are_errors ? ", siblings are errors" : "");
-    text_append(to, keyspace->atomicity == MAP_BEST_EFFORT ? ", atomicity best_effort" : "");
-    text_append(to, keyspace->atomicity == MAP_REFUSES_BEST_EFFORT ? ", atomicity refuse" : "");
+    text_append(to, keyspace->siblings == KEYSPACE_ERROR ? ", siblings are errors" : "");
+    for (uint32_t i = 0; i < KEYSPACE_ADDED; i++) {
+        const struct setting_row *row = keyspace_added_row(i);
+        if (setting_number(row, keyspace) == 0)
+            continue;
+        text_append(to, ", ");
+        text_append(to, row->key);
+        text_append(to, " ");
+        setting_append_value(to, row, keyspace);
+    }
 }
 
 static void append_part(struct buffer *to, const char *what, struct bytes value) {

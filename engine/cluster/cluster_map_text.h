@@ -11,7 +11,7 @@
 #include "engine/cluster/cluster_map.h"
 
 /* "default: n 5, r 3, w 3" */
-void map_describe_keyspace(const struct map_keyspace *keyspace, struct buffer *to);
+void map_describe_keyspace(const struct keyspace_config *keyspace, struct buffer *to);
 /* "weight of n2: 4" */
 void map_describe_change(const struct map_change *change, struct buffer *to);
 /* ", host a, rack b, data centre c" */

@@ -4,17 +4,17 @@
 #include "engine/base/text.h"
 
 /* What holds so far for the keys of one of the target keyspaces. */
-static const struct map_keyspace *present_terms(const struct map_contents *map,
-                                                const struct map_keyspace *target) {
+static const struct keyspace_config *present_terms(const struct map_contents *map,
+                                                   const struct keyspace_config *target) {
     return map_keyspace_of(map->keyspaces, map->keyspace_count, target->prefix);
 }
 
-static const struct map_keyspace *with_least_w(const struct map_contents *map) {
+static const struct keyspace_config *with_least_w(const struct map_contents *map) {
     uint32_t count;
-    const struct map_keyspace *targets = map_target_keyspaces(map, &count);
-    const struct map_keyspace *least = present_terms(map, &targets[0]);
+    const struct keyspace_config *targets = map_target_keyspaces(map, &count);
+    const struct keyspace_config *least = present_terms(map, &targets[0]);
     for (uint32_t i = 1; i < count; i++) {
-        const struct map_keyspace *now = present_terms(map, &targets[i]);
+        const struct keyspace_config *now = present_terms(map, &targets[i]);
         least = now->w < least->w ? now : least;
     }
     return least;
@@ -49,7 +49,7 @@ static enum move_reason own_part(const struct map_contents *map, const struct mo
  * leaving node counts like the others: it may be cut off, and still answer its clients. */
 static enum move_reason old_requests(const struct map_contents *map,
                                      const struct move_member *members, uint32_t member,
-                                     const struct map_keyspace *keyspace) {
+                                     const struct keyspace_config *keyspace) {
     uint32_t quorum = map->is_joint ? keyspace->r : keyspace->w;
     for (uint32_t i = 0; i < map->partition_count; i++) {
         const struct map_owners *owners = &map->partitions[i].owners;
@@ -76,10 +76,10 @@ static enum move_reason old_requests(const struct map_contents *map,
 static struct move_wait fencing(const struct map_contents *map, const struct move_member *members,
                                 uint32_t member) {
     uint32_t count;
-    const struct map_keyspace *targets = map_target_keyspaces(map, &count);
+    const struct keyspace_config *targets = map_target_keyspaces(map, &count);
     bool is_unaware = counts(&map->members[member]) && !members[member].has_map;
     for (uint32_t i = 0; is_unaware && i < count; i++) {
-        const struct map_keyspace *now = present_terms(map, &targets[i]);
+        const struct keyspace_config *now = present_terms(map, &targets[i]);
         bool matters =
             !map->is_joint || map_reads_meet_writes(now) || map_reads_meet_writes(&targets[i]);
         enum move_reason reason = matters ? old_requests(map, members, member, now) : MOVE_GOES_ON;
@@ -105,8 +105,8 @@ static bool is_replica(const struct map_owners *owners, uint32_t n, uint32_t mem
 
 /* The fewest copies that a write needs among the next replicas, where the member can be a fallback.
  * That is less than w if they are fewer, or if the keyspace lowers it. */
-static uint32_t least_next_quorum(const struct map_contents *map, const struct map_keyspace *now,
-                                  const struct map_keyspace *target, uint32_t member) {
+static uint32_t least_next_quorum(const struct map_contents *map, const struct keyspace_config *now,
+                                  const struct keyspace_config *target, uint32_t member) {
     uint32_t least = now->w;
     for (uint32_t i = 0; i < map->partition_count; i++) {
         const struct map_partition *partition = &map->partitions[i];
@@ -131,9 +131,9 @@ static struct move_wait hints(const struct map_contents *map, const struct move_
             return (struct move_wait){MOVE_NEEDS_WRITES, member, &map->keyspaces[i]};
     }
     uint32_t count;
-    const struct map_keyspace *targets = map_target_keyspaces(map, &count);
+    const struct keyspace_config *targets = map_target_keyspaces(map, &count);
     for (uint32_t i = 0; i < count; i++) {
-        const struct map_keyspace *now = present_terms(map, &targets[i]);
+        const struct keyspace_config *now = present_terms(map, &targets[i]);
         if (now->sloppy && gone >= least_next_quorum(map, now, &targets[i], member))
             return (struct move_wait){MOVE_NEEDS_HINTS, member, now};
     }
@@ -145,7 +145,7 @@ static struct move_wait only_copies(const struct map_contents *map,
                                     const struct move_member *members, uint32_t member) {
     if (map->is_joint || !is_unready_leaver(map, members, member))
         return (struct move_wait){0};
-    const struct map_keyspace *single = NULL;
+    const struct keyspace_config *single = NULL;
     for (uint32_t i = 0; i < map->keyspace_count; i++)
         single = map->keyspaces[i].n == 1 ? &map->keyspaces[i] : single;
     for (uint32_t i = 0; i < map->partition_count; i++) {
@@ -198,7 +198,7 @@ static struct move_wait streaming(const struct map_contents *map, const struct m
         }
         if (!is_among || map->partitions[i].next.count == 0 || gone <= move_quorum_spare(map, i))
             continue;
-        const struct map_keyspace *least = with_least_w(map);
+        const struct keyspace_config *least = with_least_w(map);
         return (struct move_wait){gone >= least->w ? MOVE_NEEDS_WRITES : MOVE_NEEDS_REPLICAS,
                                   member, least};
     }
@@ -236,7 +236,7 @@ struct move_wait move_quorum_forecast(const struct map_contents *map, const bool
     return wait;
 }
 
-static void explain_quorum(const struct map_keyspace *keyspace, bool reads, struct buffer *to) {
+static void explain_quorum(const struct keyspace_config *keyspace, bool reads, struct buffer *to) {
     uint32_t quorum = reads ? keyspace->r : keyspace->w;
     text_append(to, "keyspace ");
     text_append_quoted(to, keyspace->name, MAP_TEXT_MAX);

@@ -37,7 +37,7 @@ enum move_reason {
 struct move_wait {
     enum move_reason reason;
     uint32_t member;
-    const struct map_keyspace *keyspace; /* whose quorum it is about; else null */
+    const struct keyspace_config *keyspace; /* whose quorum it is about; else null */
 };
 
 /* The first member for which the map's present phase waits. */

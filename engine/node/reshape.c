@@ -8,7 +8,6 @@
 #include "engine/node/coordinator/coordinator.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/keyspaces.h"
-#include "engine/node/core/map_promises.h"
 #include "engine/node/holdings.h"
 #include "engine/node/lifecycle.h"
 #include "engine/node/node_members.h"
@@ -169,13 +168,12 @@ static void take_moves(struct node *node, const struct map_contents *map, const 
 static void take_keyspaces(struct node *node, const struct map_contents *map) {
     struct keyspace_terms terms[NODE_KEYSPACES_MAX];
     uint32_t count;
-    const struct map_keyspace *targets = map_target_keyspaces(map, &count);
+    const struct keyspace_config *targets = map_target_keyspaces(map, &count);
     for (uint32_t i = 0; i < count; i++) {
-        const struct map_keyspace *now =
+        const struct keyspace_config *now =
             map_keyspace_of(map->keyspaces, map->keyspace_count, targets[i].prefix);
-        terms[i] = (struct keyspace_terms){.before = promises_from_map(now),
-                                           .after = promises_from_map(&targets[i]),
-                                           .key_class = targets[i].key_class};
+        terms[i] = (struct keyspace_terms){
+            .before = *now, .after = targets[i], .key_class = targets[i].key_class};
         terms[i].before.prefix = targets[i].prefix;
     }
     keyspaces_take(node, terms, count, map->is_joint);

@@ -5,7 +5,6 @@
 #include "engine/base/text.h"
 #include "engine/cluster/cluster_map_change.h"
 #include "engine/cluster/peer_message.h"
-#include "engine/node/core/map_promises.h"
 #include "harness/clients/reply_reader.h"
 #include "harness/scenario/name_set.h"
 
@@ -126,10 +125,10 @@ const struct scenario_cluster *administrator_last_keyspaces(struct administrator
 
 /* Whether the keyspace has, or is getting, the copies that the order asks for. */
 static bool has_copies(const struct cluster_map *map, const struct order *order) {
-    struct map_keyspace wished = promises_for_map(&order->cluster->keyspaces[order->keyspace]);
+    struct keyspace_config wished = order->cluster->keyspaces[order->keyspace];
     uint32_t count;
-    const struct map_keyspace *targets = map_target_keyspaces(cluster_map_contents(map), &count);
-    const struct map_keyspace *found = map_keyspace_of(targets, count, wished.prefix);
+    const struct keyspace_config *targets = map_target_keyspaces(cluster_map_contents(map), &count);
+    const struct keyspace_config *found = map_keyspace_of(targets, count, wished.prefix);
     return bytes_equal(found->prefix, wished.prefix) && found->n == wished.n &&
            centres_equal(&found->centres, &wished.centres);
 }
@@ -210,9 +209,8 @@ static void propose(struct administrator *administrator, struct cluster_map *nex
 static struct map_change change_of(const struct administrator *administrator,
                                    const struct order *order, struct buffer *addresses) {
     if (order->kind == MAP_KEYSPACE)
-        return (struct map_change){
-            .kind = MAP_KEYSPACE,
-            .keyspace = promises_for_map(&order->cluster->keyspaces[order->keyspace])};
+        return (struct map_change){.kind = MAP_KEYSPACE,
+                                   .keyspace = order->cluster->keyspaces[order->keyspace]};
     const struct scenario_node *node = &administrator->scenario->cluster.nodes[order->node];
     char address[SCENARIO_NAME_MAX + 8], client_address[SCENARIO_NAME_MAX + 8];
     snprintf(address, sizeof address, "%s:8000", node->name);

@@ -93,7 +93,7 @@ static bool lacks_map(const struct decisions *decisions, const struct map_conten
 /* So many replicas may still answer requests by the map before. */
 static uint32_t count_unaware(const struct decisions *decisions, const struct map_contents *map,
                               const struct map_owners *owners,
-                              const struct map_keyspace *keyspace) {
+                              const struct keyspace_config *keyspace) {
     uint32_t unaware = 0;
     for (uint32_t i = 0; i < owners->count && i < keyspace->n; i++)
         unaware += lacks_map(decisions, map, owners->members[i]);
@@ -102,7 +102,7 @@ static uint32_t count_unaware(const struct decisions *decisions, const struct ma
 
 /* Every request by an outdated map must meet a replica that rejects it. */
 static void check_fence(struct decisions *decisions, uint32_t node, const struct map_contents *map,
-                        const struct map_keyspace *keyspace) {
+                        const struct keyspace_config *keyspace) {
     uint32_t quorum = map->is_joint ? keyspace->r : keyspace->w;
     for (uint32_t i = 0; i < map->partition_count; i++) {
         uint32_t unaware = count_unaware(decisions, map, &map->partitions[i].owners, keyspace);
@@ -163,8 +163,8 @@ static bool check_owners(struct decisions *decisions, uint32_t node, const struc
 static void check_keyspaces(struct decisions *decisions, uint32_t node,
                             const struct map_contents *map, const struct map_contents *next) {
     for (uint32_t i = 0; !map->is_joint && i < next->keyspace_count; i++) {
-        const struct map_keyspace *after = &next->keyspaces[i];
-        const struct map_keyspace *before =
+        const struct keyspace_config *after = &next->keyspaces[i];
+        const struct keyspace_config *before =
             map_keyspace_of(map->keyspaces, map->keyspace_count, after->prefix);
         if (before->n != after->n || before->r != after->r || before->w != after->w)
             REFUTE(decisions, node, "%s proposes other quorums for keyspace %.*s without a move",

@@ -5,7 +5,6 @@
 #include "engine/base/hash.h"
 #include "engine/base/memory.h"
 #include "engine/data/slot.h"
-#include "engine/node/core/map_promises.h"
 #include "harness/judge/uptime.h"
 
 struct truth_maps {
@@ -96,10 +95,9 @@ void truth_standing_by(const struct history *history, const struct cluster_map *
     const struct map_partition *partition =
         &contents->partitions[partition_of_slot(slot_of_key(key), contents->partition_count)];
     uint32_t count;
-    const struct map_keyspace *targets = map_target_keyspaces(contents, &count);
-    keyspaces[0] =
-        promises_from_map(map_keyspace_of(contents->keyspaces, contents->keyspace_count, key));
-    keyspaces[1] = promises_from_map(map_keyspace_of(targets, count, key));
+    const struct keyspace_config *targets = map_target_keyspaces(contents, &count);
+    keyspaces[0] = *map_keyspace_of(contents->keyspaces, contents->keyspace_count, key);
+    keyspaces[1] = *map_keyspace_of(targets, count, key);
     bool moves = map_partition_moves(contents, partition);
     const struct map_owners *was = &partition->owners, *will = moves ? &partition->next : was;
     standing->phase = !moves ? MOVING_NOT : contents->is_joint ? MOVING_JOINT : MOVING_FILLING;

@@ -2,7 +2,6 @@
 
 #include "engine/base/text.h"
 #include "engine/cluster/cluster_map_text.h"
-#include "engine/node/core/map_promises.h"
 #include "server/plan/strict_warnings.h"
 
 #include <string.h>
@@ -38,16 +37,16 @@ static bool take_setting(const char *word, struct keyspace_texts *texts, struct 
 }
 
 bool change_keyspace_concerns(const struct map_change *change, const char *name) {
-    const struct map_keyspace *keyspace = &change->keyspace;
+    const struct keyspace_config *keyspace = &change->keyspace;
     return change->kind == MAP_KEYSPACE &&
            (name == NULL ? keyspace->prefix.size == 0
                          : bytes_equal(keyspace->name, bytes_of_text(name)));
 }
 
 /* As it is planned, else as it is to become, or is; null: there is none. */
-static const struct map_keyspace *find(const struct map_contents *map, const char *name) {
+static const struct keyspace_config *find(const struct map_contents *map, const char *name) {
     uint32_t count;
-    const struct map_keyspace *keyspaces = map_target_keyspaces(map, &count), *found = NULL;
+    const struct keyspace_config *keyspaces = map_target_keyspaces(map, &count), *found = NULL;
     for (uint32_t i = 0; i < count && found == NULL; i++) {
         if (name == NULL ? keyspaces[i].prefix.size == 0
                          : bytes_equal(keyspaces[i].name, bytes_of_text(name)))
@@ -67,17 +66,17 @@ bool change_keyspace_read(const struct map_contents *map, const char *name, char
         if (!take_setting(settings[i], &texts, problem))
             return false;
     }
-    const struct map_keyspace *present = find(map, name);
+    const struct keyspace_config *present = find(map, name);
     if (present == NULL && texts.prefix == NULL)
         return refuse(problem, name,
                       "' is no keyspace yet: say which keys it has, for instance prefix=cart:");
     if (present != NULL && texts.prefix != NULL &&
         !bytes_equal(present->prefix, bytes_of_text(texts.prefix)))
         return refuse(problem, texts.prefix, "': a keyspace keeps its prefix. Make another one");
-    struct keyspace_config config =
-        present == NULL ? keyspace_config_default() : promises_from_map(present);
+    struct keyspace_config config = present == NULL ? keyspace_config_default() : *present;
     if (present == NULL)
         config.name = bytes_of_text(name);
+    config.key_class = 0; /* the commit gives it */
     struct setting_problem wrong = {0};
     bool is_read = keyspace_config_read(&config, &texts, &wrong);
     if (!is_read) {
@@ -86,7 +85,7 @@ bool change_keyspace_read(const struct map_contents *map, const char *name, char
         buffer_append(problem, buffer_bytes(&wrong.why));
     }
     buffer_deinit(&wrong.why);
-    *change = (struct map_change){.kind = MAP_KEYSPACE, .keyspace = promises_for_map(&config)};
+    *change = (struct map_change){.kind = MAP_KEYSPACE, .keyspace = config};
     return is_read;
 }
 
@@ -95,7 +94,7 @@ bool change_keyspace_read(const struct map_contents *map, const char *name, char
 void change_keyspace_describe_changes(const struct map_contents *map, struct buffer *to) {
     for (uint32_t i = 0; i < map->next_keyspace_count; i++) {
         struct buffer now = {0}, next = {0};
-        const struct map_keyspace *keyspace = &map->next_keyspaces[i];
+        const struct keyspace_config *keyspace = &map->next_keyspaces[i];
         map_describe_keyspace(
             map_keyspace_of(map->keyspaces, map->keyspace_count, keyspace->prefix), &now);
         map_describe_keyspace(keyspace, &next);
@@ -109,27 +108,26 @@ void change_keyspace_describe_changes(const struct map_contents *map, struct buf
     }
 }
 
-static void begin_warning(struct buffer *to, const struct map_keyspace *keyspace) {
+static void begin_warning(struct buffer *to, const struct keyspace_config *keyspace) {
     text_append(to, "keyspace ");
     text_append_quoted(to, keyspace->name, MAP_TEXT_MAX);
 }
 
-static bool reads_meet_writes(const struct map_keyspace *keyspace) {
+static bool reads_meet_writes(const struct keyspace_config *keyspace) {
     return keyspace->r + keyspace->w > keyspace->n;
 }
 
-static bool needs_all(const struct map_keyspace *keyspace) {
+static bool needs_all(const struct keyspace_config *keyspace) {
     return !keyspace->sloppy && keyspace->n > 1 &&
            (keyspace->w == keyspace->n || keyspace->r == keyspace->n);
 }
 
 /* The map does not say how nodes sync. */
-static void warn_of_strict(const struct map_keyspace *before, const struct map_keyspace *next,
+static void warn_of_strict(const struct keyspace_config *before, const struct keyspace_config *next,
                            struct buffer *to) {
-    struct keyspace_config configs[2] = {promises_from_map(before), promises_from_map(next)};
     struct buffer lines[2] = {0};
-    for (size_t i = 0; i < 2; i++)
-        strict_warnings_append(&configs[i], false, &lines[i]);
+    strict_warnings_append(before, false, &lines[0]);
+    strict_warnings_append(next, false, &lines[1]);
     if (!bytes_equal(buffer_bytes(&lines[0]), buffer_bytes(&lines[1])))
         buffer_append(to, buffer_bytes(&lines[1]));
     for (size_t i = 0; i < 2; i++)
@@ -139,10 +137,10 @@ static void warn_of_strict(const struct map_keyspace *before, const struct map_k
 void change_keyspace_warn(const struct map_contents *now, const struct map_contents *then,
                           struct buffer *to) {
     uint32_t count;
-    const struct map_keyspace *keyspaces = map_target_keyspaces(then, &count);
+    const struct keyspace_config *keyspaces = map_target_keyspaces(then, &count);
     for (uint32_t i = 0; i < count; i++) {
-        const struct map_keyspace *next = &keyspaces[i];
-        const struct map_keyspace *before =
+        const struct keyspace_config *next = &keyspaces[i];
+        const struct keyspace_config *before =
             map_keyspace_of(now->keyspaces, now->keyspace_count, next->prefix);
         if (reads_meet_writes(before) && !reads_meet_writes(next)) {
             begin_warning(to, next);

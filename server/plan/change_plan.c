@@ -157,7 +157,7 @@ static uint32_t count_units(const struct map_contents *map, enum unit unit) {
     return count;
 }
 
-static void warn(struct buffer *to, const struct map_keyspace *keyspace, enum unit unit,
+static void warn(struct buffer *to, const struct keyspace_config *keyspace, enum unit unit,
                  uint32_t count) {
     text_append(to, "keyspace ");
     text_append_quoted(to, keyspace->name, MAP_TEXT_MAX);
@@ -177,11 +177,11 @@ static void warn(struct buffer *to, const struct map_keyspace *keyspace, enum un
 static void warn_of_places(struct change_plan *plan) {
     const struct map_contents *then = cluster_map_contents(plan->then);
     uint32_t count;
-    const struct map_keyspace *keyspaces = map_target_keyspaces(then, &count);
+    const struct keyspace_config *keyspaces = map_target_keyspaces(then, &count);
     for (enum unit unit = HOSTS; unit < UNITS; unit++) {
         uint32_t before = count_units(plan->now, unit), after = count_units(then, unit);
         for (uint32_t i = 0; i < count; i++) {
-            const struct map_keyspace *keyspace = &keyspaces[i];
+            const struct keyspace_config *keyspace = &keyspaces[i];
             bool is_wanted = unit == DATACENTRES && keyspace->centres.count > 0;
             if (!is_wanted && after < keyspace->n && (unit == HOSTS || after < before))
                 warn(&plan->warnings, keyspace, unit, after);

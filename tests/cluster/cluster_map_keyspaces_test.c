@@ -24,14 +24,15 @@ static struct cluster_map *changed(struct cluster_map *map, struct map_change ch
     return sample_commit(staged(map, change));
 }
 
-static const struct map_keyspace *now(const struct cluster_map *map, const char *key) {
+static const struct keyspace_config *now(const struct cluster_map *map, const char *key) {
     const struct map_contents *contents = cluster_map_contents(map);
     return map_keyspace_of(contents->keyspaces, contents->keyspace_count, bytes_of_text(key));
 }
 
-static const struct map_keyspace *later(const struct cluster_map *map, const char *key) {
+static const struct keyspace_config *later(const struct cluster_map *map, const char *key) {
     uint32_t count;
-    const struct map_keyspace *keyspaces = map_target_keyspaces(cluster_map_contents(map), &count);
+    const struct keyspace_config *keyspaces =
+        map_target_keyspaces(cluster_map_contents(map), &count);
     return map_keyspace_of(keyspaces, count, bytes_of_text(key));
 }
 
@@ -110,7 +111,7 @@ static void a_key_finds_its_keyspace_in_whatever_order_they_were_made(void **sta
     static const char *const PREFIXES[] = {"log:", "cart:", "cart:old:", "", "a"};
     enum { COUNT = sizeof PREFIXES / sizeof PREFIXES[0] };
     struct map_member member = sample_member(0);
-    struct map_keyspace keyspaces[COUNT];
+    struct keyspace_config keyspaces[COUNT];
     for (uint32_t i = 0; i < COUNT; i++)
         keyspaces[i] = keyspace(PREFIXES[i], 1, 1, 1).keyspace;
     struct map_contents founding = {.protocol = 3,

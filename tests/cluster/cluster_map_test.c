@@ -57,7 +57,7 @@ static void only_a_map_that_sets_an_atomicity_has_format_2_and_needs_version_7(v
     struct map_change change = {.kind = MAP_KEYSPACE, .keyspace = contents.keyspaces[0]};
     struct buffer problem = {0};
     assert_int_equal(cluster_map_bytes(map).data[0], 1);
-    change.keyspace.atomicity = MAP_REFUSES_BEST_EFFORT;
+    change.keyspace.atomicity = ATOMICITY_REFUSE;
     contents.staged = &change;
     contents.staged_count = 1;
     assert_null(cluster_map_make(&contents, &problem));
@@ -66,8 +66,7 @@ static void only_a_map_that_sets_an_atomicity_has_format_2_and_needs_version_7(v
     contents.protocol = PROTOCOL_TYPES;
     struct cluster_map *raised = cluster_map_make(&contents, &problem);
     assert_int_equal(cluster_map_bytes(raised).data[0], 2);
-    assert_int_equal(cluster_map_contents(raised)->staged[0].keyspace.atomicity,
-                     MAP_REFUSES_BEST_EFFORT);
+    assert_int_equal(cluster_map_contents(raised)->staged[0].keyspace.atomicity, ATOMICITY_REFUSE);
     buffer_deinit(&problem);
     cluster_map_destroy(raised);
     cluster_map_destroy(map);
@@ -185,7 +184,7 @@ static void no_keyspace(void) {
 
 /* Three members in the east and one in the west, and keyspaces that want these data centres. */
 static void place(const char *prefix, const char *first, const char *second) {
-    static struct map_keyspace keyspaces[2];
+    static struct keyspace_config keyspaces[2];
     const char *const wanted[] = {first, second};
     for (uint32_t i = 0; i < spoiled.member_count; i++)
         spoiled.members[i].datacentre = bytes_of_text(i < 3 ? "east" : "west");
@@ -244,7 +243,7 @@ static const struct {
 
 /* Copies what the faults above change. */
 static void copy_contents(const struct map_contents *contents, struct map_member *members,
-                          struct map_partition *partitions, struct map_keyspace *keyspace) {
+                          struct map_partition *partitions, struct keyspace_config *keyspace) {
     spoiled = *contents;
     memcpy(members, contents->members, contents->member_count * sizeof *members);
     memcpy(partitions, contents->partitions, contents->partition_count * sizeof *partitions);
@@ -259,7 +258,7 @@ static void each_fault_is_told_in_a_sentence(void **state) {
     struct cluster_map *map = sample_map(4);
     struct map_member members[SAMPLE_MEMBERS_MAX];
     struct map_partition partitions[SAMPLE_PARTITIONS];
-    struct map_keyspace keyspace;
+    struct keyspace_config keyspace;
     for (size_t i = 0; i < sizeof FAULTS / sizeof *FAULTS; i++) {
         copy_contents(cluster_map_contents(map), members, partitions, &keyspace);
         FAULTS[i].spoil();
@@ -285,7 +284,7 @@ static void voters_are_spread_over_data_centres(void **state) {
         members[i] = sample_member(i);
         members[i].datacentre = bytes_of_text(CENTRES[i]);
     }
-    struct map_keyspace keyspace = {.name = bytes_of_text("default"), .n = 3, .r = 2, .w = 2};
+    struct keyspace_config keyspace = {.name = bytes_of_text("default"), .n = 3, .r = 2, .w = 2};
     struct map_contents founding = {.protocol = 1,
                                     .members = members,
                                     .member_count = SAMPLE_MEMBERS_MAX,

@@ -37,11 +37,11 @@ static void a_dead_leaver_is_awaited_where_the_quorums_ask_for_it(void **state) 
         for (uint32_t j = 0; j < 5; j++)
             members[j].standing = CASES[i].is_down[j] ? STANDING_LEAVING : STANDING_SERVING;
         struct map_partition partition = {.owners = {{0, 1, 2}, CASES[i].owners}, .next = {{4}, 1}};
-        struct map_keyspace keyspace = {.name = bytes_of_text("carts"),
-                                        .n = CASES[i].n,
-                                        .r = CASES[i].r,
-                                        .w = CASES[i].w,
-                                        .sloppy = CASES[i].is_sloppy};
+        struct keyspace_config keyspace = {.name = bytes_of_text("carts"),
+                                           .n = CASES[i].n,
+                                           .r = CASES[i].r,
+                                           .w = CASES[i].w,
+                                           .sloppy = CASES[i].is_sloppy};
         struct map_contents map = {.is_joint = CASES[i].is_joint,
                                    .members = members,
                                    .member_count = 5,
@@ -67,7 +67,7 @@ struct fixture {
     struct map_member members[MEMBERS];
     struct move_member states[MEMBERS];
     struct map_partition partition;
-    struct map_keyspace keyspace;
+    struct keyspace_config keyspace;
     struct map_contents map;
 };
 

@@ -44,7 +44,7 @@ static void check_sealed(struct bytes checked) {
 
 static struct cluster_map *founding_map(void) {
     struct map_member member = {.name = bytes_of_text("a"), .weight = 1};
-    struct map_keyspace keyspace = {.name = bytes_of_text("k"), .n = 1, .r = 1, .w = 1};
+    struct keyspace_config keyspace = {.name = bytes_of_text("k"), .n = 1, .r = 1, .w = 1};
     struct map_contents founding = {.protocol = 1,
                                     .members = &member,
                                     .member_count = 1,

@@ -1,8 +1,6 @@
 #include "engine/node/core/keyspaces.h"
 
-#include "engine/cluster/cluster_map_keyspaces.h"
 #include "engine/node/core/core.h"
-#include "engine/node/core/map_promises.h"
 #include "engine/node/core/narration.h"
 
 static uint8_t least(uint32_t left, uint32_t right) {
@@ -29,19 +27,6 @@ static struct keyspace_config copy(struct node *node, const struct keyspace_conf
     return copied;
 }
 
-/* Reads go by the terms before the change, then by those after it. Of what is no number, the
- * stricter holds meanwhile; how clients see concurrent values changes at once. */
-static struct keyspace_config terms_of_reads(const struct keyspace_config *before,
-                                             const struct keyspace_config *after, bool is_joint) {
-    struct keyspace_config config = is_joint ? *after : *before;
-    config.name = after->name;
-    config.sloppy = before->sloppy && after->sloppy;
-    config.strict = before->strict || after->strict;
-    config.siblings = after->siblings;
-    config.atomicity = after->atomicity;
-    return config;
-}
-
 static uint8_t greatest(uint8_t left, uint8_t right) {
     return left > right ? left : right;
 }
@@ -62,9 +47,7 @@ static void add_to_class(struct node *node, const struct keyspace *keyspace) {
 }
 
 static bool is_configured(const struct node *node, const struct keyspace_config *wanted) {
-    struct map_keyspace ours = promises_for_map(node_keyspace_of(node, wanted->prefix));
-    struct map_keyspace theirs = promises_for_map(wanted);
-    return map_keyspaces_are_equal(&ours, &theirs);
+    return keyspace_configs_are_equal(node_keyspace_of(node, wanted->prefix), wanted);
 }
 
 /* At the start, while the node still has the keyspaces of its file. A file without any has the
@@ -94,7 +77,7 @@ void keyspaces_take(struct node *node, const struct keyspace_terms *terms, uint3
         struct keyspace keyspace = {.before = copy(node, &terms[i].before),
                                     .after = copy(node, &terms[i].after),
                                     .key_class = terms[i].key_class};
-        keyspace.config = terms_of_reads(&keyspace.before, &keyspace.after, is_joint);
+        keyspace.config = keyspace_config_in_change(&keyspace.before, &keyspace.after, is_joint);
         insert(node, i, &keyspace);
         add_to_class(node, &keyspace);
     }

@@ -5,99 +5,18 @@
 #include "engine/node/core/budget.h"
 
 #define AS_NODE_ROW(...) SETTING_AS_ROW(node_config, __VA_ARGS__)
-#define AS_KEYSPACE_ROW(...) SETTING_AS_ROW(keyspace_config, __VA_ARGS__)
 static const struct setting_row GENERAL[] = {GENERAL_SETTINGS(AS_NODE_ROW)};
 static const struct setting_row TIMING[] = {TIMING_SETTINGS(AS_NODE_ROW)};
 static const struct setting_row LIMITS[] = {LIMITS_SETTINGS(AS_NODE_ROW)};
-static const struct setting_row KEYSPACE[] = {KEYSPACE_SETTINGS(AS_KEYSPACE_ROW)};
 const struct setting_table GENERAL_TABLE = SETTING_TABLE(GENERAL);
 const struct setting_table TIMING_TABLE = SETTING_TABLE(TIMING);
 const struct setting_table LIMITS_TABLE = SETTING_TABLE(LIMITS);
-const struct setting_table KEYSPACE_TABLE = SETTING_TABLE(KEYSPACE);
 
 void node_config_default(struct node_config *config) {
     *config = (struct node_config){.store = store_config_default()};
     settings_reset(&GENERAL_TABLE, config);
     settings_reset(&TIMING_TABLE, config);
     settings_reset(&LIMITS_TABLE, config);
-}
-
-struct keyspace_config keyspace_config_default(void) {
-    struct keyspace_config config = {0};
-    settings_reset(&KEYSPACE_TABLE, &config);
-    return config;
-}
-
-/* For another n: `local` and `each` stay what they are while there are data centres, and a number
- * becomes more than half. */
-static void keep_quorum(const struct keyspace_config *config, uint8_t *quorum,
-                        enum quorum_place *place) {
-    if (config->centres.count == 0)
-        *place = QUORUM_ANYWHERE;
-    *quorum =
-        *place == QUORUM_ANYWHERE ? most_of(config->n) : centres_quorum(&config->centres, *place);
-}
-
-/* A number, or one for each data centre. */
-static bool read_replicas(struct keyspace_config *config, const char *text,
-                          struct setting_problem *problem) {
-    const struct keyspace_texts only_n = {.n = text};
-    if (text == NULL)
-        return true;
-    config->centres = (struct centres){0};
-    if (memchr(text, ':', strlen(text)) == NULL) {
-        if (!settings_read(&KEYSPACE_TABLE, &only_n, config, problem))
-            return false;
-    } else if (centres_parse(bytes_of_text(text), &config->centres)) {
-        config->n = (uint8_t)centres_total(&config->centres);
-    } else {
-        problem->key = "n";
-        text_append(&problem->why, "'");
-        text_append(&problem->why, text);
-        text_append(&problem->why, "' does not give each data centre a number, 1 to 8 together: "
-                                   "write for instance {east: 3, west: 2}");
-        return false;
-    }
-    keep_quorum(config, &config->r, &config->r_place);
-    keep_quorum(config, &config->w, &config->w_place);
-    return true;
-}
-
-/* A word instead of a number. Then there is no text left to read. */
-static bool read_quorum(const struct keyspace_config *config, const char *key, const char **text,
-                        uint8_t *quorum, enum quorum_place *place,
-                        struct setting_problem *problem) {
-    static const char *const WORDS[] = {
-        [QUORUM_ANYWHERE] = "all", [QUORUM_LOCAL] = "local", [QUORUM_EACH] = "each"};
-    if (*text == NULL)
-        return true;
-    *place = QUORUM_ANYWHERE;
-    int word = 0;
-    while (word < QUORUM_PLACES && !bytes_equal(bytes_of_text(*text), bytes_of_text(WORDS[word])))
-        word++;
-    if (word == QUORUM_PLACES)
-        return true;
-    if (word != QUORUM_ANYWHERE && config->centres.count == 0) {
-        problem->key = key;
-        text_append(&problem->why, *text);
-        text_append(&problem->why, " needs an n for each data centre, as {east: 3, west: 2}");
-        return false;
-    }
-    *place = (enum quorum_place)word;
-    *quorum = word == QUORUM_ANYWHERE ? config->n : centres_quorum(&config->centres, *place);
-    *text = NULL;
-    return true;
-}
-
-bool keyspace_config_read(struct keyspace_config *config, const struct keyspace_texts *texts,
-                          struct setting_problem *problem) {
-    struct keyspace_texts rest = *texts;
-    if (!read_replicas(config, texts->n, problem) ||
-        !read_quorum(config, "r", &rest.r, &config->r, &config->r_place, problem) ||
-        !read_quorum(config, "w", &rest.w, &config->w, &config->w_place, problem))
-        return false;
-    rest.n = NULL;
-    return settings_read(&KEYSPACE_TABLE, &rest, config, problem);
 }
 
 /* --- validation ------------------------------------------------------------------------------- */

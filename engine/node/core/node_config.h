@@ -2,7 +2,8 @@
  *
  * A setting is a row below, which also makes its field in the struct of the configuration. The
  * daemon, the simulator and docs/settings.md walk the rows (engine/base/setting.h explains them).
- * The store's settings are in engine/store/store_config.h.
+ * The store's settings are in engine/store/store_config.h, and a keyspace's in
+ * engine/data/keyspace_config.h.
  *
  *     struct node_config config;
  *     node_config_default(&config);
@@ -13,11 +14,11 @@
 #define DUNLIN_NODE_NODE_CONFIG_H
 
 #include "engine/base/effect.h"
-#include "engine/data/centres.h"
+#include "engine/data/keyspace_config.h"
 #include "engine/node/core/user_config.h"
 #include "engine/store/store_config.h"
 
-enum { NODE_NAME_MAX = 63, NODE_KEYSPACES_MAX = 32, NODE_REPLICAS_MAX = 8 };
+enum { NODE_NAME_MAX = 63, NODE_KEYSPACES_MAX = 32, NODE_REPLICAS_MAX = KEYSPACE_REPLICAS_MAX };
 
 #define GENERAL_SETTINGS(X)                                                                        \
     X(general, partitions, SETTING_POWER_OF_TWO(16384), partition_count, "1024",                   \
@@ -100,41 +101,6 @@ enum { NODE_NAME_MAX = 63, NODE_KEYSPACES_MAX = 32, NODE_REPLICAS_MAX = 8 };
       "answers requests: see [Streaming rate](topology.md#streaming-rate). 0: no "                 \
       "limit")
 
-#define KEYSPACE_SETTINGS(X)                                                                       \
-    X(keyspace, name, SETTING_TEXT, name, "default", "what messages call it")                      \
-    X(keyspace, prefix, SETTING_TEXT, prefix, "",                                                  \
-      "the keyspace has the keys that begin with it. The longest prefix that fits a key decides; " \
-      "one keyspace must have the empty one")                                                      \
-    X(keyspace, n, SETTING_WHOLE_OR(1, NODE_REPLICAS_MAX, "{east: 3, west: 2}"), n, "3",           \
-      "replicas of each key, or how many in each data centre: see "                                \
-      "[Data centres](deploy.md#data-centres). There may be fewer hosts than a plain `n`: "        \
-      "then there are as many replicas as hosts, and quorums shrink to match")                     \
-    X(keyspace, r, SETTING_PART_OR(1, keyspace_config, n, "local, each, all"), r, "2",             \
-      "replicas that a read waits for; n / 2 + 1 when only `n` is given")                          \
-    X(keyspace, w, SETTING_PART_OR(1, keyspace_config, n, "local, each, all"), w, "2",             \
-      "replicas that a write waits for; n / 2 + 1 when only `n` is given")                         \
-    X(keyspace, dw, SETTING_PART_OF(0, keyspace_config, n), dw, "0",                               \
-      "replicas that must have a write on disk before it is acknowledged; 0: as `store.sync` has " \
-      "it")                                                                                        \
-    X(keyspace, pr, SETTING_PART_OF(0, keyspace_config, n), pr, "0",                               \
-      "replicas of a read that must be among the first n, not fallbacks")                          \
-    X(keyspace, pw, SETTING_PART_OF(0, keyspace_config, n), pw, "0",                               \
-      "replicas of a write that must be among the first n, not fallbacks")                         \
-    X(keyspace, sloppy, SETTING_SWITCH, sloppy, "true",                                            \
-      "the next healthy nodes are fallbacks for replicas that cannot be reached, and keep hints "  \
-      "for them")                                                                                  \
-    X(keyspace, strict, SETTING_SWITCH, strict, "false",                                           \
-      "a write first asks a quorum for the key's timestamp, a read repairs replicas before it "    \
-      "answers, and `atomicity: auto` refuses. Keys are linearizable with r + w > n and `sloppy: " \
-      "false`, and with `dw` = `w` [across power losses](guarantees.md#strict-keyspaces)")         \
-    X(keyspace, siblings, SETTING_CHOICE(keyspace_siblings, "winner, error"), siblings, "winner",  \
-      "what `GET` does with concurrent values: `winner` shows one, `error` answers `-SIBLINGS`")   \
-    X(keyspace, atomicity, SETTING_CHOICE(keyspace_atomicity, "auto, best_effort, refuse"),        \
-      atomicity, "auto",                                                                           \
-      "conditional writes, and transactions on several keys, are only [best "                      \
-      "effort](guarantees.md#updates): whether to run them. `auto` refuses them in a strict "      \
-      "keyspace")
-
 struct general_texts {
     GENERAL_SETTINGS(SETTING_AS_TEXT)
 };
@@ -144,31 +110,11 @@ struct timing_texts {
 struct limits_texts {
     LIMITS_SETTINGS(SETTING_AS_TEXT)
 };
-struct keyspace_texts {
-    KEYSPACE_SETTINGS(SETTING_AS_TEXT)
-};
-/* The first three fill a node_config, the last one a keyspace_config. */
-extern const struct setting_table GENERAL_TABLE, TIMING_TABLE, LIMITS_TABLE, KEYSPACE_TABLE;
+extern const struct setting_table GENERAL_TABLE, TIMING_TABLE, LIMITS_TABLE;
 
 enum founding_rule { FOUNDING_AUTO, FOUNDING_RING, FOUNDING_BALANCED };
 enum scan_scope { SCAN_NODE, SCAN_CLUSTER };
 enum refusal_code { REFUSAL_ERR, REFUSAL_UNSUPPORTED };
-enum keyspace_siblings { KEYSPACE_WINNER, KEYSPACE_ERROR };
-enum keyspace_atomicity { ATOMICITY_AUTO, ATOMICITY_BEST_EFFORT, ATOMICITY_REFUSE };
-
-/* A keyspace has the keys that begin with its prefix. One has the empty prefix: the default. */
-struct keyspace_config {
-    KEYSPACE_SETTINGS(SETTING_AS_FIELD)
-    struct centres centres; /* n of each data centre; none: the replicas may be anywhere */
-    /* Where those must be that r and w count. For `local` and `each` these are the fewest
-     * replicas that they can mean, so that r + w > n still says that reads meet writes. */
-    enum quorum_place r_place, w_place;
-};
-
-static inline bool keyspace_allows_best_effort(const struct keyspace_config *keyspace) {
-    return keyspace->atomicity == ATOMICITY_AUTO ? !keyspace->strict
-                                                 : keyspace->atomicity == ATOMICITY_BEST_EFFORT;
-}
 
 struct member_config {
     struct bytes name;                   /* unique; the member id is hash64(name) */
@@ -213,12 +159,6 @@ struct node_config {
 
 /* Fills every field but cluster, name, members and keyspaces with what a production node uses. */
 void node_config_default(struct node_config *config);
-struct keyspace_config keyspace_config_default(void);
-/* Sets what the texts say. Where they give only `n`, the quorums are a majority of it. Names of
- * data centres are borrowed from the texts. */
-MUST_USE bool keyspace_config_read(struct keyspace_config *config,
-                                   const struct keyspace_texts *texts,
-                                   struct setting_problem *problem);
 /* True when the configuration makes sense; otherwise appends one sentence that names the setting
  * and the reason. */
 MUST_USE bool node_config_is_valid(const struct node_config *config, struct buffer *problem);

@@ -2,7 +2,6 @@
 
 #include "engine/base/memory.h"
 #include "engine/node/core/core.h"
-#include "engine/node/core/map_promises.h"
 #include "engine/node/core/narration.h"
 #include "engine/node/peers/peers.h"
 #include "engine/node/replica/replica.h"
@@ -22,13 +21,12 @@ static struct map_member member_of(const struct node *node, uint32_t member) {
 
 /* By ascending prefix. */
 static void take_keyspaces(const struct node *node, uint32_t protocol,
-                           struct map_keyspace *keyspaces) {
+                           struct keyspace_config *keyspaces) {
     for (uint32_t i = 0; i < node->keyspace_count; i++) {
-        struct map_keyspace keyspace = promises_for_map(&node->keyspaces[i].config);
+        struct keyspace_config keyspace = node->keyspaces[i].config;
         keyspace.key_class = node->keyspaces[i].key_class;
         /* An older program must be able to read the map. */
-        if (protocol < PROTOCOL_TYPES)
-            keyspace.atomicity = MAP_ATOMICITY_AUTO;
+        keyspace_config_fit(&keyspace, protocol);
         uint32_t at = i;
         for (; at > 0 && bytes_compare(keyspaces[at - 1].prefix, keyspace.prefix) > 0; at--)
             keyspaces[at] = keyspaces[at - 1];

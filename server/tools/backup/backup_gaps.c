@@ -72,9 +72,9 @@ static struct replicas replicas_of(const struct backup_index *index, uint32_t pa
 }
 
 /* The first keyspace that would lack a key at this place of the store; null when none would. */
-static const struct map_keyspace *lacking_at(const struct backup_gaps *gaps,
-                                             const struct map_contents *map,
-                                             const struct replicas *replicas, struct bytes key) {
+static const struct keyspace_config *lacking_at(const struct backup_gaps *gaps,
+                                                const struct map_contents *map,
+                                                const struct replicas *replicas, struct bytes key) {
     unsigned damaged = 0, later = 0; /* a bit for each replica */
     for (uint32_t i = 0; i < gaps->count; i++) {
         for (uint32_t r = 0; r < replicas->count; r++) {
@@ -86,7 +86,7 @@ static const struct map_keyspace *lacking_at(const struct backup_gaps *gaps,
         }
     }
     for (uint32_t i = 0; i < map->keyspace_count; i++) {
-        const struct map_keyspace *keyspace = &map->keyspaces[i];
+        const struct keyspace_config *keyspace = &map->keyspaces[i];
         unsigned own = (1u << (keyspace->n < replicas->count ? keyspace->n : replicas->count)) - 1;
         if ((damaged & own) == own ||
             ((later & own) != 0 && __builtin_popcount(damaged & own) >= keyspace->w))
@@ -96,13 +96,13 @@ static const struct map_keyspace *lacking_at(const struct backup_gaps *gaps,
 }
 
 /* An overlap of gaps begins where the partition does, or where one of them does. */
-static const struct map_keyspace *lacking_in(const struct backup_gaps *gaps,
-                                             const struct backup_index *index, uint32_t partition) {
+static const struct keyspace_config *
+lacking_in(const struct backup_gaps *gaps, const struct backup_index *index, uint32_t partition) {
     const struct map_contents *map = cluster_map_contents(index->map);
     struct replicas replicas = replicas_of(index, partition);
     struct buffer prefix = {0};
     entry_key_partition_prefix((uint16_t)partition, &prefix);
-    const struct map_keyspace *lacking = lacking_at(gaps, map, &replicas, buffer_bytes(&prefix));
+    const struct keyspace_config *lacking = lacking_at(gaps, map, &replicas, buffer_bytes(&prefix));
     for (uint32_t i = 0; lacking == NULL && i < gaps->count; i++) {
         struct bytes from = buffer_bytes(&gaps->items[i].from);
         if (bytes_start_with(from, buffer_bytes(&prefix)))
@@ -143,7 +143,7 @@ uint32_t backup_gaps_report(const struct backup_gaps *gaps, const struct backup_
         return partitions;
     }
     for (uint32_t i = 0; i < partitions; i++) {
-        const struct map_keyspace *keyspace = lacking_in(gaps, index, i);
+        const struct keyspace_config *keyspace = lacking_in(gaps, index, i);
         if (keyspace == NULL || ++count > PARTITIONS_NAMED_MAX)
             continue;
         struct buffer name = {0};

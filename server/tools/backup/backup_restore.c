@@ -18,16 +18,16 @@
 
 /* --- keyspaces -------------------------------------------------------------------------------- */
 
-static bool has_keyspace(const struct map_contents *map, const struct map_keyspace *wanted) {
+static bool has_keyspace(const struct map_contents *map, const struct keyspace_config *wanted) {
     uint32_t count;
-    const struct map_keyspace *keyspaces = map_target_keyspaces(map, &count);
-    return map_keyspaces_are_equal(map_keyspace_of(keyspaces, count, wanted->prefix), wanted);
+    const struct keyspace_config *keyspaces = map_target_keyspaces(map, &count);
+    return keyspace_configs_are_equal(map_keyspace_of(keyspaces, count, wanted->prefix), wanted);
 }
 
 static struct cluster_map *stage_keyspace(const struct cluster_map *map, const void *wanted,
                                           struct buffer *problem) {
     struct map_change change = {.kind = MAP_KEYSPACE,
-                                .keyspace = *(const struct map_keyspace *)wanted};
+                                .keyspace = *(const struct keyspace_config *)wanted};
     return cluster_map_stage(map, &change, problem);
 }
 
@@ -39,10 +39,10 @@ static struct cluster_map *commit(const struct cluster_map *map, const void *wan
 
 /* As when the backup is that of a lone node. */
 static void warn_of_fewer_replicas(const struct map_contents *map,
-                                   const struct map_keyspace *saved) {
+                                   const struct keyspace_config *saved) {
     uint32_t count;
-    const struct map_keyspace *keyspaces = map_target_keyspaces(map, &count);
-    const struct map_keyspace *own = map_keyspace_of(keyspaces, count, saved->prefix);
+    const struct keyspace_config *keyspaces = map_target_keyspaces(map, &count);
+    const struct keyspace_config *own = map_keyspace_of(keyspaces, count, saved->prefix);
     if (saved->n >= own->n)
         return;
     struct buffer name = {0};

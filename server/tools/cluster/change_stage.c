@@ -203,7 +203,8 @@ static struct cluster_map *change_member(const struct cluster_map *map,
     return cluster_map_stage(map, &change, problem);
 }
 
-static bool keyspaces_are_equal(const struct map_keyspace *left, const struct map_keyspace *right) {
+static bool keyspaces_are_equal(const struct keyspace_config *left,
+                                const struct keyspace_config *right) {
     struct buffer first = {0}, second = {0};
     map_describe_keyspace(left, &first);
     map_describe_keyspace(right, &second);
@@ -224,8 +225,8 @@ static struct cluster_map *stage_keyspace(const struct cluster_map *map,
                               &change, problem))
         return NULL;
     uint32_t count;
-    const struct map_keyspace *keyspaces = map_target_keyspaces(now, &count);
-    const struct map_keyspace *last = map_keyspace_of(keyspaces, count, change.keyspace.prefix);
+    const struct keyspace_config *keyspaces = map_target_keyspaces(now, &count);
+    const struct keyspace_config *last = map_keyspace_of(keyspaces, count, change.keyspace.prefix);
     for (uint32_t i = 0; i < now->staged_count; i++) {
         if (now->staged[i].kind == MAP_KEYSPACE &&
             bytes_equal(now->staged[i].keyspace.prefix, change.keyspace.prefix))

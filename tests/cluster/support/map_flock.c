@@ -234,7 +234,7 @@ static struct cluster_map *found(uint32_t founders) {
     struct map_member members[FLOCK_NODES];
     for (uint32_t i = 0; i < founders; i++)
         members[i] = flock_member(i);
-    struct map_keyspace keyspace = {.name = bytes_of_text("all"), .n = 3, .r = 2, .w = 2};
+    struct keyspace_config keyspace = {.name = bytes_of_text("all"), .n = 3, .r = 2, .w = 2};
     struct map_contents founding = {.protocol = 1,
                                     .members = members,
                                     .member_count = founders,

@@ -28,7 +28,7 @@ struct cluster_map *sample_map_of(uint32_t member_count, uint32_t partition_coun
     struct map_member members[SAMPLE_MEMBERS_MAX];
     for (uint32_t i = 0; i < member_count; i++)
         members[i] = sample_member(i);
-    struct map_keyspace keyspace = {
+    struct keyspace_config keyspace = {
         .name = bytes_of_text("default"), .n = 3, .r = 2, .w = 2, .sloppy = true};
     struct map_contents founding = {.protocol = 3,
                                     .members = members,
@@ -116,6 +116,6 @@ struct cluster_map *sample_full_map(void) {
                                               .pr = 1,
                                               .pw = 1,
                                               .strict = true,
-                                              .siblings_are_errors = true}};
+                                              .siblings = KEYSPACE_ERROR}};
     return sample_stage(map, &change);
 }

@@ -22,7 +22,7 @@ static struct cluster_map *first_map(void) {
         members[i] =
             (struct map_member){.name = name, .address = name, .client_address = name, .weight = 1};
     }
-    struct map_keyspace keyspace = {.name = bytes_of_text("default"), .n = 1, .r = 1, .w = 1};
+    struct keyspace_config keyspace = {.name = bytes_of_text("default"), .n = 1, .r = 1, .w = 1};
     struct map_contents founding = {.protocol = 1,
                                     .members = members,
                                     .member_count = 3,

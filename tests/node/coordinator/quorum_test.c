@@ -6,7 +6,6 @@
  */
 #include "engine/cluster/cluster_map_change.h"
 #include "engine/node/coordinator/coordinator_internal.h"
-#include "engine/node/core/map_promises.h"
 #include "engine/node/shape/shape.h"
 #include "tests/node/support/whole/small_cluster.h"
 
@@ -185,8 +184,7 @@ static void create(void) {
         char leaver[] = {'n', (char)('0' + small_cluster_owner(trial.cluster, "k", 1)), 0};
         struct map_change change = {.kind = MAP_REMOVE, .name = bytes_of_text(leaver)};
         if (setting->after.n != NULL)
-            change = (struct map_change){.kind = MAP_KEYSPACE,
-                                         .keyspace = promises_for_map(&trial.sides[1].keyspace)};
+            change = (struct map_change){.kind = MAP_KEYSPACE, .keyspace = trial.sides[1].keyspace};
         small_cluster_watch(trial.cluster, hold_phase, NULL);
         propose(0, &change);
     }

@@ -45,7 +45,7 @@ static struct cluster_map *found(struct wanted wanted[MEMBERS]) {
                                          .datacentre = bytes_of_text(wanted[i].datacentre),
                                          .weight = wanted[i].weight};
     }
-    struct map_keyspace keyspace = {.name = bytes_of_text("default"), .n = 3, .r = 2, .w = 2};
+    struct keyspace_config keyspace = {.name = bytes_of_text("default"), .n = 3, .r = 2, .w = 2};
     struct map_contents founding = {.protocol = 3,
                                     .members = members,
                                     .member_count = FOUNDERS,
@@ -167,7 +167,8 @@ static void check_members(const struct cluster_map *map, const struct wanted wan
 
 static void check_keyspace(const struct cluster_map *map, const struct promises *promises) {
     uint32_t count;
-    const struct map_keyspace *keyspace = map_target_keyspaces(cluster_map_contents(map), &count);
+    const struct keyspace_config *keyspace =
+        map_target_keyspaces(cluster_map_contents(map), &count);
     assert_int_equal(count, 1);
     assert_int_equal(keyspace->n, 3);
     assert_int_equal(keyspace->r, 2);

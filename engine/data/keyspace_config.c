@@ -1,0 +1,163 @@
+#include "engine/data/keyspace_config.h"
+
+#include "engine/base/text.h"
+
+#define AS_ROW(...) SETTING_AS_ROW(keyspace_config, __VA_ARGS__)
+static const struct setting_row ROWS[] = {KEYSPACE_SETTINGS(AS_ROW)};
+const struct setting_table KEYSPACE_TABLE = SETTING_TABLE(ROWS);
+
+#define AS_RULE(X, since, change, ...) {since, change},
+static const struct {
+    uint32_t since;
+    enum keyspace_change change;
+} RULES[] = {KEYSPACE_ROWS(AS_RULE, )};
+
+enum { ROW_COUNT = sizeof ROWS / sizeof ROWS[0], FIRST_ADDED = ROW_COUNT - KEYSPACE_ADDED };
+
+/* --- reading ---------------------------------------------------------------------------------- */
+
+struct keyspace_config keyspace_config_default(void) {
+    struct keyspace_config config = {0};
+    settings_reset(&KEYSPACE_TABLE, &config);
+    return config;
+}
+
+/* For another n: `local` and `each` stay what they are while there are data centres, and a number
+ * becomes more than half. */
+static void keep_quorum(const struct keyspace_config *config, uint8_t *quorum,
+                        enum quorum_place *place) {
+    if (config->centres.count == 0)
+        *place = QUORUM_ANYWHERE;
+    *quorum =
+        *place == QUORUM_ANYWHERE ? most_of(config->n) : centres_quorum(&config->centres, *place);
+}
+
+/* A number, or one for each data centre. */
+static bool read_replicas(struct keyspace_config *config, const char *text,
+                          struct setting_problem *problem) {
+    const struct keyspace_texts only_n = {.n = text};
+    if (text == NULL)
+        return true;
+    config->centres = (struct centres){0};
+    if (memchr(text, ':', strlen(text)) == NULL) {
+        if (!settings_read(&KEYSPACE_TABLE, &only_n, config, problem))
+            return false;
+    } else if (centres_parse(bytes_of_text(text), &config->centres)) {
+        config->n = (uint8_t)centres_total(&config->centres);
+    } else {
+        problem->key = "n";
+        text_append(&problem->why, "'");
+        text_append(&problem->why, text);
+        text_append(&problem->why, "' does not give each data centre a number, 1 to 8 together: "
+                                   "write for instance {east: 3, west: 2}");
+        return false;
+    }
+    keep_quorum(config, &config->r, &config->r_place);
+    keep_quorum(config, &config->w, &config->w_place);
+    return true;
+}
+
+/* A word instead of a number. Then there is no text left to read. */
+static bool read_quorum(const struct keyspace_config *config, const char *key, const char **text,
+                        uint8_t *quorum, enum quorum_place *place,
+                        struct setting_problem *problem) {
+    static const char *const WORDS[] = {
+        [QUORUM_ANYWHERE] = "all", [QUORUM_LOCAL] = "local", [QUORUM_EACH] = "each"};
+    if (*text == NULL)
+        return true;
+    *place = QUORUM_ANYWHERE;
+    int word = 0;
+    while (word < QUORUM_PLACES && !bytes_equal(bytes_of_text(*text), bytes_of_text(WORDS[word])))
+        word++;
+    if (word == QUORUM_PLACES)
+        return true;
+    if (word != QUORUM_ANYWHERE && config->centres.count == 0) {
+        problem->key = key;
+        text_append(&problem->why, *text);
+        text_append(&problem->why, " needs an n for each data centre, as {east: 3, west: 2}");
+        return false;
+    }
+    *place = (enum quorum_place)word;
+    *quorum = word == QUORUM_ANYWHERE ? config->n : centres_quorum(&config->centres, *place);
+    *text = NULL;
+    return true;
+}
+
+bool keyspace_config_read(struct keyspace_config *config, const struct keyspace_texts *texts,
+                          struct setting_problem *problem) {
+    struct keyspace_texts rest = *texts;
+    if (!read_replicas(config, texts->n, problem) ||
+        !read_quorum(config, "r", &rest.r, &config->r, &config->r_place, problem) ||
+        !read_quorum(config, "w", &rest.w, &config->w, &config->w_place, problem))
+        return false;
+    rest.n = NULL;
+    return settings_read(&KEYSPACE_TABLE, &rest, config, problem);
+}
+
+/* --- changes ---------------------------------------------------------------------------------- */
+
+static bool are_equal(const struct keyspace_config *left, const struct keyspace_config *right,
+                      bool only_promises) {
+    for (uint32_t i = 0; i < ROW_COUNT; i++) {
+        bool counts = !only_promises || RULES[i].change != CHANGE_AT_ONCE;
+        if (counts && !setting_is_equal(&ROWS[i], left, right))
+            return false;
+    }
+    return left->r_place == right->r_place && left->w_place == right->w_place &&
+           centres_equal(&left->centres, &right->centres);
+}
+
+bool keyspace_configs_are_equal(const struct keyspace_config *left,
+                                const struct keyspace_config *right) {
+    return are_equal(left, right, false);
+}
+
+bool keyspace_promises_are_equal(const struct keyspace_config *left,
+                                 const struct keyspace_config *right) {
+    return are_equal(left, right, true);
+}
+
+static bool follows_after(uint32_t index, const struct keyspace_config *before,
+                          const struct keyspace_config *after, bool is_joint) {
+    switch (RULES[index].change) {
+    case CHANGE_AT_ONCE:
+        return true;
+    case CHANGE_WHEN_JOINT:
+        return is_joint;
+    case CHANGE_TO_LESS:
+        return setting_number(&ROWS[index], after) < setting_number(&ROWS[index], before);
+    case CHANGE_TO_GREATER:
+        return setting_number(&ROWS[index], after) > setting_number(&ROWS[index], before);
+    }
+    CHECK_UNREACHABLE("a row has one of the rules");
+}
+
+struct keyspace_config keyspace_config_in_change(const struct keyspace_config *before,
+                                                 const struct keyspace_config *after,
+                                                 bool is_joint) {
+    struct keyspace_config config = is_joint ? *after : *before;
+    for (uint32_t i = 0; i < ROW_COUNT; i++) {
+        const void *from = follows_after(i, before, after, is_joint) ? after : before;
+        memcpy((uint8_t *)&config + ROWS[i].at, (const uint8_t *)from + ROWS[i].at, ROWS[i].size);
+    }
+    return config;
+}
+
+/* --- the added rows --------------------------------------------------------------------------- */
+
+const struct setting_row *keyspace_added_row(uint32_t number) {
+    CHECK(number < KEYSPACE_ADDED);
+    return &ROWS[FIRST_ADDED + number];
+}
+
+uint32_t keyspace_added_since(uint32_t number) {
+    CHECK(number < KEYSPACE_ADDED);
+    return RULES[FIRST_ADDED + number].since;
+}
+
+void keyspace_config_fit(struct keyspace_config *config, uint32_t cluster_version) {
+    for (uint32_t i = FIRST_ADDED; i < ROW_COUNT; i++) {
+        if (RULES[i].since > cluster_version)
+            memset((uint8_t *)config + ROWS[i].at, 0, ROWS[i].size);
+    }
+}

@@ -1,0 +1,132 @@
+/* keyspace_config: what a keyspace promises, in a node's file and in the cluster map alike.
+ *
+ * A setting is one row of KEYSPACE_ROWS. Beside what any setting's row has (engine/base/setting.h),
+ * it gives the cluster version that brought it, and what holds while it is being changed:
+ *
+ *     ROW(X, PROTOCOL_FIRST, CHANGE_TO_GREATER, strict, SETTING_SWITCH, "false", "what it does")
+ *
+ * A new row goes last. Its value is a number or a choice, and its default is 0: what older programs
+ * do. The map then stores it, compares it, prints it, and refuses it until the cluster has that
+ * version (docs/formats/cluster_map.md).
+ *
+ *     struct keyspace_config config = keyspace_config_default();
+ *     if (!keyspace_config_read(&config, &(struct keyspace_texts){.n = "5"}, &problem)) ...
+ */
+#ifndef DUNLIN_DATA_KEYSPACE_CONFIG_H
+#define DUNLIN_DATA_KEYSPACE_CONFIG_H
+
+#include "engine/base/setting.h"
+#include "engine/data/centres.h"
+#include "engine/data/stored_formats.h"
+
+enum { KEYSPACE_REPLICAS_MAX = 8 };
+
+/* What reads go by between the commit of a change and its end. All but the first are promises:
+ * changing one takes a move, in which writes keep the promises before and after it. */
+enum keyspace_change {
+    CHANGE_AT_ONCE,
+    CHANGE_WHEN_JOINT, /* the former value, until the next owners answer reads */
+    CHANGE_TO_LESS,    /* the smaller of the two values */
+    CHANGE_TO_GREATER,
+};
+
+#define KEYSPACE_ROWS(ROW, X)                                                                      \
+    ROW(X, PROTOCOL_FIRST, CHANGE_AT_ONCE, name, SETTING_TEXT, "default", "what messages call it") \
+    ROW(X, PROTOCOL_FIRST, CHANGE_AT_ONCE, prefix, SETTING_TEXT, "",                               \
+        "the keyspace has the keys that begin with it. The longest prefix that fits a key "        \
+        "decides; one keyspace must have the empty one")                                           \
+    ROW(X, PROTOCOL_FIRST, CHANGE_WHEN_JOINT, n,                                                   \
+        SETTING_WHOLE_OR(1, KEYSPACE_REPLICAS_MAX, "{east: 3, west: 2}"), "3",                     \
+        "replicas of each key, or how many in each data centre: see "                              \
+        "[Data centres](deploy.md#data-centres). There may be fewer hosts than a plain `n`: "      \
+        "then there are as many replicas as hosts, and quorums shrink to match")                   \
+    ROW(X, PROTOCOL_FIRST, CHANGE_WHEN_JOINT, r,                                                   \
+        SETTING_PART_OR(1, keyspace_config, n, "local, each, all"), "2",                           \
+        "replicas that a read waits for; n / 2 + 1 when only `n` is given")                        \
+    ROW(X, PROTOCOL_FIRST, CHANGE_WHEN_JOINT, w,                                                   \
+        SETTING_PART_OR(1, keyspace_config, n, "local, each, all"), "2",                           \
+        "replicas that a write waits for; n / 2 + 1 when only `n` is given")                       \
+    ROW(X, PROTOCOL_FIRST, CHANGE_WHEN_JOINT, dw, SETTING_PART_OF(0, keyspace_config, n), "0",     \
+        "replicas that must have a write on disk before it is acknowledged; 0: as `store.sync` "   \
+        "has it")                                                                                  \
+    ROW(X, PROTOCOL_FIRST, CHANGE_WHEN_JOINT, pr, SETTING_PART_OF(0, keyspace_config, n), "0",     \
+        "replicas of a read that must be among the first n, not fallbacks")                        \
+    ROW(X, PROTOCOL_FIRST, CHANGE_WHEN_JOINT, pw, SETTING_PART_OF(0, keyspace_config, n), "0",     \
+        "replicas of a write that must be among the first n, not fallbacks")                       \
+    ROW(X, PROTOCOL_FIRST, CHANGE_TO_LESS, sloppy, SETTING_SWITCH, "true",                         \
+        "the next healthy nodes are fallbacks for replicas that cannot be reached, and keep "      \
+        "hints for them")                                                                          \
+    ROW(X, PROTOCOL_FIRST, CHANGE_TO_GREATER, strict, SETTING_SWITCH, "false",                     \
+        "a write first asks a quorum for the key's timestamp, a read repairs replicas before it "  \
+        "answers, and `atomicity: auto` refuses. Keys are linearizable with r + w > n and "        \
+        "`sloppy: false`, and with `dw` = `w` [across power "                                      \
+        "losses](guarantees.md#strict-keyspaces)")                                                 \
+    ROW(X, PROTOCOL_FIRST, CHANGE_AT_ONCE, siblings,                                               \
+        SETTING_CHOICE(keyspace_siblings, "winner, error"), "winner",                              \
+        "what `GET` does with concurrent values: `winner` shows one, `error` answers `-SIBLINGS`") \
+    ROW(X, PROTOCOL_TYPES, CHANGE_AT_ONCE, atomicity,                                              \
+        SETTING_CHOICE(keyspace_atomicity, "auto, best_effort, refuse"), "auto",                   \
+        "conditional writes, and transactions on several keys, are only [best "                    \
+        "effort](guarantees.md#updates): whether to run them. `auto` refuses them in a strict "    \
+        "keyspace")
+
+/* The rows as those of any other table of settings. */
+#define KEYSPACE_AS_SETTING(X, since, change, key, type, ...)                                      \
+    X(keyspace, key, type, key, __VA_ARGS__)
+#define KEYSPACE_SETTINGS(X) KEYSPACE_ROWS(KEYSPACE_AS_SETTING, X)
+
+/* How many rows were added after the first version. They are the last ones. */
+#define KEYSPACE_AS_ADDED(X, since, ...) +((since) > PROTOCOL_FIRST) /* NOLINT: a term of a sum */
+enum { KEYSPACE_ADDED = 0 KEYSPACE_ROWS(KEYSPACE_AS_ADDED, ) };
+
+struct keyspace_texts {
+    KEYSPACE_SETTINGS(SETTING_AS_TEXT)
+};
+extern const struct setting_table KEYSPACE_TABLE;
+
+enum keyspace_siblings { KEYSPACE_WINNER, KEYSPACE_ERROR };
+enum keyspace_atomicity { ATOMICITY_AUTO, ATOMICITY_BEST_EFFORT, ATOMICITY_REFUSE };
+
+/* A keyspace has the keys that begin with its prefix. One has the empty prefix: the default. */
+struct keyspace_config {
+    KEYSPACE_SETTINGS(SETTING_AS_FIELD)
+    struct centres centres; /* n of each data centre; none: the replicas may be anywhere */
+    /* Where those must be that r and w count. For `local` and `each` these are the fewest
+     * replicas that they can mean, so that r + w > n still says that reads meet writes. */
+    enum quorum_place r_place, w_place;
+    /* Keyspaces of one class have the same owners (cluster_map_keyspaces.h). It is no setting: the
+     * map gives it. */
+    uint8_t key_class;
+};
+
+static inline bool keyspace_allows_best_effort(const struct keyspace_config *keyspace) {
+    return keyspace->atomicity == ATOMICITY_AUTO ? !keyspace->strict
+                                                 : keyspace->atomicity == ATOMICITY_BEST_EFFORT;
+}
+
+struct keyspace_config keyspace_config_default(void);
+/* Sets what the texts say. Where they give only `n`, the quorums are a majority of it. Names of
+ * data centres are borrowed from the texts. */
+MUST_USE bool keyspace_config_read(struct keyspace_config *config,
+                                   const struct keyspace_texts *texts,
+                                   struct setting_problem *problem);
+
+/* These leave the class aside. */
+bool keyspace_configs_are_equal(const struct keyspace_config *left,
+                                const struct keyspace_config *right);
+bool keyspace_promises_are_equal(const struct keyspace_config *left,
+                                 const struct keyspace_config *right);
+/* What reads go by, and clients are told, while the one becomes the other. */
+struct keyspace_config keyspace_config_in_change(const struct keyspace_config *before,
+                                                 const struct keyspace_config *after,
+                                                 bool is_joint);
+
+/* --- the added rows, numbered from 0 */
+
+const struct setting_row *keyspace_added_row(uint32_t number);
+/* The cluster version that any value but 0 needs. */
+uint32_t keyspace_added_since(uint32_t number);
+/* Resets those that a cluster of this version cannot have. */
+void keyspace_config_fit(struct keyspace_config *config, uint32_t cluster_version);
+
+#endif

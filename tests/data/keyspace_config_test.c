@@ -1,0 +1,98 @@
+/* What the rows of a keyspace's settings must keep, and what follows from them. */
+#include "engine/data/keyspace_config.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <cmocka.h>
+
+static struct keyspace_config config_of(struct keyspace_texts texts) {
+    struct keyspace_config config = keyspace_config_default();
+    struct setting_problem problem = {0};
+    assert_true(keyspace_config_read(&config, &texts, &problem));
+    return config;
+}
+
+/* The first format of the map has a place for eleven settings, and for no more. */
+static void later_rows_come_last_and_are_0_by_default(void **state) {
+    (void)state;
+    struct keyspace_config usual = keyspace_config_default();
+    assert_int_equal(KEYSPACE_TABLE.count - KEYSPACE_ADDED, 11);
+    for (uint32_t i = 0; i < KEYSPACE_ADDED; i++) {
+        assert_true(keyspace_added_since(i) > PROTOCOL_FIRST);
+        assert_int_equal(setting_number(keyspace_added_row(i), &usual), 0);
+    }
+}
+
+static void each_setting_makes_a_difference_and_only_some_are_promises(void **state) {
+    (void)state;
+    static const struct {
+        struct keyspace_texts texts;
+        bool is_promise;
+    } CHANGES[] = {
+        {{.name = "carts"}, false},
+        {{.prefix = "cart:"}, false},
+        {{.siblings = "error"}, false},
+        {{.atomicity = "refuse"}, false},
+        {{.n = "2"}, true},
+        {{.n = "{east: 3}"}, true},
+        {{.r = "1"}, true},
+        {{.w = "1"}, true},
+        {{.dw = "1"}, true},
+        {{.pr = "1"}, true},
+        {{.pw = "1"}, true},
+        {{.sloppy = "false"}, true},
+        {{.strict = "true"}, true},
+    };
+    struct keyspace_config usual = keyspace_config_default();
+    for (size_t i = 0; i < sizeof CHANGES / sizeof CHANGES[0]; i++) {
+        struct keyspace_config other = config_of(CHANGES[i].texts);
+        assert_false(keyspace_configs_are_equal(&usual, &other));
+        assert_int_equal(keyspace_promises_are_equal(&usual, &other), !CHANGES[i].is_promise);
+    }
+    struct keyspace_config filed = usual;
+    filed.key_class = 5;
+    assert_true(keyspace_configs_are_equal(&usual, &filed));
+}
+
+static void
+in_a_change_numbers_wait_for_the_joint_phase_and_the_stricter_switch_holds(void **state) {
+    (void)state;
+    struct keyspace_config configs[] = {
+        config_of((struct keyspace_texts){.r = "1"}),
+        config_of((struct keyspace_texts){
+            .r = "3", .sloppy = "false", .strict = "true", .atomicity = "refuse"})};
+    for (uint32_t i = 0; i < 4; i++) {
+        const struct keyspace_config *before = &configs[i % 2], *after = &configs[1 - i % 2];
+        bool is_joint = i >= 2;
+        struct keyspace_config now = keyspace_config_in_change(before, after, is_joint);
+        assert_int_equal(now.r, is_joint ? after->r : before->r);
+        assert_true(now.strict && !now.sloppy);
+        assert_int_equal(now.atomicity, after->atomicity);
+    }
+}
+
+static void an_older_cluster_gets_only_the_settings_that_it_knows(void **state) {
+    (void)state;
+    struct keyspace_config config =
+        config_of((struct keyspace_texts){.siblings = "error", .atomicity = "refuse"});
+    keyspace_config_fit(&config, PROTOCOL_TYPES);
+    assert_int_equal(config.atomicity, ATOMICITY_REFUSE);
+    keyspace_config_fit(&config, PROTOCOL_FIRST);
+    assert_int_equal(config.atomicity, ATOMICITY_AUTO);
+    assert_int_equal(config.siblings, KEYSPACE_ERROR);
+    assert_false(setting_set_number(keyspace_added_row(0), &config, ATOMICITY_REFUSE + 1));
+}
+
+int main(void) {
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(later_rows_come_last_and_are_0_by_default),
+        cmocka_unit_test(each_setting_makes_a_difference_and_only_some_are_promises),
+        cmocka_unit_test(
+            in_a_change_numbers_wait_for_the_joint_phase_and_the_stricter_switch_holds),
+        cmocka_unit_test(an_older_cluster_gets_only_the_settings_that_it_knows),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
