@@ -4,8 +4,8 @@
 #include "engine/cluster/peer_message.h"
 #include "engine/data/entry_key.h"
 #include "engine/data/object.h"
-#include "engine/node/client/command_table.h"
-#include "engine/node/client/resp_parser.h"
+#include "engine/node/client/commands/command_table.h"
+#include "engine/node/client/protocol/resp_parser.h"
 #include "harness/scenario/mark_names.h"
 #include "server/text/quoting.h"
 

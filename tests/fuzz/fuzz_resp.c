@@ -3,7 +3,7 @@
  * The first byte says how large the pieces are.
  */
 #include "engine/base/hash.h"
-#include "engine/node/client/resp_parser.h"
+#include "engine/node/client/protocol/resp_parser.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -1,6 +1,6 @@
 /* node_check() finds each of these contradictions. A process of its own breaks one and checks. */
 #include "engine/node/client/clients.h"
-#include "engine/node/client/session_internal.h"
+#include "engine/node/client/session/session.h"
 #include "engine/node/coordinator/coordinator.h"
 #include "engine/node/core/core.h"
 #include "engine/node/lifecycle.h"

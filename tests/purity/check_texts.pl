@@ -198,7 +198,7 @@ check_scenarios();
 check_rows('harness/faults/faults.h', 'FAULTS', qr/^ +X\(\w+, (\w+),/m, 'docs/faults.md');
 check_rows('harness/judge/oracles.h', 'ORACLES', qr/^ +X\(\w+, (\w+),/m, 'docs/oracles.md');
 check_rows('harness/judge/figures.h', 'FIGURES', qr/^ +X\(\w+, (\w+)\)/m, 'docs/oracles.md');
-check_rows('engine/node/client/commands.h', 'COMMANDS', qr/^ +[A-Z]+\((\w+), command_/m,
+check_rows('engine/node/client/commands/commands.h', 'COMMANDS', qr/^ +[A-Z]+\((\w+), command_/m,
            'docs/clients.md');
 for my $file (@files) {
     my $text = contents($file);

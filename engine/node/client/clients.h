@@ -18,13 +18,13 @@
 #ifndef DUNLIN_NODE_CLIENTS_H
 #define DUNLIN_NODE_CLIENTS_H
 
-#include "engine/node/client/admission_queue.h"
-#include "engine/node/client/command_stats.h"
-#include "engine/node/client/logins.h"
-#include "engine/node/client/session.h"
-#include "engine/node/client/session_node.h"
-#include "engine/node/client/strangers.h"
-#include "engine/node/client/users.h"
+#include "engine/node/client/session/admission_queue.h"
+#include "engine/node/client/session/command_stats.h"
+#include "engine/node/client/session/logins.h"
+#include "engine/node/client/session/session_node.h"
+#include "engine/node/client/session/strangers.h"
+#include "engine/node/client/session/users.h"
+#include "engine/node/client/session_driver.h"
 
 struct clients {
     struct users users;

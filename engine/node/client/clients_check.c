@@ -1,7 +1,7 @@
 /* What must hold between two steps. */
 #include "engine/node/client/clients.h"
-#include "engine/node/client/key_walk.h"
-#include "engine/node/client/session_internal.h"
+#include "engine/node/client/commands/key_walk.h"
+#include "engine/node/client/session/session.h"
 #include "engine/node/core/core.h"
 #include "engine/node/peers/peers.h"
 

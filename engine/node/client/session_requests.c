@@ -1,7 +1,7 @@
 /* From a session's input to commands that run: each request runs, waits or is refused. */
 #include "engine/base/text.h"
 #include "engine/data/context.h"
-#include "engine/node/client/command_internal.h"
+#include "engine/node/client/commands/command_internal.h"
 
 /* A slot for a request that has no keys or will not run. */
 static struct reply_slot *open_plain_slot(struct session *session) {

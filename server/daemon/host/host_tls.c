@@ -4,7 +4,7 @@
 
 #include "engine/base/hash.h"
 #include "engine/base/text.h"
-#include "engine/node/client/strangers.h"
+#include "engine/node/client/session/strangers.h"
 
 #include <stdlib.h>
 

@@ -9,7 +9,7 @@
 #include "server/log/notes.h"
 
 #include "engine/base/text.h"
-#include "engine/node/client/strangers.h"
+#include "engine/node/client/session/strangers.h"
 #include "engine/node/coordinator/reach.h"
 
 #include <stdlib.h>

@@ -1,7 +1,7 @@
 #include "server/daemon/monitor/monitor.h"
 
 #include "engine/base/text.h"
-#include "engine/node/client/metrics.h"
+#include "engine/node/client/metrics/metrics.h"
 #include "server/daemon/monitor/failure_margins.h"
 #include "server/daemon/monitor/http_server.h"
 

@@ -4,7 +4,7 @@
  * answers, and they are right. */
 #include "engine/base/prng.h"
 #include "engine/base/text.h"
-#include "engine/node/client/session_internal.h"
+#include "engine/node/client/session/session.h"
 #include "engine/node/coordinator/coordinator.h"
 #include "engine/node/core/core.h"
 #include "engine/node/peers/peers.h"

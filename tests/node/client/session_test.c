@@ -2,7 +2,7 @@
 #include "tests/node/support/transcript.h"
 
 #include "engine/base/text.h"
-#include "engine/node/client/session_node.h"
+#include "engine/node/client/session/session_node.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,5 +1,5 @@
 /* When a node says that it is ready, and what its metrics show of the other members. */
-#include "engine/node/client/metrics.h"
+#include "engine/node/client/metrics/metrics.h"
 #include "tests/node/support/whole/small_readiness.h"
 
 #include <setjmp.h>

@@ -20,7 +20,7 @@
 #ifndef DUNLIN_TESTS_FAKE_CORE_H
 #define DUNLIN_TESTS_FAKE_CORE_H
 
-#include "engine/node/client/session.h"
+#include "engine/node/client/session_driver.h"
 
 enum { FAKE_LINKS_MAX = 8 };
 

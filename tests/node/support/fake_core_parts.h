@@ -6,8 +6,8 @@
 #ifndef DUNLIN_TESTS_FAKE_CORE_PARTS_H
 #define DUNLIN_TESTS_FAKE_CORE_PARTS_H
 
-#include "engine/node/client/command_stats.h"
-#include "engine/node/client/users.h"
+#include "engine/node/client/session/command_stats.h"
+#include "engine/node/client/session/users.h"
 #include "tests/node/support/fake_core.h"
 
 enum { FAKE_MEMBERS_MAX = 9, FAKE_SCAN_KEYS_MAX = 1024, FAKE_ACTOR = 0xac7 };

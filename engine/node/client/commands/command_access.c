@@ -1,0 +1,159 @@
+/* What a user may run, by the rows of commands.h; and ACL, which shows it. */
+#include "engine/node/client/commands/command_internal.h"
+
+enum { LOGGED_WORDS_MAX = 8, LOGGED_WORD_BYTES_MAX = 64 };
+
+/* --- rights ----------------------------------------------------------------------------------- */
+
+/* `list` has names with spaces between them. The empty list names the command alone. */
+static bool subcommand_is_in(const struct call *call, const char *list) {
+    if (list == NULL || call->count == 1)
+        return list != NULL && list[0] == 0;
+    struct bytes word = call->words[1];
+    size_t matched = 0;
+    for (const char *at = list;; at++) {
+        bool ends = *at == ' ' || *at == 0;
+        if (ends && matched == word.size && matched > 0)
+            return true;
+        if (*at == 0)
+            return false;
+        bool goes_on = matched < word.size && (word.data[matched] & 0xdf) == *at;
+        matched = ends ? 0 : goes_on ? matched + 1 : SIZE_MAX;
+    }
+}
+
+static bool is_set_with_get(const struct call *call) {
+    for (uint32_t i = 3; call->command->parse == command_set && i < call->count; i++) {
+        if (command_word_is(call->words[i], "GET"))
+            return true;
+    }
+    return false;
+}
+
+static uint32_t rights_needed(const struct call *call) {
+    const struct command_class *class = &call->command->class;
+    if (is_set_with_get(call))
+        return class->rights | RIGHT_READ;
+    return subcommand_is_in(call, class->for_all) ? 0 : class->rights;
+}
+
+static bool has_keys(const struct user_config *user, const struct call *call) {
+    const struct command *command = call->command;
+    if (user_has_every_key(user))
+        return true;
+    uint32_t keys = command_key_count(command, call->count);
+    for (uint32_t i = 0; i < keys; i++) {
+        if (!user_has_key(user, call->words[command->first_key + i * command->key_step]))
+            return false;
+    }
+    return !command->class.needs_every_key;
+}
+
+/* The errors are those of Redis 7.0, which client libraries know. */
+bool command_is_permitted(const struct session *session, const struct call *call,
+                          struct buffer *problem) {
+    const struct user_config *user = session->user;
+    if (user == NULL)
+        return true; /* it is one of the commands that need no login */
+    if ((rights_needed(call) & ~user->rights) != 0) {
+        resp_open_error(problem, "NOPERM this user has no permissions to run the '");
+        for (const char *at = call->command->name; *at != 0; at++)
+            buffer_put_u8(problem, (uint8_t)(*at | 0x20));
+        text_append(problem, "' command");
+        resp_close_error(problem);
+        return false;
+    }
+    if (has_keys(user, call))
+        return true;
+    resp_put_error(problem, call->command->class.needs_every_key
+                                ? "NOPERM this user has no permissions to access every key"
+                                : "NOPERM this user has no permissions to access one of the keys "
+                                  "used as arguments");
+    return false;
+}
+
+/* --- the log ---------------------------------------------------------------------------------- */
+
+uint32_t command_public_words(const struct call *call) {
+    uint8_t flags = call->command->flags;
+    uint32_t most = (flags & COMMAND_BEFORE_AUTH) != 0 ? 1 : 2;
+    return (flags & COMMAND_SECRET) != 0 && call->count > most ? most : call->count;
+}
+
+static void append_word(struct buffer *text, struct bytes word) {
+    if (word.size > LOGGED_WORD_BYTES_MAX) {
+        text_append(text, " (");
+        text_append_u64(text, word.size);
+        text_append(text, " bytes)");
+        return;
+    }
+    text_append(text, " \"");
+    for (size_t i = 0; i < word.size; i++) {
+        if (word.data[i] == '"' || word.data[i] == '\\')
+            text_append(text, "\\");
+        text_append_quoted(text, bytes_slice(word, i, 1), 1);
+    }
+    text_append(text, "\"");
+}
+
+void command_log_administration(struct session *session, const struct call *call) {
+    if ((rights_needed(call) & RIGHT_ADMIN) == 0)
+        return;
+    uint32_t shown = command_public_words(call);
+    shown = shown < LOGGED_WORDS_MAX ? shown : LOGGED_WORDS_MAX;
+    struct buffer text = {0};
+    text_append(&text, call->command->name);
+    for (uint32_t i = 1; i < shown; i++)
+        append_word(&text, call->words[i]);
+    text_append(&text, shown < call->count ? " ..." : "");
+    bool is_poll = subcommand_is_in(call, call->command->class.polled);
+    node_log_administration(
+        session->node,
+        &(struct administration){.user = session->user->name,
+                                 .remote = buffer_bytes(&session->remote),
+                                 .text = buffer_bytes(&text),
+                                 .poll = bytes_of_text(is_poll ? call->command->name : "")});
+    buffer_deinit(&text);
+}
+
+/* --- ACL -------------------------------------------------------------------------------------- */
+
+/* In the syntax of Redis' rules, without the digests that it shows. */
+static void append_rules(struct buffer *line, const struct user_config *user) {
+    static const char *const NAMES[] = USER_RIGHT_NAMES;
+    text_append(line, "user ");
+    buffer_append(line, user->name);
+    text_append(line, user->passwords.count == 0 ? " on nopass" : " on");
+    for (uint32_t i = 0; i < user->pattern_count; i++) {
+        text_append(line, " ~");
+        buffer_append(line, user->patterns[i]);
+    }
+    text_append(line, user->rights == RIGHTS_ALL ? " +@all" : " -@all");
+    for (uint32_t i = 0; user->rights != RIGHTS_ALL && i < USER_RIGHT_COUNT; i++) {
+        if ((user->rights >> i & 1) != 0) {
+            text_append(line, " +@");
+            text_append(line, NAMES[i]);
+        }
+    }
+}
+
+static void put_users(struct session *session, bool with_rules, struct buffer *out) {
+    const struct users *users = node_users(session->node);
+    resp_put_array(out, users->count);
+    for (uint32_t i = 0; i < users->count; i++) {
+        buffer_clear(&session->scratch);
+        append_rules(&session->scratch, &users->all[i]);
+        resp_put_bulk(out, with_rules ? buffer_bytes(&session->scratch) : users->all[i].name);
+    }
+}
+
+void command_acl(struct session *session, const struct call *call, struct buffer *out) {
+    struct bytes what = call->count == 2 ? call->words[1] : (struct bytes){0};
+    if (command_word_is(what, "WHOAMI"))
+        resp_put_bulk(out, session->user->name);
+    else if (command_word_is(what, "LIST") || command_word_is(what, "USERS"))
+        put_users(session, command_word_is(what, "LIST"), out);
+    else
+        resp_put_error(out, "ERR ACL offers WHOAMI, LIST and USERS: users are set in the "
+                            "configuration file of the node, which SIGHUP reloads");
+}

@@ -1,0 +1,30 @@
+/* Counters: INCR INCRBY DECR DECRBY. The errors are those of Redis 7.0. */
+#include "engine/node/client/commands/command_internal.h"
+
+bool command_increment(const struct call *call, struct wall_time now, struct update_step *step,
+                       struct buffer *problem) {
+    (void)now;
+    *step = (struct update_step){.verb = STEP_ADD, .amount = 1};
+    if (call->count > 2 && !counter_parse(call->words[2], &step->amount))
+        return command_reject(problem, COMMAND_NOT_INTEGER);
+    return true;
+}
+
+bool command_decrement(const struct call *call, struct wall_time now, struct update_step *step,
+                       struct buffer *problem) {
+    if (!command_increment(call, now, step, problem))
+        return false;
+    if (step->amount == INT64_MIN)
+        return command_reject(problem, "ERR decrement would overflow");
+    step->amount = -step->amount;
+    return true;
+}
+
+void command_show_sum(const struct session *session, const struct step_result *result,
+                      struct buffer *out) {
+    (void)session;
+    int64_t sum = 0;
+    bool is_number = counter_parse(key_state_value(&result->after), &sum);
+    CHECK(is_number);
+    resp_put_integer(out, sum);
+}

@@ -1,0 +1,134 @@
+/* EXEC: the queued commands become one operation for each key (key_plan.h).
+ *
+ * So what a transaction does to one key happens as a whole or not at all. Nothing holds across
+ * keys: their operations run side by side, and each may fail by itself. */
+#include "engine/node/client/commands/command_internal.h"
+
+/* --- plans ------------------------------------------------------------------------------------ */
+
+static void add_step(struct session *session, struct transaction *transaction, struct bytes name,
+                     const struct update_step *step) {
+    struct transaction_key *key = transaction_key(transaction, name);
+    key->siblings_are_errors = node_keyspace_of(session->node, name)->siblings == KEYSPACE_ERROR;
+    key_plan_add(&key->plan, step);
+}
+
+/* A command with a bad option has no steps. Its error is made again with the replies. */
+static void plan_command(struct session *session, struct transaction *transaction,
+                         const struct call *call, struct buffer *ignored) {
+    const struct command *command = call->command;
+    struct update_step step;
+    if (command->ask == command_step && command->parse(call, transaction->now, &step, ignored))
+        add_step(session, transaction, call->words[1], &step);
+    if (command->ask != command_gather || !command_gather_is_whole(call))
+        return;
+    for (uint32_t i = 1; i < call->count; i += command->key_step) {
+        step = command_gather_step(call, i);
+        add_step(session, transaction, call->words[i], &step);
+    }
+}
+
+/* False, with an error in `problem`, when nothing of the transaction may be done. */
+static bool plan(struct session *session, struct transaction *transaction, struct buffer *problem) {
+    transaction->now = node_wall(session->node);
+    struct transaction_walk walk = transaction_walk(transaction);
+    for (struct call call; transaction_next(&walk, &call);) {
+        /* The user's rights may have been reloaded since. */
+        if (!command_is_permitted(session, &call, problem))
+            return false;
+        plan_command(session, transaction, &call, problem);
+        buffer_clear(problem);
+    }
+    for (uint32_t i = 0; i < transaction->key_count; i++) {
+        const struct key_plan *plan = &transaction->keys[i].plan;
+        if (transaction->key_count > 1 &&
+            !key_allows_best_effort(session, plan->key, "a transaction on several keys", problem))
+            return false;
+        if (!key_plan_is_allowed(session, plan, problem))
+            return false;
+    }
+    return true;
+}
+
+/* --- operations ------------------------------------------------------------------------------- */
+
+/* Goes on as far as the bound lets it, and answers when all have ended. */
+static void advance(struct session *session, const struct call *call) {
+    struct reply_slot *slot = call->slot;
+    struct gather *gather = slot->gather;
+    gather->is_submitting = true;
+    while (gather->submitted < gather->total && !gather_is_at_bound(gather)) {
+        struct key_plan *plan = &slot->transaction->keys[gather->submitted].plan;
+        uint8_t copies = plan->writes ? command_copies_of_write(session, plan->key) : UINT8_MAX;
+        gather->copies = copies < gather->copies ? copies : gather->copies;
+        key_plan_submit(session, plan, call->sequence, gather->submitted++);
+    }
+    gather->is_submitting = false;
+    if (gather->finished < gather->total)
+        return;
+    if (gather->copies != UINT8_MAX)
+        command_note_write(session, gather->succeeded == gather->total ? gather->copies : 1);
+    command_put_transaction(session, slot, session_open_reply(session, slot));
+    transaction_destroy(slot->transaction);
+    slot->transaction = NULL;
+    session->gathered -= gather->values.size;
+    session_close_reply(session, slot);
+}
+
+static bool may_run(struct session *session, const struct call *call) {
+    if (session->transaction == NULL || session->transaction->is_aborted) {
+        session_reply_error(session, call->slot,
+                            session->transaction == NULL
+                                ? "ERR EXEC without MULTI"
+                                : "EXECABORT Transaction discarded because of previous errors.");
+        return false;
+    }
+    buffer_clear(&session->scratch);
+    if (plan(session, session->transaction, &session->scratch))
+        return true;
+    command_put_abort(session_open_reply(session, call->slot), buffer_bytes(&session->scratch));
+    session_close_reply(session, call->slot);
+    return false;
+}
+
+void command_exec(struct session *session, const struct call *call) {
+    struct reply_slot *slot = call->slot;
+    if (!may_run(session, call)) {
+        command_end_transaction(session);
+        return;
+    }
+    slot->transaction = session->transaction;
+    session->transaction = NULL;
+    if (slot->transaction->selects)
+        session->refused.database = false;
+    if (slot->gather == NULL)
+        slot->gather = gather_create();
+    slot->gather->total = slot->transaction->key_count;
+    slot->gather->copies = UINT8_MAX;
+    advance(session, call);
+}
+
+static void keep_state(const struct session *session, struct transaction_key *key,
+                       const struct operation_result *result, struct buffer *values) {
+    struct key_state state = key_plan_state(session, result, key->siblings_are_errors);
+    key->is_cut = state.borrowed.size > 0 && values->size > command_reply_bytes_max(session);
+    key_state_encode(&state, key->plan.shows_value && !key->is_cut, values);
+}
+
+void command_exec_take(struct session *session, const struct call *call,
+                       const struct operation_result *result) {
+    struct gather *gather = call->slot->gather;
+    struct transaction_key *key = &call->slot->transaction->keys[call->ended];
+    key->status = result->status;
+    key->from = gather->values.size;
+    if (result->status == OPERATION_OK)
+        keep_state(session, key, result, &gather->values);
+    else
+        command_put_failure(&gather->values, result->status, result->reason, key->plan.writes);
+    key->size = gather->values.size - key->from;
+    session->gathered += key->size;
+    gather->succeeded += result->status == OPERATION_OK;
+    gather->finished++;
+    if (!gather->is_submitting)
+        advance(session, call);
+}

@@ -1,0 +1,148 @@
+/* The reply to EXEC: each queued command runs again, on the state that its keys had before. */
+#include "engine/node/client/commands/command_internal.h"
+
+struct replay {
+    struct session *session;
+    struct transaction *transaction;
+    struct bytes values; /* gathered */
+    struct buffer *out;
+    size_t out_max; /* beyond this size no further value is shown */
+};
+
+static void put_too_large(struct buffer *out) {
+    resp_put_error(out, "ERR the command was carried out, but the replies together are more than "
+                        "this node keeps for a client: send smaller transactions");
+}
+
+static struct bytes gathered_of(const struct replay *replay, const struct transaction_key *key) {
+    return bytes_slice(replay->values, key->from, key->size);
+}
+
+static bool can_show(const struct replay *replay, const struct transaction_key *key,
+                     const struct update_step *step) {
+    return (step->flags & STEP_SHOWS_VALUE) == 0 ||
+           (!key->is_cut && replay->out->size <= replay->out_max);
+}
+
+static void reply_to_step(struct replay *replay, const struct call *call) {
+    struct wall_time now = replay->transaction->now;
+    struct update_step step;
+    if (!call->command->parse(call, now, &step, replay->out))
+        return;
+    struct transaction_key *key = transaction_key(replay->transaction, call->words[1]);
+    if (key->status != OPERATION_OK) {
+        buffer_append(replay->out, gathered_of(replay, key));
+    } else if (can_show(replay, key, &step)) {
+        command_show_step(replay->session, call->command, &key->run, &step, now, replay->out);
+    } else {
+        (void)update_run_step(&key->run, &step, now);
+        put_too_large(replay->out);
+    }
+}
+
+/* --- commands with many keys ------------------------------------------------------------------ */
+
+/* What became of the keys of one command. */
+struct tally {
+    uint32_t succeeded, done, siblings;
+    const struct transaction_key *failed; /* one that is in doubt, if there is any */
+    bool is_too_large;
+};
+
+static void run_key(struct replay *replay, struct transaction_key *key,
+                    const struct update_step *step, struct tally *tally) {
+    if (key->status != OPERATION_OK) {
+        if (tally->failed == NULL || key->status == OPERATION_IN_DOUBT)
+            tally->failed = key;
+        return;
+    }
+    enum step_outcome outcome = update_run_step(&key->run, step, replay->transaction->now);
+    tally->succeeded++;
+    tally->done += outcome == STEP_DONE;
+    if (outcome == STEP_SIBLINGS)
+        tally->siblings = key->run.state.siblings;
+    tally->is_too_large |= !can_show(replay, key, step);
+    if ((step->flags & STEP_SHOWS_VALUE) != 0 && !tally->is_too_large)
+        command_show_value(replay->session, &(struct step_result){.before = key->run.state},
+                           replay->out);
+}
+
+static void put_partial_failure(struct buffer *out, const struct tally *tally, uint32_t total) {
+    resp_open_error(out, "INDOUBT ");
+    command_append_share_written(out, tally->succeeded, total,
+                                 tally->failed->status == OPERATION_IN_DOUBT);
+    text_append(out, "a transaction is no more than a batch across keys");
+    resp_close_error(out);
+}
+
+static void reply_to_gather(struct replay *replay, const struct call *call) {
+    const struct command *command = call->command;
+    struct buffer *out = replay->out;
+    if (!command_gather_is_whole(call)) {
+        command_put_arity_error(out, call);
+        return;
+    }
+    uint32_t total = command_key_count(command, call->count);
+    size_t begun = out->size;
+    struct tally tally = {0};
+    resp_put_array(out, total);
+    for (uint32_t i = 1; i < call->count; i += command->key_step) {
+        struct update_step step = command_gather_step(call, i);
+        run_key(replay, transaction_key(replay->transaction, call->words[i]), &step, &tally);
+    }
+    if (command->put == command_put_values && tally.failed == NULL && tally.siblings == 0 &&
+        !tally.is_too_large)
+        return;
+    out->size = begun;
+    if (tally.failed != NULL && tally.succeeded > 0 && (command->flags & COMMAND_WRITES) != 0)
+        put_partial_failure(out, &tally, total);
+    else if (tally.failed != NULL)
+        buffer_append(out, gathered_of(replay, tally.failed));
+    else if (tally.siblings > 0)
+        command_put_siblings_error(out, tally.siblings);
+    else if (tally.is_too_large)
+        put_too_large(out);
+    else if (command->put == command_put_count)
+        resp_put_integer(out, tally.done);
+    else
+        resp_put_status(out, "OK");
+}
+
+/* --- all of them ------------------------------------------------------------------------------ */
+
+static void reply_to(struct replay *replay, const struct call *call) {
+    if (call->command->ask == command_step)
+        reply_to_step(replay, call);
+    else if (call->command->ask == command_gather)
+        reply_to_gather(replay, call);
+    else if (replay->out->size > replay->out_max)
+        put_too_large(replay->out);
+    else if (call->command->ask == command_dbsize)
+        command_put_own_size(replay->session, call, replay->out);
+    else
+        call->command->answer(replay->session, call, replay->out);
+}
+
+void command_put_transaction(struct session *session, struct reply_slot *slot, struct buffer *out) {
+    struct transaction *transaction = slot->transaction;
+    struct replay replay = {.session = session,
+                            .transaction = transaction,
+                            .values = buffer_bytes(&slot->gather->values),
+                            .out = out,
+                            .out_max = out->size + command_reply_bytes_max(session)};
+    for (uint32_t i = 0; i < transaction->key_count; i++) {
+        struct transaction_key *key = &transaction->keys[i];
+        bool is_known = key->status != OPERATION_OK ||
+                        key_state_decode(gathered_of(&replay, key), &key->run.state);
+        CHECK(is_known);
+    }
+    resp_put_array(out, transaction->command_count);
+    struct transaction_walk walk = transaction_walk(transaction);
+    for (struct call call; transaction_next(&walk, &call);) {
+        size_t from = out->size;
+        call.slot = slot;
+        reply_to(&replay, &call);
+        command_stats_count_queued(session, call.command, slot->parsed_at,
+                                   bytes_slice(buffer_bytes(out), from, out->size - from));
+    }
+}

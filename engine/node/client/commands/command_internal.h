@@ -1,0 +1,188 @@
+/* command_internal: what the session calls, and what the files of commands share.
+ *
+ *     command_may_run --> command_footprint --> command_run --> command_complete (0 or more times)
+ *
+ * Each file has one kind of command: command_string.c, command_expiry.c and command_counter.c steps
+ * on single keys, command_multi.c many keys, command_causal.c contexts, command_scan.c,
+ * command_checkpoint.c, command_transaction.c and command_exec.c, and for those that answer at once
+ * command_connection.c, command_client.c, command_cluster.c, metrics.c, slowlog.c,
+ * command_server.c, command_catalogue.c.
+ */
+#ifndef DUNLIN_NODE_COMMAND_INTERNAL_H
+#define DUNLIN_NODE_COMMAND_INTERNAL_H
+
+#include "engine/base/text.h"
+#include "engine/node/client/commands/commands.h"
+#include "engine/node/client/session/session.h"
+
+/* --- command_run.c: for the session ----------------------------------------------------------- */
+
+/* False when the call cannot run at all: then `problem` is its whole reply. call->command may be
+ * null. */
+bool command_may_run(const struct session *session, const struct call *call,
+                     struct buffer *problem);
+/* A web page speaks to this port: its lines would be unknown commands, and what it posts would
+ * run. */
+bool command_is_http(const struct call *call);
+void command_footprint(const struct call *call, struct footprint *footprint);
+void command_run(struct session *session, const struct call *call);
+void command_complete(struct session *session, uint64_t sequence, uint32_t index,
+                      const struct operation_result *result);
+/* The reply to a request that exceeded a limit and was never buffered. */
+void command_put_refusal(struct buffer *out, const struct session *session,
+                         enum resp_refusal refusal);
+
+/* command_connection.c: whether the call has a password to check. */
+bool command_logs_in(const struct call *call);
+
+/* --- command_refusal.c: what Dunlin lacks, and what must not follow a refusal ----------------- */
+
+/* An error for something that Dunlin lacks, which is counted and logged. The sentence has no code,
+ * because the setting `refusal_code` chooses that. */
+void command_put_lack(const struct session *session, const struct command *command,
+                      const char *sentence, struct buffer *out);
+/* The same for a call whose command is unknown or not offered. */
+void command_put_not_offered(const struct session *session, const struct call *call,
+                             struct buffer *out);
+/* False, with the whole reply in `problem`, when the call would do something other than its client
+ * means. */
+bool command_does_as_meant(const struct session *session, const struct call *call,
+                           struct buffer *problem);
+/* The call was not run and not queued, for whatever reason. */
+void command_note_rejection(struct session *session, const struct call *call);
+
+/* --- command_transaction.c, command_exec.c, command_exec_reply.c ------------------------------ */
+
+bool command_is_queued(const struct session *session, const struct command *command);
+/* False, with the whole reply in `problem`, when the call is refused. */
+MUST_USE bool command_queue(struct session *session, const struct call *call,
+                            struct buffer *problem);
+/* The reply to a request that was refused with this error, which aborts an open transaction.
+ * `command` may be null. */
+void command_put_rejection(struct session *session, const struct command *command,
+                           struct bytes error, struct buffer *out);
+/* Turns a whole error reply into that of EXEC. */
+void command_put_abort(struct buffer *out, struct bytes error);
+/* Forgets what is queued, if anything. */
+void command_end_transaction(struct session *session);
+void command_exec_take(struct session *session, const struct call *call,
+                       const struct operation_result *result);
+/* All operations of the slot's transaction have ended. */
+void command_put_transaction(struct session *session, struct reply_slot *slot, struct buffer *out);
+
+/* --- command_step.c --------------------------------------------------------------------------- */
+
+void command_step(struct session *session, const struct call *call);
+void command_put_step(struct session *session, const struct call *call,
+                      const struct operation_result *result, struct buffer *out);
+/* Runs the step, and writes the command's reply. */
+void command_show_step(const struct session *session, const struct command *command,
+                       struct update_run *run, const struct update_step *step, struct wall_time now,
+                       struct buffer *out);
+
+/* --- command_expiry.c: times ------------------------------------------------------------------ */
+
+enum time_form { TIME_NONE, TIME_EX, TIME_PX, TIME_EXAT, TIME_PXAT, TIME_FORMS };
+enum time_problem { TIME_GOOD, TIME_NOT_INTEGER, TIME_INVALID };
+
+enum time_form command_time_form(struct bytes option);
+/* The number after such an option. It must be positive. */
+enum time_problem command_read_deadline(struct bytes word, enum time_form form,
+                                        struct wall_time now, uint64_t *deadline);
+void command_put_time_error(struct buffer *out, const char *command, enum time_problem problem);
+/* Both together. */
+MUST_USE bool command_take_deadline(const struct call *call, struct bytes word, enum time_form form,
+                                    struct wall_time now, uint64_t *deadline,
+                                    struct buffer *problem);
+
+/* --- command_access.c: rights, and the log of administration ---------------------------------- */
+
+/* False, with the whole reply in `problem`, when the session's user may not run the call. */
+bool command_is_permitted(const struct session *session, const struct call *call,
+                          struct buffer *problem);
+/* How many of the call's first words may be shown to others. The rest may hold a password. */
+uint32_t command_public_words(const struct call *call);
+/* Does nothing unless the call needs the right `admin`. */
+void command_log_administration(struct session *session, const struct call *call);
+
+/* --- command_reply.c: replies that several commands share ------------------------------------- */
+
+#define COMMAND_NOT_INTEGER "ERR value is not an integer or out of range"
+
+/* Appends the error, and returns false. */
+static inline bool command_reject(struct buffer *problem, const char *sentence) {
+    resp_put_error(problem, sentence);
+    return false;
+}
+void command_append_lower(struct buffer *to, struct bytes name);
+/* "2 of 3 keys were written, the others were not: " */
+void command_append_share_written(struct buffer *to, uint32_t written, uint32_t total,
+                                  bool in_doubt);
+/* Of the values in one reply. */
+uint64_t command_reply_bytes_max(const struct session *session);
+/* The error for a status that is not OPERATION_OK. */
+void command_put_failure(struct buffer *out, enum operation_status status, const char *reason,
+                         bool writes);
+/* The error for a command that needs a version which the cluster does not use yet. */
+void command_put_upgrade(const struct session *session, uint32_t version, struct buffer *out);
+/* False, after that error has been given as the call's reply, unless the cluster allows it. */
+bool command_needs_version(struct session *session, const struct call *call, uint32_t version);
+void command_put_siblings_error(struct buffer *out, uint32_t count);
+/* "wrong number of arguments for 'get' command" */
+void command_put_arity_error(struct buffer *out, const struct call *call);
+void command_put_unknown_subcommand(struct buffer *out, const struct call *call);
+
+static inline bool command_word_is(struct bytes word, const char *name) {
+    return word.size > 0 && word.size == strlen(name) && text_equal_ignoring_case(word, name);
+}
+/* Replicas whose acknowledgement a write to this key waits for, when nothing else was asked for. */
+uint8_t command_copies_of_write(const struct session *session, struct bytes key);
+/* A write has been acknowledged by this many replicas: WAIT wants to know. */
+void command_note_write(struct session *session, uint8_t copies);
+
+/* Of the operations on this node's checkpoints. */
+void command_put_checkpoint_failure(struct buffer *out, const struct operation_result *result);
+
+/* --- command_multi.c: an operation for each key ----------------------------------------------- */
+
+/* False for an MSET whose last key has no value. */
+bool command_gather_is_whole(const struct call *call);
+/* What the command does to the key that is this word, for a transaction. */
+struct update_step command_gather_step(const struct call *call, uint32_t word);
+void command_gather(struct session *session, const struct call *call);
+void command_gather_take(struct session *session, const struct call *call,
+                         const struct operation_result *result);
+
+/* --- the functions that the rows of commands.h name ------------------------------------------- */
+
+#define DECLARE_ANSWER(NAME, ANSWER, ...)                                                          \
+    void ANSWER(struct session *session, const struct call *call, struct buffer *out);
+#define DECLARE_PUT(NAME, PUT, ...)                                                                \
+    void PUT(struct session *session, const struct call *call,                                     \
+             const struct operation_result *result, struct buffer *out);
+#define DECLARE_ASK(NAME, ASK, PUT, ...)                                                           \
+    void ASK(struct session *session, const struct call *call);                                    \
+    DECLARE_PUT(NAME, PUT, 0)
+#define DECLARE_STEP(NAME, PARSE, SHOW, ...)                                                       \
+    bool PARSE(const struct call *call, struct wall_time now, struct update_step *step,            \
+               struct buffer *problem);                                                            \
+    void SHOW(const struct session *session, const struct step_result *result, struct buffer *out);
+COMMANDS(DECLARE_ANSWER, DECLARE_ASK, DECLARE_PUT, DECLARE_STEP)
+
+/* --- other helpers ---------------------------------------------------------------------------- */
+
+/* True for a name that clients may give themselves: printable, without blanks, not too long. */
+bool command_name_is_valid(struct bytes name);
+/* The node id that Redis tools expect: 40 hexadecimal digits, always the same for one member id. */
+void command_append_node_id(struct buffer *to, uint64_t member_id);
+/* command_keys.c: whether this DBSIZE asks other nodes, and the reply of one that does not. */
+bool command_dbsize_walks(const struct session *session, const struct call *call);
+void command_put_own_size(struct session *session, const struct call *call, struct buffer *out);
+/* command_client_list.c: CLIENT INFO, LIST and KILL. */
+void command_client_info(struct session *session, struct buffer *out);
+void command_client_list(struct session *session, const struct call *call, struct buffer *out);
+void command_client_kill(struct session *session, const struct call *call, struct buffer *out);
+/* command_copies.c: those of CLUSTER that tell where copies lie. False for any other. */
+bool command_cluster_copies(struct session *session, const struct call *call, struct buffer *out);
+
+#endif

@@ -1,0 +1,101 @@
+/* KEYS pattern, DBSIZE [HELD], and FLUSHDB and FLUSHALL [ASYNC | SYNC]: all keys of the cluster
+ * that the user may access. With HELD or `dbsize: node`, DBSIZE counts only this node's. */
+#include "engine/node/client/commands/command_internal.h"
+#include "engine/node/client/commands/key_walk.h"
+#include "engine/node/client/protocol/glob.h"
+
+void command_keys(struct session *session, const struct call *call) {
+    if (call->words[1].size > GLOB_BYTES_MAX) {
+        session_reply_error(session, call->slot, "ERR the pattern is too long");
+        return;
+    }
+    key_walk_begin(session, call,
+                   &(struct walk_plan){.purpose = WALK_KEYS,
+                                       .pattern = call->words[1],
+                                       .count = KEY_WALK_PAGE_KEYS});
+}
+
+void command_put_found(struct session *session, const struct call *call,
+                       const struct operation_result *result, struct buffer *out) {
+    (void)call, (void)result;
+    key_walk_put_found(session, out);
+}
+
+bool command_dbsize_walks(const struct session *session, const struct call *call) {
+    return session->config->dbsize == SCAN_CLUSTER && call->count == 1;
+}
+
+void command_put_own_size(struct session *session, const struct call *call, struct buffer *out) {
+    int64_t held = store_count_total(node_store(session->node));
+    if (call->count == 1)
+        resp_put_integer(out, (int64_t)node_listed_keys(session->node));
+    else if (call->count == 2 && command_word_is(call->words[1], "HELD"))
+        resp_put_integer(out, held < 0 ? 0 : held);
+    else
+        resp_put_error(out, "ERR syntax error");
+}
+
+/* A sum of the nodes' shares would be cheaper, but it counts expired keys and those of other users,
+ * and is wrong while a replica is behind or nodes disagree on who is alive. */
+void command_dbsize(struct session *session, const struct call *call) {
+    if (command_dbsize_walks(session, call)) {
+        key_walk_begin(session, call,
+                       &(struct walk_plan){.purpose = WALK_COUNT,
+                                           .pattern = bytes_of_text("*"),
+                                           .count = KEY_WALK_PAGE_KEYS});
+        return;
+    }
+    command_put_own_size(session, call, session_open_reply(session, call->slot));
+    session_close_reply(session, call->slot);
+}
+
+void command_put_key_count(struct session *session, const struct call *call,
+                           const struct operation_result *result, struct buffer *out) {
+    (void)call, (void)result;
+    resp_put_integer(out, (int64_t)key_walk_found_count(session));
+}
+
+/* A flush is not atomic. Null when every keyspace that it would reach accepts that. */
+static const struct keyspace_config *find_refusing(const struct session *session,
+                                                   struct bytes pattern) {
+    uint32_t reached = key_walk_keyspaces(session, pattern);
+    for (uint32_t i = 0; i < session->config->keyspace_count; i++) {
+        const struct keyspace_config *keyspace = &session->config->keyspaces[i];
+        if ((reached >> i & 1) != 0 && !keyspace_allows_best_effort(keyspace))
+            return keyspace;
+    }
+    return NULL;
+}
+
+static void refuse(struct session *session, const struct call *call,
+                   const struct keyspace_config *keyspace) {
+    struct buffer *out = session_open_reply(session, call->slot);
+    resp_open_error(out, "REFUSED nothing was written: a flush is not atomic, and keyspace ");
+    resp_append_clean(out, keyspace->name, NODE_NAME_MAX);
+    text_append(out, " refuses that. Flush as a user whose `keys` leave it out, or give it "
+                     "`atomicity: best_effort`");
+    resp_close_error(out);
+    session_close_reply(session, call->slot);
+}
+
+/* ASYNC answers at the end too: in Redis, no read finds a key once the reply has come. */
+void command_flush(struct session *session, const struct call *call) {
+    struct walk_plan plan = {
+        .purpose = WALK_FLUSH, .pattern = bytes_of_text("*"), .count = KEY_WALK_PAGE_KEYS};
+    bool has_mode = call->count == 2 && (command_word_is(call->words[1], "ASYNC") ||
+                                         command_word_is(call->words[1], "SYNC"));
+    if (call->count > 1 && !has_mode) {
+        session_reply_error(session, call->slot, "ERR syntax error");
+        return;
+    }
+    const struct keyspace_config *refusing = find_refusing(session, plan.pattern);
+    if (refusing != NULL) {
+        refuse(session, call, refusing);
+        return;
+    }
+    node_log_administration(session->node,
+                            &(struct administration){.user = session->user->name,
+                                                     .remote = buffer_bytes(&session->remote),
+                                                     .text = bytes_of_text(call->command->name)});
+    key_walk_begin(session, call, &plan);
+}

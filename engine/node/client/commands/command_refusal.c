@@ -1,0 +1,151 @@
+/* Errors for what Dunlin lacks, and what must not follow them.
+ *
+ * Many clients carry on after an error as if they had got their wish. So a session remembers it,
+ * and refuses the commands with keys that would otherwise do something else than was meant:
+ *
+ *     refused          what the client would do next                    until
+ *     SELECT 1         flush database 0 in its place                    SELECT 0
+ *     AUTH cache ...   flush with the rights of the open user default   a login succeeds
+ *     WATCH            run its transaction without the condition        UNWATCH, EXEC or DISCARD
+ *
+ * RESET ends all three.
+ */
+#include "engine/node/client/commands/command_internal.h"
+
+enum { SHOWN_NAME_BYTES = 128, LOGGED_EVERY_SECONDS = 600 };
+
+#define DATABASE_ADVICE                                                                            \
+    "Configure database 0 in the client, with a key prefix and a user whose `keys` have only "     \
+    "that prefix, because FLUSHDB deletes all keys of its user"
+
+/* --- what Dunlin lacks ------------------------------------------------------------------------ */
+
+/* An unknown name may be a password in the wrong place, so the log does not show it. */
+static void count_and_log(const struct session *session, const struct command *command,
+                          const char *why) {
+    struct lack_stat *stat = command_stats_lack(session->stats, command);
+    struct instant now = node_now(session->node);
+    stat->count++;
+    if (!instant_reached(now, stat->quiet_until))
+        return;
+    stat->quiet_until = instant_after(now, duration_of_seconds(LOGGED_EVERY_SECONDS));
+    node_log_lack(session->node, &(struct lack){.user = session->user->name,
+                                                .remote = buffer_bytes(&session->remote),
+                                                .command = command ? command->name : "a command",
+                                                .why = why,
+                                                .count = stat->count});
+}
+
+/* phpredis returns false for -ERR, which looks like a missing key, and raises most other codes. */
+static void open_error(const struct session *session, struct buffer *out) {
+    resp_open_error(out, session->config->refusal_code == REFUSAL_ERR ? "ERR " : "UNSUPPORTED ");
+}
+
+void command_put_lack(const struct session *session, const struct command *command,
+                      const char *sentence, struct buffer *out) {
+    count_and_log(session, command, sentence);
+    open_error(session, out);
+    text_append(out, sentence);
+    resp_close_error(out);
+}
+
+static void append_unknown(struct buffer *out, const struct call *call) {
+    text_append(out, "unknown command '");
+    resp_append_clean(out, call->words[0], SHOWN_NAME_BYTES);
+    text_append(out, "', with args beginning with: ");
+    size_t until = out->size + SHOWN_NAME_BYTES;
+    for (uint32_t i = 1; i < call->count && out->size < until; i++) {
+        text_append(out, "'");
+        resp_append_clean(out, call->words[i], until - out->size);
+        text_append(out, "' ");
+    }
+}
+
+void command_put_not_offered(const struct session *session, const struct call *call,
+                             struct buffer *out) {
+    const struct command *command = call->command;
+    count_and_log(session, command, command != NULL ? command->summary : "its name is unknown");
+    open_error(session, out);
+    if (command == NULL || ((command->flags & COMMAND_CALLED_UNKNOWN) != 0 &&
+                            session->config->refusal_code == REFUSAL_ERR)) {
+        append_unknown(out, call);
+    } else {
+        text_append(out, command->name);
+        text_append(out, " is not offered: ");
+        text_append(out, command->summary);
+    }
+    resp_close_error(out);
+}
+
+/* --- after a refusal -------------------------------------------------------------------------- */
+
+static bool selects_another(const struct call *call) {
+    uint64_t database;
+    return call->command->answer == command_select &&
+           !(call->count == 2 && text_parse_u64(call->words[1], &database) && database == 0);
+}
+
+void command_note_rejection(struct session *session, const struct call *call) {
+    if (call->command == NULL)
+        return;
+    session->refused.database |= selects_another(call);
+    /* Within a transaction, the rejection aborts that one. */
+    session->refused.watch |=
+        session->transaction == NULL && command_word_is(call->words[0], "WATCH");
+}
+
+static void put_no_database(const struct session *session, const struct call *call,
+                            struct buffer *out) {
+    uint64_t database;
+    if (text_parse_u64(call->words[1], &database))
+        command_put_lack(session, call->command,
+                         "DB index is out of range: Dunlin has database 0 only. " DATABASE_ADVICE,
+                         out);
+    else
+        resp_put_error(out, COMMAND_NOT_INTEGER);
+}
+
+/* Null, or the error. Its code is never ERR, which a client might hide once more. */
+static const char *why_no_keys(const struct session *session) {
+    const struct transaction *transaction = session->transaction;
+    if (session->refused.database && (transaction == NULL || !transaction->selects))
+        return "REFUSED nothing was done: this connection's SELECT was refused, and Dunlin has "
+               "database 0 only. " DATABASE_ADVICE;
+    if (session->refused.user)
+        return "REFUSED nothing was done: this connection's login has failed. Add the user to the "
+               "node's `users`, or configure none in the client";
+    if (transaction != NULL && transaction->follows_watch)
+        return "REFUSED nothing was done: this transaction follows a WATCH, which is not offered. "
+               "Use DGET, then DSET with its context";
+    return NULL;
+}
+
+bool command_does_as_meant(const struct session *session, const struct call *call,
+                           struct buffer *problem) {
+    if (selects_another(call)) {
+        put_no_database(session, call, problem);
+        return false;
+    }
+    bool touches_keys = (call->command->class.rights & (RIGHT_READ | RIGHT_WRITE)) != 0;
+    const char *error = touches_keys ? why_no_keys(session) : NULL;
+    return error == NULL || command_reject(problem, error);
+}
+
+/* The reply to a queued command is made when EXEC has ended. By then, later requests may have been
+ * refused, and it must not make the session forget that. */
+static bool was_queued(const struct call *call) {
+    return call->slot->transaction != NULL;
+}
+
+/* Only SELECT 0 gets here. */
+void command_select(struct session *session, const struct call *call, struct buffer *out) {
+    if (!was_queued(call))
+        session->refused.database = false;
+    resp_put_status(out, "OK");
+}
+
+void command_unwatch(struct session *session, const struct call *call, struct buffer *out) {
+    if (!was_queued(call))
+        session->refused.watch = false;
+    resp_put_status(out, "OK");
+}

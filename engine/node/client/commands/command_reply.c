@@ -1,0 +1,120 @@
+#include "engine/node/client/commands/command_internal.h"
+
+enum { REASON_BYTES_MAX = 256, SHOWN_WORD_BYTES = 128 };
+
+static const char *begin_of_failure(enum operation_status status, bool writes) {
+    switch (status) {
+    case OPERATION_REFUSED:
+        return writes ? "REFUSED nothing was written" : "REFUSED nothing was read";
+    case OPERATION_UNAVAILABLE:
+        return writes ? "UNAVAILABLE nothing was written, too few replicas can be reached"
+                      : "UNAVAILABLE too few replicas can be reached";
+    case OPERATION_IN_DOUBT:
+        return writes ? "INDOUBT the write may or may not have happened"
+                      : "UNAVAILABLE too few replicas answered in time";
+    case OPERATION_BUSY:
+        return writes ? "BUSY nothing was written, ask again later" : "BUSY ask again later";
+    case OPERATION_FULL:
+        return "FULL nothing was written, no space is left on the disk";
+    case OPERATION_FAILED:
+        return "ERR the store of this node has failed";
+    case OPERATION_OK:
+    case OPERATION_LARGE:
+    case OPERATION_STATUSES:
+        break;
+    }
+    CHECK_UNREACHABLE("only a failure has an error");
+}
+
+void command_put_failure(struct buffer *out, enum operation_status status, const char *reason,
+                         bool writes) {
+    resp_open_error(out, begin_of_failure(status, writes));
+    if (reason != NULL && reason[0] != 0) {
+        text_append(out, ": ");
+        resp_append_clean(out, bytes_of_text(reason), REASON_BYTES_MAX);
+    }
+    resp_close_error(out);
+}
+
+void command_put_siblings_error(struct buffer *out, uint32_t count) {
+    resp_open_error(out, "SIBLINGS the key has ");
+    text_append_u64(out, count);
+    text_append(out, " concurrent values: read them with DGET, then write one with DSET and the "
+                     "context");
+    resp_close_error(out);
+}
+
+void command_append_lower(struct buffer *to, struct bytes name) {
+    size_t from = to->size;
+    resp_append_clean(to, name, SHOWN_WORD_BYTES);
+    for (size_t i = from; i < to->size; i++) {
+        if (to->data[i] >= 'A' && to->data[i] <= 'Z')
+            to->data[i] = (uint8_t)(to->data[i] + ('a' - 'A'));
+    }
+}
+
+void command_put_arity_error(struct buffer *out, const struct call *call) {
+    resp_open_error(out, "ERR wrong number of arguments for '");
+    command_append_lower(out, bytes_of_text(call->command->name));
+    text_append(out, "' command");
+    resp_close_error(out);
+}
+
+void command_put_unknown_subcommand(struct buffer *out, const struct call *call) {
+    resp_open_error(out, "ERR unknown subcommand or wrong number of arguments for '");
+    resp_append_clean(out, call->words[1], SHOWN_WORD_BYTES);
+    text_append(out, "' of ");
+    text_append(out, call->command->name);
+    resp_close_error(out);
+}
+
+void command_append_share_written(struct buffer *to, uint32_t written, uint32_t total,
+                                  bool in_doubt) {
+    text_append_u64(to, written);
+    text_append(to, " of ");
+    text_append_u64(to, total);
+    text_append(to, in_doubt ? " keys were written, others may have been: "
+                             : " keys were written, the others were not: ");
+}
+
+uint64_t command_reply_bytes_max(const struct session *session) {
+    uint64_t bytes_max = session->config->client_output_bytes_max;
+    if (bytes_max < SESSION_OUTPUT_MIN)
+        bytes_max = SESSION_OUTPUT_MIN;
+    return bytes_max < session->config->value_bytes_max ? session->config->value_bytes_max
+                                                        : bytes_max;
+}
+
+uint8_t command_copies_of_write(const struct session *session, struct bytes key) {
+    const struct keyspace_config *keyspace = node_keyspace_of(session->node, key);
+    uint32_t owners = node_ring(session->node)->owners;
+    return keyspace->w < owners ? keyspace->w : (uint8_t)owners;
+}
+
+void command_note_write(struct session *session, uint8_t copies) {
+    if (session->was_waited_for || copies < session->write_copies)
+        session->write_copies = copies;
+    session->was_waited_for = false;
+}
+
+void command_put_upgrade(const struct session *session, uint32_t version, struct buffer *out) {
+    uint32_t in_use = node_cluster_version(session->node);
+    resp_open_error(out, "UPGRADE nothing was done: this needs cluster version ");
+    text_append_u64(out, version);
+    if (in_use == 0) {
+        text_append(out, ", and this new node has yet to meet its cluster: start all members");
+    } else {
+        text_append(out, ", and the cluster is at ");
+        text_append_u64(out, in_use);
+        text_append(out, ". Run the new program on every node, then `dunlin cluster upgrade`");
+    }
+    resp_close_error(out);
+}
+
+bool command_needs_version(struct session *session, const struct call *call, uint32_t version) {
+    if (cluster_allows(session->node, version))
+        return true;
+    command_put_upgrade(session, version, session_open_reply(session, call->slot));
+    session_close_reply(session, call->slot);
+    return false;
+}

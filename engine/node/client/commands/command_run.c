@@ -1,0 +1,155 @@
+#include "engine/node/client/commands/command_internal.h"
+
+#include "engine/base/hash.h"
+#include "engine/node/client/commands/key_walk.h"
+
+/* --- before a command runs -------------------------------------------------------------------- */
+
+static bool has_good_arity(const struct call *call) {
+    int8_t arity = call->command->arity;
+    return arity >= 0 ? call->count == (uint32_t)arity : call->count >= (uint32_t)-arity;
+}
+
+static void put_too_large(struct buffer *out, const char *what, uint64_t bytes_max) {
+    resp_open_error(out, "REFUSED nothing was done: the ");
+    text_append(out, what);
+    text_append(out, " has more than ");
+    text_append_u64(out, bytes_max);
+    text_append(out, " bytes");
+    resp_close_error(out);
+}
+
+void command_put_refusal(struct buffer *out, const struct session *session,
+                         enum resp_refusal refusal) {
+    switch (refusal) {
+    case RESP_NOT_REFUSED:
+        break;
+    case RESP_TOO_MANY_ARGUMENTS:
+        resp_open_error(out, "REFUSED nothing was done: the request has more than ");
+        text_append_u64(out, SESSION_ARGUMENTS_MAX);
+        text_append(out, " words");
+        resp_close_error(out);
+        return;
+    case RESP_REQUEST_TOO_LARGE:
+        put_too_large(out, "request", session->limits.request_bytes_max);
+        return;
+    case RESP_KEY_TOO_LARGE:
+        put_too_large(out, "key", session->config->key_bytes_max);
+        return;
+    case RESP_VALUE_TOO_LARGE:
+        put_too_large(out, "value", session->config->value_bytes_max);
+        return;
+    case RESP_NOT_ALLOWED_YET:
+        resp_put_error(out, "NOAUTH Authentication required.");
+        return;
+    }
+    CHECK_UNREACHABLE("a refusal has its sentence");
+}
+
+/* Small ones got past the parser, which asks only about what is large. */
+static bool has_large_key(const struct session *session, const struct call *call) {
+    const struct command *command = call->command;
+    uint32_t keys = command_key_count(command, call->count);
+    for (uint32_t i = 0; i < keys; i++) {
+        if (call->words[command->first_key + i * command->key_step].size >
+            session->config->key_bytes_max)
+            return true;
+    }
+    return false;
+}
+
+static bool has_large_value(const struct session *session, const struct call *call) {
+    const struct command *command = call->command;
+    uint32_t values = command->first_value == 0 ? 0 : command_key_count(command, call->count);
+    for (uint32_t i = 0; i < values; i++) {
+        uint32_t word = command->first_value + i * command->key_step;
+        if (word < call->count && call->words[word].size > session->config->value_bytes_max)
+            return true;
+    }
+    return false;
+}
+
+bool command_may_run(const struct session *session, const struct call *call,
+                     struct buffer *problem) {
+    const struct command *command = call->command;
+    if (session->user == NULL && (command == NULL || (command->flags & COMMAND_BEFORE_AUTH) == 0))
+        command_put_refusal(problem, session, RESP_NOT_ALLOWED_YET);
+    else if (command == NULL || !command_is_offered(command))
+        command_put_not_offered(session, call, problem);
+    else if (!has_good_arity(call))
+        command_put_arity_error(problem, call);
+    else if (has_large_key(session, call))
+        command_put_refusal(problem, session, RESP_KEY_TOO_LARGE);
+    else if (has_large_value(session, call))
+        command_put_refusal(problem, session, RESP_VALUE_TOO_LARGE);
+    else
+        return command_is_permitted(session, call, problem) &&
+               command_does_as_meant(session, call, problem);
+    return false;
+}
+
+/* "POST / HTTP/1.1", "Host: ...": none of these is a command that could run. */
+bool command_is_http(const struct call *call) {
+    return command_word_is(call->words[0], "POST") || command_word_is(call->words[0], "Host:") ||
+           (call->count == 3 && bytes_start_with(call->words[2], bytes_of_text("HTTP/")));
+}
+
+void command_footprint(const struct call *call, struct footprint *footprint) {
+    const struct command *command = call->command;
+    if (call->transaction != NULL) {
+        *footprint = call->transaction->footprint;
+        return;
+    }
+    uint32_t keys = command_key_count(command, call->count);
+    footprint->writes = (command->flags & COMMAND_WRITES) != 0;
+    footprint->every_key = command_walks_keys(command) || keys > REPLY_KEYS_MAX;
+    footprint->count = footprint->every_key ? 0 : keys;
+    for (uint32_t i = 0; i < footprint->count; i++)
+        footprint->hashes[i] = hash64(call->words[command->first_key + i * command->key_step]);
+}
+
+/* --- running ---------------------------------------------------------------------------------- */
+
+void command_run(struct session *session, const struct call *call) {
+    command_log_administration(session, call);
+    if (call->command->answer == NULL) {
+        call->command->ask(session, call);
+        return;
+    }
+    call->command->answer(session, call, session_open_reply(session, call->slot));
+    session_close_reply(session, call->slot);
+}
+
+/* The only operation of a command has ended, and so has the command. */
+static void reply(struct session *session, const struct call *call,
+                  const struct operation_result *result) {
+    bool reads = (call->command->flags & COMMAND_READS) != 0;
+    bool writes = (call->command->flags & COMMAND_WRITES) != 0;
+    struct buffer *out = session_open_reply(session, call->slot);
+    if (result->status == OPERATION_OK)
+        call->command->put(session, call, result, out);
+    else if (reads || writes)
+        command_put_failure(out, result->status, result->reason, writes);
+    else
+        command_put_checkpoint_failure(out, result);
+    if (writes)
+        command_note_write(session,
+                           result->status == OPERATION_OK ? (uint8_t)call->slot->detail : 1);
+    session_close_reply(session, call->slot);
+}
+
+void command_complete(struct session *session, uint64_t sequence, uint32_t index,
+                      const struct operation_result *result) {
+    struct reply_slot *slot = reply_queue_slot(&session->queue, sequence);
+    struct call call = {
+        .command = slot->command, .slot = slot, .sequence = sequence, .ended = index};
+    CHECK(!slot->is_done);
+    if (key_walk_is_for(session, sequence))
+        key_walk_take(session, &call, result);
+    else if (slot->command->ask == command_gather)
+        command_gather_take(session, &call, result);
+    else if (slot->transaction != NULL)
+        command_exec_take(session, &call, result);
+    else
+        reply(session, &call, result);
+}

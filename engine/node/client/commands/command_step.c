@@ -1,0 +1,73 @@
+/* Runs a command that is one step on one key (a STEPS row of commands.h), outside a transaction. */
+#include "engine/node/client/commands/command_internal.h"
+
+/* In a slot's detail, beside the copies that a write waits for. */
+enum { SIBLINGS_ARE_ERRORS = 1 << 8 };
+
+void command_show_step(const struct session *session, const struct command *command,
+                       struct update_run *run, const struct update_step *step, struct wall_time now,
+                       struct buffer *out) {
+    struct step_result result = {.step = step, .before = run->state, .now = now};
+    result.outcome = update_run_step(run, step, now);
+    result.after = run->state;
+    switch (result.outcome) {
+    case STEP_DONE:
+    case STEP_SKIPPED:
+        command->show(session, &result, out);
+        break;
+    case STEP_NOT_INTEGER:
+        resp_put_error(out, COMMAND_NOT_INTEGER);
+        break;
+    case STEP_OVERFLOW:
+        resp_put_error(out, "ERR increment or decrement would overflow");
+        break;
+    case STEP_SIBLINGS:
+        command_put_siblings_error(out, result.before.siblings);
+        break;
+    }
+}
+
+static void refuse(struct session *session, struct reply_slot *slot, const struct buffer *problem) {
+    buffer_append(session_open_reply(session, slot), buffer_bytes(problem));
+    session_close_reply(session, slot);
+}
+
+static void write_step(struct session *session, const struct call *call) {
+    struct reply_slot *slot = call->slot;
+    struct key_plan plan = key_plan_of(call->words[1], slot->now);
+    key_plan_add(&plan, &slot->step);
+    /* The request's bytes are gone when the reply is made, and no reply shows the new value. */
+    slot->step.value = (struct bytes){0};
+    slot->detail |= command_copies_of_write(session, plan.key);
+    if (key_plan_is_allowed(session, &plan, &session->scratch))
+        key_plan_submit(session, &plan, call->sequence, 0);
+    else
+        refuse(session, slot, &session->scratch);
+    key_plan_deinit(&plan);
+}
+
+void command_step(struct session *session, const struct call *call) {
+    struct reply_slot *slot = call->slot;
+    slot->now = node_wall(session->node);
+    buffer_clear(&session->scratch);
+    if (!call->command->parse(call, slot->now, &slot->step, &session->scratch)) {
+        refuse(session, slot, &session->scratch);
+    } else if (slot->step.verb != STEP_READ) {
+        write_step(session, call);
+    } else {
+        if (node_keyspace_of(session->node, call->words[1])->siblings == KEYSPACE_ERROR)
+            slot->detail = SIBLINGS_ARE_ERRORS;
+        struct operation get = session_operation(OPERATION_GET, call->words[1]);
+        session_submit(session, call->sequence, 0, &get);
+    }
+}
+
+void command_put_step(struct session *session, const struct call *call,
+                      const struct operation_result *result, struct buffer *out) {
+    const struct reply_slot *slot = call->slot;
+    bool siblings_are_errors = (slot->detail & SIBLINGS_ARE_ERRORS) != 0;
+    struct update_run run = {.state = key_plan_state(session, result, siblings_are_errors)};
+    /* A read tells the time that is left when it is answered. */
+    struct wall_time now = slot->step.verb == STEP_READ ? node_wall(session->node) : slot->now;
+    command_show_step(session, call->command, &run, &slot->step, now, out);
+}

@@ -1,0 +1,177 @@
+/* Strings: GET, SET and their kin, STRLEN, TYPE. The errors are those of Redis 7.0. */
+#include "engine/node/client/commands/command_internal.h"
+
+/* --- reads ------------------------------------------------------------------------------------ */
+
+bool command_get(const struct call *call, struct wall_time now, struct update_step *step,
+                 struct buffer *problem) {
+    (void)call, (void)now, (void)problem;
+    *step = (struct update_step){.verb = STEP_READ, .flags = STEP_SHOWS_VALUE};
+    return true;
+}
+
+bool command_look(const struct call *call, struct wall_time now, struct update_step *step,
+                  struct buffer *problem) {
+    (void)call, (void)now, (void)problem;
+    *step = (struct update_step){.verb = STEP_READ};
+    return true;
+}
+
+/* --- the options of SET and GETEX ------------------------------------------------------------- */
+
+/* One of EX, PX, EXAT, PXAT, or the command's word for no time. It may be repeated. */
+struct time_option {
+    enum time_form form;
+    struct bytes word;
+    bool is_timeless;
+};
+
+/* Takes the option at word `*index`, and moves on to its number if it has one. */
+static bool take_time_option(const struct call *call, uint32_t *index, const char *timeless,
+                             struct time_option *option) {
+    if (command_word_is(call->words[*index], timeless)) {
+        option->is_timeless = true;
+        return option->form == TIME_NONE;
+    }
+    enum time_form form = command_time_form(call->words[*index]);
+    bool conflicts = option->is_timeless || (option->form != TIME_NONE && option->form != form);
+    if (form == TIME_NONE || conflicts || *index + 1 == call->count)
+        return false;
+    option->form = form;
+    option->word = call->words[++*index];
+    return true;
+}
+
+static bool take_set_options(const struct call *call, uint8_t *flags, struct time_option *time) {
+    for (uint32_t i = 3; i < call->count; i++) {
+        if (command_word_is(call->words[i], "NX"))
+            *flags |= STEP_IF_ABSENT;
+        else if (command_word_is(call->words[i], "XX"))
+            *flags |= STEP_IF_PRESENT;
+        else if (command_word_is(call->words[i], "GET"))
+            *flags |= STEP_SHOWS_VALUE;
+        else if (!take_time_option(call, &i, "KEEPTTL", time))
+            return false;
+    }
+    if (time->is_timeless)
+        *flags |= STEP_KEEPS_DEADLINE;
+    return (*flags & STEP_IF_ABSENT) == 0 || (*flags & STEP_IF_PRESENT) == 0;
+}
+
+/* --- writes ----------------------------------------------------------------------------------- */
+
+bool command_set(const struct call *call, struct wall_time now, struct update_step *step,
+                 struct buffer *problem) {
+    struct time_option time = {0};
+    *step = (struct update_step){.verb = STEP_SET, .value = call->words[2]};
+    if (!take_set_options(call, &step->flags, &time))
+        return command_reject(problem, "ERR syntax error");
+    return time.form == TIME_NONE ||
+           command_take_deadline(call, time.word, time.form, now, &step->deadline, problem);
+}
+
+bool command_setex(const struct call *call, struct wall_time now, struct update_step *step,
+                   struct buffer *problem) {
+    *step = (struct update_step){.verb = STEP_SET, .value = call->words[3]};
+    return command_take_deadline(call, call->words[2], TIME_EX, now, &step->deadline, problem);
+}
+
+bool command_psetex(const struct call *call, struct wall_time now, struct update_step *step,
+                    struct buffer *problem) {
+    *step = (struct update_step){.verb = STEP_SET, .value = call->words[3]};
+    return command_take_deadline(call, call->words[2], TIME_PX, now, &step->deadline, problem);
+}
+
+bool command_setnx(const struct call *call, struct wall_time now, struct update_step *step,
+                   struct buffer *problem) {
+    (void)now, (void)problem;
+    *step =
+        (struct update_step){.verb = STEP_SET, .flags = STEP_IF_ABSENT, .value = call->words[2]};
+    return true;
+}
+
+bool command_getset(const struct call *call, struct wall_time now, struct update_step *step,
+                    struct buffer *problem) {
+    (void)now, (void)problem;
+    *step =
+        (struct update_step){.verb = STEP_SET, .flags = STEP_SHOWS_VALUE, .value = call->words[2]};
+    return true;
+}
+
+bool command_getdel(const struct call *call, struct wall_time now, struct update_step *step,
+                    struct buffer *problem) {
+    (void)call, (void)now, (void)problem;
+    *step = (struct update_step){.verb = STEP_DELETE, .flags = STEP_SHOWS_VALUE};
+    return true;
+}
+
+/* Redis complains of a bad time only if the key exists. So such a GETEX is a read, which carries
+ * the problem as its amount. */
+bool command_getex(const struct call *call, struct wall_time now, struct update_step *step,
+                   struct buffer *problem) {
+    struct time_option time = {0};
+    *step = (struct update_step){.verb = STEP_READ, .flags = STEP_SHOWS_VALUE};
+    for (uint32_t i = 2; i < call->count; i++) {
+        if (!take_time_option(call, &i, "PERSIST", &time))
+            return command_reject(problem, "ERR syntax error");
+    }
+    if (time.form != TIME_NONE)
+        step->amount = command_read_deadline(time.word, time.form, now, &step->deadline);
+    if (time.is_timeless)
+        step->flags |= STEP_IF_DEADLINE;
+    if (call->count > 2 && step->amount == TIME_GOOD)
+        step->verb = STEP_EXPIRE;
+    return true;
+}
+
+/* --- replies ---------------------------------------------------------------------------------- */
+
+void command_put_ok(struct session *session, const struct call *call,
+                    const struct operation_result *result, struct buffer *out) {
+    (void)session, (void)call, (void)result;
+    resp_put_status(out, "OK");
+}
+
+void command_show_value(const struct session *session, const struct step_result *result,
+                        struct buffer *out) {
+    if (result->before.exists)
+        resp_put_bulk(out, key_state_value(&result->before));
+    else
+        resp_put_null(out, session->protocol);
+}
+
+void command_show_getex(const struct session *session, const struct step_result *result,
+                        struct buffer *out) {
+    if (result->before.exists && result->step->amount != TIME_GOOD)
+        command_put_time_error(out, "GETEX", (enum time_problem)result->step->amount);
+    else
+        command_show_value(session, result, out);
+}
+
+void command_show_set(const struct session *session, const struct step_result *result,
+                      struct buffer *out) {
+    if ((result->step->flags & STEP_SHOWS_VALUE) != 0)
+        command_show_value(session, result, out);
+    else if (result->outcome == STEP_DONE)
+        resp_put_status(out, "OK");
+    else
+        resp_put_null(out, session->protocol);
+}
+
+void command_show_done(const struct session *session, const struct step_result *result,
+                       struct buffer *out) {
+    (void)session;
+    resp_put_integer(out, result->outcome == STEP_DONE);
+}
+
+void command_show_length(const struct session *session, const struct step_result *result,
+                         struct buffer *out) {
+    (void)session;
+    resp_put_integer(out, (int64_t)key_state_value(&result->before).size);
+}
+
+void command_show_type(const struct session *session, const struct step_result *result,
+                       struct buffer *out) {
+    (void)session;
+    resp_put_status(out, result->before.exists ? "string" : "none");
+}

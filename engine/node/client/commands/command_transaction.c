@@ -1,0 +1,118 @@
+/* MULTI and DISCARD, and the commands that are queued until EXEC (command_exec.c).
+ *
+ * As in Redis, a command that is refused while it is queued aborts the transaction: an unknown one,
+ * the wrong number of words, a missing right. A bad option or number is found only by EXEC, and
+ * fails that command alone. */
+#include "engine/node/client/commands/command_internal.h"
+
+void command_multi(struct session *session, const struct call *call, struct buffer *out) {
+    (void)call;
+    if (session->transaction != NULL) {
+        resp_put_error(out, "ERR MULTI calls can not be nested");
+        return;
+    }
+    session->transaction = transaction_create();
+    session->transaction->follows_watch = session->refused.watch;
+    session->refused.watch = false;
+    resp_put_status(out, "OK");
+}
+
+void command_end_transaction(struct session *session) {
+    transaction_destroy(session->transaction);
+    session->transaction = NULL;
+}
+
+void command_discard(struct session *session, const struct call *call, struct buffer *out) {
+    (void)call;
+    if (session->transaction == NULL)
+        resp_put_error(out, "ERR DISCARD without MULTI");
+    else
+        resp_put_status(out, "OK");
+    command_end_transaction(session);
+}
+
+void command_put_abort(struct buffer *out, struct bytes error) {
+    struct bytes plain = bytes_of_text("-ERR ");
+    size_t from = bytes_start_with(error, plain) ? plain.size : 1;
+    resp_open_error(out, "EXECABORT Transaction discarded because of: ");
+    buffer_append(out, bytes_slice(error, from, error.size - from));
+}
+
+void command_put_rejection(struct session *session, const struct command *command,
+                           struct bytes error, struct buffer *out) {
+    if (command != NULL && command->ask == command_exec && session->user != NULL) {
+        command_end_transaction(session);
+        command_put_abort(out, error);
+        return;
+    }
+    if (session->transaction != NULL)
+        transaction_abort(session->transaction);
+    buffer_append(out, error);
+}
+
+/* --- queueing --------------------------------------------------------------------------------- */
+
+bool command_is_queued(const struct session *session, const struct command *command) {
+    return session->transaction != NULL && (command->flags & COMMAND_NEVER_QUEUED) == 0;
+}
+
+/* Steps on keys, and what is answered at once and changes neither connection nor node. */
+static bool may_be_queued(const struct session *session, const struct call *call) {
+    const struct command *command = call->command;
+    if (command->ask == command_dbsize)
+        return !command_dbsize_walks(session, call);
+    if (command->answer == NULL)
+        return command->ask == command_step || command->ask == command_gather;
+    return (command->flags & COMMAND_BEFORE_AUTH) == 0 &&
+           (command->class.rights & RIGHT_ADMIN) == 0;
+}
+
+static uint64_t bytes_with(const struct transaction *transaction, const struct call *call) {
+    uint64_t bytes = transaction->queued.size;
+    for (uint32_t i = 0; i < call->count; i++)
+        bytes += call->words[i].size;
+    return bytes;
+}
+
+/* Clients that wait for room while they hold some could wait for each other for ever, so they are
+ * refused. A small transaction always fits, and so does one that is alone. */
+static bool node_has_room(struct session *session, uint64_t bytes) {
+    const struct budget *budget = node_budget(session->node);
+    uint64_t of_others = budget->queued - session->counted_queued;
+    return bytes <= BUDGET_CLIENT_BYTES || of_others == 0 ||
+           of_others + bytes <= budget->queued_most;
+}
+
+static void put_too_large(const struct session *session, struct buffer *problem) {
+    resp_open_error(problem, "REFUSED nothing was done: the transaction has more than ");
+    text_append_u64(problem, SESSION_ARGUMENTS_MAX);
+    text_append(problem, " words or ");
+    text_append_u64(problem, session->limits.request_bytes_max);
+    text_append(problem, " bytes");
+    resp_close_error(problem);
+}
+
+bool command_queue(struct session *session, const struct call *call, struct buffer *problem) {
+    struct transaction *transaction = session->transaction;
+    if (!may_be_queued(session, call)) {
+        command_put_lack(session, call->command, "Command not allowed inside a transaction",
+                         problem);
+        return false;
+    }
+    if (transaction->is_aborted)
+        return true;
+    uint64_t bytes = bytes_with(transaction, call);
+    if (bytes > session->limits.request_bytes_max ||
+        transaction->word_count + call->count > SESSION_ARGUMENTS_MAX) {
+        put_too_large(session, problem);
+        return false;
+    }
+    if (!node_has_room(session, bytes))
+        return command_reject(problem, "BUSY nothing was done, ask again later: other "
+                                       "transactions take all memory that this node has for them");
+    struct footprint footprint;
+    command_footprint(call, &footprint);
+    transaction_queue(transaction, call, &footprint);
+    transaction->selects |= call->command->answer == command_select;
+    return true;
+}

@@ -1,0 +1,283 @@
+#include "engine/node/client/commands/key_walk.h"
+
+#include "engine/base/memory.h"
+#include "engine/node/client/commands/command_internal.h"
+#include "engine/node/client/protocol/glob.h"
+#include "engine/node/coordinator/operation.h"
+#include "engine/node/listing/key_page.h"
+
+/* An operation on a key has the index 1 + its offset in `pending`. */
+enum { INDEX_OF_PAGE = 0, REASON_SHOWN_BYTES = 256 };
+
+struct key_walk {
+    enum walk_purpose purpose;
+    uint64_t sequence;
+    struct buffer pattern;
+    uint32_t count;
+
+    uint32_t first_position, position; /* with `key`: where the next page begins */
+    struct buffer key;
+    bool has_page, is_at_end;
+
+    struct buffer pending; /* of the page: (r, key) of what is to be read or deleted */
+    size_t submitted;      /* so many of these bytes */
+    uint32_t under_way;
+    bool is_submitting; /* a result that arrives meanwhile must not submit more */
+
+    struct buffer found; /* bulk strings */
+    uint64_t found_count, deleted;
+    uint8_t copies;                /* fewest replicas that a delete waits for */
+    enum operation_status failure; /* of the first operation that failed */
+    struct buffer reason;
+    bool may_have_written;
+};
+
+void key_walk_destroy(struct key_walk *walk) {
+    if (walk == NULL)
+        return;
+    buffer_deinit(&walk->pattern);
+    buffer_deinit(&walk->key);
+    buffer_deinit(&walk->pending);
+    buffer_deinit(&walk->found);
+    buffer_deinit(&walk->reason);
+    memory_release(walk);
+}
+
+bool key_walk_is_for(const struct session *session, uint64_t sequence) {
+    return session->walk != NULL && session->walk->sequence == sequence;
+}
+
+uint64_t key_walk_found_bytes(const struct session *session) {
+    return session->walk == NULL ? 0 : session->walk->found.size;
+}
+
+/* --- which keyspaces -------------------------------------------------------------------------- */
+
+/* Of those that have keys which begin with both. */
+static uint32_t keyspaces_of_prefixes(const struct session *session, struct bytes one,
+                                      struct bytes other) {
+    struct bytes prefix = one.size > other.size ? one : other;
+    if (!bytes_start_with(prefix, one) || !bytes_start_with(prefix, other))
+        return 0;
+    struct bytes own = node_keyspace_of(session->node, prefix)->prefix;
+    uint32_t keyspaces = 0;
+    for (uint32_t i = 0; i < session->config->keyspace_count; i++) {
+        struct bytes candidate = session->config->keyspaces[i].prefix;
+        if (bytes_start_with(candidate, prefix) || bytes_equal(candidate, own))
+            keyspaces |= 1u << i;
+    }
+    return keyspaces;
+}
+
+uint32_t key_walk_keyspaces(const struct session *session, struct bytes pattern) {
+    uint32_t keyspaces = 0;
+    for (uint32_t i = 0; i < session->user->pattern_count; i++)
+        keyspaces |= keyspaces_of_prefixes(session, glob_prefix(pattern),
+                                           glob_prefix(session->user->patterns[i]));
+    return keyspaces;
+}
+
+/* --- results ---------------------------------------------------------------------------------- */
+
+static void fail(struct key_walk *walk, enum operation_status status, const char *reason) {
+    if (walk->failure != OPERATION_OK)
+        return;
+    walk->failure = status;
+    text_append(&walk->reason, reason != NULL ? reason : "");
+}
+
+/* A reply must be whole before it is sent, so it is limited as that of MGET is. */
+static void show(struct session *session, struct key_walk *walk, struct bytes key) {
+    walk->found_count++;
+    if (walk->purpose == WALK_COUNT)
+        return;
+    uint64_t most = budget_replies_share(node_budget(session->node));
+    if (most > session->config->client_output_bytes_max)
+        most = session->config->client_output_bytes_max;
+    if (walk->found.size > most && walk->found.size > KEY_WALK_ROOM) {
+        fail(walk, OPERATION_REFUSED,
+             "the keys together are more than this node keeps for a client: use SCAN");
+        return;
+    }
+    size_t before = walk->found.size;
+    resp_put_bulk(&walk->found, key);
+    session->gathered += walk->found.size - before;
+}
+
+static void take_page(struct session *session, struct key_walk *walk, const struct key_page *page) {
+    buffer_clear(&walk->pending);
+    walk->submitted = 0;
+    for (uint32_t i = 0; i < page->count; i++) {
+        const struct paged_key *paged = &page->keys[i];
+        if (!glob_matches(buffer_bytes(&walk->pattern), paged->key, false) ||
+            !user_has_key(session->user, paged->key))
+            continue;
+        /* An expired key is deleted too, because a node with a slower clock still shows it. */
+        if (walk->purpose == WALK_FLUSH || paged->state == PAGED_UNSETTLED) {
+            buffer_put_u8(&walk->pending, paged->r);
+            buffer_put_bytes(&walk->pending, paged->key);
+        } else if (paged->state == PAGED_LIVE) {
+            show(session, walk, paged->key);
+        }
+    }
+    CHECK(walk->pending.size < 1u << SESSION_TAG_BITS);
+    walk->has_page = true;
+    walk->is_at_end = page->is_last;
+    walk->position = page->next_position;
+    buffer_clear(&walk->key);
+    buffer_append(&walk->key, page->next_key);
+}
+
+/* The operation on the pending key at this offset; moves the offset behind it. */
+static struct operation pending_at(const struct key_walk *walk, size_t *offset) {
+    struct reader reader =
+        reader_of(bytes_slice(buffer_bytes(&walk->pending), *offset, walk->pending.size - *offset));
+    uint8_t r = reader_u8(&reader);
+    struct operation operation = session_operation(
+        walk->purpose == WALK_FLUSH ? OPERATION_DELETE : OPERATION_GET, reader_bytes(&reader));
+    CHECK(!reader.failed);
+    if (operation.kind == OPERATION_GET)
+        operation.r = r;
+    *offset = walk->pending.size - reader.left;
+    return operation;
+}
+
+static void take_result(struct session *session, struct key_walk *walk, uint32_t index,
+                        const struct operation_result *result) {
+    if (result->status != OPERATION_OK) {
+        walk->may_have_written |= result->status == OPERATION_IN_DOUBT;
+        fail(walk, result->status, result->reason);
+    } else if (index == INDEX_OF_PAGE) {
+        take_page(session, walk, result->page);
+    } else if (walk->purpose == WALK_FLUSH) {
+        walk->may_have_written = true;
+        walk->deleted++;
+    } else if (object_winner(result->object) != NULL) {
+        size_t offset = index - 1;
+        show(session, walk, pending_at(walk, &offset).key);
+    }
+}
+
+/* --- the reply -------------------------------------------------------------------------------- */
+
+void key_walk_put_found(const struct session *session, struct buffer *out) {
+    resp_put_array(out, session->walk->found_count);
+    buffer_append(out, buffer_bytes(&session->walk->found));
+}
+
+uint64_t key_walk_found_count(const struct session *session) {
+    return session->walk->found_count;
+}
+
+static void put_failure(struct key_walk *walk, struct buffer *out) {
+    if (walk->purpose != WALK_FLUSH || !walk->may_have_written) {
+        buffer_put_u8(&walk->reason, 0);
+        command_put_failure(out, walk->failure, (const char *)walk->reason.data,
+                            walk->purpose == WALK_FLUSH);
+        return;
+    }
+    resp_open_error(out, "INDOUBT the flush stopped after ");
+    text_append_u64(out, walk->deleted);
+    text_append(out, " keys and others remain, so repeat it: ");
+    resp_append_clean(out, buffer_bytes(&walk->reason), REASON_SHOWN_BYTES);
+    resp_close_error(out);
+}
+
+static void reply(struct session *session, const struct call *call) {
+    struct key_walk *walk = session->walk;
+    struct reply_slot *slot = reply_queue_slot(&session->queue, walk->sequence);
+    struct buffer *out = session_open_reply(session, slot);
+    struct operation_result result = {.cursor = walk->is_at_end ? 0 : walk->position};
+    if (walk->failure == OPERATION_OK)
+        call->command->put(session, call, &result, out);
+    else
+        put_failure(walk, out);
+    if (walk->may_have_written)
+        command_note_write(session, walk->failure == OPERATION_OK ? walk->copies : 1);
+    session->gathered -= walk->found.size;
+    session->walk = NULL;
+    key_walk_destroy(walk);
+    session_close_reply(session, slot);
+}
+
+/* --- submitting ------------------------------------------------------------------------------- */
+
+static bool wants_page(const struct key_walk *walk) {
+    bool has_cursor = walk->position != walk->first_position && walk->key.size == 0;
+    return !walk->is_at_end && !(walk->purpose == WALK_SCAN && has_cursor);
+}
+
+static void submit_page(struct session *session, struct key_walk *walk) {
+    struct operation page = session_operation(OPERATION_LIST, buffer_bytes(&walk->key));
+    page.cursor = walk->position;
+    /* A SCAN that has stopped within a leaf needs only the rest of it. */
+    page.count = walk->purpose == WALK_SCAN && walk->key.size > 0 ? 0 : walk->count;
+    page.keyspaces = key_walk_keyspaces(session, buffer_bytes(&walk->pattern));
+    page.yields = walk->has_page;
+    walk->under_way++;
+    session_submit(session, walk->sequence, INDEX_OF_PAGE, &page);
+}
+
+static void submit_key(struct session *session, struct key_walk *walk) {
+    uint32_t index = (uint32_t)walk->submitted + 1;
+    struct operation operation = pending_at(walk, &walk->submitted);
+    uint8_t copies = command_copies_of_write(session, operation.key);
+    walk->copies = copies < walk->copies ? copies : walk->copies;
+    walk->under_way++;
+    session_submit(session, walk->sequence, index, &operation);
+}
+
+/* False when the walk must wait, or is over. */
+static bool submit_next(struct session *session, struct key_walk *walk) {
+    uint32_t most = walk->purpose == WALK_FLUSH ? GATHER_UNDER_WAY_MAX : KEY_WALK_READS_MAX;
+    /* A walk alone must not overload a node that allows few requests. */
+    if (most > session->config->requests_max / 2)
+        most = session->config->requests_max / 2;
+    if (walk->failure != OPERATION_OK || (walk->under_way > 0 && walk->under_way >= most))
+        return false;
+    if (walk->submitted < walk->pending.size)
+        submit_key(session, walk);
+    else if (walk->under_way == 0 && wants_page(walk))
+        submit_page(session, walk);
+    else
+        return false;
+    return true;
+}
+
+static void go_on(struct session *session, const struct call *call) {
+    struct key_walk *walk = session->walk;
+    if (walk->is_submitting)
+        return;
+    walk->is_submitting = true;
+    /* Ends: a page has only so many keys, and no page but the first completes at once. */
+    while (submit_next(session, walk))
+        continue;
+    walk->is_submitting = false;
+    if (walk->under_way == 0)
+        reply(session, call);
+}
+
+void key_walk_take(struct session *session, const struct call *call,
+                   const struct operation_result *result) {
+    session->walk->under_way--;
+    take_result(session, session->walk, call->ended, result);
+    go_on(session, call);
+}
+
+void key_walk_begin(struct session *session, const struct call *call,
+                    const struct walk_plan *plan) {
+    CHECK(session->walk == NULL);
+    /* A node alone sends no message, and the package's file for it has `scan: cluster`. */
+    if (members_count(session->node) > 1 && !command_needs_version(session, call, PROTOCOL_TYPES))
+        return;
+    struct key_walk *walk = memory_allocate_zeroed(1, sizeof *walk);
+    *walk = (struct key_walk){.purpose = plan->purpose,
+                              .sequence = call->sequence,
+                              .count = plan->count,
+                              .first_position = plan->position,
+                              .position = plan->position,
+                              .copies = UINT8_MAX};
+    buffer_append(&walk->pattern, plan->pattern);
+    session->walk = walk;
+    go_on(session, call);
+}

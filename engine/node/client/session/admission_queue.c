@@ -1,0 +1,152 @@
+#include "engine/node/client/session/admission_queue.h"
+
+#include "engine/base/mark.h"
+#include "engine/node/client/clients.h"
+#include "engine/node/coordinator/coordinator.h"
+#include "engine/node/core/core.h"
+
+/* A refusal costs system calls too, and its client comes back at once. So few are refused at a
+ * time, and a greater crowd is slowed down by waiting. */
+enum { TURNS_PER_STEP_MAX = 64, REFUSED_AT_ONCE = 16, REFUSALS_PER_TIMEOUT = 256 };
+
+/* In which the first of the line wants room. */
+static struct window *window_of(struct node *node, uint32_t line) {
+    struct admission *admission = &node->coordinator->admission;
+    return line == ADMISSION_BOTTLENECKS
+               ? &admission->members[node->clients->admission.lines[line].first->bottleneck].window
+               : &admission->own[line];
+}
+
+static bool has_room(struct node *node, uint32_t line) {
+    return line == ADMISSION_BOTTLENECKS
+               ? !admission_overflows(node, node->clients->admission.lines[line].first->bottleneck)
+               : window_has_room(window_of(node, line), node->now);
+}
+
+/* A command that only changes lines has waited already. */
+static enum turn join(struct node *node, struct admission_place *place, uint32_t index,
+                      uint32_t bottleneck) {
+    struct admission_queue *queue = &node->clients->admission;
+    struct admission_line *line = &queue->lines[index];
+    bool has_waited = queue->served == place && queue->commands_left == ADMISSION_TURN;
+    CHECK(place->line == NULL);
+    MARK(node, COMMAND_AWAITS_ADMISSION);
+    *place = (struct admission_place){.session = place->session,
+                                      .line = line,
+                                      .before = line->last,
+                                      .since = has_waited ? place->since : node->now,
+                                      .bottleneck = bottleneck};
+    *(line->last == NULL ? &line->first : &line->last->behind) = place;
+    line->last = place;
+    node->figures.clients_waiting++;
+    /* The step may have served the lines already. */
+    if (queue->timer.position == 0)
+        admission_queue_serve_soon(node);
+    return TURN_LATER;
+}
+
+void node_give_up_turn(struct node *node, struct admission_place *place) {
+    struct admission_line *line = place->line;
+    if (line == NULL)
+        return;
+    *(place->before == NULL ? &line->first : &place->before->behind) = place->behind;
+    *(place->behind == NULL ? &line->last : &place->behind->before) = place->before;
+    place->line = NULL;
+    node->figures.clients_waiting--;
+}
+
+static uint32_t bottleneck_of(struct node *node, const struct admission_wish *wish) {
+    uint32_t member = MEMBER_NONE;
+    for (size_t i = 0; i < wish->count && member == MEMBER_NONE; i++)
+        member = admission_bottleneck(node, wish->keys[i * wish->step], wish->class);
+    return member;
+}
+
+enum turn node_ask_turn(struct node *node, struct admission_place *place,
+                        const struct admission_wish *wish) {
+    struct admission_queue *queue = &node->clients->admission;
+    bool is_served = queue->served == place;
+    bool has_turn =
+        is_served && queue->commands_left > 0 &&
+        (queue->served_line == wish->class || queue->served_line == ADMISSION_BOTTLENECKS);
+    uint32_t bottleneck = bottleneck_of(node, wish);
+    uint32_t line = bottleneck == MEMBER_NONE ? wish->class : ADMISSION_BOTTLENECKS;
+    if (line == wish->class && (has_turn || queue->lines[line].first == NULL) &&
+        has_room(node, line)) {
+        queue->commands_left -= has_turn;
+        return TURN_NOW;
+    }
+    if (!is_served || !queue->refuses)
+        return join(node, place, line, bottleneck);
+    MARK(node, OVERLOAD_REFUSED);
+    MARK_IF(node, line == ADMISSION_BOTTLENECKS, JAMMED_REPLICA_NEEDED);
+    node->figures.overload_refusals++;
+    return TURN_REFUSED;
+}
+
+/* Of the first in line. */
+static struct instant refusal_due(struct node *node, uint32_t line) {
+    const struct admission_queue *queue = &node->clients->admission;
+    if (line == ADMISSION_WRITES && admission_outwaits_store(node))
+        return INSTANT_NEVER;
+    struct instant due = instant_after(queue->lines[line].first->since, admission_patience(node));
+    struct instant doubled = window_of(node, line)->doubles_until;
+    due = instant_before(due, doubled) ? doubled : due;
+    return instant_before(due, queue->refusals_resume) ? queue->refusals_resume : due;
+}
+
+static void count_refusal(struct node *node) {
+    struct admission_queue *queue = &node->clients->admission;
+    struct duration pause = {node->config.request_timeout.nanoseconds / REFUSALS_PER_TIMEOUT};
+    if (++queue->refused % REFUSED_AT_ONCE == 0)
+        queue->refusals_resume = instant_after(node->now, pause);
+}
+
+/* Returns when the line is to be looked at again, unless a request ends before. */
+static struct instant serve_line(struct node *node, uint32_t line) {
+    struct admission_queue *queue = &node->clients->admission;
+    struct admission_place *first;
+    for (uint32_t turns = 0; (first = queue->lines[line].first) != NULL; turns++) {
+        bool is_full = !has_room(node, line);
+        if (is_full && instant_before(node->now, refusal_due(node, line)))
+            return instant_earlier(refusal_due(node, line),
+                                   window_round_ends(window_of(node, line)));
+        if (turns == TURNS_PER_STEP_MAX)
+            return node->now;
+        node_give_up_turn(node, first);
+        queue->served = first;
+        queue->served_line = line;
+        queue->commands_left = ADMISSION_TURN;
+        queue->refuses = is_full;
+        if (queue->refuses)
+            count_refusal(node);
+        session_take_turn(first->session);
+        queue->served = NULL;
+    }
+    return INSTANT_NEVER;
+}
+
+void admission_queue_serve(struct node *node) {
+    struct admission_queue *queue = &node->clients->admission;
+    if (node->figures.clients_waiting == 0 && queue->timer.position == 0)
+        return;
+    /* Those that wait for a member go first, or others would take its room. */
+    static const uint32_t ORDER[] = {ADMISSION_BOTTLENECKS, ADMISSION_READS, ADMISSION_WRITES};
+    struct instant dues[ADMISSION_LINES], due = INSTANT_NEVER;
+    for (uint32_t i = 0; i < ADMISSION_LINES; i++)
+        dues[ORDER[i]] = serve_line(node, ORDER[i]);
+    for (uint32_t line = 0; line < ADMISSION_LINES; line++) {
+        /* A session's next command may have begun a line that was served before. */
+        bool is_new = queue->lines[line].first != NULL && dues[line].nanoseconds == UINT64_MAX;
+        due = instant_earlier(due, is_new ? node->now : dues[line]);
+    }
+    if (node->figures.clients_waiting == 0)
+        deadlines_cancel(&node->deadlines, &queue->timer);
+    else
+        deadlines_set(&node->deadlines, &queue->timer, due);
+}
+
+void admission_queue_serve_soon(struct node *node) {
+    if (node->figures.clients_waiting > 0)
+        deadlines_set(&node->deadlines, &node->clients->admission.timer, node->now);
+}

@@ -1,0 +1,72 @@
+#include "engine/node/client/session/key_plan.h"
+
+#include "engine/data/stored_formats.h"
+#include "engine/node/client/commands/command_internal.h"
+
+void key_plan_deinit(struct key_plan *plan) {
+    buffer_deinit(&plan->update);
+}
+
+void key_plan_add(struct key_plan *plan, const struct update_step *step) {
+    if (plan->update.size == 0 && update_step_is_blind(step))
+        plan->is_blind = true;
+    plan->writes |= step->verb != STEP_READ;
+    plan->is_conditional |= update_step_is_conditional(step);
+    plan->shows_value |= (step->flags & STEP_SHOWS_VALUE) != 0;
+    if (plan->is_blind) {
+        (void)update_run_step(&plan->outcome, step, plan->now);
+        return;
+    }
+    if (plan->update.size == 0)
+        update_encode_time(plan->now, &plan->update);
+    update_encode_step(step, &plan->update);
+}
+
+bool key_allows_best_effort(const struct session *session, struct bytes key, const char *what,
+                            struct buffer *problem) {
+    const struct keyspace_config *keyspace = node_keyspace_of(session->node, key);
+    if (keyspace_allows_best_effort(keyspace))
+        return true;
+    resp_open_error(problem, "REFUSED nothing was done: ");
+    text_append(problem, what);
+    text_append(problem, " is only best effort, which the keyspace '");
+    resp_append_clean(problem, keyspace->name, SESSION_NAME_MAX);
+    text_append(problem, "' refuses; its setting `atomicity: best_effort` allows it");
+    resp_close_error(problem);
+    return false;
+}
+
+bool key_plan_is_allowed(struct session *session, const struct key_plan *plan,
+                         struct buffer *problem) {
+    bool needs_version = plan->is_blind ? plan->outcome.state.deadline != 0 : plan->writes;
+    if (needs_version && !cluster_allows(session->node, PROTOCOL_TYPES)) {
+        command_put_upgrade(session, PROTOCOL_TYPES, problem);
+        return false;
+    }
+    return !plan->is_conditional ||
+           key_allows_best_effort(session, plan->key, "a conditional write", problem);
+}
+
+void key_plan_submit(struct session *session, const struct key_plan *plan, uint64_t sequence,
+                     uint32_t index) {
+    struct operation operation = session_operation(OPERATION_GET, plan->key);
+    const struct key_state *outcome = &plan->outcome.state;
+    if (plan->is_blind) {
+        operation.kind = outcome->exists ? OPERATION_PUT : OPERATION_DELETE;
+        operation.value = key_state_value(outcome);
+        operation.deadline = outcome->deadline;
+    } else if (plan->writes) {
+        operation.kind = OPERATION_UPDATE;
+        operation.value = buffer_bytes(&plan->update);
+    }
+    session_submit(session, sequence, index, &operation);
+}
+
+struct key_state key_plan_state(const struct session *session,
+                                const struct operation_result *result, bool siblings_are_errors) {
+    if (result->before != NULL)
+        return *result->before;
+    if (result->object != NULL)
+        return key_state_of(result->object, node_wall(session->node), siblings_are_errors);
+    return (struct key_state){.exists = result->existed};
+}

@@ -1,0 +1,202 @@
+/* session_internal: what the commands see of a session.
+ *
+ *     OPEN --QUIT, bad or ended input--> CLOSING --last reply has gone out--> CLOSED
+ *
+ * A reply is written between session_open_reply() and session_close_reply(), with nothing submitted
+ * in between. At the head of the queue it goes straight into the link's output; behind a command
+ * that is still under way it waits in its slot.
+ */
+#ifndef DUNLIN_NODE_SESSION_INTERNAL_H
+#define DUNLIN_NODE_SESSION_INTERNAL_H
+
+#include "engine/node/client/protocol/resp.h"
+#include "engine/node/client/protocol/resp_parser.h"
+#include "engine/node/client/session/command_stats.h"
+#include "engine/node/client/session/gather.h"
+#include "engine/node/client/session/reply_queue.h"
+#include "engine/node/client/session/session_node.h"
+#include "engine/node/client/session/transaction.h"
+#include "engine/node/client/session_driver.h"
+#include "engine/node/core/budget.h"
+
+enum {
+    SESSION_ARGUMENTS_MAX = 65536, /* words of one request */
+    SESSION_REQUEST_VALUES = 4,    /* a request may hold this many values of the greatest size */
+    SESSION_STRANGER_ARGUMENTS_MAX = 16, /* before the password: HELLO needs 7 */
+    SESSION_STRANGER_BYTES_MAX = 16 << 10,
+    SESSION_REQUEST_BYTES_MIN = 256 << 10,
+    SESSION_INPUT_EXTRA = 16 << 20, /* requests that wait may hold this much beyond one request */
+    SESSION_READ_BYTES = 256 << 10, /* welcome at a time */
+    SESSION_INPUT_KEPT = 64 << 10,  /* an input buffer that grew beyond this is freed when empty */
+    SESSION_OUTPUT_MIN = 128 << 10, /* less than a host tells the draining of would never drain */
+    SESSION_NAME_MAX = 64,          /* of what a client calls itself */
+    SESSION_TAG_BITS = 20,          /* of a tag, for the operation within its command */
+};
+_Static_assert(SESSION_ARGUMENTS_MAX <= 1 << SESSION_TAG_BITS, "each word can have an operation");
+
+enum {
+    LARGE_READS_AT_ONCE = 16,
+    /* A client that takes no replies keeps its link for `client_patience`, and for a second more
+     * per so many bytes that it has yet to take. */
+    SESSION_SLOWEST_BYTES_SECOND = 512 << 10,
+    /* For large requests that come slowly while others wait for their room: pauses, and the
+     * whole. */
+    SESSION_PAUSE_SECONDS = 2,
+    SESSION_SLOWEST_INPUT_SECOND = 32 << 10,
+};
+
+/* A read or an update whose object has more bytes than it had room for. */
+struct large_read {
+    struct operation operation; /* its key and its value are the ones here */
+    struct buffer key;          /* and behind it the steps of an update */
+    uint64_t bytes;
+};
+
+struct large_running {
+    uint64_t tag;
+    uint64_t bytes; /* 0: free */
+};
+
+struct large_reads {
+    struct large_read *waiting; /* from `first` to `count`, in order */
+    size_t first, count, capacity;
+    struct large_running running[LARGE_READS_AT_ONCE];
+    uint32_t running_count;
+    uint64_t running_bytes;     /* will be owed soon */
+    bool is_in_line, is_served; /* for room in the budget */
+};
+
+enum session_phase { SESSION_OPEN, SESSION_CLOSING, SESSION_CLOSED };
+enum session_wait {
+    SESSION_WAITS_FOR_NOTHING,
+    SESSION_WAITS_FOR_ONE,
+    SESSION_WAITS_FOR_ALL,
+    SESSION_WAITS_FOR_ROOM,
+    SESSION_WAITS_FOR_TURN,
+    SESSION_WAITS_FOR_LOGIN,
+};
+
+/* What the client has asked for in vain, and may believe that it has (command_refusal.c). */
+struct refused_wishes {
+    bool database, user, watch;
+};
+
+struct session {
+    struct node *node;
+    struct link_id link;
+    const struct node_config *config;
+    struct command_stats *stats; /* the node's */
+    enum session_phase phase;
+    enum resp_version protocol;
+    const struct user_config *user; /* null: not logged in */
+    bool login_has_waited;
+    bool is_running;                 /* commands are being read or completed: do not begin again */
+    bool replies_off;                /* CLIENT REPLY OFF */
+    bool skips_next;                 /* CLIENT REPLY SKIP */
+    bool input_has_ended;            /* the client has closed its sending side */
+    struct transaction *transaction; /* between MULTI and EXEC; else null */
+    struct refused_wishes refused;
+
+    struct resp_parser parser;
+    struct resp_limits limits;
+    struct buffer input; /* what has not been understood or may not run yet */
+    size_t input_from;
+    struct instant heard; /* since when there is input: what runs now came then, or later */
+    /* When the request at hand was first parsed. One that has to wait is parsed again. */
+    struct instant parsed_at;
+    bool request_has_waited;
+
+    struct reply_queue queue;
+    enum session_wait wait; /* why the next command has not begun */
+    uint64_t wait_sequence;
+    struct admission_place place;
+    bool is_admitted; /* the command at hand, which now waits for room */
+    struct buffer *direct; /* the open reply goes straight to the link; null: into its slot */
+    size_t direct_before;
+    uint64_t output_unsent; /* bytes that the host has not said to be gone */
+    uint64_t output_stored; /* bytes that wait in slots */
+
+    /* session_room.c: what it takes of the node's budget */
+    uint64_t claimed[BUDGET_ROOMS];
+    uint64_t gathered; /* values of an MGET that is not complete */
+    uint64_t counted_pieces, counted_slack, counted_queued, counted_replies;
+    uint64_t input_room; /* bytes that the present request may have; 0: little */
+    bool is_served, waits_for_input, input_is_served;
+    bool is_partial; /* the request at hand has not arrived in full */
+    struct instant input_since, owes_since;
+    struct large_reads larges;
+    struct key_walk *walk; /* of the command that walks all keys now; else null */
+
+    uint8_t write_copies; /* fewest copies that a write has been acknowledged by since a WAIT */
+    bool was_waited_for;
+
+    struct buffer remote, name, library_name, library_version;
+    struct buffer scratch;
+    const struct command *last_command;
+    struct instant connected_at, active_at, answered_at;
+};
+
+/* One command, while it is being run: then it has its words, which are borrowed; and when an
+ * operation of it has ended: then it has none. */
+struct call {
+    const struct command *command;
+    const struct bytes *words;
+    uint32_t count;
+    struct reply_slot *slot;
+    uint64_t sequence;
+    uint32_t ended;                        /* which of its operations */
+    const struct transaction *transaction; /* of an EXEC that has not begun */
+};
+
+/* --- session_room.c --- */
+
+/* Room for a command until its reply is known. False: the session stands in line, and is called
+ * again. */
+MUST_USE bool session_take_room(struct session *session, const struct call *call,
+                                struct reply_claim *claim);
+void session_give_room(struct session *session, struct reply_claim *claim);
+/* The read needs more room than it had: it is asked again when there is some. */
+void session_keep_large(struct session *session, uint64_t tag,
+                        const struct operation_result *result);
+void session_go_on_with_larges(struct session *session);
+void session_end_large(struct session *session, uint64_t tag);
+static inline bool session_has_larges(const struct session *session) {
+    return session->larges.first < session->larges.count;
+}
+bool session_owes_too_much(const struct session *session);
+/* At the end of each call from outside: what is held now. */
+void session_count(struct session *session);
+/* `left` bytes of requests are here. Room for them is kept until they are done with; for a partial
+ * one it is asked for. */
+void session_ask_for_input(struct session *session, size_t left, bool is_partial);
+void session_release_room(struct session *session);
+
+/* --- session_replies.c --- */
+
+struct buffer *session_open_reply(struct session *session, struct reply_slot *slot);
+void session_close_reply(struct session *session, struct reply_slot *slot);
+/* A whole reply that is this error. */
+void session_reply_error(struct session *session, struct reply_slot *slot, const char *sentence);
+/* Closes once the replies so far have gone out; no further command is read. */
+void session_close_soon(struct session *session);
+/* Sends the replies that are known and whose turn it is. */
+void session_flush(struct session *session);
+
+/* --- session_requests.c --- */
+
+/* Runs the requests of the input as far as they may run; returns how many bytes are done with. */
+size_t session_run(struct session *session, struct bytes input);
+/* Whether the next request may begin, as far as can be told before it is read. */
+bool session_may_go_on(const struct session *session);
+
+/* --- session.c --- */
+
+/* Closes at once: no further command runs, and no further reply is sent. */
+void session_drop(struct session *session);
+/* As the keyspace has it in everything. */
+struct operation session_operation(enum operation_kind kind, struct bytes key);
+/* `index` counts the operations of one command. */
+void session_submit(struct session *session, uint64_t sequence, uint32_t index,
+                    struct operation *operation);
+
+#endif

@@ -1,0 +1,52 @@
+/* session_node: all that a session asks of the node around it, besides core/view.h and node.h.
+ * Tests of sessions put one replica in memory in the place of these functions (fake_core.h).
+ */
+#ifndef DUNLIN_NODE_SESSION_NODE_H
+#define DUNLIN_NODE_SESSION_NODE_H
+
+#include "engine/node/client/session/admission_queue.h"
+#include "engine/node/client/session/users.h"
+#include "engine/node/coordinator/operation.h"
+
+/* Bytes appended here go out on the link at the end of this step. Null when the link is gone. */
+struct buffer *node_output(struct node *node, struct link_id link);
+/* Closes after what was appended so far has gone out. The session is destroyed at the end of the
+ * step. */
+void node_close_link(struct node *node, struct link_id link);
+/* Closes without waiting for what the client does not take. */
+void node_drop_link(struct node *node, struct link_id link);
+/* Where sessions count their commands. */
+struct command_stats *node_command_stats(struct node *node);
+/* What came with this step's event; may be null. */
+const struct host_report *node_host_report(const struct node *node);
+/* Where sessions count what they hold. */
+struct budget *node_budget(struct node *node);
+/* Whether a command on keys may begin: admission_queue.h. */
+MUST_USE enum turn node_ask_turn(struct node *node, struct admission_place *place,
+                                 const struct admission_wish *wish);
+/* It need not be waiting. */
+void node_give_up_turn(struct node *node, struct admission_place *place);
+/* The client has given the password, or has taken it back by RESET. */
+void node_client_is_known(struct node *node, struct link_id link, bool is_known);
+const struct users *node_users(const struct node *node);
+/* True when a login on this link has to wait: session_resume_login() follows (logins.h). */
+bool node_delays_login(struct node *node, struct link_id link);
+void node_login_failed(struct node *node, struct bytes remote, struct bytes name);
+struct administration {
+    struct bytes user, remote;
+    struct bytes text; /* the command, fit for a log */
+    struct bytes poll; /* its name if tools repeat it to watch the node; else empty */
+};
+void node_log_administration(struct node *node, const struct administration *command);
+struct lack {
+    struct bytes user, remote;
+    const char *command, *why;
+    uint64_t count; /* since the node's start */
+};
+void node_log_lack(struct node *node, const struct lack *lack);
+/* A client at this address speaks HTTP: says so in the log, once a minute however many do. */
+void node_tell_of_web_page(struct node *node, struct bytes remote);
+/* Sessions in order of their links: start with link.value = 0; null at the end. */
+struct session *node_next_session(const struct node *node, struct link_id *link);
+
+#endif

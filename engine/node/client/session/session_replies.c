@@ -1,0 +1,66 @@
+/* A session's replies: they leave in the order of their commands, as far as they are known. */
+#include "engine/node/client/session/session.h"
+
+static struct buffer *link_output(struct session *session) {
+    return session->phase == SESSION_CLOSED ? NULL : node_output(session->node, session->link);
+}
+
+struct buffer *session_open_reply(struct session *session, struct reply_slot *slot) {
+    CHECK(session->direct == NULL);
+    if (slot != reply_queue_head(&session->queue) || slot->is_silent)
+        return &slot->reply;
+    struct buffer *output = link_output(session);
+    if (output == NULL)
+        return &slot->reply;
+    session->direct = output;
+    session->direct_before = output->size;
+    return output;
+}
+
+void session_flush(struct session *session) {
+    struct reply_slot *slot;
+    while ((slot = reply_queue_head(&session->queue)) != NULL && slot->is_done) {
+        session->output_stored -= slot->reply.size;
+        struct buffer *output =
+            slot->is_silent || slot->reply.size == 0 ? NULL : link_output(session);
+        if (output != NULL) {
+            buffer_append(output, buffer_bytes(&slot->reply));
+            session->output_unsent += slot->reply.size;
+        }
+        command_stats_answered(session, slot);
+        reply_queue_pop(&session->queue);
+    }
+    /* What is owed stays counted until it has left. */
+    if (session->phase == SESSION_CLOSING && slot == NULL &&
+        session->output_unsent <= BUDGET_SEND_TOLD) {
+        session->phase = SESSION_CLOSED;
+        node_close_link(session->node, session->link);
+    }
+}
+
+void session_close_reply(struct session *session, struct reply_slot *slot) {
+    const struct buffer *written = session->direct != NULL ? session->direct : &slot->reply;
+    size_t from = session->direct != NULL ? session->direct_before : 0;
+    if (written->size > from && written->data[from] == '-')
+        command_stats_count_error(session->stats, slot,
+                                  bytes_of(written->data + from, written->size - from));
+    if (session->direct != NULL)
+        session->output_unsent += written->size - from;
+    session->direct = NULL;
+    session->answered_at = node_now(session->node);
+    session->output_stored += slot->reply.size;
+    session_give_room(session, &slot->claim);
+    reply_queue_done(&session->queue, slot);
+    if (slot == reply_queue_head(&session->queue))
+        session_flush(session);
+}
+
+void session_reply_error(struct session *session, struct reply_slot *slot, const char *sentence) {
+    resp_put_error(session_open_reply(session, slot), sentence);
+    session_close_reply(session, slot);
+}
+
+void session_close_soon(struct session *session) {
+    if (session->phase == SESSION_OPEN)
+        session->phase = SESSION_CLOSING;
+}

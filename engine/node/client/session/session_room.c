@@ -1,0 +1,298 @@
+/* What a session takes of the node's memory: see budget.h.
+ *
+ *     a command begins --> small or writes --> its reply is known --> given back
+ *     a read comes back OPERATION_LARGE --> waits here, with its key --> large --> asked again
+ */
+#include "engine/base/memory.h"
+#include "engine/node/client/commands/key_walk.h"
+#include "engine/node/client/session/session.h"
+
+static struct budget *budget_of(const struct session *session) {
+    return node_budget(session->node);
+}
+
+/* --- commands --------------------------------------------------------------------------------- */
+
+/* What it will write, and what small answers may come. */
+static uint64_t room_of(const struct call *call) {
+    if (call->command->answer != NULL)
+        return 0;
+    if (call->transaction != NULL)
+        return transaction_room(call->transaction);
+    if (command_walks_keys(call->command))
+        return KEY_WALK_ROOM;
+    if ((call->command->flags & COMMAND_WRITES) != 0) {
+        uint64_t bytes = 0;
+        for (uint32_t i = 1; i < call->count; i++)
+            bytes += call->words[i].size;
+        return bytes < OPERATION_ROOM_SMALL ? OPERATION_ROOM_SMALL : bytes;
+    }
+    uint32_t keys = command_key_count(call->command, call->count);
+    if (keys <= GATHER_UNDER_WAY_MAX)
+        return (uint64_t)OPERATION_ROOM_SMALL * (keys == 0 ? 1 : keys);
+    uint64_t bytes = (uint64_t)OPERATION_ROOM_SMALL * GATHER_UNDER_WAY_MAX;
+    for (uint32_t i = 1; i < call->count; i++)
+        bytes += sizeof(struct gather_part) + call->words[i].size;
+    return bytes;
+}
+
+static enum budget_room_kind kind_of(const struct call *call, uint64_t bytes) {
+    bool writes = (call->command->flags & COMMAND_WRITES) != 0;
+    if (call->transaction != NULL)
+        return call->transaction->queued.size > OPERATION_ROOM_SMALL ? BUDGET_WRITES : BUDGET_SMALL;
+    return writes && bytes > OPERATION_ROOM_SMALL ? BUDGET_WRITES : BUDGET_SMALL;
+}
+
+bool session_take_room(struct session *session, const struct call *call,
+                       struct reply_claim *claim) {
+    uint64_t bytes = room_of(call);
+    *claim = (struct reply_claim){.kind = kind_of(call, bytes), .bytes = bytes};
+    if (bytes == 0)
+        return true;
+    bool is_served = session->is_served;
+    session->is_served = false;
+    if (!budget_take(budget_of(session), claim->kind, bytes, is_served)) {
+        budget_wait(budget_of(session), claim->kind, session->link, bytes);
+        return false;
+    }
+    session->claimed[claim->kind] += bytes;
+    return true;
+}
+
+void session_give_room(struct session *session, struct reply_claim *claim) {
+    if (claim->bytes == 0)
+        return;
+    budget_give(budget_of(session), claim->kind, claim->bytes);
+    session->claimed[claim->kind] -= claim->bytes;
+    claim->bytes = 0;
+}
+
+/* --- reads whose answer is large -------------------------------------------------------------- */
+
+void session_keep_large(struct session *session, uint64_t tag,
+                        const struct operation_result *result) {
+    struct large_reads *larges = &session->larges;
+    if (larges->count == larges->capacity) {
+        larges->capacity = larges->capacity == 0 ? 8 : 2 * larges->capacity;
+        larges->waiting =
+            memory_resize(larges->waiting, larges->capacity * sizeof *larges->waiting);
+    }
+    struct large_read read = {.operation = *result->again, .bytes = result->bytes};
+    read.operation.tag = tag;
+    buffer_append(&read.key, result->again->key);
+    buffer_append(&read.key, result->again->value);
+    size_t place = larges->count++;
+    for (; place > larges->first && larges->waiting[place - 1].operation.tag > tag; place--)
+        larges->waiting[place] = larges->waiting[place - 1];
+    larges->waiting[place] = read;
+}
+
+/* What was taken out at the front is moved away when it is half: each entry is moved once, on
+ * average. */
+static void pop(struct large_reads *larges) {
+    buffer_deinit(&larges->waiting[larges->first].key);
+    larges->first++;
+    if (2 * larges->first < larges->count)
+        return;
+    larges->count -= larges->first;
+    memmove(larges->waiting, larges->waiting + larges->first,
+            larges->count * sizeof *larges->waiting);
+    larges->first = 0;
+}
+
+/* A client makes room by taking its replies. When no reply is on its way to it, no room will come
+ * from there. */
+static bool must_drain_first(const struct session *session) {
+    return session->output_unsent > BUDGET_SEND_TOLD && session_owes_too_much(session);
+}
+
+/* Large answers are read in the order of their commands. So none is kept behind one that has no
+ * room yet. */
+static bool is_its_turn(const struct session *session, uint64_t sequence) {
+    for (uint64_t i = session->queue.head; i < sequence; i++) {
+        const struct reply_slot *slot = reply_queue_slot(&session->queue, i);
+        if (!slot->is_done && !slot->reads_large)
+            return false;
+    }
+    return true;
+}
+
+static bool finishes(const struct session *session) {
+    return budget_of(session)->finisher.value == session->link.value;
+}
+
+static void begin_large(struct session *session) {
+    struct large_reads *larges = &session->larges;
+    struct large_read read = larges->waiting[larges->first];
+    larges->waiting[larges->first].key = (struct buffer){0};
+    pop(larges);
+    for (uint32_t i = 0; i < LARGE_READS_AT_ONCE; i++) {
+        if (larges->running[i].bytes > 0)
+            continue;
+        larges->running[i] = (struct large_running){.tag = read.operation.tag, .bytes = read.bytes};
+        break;
+    }
+    larges->running_count++;
+    larges->running_bytes += read.bytes;
+    reply_queue_slot(&session->queue, read.operation.tag >> SESSION_TAG_BITS)->reads_large = true;
+    session->claimed[BUDGET_LARGE] += read.bytes;
+    size_t key_size = read.operation.key.size;
+    read.operation.key = bytes_slice(buffer_bytes(&read.key), 0, key_size);
+    read.operation.value = bytes_slice(buffer_bytes(&read.key), key_size, read.key.size - key_size);
+    read.operation.link = session->link;
+    /* It may have grown meanwhile. */
+    read.operation.room = read.bytes + read.bytes / 4 + OPERATION_ROOM_SMALL;
+    node_submit(session->node, &read.operation);
+    buffer_deinit(&read.key);
+}
+
+void session_go_on_with_larges(struct session *session) {
+    struct large_reads *larges = &session->larges;
+    session->is_running = true;
+    /* Ends: each round takes one out of those that wait. What completes at once may add one, with
+     * more room. */
+    while (larges->first < larges->count && larges->running_count < LARGE_READS_AT_ONCE &&
+           !larges->is_in_line && !must_drain_first(session)) {
+        const struct large_read *next = &larges->waiting[larges->first];
+        uint64_t bytes = next->bytes;
+        if (!is_its_turn(session, next->operation.tag >> SESSION_TAG_BITS))
+            break;
+        bool is_served = larges->is_served;
+        larges->is_served = false;
+        if (finishes(session)) {
+            budget_take_anyway(budget_of(session), BUDGET_LARGE, bytes);
+        } else if (!budget_take(budget_of(session), BUDGET_LARGE, bytes, is_served)) {
+            budget_wait(budget_of(session), BUDGET_LARGE, session->link, bytes);
+            larges->is_in_line = true;
+            break;
+        }
+        begin_large(session);
+        session_count(session);
+    }
+    session->is_running = false;
+}
+
+void session_end_large(struct session *session, uint64_t tag) {
+    struct large_reads *larges = &session->larges;
+    for (uint32_t i = 0; larges->running_count > 0 && i < LARGE_READS_AT_ONCE; i++) {
+        struct large_running *running = &larges->running[i];
+        if (running->bytes == 0 || running->tag != tag)
+            continue;
+        budget_give(budget_of(session), BUDGET_LARGE, running->bytes);
+        session->claimed[BUDGET_LARGE] -= running->bytes;
+        larges->running_bytes -= running->bytes;
+        running->bytes = 0;
+        larges->running_count--;
+        return;
+    }
+}
+
+/* --- what is held ----------------------------------------------------------------------------- */
+
+/* A small amount has left by now, although the host does not report it. */
+static uint64_t replies_held(const struct session *session) {
+    uint64_t unsent = session->output_unsent > BUDGET_SEND_TOLD ? session->output_unsent : 0;
+    return unsent + session->output_stored + session->gathered;
+}
+
+void session_count(struct session *session) {
+    struct budget *budget = budget_of(session);
+    if (finishes(session) && replies_held(session) == 0)
+        budget->finisher.value = 0;
+    uint64_t pieces = session->input_room > 0 ? 0 : session->input.capacity;
+    if (session->scratch.capacity > SESSION_INPUT_KEPT)
+        buffer_deinit(&session->scratch);
+    if (session->output_unsent <= BUDGET_SEND_TOLD)
+        session->owes_since = node_now(session->node);
+    budget_recount(&budget->pieces, &session->counted_pieces, pieces);
+    budget_recount(&budget->slack, &session->counted_slack, reply_queue_slack(&session->queue));
+    budget_recount(&budget->queued, &session->counted_queued,
+                   session->transaction == NULL ? 0 : session->transaction->queued.capacity);
+    budget_recount(&budget->replies, &session->counted_replies, replies_held(session));
+}
+
+void session_release_room(struct session *session) {
+    struct budget *budget = budget_of(session);
+    if (finishes(session))
+        budget->finisher.value = 0;
+    budget_give(budget, BUDGET_SMALL, session->claimed[BUDGET_SMALL]);
+    budget_give(budget, BUDGET_WRITES, session->claimed[BUDGET_WRITES]);
+    budget_give(budget, BUDGET_LARGE, session->claimed[BUDGET_LARGE]);
+    budget_give(budget, BUDGET_INPUT, session->input_room);
+    budget_recount(&budget->pieces, &session->counted_pieces, 0);
+    budget_recount(&budget->slack, &session->counted_slack, 0);
+    budget_recount(&budget->queued, &session->counted_queued, 0);
+    budget_recount(&budget->replies, &session->counted_replies, 0);
+    for (size_t i = session->larges.first; i < session->larges.count; i++)
+        buffer_deinit(&session->larges.waiting[i].key);
+    memory_release(session->larges.waiting);
+}
+
+/* --- input ------------------------------------------------------------------------------------ */
+
+/* How many bytes the present request will have; the most that it may have when that is not known
+ * yet. */
+static uint64_t expected_input(const struct session *session) {
+    const struct resp_parser *parser = &session->parser;
+    uint64_t most = session->limits.request_bytes_max + SESSION_INPUT_KEPT;
+    bool is_last = parser->phase == RESP_IN_BULK && parser->argument_count + 1 == parser->expected;
+    uint64_t whole = parser->at + parser->bulk_left + SESSION_INPUT_KEPT;
+    return is_last && whole < most ? whole : most;
+}
+
+/* A buffer of just this size: what it had grown to belonged to earlier requests. */
+static void fit_input(struct session *session, size_t capacity) {
+    struct buffer exact = {0};
+    struct bytes left = bytes_slice(buffer_bytes(&session->input), session->input_from,
+                                    session->input.size - session->input_from);
+    (void)buffer_reserve_exactly(&exact, capacity);
+    buffer_append(&exact, left);
+    buffer_deinit(&session->input);
+    session->input = exact;
+    session->input_from = 0;
+}
+
+static void leave_input_room(struct session *session) {
+    budget_give(budget_of(session), BUDGET_INPUT, session->input_room);
+    session->input_room = 0;
+}
+
+void session_ask_for_input(struct session *session, size_t left, bool is_partial) {
+    struct budget *budget = budget_of(session);
+    session->is_partial = is_partial;
+    size_t little = budget_is_crowded(budget) ? BUDGET_CLIENT_BYTES : SESSION_INPUT_KEPT;
+    bool has_enough = session->input_room > left || session->waits_for_input || !is_partial;
+    if (left > little && has_enough)
+        return;
+    if (session->input_room > 0)
+        leave_input_room(session);
+    if (left <= little)
+        return;
+    uint64_t wanted = expected_input(session);
+    if (wanted <= left)
+        wanted = left + SESSION_INPUT_KEPT;
+    bool is_served = session->input_is_served;
+    session->input_is_served = false;
+    if (!budget_take(budget, BUDGET_INPUT, wanted, is_served)) {
+        budget_wait(budget, BUDGET_INPUT, session->link, wanted);
+        session->waits_for_input = true;
+        if (session->input.capacity > 2 * left)
+            fit_input(session, left);
+        return;
+    }
+    session->input_room = wanted;
+    session->input_since = node_now(session->node);
+    fit_input(session, wanted);
+}
+
+bool session_owes_too_much(const struct session *session) {
+    uint64_t most = SESSION_STRANGER_BYTES_MAX;
+    if (session->user != NULL) {
+        uint64_t share = budget_replies_share(budget_of(session));
+        most = session->config->client_output_bytes_max;
+        most = share < most ? share : most;
+    }
+    return session->output_unsent + session->output_stored + session->gathered +
+               session->larges.running_bytes >
+           most;
+}
