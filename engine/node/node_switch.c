@@ -143,7 +143,7 @@ static void fire(struct node *node, const struct deadline *deadline) {
         strangers_on_timer(node);
         break;
     case TIMER_LOGIN:
-        logins_on_timer(node, deadline->owner);
+        clients_on_login_timer(node, deadline->owner);
         break;
     case TIMER_UNKNOWN_PEERS:
         unknown_peers_on_timer(node);

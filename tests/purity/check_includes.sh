@@ -29,7 +29,8 @@ store
 cluster
 node/core node/peers node/replica node/shape node/repair node/coordinator
 node/listing node/admin node/dispatch
-node/client node"
+node/client/protocol node/client/session node/client/metrics node/client/commands node/client
+node"
 # The words of a floor are in its contract: its rooms may include that, and call nothing of it.
 CONTRACTS="engine/store/store.h engine/node/node.h"
 # What joins the rooms of the store, for these alone; and the door of each.
@@ -125,12 +126,13 @@ check_includes() {
     done
 }
 
-# The store's settings show how blocks are compressed.
+# The store's settings show how blocks are compressed. The rooms within client/ have no doors.
 check_doors() {
     local file included door doors
     while read -r file included; do
         door=${included#engine/*/}
         [[ $file = engine/* && ${file%/*} != "${included%/*}" && $door = */* ]] || continue
+        [[ $file = engine/node/client/* && $included = engine/node/client/* ]] && continue
         case $included in
         engine/node/core/* | engine/store/table/block_compression.h) continue ;;
         engine/node/*) doors=$NODE_DOORS ;;
@@ -201,8 +203,8 @@ check_symbols() {
     for room in $ROOMS; do
         list_room "$room"
     done
+    find "$work" -name defined -exec sort -u {} + >"$work/engine.defined"
     for room in $ROOMS; do
-        cat "$work"/*/defined "$work"/*/*/defined | sort -u >"$work/engine.defined"
         for lower in $(may_include "engine/$room"); do
             cat "$work/${lower#engine/}/defined"
         done | sort -u >"$work/allowed"

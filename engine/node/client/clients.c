@@ -100,7 +100,9 @@ void clients_serve(struct node *node) {
         if (budget->rooms[kind].count > 0)
             serve_line(node, (enum budget_room_kind)kind);
     }
-    admission_queue_serve(node);
+    struct admission_round round = {0};
+    for (struct session *session; (session = admission_queue_next(node, &round)) != NULL;)
+        session_take_turn(session);
     if (budget->rooms[BUDGET_LARGE].count > 0)
         let_one_finish(node);
     uint64_t used = budget_used(budget);
@@ -178,6 +180,12 @@ void clients_on_timer(struct node *node) {
         narrate_bytes(node, NOTE_WARNING, why, buffer_bytes(&link->remote));
         node_drop_link(node, link->id);
     }
+}
+
+void clients_on_login_timer(struct node *node, uint64_t link) {
+    struct node_link *found = link_find(node, (struct link_id){link});
+    if (found != NULL)
+        session_resume_login(found->session);
 }
 
 uint64_t node_wants_bytes(const struct node *node, struct link_id id) {

@@ -18,25 +18,9 @@
 #ifndef DUNLIN_NODE_CLIENTS_H
 #define DUNLIN_NODE_CLIENTS_H
 
-#include "engine/node/client/session/admission_queue.h"
-#include "engine/node/client/session/command_stats.h"
-#include "engine/node/client/session/logins.h"
+#include "engine/node/client/session/crowd.h"
 #include "engine/node/client/session/session_node.h"
-#include "engine/node/client/session/strangers.h"
-#include "engine/node/client/session/users.h"
 #include "engine/node/client/session_driver.h"
-
-struct clients {
-    struct users users;
-    struct logins logins;
-    struct command_stats stats;
-    const struct host_report *report;    /* of the step that is under way */
-    struct strangers strangers;
-    struct admission_queue admission;
-    struct deadline timer;               /* when to look for those who stand still */
-    struct instant web_page_quiet_until; /* that one speaks HTTP was told a moment ago */
-    struct instant refusal_quiet_until;  /* the same of those that are refused */
-};
 
 void clients_init(struct node *node);
 void clients_deinit(struct node *node);
@@ -57,6 +41,8 @@ void clients_serve(struct node *node);
  * for one that has left, too, would be wasted. So the next step serves. */
 void clients_serve_soon(struct node *node);
 void clients_on_timer(struct node *node);
+/* The login on this link has waited long enough. */
+void clients_on_login_timer(struct node *node, uint64_t link);
 /* Between two steps. */
 void clients_check(const struct node *node);
 

@@ -1,4 +1,4 @@
-#include "engine/node/client/session/session.h"
+#include "engine/node/client/session_driver.h"
 
 #include "engine/base/memory.h"
 #include "engine/node/client/commands/command_internal.h"
@@ -56,30 +56,6 @@ void session_destroy(struct session *session) {
     memory_release(session);
 }
 
-/* --- operations ------------------------------------------------------------------------------- */
-
-struct operation session_operation(enum operation_kind kind, struct bytes key) {
-    return (struct operation){
-        .kind = kind,
-        .key = key,
-        .r = QUORUM_DEFAULT,
-        .w = QUORUM_DEFAULT,
-        .dw = QUORUM_DEFAULT,
-        .pr = QUORUM_DEFAULT,
-        .pw = QUORUM_DEFAULT,
-        .room = OPERATION_ROOM_SMALL,
-    };
-}
-
-void session_submit(struct session *session, uint64_t sequence, uint32_t index,
-                    struct operation *operation) {
-    operation->link = session->link;
-    operation->heard = session->heard;
-    operation->is_turned_away = reply_queue_slot(&session->queue, sequence)->is_turned_away;
-    operation->tag = sequence << SESSION_TAG_BITS | index;
-    node_submit(session->node, operation);
-}
-
 /* --- input ------------------------------------------------------------------------------------ */
 
 static size_t input_left(const struct session *session) {
@@ -110,11 +86,6 @@ static void run_buffered(struct session *session) {
 
 static uint64_t input_max(const struct session *session) {
     return session->limits.request_bytes_max + SESSION_INPUT_EXTRA;
-}
-
-void session_drop(struct session *session) {
-    session->phase = SESSION_CLOSED;
-    node_drop_link(session->node, session->link);
 }
 
 /* A client that sends on and on while its replies are not taken, to a host that does not hold it

@@ -1,4 +1,4 @@
-/* session: one client's connection: RESP in, replies out, in order.
+/* session_driver: runs one client's connection: RESP in, replies out, in order.
  *
  *     bytes --> resp parser --> command table --> operation(s) --> node_submit
  *                                                                      |
@@ -9,8 +9,8 @@
  * one pipeline reads what it wrote). What one client sends can never harm another: every limit has
  * its error, and a protocol error closes only this link.
  */
-#ifndef DUNLIN_NODE_SESSION_H
-#define DUNLIN_NODE_SESSION_H
+#ifndef DUNLIN_NODE_SESSION_DRIVER_H
+#define DUNLIN_NODE_SESSION_DRIVER_H
 
 #include "engine/node/coordinator/operation.h"
 
@@ -51,5 +51,12 @@ uint64_t session_gathered(const struct session *session);
 /* Null, or why its link is to be closed: it takes no replies, or blocks room for requests of others
  * by sending slowly. */
 const char *session_stands_still(struct session *session, bool others_wait);
+
+/* --- session_requests.c: for session_driver.c --- */
+
+/* Runs the requests of the input as far as they may run; returns how many bytes are done with. */
+size_t session_run(struct session *session, struct bytes input);
+/* Whether the next request may begin, as far as can be told before it is read. */
+bool session_may_go_on(const struct session *session);
 
 #endif

@@ -2,6 +2,7 @@
 #include "engine/base/text.h"
 #include "engine/data/context.h"
 #include "engine/node/client/commands/command_internal.h"
+#include "engine/node/client/session_driver.h"
 
 /* A slot for a request that has no keys or will not run. */
 static struct reply_slot *open_plain_slot(struct session *session) {
@@ -124,8 +125,8 @@ static bool begin_command(struct session *session, struct call *call) {
         session->wait = SESSION_WAITS_FOR_TURN;
         return false;
     }
-    struct reply_claim claim = {0};
-    session->is_admitted = turn == TURN_NOW && !session_take_room(session, call, &claim);
+    struct reply_claim claim = turn == TURN_NOW ? command_claim(call) : (struct reply_claim){0};
+    session->is_admitted = !session_take_room(session, claim);
     if (session->is_admitted) {
         session->wait = SESSION_WAITS_FOR_ROOM;
         return false;

@@ -4,7 +4,7 @@
  *     clients --> the node's reads  \                / a window for each member:
  *             --> the node's writes / --> requests --  what it was asked and has not answered
  *
- * Without room in the node's windows, commands wait (client/admission_queue.h). Whatever slows
+ * Without room in the node's windows, commands wait (admission_queue.h). Whatever slows
  * requests down narrows them: processors, replicas, or a store that throttles its writers.
  *
  * A member that is behind is left out of requests whose quorum can do without it, as if it were

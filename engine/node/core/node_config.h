@@ -140,7 +140,7 @@ struct node_config {
      * one it behaves as the older program, for simulations of upgrades. */
     uint32_t protocol_newest;
     /* An empty secret is not set. The node's own copy of the configuration has none of these:
-     * client/users.h and peers/peer_proof.h keep their digests. */
+     * users.h and peers/peer_proof.h keep their digests. */
     struct bytes password, second_password; /* of the user default; of peers without their own */
     struct bytes peer_secret, second_peer_secret;
     const struct user_config *users;

@@ -61,7 +61,7 @@ struct node_link {
     struct peer_proof proof;
     struct link_protocol protocol;
     struct buffer certified;     /* the names in the TLS certificate of a peer */
-    struct deadline login_timer; /* of a client whose login waits: client/logins.h */
+    struct deadline login_timer; /* of a client whose login waits: logins.h */
 
     /* strangers.c: a client without the password, and its neighbours in the list */
     bool is_stranger;

@@ -74,12 +74,6 @@ bool command_is_permitted(const struct session *session, const struct call *call
 
 /* --- the log ---------------------------------------------------------------------------------- */
 
-uint32_t command_public_words(const struct call *call) {
-    uint8_t flags = call->command->flags;
-    uint32_t most = (flags & COMMAND_BEFORE_AUTH) != 0 ? 1 : 2;
-    return (flags & COMMAND_SECRET) != 0 && call->count > most ? most : call->count;
-}
-
 static void append_word(struct buffer *text, struct bytes word) {
     if (word.size > LOGGED_WORD_BYTES_MAX) {
         text_append(text, " (");

@@ -31,17 +31,10 @@ static bool is_alive(const struct session *session, uint32_t member) {
            membership_is_usable(node_membership(session->node), member);
 }
 
-void command_append_node_id(struct buffer *to, uint64_t member_id) {
-    text_append_hex64(to, member_id);
-    text_append_hex64(to, hash_mix(member_id, 1));
-    text_append_hex64(to, hash_mix(member_id, 2));
-    to->size -= 8; /* 40 digits */
-}
-
 static void put_node_id(struct session *session, struct buffer *out, uint32_t member) {
     struct buffer *id = &session->scratch;
     buffer_clear(id);
-    command_append_node_id(id, id_of_member(session, member));
+    resp_append_node_id(id, id_of_member(session, member));
     resp_put_bulk(out, buffer_bytes(id));
 }
 
@@ -195,7 +188,7 @@ static void put_nodes(struct session *session, struct buffer *out) {
     buffer_clear(text);
     for (uint32_t i = 0; members_next(session->node, &i); i++) {
         struct endpoint endpoint = endpoint_of(session, i);
-        command_append_node_id(text, id_of_member(session, i));
+        resp_append_node_id(text, id_of_member(session, i));
         text_append(text, " ");
         buffer_append(text, endpoint.host);
         text_append(text, ":");

@@ -5,13 +5,14 @@
  * Each file has one kind of command: command_string.c, command_expiry.c and command_counter.c steps
  * on single keys, command_multi.c many keys, command_causal.c contexts, command_scan.c,
  * command_checkpoint.c, command_transaction.c and command_exec.c, and for those that answer at once
- * command_connection.c, command_client.c, command_cluster.c, metrics.c, slowlog.c,
- * command_server.c, command_catalogue.c.
+ * command_connection.c, command_client.c, command_cluster.c, command_slowlog.c, command_server.c,
+ * command_catalogue.c.
  */
 #ifndef DUNLIN_NODE_COMMAND_INTERNAL_H
 #define DUNLIN_NODE_COMMAND_INTERNAL_H
 
 #include "engine/base/text.h"
+#include "engine/node/client/commands/command_table.h"
 #include "engine/node/client/commands/commands.h"
 #include "engine/node/client/session/session.h"
 
@@ -25,6 +26,8 @@ bool command_may_run(const struct session *session, const struct call *call,
  * run. */
 bool command_is_http(const struct call *call);
 void command_footprint(const struct call *call, struct footprint *footprint);
+/* What it needs of the budget until its reply is known. */
+struct reply_claim command_claim(const struct call *call);
 void command_run(struct session *session, const struct call *call);
 void command_complete(struct session *session, uint64_t sequence, uint32_t index,
                       const struct operation_result *result);
@@ -79,6 +82,14 @@ void command_put_step(struct session *session, const struct call *call,
 void command_show_step(const struct session *session, const struct command *command,
                        struct update_run *run, const struct update_step *step, struct wall_time now,
                        struct buffer *out);
+/* False, with the whole reply in `problem`, when the cluster's version or the keyspace rules it
+ * out. */
+bool key_plan_is_allowed(struct session *session, const struct key_plan *plan,
+                         struct buffer *problem);
+/* False, with the whole reply in `problem`, when the key's keyspace refuses `what`, which is only
+ * best effort. */
+bool key_allows_best_effort(const struct session *session, struct bytes key, const char *what,
+                            struct buffer *problem);
 
 /* --- command_expiry.c: times ------------------------------------------------------------------ */
 
@@ -100,8 +111,6 @@ MUST_USE bool command_take_deadline(const struct call *call, struct bytes word, 
 /* False, with the whole reply in `problem`, when the session's user may not run the call. */
 bool command_is_permitted(const struct session *session, const struct call *call,
                           struct buffer *problem);
-/* How many of the call's first words may be shown to others. The rest may hold a password. */
-uint32_t command_public_words(const struct call *call);
 /* Does nothing unless the call needs the right `admin`. */
 void command_log_administration(struct session *session, const struct call *call);
 
@@ -114,7 +123,6 @@ static inline bool command_reject(struct buffer *problem, const char *sentence) 
     resp_put_error(problem, sentence);
     return false;
 }
-void command_append_lower(struct buffer *to, struct bytes name);
 /* "2 of 3 keys were written, the others were not: " */
 void command_append_share_written(struct buffer *to, uint32_t written, uint32_t total,
                                   bool in_doubt);
@@ -132,9 +140,6 @@ void command_put_siblings_error(struct buffer *out, uint32_t count);
 void command_put_arity_error(struct buffer *out, const struct call *call);
 void command_put_unknown_subcommand(struct buffer *out, const struct call *call);
 
-static inline bool command_word_is(struct bytes word, const char *name) {
-    return word.size > 0 && word.size == strlen(name) && text_equal_ignoring_case(word, name);
-}
 /* Replicas whose acknowledgement a write to this key waits for, when nothing else was asked for. */
 uint8_t command_copies_of_write(const struct session *session, struct bytes key);
 /* A write has been acknowledged by this many replicas: WAIT wants to know. */
@@ -173,8 +178,6 @@ COMMANDS(DECLARE_ANSWER, DECLARE_ASK, DECLARE_PUT, DECLARE_STEP)
 
 /* True for a name that clients may give themselves: printable, without blanks, not too long. */
 bool command_name_is_valid(struct bytes name);
-/* The node id that Redis tools expect: 40 hexadecimal digits, always the same for one member id. */
-void command_append_node_id(struct buffer *to, uint64_t member_id);
 /* command_keys.c: whether this DBSIZE asks other nodes, and the reply of one that does not. */
 bool command_dbsize_walks(const struct session *session, const struct call *call);
 void command_put_own_size(struct session *session, const struct call *call, struct buffer *out);

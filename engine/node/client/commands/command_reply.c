@@ -44,15 +44,6 @@ void command_put_siblings_error(struct buffer *out, uint32_t count) {
     resp_close_error(out);
 }
 
-void command_append_lower(struct buffer *to, struct bytes name) {
-    size_t from = to->size;
-    resp_append_clean(to, name, SHOWN_WORD_BYTES);
-    for (size_t i = from; i < to->size; i++) {
-        if (to->data[i] >= 'A' && to->data[i] <= 'Z')
-            to->data[i] = (uint8_t)(to->data[i] + ('a' - 'A'));
-    }
-}
-
 void command_put_arity_error(struct buffer *out, const struct call *call) {
     resp_open_error(out, "ERR wrong number of arguments for '");
     command_append_lower(out, bytes_of_text(call->command->name));

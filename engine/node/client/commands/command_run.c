@@ -108,6 +108,41 @@ void command_footprint(const struct call *call, struct footprint *footprint) {
         footprint->hashes[i] = hash64(call->words[command->first_key + i * command->key_step]);
 }
 
+/* What it will write, and what small answers may come. */
+static uint64_t room_of(const struct call *call) {
+    if (call->command->answer != NULL)
+        return 0;
+    if (call->transaction != NULL)
+        return transaction_room(call->transaction);
+    if (command_walks_keys(call->command))
+        return KEY_WALK_ROOM;
+    if ((call->command->flags & COMMAND_WRITES) != 0) {
+        uint64_t bytes = 0;
+        for (uint32_t i = 1; i < call->count; i++)
+            bytes += call->words[i].size;
+        return bytes < OPERATION_ROOM_SMALL ? OPERATION_ROOM_SMALL : bytes;
+    }
+    uint32_t keys = command_key_count(call->command, call->count);
+    if (keys <= GATHER_UNDER_WAY_MAX)
+        return (uint64_t)OPERATION_ROOM_SMALL * (keys == 0 ? 1 : keys);
+    uint64_t bytes = (uint64_t)OPERATION_ROOM_SMALL * GATHER_UNDER_WAY_MAX;
+    for (uint32_t i = 1; i < call->count; i++)
+        bytes += sizeof(struct gather_part) + call->words[i].size;
+    return bytes;
+}
+
+static enum budget_room_kind kind_of(const struct call *call, uint64_t bytes) {
+    bool writes = (call->command->flags & COMMAND_WRITES) != 0;
+    if (call->transaction != NULL)
+        return call->transaction->queued.size > OPERATION_ROOM_SMALL ? BUDGET_WRITES : BUDGET_SMALL;
+    return writes && bytes > OPERATION_ROOM_SMALL ? BUDGET_WRITES : BUDGET_SMALL;
+}
+
+struct reply_claim command_claim(const struct call *call) {
+    uint64_t bytes = room_of(call);
+    return (struct reply_claim){.kind = kind_of(call, bytes), .bytes = bytes};
+}
+
 /* --- running ---------------------------------------------------------------------------------- */
 
 void command_run(struct session *session, const struct call *call) {

@@ -1,5 +1,6 @@
-/* Commands about this node: CONFIG TIME WAIT. */
+/* Commands about this node: CONFIG INFO TIME WAIT. */
 #include "engine/node/client/commands/command_internal.h"
+#include "engine/node/client/metrics/metrics.h"
 #include "engine/node/client/protocol/glob.h"
 
 enum { SETTINGS_MAX = 32 };
@@ -120,4 +121,9 @@ void command_wait(struct session *session, const struct call *call, struct buffe
         session->write_copies = command_copies_of_write(session, (struct bytes){0});
     session->was_waited_for = true;
     resp_put_integer(out, session->write_copies > 0 ? session->write_copies - 1 : 0);
+}
+
+void command_info(struct session *session, const struct call *call, struct buffer *out) {
+    metrics_for_info(session->node, call, &session->scratch);
+    resp_put_verbatim(out, session->protocol, buffer_bytes(&session->scratch));
 }

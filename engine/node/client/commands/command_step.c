@@ -1,4 +1,5 @@
 /* Runs a command that is one step on one key (a STEPS row of commands.h), outside a transaction. */
+#include "engine/data/stored_formats.h"
 #include "engine/node/client/commands/command_internal.h"
 
 /* In a slot's detail, beside the copies that a write waits for. */
@@ -25,6 +26,31 @@ void command_show_step(const struct session *session, const struct command *comm
         command_put_siblings_error(out, result.before.siblings);
         break;
     }
+}
+
+bool key_allows_best_effort(const struct session *session, struct bytes key, const char *what,
+                            struct buffer *problem) {
+    const struct keyspace_config *keyspace = node_keyspace_of(session->node, key);
+    if (keyspace_allows_best_effort(keyspace))
+        return true;
+    resp_open_error(problem, "REFUSED nothing was done: ");
+    text_append(problem, what);
+    text_append(problem, " is only best effort, which the keyspace '");
+    resp_append_clean(problem, keyspace->name, SESSION_NAME_MAX);
+    text_append(problem, "' refuses; its setting `atomicity: best_effort` allows it");
+    resp_close_error(problem);
+    return false;
+}
+
+bool key_plan_is_allowed(struct session *session, const struct key_plan *plan,
+                         struct buffer *problem) {
+    bool needs_version = plan->is_blind ? plan->outcome.state.deadline != 0 : plan->writes;
+    if (needs_version && !cluster_allows(session->node, PROTOCOL_TYPES)) {
+        command_put_upgrade(session, PROTOCOL_TYPES, problem);
+        return false;
+    }
+    return !plan->is_conditional ||
+           key_allows_best_effort(session, plan->key, "a conditional write", problem);
 }
 
 static void refuse(struct session *session, struct reply_slot *slot, const struct buffer *problem) {

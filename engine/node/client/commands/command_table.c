@@ -35,21 +35,26 @@ enum {
 #define KEY_WORD_VALUE 1, 1, 1, 3
 #define KEYS_AND_VALUES 1, -1, 2, 2
 
-#define ANSWERS(NAME, ANSWER, ...) {#NAME, ANSWER, NULL, NULL, NULL, NULL, __VA_ARGS__},
-#define ASKS(NAME, ASK, PUT, ...) {#NAME, NULL, ASK, PUT, NULL, NULL, __VA_ARGS__},
-#define GATHERS(NAME, PUT, ...) {#NAME, NULL, command_gather, PUT, NULL, NULL, __VA_ARGS__},
+#define PLACE(NAME, ...) PLACE_OF_##NAME,
+enum { COMMANDS(PLACE, PLACE, PLACE, PLACE) COMMAND_COUNT };
+enum { LAST_OFFERED = COMMAND_COUNT - 1, REFUSED_COMMANDS(PLACE, PLACE) };
+
+#define ANSWERS(NAME, ANSWER, ...)                                                                 \
+    {#NAME, PLACE_OF_##NAME, ANSWER, NULL, NULL, NULL, NULL, __VA_ARGS__},
+#define ASKS(NAME, ASK, PUT, ...)                                                                  \
+    {#NAME, PLACE_OF_##NAME, NULL, ASK, PUT, NULL, NULL, __VA_ARGS__},
+#define GATHERS(NAME, PUT, ...)                                                                    \
+    {#NAME, PLACE_OF_##NAME, NULL, command_gather, PUT, NULL, NULL, __VA_ARGS__},
 #define STEPS(NAME, PARSE, SHOW, ...)                                                              \
-    {#NAME, NULL, command_step, command_put_step, PARSE, SHOW, __VA_ARGS__},
+    {#NAME, PLACE_OF_##NAME, NULL, command_step, command_put_step, PARSE, SHOW, __VA_ARGS__},
 
 /* Sorted by name: command_find() halves its way through. */
 static const struct command TABLE[] = {COMMANDS(ANSWERS, ASKS, GATHERS, STEPS)};
 
-#define PLACE(NAME, ...) PLACE_OF_##NAME,
-enum { COMMANDS(PLACE, PLACE, PLACE, PLACE) COMMAND_COUNT };
-
 /* clang-format off */
-#define REFUSED(NAME, why) {.name = #NAME, .summary = (why)},
-#define UNKNOWN(NAME, why) {.name = #NAME, .summary = (why), .flags = COMMAND_CALLED_UNKNOWN},
+#define REFUSED(NAME, why) {#NAME, PLACE_OF_##NAME, .summary = (why)},
+#define UNKNOWN(NAME, why)                                                                         \
+    {#NAME, PLACE_OF_##NAME, .summary = (why), .flags = COMMAND_CALLED_UNKNOWN},
 /* clang-format on */
 static const struct command REFUSALS[] = {REFUSED_COMMANDS(REFUSED, UNKNOWN)};
 
@@ -74,13 +79,6 @@ uint32_t command_refused_count(void) {
 const struct command *command_refused_at(uint32_t index) {
     CHECK(index < REFUSAL_COUNT);
     return &REFUSALS[index];
-}
-
-uint32_t command_place(const struct command *command) {
-    if (command == NULL)
-        return COMMAND_COUNT + REFUSAL_COUNT;
-    return (uint32_t)(command_is_offered(command) ? command - TABLE
-                                                  : COMMAND_COUNT + (command - REFUSALS));
 }
 
 static const struct command *find_among(const struct command *rows, uint32_t count,
@@ -147,20 +145,4 @@ const struct command *command_find(struct bytes name) {
     upper[name.size] = 0;
     const struct command *found = find_among(TABLE, COMMAND_COUNT, upper);
     return found != NULL ? found : find_among(REFUSALS, REFUSAL_COUNT, upper);
-}
-
-bool command_word_is_key(const struct command *command, uint32_t index, uint32_t count) {
-    if (command->first_key == 0 || index < command->first_key)
-        return false;
-    uint32_t last = command->last_key < 0 ? count - 1 : (uint32_t)command->last_key;
-    return index <= last && (index - command->first_key) % command->key_step == 0;
-}
-
-uint32_t command_key_count(const struct command *command, uint32_t count) {
-    if (command->first_key == 0 || count <= command->first_key)
-        return 0;
-    uint32_t last = command->last_key < 0 ? count - 1 : (uint32_t)command->last_key;
-    if (last > count - 1)
-        last = count - 1;
-    return (last - command->first_key) / command->key_step + 1;
 }

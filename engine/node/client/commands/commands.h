@@ -8,7 +8,7 @@
  *                                                        the step, and the reply from its result
  *
  * A new command is a row here and a function in the command_*.c of its kind. The row declares the
- * function; what it has to look like stands in command_table.h. Behind the functions come
+ * function; what it has to look like is in command.h. Behind the functions come
  *
  *     when       READS or WRITES its keys; WAITS until all earlier commands of its connection have
  *                their answer; is OPEN to clients that have not logged in; has SECRET arguments;

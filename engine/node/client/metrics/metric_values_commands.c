@@ -1,7 +1,6 @@
 /* Values of the table of metrics: calls, errors and latency by command. INFO has the lines of Redis
  * 7. Names come from the table of commands, so no client can make a new series. */
 #include "engine/base/text.h"
-#include "engine/node/client/commands/command_internal.h"
 #include "engine/node/client/metrics/metric_values.h"
 
 static void name_in_scratch(struct metric_sources *from, const struct command *command) {
@@ -11,12 +10,12 @@ static void name_in_scratch(struct metric_sources *from, const struct command *c
 
 /* Goes on to the first command from this index on that was used. Its name is then in `scratch`. */
 static const struct command_stat *next_used(struct metric_sources *from, uint32_t *index) {
-    for (; *index <= command_count(); ++*index) {
-        const struct command_stat *stat = command_stats_at(from->commands, *index);
-        if (stat == NULL)
+    for (const struct command_row *row; (row = command_stats_at(from->commands, *index)) != NULL;
+         ++*index) {
+        if (row->stat == NULL)
             continue;
-        name_in_scratch(from, *index < command_count() ? command_at(*index) : NULL);
-        return stat;
+        name_in_scratch(from, row->command);
+        return row->stat;
     }
     return NULL;
 }
@@ -67,27 +66,21 @@ void metric_write_command_errors(struct metric_writer *out, struct metric_source
     }
 }
 
-static void write_lack(struct metric_writer *out, struct metric_sources *from,
-                       const struct command *command) {
-    const struct lack_stat *lacks = from->commands->lacks;
-    if (lacks == NULL || lacks[command_place(command)].count == 0)
-        return;
-    name_in_scratch(from, command);
-    metric_label(out, "command", buffer_bytes(&from->scratch));
-    metric_number(out, lacks[command_place(command)].count);
-}
-
 void metric_write_lacks(struct metric_writer *out, struct metric_sources *from) {
-    for (uint32_t i = 0; i < command_count(); i++)
-        write_lack(out, from, command_at(i));
-    for (uint32_t i = 0; i < command_refused_count(); i++)
-        write_lack(out, from, command_refused_at(i));
-    write_lack(out, from, NULL);
+    const struct command_row *row;
+    for (uint32_t i = 0; (row = command_stats_at(from->commands, i)) != NULL; i++) {
+        if (row->lack.count == 0)
+            continue;
+        name_in_scratch(from, row->command);
+        metric_label(out, "command", buffer_bytes(&from->scratch));
+        metric_number(out, row->lack.count);
+    }
 }
 
 void metric_write_command_calls(struct metric_writer *out, struct metric_sources *from) {
     const struct command_stat *stat;
-    for (uint32_t i = 0; (stat = next_used(from, &i)) != NULL && i < command_count(); i++) {
+    uint32_t other = from->commands->rows.count;
+    for (uint32_t i = 0; (stat = next_used(from, &i)) != NULL && i < other; i++) {
         uint64_t calls = stat->latency.count, time = stat->latency.sum_microseconds;
         uint64_t hundredths = calls == 0 ? 0 : time / calls * 100 + time % calls * 100 / calls;
         text_append(out->to, "cmdstat_");

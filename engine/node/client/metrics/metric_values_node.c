@@ -1,8 +1,8 @@
 /* Values of the table of metrics: about the node, its store and its cluster. */
 #include "engine/base/hash.h"
-#include "engine/node/client/commands/command_internal.h"
 #include "engine/node/client/metrics/metric_values.h"
 #include "engine/node/client/metrics/metrics.h"
+#include "engine/node/client/protocol/resp.h"
 #include "engine/node/peers/peers.h"
 #include "engine/node/replica/replica.h"
 #include "engine/node/shape/shape.h"
@@ -52,7 +52,7 @@ void metric_write_release(struct metric_writer *out, struct metric_sources *from
 
 void metric_write_run_id(struct metric_writer *out, struct metric_sources *from) {
     uint64_t life = hash_mix(from->node.actor, from->node.incarnation);
-    command_append_node_id(empty_scratch(from), hash_mix(hash64(from->config->name), life));
+    resp_append_node_id(empty_scratch(from), hash_mix(hash64(from->config->name), life));
     metric_text(out, buffer_bytes(&from->scratch));
 }
 

@@ -1,8 +1,8 @@
 #include "engine/node/client/metrics/metrics.h"
 
-#include "engine/node/client/commands/command_internal.h"
 #include "engine/node/client/metrics/metric_table.h"
 #include "engine/node/client/metrics/metric_values.h"
+#include "engine/node/client/session/session_node.h"
 #include "engine/node/repair/repair.h"
 
 #define NUMBER(value) metric_number(out, value)
@@ -110,12 +110,11 @@ static bool is_asked_for(const struct call *call, const struct section *section)
     return call->count == 1 && section->is_default;
 }
 
-void command_info(struct session *session, const struct call *call, struct buffer *out) {
-    struct buffer *text = &session->scratch;
+void metrics_for_info(struct node *node, const struct call *call, struct buffer *text) {
     struct metric_writer writer = {.form = METRICS_AS_INFO, .to = text};
     struct metric_sources from;
-    command_stats_settle(session->stats, node_now(session->node));
-    sources_init(&from, session->node, node_host_report(session->node));
+    command_stats_settle(node_command_stats(node), node_now(node));
+    sources_init(&from, node, node_host_report(node));
     buffer_clear(text);
     for (uint32_t i = 0; i < SECTION_COUNT; i++) {
         if (!is_asked_for(call, &SECTIONS[i]))
@@ -125,6 +124,5 @@ void command_info(struct session *session, const struct call *call, struct buffe
         text_append(text, "\r\n");
         SECTIONS[i].write(&writer, &from);
     }
-    resp_put_verbatim(out, session->protocol, buffer_bytes(text));
     sources_deinit(&from);
 }

@@ -1,4 +1,4 @@
-/* metrics: the rows of metric_table.h, for those outside the engine. INFO is the third reader.
+/* metrics: the rows of metric_table.h, for Prometheus, for INFO and for the manual.
  *
  *     metrics_for_prometheus(node, &report, &page);      // between two steps
  */
@@ -8,6 +8,10 @@
 #include "engine/base/host_report.h"
 #include "engine/node/node.h"
 
+struct call;
+
+/* Replaces `text` by the sections that this call of INFO asks for. */
+void metrics_for_info(struct node *node, const struct call *call, struct buffer *text);
 /* Appends the page in Prometheus' text format. A node that is starting or stopping only says that
  * it is not ready, and so does a null one. */
 void metrics_for_prometheus(struct node *node, const struct host_report *report, struct buffer *to);

@@ -1,7 +1,6 @@
 /* What a node shows of itself to those who look without touching: INFO, the host, oracles. */
 #include "engine/data/merkle.h"
 #include "engine/node/admin/admin.h"
-#include "engine/node/client/clients.h"
 #include "engine/node/coordinator/coordinator.h"
 #include "engine/node/core/core.h"
 #include "engine/node/peers/peers.h"

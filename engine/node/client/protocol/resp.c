@@ -1,5 +1,6 @@
 #include "engine/node/client/protocol/resp.h"
 
+#include "engine/base/hash.h"
 #include "engine/base/text.h"
 
 enum { HEADER_BYTES_MAX = 24 /* mark, sign, 20 digits, line end */ };
@@ -113,4 +114,11 @@ void resp_put_map(struct buffer *to, enum resp_version version, uint64_t pairs) 
         put_header(to, '*', 2 * pairs);
     else
         put_header(to, '%', pairs);
+}
+
+void resp_append_node_id(struct buffer *to, uint64_t member_id) {
+    text_append_hex64(to, member_id);
+    text_append_hex64(to, hash_mix(member_id, 1));
+    text_append_hex64(to, hash_mix(member_id, 2));
+    to->size -= 8; /* 40 digits */
 }

@@ -34,6 +34,8 @@ void resp_close_error(struct buffer *to);
 /* Bytes from outside for a sentence: what is not printable ASCII becomes '?', and `limit` bytes are
  * enough. */
 void resp_append_clean(struct buffer *to, struct bytes bytes, size_t limit);
+/* The node id that Redis tools expect: 40 hexadecimal digits, always the same for one member id. */
+void resp_append_node_id(struct buffer *to, uint64_t member_id);
 
 void resp_put_integer(struct buffer *to, int64_t value);
 void resp_put_bulk(struct buffer *to, struct bytes bytes);

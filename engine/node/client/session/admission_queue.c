@@ -1,7 +1,7 @@
 #include "engine/node/client/session/admission_queue.h"
 
 #include "engine/base/mark.h"
-#include "engine/node/client/clients.h"
+#include "engine/node/client/session/crowd.h"
 #include "engine/node/coordinator/coordinator.h"
 #include "engine/node/core/core.h"
 
@@ -102,39 +102,34 @@ static void count_refusal(struct node *node) {
         queue->refusals_resume = instant_after(node->now, pause);
 }
 
-/* Returns when the line is to be looked at again, unless a request ends before. */
-static struct instant serve_line(struct node *node, uint32_t line) {
+/* True when the first in line has its turn now. Otherwise `due` says when to look at the line
+ * again, unless a request ends before. */
+static bool begin_turn(struct node *node, uint32_t line, uint32_t turns, struct instant *due) {
     struct admission_queue *queue = &node->clients->admission;
-    struct admission_place *first;
-    for (uint32_t turns = 0; (first = queue->lines[line].first) != NULL; turns++) {
-        bool is_full = !has_room(node, line);
-        if (is_full && instant_before(node->now, refusal_due(node, line)))
-            return instant_earlier(refusal_due(node, line),
-                                   window_round_ends(window_of(node, line)));
-        if (turns == TURNS_PER_STEP_MAX)
-            return node->now;
-        node_give_up_turn(node, first);
-        queue->served = first;
-        queue->served_line = line;
-        queue->commands_left = ADMISSION_TURN;
-        queue->refuses = is_full;
-        if (queue->refuses)
-            count_refusal(node);
-        session_take_turn(first->session);
-        queue->served = NULL;
+    struct admission_place *first = queue->lines[line].first;
+    *due = first == NULL ? INSTANT_NEVER : node->now;
+    if (first == NULL)
+        return false;
+    bool is_full = !has_room(node, line);
+    if (is_full && instant_before(node->now, refusal_due(node, line))) {
+        *due = instant_earlier(refusal_due(node, line), window_round_ends(window_of(node, line)));
+        return false;
     }
-    return INSTANT_NEVER;
+    if (turns == TURNS_PER_STEP_MAX)
+        return false;
+    node_give_up_turn(node, first);
+    queue->served = first;
+    queue->served_line = line;
+    queue->commands_left = ADMISSION_TURN;
+    queue->refuses = is_full;
+    if (queue->refuses)
+        count_refusal(node);
+    return true;
 }
 
-void admission_queue_serve(struct node *node) {
+static void set_timer(struct node *node, const struct instant dues[ADMISSION_LINES]) {
     struct admission_queue *queue = &node->clients->admission;
-    if (node->figures.clients_waiting == 0 && queue->timer.position == 0)
-        return;
-    /* Those that wait for a member go first, or others would take its room. */
-    static const uint32_t ORDER[] = {ADMISSION_BOTTLENECKS, ADMISSION_READS, ADMISSION_WRITES};
-    struct instant dues[ADMISSION_LINES], due = INSTANT_NEVER;
-    for (uint32_t i = 0; i < ADMISSION_LINES; i++)
-        dues[ORDER[i]] = serve_line(node, ORDER[i]);
+    struct instant due = INSTANT_NEVER;
     for (uint32_t line = 0; line < ADMISSION_LINES; line++) {
         /* A session's next command may have begun a line that was served before. */
         bool is_new = queue->lines[line].first != NULL && dues[line].nanoseconds == UINT64_MAX;
@@ -144,6 +139,22 @@ void admission_queue_serve(struct node *node) {
         deadlines_cancel(&node->deadlines, &queue->timer);
     else
         deadlines_set(&node->deadlines, &queue->timer, due);
+}
+
+struct session *admission_queue_next(struct node *node, struct admission_round *round) {
+    /* Those that wait for a member go first, or others would take its room. */
+    static const uint32_t ORDER[] = {ADMISSION_BOTTLENECKS, ADMISSION_READS, ADMISSION_WRITES};
+    struct admission_queue *queue = &node->clients->admission;
+    queue->served = NULL;
+    if (node->figures.clients_waiting == 0 && queue->timer.position == 0)
+        return NULL;
+    for (; round->lines_done < ADMISSION_LINES; round->lines_done++, round->turns = 0) {
+        uint32_t line = ORDER[round->lines_done];
+        if (begin_turn(node, line, round->turns++, &round->dues[line]))
+            return queue->served->session;
+    }
+    set_timer(node, round->dues);
+    return NULL;
 }
 
 void admission_queue_serve_soon(struct node *node) {

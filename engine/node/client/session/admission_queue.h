@@ -60,9 +60,15 @@ struct admission_queue {
     bool refuses;
 };
 
-/* At the end of every step. */
-void admission_queue_serve(struct node *node);
-/* Instead of that: the next step comes at once, if anybody waits. */
+/* One pass over the lines. Begins as the zero value. */
+struct admission_round {
+    uint32_t lines_done, turns;
+    struct instant dues[ADMISSION_LINES];
+};
+
+/* The session whose turn it is, until the next call; null ends the round. */
+struct session *admission_queue_next(struct node *node, struct admission_round *round);
+/* Instead of a round: the next step comes at once, if anybody waits. */
 void admission_queue_serve_soon(struct node *node);
 
 #endif

@@ -2,14 +2,17 @@
 
 #include "engine/node/client/session/session.h"
 
+static void row_deinit(struct command_row *row) {
+    if (row->stat != NULL)
+        LIST_DEINIT(&row->stat->errors);
+    memory_release(row->stat);
+}
+
 void command_stats_deinit(struct command_stats *stats) {
-    for (uint32_t i = 0; stats->by_command != NULL && i <= command_count(); i++) {
-        if (stats->by_command[i] != NULL)
-            LIST_DEINIT(&stats->by_command[i]->errors);
-        memory_release(stats->by_command[i]);
-    }
-    memory_release((void *)stats->by_command);
-    memory_release(stats->lacks);
+    for (uint32_t i = 0; i < stats->rows.count; i++)
+        row_deinit(&stats->rows.items[i]);
+    LIST_DEINIT(&stats->rows);
+    row_deinit(&stats->other);
     for (uint32_t i = 0; i < stats->answered.count; i++)
         buffer_deinit(&stats->answered.items[i].excerpt);
     LIST_DEINIT(&stats->answered);
@@ -17,19 +20,27 @@ void command_stats_deinit(struct command_stats *stats) {
     slowlog_reset(&stats->slowlog);
 }
 
-const struct command_stat *command_stats_at(const struct command_stats *stats, uint32_t index) {
-    CHECK(index <= command_count());
-    return stats->by_command == NULL ? NULL : stats->by_command[index];
+const struct command_row *command_stats_at(const struct command_stats *stats, uint32_t index) {
+    if (index < stats->rows.count)
+        return &stats->rows.items[index];
+    return index == stats->rows.count ? &stats->other : NULL;
+}
+
+static struct command_row *row_of(struct command_stats *stats, const struct command *command) {
+    if (command == NULL)
+        return &stats->other;
+    while (stats->rows.count <= command->place)
+        *LIST_ADD(&stats->rows) = (struct command_row){0};
+    stats->rows.items[command->place].command = command;
+    return &stats->rows.items[command->place];
 }
 
 static struct command_stat *stat_of(struct command_stats *stats, const struct command *command) {
     bool is_offered = command != NULL && command_is_offered(command);
-    size_t index = is_offered ? (size_t)(command - command_at(0)) : command_count();
-    if (stats->by_command == NULL)
-        stats->by_command = memory_allocate_zeroed(command_count() + 1, sizeof(void *));
-    if (stats->by_command[index] == NULL)
-        stats->by_command[index] = memory_allocate_zeroed(1, sizeof(struct command_stat));
-    return stats->by_command[index];
+    struct command_row *row = row_of(stats, is_offered ? command : NULL);
+    if (row->stat == NULL)
+        row->stat = memory_allocate_zeroed(1, sizeof *row->stat);
+    return row->stat;
 }
 
 /* --- errors ----------------------------------------------------------------------------------- */
@@ -62,9 +73,7 @@ void command_stats_count_error(struct command_stats *stats, const struct reply_s
 }
 
 struct lack_stat *command_stats_lack(struct command_stats *stats, const struct command *command) {
-    if (stats->lacks == NULL)
-        stats->lacks = memory_allocate_zeroed(command_place(NULL) + 1, sizeof *stats->lacks);
-    return &stats->lacks[command_place(command)];
+    return &row_of(stats, command)->lack;
 }
 
 /* --- latency ---------------------------------------------------------------------------------- */

@@ -44,6 +44,12 @@ struct lack_stat {
     struct instant quiet_until; /* the log has named it lately */
 };
 
+struct command_row {
+    const struct command *command; /* null: not used yet, or the row of all others */
+    struct command_stat *stat;     /* null: not used yet, or not offered */
+    struct lack_stat lack;
+};
+
 struct answered_command {
     const struct session *session;
     const struct command *command;
@@ -53,9 +59,8 @@ struct answered_command {
 
 /* The zero value has counted nothing. */
 struct command_stats {
-    /* By command_at(), and then one for all that are unknown or not offered. Null: not used yet. */
-    struct command_stat **by_command;
-    struct lack_stat *lacks;    /* by command_place(); null before the first */
+    LIST_OF(struct command_row) rows; /* by the command's place */
+    struct command_row other;         /* unknown commands; its `stat` has the refused ones, too */
     struct error_counts errors; /* of all commands */
     /* The first `answered_count` wait; the others keep their buffers for later ones. */
     LIST_OF(struct answered_command) answered;
@@ -76,7 +81,7 @@ void command_stats_count_queued(struct session *session, const struct command *c
                                 struct instant since, struct bytes reply);
 /* Counts the answered commands as having ended then. */
 void command_stats_settle(struct command_stats *stats, struct instant ended);
-/* Null when it was never used. `index` is at most command_count(). */
-const struct command_stat *command_stats_at(const struct command_stats *stats, uint32_t index);
+/* In the order of the table, then `other`, then null. */
+const struct command_row *command_stats_at(const struct command_stats *stats, uint32_t index);
 
 #endif

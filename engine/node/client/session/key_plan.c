@@ -1,7 +1,6 @@
 #include "engine/node/client/session/key_plan.h"
 
-#include "engine/data/stored_formats.h"
-#include "engine/node/client/commands/command_internal.h"
+#include "engine/node/client/session/session.h"
 
 void key_plan_deinit(struct key_plan *plan) {
     buffer_deinit(&plan->update);
@@ -20,31 +19,6 @@ void key_plan_add(struct key_plan *plan, const struct update_step *step) {
     if (plan->update.size == 0)
         update_encode_time(plan->now, &plan->update);
     update_encode_step(step, &plan->update);
-}
-
-bool key_allows_best_effort(const struct session *session, struct bytes key, const char *what,
-                            struct buffer *problem) {
-    const struct keyspace_config *keyspace = node_keyspace_of(session->node, key);
-    if (keyspace_allows_best_effort(keyspace))
-        return true;
-    resp_open_error(problem, "REFUSED nothing was done: ");
-    text_append(problem, what);
-    text_append(problem, " is only best effort, which the keyspace '");
-    resp_append_clean(problem, keyspace->name, SESSION_NAME_MAX);
-    text_append(problem, "' refuses; its setting `atomicity: best_effort` allows it");
-    resp_close_error(problem);
-    return false;
-}
-
-bool key_plan_is_allowed(struct session *session, const struct key_plan *plan,
-                         struct buffer *problem) {
-    bool needs_version = plan->is_blind ? plan->outcome.state.deadline != 0 : plan->writes;
-    if (needs_version && !cluster_allows(session->node, PROTOCOL_TYPES)) {
-        command_put_upgrade(session, PROTOCOL_TYPES, problem);
-        return false;
-    }
-    return !plan->is_conditional ||
-           key_allows_best_effort(session, plan->key, "a conditional write", problem);
 }
 
 void key_plan_submit(struct session *session, const struct key_plan *plan, uint64_t sequence,

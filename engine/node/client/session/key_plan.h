@@ -10,8 +10,7 @@
  *
  *     struct key_plan plan = key_plan_of(key, now);
  *     key_plan_add(&plan, &step);
- *     if (key_plan_is_allowed(session, &plan, &problem))
- *         key_plan_submit(session, &plan, sequence, 0);
+ *     key_plan_submit(session, &plan, sequence, 0);
  *     key_plan_deinit(&plan);
  */
 #ifndef DUNLIN_NODE_KEY_PLAN_H
@@ -43,19 +42,11 @@ static inline struct key_plan key_plan_of(struct bytes key, struct wall_time now
 }
 void key_plan_deinit(struct key_plan *plan);
 void key_plan_add(struct key_plan *plan, const struct update_step *step);
-/* False, with the whole reply in `problem`, when the cluster's version or the keyspace rules it
- * out. */
-bool key_plan_is_allowed(struct session *session, const struct key_plan *plan,
-                         struct buffer *problem);
 /* The operation may complete before this returns. */
 void key_plan_submit(struct session *session, const struct key_plan *plan, uint64_t sequence,
                      uint32_t index);
 /* Of an operation that has ended well. The value is borrowed from the result. */
 struct key_state key_plan_state(const struct session *session,
                                 const struct operation_result *result, bool siblings_are_errors);
-/* False, with the whole reply in `problem`, when the key's keyspace refuses `what`, which is only
- * best effort. */
-bool key_allows_best_effort(const struct session *session, struct bytes key, const char *what,
-                            struct buffer *problem);
 
 #endif

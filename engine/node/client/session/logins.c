@@ -3,7 +3,7 @@
 #include "engine/base/hash.h"
 #include "engine/base/memory.h"
 #include "engine/base/text.h"
-#include "engine/node/client/clients.h"
+#include "engine/node/client/session/crowd.h"
 #include "engine/node/client/session/session.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
@@ -57,12 +57,6 @@ bool node_delays_login(struct node *node, struct link_id id) {
     link->login_timer.owner = id.value;
     deadlines_set(&node->deadlines, &link->login_timer, instant_after(node->now, wait));
     return true;
-}
-
-void logins_on_timer(struct node *node, uint64_t link) {
-    struct node_link *found = link_find(node, (struct link_id){link});
-    if (found != NULL)
-        session_resume_login(found->session);
 }
 
 /* A name that is no user's may be a password in the wrong place, so it is not shown. */

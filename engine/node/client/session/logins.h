@@ -37,8 +37,6 @@ struct logins {
 };
 
 void logins_deinit(struct logins *logins);
-/* The login on this link has waited long enough. */
-void logins_on_timer(struct node *node, uint64_t link);
 /* Takes the users of a new configuration. Open connections get their user's new rights, and are
  * closed when that user is gone. */
 void logins_reload(struct node *node, const struct node_config *config);

@@ -27,7 +27,7 @@
 #define DUNLIN_NODE_REPLY_QUEUE_H
 
 #include "engine/data/update.h"
-#include "engine/node/client/commands/command_table.h"
+#include "engine/node/client/protocol/command.h"
 #include "engine/node/core/budget.h"
 
 enum {

@@ -1,4 +1,4 @@
-/* session_internal: what the commands see of a session.
+/* session: one client's connection, as its commands see it. ../session_driver.h feeds it.
  *
  *     OPEN --QUIT, bad or ended input--> CLOSING --last reply has gone out--> CLOSED
  *
@@ -6,8 +6,8 @@
  * in between. At the head of the queue it goes straight into the link's output; behind a command
  * that is still under way it waits in its slot.
  */
-#ifndef DUNLIN_NODE_SESSION_INTERNAL_H
-#define DUNLIN_NODE_SESSION_INTERNAL_H
+#ifndef DUNLIN_NODE_SESSION_H
+#define DUNLIN_NODE_SESSION_H
 
 #include "engine/node/client/protocol/resp.h"
 #include "engine/node/client/protocol/resp_parser.h"
@@ -16,7 +16,6 @@
 #include "engine/node/client/session/reply_queue.h"
 #include "engine/node/client/session/session_node.h"
 #include "engine/node/client/session/transaction.h"
-#include "engine/node/client/session_driver.h"
 #include "engine/node/core/budget.h"
 
 enum {
@@ -136,24 +135,11 @@ struct session {
     struct instant connected_at, active_at, answered_at;
 };
 
-/* One command, while it is being run: then it has its words, which are borrowed; and when an
- * operation of it has ended: then it has none. */
-struct call {
-    const struct command *command;
-    const struct bytes *words;
-    uint32_t count;
-    struct reply_slot *slot;
-    uint64_t sequence;
-    uint32_t ended;                        /* which of its operations */
-    const struct transaction *transaction; /* of an EXEC that has not begun */
-};
-
 /* --- session_room.c --- */
 
 /* Room for a command until its reply is known. False: the session stands in line, and is called
  * again. */
-MUST_USE bool session_take_room(struct session *session, const struct call *call,
-                                struct reply_claim *claim);
+MUST_USE bool session_take_room(struct session *session, struct reply_claim claim);
 void session_give_room(struct session *session, struct reply_claim *claim);
 /* The read needs more room than it had: it is asked again when there is some. */
 void session_keep_large(struct session *session, uint64_t tag,
@@ -181,13 +167,6 @@ void session_reply_error(struct session *session, struct reply_slot *slot, const
 void session_close_soon(struct session *session);
 /* Sends the replies that are known and whose turn it is. */
 void session_flush(struct session *session);
-
-/* --- session_requests.c --- */
-
-/* Runs the requests of the input as far as they may run; returns how many bytes are done with. */
-size_t session_run(struct session *session, struct bytes input);
-/* Whether the next request may begin, as far as can be told before it is read. */
-bool session_may_go_on(const struct session *session);
 
 /* --- session.c --- */
 

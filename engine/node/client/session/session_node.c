@@ -1,6 +1,6 @@
 #include "engine/node/client/session/session_node.h"
 
-#include "engine/node/client/clients.h"
+#include "engine/node/client/session/crowd.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
 #include "engine/node/peers/peers.h"

@@ -4,7 +4,6 @@
  *     a read comes back OPERATION_LARGE --> waits here, with its key --> large --> asked again
  */
 #include "engine/base/memory.h"
-#include "engine/node/client/commands/key_walk.h"
 #include "engine/node/client/session/session.h"
 
 static struct budget *budget_of(const struct session *session) {
@@ -13,49 +12,16 @@ static struct budget *budget_of(const struct session *session) {
 
 /* --- commands --------------------------------------------------------------------------------- */
 
-/* What it will write, and what small answers may come. */
-static uint64_t room_of(const struct call *call) {
-    if (call->command->answer != NULL)
-        return 0;
-    if (call->transaction != NULL)
-        return transaction_room(call->transaction);
-    if (command_walks_keys(call->command))
-        return KEY_WALK_ROOM;
-    if ((call->command->flags & COMMAND_WRITES) != 0) {
-        uint64_t bytes = 0;
-        for (uint32_t i = 1; i < call->count; i++)
-            bytes += call->words[i].size;
-        return bytes < OPERATION_ROOM_SMALL ? OPERATION_ROOM_SMALL : bytes;
-    }
-    uint32_t keys = command_key_count(call->command, call->count);
-    if (keys <= GATHER_UNDER_WAY_MAX)
-        return (uint64_t)OPERATION_ROOM_SMALL * (keys == 0 ? 1 : keys);
-    uint64_t bytes = (uint64_t)OPERATION_ROOM_SMALL * GATHER_UNDER_WAY_MAX;
-    for (uint32_t i = 1; i < call->count; i++)
-        bytes += sizeof(struct gather_part) + call->words[i].size;
-    return bytes;
-}
-
-static enum budget_room_kind kind_of(const struct call *call, uint64_t bytes) {
-    bool writes = (call->command->flags & COMMAND_WRITES) != 0;
-    if (call->transaction != NULL)
-        return call->transaction->queued.size > OPERATION_ROOM_SMALL ? BUDGET_WRITES : BUDGET_SMALL;
-    return writes && bytes > OPERATION_ROOM_SMALL ? BUDGET_WRITES : BUDGET_SMALL;
-}
-
-bool session_take_room(struct session *session, const struct call *call,
-                       struct reply_claim *claim) {
-    uint64_t bytes = room_of(call);
-    *claim = (struct reply_claim){.kind = kind_of(call, bytes), .bytes = bytes};
-    if (bytes == 0)
+bool session_take_room(struct session *session, struct reply_claim claim) {
+    if (claim.bytes == 0)
         return true;
     bool is_served = session->is_served;
     session->is_served = false;
-    if (!budget_take(budget_of(session), claim->kind, bytes, is_served)) {
-        budget_wait(budget_of(session), claim->kind, session->link, bytes);
+    if (!budget_take(budget_of(session), claim.kind, claim.bytes, is_served)) {
+        budget_wait(budget_of(session), claim.kind, session->link, claim.bytes);
         return false;
     }
-    session->claimed[claim->kind] += bytes;
+    session->claimed[claim.kind] += claim.bytes;
     return true;
 }
 

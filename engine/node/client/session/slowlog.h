@@ -11,7 +11,7 @@
 #define DUNLIN_NODE_SLOWLOG_H
 
 #include "engine/base/list.h"
-#include "engine/node/client/commands/command_table.h"
+#include "engine/node/client/protocol/command.h"
 
 struct slowlog_entry {
     uint64_t id, wall_seconds, microseconds;
@@ -30,6 +30,8 @@ void slowlog_excerpt(const struct call *call, struct buffer *excerpt);
 /* Displaces the oldest entry when the log is full. */
 void slowlog_add(struct slowlog *log, const struct session *session, struct bytes excerpt,
                  uint64_t microseconds);
+/* As the array of words in a reply to SLOWLOG GET. */
+void slowlog_put_excerpt(struct buffer *out, struct bytes excerpt, bool shows_arguments);
 /* Frees all entries. */
 void slowlog_reset(struct slowlog *log);
 

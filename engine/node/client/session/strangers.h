@@ -8,7 +8,7 @@
  * Any program that reaches the port can open connections. So strangers have only a share of them,
  * and the oldest is closed first: a client that knows the password gives it at once, and is never
  * in this list for long. When all places belong to known clients, a newcomer is refused. What one
- * stranger may send and be owed is bounded in session.c. Without a password every client is known.
+ * stranger may send and be owed is bounded in session.h. Without a password every client is known.
  */
 #ifndef DUNLIN_NODE_STRANGERS_H
 #define DUNLIN_NODE_STRANGERS_H

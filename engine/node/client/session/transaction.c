@@ -38,7 +38,8 @@ static void add_hash(struct footprint *footprint, uint64_t hash) {
 
 void transaction_queue(struct transaction *transaction, const struct call *call,
                        const struct footprint *footprint) {
-    buffer_put_varint(&transaction->queued, (uint64_t)(call->command - command_at(0)));
+    transaction->table = call->command - call->command->place;
+    buffer_put_varint(&transaction->queued, call->command->place);
     buffer_put_varint(&transaction->queued, call->count);
     for (uint32_t i = 0; i < call->count; i++)
         buffer_put_bytes(&transaction->queued, call->words[i]);
@@ -68,7 +69,7 @@ bool transaction_next(struct transaction_walk *walk, struct call *call) {
     struct transaction *transaction = walk->transaction;
     if (walk->reader.left == 0)
         return false;
-    *call = (struct call){.command = command_at((uint32_t)reader_varint(&walk->reader))};
+    *call = (struct call){.command = &transaction->table[reader_varint(&walk->reader)]};
     call->count = (uint32_t)reader_varint(&walk->reader);
     transaction->words.count = 0;
     for (uint32_t i = 0; i < call->count; i++)

@@ -33,6 +33,7 @@ struct transaction {
     bool follows_watch;   /* which was refused */
     bool selects;         /* SELECT 0 is among its commands */
     struct buffer queued; /* of each command: its row, how many words, and the words */
+    const struct command *table; /* whose rows these are */
     uint32_t command_count, word_count;
     uint32_t key_words; /* keys that the commands name, with repetitions */
     struct footprint footprint;

@@ -1,0 +1,36 @@
+#include "engine/node/client/protocol/command.h"
+
+#include "engine/node/client/protocol/resp.h"
+
+enum { SHOWN_NAME_BYTES = 128 };
+
+bool command_word_is_key(const struct command *command, uint32_t index, uint32_t count) {
+    if (command->first_key == 0 || index < command->first_key)
+        return false;
+    uint32_t last = command->last_key < 0 ? count - 1 : (uint32_t)command->last_key;
+    return index <= last && (index - command->first_key) % command->key_step == 0;
+}
+
+uint32_t command_key_count(const struct command *command, uint32_t count) {
+    if (command->first_key == 0 || count <= command->first_key)
+        return 0;
+    uint32_t last = command->last_key < 0 ? count - 1 : (uint32_t)command->last_key;
+    if (last > count - 1)
+        last = count - 1;
+    return (last - command->first_key) / command->key_step + 1;
+}
+
+uint32_t command_public_words(const struct call *call) {
+    uint8_t flags = call->command->flags;
+    uint32_t most = (flags & COMMAND_BEFORE_AUTH) != 0 ? 1 : 2;
+    return (flags & COMMAND_SECRET) != 0 && call->count > most ? most : call->count;
+}
+
+void command_append_lower(struct buffer *to, struct bytes name) {
+    size_t from = to->size;
+    resp_append_clean(to, name, SHOWN_NAME_BYTES);
+    for (size_t i = from; i < to->size; i++) {
+        if (to->data[i] >= 'A' && to->data[i] <= 'Z')
+            to->data[i] = (uint8_t)(to->data[i] + ('a' - 'A'));
+    }
+}

@@ -1,0 +1,23 @@
+/* crowd: what the sessions of one node share. ../clients.h serves them. */
+#ifndef DUNLIN_NODE_CROWD_H
+#define DUNLIN_NODE_CROWD_H
+
+#include "engine/node/client/session/admission_queue.h"
+#include "engine/node/client/session/command_stats.h"
+#include "engine/node/client/session/logins.h"
+#include "engine/node/client/session/strangers.h"
+#include "engine/node/client/session/users.h"
+
+struct clients {
+    struct users users;
+    struct logins logins;
+    struct command_stats stats;
+    const struct host_report *report;    /* of the step that is under way */
+    struct strangers strangers;
+    struct admission_queue admission;
+    struct deadline timer;               /* when to look for those who stand still */
+    struct instant web_page_quiet_until; /* that one speaks HTTP was told a moment ago */
+    struct instant refusal_quiet_until;  /* the same of those that are refused */
+};
+
+#endif

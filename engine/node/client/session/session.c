@@ -1,0 +1,28 @@
+#include "engine/node/client/session/session.h"
+
+void session_drop(struct session *session) {
+    session->phase = SESSION_CLOSED;
+    node_drop_link(session->node, session->link);
+}
+
+struct operation session_operation(enum operation_kind kind, struct bytes key) {
+    return (struct operation){
+        .kind = kind,
+        .key = key,
+        .r = QUORUM_DEFAULT,
+        .w = QUORUM_DEFAULT,
+        .dw = QUORUM_DEFAULT,
+        .pr = QUORUM_DEFAULT,
+        .pw = QUORUM_DEFAULT,
+        .room = OPERATION_ROOM_SMALL,
+    };
+}
+
+void session_submit(struct session *session, uint64_t sequence, uint32_t index,
+                    struct operation *operation) {
+    operation->link = session->link;
+    operation->heard = session->heard;
+    operation->is_turned_away = reply_queue_slot(&session->queue, sequence)->is_turned_away;
+    operation->tag = sequence << SESSION_TAG_BITS | index;
+    node_submit(session->node, operation);
+}
