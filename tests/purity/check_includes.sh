@@ -4,6 +4,7 @@
 #     looks out of the engine;
 #   - of a room, the engine includes only the door, and what the room keeps no other file changes;
 #   - the folders of the server include only lower ones;
+#   - few files of the engine call each other in a circle;
 #   - simulator and server never meet, and headers form no cycle;
 #   - the engine includes few system headers and imports what its host lends it, string functions,
 #     xxhash, lz4, zstd and nettle's SHA-256 alone;
@@ -46,6 +47,9 @@ client/clients"
 SERVER_FOLDERS="text options yaml release recording memory files library log tls client plan
 daemon/system daemon/config daemon/join daemon/monitor daemon/host daemon
 tools tools/store tools/cluster tools/backup"
+# Files that call each other in a circle can only be understood together.
+CIRCLE_FILES_MAX=8
+CIRCLE_EXCEPTION=engine/node/coordinator/
 SYSTEM_HEADERS='^(stdbool|stddef|stdint|string|limits|xxhash|lz4|zstd|'
 SYSTEM_HEADERS+='nettle/(hmac|memops|sha2))\.h$'
 # The host lends memory (engine/base/memory.h) and stops at a failed check; nothing else comes from
@@ -227,12 +231,37 @@ check_symbols() {
     done
 }
 
+# A circle is a strongly connected component of the graph of the object files' references.
+check_circles() {
+    local count circle
+    find "$work" -name objects -exec cat {} + | xargs nm -A -g | perl -ne '
+        my ($file, $kind, $symbol) = m{\.dir/(\S+)\.o:\S*\s+(\w) (\S+)$} or next;
+        $kind eq "U" ? push @{$uses{$file}}, $symbol : ($home{$symbol} = $file);
+        END {
+            for my $from (keys %uses) {
+                my @next = $from;
+                while (my $file = pop @next) {
+                    push @next, grep { $_ && !$reaches{$from}{$_}++ } @home{@{$uses{$file}}};
+                }
+            }
+            for my $file (sort keys %reaches) {
+                my @circle = sort grep { $reaches{$_}{$file} } keys %{$reaches{$file}};
+                print scalar @circle, " @circle\n" if @circle && $circle[0] eq $file;
+            }
+        }' >"$work/circles"
+    while read -r count circle; do
+        [[ $count -le $CIRCLE_FILES_MAX || $circle = "$CIRCLE_EXCEPTION"* ]] ||
+            fail "$count files call each other in a circle: $circle"
+    done <"$work/circles"
+}
+
 check_includes
 check_doors
 check_owners
 check_cycles
 check_floating_point
 check_symbols
+check_circles
 if [ "$failures" -gt 0 ]; then
     echo "purity: $failures broken rule(s)" >&2
     exit 1

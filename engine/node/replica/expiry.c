@@ -130,17 +130,7 @@ static void follow_clocks_back(struct node *node, struct expiry_cutoff *cutoff,
     cutoff->wall = slowest;
 }
 
-void expiry_start(struct node *node) {
-    struct expiry *expiry = &node->replica->expiry;
-    if (expiry->first_due != 0 || expiry->walk.is_running)
-        return; /* it has served before, under another incarnation */
-    if (store_was_born(node->store))
-        expiry->first_due = UINT64_MAX;
-    else
-        expiry_walk_begin(node);
-}
-
-void expiry_on_watermark(struct node *node) {
+void expiry_advance_cutoff(struct node *node) {
     struct expiry *expiry = &node->replica->expiry;
     struct wall_time slowest = slowest_clock(node);
     follow_clocks_back(node, &expiry->pending, slowest);
@@ -155,9 +145,6 @@ void expiry_on_watermark(struct node *node) {
     expiry->has_been_full |= store_condition(node->store) == STORE_CONDITION_FULL;
     if (expiry->pending.wall.milliseconds != 0)
         horizon_want(node, expiry->pending.noted_at);
-    /* Without a new cutoff the walk only looks whether the first entry is still there. */
-    if (!expiry->walk.is_running && expiry->first_due < node->wall.milliseconds)
-        expiry_walk_begin(node);
 }
 
 /* A promise costs every member a durable write, so only an entry that is due asks for one. */

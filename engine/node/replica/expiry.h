@@ -95,7 +95,8 @@ void expiry_explain(struct node *node, struct buffer *to);
 
 /* Whether the watermark, and what this node knows itself, have passed the cutoff. */
 bool expiry_knows(const struct node *node, const struct expiry_cutoff *cutoff);
-void expiry_walk_begin(struct node *node);
+/* The part of expiry_on_watermark() that comes before the walk. */
+void expiry_advance_cutoff(struct node *node);
 /* Step 1, after a walk. */
 void expiry_note_cutoff(struct node *node);
 

@@ -138,7 +138,7 @@ void expiry_init(struct node *node) {
     index_walk_init(&node->replica->expiry.walk, rules, TASK_EXPIRY);
 }
 
-void expiry_walk_begin(struct node *node) {
+static void begin_walk(struct node *node) {
     struct expiry *expiry = &node->replica->expiry;
     /* Before the first entry the store has only markers of removed ones to pass over. */
     uint64_t from = expiry->first_due;
@@ -168,4 +168,22 @@ void expiry_continue(struct node *node) {
         expiry->shed_until = earliest;
     if (has_ended)
         expiry_note_cutoff(node);
+}
+
+void expiry_start(struct node *node) {
+    struct expiry *expiry = &node->replica->expiry;
+    if (expiry->first_due != 0 || expiry->walk.is_running)
+        return; /* it has served before, under another incarnation */
+    if (store_was_born(node->store))
+        expiry->first_due = UINT64_MAX;
+    else
+        begin_walk(node);
+}
+
+void expiry_on_watermark(struct node *node) {
+    const struct expiry *expiry = &node->replica->expiry;
+    expiry_advance_cutoff(node);
+    /* Without a new cutoff the walk only looks whether the first entry is still there. */
+    if (!expiry->walk.is_running && expiry->first_due < node->wall.milliseconds)
+        begin_walk(node);
 }

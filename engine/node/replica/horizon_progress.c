@@ -31,38 +31,11 @@ void horizon_tell(struct node *node, uint64_t map) {
     membership_tell_horizon(node->membership, &told);
 }
 
-/* Under a newer map, writes may lie on replicas that this node does not know of. */
-struct timestamp horizon_least_promise(const struct node *node) {
-    struct timestamp least = {UINT64_MAX};
-    for (uint32_t member = 0; members_next(node, &member); member++) {
-        const struct member_horizon *told = membership_horizon(node->membership, member);
-        least = told->map > node->map ? (struct timestamp){0}
-                                      : timestamp_earlier(least, told->promised);
-    }
-    return least;
-}
-
 /* Every clock was there already. */
 static struct timestamp least_clock(const struct node *node) {
     struct timestamp least = node->clock.last;
     for (uint32_t member = 0; members_next(node, &member); member++)
         least = timestamp_earlier(least, membership_horizon(node->membership, member)->clock);
-    return least;
-}
-
-struct timestamp horizon_most_wanted(const struct node *node) {
-    struct timestamp most = node->replica->horizon.wanted;
-    for (uint32_t member = 0; members_next(node, &member); member++) {
-        struct timestamp wanted = membership_horizon(node->membership, member)->wanted;
-        most = timestamp_is_later(wanted, most) ? wanted : most;
-    }
-    return most;
-}
-
-struct timestamp horizon_of(const struct node *node) {
-    struct timestamp least = {UINT64_MAX};
-    for (uint32_t member = 0; members_next(node, &member); member++)
-        least = timestamp_earlier(least, membership_horizon(node->membership, member)->known);
     return least;
 }
 

@@ -60,14 +60,6 @@ void horizon_stage(struct node *node) {
     horizon->saved = horizon->known_least;
 }
 
-enum store_status horizon_note_removal(struct node *node, struct timestamp removed) {
-    struct horizon *horizon = &node->replica->horizon;
-    if (!timestamp_is_later(removed, horizon->saved) || !horizon->knows_more_than_saved)
-        return STORE_OK;
-    horizon->unsaved = true;
-    return replica_save_records(node);
-}
-
 /* --- loading ---------------------------------------------------------------------------------- */
 
 struct loaded {

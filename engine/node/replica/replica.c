@@ -1,10 +1,7 @@
 #include "engine/node/replica/replica.h"
 
 #include "engine/base/mark.h"
-#include "engine/base/text.h"
-#include "engine/data/entry_key.h"
 #include "engine/node/core/core.h"
-#include "engine/node/core/narration.h"
 #include "engine/node/peers/peers.h"
 #include "engine/node/replica/merge.h"
 
@@ -55,89 +52,7 @@ void replica_deinit(struct replica *replica) {
     expiry_deinit(&replica->expiry);
 }
 
-/* --- the store -------------------------------------------------------------------------------- */
-
-void replica_note_unreadable(struct node *node, struct bytes value) {
-    if (node->replica->unreadable++ > 0)
-        return;
-    struct buffer line = {0};
-    text_append(&line, "it claims format ");
-    text_append_u64(&line, object_format(value));
-    text_append(&line, "; `dunlin store check` counts such objects");
-    narrate_bytes(node, NOTE_ERROR, "cannot read a stored object", buffer_bytes(&line));
-    buffer_deinit(&line);
-}
-
-static uint64_t work_of_read(enum store_status status, const struct bytes *value) {
-    return status == STORE_OK ? value->size : status == STORE_NEED_BLOCK ? SCHEDULER_BLOCK_WORK : 0;
-}
-
-enum store_status replica_scan(struct node *node, struct bytes prefix, struct bytes from,
-                               bool after, uint64_t waiter, struct store_entry *entry) {
-    enum store_status status =
-        store_scan(node->store, prefix, from, after, waiter, entry, node->effects);
-    scheduler_count(&node->scheduler, SCHEDULER_SCAN_WORK + work_of_read(status, &entry->value));
-    return status;
-}
-
-/* Reads pass an object on without decoding it, so its format is looked at here. */
-enum store_status replica_find_entry(struct node *node, struct bytes entry, uint64_t waiter,
-                                     struct bytes *value) {
-    enum store_status status = store_get(node->store, entry, waiter, value, node->effects);
-    scheduler_count(&node->scheduler, SCHEDULER_ENTRY_WORK + work_of_read(status, value));
-    if (status == STORE_OK && !object_format_is_known(object_format(*value)))
-        replica_note_unreadable(node, *value);
-    return status;
-}
-
-enum store_status replica_take_older(enum store_status status, struct bytes value) {
-    if (status != STORE_CORRUPT)
-        return status;
-    return value.size > 0 ? STORE_OK : STORE_ABSENT;
-}
-
-enum store_status replica_get(struct node *node, struct bytes entry, uint64_t waiter,
-                              struct bytes *value) {
-    enum store_status status = replica_find_entry(node, entry, waiter, value);
-    return replica_take_older(status, *value);
-}
-
-struct bytes replica_entry(struct replica *replica, const struct placement *place, uint64_t target,
-                           struct bytes key) {
-    struct entry_key entry = {
-        .space = target == 0 ? ENTRY_DATA : ENTRY_HINT,
-        .target = target,
-        .partition = place->partition,
-        .leaf = place->leaf,
-        .key = key,
-    };
-    buffer_clear(&replica->entry);
-    entry_key_encode(&entry, &replica->entry);
-    return buffer_bytes(&replica->entry);
-}
-
-enum store_status replica_find(struct node *node, const struct placement *place, uint64_t target,
-                               struct bytes key, uint64_t waiter, struct bytes *value) {
-    struct bytes entry = replica_entry(node->replica, place, target, key);
-    return replica_find_entry(node, entry, waiter, value);
-}
-
-bool replica_has_all(const struct node *node, const struct placement *place) {
-    return !only_copy_is_here(node, place) &&
-           trust_answers_reads(&node->replica->trust, place->partition, place->keyspace->key_class);
-}
-
 /* --- answers ---------------------------------------------------------------------------------- */
-
-void replica_refuse_write(struct node *node, const struct origin *origin, enum peer_status status,
-                          struct replica_answer *answer) {
-    struct peer_message reply = {
-        .kind = PEER_WRITE_REPLY, .request = origin->number, .status = status};
-    if (origin->kind == ORIGIN_PEER)
-        peer_reply(node, origin->link, &reply);
-    else
-        *answer = (struct replica_answer){.origin = *origin, .status = status};
-}
 
 static void answer_peer(struct node *node, const struct replica_read *read,
                         const struct replica_answer *answer) {
@@ -152,11 +67,6 @@ static void answer_peer(struct node *node, const struct replica_read *read,
         reply.payload = (struct bytes){0};
     }
     peer_reply(node, read->origin.link, &reply);
-}
-
-bool replica_decode(struct bytes stored, struct object *object) {
-    object_clear(object);
-    return stored.size == 0 || object_decode(stored, object);
 }
 
 /* Tombstones up to `known` may have been collected, and a write must be later than these too. */

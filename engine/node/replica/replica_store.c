@@ -108,6 +108,14 @@ enum store_status replica_save_records(struct node *node) {
     return status;
 }
 
+enum store_status horizon_note_removal(struct node *node, struct timestamp removed) {
+    struct horizon *horizon = &node->replica->horizon;
+    if (!timestamp_is_later(removed, horizon->saved) || !horizon->knows_more_than_saved)
+        return STORE_OK;
+    horizon->unsaved = true;
+    return replica_save_records(node);
+}
+
 enum store_status replica_get_to_collect(struct node *node, const struct placement *place,
                                          struct bytes key, uint64_t waiter, struct bytes *value) {
     enum store_status status = replica_find(node, place, 0, key, waiter, value);

@@ -37,6 +37,16 @@ static bool policy_is_always(const struct node *node) {
     return node->config.store.sync == STORE_SYNC_ALWAYS;
 }
 
+void replica_refuse_write(struct node *node, const struct origin *origin, enum peer_status status,
+                          struct replica_answer *answer) {
+    struct peer_message reply = {
+        .kind = PEER_WRITE_REPLY, .request = origin->number, .status = status};
+    if (origin->kind == ORIGIN_PEER)
+        peer_reply(node, origin->link, &reply);
+    else
+        *answer = (struct replica_answer){.origin = *origin, .status = status};
+}
+
 void replica_acknowledge(struct node *node, const struct origin *origin, uint64_t sequence) {
     struct acknowledgement item = {.sequence = sequence, .origin = *origin};
     enqueue(node, origin->durable || policy_is_always(node), &item);
