@@ -200,16 +200,14 @@ static void expect_same_members(const uint16_t *left, uint32_t left_places, cons
  * same members for all: a write must reach enough of both. */
 static void every_node_counts_the_same_owners_before_and_after_a_change(void **state) {
     (void)state;
-    static const struct wished_quorums ANY = {QUORUM_DEFAULT, QUORUM_DEFAULT, QUORUM_DEFAULT,
-                                              QUORUM_DEFAULT, QUORUM_DEFAULT};
     struct small_cluster *cluster = create_in(MOVING_FILLING, 0);
     uint32_t moving = 0;
     for (uint32_t i = 0; i < NODES; i++) {
         struct node *node = small_cluster_node(cluster, i);
         for (uint16_t partition = 0; partition < node->config.partition_count; partition++) {
             struct placement place = placement_in(node, &node->keyspaces[0], partition);
-            struct request plan = {0};
-            assert_true(coordinator_plan(node, &place, &ANY, &plan));
+            struct quorum plan;
+            assert_true(route_plan(node, &place, &QUORUMS_OF_KEYSPACE, &plan));
             if (place.was == place.will)
                 continue;
             moving++;

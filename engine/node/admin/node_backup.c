@@ -4,7 +4,6 @@
 #include "engine/data/backup_merge.h"
 #include "engine/data/backup_protocol.h"
 #include "engine/node/admin/admin.h"
-#include "engine/node/coordinator/coordinator.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
 #include "engine/node/peers/peers.h"
@@ -39,7 +38,7 @@ static void give_up(struct node *node, struct node_backup *backup, enum operatio
                     const char *reason) {
     struct operation waiting = {.link = backup->link, .tag = backup->tag};
     release(node, backup);
-    coordinator_fail_operation(node, &waiting, status, reason);
+    operation_fail(node, &waiting, status, reason);
 }
 
 /* --- pinning the store ------------------------------------------------------------------------ */
@@ -165,8 +164,8 @@ static void begin_read(struct node *node, struct node_backup *backup,
                                         : store_pin_read(backup->pin, file, operation->cursor,
                                                          BACKUP_CHUNK_BYTES, node->effects));
     if (!has_begun) {
-        coordinator_fail_operation(node, operation, OPERATION_REFUSED,
-                                   "the backup has no such file, or the offset is past its end");
+        operation_fail(node, operation, OPERATION_REFUSED,
+                       "the backup has no such file, or the offset is past its end");
         return;
     }
     backup->phase = BACKUP_READING;
@@ -181,8 +180,7 @@ static void begin(struct node *node, const struct operation *operation) {
     if (backup != NULL)
         release(node, backup);
     if (backups->count == NODE_BACKUPS_MAX) {
-        coordinator_fail_operation(node, operation, OPERATION_REFUSED,
-                                   "too many backups are under way");
+        operation_fail(node, operation, OPERATION_REFUSED, "too many backups are under way");
         return;
     }
     backup = &backups->items[backups->count++];
@@ -200,8 +198,8 @@ void node_backup_submit(struct node *node, const struct operation *operation) {
     if (operation->kind == OPERATION_BACKUP_BEGIN) {
         begin(node, operation);
     } else if (backup == NULL) {
-        coordinator_fail_operation(node, operation, OPERATION_REFUSED,
-                                   "this connection has begun no backup, or its lease has expired");
+        operation_fail(node, operation, OPERATION_REFUSED,
+                       "this connection has begun no backup, or its lease has expired");
     } else {
         backup->tag = operation->tag;
         if (operation->kind != OPERATION_BACKUP_RENEW)

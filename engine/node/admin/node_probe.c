@@ -2,7 +2,6 @@
 
 #include "engine/data/entry_key.h"
 #include "engine/node/admin/admin.h"
-#include "engine/node/coordinator/coordinator.h"
 #include "engine/node/core/core.h"
 #include "engine/node/peers/peers.h"
 #include "engine/node/replica/replica.h"
@@ -56,8 +55,7 @@ void node_probe_submit(struct node *node, const struct operation *operation) {
     struct node_probes *probes = &node->admin->probes;
     struct node_probe *probe = find_free(probes);
     if (probe == NULL) {
-        coordinator_fail_operation(node, operation, OPERATION_REFUSED,
-                                   "too many probes are under way");
+        operation_fail(node, operation, OPERATION_REFUSED, "too many probes are under way");
         return;
     }
     *probe = (struct node_probe){.is_under_way = true,
@@ -69,8 +67,7 @@ void node_probe_submit(struct node *node, const struct operation *operation) {
         ask_members(node, probe);
     } else if (!write_entry(node, probe)) {
         probe->is_under_way = false;
-        coordinator_fail_operation(node, operation, OPERATION_REFUSED,
-                                   "the store takes no write now");
+        operation_fail(node, operation, OPERATION_REFUSED, "the store takes no write now");
     }
 }
 

@@ -88,11 +88,12 @@ static bool is_wanted(struct node *node, uint32_t member) {
 /* Or all who wait for a member would begin at once, before the first of them has asked it. */
 static void announce(struct node *node, struct request *request) {
     struct admission_tickets *tickets = &request->tickets;
-    for (uint32_t i = 0; i < request->n && tickets->coming < NODE_REPLICAS_MAX; i++) {
-        if (is_self(node, request->list[i]))
+    const struct quorum *quorum = &request->round.quorum;
+    for (uint32_t i = 0; i < quorum->n && tickets->coming < NODE_REPLICAS_MAX; i++) {
+        if (is_self(node, quorum->list[i]))
             continue;
-        tickets->members[tickets->coming++] = request->list[i];
-        member_of(node, request->list[i])->coming++;
+        tickets->members[tickets->coming++] = quorum->list[i];
+        member_of(node, quorum->list[i])->coming++;
     }
 }
 
@@ -108,7 +109,7 @@ void admission_begin(struct node *node, struct request *request) {
     if (request->kind == REQUEST_PUT)
         announce(node, request);
     /* What a peer has forwarded was admitted there. */
-    if (request->link.value != UINT64_MAX)
+    if (!request->from_peer)
         tickets->own = window_enter(&node->coordinator->admission.own[tickets->class], node->now);
 }
 
@@ -182,7 +183,7 @@ bool admission_overflows(struct node *node, uint32_t member) {
 bool admission_awaits_queues(struct node *node, const struct request *request) {
     const struct admission_tickets *tickets = &request->tickets;
     for (uint32_t i = 0; i < tickets->count; i++) {
-        struct instant heard = node->coordinator->forwards[tickets->members[i]].heard_at;
+        struct instant heard = node->coordinator->members[tickets->members[i]].watch.heard_at;
         bool has_queue =
             tickets->asked[i].load > OWN_LIMIT_MIN || node->figures.clients_waiting > 0;
         if (!has_queue ||
@@ -192,7 +193,7 @@ bool admission_awaits_queues(struct node *node, const struct request *request) {
     return tickets->count > 0;
 }
 
-static uint32_t owners_that(struct node *node, const struct request *plan,
+static uint32_t owners_that(struct node *node, const struct quorum *plan,
                             bool (*are)(struct node *node, uint32_t member)) {
     uint32_t places = 0;
     for (uint32_t i = 0; i < plan->n; i++)
@@ -201,23 +202,18 @@ static uint32_t owners_that(struct node *node, const struct request *plan,
 }
 
 /* Only owners can say that a key is absent, so fallbacks count for writes alone. */
-static bool are_enough(struct node *node, const struct request *plan, uint32_t owners,
-                       uint32_t fallbacks, unsigned needed) {
-    uint32_t readers = 0;
-    owners &= ~(uint32_t)plan->left_out;
-    for (uint32_t i = 0; i < plan->n; i++)
-        readers |= (uint32_t)coordinator_can_read(node, plan, i) << i;
-    readers &= owners & plan->readers;
-    bool can_read = quorum_count(readers) >= plan->r && quorum_count(readers) >= plan->pr &&
-                    quorum_of_read_is_near(node, plan, readers, NULL);
-    return ((needed & QUORUM_OF_READ) == 0 || can_read) &&
-           ((needed & QUORUM_OF_WRITE) == 0 ||
-            coordinator_put_has_enough(node, plan, owners, fallbacks, NULL));
+static bool are_enough(struct node *node, const struct quorum *plan, struct instant began,
+                       uint32_t owners, uint32_t fallbacks, unsigned needed) {
+    uint32_t readers = owners & plan->readers & route_readers(node, plan, began);
+    return ((needed & QUORUM_OF_READ) == 0 || quorum_can_read(plan, readers, 0, NULL)) &&
+           ((needed & QUORUM_OF_WRITE) == 0 || quorum_can_write(plan, owners, fallbacks, NULL));
 }
 
 uint32_t admission_spare(struct node *node, const struct request *request, uint32_t usable,
                          unsigned needed) {
-    uint32_t spared = usable & owners_that(node, request, admission_is_behind);
+    const struct quorum *plan = &request->round.quorum;
+    struct instant began = request->began;
+    uint32_t spared = usable & owners_that(node, plan, admission_is_behind);
     if (spared == 0)
         return 0;
     /* A hint makes more work than it saves. So while this node is overloaded as well, or if it
@@ -225,10 +221,10 @@ uint32_t admission_spare(struct node *node, const struct request *request, uint3
     bool is_overloaded =
         node->figures.clients_waiting > 0 ||
         node->coordinator->admission.own[request->tickets.class].congested_rounds > 0;
-    if (is_overloaded || !are_enough(node, request, usable & ~spared, 0, needed)) {
-        spared &= owners_that(node, request, is_jammed);
-        uint32_t fallbacks = coordinator_usable_fallbacks(node, request);
-        spared = are_enough(node, request, usable & ~spared, fallbacks, needed) ? spared : 0;
+    if (is_overloaded || !are_enough(node, plan, began, usable & ~spared, 0, needed)) {
+        spared &= owners_that(node, plan, is_jammed);
+        uint32_t fallbacks = route_fallbacks(node, plan, began, (needed & QUORUM_OF_READ) != 0);
+        spared = are_enough(node, plan, began, usable & ~spared, fallbacks, needed) ? spared : 0;
     }
     MARK_IF(node, spared != 0, SLOW_REPLICA_SPARED);
     return spared;
@@ -245,14 +241,14 @@ static bool any_overflows(struct node *node) {
 }
 
 /* Of several, one may be dead and the others only busy. */
-static uint32_t last_heard(const struct node *node, const struct request *plan, uint32_t places) {
-    const struct forward_watch *watches = node->coordinator->forwards;
+static uint32_t last_heard(const struct node *node, const struct quorum *plan, uint32_t places) {
+    const struct coordinator_member *members = node->coordinator->members;
     uint32_t last = MEMBER_NONE;
     for (uint32_t i = 0; i < plan->n; i++) {
         uint32_t member = plan->list[i];
         if ((places >> i & 1) != 0 &&
             (last == MEMBER_NONE ||
-             instant_before(watches[last].heard_at, watches[member].heard_at)))
+             instant_before(members[last].watch.heard_at, members[member].watch.heard_at)))
             last = member;
     }
     CHECK(last != MEMBER_NONE);
@@ -260,20 +256,19 @@ static uint32_t last_heard(const struct node *node, const struct request *plan, 
 }
 
 uint32_t admission_bottleneck(struct node *node, struct bytes key, enum admission_class class) {
-    static const struct wished_quorums USUAL = {QUORUM_DEFAULT, QUORUM_DEFAULT, QUORUM_DEFAULT,
-                                                QUORUM_DEFAULT, QUORUM_DEFAULT};
     if (!any_overflows(node))
         return MEMBER_NONE;
     struct placement place = placement_of(node, key);
-    struct request plan = {0};
-    if (!coordinator_plan(node, &place, &USUAL, &plan))
+    struct instant began = {0};
+    struct quorum plan;
+    if (!route_plan(node, &place, &QUORUMS_OF_KEYSPACE, &plan))
         return MEMBER_NONE;
     unsigned needed = class == ADMISSION_READS ? QUORUM_OF_READ : QUORUM_OF_WRITE;
-    uint32_t usable = coordinator_usable_owners(node, &plan);
-    uint32_t fallbacks = coordinator_usable_fallbacks(node, &plan);
+    uint32_t usable = route_owners(node, &plan, began) & ~(uint32_t)plan.left_out;
+    uint32_t fallbacks = route_fallbacks(node, &plan, began, true);
     uint32_t full = usable & owners_that(node, &plan, admission_overflows);
-    if (!are_enough(node, &plan, usable, fallbacks, needed) ||
-        are_enough(node, &plan, usable & ~full, fallbacks, needed))
+    if (!are_enough(node, &plan, began, usable, fallbacks, needed) ||
+        are_enough(node, &plan, began, usable & ~full, fallbacks, needed))
         return MEMBER_NONE;
     uint32_t member = last_heard(node, &plan, full);
     if (quorum_count(full) == 1)

@@ -42,7 +42,6 @@ struct admission_tickets {
     uint32_t count, coming; /* of `members`: those asked; before that, those that will be */
     uint16_t members[NODE_REPLICAS_MAX];
     struct window_ticket asked[NODE_REPLICAS_MAX];
-    bool awaits_owner; /* an update, whose owner overflows */
 };
 
 enum needed_quorums { QUORUM_OF_READ = 1, QUORUM_OF_WRITE = 2 };

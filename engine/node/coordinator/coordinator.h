@@ -31,13 +31,18 @@ struct repairs_under_way {
     uint64_t bytes; /* sent since there were none */
 };
 
+/* What the coordinator keeps about another member. */
+struct coordinator_member {
+    struct farewell farewell;
+    struct repairs_under_way repairs;
+    struct forward_watch watch;
+};
+
 struct coordinator {
     struct request_pool requests;
     struct admission admission;
     struct standstill standstill;
-    struct farewell *farewells;        /* by member */
-    struct repairs_under_way *repairs; /* by member */
-    struct forward_watch *forwards;    /* by member */
+    struct coordinator_member *members;
 };
 
 void coordinator_init(struct node *node);
@@ -58,25 +63,11 @@ void coordinator_put_for_peer(struct node *node, struct link_id link,
 void coordinator_update_for_peer(struct node *node, struct link_id link,
                                  const struct peer_message *message);
 
-/* --- for other kinds of requests, too */
-
-/* Answers the client or node that asked. The request is still there afterwards. */
-void coordinator_fail(struct node *node, struct request *request, enum operation_status status,
-                      const char *reason);
-/* Answers a session directly, for operations that never became requests. */
-void coordinator_fail_operation(struct node *node, const struct operation *operation,
-                                enum operation_status status, const char *reason);
-/* The member has refused because it goes by another map. Gives it this node's, which is the newer
- * one or will soon be replaced. True when the member is to be asked again. After too many refusals
- * the slot stays open instead, until a newer map comes or the request expires: a leaving node gets
- * the map that removes it only when the other node has that on disk. */
-MUST_USE bool coordinator_gives_map(struct node *node, struct request_slot *slot);
-
 /* --- what a request waits for. One that is gone is not missed. */
 
 /* PEER_PUT_REPLY, PEER_UPDATE_REPLY, PEER_WRITE_REPLY or PEER_READ_REPLY. */
 void coordinator_on_reply(struct node *node, uint32_t member, const struct peer_message *message);
-/* This node's own replica has answered. Without an origin, it has not yet. */
+/* This node's own replica has answered. */
 void coordinator_answered(struct node *node, const struct replica_answer *answer);
 /* The member's link closed. Then each request is told. */
 void coordinator_member_lost(struct node *node, uint32_t member);

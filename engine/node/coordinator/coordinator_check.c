@@ -7,55 +7,37 @@ struct counted {
     uint64_t tail_bytes, asked_bytes;
 };
 
-/* Quorums are judged by these counts, so each answer is in them once. This node's own sync has no
- * slot. */
-static void check_answers(const struct request *request) {
-    uint32_t answers = 0, primary = 0, durable = 0;
-    for (uint32_t i = 0; i < request->slot_count; i++) {
-        const struct request_slot *slot = &request->slots[i];
-        if (slot->state != SLOT_ANSWERED || !request_slot_counts(request, slot))
-            continue;
-        answers += !slot->keeps_nothing;
-        primary += i < request->n;
-        durable += slot->is_durable;
-    }
-    CHECK(request->answers == answers && request->primary_answers == primary);
-    CHECK(request->durable_answers == durable + (request->own_sync == OWN_SYNC_DONE));
-}
+static const enum round_kind ROUND_OF_PHASE[REQUEST_PHASES] = {
+    [REQUEST_COLLECTING] = ROUND_READ,      [REQUEST_REPAIRING] = ROUND_READ,
+    [REQUEST_QUERYING] = ROUND_QUERY,       [REQUEST_HANDED] = ROUND_FORWARD,
+    [REQUEST_AWAITING_MAP] = ROUND_FORWARD, [REQUEST_WRITING] = ROUND_WRITE,
+    [REQUEST_REPLICATING] = ROUND_WRITE,
+};
 
-static void check_slots(const struct request *request) {
-    CHECK(request->slot_count <= REQUEST_SLOTS_MAX);
-    for (uint32_t i = 0; i < request->slot_count; i++)
-        CHECK(request->slots[i].stands_for == i || request->slots[i].stands_for < request->n);
-    if (request->phase == REQUEST_COLLECTING || request->phase == REQUEST_QUERYING)
-        check_answers(request);
+static void check_round(const struct request *request) {
+    enum round_kind last = request->kind == REQUEST_GET ? ROUND_READ : ROUND_WRITE;
+    CHECK(request->round.kind ==
+          (request->phase == REQUEST_ANSWERED ? last : ROUND_OF_PHASE[request->phase]));
+    quorum_round_check(&request->round);
 }
 
 /* An update is applied at most once, by a node that has read first and has given it to no other. */
 static void check_update(const struct request *request) {
-    bool is_own_phase = request->phase == REQUEST_ROUTING || request->phase == REQUEST_DELEGATED ||
-                        request->phase == REQUEST_APPLYING;
-    CHECK(is_own_phase == (request->kind == REQUEST_UPDATE));
-    CHECK((request->kind == REQUEST_PUT) == (request->stage != STAGE_UNAPPLIED));
-    CHECK(request->kind != REQUEST_GET || request->phase == REQUEST_COLLECTING);
-    CHECK((request->stage == STAGE_APPLIED) == (request->dot.counter != 0));
-    CHECK(request->phase != REQUEST_DELEGATED ||
-          (!request->from_peer && request->slot_count == 1 && request_asked_count(request) == 1));
-    CHECK(request->phase != REQUEST_APPLYING || request->self_is_reader);
-    CHECK(!request->needs_majority || request->slot_count <= request->n);
+    CHECK(request->phase != REQUEST_DELEGATED || !request->from_peer);
+    CHECK(request->phase != REQUEST_APPLYING || request->round.quorum.self_is_reader);
+    CHECK(request->phase == REQUEST_ROUTING || !request->update.awaits_owner);
 }
 
 /* A client is told that nothing was written only while no copy can exist. */
-static void check_stage(const struct request *request) {
-    bool is_handed = request->phase == REQUEST_HANDED || request->phase == REQUEST_AWAITING_MAP;
-    CHECK(is_handed == (request->kind == REQUEST_HANDED_PUT));
-    if (request->kind != REQUEST_PUT)
-        return;
-    CHECK((request->phase == REQUEST_QUERYING) == (request->stage == STAGE_UNORDERED));
-    bool is_minted = request->phase != REQUEST_QUERYING && request->phase != REQUEST_MINTING;
-    CHECK(!is_minted || (request_is_exposed(request) && request->dot.counter != 0));
-    CHECK(!request->from_peer ||
-          (request->stage != STAGE_ORDERED && request->stage != STAGE_FINAL));
+static void check_put(const struct request *request) {
+    enum write_stage stage = request->put.stage;
+    if (request->round.kind != ROUND_FORWARD)
+        CHECK((request->phase == REQUEST_QUERYING) == (stage == STAGE_UNORDERED));
+    if (request->round.kind == ROUND_WRITE)
+        CHECK(put_is_exposed(&request->put) && request->write.dot.counter != 0);
+    if (request->from_peer)
+        CHECK(request->round.kind != ROUND_FORWARD && stage != STAGE_ORDERED &&
+              stage != STAGE_FINAL);
 }
 
 /* Whatever becomes of its replicas, a request ends at its deadline at the latest. */
@@ -70,11 +52,12 @@ static void check_request(const struct request *request, struct counted *counted
     CHECK(request->timer.position != 0 && request->timer.owner == request->number);
     counted->tails += request->phase == REQUEST_ANSWERED;
     counted->under_way += request->phase != REQUEST_ANSWERED;
-    check_slots(request);
-    if (request_is_update(request))
+    if (request_has_quorum(request))
+        check_round(request);
+    if (request->kind == REQUEST_UPDATE)
         check_update(request);
-    else
-        check_stage(request);
+    if (request->kind == REQUEST_PUT)
+        check_put(request);
 }
 
 static const struct request *place(const struct request_pool *pool, uint32_t reference) {

@@ -1,40 +1,62 @@
-/* Finds the request that something is for: an answer, a block, a timer. */
+/* Gives an answer, a lost link or a timer to the round that a request runs. If that has news, the
+ * request's kind says what follows. */
+#include "engine/base/mark.h"
 #include "engine/node/coordinator/coordinator_internal.h"
 
 enum { TAILS_ENDED_PER_STEP_MAX = 1024 };
 
+static enum round_kind round_of(const struct request *request) {
+    return request_has_quorum(request) ? request->round.kind : ROUND_NONE;
+}
+
+static void judge(struct node *node, struct request *request) {
+    if (request->kind == REQUEST_GET)
+        coordinator_get_judge(node, request);
+    else if (request->kind == REQUEST_PUT)
+        coordinator_put_judge(node, request);
+    else
+        update_judge(node, request);
+}
+
 /* --- answers ---------------------------------------------------------------------------------- */
 
-/* What a former owner acknowledges is no hint, and a fallback's hint is no copy. */
-static bool fits_role(struct request *request, uint32_t member, uint64_t number) {
-    const struct request_slot *slot = request_asked_slot(request, member);
-    return slot != NULL && request_slot_is_primary(request, slot) == (number == request->number);
-}
-
-static void take_write_reply(struct node *node, struct request *request, uint32_t member,
-                             const struct peer_message *message) {
-    bool durable = (message->flags & PEER_FLAG_DURABLE) != 0;
-    /* The owner that minted a delete may have missed what it deletes. */
-    if ((message->flags & PEER_FLAG_EXISTED) != 0)
-        request->existed = true;
+static bool take_read_reply(struct node *node, struct request *request, uint32_t member,
+                            const struct peer_message *reply) {
     /* The newer map will start the read again. */
-    bool awaits_map = message->status == PEER_OTHER_MAP && request->phase == REQUEST_REPAIRING;
-    if (request->kind == REQUEST_PUT && request->phase != REQUEST_QUERYING &&
-        fits_role(request, member, message->request))
-        coordinator_put_take(node, request, member, message->status, durable, message->at);
-    else if (request->kind == REQUEST_GET && !awaits_map)
-        coordinator_get_repaired(node, request, member, message->status == PEER_OK);
+    bool awaits_map = reply->status == PEER_OTHER_MAP && request->phase == REQUEST_REPAIRING;
+    if (reply->kind == PEER_WRITE_REPLY)
+        return !awaits_map && read_repair_take(request, member, reply->status == PEER_OK);
+    if (reply->kind != PEER_READ_REPLY)
+        return false;
+    if (reply->status == PEER_LARGE)
+        return read_round_take_size(node, request, member, reply->digest);
+    return read_round_take(node, request, member, reply->status, reply->payload, reply->at);
 }
 
-static void take_read_reply(struct node *node, struct request *request, uint32_t member,
-                            const struct peer_message *message) {
-    if (message->status == PEER_LARGE)
-        coordinator_get_large(node, request, member, message->digest);
-    else
-        coordinator_get_take(node, request, member, message->status, message->payload, message->at);
+/* The peer chose the reply's kind, so it must fit the round. */
+static bool take_reply(struct node *node, struct request *request, uint32_t member,
+                       const struct peer_message *reply) {
+    switch (round_of(request)) {
+    case ROUND_READ:
+        return take_read_reply(node, request, member, reply);
+    case ROUND_QUERY:
+        return reply->kind == PEER_READ_REPLY &&
+               write_query_take(node, request, member, reply->status, reply->at);
+    case ROUND_WRITE:
+        return reply->kind == PEER_WRITE_REPLY &&
+               write_round_take_reply(node, request, member, reply);
+    case ROUND_FORWARD:
+        if (reply->kind == PEER_PUT_REPLY && coordinator_hand_reply(node, request, member, reply))
+            coordinator_put_resume(node, request);
+        break;
+    case ROUND_NONE:
+        if (reply->kind == PEER_UPDATE_REPLY)
+            update_take_reply(node, request, member, reply);
+        break;
+    }
+    return false;
 }
 
-/* The peer chose the reply's kind, so it must fit the kind of the request that it names. */
 void coordinator_on_reply(struct node *node, uint32_t member, const struct peer_message *message) {
     forward_watch_hear(node, member);
     if (message->kind == PEER_WRITE_REPLY && message->request == 0)
@@ -43,96 +65,191 @@ void coordinator_on_reply(struct node *node, uint32_t member, const struct peer_
     if (request == NULL)
         return;
     admission_hear(node, request, member);
-    if (message->kind == PEER_WRITE_REPLY)
-        take_write_reply(node, request, member, message);
-    else if (message->kind == PEER_READ_REPLY && request->kind == REQUEST_GET)
-        take_read_reply(node, request, member, message);
-    else if (message->kind == PEER_READ_REPLY && request->phase == REQUEST_QUERYING)
-        write_query_take(node, request, member, message->status, message->at);
-    else if (message->kind == PEER_PUT_REPLY && request->kind == REQUEST_HANDED_PUT)
-        coordinator_hand_reply(node, request, member, message);
-    else if (message->kind == PEER_UPDATE_REPLY)
-        update_take_reply(node, request, member, message);
+    if (take_reply(node, request, member, message))
+        judge(node, request);
+}
+
+static bool take_own(struct node *node, struct request *request,
+                     const struct replica_answer *answer) {
+    if (answer->origin.kind == ORIGIN_MINTED)
+        return write_round_written(node, request);
+    switch (round_of(request)) {
+    case ROUND_READ:
+        return answer->is_read ? read_round_take(node, request, node->self, answer->status,
+                                                 answer->object, answer->known)
+                               : read_repair_take(request, node->self, answer->status == PEER_OK);
+    case ROUND_QUERY:
+        return write_query_take(node, request, node->self, answer->status, answer->known);
+    case ROUND_WRITE:
+        return write_round_take_own(node, request, answer);
+    case ROUND_FORWARD:
+    case ROUND_NONE:
+        break;
+    }
+    return false;
 }
 
 void coordinator_answered(struct node *node, const struct replica_answer *answer) {
-    if (answer->origin.kind == ORIGIN_MINTED)
-        coordinator_put_written(node, answer->origin.number);
-    if (answer->origin.kind != ORIGIN_REQUEST)
-        return;
+    CHECK(answer->origin.kind == ORIGIN_REQUEST || answer->origin.kind == ORIGIN_MINTED);
     struct request *request = request_find(node, answer->origin.number);
-    if (request == NULL)
-        return;
-    if (request->phase == REQUEST_QUERYING)
-        write_query_take(node, request, node->self, answer->status, answer->known);
-    else if (answer->is_read)
-        coordinator_get_take(node, request, node->self, answer->status, answer->object,
-                             answer->known);
-    else if (request->kind == REQUEST_PUT)
-        coordinator_put_self(node, request, answer->status, answer->durable_part);
-    else if (request->kind == REQUEST_GET)
-        coordinator_get_repaired(node, request, node->self, answer->status == PEER_OK);
+    if (request != NULL && take_own(node, request, answer))
+        judge(node, request);
 }
 
-/* --- lost members, blocks, timers ------------------------------------------------------------- */
+void coordinator_wake(struct node *node, struct request *request) {
+    if (request->phase == REQUEST_MINTING)
+        coordinator_put_wake(node, request);
+    else if (request->phase == REQUEST_APPLYING)
+        update_wake(node, request);
+    else if (request->kind == REQUEST_LOCAL)
+        coordinator_local_wake(node, request);
+}
+
+/* --- members that are lost, and other owners -------------------------------------------------- */
 
 void coordinator_member_lost(struct node *node, uint32_t member) {
-    node->coordinator->repairs[member] = (struct repairs_under_way){0};
-    node->coordinator->forwards[member].is_silent = false;
+    node->coordinator->members[member].repairs = (struct repairs_under_way){0};
+    node->coordinator->members[member].watch.is_silent = false;
+}
+
+static bool lose(struct node *node, struct request *request, uint32_t member) {
+    switch (round_of(request)) {
+    case ROUND_READ:
+        return read_round_lost(node, request, member);
+    case ROUND_QUERY:
+        return write_query_take(node, request, member, PEER_FAILED, (struct timestamp){0});
+    case ROUND_WRITE:
+        return write_round_lost(node, request, member);
+    case ROUND_FORWARD:
+        coordinator_hand_lost(node, request, member);
+        break;
+    case ROUND_NONE:
+        update_lost(node, request, member);
+        break;
+    }
+    return false;
 }
 
 void coordinator_request_lost(struct node *node, struct request *request, uint32_t member) {
-    if (request->kind == REQUEST_GET)
-        coordinator_get_lost(node, request, member);
-    else if (request->kind == REQUEST_PUT)
-        coordinator_put_lost(node, request, member);
-    else if (request->kind == REQUEST_HANDED_PUT)
-        coordinator_hand_lost(node, request, member);
-    else if (request->kind == REQUEST_UPDATE)
-        update_lost(node, request, member);
+    if (lose(node, request, member))
+        judge(node, request);
 }
 
-static void hedge(struct node *node, struct request *request) {
-    bool has_asked = request->phase == REQUEST_COLLECTING || request->phase == REQUEST_ANSWERED;
+static void replan(struct node *node, struct request *request) {
+    struct quorum *quorum = &request->round.quorum;
+    struct placement place = placement_in(node, quorum->keyspace, quorum->partition);
+    struct wished_quorums wished = quorum->wished;
+    bool was_durable = quorum->dw > 0;
+    if (!route_plan(node, &place, &wished, quorum)) {
+        MARK(node, QUORUM_SHRUNK);
+        quorum_shrink(quorum);
+    }
+    if (request->round.kind == ROUND_WRITE) {
+        if (write_round_anew(node, request, was_durable))
+            judge(node, request);
+    } else if (request->kind == REQUEST_PUT) {
+        coordinator_put_anew(node, request);
+    } else {
+        update_anew(node, request);
+    }
+}
+
+void coordinator_owners_changed(struct node *node, uint64_t former) {
+    uint32_t capacity = request_capacity(node);
+    for (uint32_t i = 0; i < capacity; i++) {
+        struct request *request = request_at(node, i);
+        if (request == NULL || !request_has_quorum(request))
+            continue;
+        struct quorum *quorum = &request->round.quorum;
+        quorum->keyspace = keyspace_of(node, buffer_bytes(&request->key));
+        if (request->phase == REQUEST_ANSWERED || node->history[quorum->partition].since <= former)
+            continue;
+        if (request->kind == REQUEST_GET)
+            coordinator_get_anew(node, request);
+        else
+            replan(node, request);
+    }
+}
+
+/* --- time ------------------------------------------------------------------------------------- */
+
+static bool hedge(struct node *node, struct request *request) {
+    bool has_asked = request->phase == REQUEST_COLLECTING ||
+                     request->phase == REQUEST_REPLICATING || request->phase == REQUEST_ANSWERED;
     if (has_asked && admission_awaits_queues(node, request)) {
         request_hedge_anew(node, request);
-        return;
+        return false;
     }
     deadlines_set(&node->deadlines, &request->timer, request->expires);
-    if (request->kind == REQUEST_GET)
-        coordinator_get_hedge(node, request);
-    else if (request->kind == REQUEST_PUT)
-        coordinator_put_hedge(node, request);
-    else if (request->kind == REQUEST_HANDED_PUT)
+    switch (round_of(request)) {
+    case ROUND_READ:
+        return read_round_hedge(node, request);
+    case ROUND_QUERY:
+        if (quorum_round_awaited(&request->round) > 0)
+            break;
+        write_query_ask(node, request); /* its pause is over */
+        return true;
+    case ROUND_WRITE:
+        write_round_hedge(node, request);
+        break;
+    case ROUND_FORWARD:
         coordinator_hand_hedge(node, request);
+        break;
+    case ROUND_NONE:
+        break;
+    }
+    return false;
 }
 
 void coordinator_expire(struct node *node, struct request *request) {
-    switch (request->kind) {
-    case REQUEST_GET:
-        coordinator_get_expire(node, request);
+    switch (request->phase) {
+    case REQUEST_READING:
+        request_refuse(node, request, OPERATION_UNAVAILABLE, "the disk did not answer in time");
         break;
-    case REQUEST_PUT:
-        coordinator_put_expire(node, request);
+    case REQUEST_COLLECTING:
+    case REQUEST_REPAIRING:
+        read_round_fail(node, request, request->round.quorum.partition);
         break;
-    case REQUEST_HANDED_PUT:
-        coordinator_hand_expire(node, request);
+    case REQUEST_QUERYING:
+        write_query_fail(node, request);
         break;
-    case REQUEST_UPDATE:
-        update_expire(node, request);
+    case REQUEST_MINTING:
+    case REQUEST_APPLYING:
+        request_refuse(node, request, OPERATION_BUSY, "this node's store did not answer in time");
         break;
-    case REQUEST_LISTING:
-    case REQUEST_LOCAL:
-    case REQUEST_SCAN:
-        coordinator_fail(node, request, OPERATION_UNAVAILABLE, "the disk did not answer in time");
-        request_release(node, request);
+    case REQUEST_HANDED:
+        request_refuse(node, request, OPERATION_IN_DOUBT,
+                       "the replica that took the write did not answer");
         break;
+    case REQUEST_DELEGATED:
+        request_refuse(node, request, OPERATION_IN_DOUBT,
+                       "the replica that took the update did not answer");
+        break;
+    case REQUEST_AWAITING_MAP:
+    case REQUEST_ROUTING:
+        request_refuse(node, request, OPERATION_UNAVAILABLE, OWNERS_HAVE_OTHER_MAP);
+        break;
+    case REQUEST_WRITING:
+    case REQUEST_REPLICATING:
+        write_round_give_up(node, request, NULL);
+        write_round_finish(node, request);
+        break;
+    case REQUEST_ANSWERED:
+        if (request->kind == REQUEST_GET)
+            read_round_finish(node, request);
+        else
+            write_round_finish(node, request);
+        break;
+    case REQUEST_FREE:
+    case REQUEST_PHASES:
+        CHECK_UNREACHABLE("a request that waits has a phase");
     }
 }
 
 static bool outwaits_store(struct node *node, const struct request *request) {
-    bool writes = request->phase == REQUEST_APPLYING ||
-                  (request->kind == REQUEST_PUT && request->phase != REQUEST_ANSWERED);
+    bool writes = request->phase == REQUEST_QUERYING || request->phase == REQUEST_MINTING ||
+                  request->phase == REQUEST_APPLYING || request->phase == REQUEST_WRITING ||
+                  request->phase == REQUEST_REPLICATING;
     const struct node_link *link = link_find(node, request->link);
     return writes && admission_outwaits_store(node) && link != NULL && !link->may_be_gone;
 }
@@ -142,31 +259,20 @@ void coordinator_on_timer(struct node *node, struct request *request) {
         request->expires = instant_after(node->now, node->config.request_timeout);
     if (instant_reached(node->now, request->expires))
         coordinator_expire(node, request);
-    else if (request->tickets.awaits_owner)
+    else if (request->kind == REQUEST_UPDATE && request->update.awaits_owner)
         update_route(node, request);
-    else
-        hedge(node, request);
+    else if (hedge(node, request))
+        judge(node, request);
 }
-
-void coordinator_wake(struct node *node, struct request *request) {
-    if (request->kind == REQUEST_PUT)
-        coordinator_put_wake(node, request);
-    else if (request->phase == REQUEST_APPLYING)
-        update_apply(node, request);
-    else if (request->kind == REQUEST_LOCAL)
-        coordinator_local_wake(node, request);
-}
-
-/* --- ends ------------------------------------------------------------------------------------- */
 
 void coordinator_end_surplus(struct node *node) {
     for (uint32_t i = 0; i < TAILS_ENDED_PER_STEP_MAX; i++) {
         struct request *request = request_surplus_tail(node);
         if (request == NULL)
             break;
-        if (request->kind == REQUEST_PUT)
-            coordinator_put_finish(node, request);
-        else
+        if (request->kind == REQUEST_GET)
             request_release(node, request);
+        else
+            write_round_finish(node, request);
     }
 }

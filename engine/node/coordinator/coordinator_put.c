@@ -1,105 +1,6 @@
+/* A put or a delete: how it begins, and what follows when one of its rounds is met. */
 #include "engine/base/mark.h"
 #include "engine/node/coordinator/coordinator_internal.h"
-#include "engine/node/core/narration.h"
-
-/* --- answering -------------------------------------------------------------------------------- */
-
-static void answer_peer(struct node *node, const struct request *request) {
-    struct version_vector context;
-    struct peer_message reply = {
-        .kind = PEER_PUT_REPLY,
-        .request = request->tag,
-        .status = request->newer.value != 0 ? PEER_OVERTAKEN : PEER_OK,
-        .at = timestamp_later(request->latest, request->newer),
-        .flags = (request->existed ? (uint32_t)PEER_FLAG_EXISTED : 0) |
-                 (request->has_company ? (uint32_t)PEER_FLAG_MORE : 0),
-        .context = coordinator_put_context(request, &context),
-    };
-    peer_reply(node, request->link, &reply);
-}
-
-void coordinator_put_complete(struct node *node, struct request *request) {
-    struct version_vector context;
-    vector_clear(&context);
-    (void)coordinator_put_context(request, &context);
-    context.latest = request->latest;
-    struct operation_result result = {.status = OPERATION_OK,
-                                      .context = &context,
-                                      .existed = request->existed,
-                                      .has_company = request->has_company};
-    node->complete(node, request->link, request->tag, &result);
-}
-
-static void answer(struct node *node, struct request *request) {
-    MARK_IF(
-        node, request_is_exposed(request), WRITE_ACKNOWLEDGED, .key = buffer_bytes(&request->key),
-        .number = request->dot.actor, .other = request->dot.counter,
-        .value =
-            bytes_of((uint8_t[]){request->wished.w, request->wished.dw, request->wished.pw}, 3));
-    MARK_IF(node, request_is_update(request), UPDATE_ACKNOWLEDGED,
-            .key = buffer_bytes(&request->key), .number = request->number,
-            .value = buffer_bytes(&request->value));
-    MARK_IF(node, request->primary_answers < request->answers, WRITE_ACKNOWLEDGED_BY_HINTS);
-    MARK_IF(node, node->moving.phase != MOVING_NOT, WRITE_ACKNOWLEDGED_IN_MOVE);
-    MARK_IF(node, request->keyspace->config.w_place == QUORUM_LOCAL, WRITE_QUORUM_LOCAL);
-    MARK_IF(node, request->keyspace->config.w_place == QUORUM_EACH, WRITE_QUORUM_EACH);
-    node->figures.writes++;
-    request_move(node, request, REQUEST_ANSWERED);
-    if (request_is_update(request))
-        update_complete(node, request, buffer_bytes(&request->context));
-    else if (request->from_peer)
-        answer_peer(node, request);
-    else
-        coordinator_put_complete(node, request);
-}
-
-void coordinator_put_refuse(struct node *node, struct request *request,
-                            enum operation_status status, const char *reason) {
-    if (request_is_exposed(request) && status != OPERATION_IN_DOUBT) {
-        MARK(node, REPEAT_REFUSED);
-        status = OPERATION_IN_DOUBT;
-        reason = "a replica may have the write, and the next try failed";
-    } else if (request->stage == STAGE_UNORDERED && status == OPERATION_IN_DOUBT) {
-        status = OPERATION_UNAVAILABLE;
-        reason = "no owner of the key told its last timestamp";
-    }
-    coordinator_fail(node, request, status, reason);
-    request_release(node, request);
-}
-
-static void answer_in_doubt(struct node *node, struct request *request, const char *reason) {
-    MARK(node, WRITE_IN_DOUBT);
-    request_move(node, request, REQUEST_ANSWERED);
-    coordinator_fail(node, request, OPERATION_IN_DOUBT, reason);
-}
-
-/* --- the tail --------------------------------------------------------------------------------- */
-
-static bool slot_is_covered(const struct request *request, uint32_t primary) {
-    for (uint32_t i = 0; i < request->slot_count; i++) {
-        const struct request_slot *slot = &request->slots[i];
-        if (slot->stands_for == primary && slot->state == SLOT_ANSWERED)
-            return true;
-    }
-    return false;
-}
-
-void coordinator_put_finish(struct node *node, struct request *request) {
-    bool sloppy = request->keyspace->config.sloppy;
-    for (uint32_t i = 0; sloppy && i < request->n; i++) {
-        uint32_t member = request->list[i];
-        if (is_self(node, member) || slot_is_covered(request, i))
-            continue;
-        struct replica_write hint = {.key = buffer_bytes(&request->key),
-                                     .object = buffer_bytes(&request->object),
-                                     .target = node->member_ids[member]};
-        MARK(node, COORDINATOR_KEEPS_HINT);
-        (void)replica_write(node, &hint);
-        if (!instant_before(node->replica->hints.owners_changed_at, request->began))
-            hints_add_to_backlog(node, member);
-    }
-    request_release(node, request);
-}
 
 /* --- judging ---------------------------------------------------------------------------------- */
 
@@ -107,198 +8,143 @@ void coordinator_put_finish(struct node *node, struct request *request) {
 static void keep_value(struct request *request) {
     struct object object;
     bool decoded = object_decode(buffer_bytes(&request->object), &object);
-    const struct sibling *written = object_sibling(&object, request->dot);
+    const struct sibling *written = object_sibling(&object, request->write.dot);
     CHECK(decoded && written != NULL);
     buffer_clear(&request->value);
     buffer_append(&request->value, written->value);
 }
 
-/* The request may be gone afterwards. */
-static void judge(struct node *node, struct request *request) {
-    if (request->phase == REQUEST_COLLECTING) {
-        if (!quorum_of_write_is_met(request)) {
-            if (!quorum_of_write_can_be_met(request))
-                coordinator_put_ask_spared(node, request);
-            if (!quorum_of_write_can_be_met(request))
-                answer_in_doubt(node, request, coordinator_doubt(node, request));
-        } else if (!write_order_needs_repeat(request)) {
-            answer(node, request);
-        } else {
-            keep_value(request);
-            if (write_order_repeat(node, request))
-                return;
-            answer_in_doubt(node, request, WRITE_ORDER_TOO_LATE);
-        }
+/* A quorum has the write. True when it has a new timestamp, and is to be resumed. */
+static bool answer_or_repeat(struct node *node, struct request *request) {
+    if (!write_order_needs_repeat(request)) {
+        write_round_acknowledge(node, request);
+        put_complete(node, request);
+        return false;
     }
-    if (request->phase == REQUEST_ANSWERED && request_asked_count(request) == 0)
-        coordinator_put_finish(node, request);
+    keep_value(request);
+    if (write_order_repeat(node, request))
+        return true;
+    write_round_give_up(node, request, WRITE_ORDER_TOO_LATE);
+    return false;
 }
 
-/* --- other owners ----------------------------------------------------------------------------- */
-
-static void leave_to_owners(struct node *node, struct request *request) {
-    MARK(node, WRITE_LEFT_TO_NEW_OWNERS);
-    if (!coordinator_hand_over(node, request))
-        coordinator_put_refuse(node, request, OPERATION_BUSY,
-                               "the key has moved to other nodes meanwhile");
+void coordinator_put_judge(struct node *node, struct request *request) {
+    if (request->phase == REQUEST_QUERYING) {
+        if (write_query_judge(node, request))
+            coordinator_put_resume(node, request);
+    } else if (write_round_is_met(node, request) && answer_or_repeat(node, request)) {
+        coordinator_put_resume(node, request);
+    } else {
+        write_round_settle(node, request);
+    }
 }
 
-static bool owes_answer(const struct request_slot *slot) {
-    return slot->state == SLOT_ASKED && !coordinator_awaits_map(slot);
-}
-
-/* Those that have the write already count among the new owners, too; the others are asked. */
 void coordinator_put_anew(struct node *node, struct request *request) {
-    struct request_slot before[REQUEST_SLOTS_MAX];
-    uint32_t count = request->slot_count;
-    memcpy(before, request->slots, sizeof before);
     if (request->phase == REQUEST_QUERYING) {
         MARK(node, QUERY_RESTARTED);
         write_query_ask(node, request);
-        return;
-    }
-    if (request->phase == REQUEST_MINTING && !request->self_is_owner) {
-        leave_to_owners(node, request);
-        return;
-    }
-    if (!request->self_is_owner)
-        request->own_sync = OWN_SYNC_NONE;
-    request->durable_answers = request->own_sync == OWN_SYNC_DONE;
-    if (request->phase != REQUEST_COLLECTING)
-        return;
-    MARK(node, WRITE_REPLANNED);
-    request->answers = request->primary_answers = 0;
-    coordinator_put_ask(node, request);
-    for (uint32_t i = 0; i < request->n; i++) {
-        struct request_slot *slot = &request->slots[i];
-        for (uint32_t j = 0; j < count; j++) {
-            if (before[j].member != slot->member || before[j].stands_for != j)
-                continue;
-            slot->was_asked_again = owes_answer(&before[j]) && slot->state == SLOT_ASKED;
-            if (before[j].state != SLOT_ANSWERED)
-                continue;
-            slot->state = SLOT_ANSWERED;
-            slot->is_durable = before[j].is_durable;
-            request->answers++;
-            request->primary_answers++;
-            request->durable_answers = (uint8_t)(request->durable_answers + slot->is_durable);
-        }
-    }
-    judge(node, request);
-}
-
-/* --- answers ---------------------------------------------------------------------------------- */
-
-void coordinator_put_written(struct node *node, uint64_t number) {
-    struct request *request = request_find(node, number);
-    if (request == NULL || request->phase != REQUEST_WRITING)
-        return;
-    request_move(node, request, REQUEST_COLLECTING);
-    coordinator_put_ask(node, request);
-    judge(node, request);
-}
-
-void coordinator_put_take(struct node *node, struct request *request, uint32_t member,
-                          enum peer_status status, bool durable, struct timestamp newer) {
-    struct request_slot *slot = request_asked_slot(request, member);
-    if (slot == NULL)
-        return;
-    if (status == PEER_OTHER_MAP && slot->was_asked_again) {
-        slot->was_asked_again = false;
-        return;
-    }
-    if (status == PEER_OTHER_MAP && coordinator_put_ask_behind(node, request, slot))
-        return;
-    request->newer = timestamp_later(request->newer, newer);
-    bool done = status == PEER_OK;
-    slot->state = done ? SLOT_ANSWERED : SLOT_FAILED;
-    slot->is_full = status == PEER_NO_SPACE;
-    if (done && request_slot_counts(request, slot)) {
-        request->answers++;
-        request->durable_answers = (uint8_t)(request->durable_answers + durable);
-        slot->is_durable = durable;
-        request->primary_answers =
-            (uint8_t)(request->primary_answers + request_slot_is_primary(request, slot));
-    } else if (!done) {
-        request->slots[slot->stands_for].has_stand_in = false;
-        coordinator_put_ask_stand_in(node, request, slot->stands_for);
-        coordinator_put_ask_without(node, request, (uint32_t)(slot - request->slots));
-    }
-    judge(node, request);
-}
-
-void coordinator_put_self(struct node *node, struct request *request, enum peer_status status,
-                          bool durable_part) {
-    if (!durable_part) {
-        coordinator_put_take(node, request, node->self, status, false, (struct timestamp){0});
-    } else if (request->own_sync == OWN_SYNC_AWAITED) {
-        request->own_sync = OWN_SYNC_DONE;
-        request->durable_answers++;
-        judge(node, request);
+        coordinator_put_judge(node, request);
+    } else if (request->phase != REQUEST_MINTING) {
+        coordinator_hand_anew(node, request);
+    } else if (!request->round.quorum.self_is_owner) {
+        MARK(node, WRITE_LEFT_TO_NEW_OWNERS);
+        if (!coordinator_hand_over(node, request))
+            request_refuse(node, request, OPERATION_BUSY,
+                           "the key has moved to other nodes meanwhile");
     }
 }
 
-void coordinator_put_lost(struct node *node, struct request *request, uint32_t member) {
-    if (request->phase == REQUEST_QUERYING)
-        write_query_take(node, request, member, PEER_FAILED, (struct timestamp){0});
+/* --- beginning -------------------------------------------------------------------------------- */
+
+static void take_operation(struct request *request, const struct operation *operation) {
+    request->write = (struct write_state){0};
+    request->put = (struct put_state){.deletes = operation->kind == OPERATION_DELETE,
+                                      .blind = operation->context == NULL,
+                                      .deadline = operation->deadline};
+}
+
+static void begin_query(struct node *node, struct request *request) {
+    request_move(node, request, REQUEST_QUERYING);
+    put_set_stage(&request->put, STAGE_UNORDERED);
+    write_query_ask(node, request);
+    coordinator_put_judge(node, request);
+}
+
+void coordinator_put(struct node *node, const struct operation *operation) {
+    struct request *request = coordinator_accept_write(node, REQUEST_PUT, operation);
+    if (request == NULL)
+        return;
+    const struct version_vector *context = operation->context;
+    take_operation(request, operation);
+    if (context != NULL)
+        request->put.latest = timestamp_later(context->latest, context->reach);
+    request->put.at = logical_clock_tick_behind(&node->clock, request->put.latest, node->wall);
+    if (!quorum_queries_first(&request->round.quorum)) {
+        coordinator_put_place(node, request, operation->value, context);
+        return;
+    }
+    put_keep(request, operation->value, context);
+    begin_query(node, request);
+}
+
+static void refuse_peer(struct node *node, struct link_id link, const struct peer_message *message,
+                        enum peer_status status) {
+    struct peer_message reply = {
+        .kind = PEER_PUT_REPLY, .request = message->request, .status = status};
+    peer_reply(node, link, &reply);
+}
+
+/* False when the message cannot be carried out here. */
+static bool operation_of_message(struct link_id link, const struct peer_message *message,
+                                 struct operation *operation, struct version_vector *context) {
+    bool deletes = (message->flags & PEER_FLAG_TOMBSTONE) != 0;
+    *operation = (struct operation){
+        .kind = deletes ? OPERATION_DELETE : OPERATION_PUT,
+        .link = link,
+        .tag = message->request,
+        .key = message->key,
+        .value = deletes ? (struct bytes){0} : message->payload,
+        .deadline = deletes ? 0 : message->deadline,
+        .r = QUORUM_DEFAULT,
+        .w = message->quorum.w,
+        .dw = message->quorum.dw,
+        .pr = QUORUM_DEFAULT,
+        .pw = message->quorum.pw,
+    };
+    if ((message->flags & PEER_FLAG_BLIND) != 0)
+        return true;
+    vector_clear(context);
+    struct reader reader = reader_of(message->context_bytes);
+    if (message->context_bytes.size > 0 &&
+        (!vector_decode(&reader, context) || !reader_finished(&reader)))
+        return false;
+    operation->context = context;
+    return true;
+}
+
+void coordinator_put_for_peer(struct node *node, struct link_id link,
+                              const struct peer_message *message) {
+    struct operation operation;
+    struct version_vector context;
+    struct quorum quorum;
+    if (!operation_of_message(link, message, &operation, &context) ||
+        coordinator_plan(node, &operation, &quorum).status != OPERATION_OK ||
+        !quorum.self_is_owner) {
+        MARK(node, FORWARD_MISDIRECTED);
+        /* By the map that the other node knows, the quorum may fit, or this node own the key. */
+        refuse_peer(node, link, message, message->map > node->map ? PEER_OTHER_MAP : PEER_REFUSED);
+        return;
+    }
+    struct request *request = coordinator_accept_for_peer(node, REQUEST_PUT, &operation, &quorum,
+                                                          message->quorum.timeout_milliseconds);
+    if (request == NULL) {
+        refuse_peer(node, link, message, PEER_BUSY);
+        return;
+    }
+    take_operation(request, &operation);
+    request->put.at = message->at;
+    if ((message->flags & PEER_FLAG_TIMESTAMP) != 0)
+        begin_query(node, request);
     else
-        coordinator_put_take(node, request, member, PEER_FAILED, false, (struct timestamp){0});
-}
-
-void coordinator_put_hedge(struct node *node, struct request *request) {
-    if (request->phase == REQUEST_WRITING) {
-        MARK(node, WRITE_OVERTAKES_LOG);
-        replica_stop_awaiting_log(node);
-        return;
-    }
-    if (request->phase == REQUEST_QUERYING && request_asked_count(request) == 0) {
-        write_query_ask(node, request);
-        return;
-    }
-    if (request->phase == REQUEST_QUERYING || request->phase == REQUEST_MINTING)
-        return;
-    for (uint8_t i = 0; i < request->n; i++) {
-        const struct request_slot *slot = &request->slots[i];
-        if (slot->state != SLOT_ASKED || is_self(node, slot->member))
-            continue;
-        /* To another data centre the distance alone may take longer, and the client has its answer
-         * already. */
-        if (request->phase == REQUEST_ANSWERED && !relay_is_near(node, slot->member))
-            continue;
-        MARK(node, WRITE_HEDGED);
-        if (slot->relay == i && node->config.hedge_after.nanoseconds != 0)
-            coordinator_put_ask_stand_in(node, request, i);
-        coordinator_put_ask_without(node, request, slot->relay);
-    }
-    if (request->phase == REQUEST_COLLECTING)
-        coordinator_put_ask_spared_late(node, request);
-}
-
-void coordinator_put_expire(struct node *node, struct request *request) {
-    switch (request->phase) {
-    case REQUEST_QUERYING:
-        write_query_fail(node, request);
-        return;
-    case REQUEST_MINTING:
-        coordinator_put_refuse(node, request, OPERATION_BUSY,
-                               "this node's store did not answer in time");
-        return;
-    case REQUEST_WRITING:
-    case REQUEST_COLLECTING:
-        answer_in_doubt(node, request, coordinator_doubt(node, request));
-        break;
-    case REQUEST_ANSWERED:
-        break;
-    case REQUEST_FREE:
-    case REQUEST_READING:
-    case REQUEST_HANDED:
-    case REQUEST_AWAITING_MAP:
-    case REQUEST_ROUTING:
-    case REQUEST_DELEGATED:
-    case REQUEST_APPLYING:
-    case REQUEST_REPAIRING:
-    case REQUEST_PHASES:
-        CHECK_UNREACHABLE("a put is never in this phase");
-    }
-    coordinator_put_finish(node, request);
+        coordinator_put_place(node, request, operation.value, operation.context);
 }

@@ -6,14 +6,14 @@ void farewell_say(struct node *node) {
         const struct peer *peer = node->peers->members[member];
         if (peer->accepted == NULL)
             continue;
-        node->coordinator->farewells[member].is_awaited = true;
+        node->coordinator->members[member].farewell.is_awaited = true;
         peer_reply(node, peer->accepted->id, &message);
     }
 }
 
 bool farewell_is_over(const struct node *node) {
     for (uint32_t member = 0; members_next(node, &member); member++) {
-        if (node->coordinator->farewells[member].is_awaited &&
+        if (node->coordinator->members[member].farewell.is_awaited &&
             node->peers->members[member]->accepted != NULL)
             return false;
     }
@@ -21,7 +21,7 @@ bool farewell_is_over(const struct node *node) {
 }
 
 void farewell_answered(struct node *node, uint32_t member) {
-    node->coordinator->farewells[member].is_awaited = false;
+    node->coordinator->members[member].farewell.is_awaited = false;
 }
 
 void farewell_heard(struct node *node, uint32_t member) {

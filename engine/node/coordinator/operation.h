@@ -12,6 +12,7 @@
 #define DUNLIN_NODE_OPERATION_H
 
 #include "engine/data/update.h"
+#include "engine/node/coordinator/quorum.h"
 #include "engine/node/coordinator/reach.h"
 #include "engine/node/core/budget.h"
 #include "engine/node/core/view.h"
@@ -40,8 +41,6 @@ enum operation_kind {
 };
 
 enum {
-    QUORUM_EVERY = 0xfe,   /* all replicas, however many there are */
-    QUORUM_DEFAULT = 0xff, /* as the key's keyspace has it */
     /* what a read may answer without having asked for room; peers know it too */
     OPERATION_ROOM_SMALL = 16 << 10,
 };
@@ -114,5 +113,14 @@ struct operation_result {
 };
 
 void node_submit(struct node *node, const struct operation *operation);
+
+/* --- for those that carry operations out */
+
+void operation_fail(struct node *node, const struct operation *operation,
+                    enum operation_status status, const char *reason);
+/* The session submits the operation again when it has room for so many bytes. */
+void operation_postpone(struct node *node, const struct operation *again, uint64_t bytes);
+/* Takes the text over. It lives as long as the effects of this step. */
+const char *operation_keep_reason(struct node *node, struct buffer *text);
 
 #endif

@@ -1,12 +1,22 @@
-/* quorum: how many replicas a request waits for, and whether they have answered.
+/* quorum: N, R and W. Which members have a key, and how many of them a request waits for.
  *
- *     r, w, dw, pr, pw     so many answers, wherever they come from
- *     local                most replicas in this node's data centre, and no others are read
- *     each                 most replicas in each data centre
+ *     list     n1  n4  n2 | n5  n3      the preference list; here n = 3
+ *              owners       fallbacks, which may stand in for an owner in a sloppy keyspace
+ *
+ *     n        replicas of the key: the first n of the list
+ *     r, w     answers that a read waits for, and a write. With r + w > n every read meets
+ *              every acknowledged write on some owner, unless fallbacks have answered
+ *     pr, pw   so many of these answers must come from owners
+ *     dw       so many must have the write on disk
+ *
+ * The keyspace gives these numbers, and a request may wish for others. Where n names data centres,
+ * r and w may also be a word:
  *
  *     n {east: 3, west: 2}      asked in east       asked in west
- *     local                     2 in east           2 in west
+ *     local                     2 in east           2 in west         and no others are read
  *     each                      2 in east, 2 in west
+ *
+ * A node in a data centre without replicas of the key takes `local` for that of the first owner.
  *
  * While a partition moves, a write waits for enough of the owners before, and for enough of the
  * next ones (core/moving.h). A number over all of them would be greater, and a dead one that leaves
@@ -16,26 +26,41 @@
  * An update that may replace a value needs most of the owners, whatever r and w are: most of the
  * local ones where w is `local`. So only one side of a partition can grant it.
  *
- * A node in a data centre without replicas of the key takes `local` for that of the first owner.
+ * This module knows no node, and nothing of who is up. quorum_round.h counts the answers. A set of
+ * members is a bit for each place in the list.
  *
- *     if (!quorum_plan(node, &place, &wished, plan)) ...      // more are wished than there are
- *     if (quorum_of_write_is_met(request)) ...
+ *     if (!quorum_plan(&quorum, &site, &place, &wished)) ...    // more are wished than there are
+ *     if (!quorum_can_write(&quorum, owners_up, fallbacks_up, NULL)) ...
  */
 #ifndef DUNLIN_NODE_QUORUM_H
 #define DUNLIN_NODE_QUORUM_H
 
-#include "engine/data/centres.h"
 #include "engine/data/ring.h"
+#include "engine/node/core/placement.h"
 
-struct node;
-struct placement;
-struct request;
-struct wished_quorums;
+enum {
+    QUORUM_EVERY = 0xfe,   /* all replicas, however many there are */
+    QUORUM_DEFAULT = 0xff, /* as the key's keyspace has it */
+};
 
-/* What is wanted of single data centres, beside the numbers of the request. */
+/* As the client asked for them, or one of the above. */
+struct wished_quorums {
+    uint8_t r, w, dw, pr, pw;
+    bool needs_majority; /* of the owners, for reading and for writing; no fallback counts */
+};
+extern const struct wished_quorums QUORUMS_OF_KEYSPACE;
+
+/* Where a quorum is planned. */
+struct quorum_site {
+    const struct member_config *members;
+    uint32_t self;
+    bool is_joint; /* the next owners answer reads already */
+};
+
+/* What is wanted of single data centres, beside the numbers. */
 struct centre_quorums {
     uint8_t count;                              /* of data centres; 0: the numbers alone decide */
-    uint8_t of[RING_LIST_MAX];                  /* by place in the request's list */
+    uint8_t of[RING_LIST_MAX];                  /* by place in the list */
     uint8_t r[RING_LIST_MAX], w[RING_LIST_MAX]; /* by data centre; 0: none need answer there */
     bool reads_own;                             /* only replicas in `own` count for a read's `r` */
     uint8_t own;
@@ -43,54 +68,76 @@ struct centre_quorums {
 
 /* While a partition moves: so many of those that were its owners, or of those that will be. */
 struct side_quorum {
-    uint16_t owners; /* a bit for each place in the request's list; 0: the partition stays */
+    uint16_t owners; /* 0: the partition stays */
     uint8_t w;
 };
 
-/* Fills the plan's quorums, and puts near owners first in its list. False when a quorum is greater
- * than the number of replicas. */
-MUST_USE bool quorum_plan(const struct node *node, const struct placement *place,
-                          const struct wished_quorums *wished, struct request *plan);
+struct quorum {
+    const struct keyspace *keyspace;
+    uint16_t partition;
+    uint16_t list[RING_LIST_MAX]; /* of the owners, those in the site's data centre come first */
+    uint8_t list_size;
+    uint8_t n, r, w, dw, pr, pw;
+    struct wished_quorums wished;
+    bool self_is_owner;
+    bool self_is_reader;         /* an own answer counts, where the partition is in sync */
+    uint16_t readers;            /* the owners that answer reads, and mint if they can */
+    uint16_t left_out;           /* those of the first n that count as no replicas */
+    struct side_quorum sides[2]; /* of the owners before, and of the next ones */
+    struct centre_quorums centres;
+};
 
-/* Whether each read waits for a replica that has each write before it. */
-bool quorums_meet(const struct request *request);
+/* False when a wish is greater than the number of replicas. */
+MUST_USE bool quorum_plan(struct quorum *quorum, const struct quorum_site *site,
+                          const struct placement *place, const struct wished_quorums *wished);
+/* For a write that is under way and no longer fits: it waits for all owners instead. */
+void quorum_shrink(struct quorum *quorum);
+void quorum_check(const struct quorum *quorum);
+
+/* --- sets of places */
+
+static inline bool quorum_has(uint32_t places, uint32_t place) {
+    return (places >> place & 1) != 0;
+}
+static inline uint32_t quorum_count(uint32_t places) {
+    uint32_t count = 0;
+    for (; places != 0; places &= places - 1)
+        count++;
+    return count;
+}
+static inline uint32_t quorum_owners(const struct quorum *quorum) {
+    return (1U << quorum->n) - 1;
+}
+/* The member's place among the owners; none if it is no owner. */
+uint32_t quorum_places_of(const struct quorum *quorum, uint32_t member);
+/* The replicas in the data centre with this number. */
+uint32_t quorum_owners_in(const struct quorum *quorum, uint32_t centre);
+/* The owners that a read may ask. */
+uint32_t quorum_to_read(const struct quorum *quorum);
+/* The owners that mean the same as this node by the quorum of a write: what is local here must be
+ * local there. */
+uint32_t quorum_to_forward(const struct quorum *quorum);
+/* Whether the fallback may stand in for the owner: in its data centre only, where the keyspace
+ * names data centres. */
+bool quorum_lets_stand_in(const struct quorum *quorum, uint32_t owner, uint32_t fallback);
+
+/* --- what the numbers promise */
+
+/* Whether a read repairs before it answers: in a strict keyspace, if reads meet writes. */
+bool quorum_repairs_first(const struct quorum *quorum);
+/* Whether a write first asks a quorum for the key's greatest timestamp. */
+bool quorum_queries_first(const struct quorum *quorum);
 /* Whether a local read asks all data centres, because its `pr` is more than the local majority. */
-bool quorum_reads_beyond_own(const struct request *request);
-/* False until such a read has its local majority, which distant answers cannot replace. */
-bool quorum_has_heard_own(const struct request *request);
-/* Whether a read may ask this one of the owners. */
-bool quorum_asks(const struct request *request, uint32_t place);
-/* Whether its data centre has yet to be asked for as many answers as are wanted there. */
-bool quorum_wants_more(const struct request *request, uint32_t place);
-/* Whether an answer of the one owner makes up for that of the other. */
-bool quorum_takes_instead(const struct request *request, uint32_t place, uint32_t other);
-/* Whether this owner means the same as this node by the quorum of a write: what is local here must
- * be local there. */
-bool quorum_hands_to(const struct request *request, uint32_t place);
-/* Whether no such owner answers reads, as in a data centre that is being added or removed. */
-bool quorum_hands_to_no_reader(const struct request *request);
-/* Whether the next member of the list may stand in for this owner: in its data centre only, where
- * the keyspace names data centres. */
-bool quorum_lets_stand_in(const struct request *request, uint32_t owner, uint32_t place);
+bool quorum_reads_beyond_own(const struct quorum *quorum);
 
-/* Only an owner that holds the partition can say that a key is not there: r of them must have said
- * so. A stand-in counts for a value that it keeps, where `stand_ins_count`. */
-bool quorum_of_read_is_met(const struct request *request, bool stand_ins_count);
-/* Enough hold what a strict read is to answer. */
-bool quorum_of_repair_is_met(const struct request *request);
-bool quorum_of_write_is_met(const struct request *request);
-/* Whether those that still owe an answer could bring it about. */
-bool quorum_of_write_can_be_met(const struct request *request);
+/* --- whether the members in these places would be enough, if all of them answered. If one data
+ * centre has too few and `lacking` is not null, that becomes a member there. */
 
-/* How many places these bits are. */
-uint32_t quorum_count(uint32_t places);
-/* Whether enough could answer in each data centre that counts: `usable` has a bit for each place of
- * the list. If not, and `missing` is not null, it becomes the data centre that has too few. */
-bool quorum_of_read_is_near(const struct node *node, const struct request *plan, uint32_t usable,
-                            struct bytes *missing);
-/* The same for their number, wherever they are. */
-bool quorum_of_write_has_enough(const struct request *plan, uint32_t usable);
-bool quorum_of_write_is_near(const struct node *node, const struct request *plan, uint32_t usable,
-                             struct bytes *missing);
+bool quorum_can_read(const struct quorum *quorum, uint32_t owners, uint32_t fallbacks,
+                     uint32_t *lacking);
+bool quorum_can_write(const struct quorum *quorum, uint32_t owners, uint32_t fallbacks,
+                      uint32_t *lacking);
+/* For `w` alone. */
+bool quorum_can_reach_w(const struct quorum *quorum, uint32_t places, uint32_t *lacking);
 
 #endif

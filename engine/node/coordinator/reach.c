@@ -8,24 +8,42 @@ static bool owner_is_usable(struct node *node, uint32_t member) {
     return is_self(node, member) || peer_is_usable(node, member);
 }
 
-static bool reaches_quorums(struct node *node, const struct keyspace *keyspace, uint16_t partition,
-                            struct request *plan) {
-    static const struct wished_quorums ANY = {QUORUM_DEFAULT, QUORUM_DEFAULT, QUORUM_DEFAULT,
-                                              QUORUM_DEFAULT, QUORUM_DEFAULT};
-    struct placement place = placement_in(node, keyspace, partition);
-    bool fits = coordinator_plan(node, &place, &ANY, plan);
-    CHECK(fits);
-    plan->kind = REQUEST_GET;
-    if (first_placement_is_open(node, &place) || !coordinator_get_is_possible(node, plan))
+/* A stand-in counts only for what it keeps, so a key that none keeps needs the owners. A read that
+ * repairs first needs as many as a write does. */
+static bool can_read(struct node *node, const struct quorum *quorum) {
+    uint32_t owners = route_readers(node, quorum, (struct instant){0});
+    bool can_repair = quorum->centres.reads_own || quorum_can_reach_w(quorum, owners, NULL);
+    return route_reads_alone(node, quorum) || (quorum_can_read(quorum, owners, 0, NULL) &&
+                                               (!quorum_repairs_first(quorum) || can_repair));
+}
+
+static bool can_write(struct node *node, const struct quorum *quorum) {
+    if (!write_floor_allows(node, quorum->list, quorum->n))
         return false;
-    plan->kind = REQUEST_PUT;
-    return coordinator_put_is_possible(node, plan);
+    /* An owner mints. To it, this node is one more that may stand in for another. */
+    uint32_t fallbacks = route_fallbacks(node, quorum, (struct instant){0}, true);
+    if (quorum->self_is_owner)
+        return quorum_can_write(quorum, route_owners(node, quorum, (struct instant){0}), fallbacks,
+                                NULL);
+    uint32_t owners = route_owners(node, quorum, instant_after(node->now, (struct duration){1}));
+    return owners != 0 && quorum_count(owners) >= quorum->pw &&
+           quorum_count(owners | fallbacks) >= quorum->dw &&
+           quorum_can_reach_w(quorum, owners | fallbacks, NULL);
+}
+
+static bool reaches_quorums(struct node *node, const struct keyspace *keyspace,
+                            uint16_t partition) {
+    struct placement place = placement_in(node, keyspace, partition);
+    struct quorum quorum;
+    bool fits = route_plan(node, &place, &QUORUMS_OF_KEYSPACE, &quorum);
+    CHECK(fits);
+    return !first_placement_is_open(node, &place) && can_read(node, &quorum) &&
+           can_write(node, &quorum);
 }
 
 static bool is_served(struct node *node, uint16_t partition) {
-    struct request plan = {0};
     for (uint32_t i = 0; i < node->keyspace_count; i++) {
-        if (!reaches_quorums(node, &node->keyspaces[i], partition, &plan))
+        if (!reaches_quorums(node, &node->keyspaces[i], partition))
             return false;
     }
     return true;
@@ -80,9 +98,8 @@ static const char *own_obstacle(const struct node *node) {
 static bool serves_most_partitions(struct node *node) {
     const struct keyspace *keyspace = keyspace_of(node, (struct bytes){0});
     uint32_t all = node->config.partition_count, served = 0;
-    struct request plan = {0};
     for (uint32_t i = 0; i < all && 2 * served <= all; i++)
-        served += reaches_quorums(node, keyspace, (uint16_t)i, &plan);
+        served += reaches_quorums(node, keyspace, (uint16_t)i);
     return 2 * served > all;
 }
 

@@ -11,18 +11,18 @@ static bool is_too_large(struct bytes object) {
     return object.size > STORE_VALUE_MAX;
 }
 
-static bool take_first(struct request *request, struct request_slot *slot, struct bytes payload) {
+static bool take_first(struct request *request, struct round_slot *slot, struct bytes payload) {
     struct object received;
     if (payload.size > 0 && !object_decode(payload, &received))
         return false;
     buffer_append(&request->object, payload);
-    request->revision = 1;
-    slot->revision = 1;
+    request->round.revision = 1;
+    slot->read.revision = 1;
     return true;
 }
 
 /* When the object grows, replicas that held the former one no longer hold all of it. */
-static bool take_merged(struct request *request, struct request_slot *slot, struct bytes payload,
+static bool take_merged(struct request *request, struct round_slot *slot, struct bytes payload,
                         struct bytes merged) {
     if (bytes_equal(merged, buffer_bytes(&request->object)))
         return true;
@@ -30,26 +30,26 @@ static bool take_merged(struct request *request, struct request_slot *slot, stru
         return false;
     buffer_clear(&request->object);
     buffer_append(&request->object, merged);
-    request->revision++;
+    request->round.revision++;
     if (bytes_equal(merged, payload))
-        slot->revision = request->revision;
+        slot->read.revision = request->round.revision;
     return true;
 }
 
 /* Objects have one encoding each, so equal bytes are equal objects; most answers need no
  * decoding. */
-bool read_merge(struct request *request, struct request_slot *slot, struct bytes payload,
+bool read_merge(struct request *request, struct round_slot *slot, struct bytes payload,
                 struct timestamp known) {
     if (is_too_large(payload))
         return false;
-    struct timestamp known_before = request->revision == 0 ? known : request->known;
-    request->known = known.value > known_before.value ? known : known_before;
-    if (request->revision == 0)
+    struct timestamp known_before = request->round.revision == 0 ? known : request->read.known;
+    request->read.known = known.value > known_before.value ? known : known_before;
+    if (request->round.revision == 0)
         return take_first(request, slot, payload);
     struct bytes present = buffer_bytes(&request->object);
-    slot->revision = 0;
+    slot->read.revision = 0;
     if (bytes_equal(present, payload)) {
-        slot->revision = request->revision;
+        slot->read.revision = request->round.revision;
         return true;
     }
     struct object received, held;
@@ -71,24 +71,10 @@ bool read_merge(struct request *request, struct request_slot *slot, struct bytes
     return is_taken;
 }
 
-static bool has_shown_all(const struct request *request, const struct request_slot *slot) {
-    return slot->revision == request->revision && !slot->is_unlogged;
-}
-
-static bool can_be_repaired(const struct request_slot *slot) {
-    return slot->state == SLOT_ANSWERED || slot->is_filling;
-}
-
-bool read_repair_is_held(const struct request *request, const struct request_slot *slot) {
-    bool repaired = slot->repairs_under_way == 0 && slot->repair_revision == request->revision;
-    return (slot->state == SLOT_ANSWERED && has_shown_all(request, slot)) ||
-           (can_be_repaired(slot) && repaired);
-}
-
 /* Where reads are frequent and the link is slow, each would send the same object again behind the
  * copies that are still on their way. What is left out now a later read repairs, or an exchange. */
 static bool may_repair(struct node *node, uint32_t member, uint64_t size) {
-    struct repairs_under_way *repairs = &node->coordinator->repairs[member];
+    struct repairs_under_way *repairs = &node->coordinator->members[member].repairs;
     if (repairs->count > 0 && repairs->bytes + size > READ_REPAIR_BYTES_MAX)
         return false;
     repairs->count++;
@@ -97,7 +83,7 @@ static bool may_repair(struct node *node, uint32_t member, uint64_t size) {
 }
 
 void read_repair_answered(struct node *node, uint32_t member) {
-    struct repairs_under_way *repairs = &node->coordinator->repairs[member];
+    struct repairs_under_way *repairs = &node->coordinator->members[member].repairs;
     if (repairs->count > 0 && --repairs->count == 0)
         repairs->bytes = 0;
 }
@@ -109,7 +95,7 @@ static bool send_to_peer(struct node *node, const struct request *request, uint3
         .request = tracked ? request->number : 0,
         .key = buffer_bytes(&request->key),
         .payload = buffer_bytes(&request->object),
-        .flags = tracked && replica_must_sync(node, &request->keyspace->config)
+        .flags = tracked && replica_must_sync(node, &request->round.quorum.keyspace->config)
                      ? (uint32_t)PEER_FLAG_DURABLE
                      : 0,
     };
@@ -118,7 +104,7 @@ static bool send_to_peer(struct node *node, const struct request *request, uint3
            peer_send(node, member, &message);
 }
 
-static void repair_slot(struct node *node, struct request *request, struct request_slot *slot,
+static void repair_slot(struct node *node, struct request *request, struct round_slot *slot,
                         bool tracked) {
     if (narrates(node, NOTE_DETAIL))
         narrate_about_key(node, NOTE_DETAIL, "repairs", slot->member, buffer_bytes(&request->key));
@@ -127,29 +113,43 @@ static void repair_slot(struct node *node, struct request *request, struct reque
     MARK(node, READ_REPAIRS);
     MARK_IF(node, tracked, READ_REPAIRS_FIRST);
     node->figures.read_repairs++;
-    slot->repair_revision = request->revision;
-    slot->repairs_under_way = (uint8_t)(slot->repairs_under_way + tracked);
+    slot->read.repair_revision = request->round.revision;
+    slot->read.repairs_under_way = (uint8_t)(slot->read.repairs_under_way + tracked);
     if (!is_self(node, slot->member))
         return;
     struct replica_write write = {.key = buffer_bytes(&request->key),
                                   .object = buffer_bytes(&request->object)};
     if (tracked)
-        write.origin =
-            (struct origin){.kind = ORIGIN_REQUEST,
-                            .number = request->number,
-                            .durable = replica_must_sync(node, &request->keyspace->config)};
+        write.origin = (struct origin){
+            .kind = ORIGIN_REQUEST,
+            .number = request->number,
+            .durable = replica_must_sync(node, &request->round.quorum.keyspace->config)};
     struct replica_answer answer = replica_write(node, &write);
-    coordinator_answered(node, &answer);
+    /* The store has refused it at once. Whoever sends tracked repairs judges afterwards. */
+    if (answer.origin.kind == ORIGIN_REQUEST)
+        (void)read_repair_take(request, node->self, answer.status == PEER_OK);
 }
 
 void read_repair_send(struct node *node, struct request *request, bool tracked) {
-    uint64_t number = request->number;
-    /* A refusal of this node's own store may end the request. */
-    for (uint32_t i = 0; request->number == number && i < request->n; i++) {
-        struct request_slot *slot = &request->slots[i];
-        bool is_sent = slot->repair_revision == request->revision;
-        bool is_wanted = tracked ? can_be_repaired(slot) : slot->state == SLOT_ANSWERED;
-        if (is_wanted && !has_shown_all(request, slot) && !is_sent)
+    for (uint32_t i = 0; i < request->round.quorum.n; i++) {
+        struct round_slot *slot = &request->round.slots[i];
+        bool is_wanted = slot->state == SLOT_ANSWERED || (tracked && slot->read.is_filling);
+        if (is_wanted && quorum_round_is_stale(&request->round, slot))
             repair_slot(node, request, slot, tracked);
     }
+}
+
+bool read_repair_take(struct request *request, uint32_t member, bool done) {
+    for (uint32_t i = 0; i < request->round.quorum.n; i++) {
+        struct round_slot *slot = &request->round.slots[i];
+        if (slot->member != member || slot->read.repairs_under_way == 0)
+            continue;
+        slot->read.repairs_under_way--;
+        if (!done) {
+            slot->state = SLOT_FAILED;
+            slot->read.is_filling = false;
+        }
+        return request->phase == REQUEST_REPAIRING;
+    }
+    return false;
 }

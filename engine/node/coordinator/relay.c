@@ -17,16 +17,16 @@ static bool knows_owners(const struct node *node, uint32_t relay, uint16_t parti
            membership_horizon(node->membership, relay)->map >= node->history[partition].since;
 }
 
-uint32_t relay_place(const struct node *node, const struct request *request, uint32_t place,
+uint32_t relay_place(const struct node *node, const struct quorum *quorum, uint32_t place,
                      uint32_t usable) {
-    uint32_t member = request->list[place];
-    uint32_t relays = usable & ~(uint32_t)request->left_out;
+    uint32_t member = quorum->list[place];
+    uint32_t relays = usable & ~(uint32_t)quorum->left_out;
     if (relay_is_near(node, member) || (relays >> place & 1) == 0)
         return place;
     uint32_t first = 0;
-    while ((relays >> first & 1) == 0 || !are_near(node, request->list[first], member))
+    while ((relays >> first & 1) == 0 || !are_near(node, quorum->list[first], member))
         first++;
-    return knows_owners(node, request->list[first], request->partition) ? first : place;
+    return knows_owners(node, quorum->list[first], quorum->partition) ? first : place;
 }
 
 void relay_pass_on(struct node *node, uint32_t from, const struct peer_message *message) {

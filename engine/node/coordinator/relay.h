@@ -15,14 +15,14 @@
 
 struct node;
 struct node_link;
-struct request;
+struct quorum;
 
 /* Whether the member is in this node's data centre. */
 bool relay_is_near(const struct node *node, uint32_t member);
 /* Which owner brings a write to the owner in this place of the list: the first usable one in the
  * same data centre. In this node's own data centre, each owner gets the write directly. `usable`
  * has a bit for each place. */
-uint32_t relay_place(const struct node *node, const struct request *request, uint32_t place,
+uint32_t relay_place(const struct node *node, const struct quorum *quorum, uint32_t place,
                      uint32_t usable);
 /* The write came with PEER_FLAG_PASS_ON. */
 void relay_pass_on(struct node *node, uint32_t from, const struct peer_message *message);

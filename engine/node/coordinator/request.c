@@ -1,37 +1,36 @@
 #include "engine/node/coordinator/request.h"
 
 #include "engine/base/memory.h"
-#include "engine/node/coordinator/coordinator_internal.h"
+#include "engine/node/coordinator/coordinator.h"
+#include "engine/node/core/core.h"
 
-#define PHASE(phase) (1u << (phase))
+#define TO(phase) (1u << REQUEST_##phase)
 
 /* Which phases may follow each one. */
-static const uint32_t ALLOWED[REQUEST_PHASES] = {
-    [REQUEST_FREE] = PHASE(REQUEST_READING) | PHASE(REQUEST_QUERYING) | PHASE(REQUEST_MINTING) |
-                     PHASE(REQUEST_HANDED) | PHASE(REQUEST_WRITING) | PHASE(REQUEST_COLLECTING) |
-                     PHASE(REQUEST_ROUTING),
-    [REQUEST_READING] = PHASE(REQUEST_FREE),
-    [REQUEST_QUERYING] = PHASE(REQUEST_MINTING) | PHASE(REQUEST_HANDED) | PHASE(REQUEST_FREE),
-    [REQUEST_MINTING] = PHASE(REQUEST_WRITING) | PHASE(REQUEST_HANDED) | PHASE(REQUEST_FREE),
-    [REQUEST_WRITING] = PHASE(REQUEST_COLLECTING) | PHASE(REQUEST_ANSWERED) | PHASE(REQUEST_FREE),
-    [REQUEST_HANDED] = PHASE(REQUEST_AWAITING_MAP) | PHASE(REQUEST_MINTING) | PHASE(REQUEST_FREE),
-    [REQUEST_AWAITING_MAP] = PHASE(REQUEST_HANDED) | PHASE(REQUEST_FREE),
-    [REQUEST_ROUTING] = PHASE(REQUEST_DELEGATED) | PHASE(REQUEST_COLLECTING) | PHASE(REQUEST_FREE),
-    [REQUEST_DELEGATED] = PHASE(REQUEST_ROUTING) | PHASE(REQUEST_FREE),
-    [REQUEST_APPLYING] = PHASE(REQUEST_WRITING) | PHASE(REQUEST_ROUTING) | PHASE(REQUEST_FREE),
-    [REQUEST_COLLECTING] = PHASE(REQUEST_REPAIRING) | PHASE(REQUEST_MINTING) |
-                           PHASE(REQUEST_APPLYING) | PHASE(REQUEST_ROUTING) |
-                           PHASE(REQUEST_ANSWERED) | PHASE(REQUEST_FREE),
-    [REQUEST_REPAIRING] = PHASE(REQUEST_ANSWERED) | PHASE(REQUEST_FREE),
-    [REQUEST_ANSWERED] = PHASE(REQUEST_FREE),
-};
+static const uint32_t ALLOWED[REQUEST_KINDS][REQUEST_PHASES] = {
+    [REQUEST_GET][REQUEST_FREE] = TO(COLLECTING),
+    [REQUEST_GET][REQUEST_COLLECTING] = TO(REPAIRING) | TO(ANSWERED),
+    [REQUEST_GET][REQUEST_REPAIRING] = TO(ANSWERED),
 
-static const uint32_t ALLOWED_STAGES[WRITE_STAGES] = {
-    [STAGE_TENTATIVE] = PHASE(STAGE_EXPOSED) | PHASE(STAGE_UNORDERED) | PHASE(STAGE_UNAPPLIED),
-    [STAGE_EXPOSED] = PHASE(STAGE_FINAL),
-    [STAGE_UNORDERED] = PHASE(STAGE_ORDERED),
-    [STAGE_ORDERED] = PHASE(STAGE_FINAL),
-    [STAGE_UNAPPLIED] = PHASE(STAGE_UNCHANGED) | PHASE(STAGE_APPLIED),
+    [REQUEST_PUT][REQUEST_FREE] = TO(QUERYING) | TO(MINTING) | TO(HANDED) | TO(WRITING),
+    [REQUEST_PUT][REQUEST_QUERYING] = TO(MINTING) | TO(HANDED),
+    [REQUEST_PUT][REQUEST_MINTING] = TO(WRITING) | TO(HANDED),
+    [REQUEST_PUT][REQUEST_HANDED] = TO(AWAITING_MAP) | TO(MINTING),
+    [REQUEST_PUT][REQUEST_AWAITING_MAP] = TO(HANDED),
+    [REQUEST_PUT][REQUEST_WRITING] = TO(REPLICATING) | TO(ANSWERED),
+    [REQUEST_PUT][REQUEST_REPLICATING] = TO(MINTING) | TO(ANSWERED),
+
+    [REQUEST_UPDATE][REQUEST_FREE] = TO(ROUTING),
+    [REQUEST_UPDATE][REQUEST_ROUTING] = TO(DELEGATED) | TO(COLLECTING),
+    [REQUEST_UPDATE][REQUEST_DELEGATED] = TO(ROUTING),
+    [REQUEST_UPDATE][REQUEST_COLLECTING] = TO(APPLYING) | TO(ROUTING),
+    [REQUEST_UPDATE][REQUEST_APPLYING] = TO(WRITING) | TO(ROUTING),
+    [REQUEST_UPDATE][REQUEST_WRITING] = TO(REPLICATING) | TO(ANSWERED),
+    [REQUEST_UPDATE][REQUEST_REPLICATING] = TO(ANSWERED),
+
+    [REQUEST_LOCAL][REQUEST_FREE] = TO(READING),
+    [REQUEST_SCAN][REQUEST_FREE] = TO(READING),
+    [REQUEST_LISTING][REQUEST_FREE] = TO(READING),
 };
 
 static void add_chunk(struct request_pool *pool) {
@@ -64,7 +63,8 @@ static struct request *place_at(struct request_pool *pool, uint32_t index) {
     return &pool->chunks[index / REQUEST_CHUNK][index % REQUEST_CHUNK];
 }
 
-struct request *request_acquire(struct node *node, enum request_kind kind) {
+struct request *request_acquire(struct node *node, enum request_kind kind, struct link_id link,
+                                uint64_t tag) {
     struct request_pool *pool = &node->coordinator->requests;
     if (pool->under_way >= node->config.requests_max)
         return NULL;
@@ -78,11 +78,14 @@ struct request *request_acquire(struct node *node, enum request_kind kind) {
     request->number =
         number_of_pool(NUMBER_REQUEST, (request->number >> NUMBER_INDEX_BITS) + 1, index);
     request->kind = kind;
+    request->from_peer = false;
+    request->link = link;
+    request->tag = tag;
+    request->room = 0;
     node->asked_at = node->now;
     return request;
 }
 
-/* Buffers are kept, so that a request in steady state allocates nothing; large ones are not. */
 static void clear_buffer(struct buffer *buffer) {
     if (buffer->capacity > REQUEST_KEPT_BYTES_MAX)
         buffer_deinit(buffer);
@@ -128,7 +131,7 @@ void request_count_asked(struct node *node, struct request *request, uint64_t by
 }
 
 void request_move(struct node *node, struct request *request, enum request_phase phase) {
-    CHECK((ALLOWED[request->phase] & PHASE(phase)) != 0);
+    CHECK((ALLOWED[request->kind][request->phase] >> phase & 1) != 0);
     if (phase == REQUEST_ANSWERED) {
         request_count_asked(node, request, 0);
         admission_answered(node, request);
@@ -136,18 +139,6 @@ void request_move(struct node *node, struct request *request, enum request_phase
         join_tail(node, request);
     }
     request->phase = phase;
-}
-
-void request_set_stage(struct request *request, enum write_stage stage) {
-    CHECK((ALLOWED_STAGES[request->stage] & PHASE(stage)) != 0);
-    request->stage = stage;
-}
-
-void request_expose(struct request *request) {
-    if (request->stage == STAGE_TENTATIVE)
-        request_set_stage(request, STAGE_EXPOSED);
-    else if (request->stage == STAGE_ORDERED)
-        request_set_stage(request, STAGE_FINAL);
 }
 
 static uint64_t next_number(const struct request *request) {
@@ -159,14 +150,11 @@ void request_renumber_fallbacks(struct request *request) {
     request->fallback_number = next_number(request);
 }
 
-void request_restart(struct node *node, struct request *request) {
+void request_restart(struct node *node, struct request *request, enum round_kind next) {
     request->number = next_number(request);
     request->timer.owner = request->number;
     request->fallback_number = 0;
-    request->slot_count = request->answers = 0;
-    request->durable_answers = request->primary_answers = 0;
-    request->own_sync = OWN_SYNC_NONE;
-    request->next_fallback = request->n;
+    quorum_round_reset(&request->round, next);
     request_hedge_anew(node, request);
 }
 
@@ -178,24 +166,14 @@ void request_release(struct node *node, struct request *request) {
         leave_tail(node, request);
     else
         pool->under_way--;
-    /* The request was released before its first phase. */
-    if (request->phase != REQUEST_FREE)
-        request_move(node, request, REQUEST_FREE);
+    request->phase = REQUEST_FREE;
     deadlines_cancel(&node->deadlines, &request->timer);
     clear_buffer(&request->key);
     clear_buffer(&request->value);
     clear_buffer(&request->context);
     clear_buffer(&request->object);
-    /* Cleared in place: a compound literal would be built on the stack, and then copied. */
-    struct buffer key = request->key, value = request->value;
-    struct buffer context = request->context, object = request->object;
-    uint64_t number = next_number(request);
-    memset(request, 0, sizeof *request);
-    request->number = number;
-    request->key = key;
-    request->value = value;
-    request->context = context;
-    request->object = object;
+    request->number = next_number(request);
+    request->fallback_number = 0;
     request->next_free = pool->free_first;
     pool->free_first = number_index(request->number) + 1;
 }
@@ -245,40 +223,26 @@ uint32_t request_milliseconds_left(const struct node *node, const struct request
 }
 
 struct operation request_operation(const struct request *request) {
+    bool is_local = request->kind == REQUEST_LOCAL;
+    CHECK(is_local || request->kind == REQUEST_GET || request->kind == REQUEST_UPDATE);
+    const struct wished_quorums *wished =
+        is_local ? &request->local.wished : &request->round.quorum.wished;
     return (struct operation){
-        .kind = request->asked,
+        .kind = request->kind == REQUEST_UPDATE         ? OPERATION_UPDATE
+                : is_local && !request->local.must_hold ? OPERATION_LOCAL
+                                                        : OPERATION_GET,
         .link = request->link,
         .tag = request->tag,
         .key = buffer_bytes(&request->key),
         .value = buffer_bytes(&request->value),
         .heard = request->began,
-        .r = request->wished.r,
-        .w = request->wished.w,
-        .dw = request->wished.dw,
-        .pr = request->wished.pr,
-        .pw = request->wished.pw,
+        .r = wished->r,
+        .w = wished->w,
+        .dw = wished->dw,
+        .pr = wished->pr,
+        .pw = wished->pw,
         .room = request->room,
     };
-}
-
-struct request_slot *request_asked_slot(struct request *request, uint32_t member) {
-    for (uint32_t i = 0; i < request->slot_count; i++) {
-        struct request_slot *slot = &request->slots[i];
-        if (slot->member == member && slot->state == SLOT_ASKED)
-            return slot;
-    }
-    return NULL;
-}
-
-bool request_slot_is_primary(const struct request *request, const struct request_slot *slot) {
-    return slot < request->slots + request->n;
-}
-
-uint32_t request_asked_count(const struct request *request) {
-    uint32_t asked = 0;
-    for (uint32_t i = 0; i < request->slot_count; i++)
-        asked += request->slots[i].state == SLOT_ASKED;
-    return asked;
 }
 
 void request_pool_deinit(struct request_pool *pool) {

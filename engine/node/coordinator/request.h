@@ -1,21 +1,23 @@
 /* request: one operation that waits for replicas or for the store, and the pool that it lives in.
+ * Its kind is fixed at birth. Each phase may also be its last.
  *
- *     a read     FREE --> COLLECTING --> (REPAIRING) --> ANSWERED --> FREE
- *     a write    FREE --> (QUERYING) --> (MINTING) --> WRITING --> COLLECTING --> ANSWERED --> FREE
- *                                          |    ^                      |
- *                                          v    +------ repeated ------+
- *                     AWAITING_MAP <--> HANDED --> FREE, or repeated
- *     an update  FREE --> ROUTING --> COLLECTING --> APPLYING --> WRITING --> as a write
- *                          |   ^      (as a read)       |
- *                          v   +---- the next owner ----+
- *                         DELEGATED --> FREE
+ *     a get      COLLECTING --> (REPAIRING) --> ANSWERED
+ *     a put      (QUERYING) --> (MINTING) --> WRITING --> REPLICATING --> ANSWERED
+ *                                 |    ^                       |
+ *                                 v    +------- repeated ------+
+ *            AWAITING_MAP <--> HANDED --> repeated
+ *     an update  ROUTING --> COLLECTING --> APPLYING --> WRITING --> REPLICATING --> ANSWERED
+ *                 |   ^                        |
+ *                 v   +---- the next owner ----+
+ *                DELEGATED
+ *     others     READING
  *
  * Requests are numbered (kind, generation, index in the pool), so a reply finds its request without
  * a search, and a reply to a request that is gone finds nothing. A request that has answered its
  * client stays until every replica has answered or its deadline: that tail is what read repair and
  * hints live on. Tails are bounded too: the oldest ends early when there are too many.
  *
- *     struct request *request = request_acquire(node, REQUEST_PUT);   // null: overloaded
+ *     struct request *request = request_acquire(node, REQUEST_GET, link, tag);  // null: overloaded
  *     request_move(node, request, REQUEST_COLLECTING);
  *     ... struct request *found = request_find(node, message->request);
  *     request_release(node, request);
@@ -24,101 +26,95 @@
 #define DUNLIN_NODE_REQUEST_H
 
 #include "engine/base/deadlines.h"
+#include "engine/cluster/peer_message.h"
 #include "engine/node/coordinator/admission.h"
 #include "engine/node/coordinator/operation.h"
-#include "engine/node/coordinator/quorum.h"
+#include "engine/node/coordinator/quorum_round.h"
 
-/* An update is a REQUEST_GET while it reads, and a REQUEST_PUT once it was applied. */
 enum request_kind {
     REQUEST_GET,
-    REQUEST_PUT,
-    REQUEST_HANDED_PUT,
+    REQUEST_PUT, /* or a delete */
     REQUEST_UPDATE,
-    REQUEST_LOCAL,
+    REQUEST_LOCAL, /* a read of this node's store alone */
     REQUEST_SCAN,
     REQUEST_LISTING,
+    REQUEST_KINDS,
 };
 
 enum request_phase {
-    REQUEST_FREE,
-    REQUEST_READING,  /* of a local read, a scan or a listing: waits for blocks or lists */
-    REQUEST_QUERYING, /* a strict write asks replicas for their greatest timestamp */
-    REQUEST_MINTING, /* waits for a block, or for room in the store; this copy is not written yet */
-    REQUEST_WRITING, /* minted, and not yet in this node's log: no other node knows of it */
-    REQUEST_HANDED,  /* a replica coordinates; its answer is awaited */
+    REQUEST_FREE,         /* also from its birth to its first phase, within one call */
+    REQUEST_READING,      /* waits for blocks, or for lists of keys */
+    REQUEST_COLLECTING,   /* replicas were asked for the object, too few have answered */
+    REQUEST_REPAIRING,    /* a strict read: enough have answered, too few hold the result */
+    REQUEST_QUERYING,     /* a strict write asks replicas for their greatest timestamp */
+    REQUEST_MINTING,      /* waits for a block, or for room in the store; this copy is unwritten */
+    REQUEST_HANDED,       /* a replica coordinates; its answer is awaited */
     REQUEST_AWAITING_MAP, /* all replicas refused it, because they have a newer map */
-    REQUEST_ROUTING,      /* an update has no owner; it stays so only to wait for a newer map */
+    REQUEST_ROUTING,      /* an update has no owner, and waits for a newer map or a busy owner */
     REQUEST_DELEGATED,    /* another owner has the update; its answer is awaited */
     REQUEST_APPLYING,     /* an update has read, and waits for a block or for room in the store */
-    REQUEST_COLLECTING,   /* replicas were asked, too few have answered */
-    REQUEST_REPAIRING,    /* a strict read: enough have answered, too few hold the result */
+    REQUEST_WRITING,      /* minted, and not yet in this node's log: no other node knows of it */
+    REQUEST_REPLICATING,  /* replicas were sent the object, too few have acknowledged it */
     REQUEST_ANSWERED,     /* the client has its answer, some replicas still owe theirs */
     REQUEST_PHASES,
 };
 
-/* What may still become of a write's timestamp. A stored copy keeps the one that it has.
+/* What may still become of a put's timestamp. A stored copy keeps the one that it has.
  *
  *                  no copy exists                    a copy may exist
  *                  TENTATIVE ----------------------> EXPOSED
  *                      |                                | repeated
  *     strict:      UNORDERED --- query --> ORDERED --> FINAL
- *     an update:   UNAPPLIED ----------------------> APPLIED
- *                      '--> UNCHANGED
  */
-enum write_stage {
-    STAGE_TENTATIVE,
-    STAGE_EXPOSED,
-    STAGE_UNORDERED,
-    STAGE_ORDERED,
-    STAGE_FINAL,
-    STAGE_UNAPPLIED,
-    STAGE_UNCHANGED,
-    STAGE_APPLIED,
-    WRITE_STAGES,
+enum write_stage { STAGE_TENTATIVE, STAGE_EXPOSED, STAGE_UNORDERED, STAGE_ORDERED, STAGE_FINAL };
+
+struct read_state {
+    struct timestamp
+        known; /* what the merged object lacks of the writes until then is superseded */
 };
 
-/* Of a write with DW that this node has minted. */
-enum own_sync { OWN_SYNC_NONE, OWN_SYNC_AWAITED, OWN_SYNC_DONE };
-
-enum slot_state { SLOT_UNASKED, SLOT_ASKED, SLOT_ANSWERED, SLOT_FAILED };
-
-/* One member that a request deals with. Slots 0 to n - 1 are the first n of the preference list,
- * those behind them stand in for one of these. */
-struct request_slot {
-    uint16_t member;
-    uint8_t stands_for; /* the slot whose work it does; its own index for the first n */
-    uint8_t relay; /* of a put: the slot whose member brings it the write; else its own index */
-    bool has_stand_in;
-    bool is_spared;  /* of a put: it could be asked, but is behind */
-    bool is_full;    /* its disk has no space: nothing was done */
-    bool any_size;   /* of a read: it was asked for a large object too */
-    bool is_durable; /* a put that it has taken */
-    /* of a read: it stands in for an owner and has nothing for it, which says nothing */
-    bool keeps_nothing;
-    /* after its owners changed: the first question may still be refused, the second one counts */
-    bool was_asked_again;
-    uint8_t refusals; /* because the member had another map */
-    enum slot_state state;
-    /* Of a strict read while the partition moves: a next owner that cannot answer yet. What it is
-     * given counts, as with writes. */
-    bool is_filling;
-    bool is_unlogged;         /* of a read: what it holds would not outlive its process */
-    uint32_t revision;        /* of a read: which revision of the merged object it held; 0 less */
-    uint32_t repair_revision; /* of a read: which revision was last sent to it */
-    uint8_t repairs_under_way;
+struct write_state {
+    struct dot dot;         /* none: it is not minted yet, or an update has changed nothing */
+    struct timestamp newer; /* it has its full effect only if it is later than this; 0: it has */
+    bool existed;           /* it has met a live value */
 };
 
-enum { REQUEST_SLOTS_MAX = RING_LIST_MAX, REQUEST_KEPT_BYTES_MAX = 4096 };
+struct put_state {
+    enum write_stage stage;
+    bool deletes;
+    bool blind;       /* it has no context */
+    bool has_company; /* other values stand beside it */
+    uint8_t tries;    /* how often it was handed over and sent back */
+    uint64_t deadline;
+    struct timestamp at;
+    struct timestamp latest;  /* the greatest that it has met */
+    struct instant handed_at; /* when it was last handed over */
+};
 
-struct keyspace;
+struct update_state {
+    uint16_t owner;       /* the member that it is delegated to */
+    uint16_t passed_over; /* places of the owners that cannot apply it */
+    uint8_t refusals;     /* because an owner had another map */
+    bool awaits_owner;    /* whose window overflows */
+};
 
-/* As the client asked for them, or QUORUM_DEFAULT. */
-struct wished_quorums {
-    uint8_t r, w, dw, pr, pw;
+struct local_state {
+    struct wished_quorums wished;
+    bool must_hold; /* it answers for all owners */
+};
+
+struct scan_state {
+    uint64_t cursor;
+    uint32_t wanted, found;
+    bool takes_held;  /* all that is here, listed or not */
+    bool is_past_key; /* the entry at the request's key was taken */
 };
 
 struct request {
     uint64_t number; /* what replies and waiting reads carry */
+    /* What the replies of fallbacks carry. After a change of the map a member may be asked in both
+     * roles, or for another owner, and its replies come in any order. */
+    uint64_t fallback_number;
     enum request_kind kind;
     enum request_phase phase;
 
@@ -134,66 +130,42 @@ struct request {
     bool from_peer;
     struct link_id link;
     uint64_t tag;
-
-    const struct keyspace *keyspace;
-    uint16_t list[RING_LIST_MAX]; /* the preference list */
-    uint16_t partition;
-    uint8_t n, r, w, dw, pr, pw;
-    uint8_t list_size;
-    struct wished_quorums wished;
-    struct centre_quorums centres;
-    struct side_quorum sides[2]; /* of the owners before, and of the next ones */
-    uint16_t readers;            /* bits: the owners that answer reads, and mint if they can */
-    bool self_is_reader;         /* an own answer counts, where the partition is held */
-    uint8_t left_out;            /* bits: those of the first n that count as no replicas */
-    bool self_is_owner;
-    bool needs_majority;  /* of the owners, for reading and for writing; no stand-in counts */
-    uint16_t passed_over; /* of an update, bits: owners that cannot apply it */
-    bool must_hold;       /* of a local read: it answers for all owners */
-
-    uint8_t slot_count;
-    uint8_t next_fallback; /* the place in the preference list to look at next */
-    uint8_t answers, durable_answers, primary_answers;
-    struct request_slot slots[REQUEST_SLOTS_MAX];
-    uint32_t revision; /* of a read: raised whenever the merged object grows */
-    /* of a read: what the merged object lacks of the writes up to then was superseded */
-    struct timestamp known;
-
+    uint64_t room; /* bytes that the answer may have */
     struct instant began, expires;
-    struct instant handed_at; /* of a handed put: when it was last sent */
 
-    /* Of a put. */
-    enum write_stage stage;
-    enum own_sync own_sync;
-    bool blind;       /* it has no context */
-    bool existed;     /* it has met a live value */
-    bool has_company; /* other values stand beside it */
-    uint8_t tries;    /* how often a handed put was sent back */
-    /* What the replies of fallbacks carry. After a change of the map a member may be asked in both
-     * roles, or for another owner, and its replies come in any order. */
-    uint64_t fallback_number;
-    struct dot dot;
-    uint64_t deadline;
-    struct timestamp at;
-    struct timestamp latest; /* the greatest that it has met */
-    struct timestamp newer;  /* it has its full effect only if it is later than this; 0: it has */
-
+    /* These stay with the place, so that a request in steady state allocates nothing. */
     struct buffer key;
-    struct buffer value; /* of a put that waits, or was handed over; an update's steps */
+    struct buffer value; /* of a put that waits; an update's steps */
     struct buffer
         context;          /* encoded: of a put that waits, then its result; an update's key_state */
-    struct buffer object; /* encoded: what is written, or what was merged so far */
-    uint64_t cursor;      /* of a scan */
-    uint32_t wanted, found;
-    uint64_t room;             /* of a read: bytes that the answer may have */
-    enum operation_kind asked; /* what it began as */
-    bool scans_held;           /* of a scan: all that is here */
-    bool is_past_key;          /* of a scan: the entry at `key` was taken */
-    struct listing *listing;   /* listing.h */
+    struct buffer object; /* encoded: what is written, or what was merged or found so far */
+
+    /* By kind. Whoever acquires the request fills its part. */
+    union {
+        struct local_state local;
+        struct scan_state scan;
+        struct listing *listing; /* listing/listing.h */
+        struct {
+            union {
+                struct read_state read;   /* of a get, and an update until it is applied */
+                struct write_state write; /* of a put, and an update from then on */
+            };
+            union {
+                struct put_state put;
+                struct update_state update;
+            };
+            struct quorum_round round;
+        };
+    };
 };
 
+static inline bool request_has_quorum(const struct request *request) {
+    return request->kind == REQUEST_GET || request->kind == REQUEST_PUT ||
+           request->kind == REQUEST_UPDATE;
+}
+
 /* The pool grows by so many. Few, because several walks visit every place, also the free ones. */
-enum { REQUEST_CHUNK = 8 };
+enum { REQUEST_CHUNK = 8, REQUEST_KEPT_BYTES_MAX = 4096 };
 
 /* The zero value is an empty pool. */
 struct request_pool {
@@ -206,27 +178,18 @@ struct request_pool {
 };
 
 /* Null when requests_max are under way. */
-struct request *request_acquire(struct node *node, enum request_kind kind);
+struct request *request_acquire(struct node *node, enum request_kind kind, struct link_id link,
+                                uint64_t tag);
 void request_release(struct node *node, struct request *request);
 /* Null when the number belongs to a request that is gone. */
 struct request *request_find(struct node *node, uint64_t number);
 void request_move(struct node *node, struct request *request, enum request_phase phase);
-void request_set_stage(struct request *request, enum write_stage stage);
-/* A replica may have done what it was asked to: unless that was a query, a copy may be stored. */
-void request_expose(struct request *request);
-static inline bool request_is_exposed(const struct request *request) {
-    return request->stage == STAGE_EXPOSED || request->stage == STAGE_FINAL ||
-           request->stage == STAGE_APPLIED;
-}
-static inline bool request_is_update(const struct request *request) {
-    return request->asked == OPERATION_UPDATE;
-}
 /* For a node that the request is handed to; at least 1. */
 uint32_t request_milliseconds_left(const struct node *node, const struct request *request);
 /* So many bytes are awaited by a read whose client has room for a large answer. */
 void request_count_asked(struct node *node, struct request *request, uint64_t bytes);
-/* Forgets whom it has asked, and what they answered. Their later replies will find nothing. */
-void request_restart(struct node *node, struct request *request);
+/* Ends its round for one of this kind. Later replies to the former will find nothing. */
+void request_restart(struct node *node, struct request *request, enum round_kind next);
 /* The same for the replies of its fallbacks alone. */
 void request_renumber_fallbacks(struct request *request);
 /* For walks over all: null for a free place. */
@@ -244,19 +207,30 @@ void request_hedge_in_any_case(struct node *node, struct request *request);
 static inline bool request_is_hedged(const struct request *request) {
     return !instant_before(request->timer.due, request->expires);
 }
-
 /* What a read or an update that waits would be submitted as again. Key and steps are borrowed. */
 struct operation request_operation(const struct request *request);
-/* The slot in which this member was asked and has not answered; null when there is none. */
-struct request_slot *request_asked_slot(struct request *request, uint32_t member);
-/* Whether its answer counts towards the quorums. */
-static inline bool request_slot_counts(const struct request *request,
-                                       const struct request_slot *slot) {
-    return (request->left_out >> slot->stands_for & 1) == 0;
-}
-bool request_slot_is_primary(const struct request *request, const struct request_slot *slot);
-uint32_t request_asked_count(const struct request *request);
 
 void request_pool_deinit(struct request_pool *pool);
+
+/* --- request_reply.c */
+
+/* Answers the client or node that asked. The request is still there afterwards. */
+void request_fail(struct node *node, struct request *request, enum operation_status status,
+                  const char *reason);
+/* The same, and it is gone afterwards. A put of which a copy may exist is in doubt instead. */
+void request_refuse(struct node *node, struct request *request, enum operation_status status,
+                    const char *reason);
+/* Its answer has more bytes than there is room for. It is gone afterwards. */
+void request_postpone(struct node *node, struct request *request, uint64_t bytes);
+/* Sets kind and number of the reply, and sends it to the node that has handed the request over. */
+void request_reply(struct node *node, const struct request *request, struct peer_message *reply);
+/* Appends "of node n1", "of nodes n1, n2", or nothing: those that had no space for it. */
+void request_name_full_nodes(const struct node *node, const struct request *request,
+                             struct buffer *to);
+/* The member has refused because it goes by another map. Gives it this node's, which is the newer
+ * one or will soon be replaced. True when the member is to be asked again. After too many refusals
+ * the request waits instead, until a newer map comes or it expires: a leaving node gets the map
+ * that removes it only when the other node has that on disk. */
+MUST_USE bool request_gives_map(struct node *node, uint32_t member, uint8_t *refusals);
 
 #endif

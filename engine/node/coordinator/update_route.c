@@ -12,44 +12,38 @@
 
 /* Only an owner that is filled can apply an update. One elsewhere does not know which replicas are
  * local here, so it is told to wait for all. Release 0.3 would ignore that. */
-static bool goes_elsewhere(const struct node *node, const struct request *request) {
-    return quorum_hands_to_no_reader(request) && cluster_allows(node, PROTOCOL_ACTORS);
+static bool goes_elsewhere(const struct node *node, const struct quorum *quorum) {
+    return (quorum_to_forward(quorum) & quorum->readers) == 0 &&
+           cluster_allows(node, PROTOCOL_ACTORS);
 }
 
-static bool may_apply(struct node *node, const struct request *request, uint32_t place) {
-    uint32_t member = request->list[place];
-    uint32_t candidates = request->readers & ~(uint32_t)(request->left_out | request->passed_over);
-    if ((candidates >> place & 1) == 0)
-        return false;
-    if (request->from_peer)
-        return is_self(node, member);
-    return (quorum_hands_to(request, place) || goes_elsewhere(node, request)) &&
-           (is_self(node, member) || peer_is_usable_since(node, member, request->began));
-}
-
-/* The place in the request's list, which has this node's data centre first; n when there is none.
- * The placement's own order is the same on every node. */
+/* MEMBER_NONE when none is left. The quorum's list has this node's data centre first, but the
+ * placement's order is the same on every node. */
 static uint32_t find_first_owner(struct node *node, const struct request *request) {
-    struct placement placement = placement_in(node, request->keyspace, request->partition);
+    const struct quorum *quorum = &request->round.quorum;
+    struct placement placement = placement_in(node, quorum->keyspace, quorum->partition);
+    uint32_t candidates = route_owners(node, quorum, request->began) & quorum->readers &
+                          ~(uint32_t)(quorum->left_out | request->update.passed_over);
+    if (!request->from_peer && !goes_elsewhere(node, quorum))
+        candidates &= quorum_to_forward(quorum);
     for (uint32_t i = 0; i < placement.n; i++) {
-        for (uint32_t place = 0; place < request->n; place++) {
-            if (request->list[place] == placement.list[i] && may_apply(node, request, place))
-                return place;
-        }
+        uint32_t member = placement.list[i];
+        if ((quorum_places_of(quorum, member) & candidates) != 0 &&
+            (!request->from_peer || is_self(node, member)))
+            return member;
     }
-    return request->n;
+    return MEMBER_NONE;
 }
 
 static void pass_over(struct request *request, uint32_t member) {
-    for (uint32_t place = 0; place < request->n; place++)
-        request->passed_over |= (uint16_t)((request->list[place] == member) << place);
+    request->update.passed_over |= (uint16_t)quorum_places_of(&request->round.quorum, member);
 }
 
 static bool delegate(struct node *node, struct request *request, uint32_t member) {
     struct peer_message message = {
         .kind = PEER_UPDATE,
         .request = request->number,
-        .quorum = {.w = goes_elsewhere(node, request) ? QUORUM_EVERY : 0,
+        .quorum = {.w = goes_elsewhere(node, &request->round.quorum) ? QUORUM_EVERY : 0,
                    .timeout_milliseconds = request_milliseconds_left(node, request)},
         .digest = request->room,
         .key = buffer_bytes(&request->key),
@@ -60,19 +54,16 @@ static bool delegate(struct node *node, struct request *request, uint32_t member
     MARK(node, UPDATE_FORWARDED);
     admission_ask(node, request, member);
     request_move(node, request, REQUEST_DELEGATED);
-    request->slots[0] = (struct request_slot){.member = (uint16_t)member, .state = SLOT_ASKED};
-    request->slot_count = 1;
+    request->update.owner = (uint16_t)member;
     return true;
 }
 
 /* Answers to what the request has asked so far find nothing from now on. */
 static void withdraw(struct node *node, struct request *request) {
-    request->kind = REQUEST_UPDATE;
     if (request->phase != REQUEST_ROUTING)
         request_move(node, request, REQUEST_ROUTING);
-    request_restart(node, request);
-    request->revision = 0;
-    request->tickets.awaits_owner = false;
+    request_restart(node, request, ROUND_NONE);
+    request->update.awaits_owner = false;
     buffer_clear(&request->object);
 }
 
@@ -82,23 +73,20 @@ static void await_owner(struct node *node, struct request *request) {
     if (instant_reached(node->now, instant_after(request->began, admission_patience(node)))) {
         MARK(node, JAMMED_REPLICA_NEEDED);
         node->figures.overload_refusals++;
-        coordinator_put_refuse(node, request, OPERATION_BUSY,
-                               "a replica that is needed is overloaded");
+        request_refuse(node, request, OPERATION_BUSY, "a replica that is needed is overloaded");
         return;
     }
     struct duration pause = {node->config.request_timeout.nanoseconds / LOOKS_PER_TIMEOUT};
-    request->tickets.awaits_owner = true;
+    request->update.awaits_owner = true;
     request->expires = instant_after(request->expires, pause);
     deadlines_set(&node->deadlines, &request->timer, instant_after(node->now, pause));
 }
 
-/* `status` and `reason` are the answer if no owner is left. */
-static void route(struct node *node, struct request *request, enum operation_status status,
-                  const char *reason) {
+/* The refusal is the answer if no owner is left. */
+static void route(struct node *node, struct request *request, struct refusal refusal) {
     withdraw(node, request);
     /* Ends: each round passes over one owner. */
-    for (uint32_t place; (place = find_first_owner(node, request)) < request->n;) {
-        uint32_t member = request->list[place];
+    for (uint32_t member; (member = find_first_owner(node, request)) != MEMBER_NONE;) {
         if (!is_self(node, member) && admission_overflows(node, member)) {
             await_owner(node, request);
             return;
@@ -106,41 +94,135 @@ static void route(struct node *node, struct request *request, enum operation_sta
         if (!is_self(node, member)) {
             if (delegate(node, request, member))
                 return;
-        } else if (update_can_begin(node, request, &reason)) {
-            coordinator_get_begin(node, request);
+        } else if ((refusal.reason = update_obstacle(node, request)) == NULL) {
+            if (read_round_begin(node, request))
+                update_judge(node, request);
             return;
         }
         pass_over(request, member);
     }
     MARK(node, UPDATE_UNAVAILABLE);
-    coordinator_put_refuse(node, request, status, reason);
+    request_refuse(node, request, refusal.status, refusal.reason);
 }
 
 void update_route(struct node *node, struct request *request) {
-    route(node, request, OPERATION_UNAVAILABLE, "no replica of the key can be reached");
+    route(node, request,
+          (struct refusal){OPERATION_UNAVAILABLE, "no replica of the key can be reached"});
 }
 
-void update_pass_on(struct node *node, struct request *request, uint32_t member,
-                    enum operation_status status, const char *reason) {
+/* The member has done nothing, and cannot. */
+static void pass_on(struct node *node, struct request *request, uint32_t member,
+                    struct refusal refusal) {
     MARK(node, UPDATE_PASSED_ON);
     pass_over(request, member);
-    route(node, request, status, reason);
+    route(node, request, refusal);
 }
 
-/* --- the owner's answer ----------------------------------------------------------------------- */
+/* --- beginning -------------------------------------------------------------------------------- */
+
+static void begin(struct node *node, struct request *request, struct bytes steps) {
+    request->update = (struct update_state){0};
+    buffer_append(&request->value, steps);
+    update_route(node, request);
+}
+
+void coordinator_update(struct node *node, const struct operation *operation) {
+    struct request *request = coordinator_accept_write(node, REQUEST_UPDATE, operation);
+    if (request != NULL)
+        begin(node, request, operation->value);
+}
+
+static void refuse_peer(struct node *node, struct link_id link, const struct peer_message *message,
+                        enum peer_status status, const char *reason) {
+    struct peer_message reply = {.kind = PEER_UPDATE_REPLY,
+                                 .request = message->request,
+                                 .status = status,
+                                 .payload = bytes_of_text(reason)};
+    peer_reply(node, link, &reply);
+}
+
+void coordinator_update_for_peer(struct node *node, struct link_id link,
+                                 const struct peer_message *message) {
+    struct operation operation = {
+        .kind = OPERATION_UPDATE,
+        .link = link,
+        .tag = message->request,
+        .key = message->key,
+        .value = message->payload,
+        .r = QUORUM_DEFAULT,
+        .w = message->quorum.w == QUORUM_EVERY ? QUORUM_EVERY : QUORUM_DEFAULT,
+        .dw = QUORUM_DEFAULT,
+        .pr = QUORUM_DEFAULT,
+        .pw = QUORUM_DEFAULT,
+        .room = message->digest < PEER_FRAME_MAX ? message->digest : PEER_FRAME_MAX,
+    };
+    struct quorum quorum;
+    if (coordinator_plan(node, &operation, &quorum).status != OPERATION_OK) {
+        refuse_peer(node, link, message, PEER_UNAVAILABLE, "the replica cannot take the update");
+        return;
+    }
+    struct request *request = coordinator_accept_for_peer(node, REQUEST_UPDATE, &operation, &quorum,
+                                                          message->quorum.timeout_milliseconds);
+    if (request == NULL)
+        refuse_peer(node, link, message, PEER_BUSY, "the replica is overloaded, or stood still");
+    else
+        begin(node, request, operation.value);
+}
+
+/* --- this node is the owner ------------------------------------------------------------------- */
+
+void update_wake(struct node *node, struct request *request) {
+    struct refusal refusal = update_apply(node, request);
+    if (refusal.status != OPERATION_OK)
+        pass_on(node, request, node->self, refusal);
+}
+
+/* The owner's own answer must be part of what an update has read: the merge of answers is what
+ * finds a value in its store that the others have deleted and forgotten. */
+static void judge_read(struct node *node, struct request *request) {
+    const struct quorum_round *round = &request->round;
+    bool has_own = (quorum_round_slots(round, SLOT_ANSWERED) &
+                    quorum_places_of(&round->quorum, node->self)) != 0;
+    if (has_own && read_round_is_met(node, request)) {
+        MARK(node, UPDATE_HAS_READ, .key = buffer_bytes(&request->key), .number = request->number,
+             .value = buffer_bytes(&request->value));
+        request_move(node, request, REQUEST_APPLYING);
+        request_restart(node, request, ROUND_NONE);
+        update_wake(node, request);
+    } else if (quorum_round_awaited(round) == 0) {
+        pass_on(
+            node, request, node->self,
+            (struct refusal){OPERATION_UNAVAILABLE, "too few owners of the key answered the read"});
+    }
+}
+
+void update_judge(struct node *node, struct request *request) {
+    if (request->phase == REQUEST_COLLECTING) {
+        judge_read(node, request);
+        return;
+    }
+    if (write_round_is_met(node, request)) {
+        write_round_acknowledge(node, request);
+        MARK(node, UPDATE_ACKNOWLEDGED, .key = buffer_bytes(&request->key),
+             .number = request->number, .value = buffer_bytes(&request->value));
+        update_complete(node, request, buffer_bytes(&request->context));
+    }
+    write_round_settle(node, request);
+}
+
+/* --- another node is the owner ---------------------------------------------------------------- */
 
 /* Lives as long as the effects of this step. */
 static const char *reason_of(struct node *node, const struct peer_message *message) {
     struct buffer text = {0};
     buffer_append(&text, message->payload);
-    return coordinator_keep_text(node, &text);
+    return operation_keep_reason(node, &text);
 }
 
 static void take_success(struct node *node, struct request *request, struct bytes before) {
     struct key_state state;
     if (!key_state_decode(before, &state)) {
-        coordinator_put_refuse(node, request, OPERATION_IN_DOUBT,
-                               "the replica's answer cannot be read");
+        request_refuse(node, request, OPERATION_IN_DOUBT, "the replica's answer cannot be read");
         return;
     }
     node->figures.writes++;
@@ -151,11 +233,7 @@ static void take_success(struct node *node, struct request *request, struct byte
 /* If the owner has the newer map, it has sent that before its refusal. */
 static void take_other_map(struct node *node, struct request *request) {
     MARK(node, UPDATE_MEETS_OTHER_MAP);
-    struct request_slot *slot = &request->slots[0];
-    slot->refusals = request->tries;
-    bool asks_again = coordinator_gives_map(node, slot);
-    request->tries = slot->refusals;
-    if (asks_again)
+    if (request_gives_map(node, request->update.owner, &request->update.refusals))
         update_route(node, request);
     else
         withdraw(node, request);
@@ -163,7 +241,7 @@ static void take_other_map(struct node *node, struct request *request) {
 
 void update_take_reply(struct node *node, struct request *request, uint32_t member,
                        const struct peer_message *message) {
-    if (request->phase != REQUEST_DELEGATED || request_asked_slot(request, member) == NULL)
+    if (request->phase != REQUEST_DELEGATED || request->update.owner != member)
         return;
     enum peer_status status = message->status;
     if (status == PEER_OK)
@@ -172,45 +250,30 @@ void update_take_reply(struct node *node, struct request *request, uint32_t memb
         take_other_map(node, request);
     else if (status == PEER_LARGE && message->digest > request->room &&
              message->digest <= PEER_FRAME_MAX)
-        coordinator_get_postpone(node, request, message->digest);
+        request_postpone(node, request, message->digest);
     else if (status == PEER_UNAVAILABLE || status == PEER_NO_SPACE)
-        update_pass_on(node, request, member,
-                       status == PEER_NO_SPACE ? OPERATION_FULL : OPERATION_UNAVAILABLE,
-                       reason_of(node, message));
+        pass_on(node, request, member,
+                (struct refusal){status == PEER_NO_SPACE ? OPERATION_FULL : OPERATION_UNAVAILABLE,
+                                 reason_of(node, message)});
     else if (status == PEER_BUSY)
-        coordinator_put_refuse(node, request, OPERATION_BUSY, reason_of(node, message));
+        request_refuse(node, request, OPERATION_BUSY, reason_of(node, message));
     else if (status == PEER_FULL || status == PEER_REFUSED)
-        coordinator_put_refuse(node, request, OPERATION_REFUSED, reason_of(node, message));
+        request_refuse(node, request, OPERATION_REFUSED, reason_of(node, message));
     else
-        coordinator_put_refuse(node, request, OPERATION_IN_DOUBT, reason_of(node, message));
+        request_refuse(node, request, OPERATION_IN_DOUBT, reason_of(node, message));
 }
-
-/* --- what else may happen --------------------------------------------------------------------- */
 
 void update_lost(struct node *node, struct request *request, uint32_t member) {
-    if (request->phase != REQUEST_DELEGATED || request_asked_slot(request, member) == NULL)
+    if (request->phase != REQUEST_DELEGATED || request->update.owner != member)
         return;
     MARK(node, UPDATE_OWNER_LOST);
-    coordinator_put_refuse(node, request, OPERATION_IN_DOUBT,
-                           "the replica that took the update was lost");
-}
-
-void update_expire(struct node *node, struct request *request) {
-    if (request->phase == REQUEST_DELEGATED)
-        coordinator_put_refuse(node, request, OPERATION_IN_DOUBT,
-                               "the replica that took the update did not answer");
-    else if (request->phase == REQUEST_ROUTING)
-        coordinator_put_refuse(node, request, OPERATION_UNAVAILABLE,
-                               "the owners of the key go by another map");
-    else
-        coordinator_put_refuse(node, request, OPERATION_BUSY,
-                               "this node's store did not answer in time");
+    request_refuse(node, request, OPERATION_IN_DOUBT, "the replica that took the update was lost");
 }
 
 /* Only the client's node chooses the owner, so another node gives the update back. */
 void update_anew(struct node *node, struct request *request) {
-    request->tries = 0;
-    request->passed_over = 0;
+    request->update.refusals = 0;
+    request->update.passed_over = 0;
     if (request->phase == REQUEST_DELEGATED)
         return;
     MARK(node, UPDATE_REPLANNED);
@@ -218,6 +281,6 @@ void update_anew(struct node *node, struct request *request) {
         update_route(node, request);
         return;
     }
-    update_reply(node, request, &(struct peer_message){.status = PEER_OTHER_MAP});
+    request_reply(node, request, &(struct peer_message){.status = PEER_OTHER_MAP});
     request_release(node, request);
 }

@@ -22,33 +22,50 @@ static bool client_waits(const struct node *node, const struct request *request)
 
 /* All copies of a strict write must have one timestamp. */
 bool write_order_may_restamp(const struct node *node, const struct request *request) {
-    return request->stage != STAGE_FINAL && client_waits(node, request);
+    return request->put.stage != STAGE_FINAL && client_waits(node, request);
 }
 
 /* Right after it, and not at this moment, so that the write passes as few others as it can. */
 bool write_order_pass(struct node *node, struct request *request, struct timestamp newer) {
-    CHECK(request->stage != STAGE_FINAL);
+    CHECK(request->put.stage != STAGE_FINAL);
     if (!client_waits(node, request))
         return false;
-    request->at =
-        logical_clock_follow(&node->clock, timestamp_later(newer, request->at), node->wall);
+    request->put.at =
+        logical_clock_follow(&node->clock, timestamp_later(newer, request->put.at), node->wall);
+    return true;
+}
+
+bool write_order_end_query(struct node *node, struct request *request) {
+    if (request->from_peer) {
+        request_reply(node, request, &(struct peer_message){.at = request->put.latest});
+        request_release(node, request);
+        return false;
+    }
+    bool is_behind = !timestamp_is_later(request->put.at, request->put.latest);
+    MARK_IF(node, is_behind, QUERY_RAISES_TIMESTAMP);
+    if (is_behind && !write_order_pass(node, request, request->put.latest)) {
+        request_refuse(node, request, OPERATION_BUSY, WRITE_ORDER_TOO_LATE);
+        return false;
+    }
+    put_set_stage(&request->put, STAGE_ORDERED);
     return true;
 }
 
 /* Of a forwarded write, the node that forwarded it decides. */
 bool write_order_needs_repeat(const struct request *request) {
-    CHECK(request_is_exposed(request) || request->stage == STAGE_UNCHANGED);
-    return request->newer.value != 0 && request->stage == STAGE_EXPOSED && !request->from_peer;
+    CHECK(put_is_exposed(&request->put));
+    return request->write.newer.value != 0 && request->put.stage == STAGE_EXPOSED &&
+           !request->from_peer;
 }
 
 bool write_order_repeat(struct node *node, struct request *request) {
     CHECK(write_order_needs_repeat(request));
-    if (!write_order_pass(node, request, timestamp_later(request->newer, request->latest))) {
+    if (!write_order_pass(node, request,
+                          timestamp_later(request->write.newer, request->put.latest))) {
         MARK(node, REPEAT_ABANDONED);
         return false;
     }
     MARK(node, WRITE_REPEATED, .value = buffer_bytes(&request->value));
-    request_set_stage(request, STAGE_FINAL);
-    coordinator_put_resume(node, request);
+    put_set_stage(&request->put, STAGE_FINAL);
     return true;
 }

@@ -64,7 +64,7 @@ void dispatch_fail_all(struct node *node) {
         if (request == NULL)
             continue;
         if (request->phase != REQUEST_ANSWERED)
-            coordinator_fail(node, request, OPERATION_FAILED, "this node's store has failed");
+            request_fail(node, request, OPERATION_FAILED, "this node's store has failed");
         if (request->kind == REQUEST_LISTING)
             listing_release(node, request);
         else

@@ -7,11 +7,11 @@
 
 void node_submit(struct node *node, const struct operation *operation) {
     if (node->phase != NODE_SERVING && (node->phase != NODE_STOPPING || node->close_began)) {
-        coordinator_fail_operation(node, operation, OPERATION_UNAVAILABLE, "this node is stopping");
+        operation_fail(node, operation, OPERATION_UNAVAILABLE, "this node is stopping");
         return;
     }
     if (operation->is_turned_away) {
-        coordinator_fail_operation(node, operation, OPERATION_BUSY, "this node is overloaded");
+        operation_fail(node, operation, OPERATION_BUSY, "this node is overloaded");
         return;
     }
     const char *refusal = settings_match_refusal(node);
@@ -20,7 +20,7 @@ void node_submit(struct node *node, const struct operation *operation) {
                     operation->kind != OPERATION_SCAN &&
                     operation->kind != OPERATION_LIST;
     if (refusal != NULL && !is_local) {
-        coordinator_fail_operation(node, operation, OPERATION_UNAVAILABLE, refusal);
+        operation_fail(node, operation, OPERATION_UNAVAILABLE, refusal);
         return;
     }
     switch (operation->kind) {

@@ -13,12 +13,17 @@ enum listing_phase {
     LISTING_LATE,       /* ends as soon as enough have answered */
 };
 
+struct listing_slot {
+    enum slot_state state;
+    uint8_t refusals; /* because the member had another map */
+};
+
 struct listing {
     enum listing_phase phase;
     uint64_t map;
     uint32_t to, wanted;
     struct listing_merge merge;
-    struct request_slot *slots; /* by member */
+    struct listing_slot *slots; /* by member */
     uint32_t slot_count, awaited;
     /* This node's own list. For a peer there is nothing else. */
     struct key_range_walk own;
@@ -47,11 +52,9 @@ void listing_deinit(struct node *node) {
 
 /* Null when too many requests are under way. */
 static struct request *acquire(struct node *node, struct link_id link, uint64_t tag) {
-    struct request *request = request_acquire(node, REQUEST_LISTING);
+    struct request *request = request_acquire(node, REQUEST_LISTING, link, tag);
     if (request == NULL)
         return NULL;
-    request->link = link;
-    request->tag = tag;
     request->listing = memory_allocate_zeroed(1, sizeof *request->listing);
     request->listing->map = node->map;
     request_move(node, request, REQUEST_READING);
@@ -77,7 +80,7 @@ static void fail(struct node *node, struct request *request) {
     struct buffer reason = {0};
     listing_merge_explain(node, &request->listing->merge, &reason);
     buffer_put_u8(&reason, 0);
-    coordinator_fail(node, request, OPERATION_UNAVAILABLE, (const char *)reason.data);
+    request_fail(node, request, OPERATION_UNAVAILABLE, (const char *)reason.data);
     buffer_deinit(&reason);
     listing_release(node, request);
 }
@@ -136,9 +139,9 @@ static void take_answer(struct node *node, struct request *request, uint32_t mem
     if (member >= listing->slot_count || listing->slots[member].state != SLOT_ASKED ||
         ends_by_new_map(node, request))
         return;
-    struct request_slot *slot = &listing->slots[member];
+    struct listing_slot *slot = &listing->slots[member];
     if (answer->status == PEER_OTHER_MAP &&
-        (!coordinator_gives_map(node, slot) || send_question(node, request, member)))
+        (!request_gives_map(node, member, &slot->refusals) || send_question(node, request, member)))
         return;
     struct key_place end = {(uint32_t)answer->digest, answer->key};
     bool counts = answer->status == PEER_OK && answer->digest <= listing->to &&
@@ -234,8 +237,7 @@ static void ask_readers(struct node *node, struct request *request, const struct
         if (listing->slots[member].state != SLOT_UNASKED)
             continue;
         bool is_asked = is_self(node, member) || send_question(node, request, member);
-        listing->slots[member] =
-            (struct request_slot){.member = member, .state = is_asked ? SLOT_ASKED : SLOT_FAILED};
+        listing->slots[member].state = is_asked ? SLOT_ASKED : SLOT_FAILED;
         listing->awaited += is_asked;
     }
 }
@@ -276,14 +278,12 @@ static uint32_t end_of_range(const struct node *node, uint32_t from, uint32_t wa
 
 void listing_begin(struct node *node, const struct operation *operation) {
     if (operation->cursor >= (uint64_t)node->config.partition_count * MERKLE_LEAVES) {
-        coordinator_fail_operation(node, operation, OPERATION_REFUSED,
-                                   "the cursor is not one of a scan");
+        operation_fail(node, operation, OPERATION_REFUSED, "the cursor is not one of a scan");
         return;
     }
     struct request *request = acquire(node, operation->link, operation->tag);
     if (request == NULL) {
-        coordinator_fail_operation(node, operation, OPERATION_BUSY,
-                                   "too many requests are under way");
+        operation_fail(node, operation, OPERATION_BUSY, "too many requests are under way");
         return;
     }
     struct listing *listing = request->listing;

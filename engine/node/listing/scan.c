@@ -10,13 +10,13 @@
 enum { SCAN_EXAMINED_MAX = 4096, SCAN_POSITION_END = 1 << 22 };
 
 static void complete(struct node *node, struct request *request, uint64_t cursor) {
-    struct bytes *keys = memory_allocate_zeroed(request->found + 1, sizeof *keys);
+    struct bytes *keys = memory_allocate_zeroed(request->scan.found + 1, sizeof *keys);
     struct reader reader = reader_of(buffer_bytes(&request->object));
-    for (uint32_t i = 0; i < request->found; i++)
+    for (uint32_t i = 0; i < request->scan.found; i++)
         keys[i] = reader_bytes(&reader);
     CHECK(reader_finished(&reader));
     struct operation_result result = {
-        .status = OPERATION_OK, .cursor = cursor, .keys = keys, .key_count = request->found};
+        .status = OPERATION_OK, .cursor = cursor, .keys = keys, .key_count = request->scan.found};
     node->complete(node, request->link, request->tag, &result);
     memory_release(keys);
     request_release(node, request);
@@ -27,29 +27,29 @@ static void take_entry(struct node *node, struct request *request, const struct 
     struct object object;
     if (!object_decode(value, &object) || object_live_count(&object) == 0)
         return;
-    if (!request->scans_held &&
+    if (!request->scan.takes_held &&
         !listed_here(node, key->partition, placement_of(node, key->key).keyspace->key_class))
         return;
     buffer_put_bytes(&request->object, key->key);
-    request->found++;
+    request->scan.found++;
 }
 
 /* Where the next entry is looked for: after the last one, or from the cursor's leaf on. */
 static void prepare(struct request *request) {
     if (request->key.size > 0)
         return;
-    uint64_t position = request->cursor == 0 ? 0 : request->cursor - 1;
+    uint64_t position = request->scan.cursor == 0 ? 0 : request->scan.cursor - 1;
     entry_key_leaf_prefix((uint16_t)(position >> 8), (uint8_t)position, &request->key);
-    request->is_past_key = false;
+    request->scan.is_past_key = false;
 }
 
 /* Of what another owner lists, whole partitions are passed over. */
 static bool pass_partition(const struct node *node, struct request *request, uint16_t partition) {
-    if (request->scans_held || !listed_elsewhere(node, partition))
+    if (request->scan.takes_held || !listed_elsewhere(node, partition))
         return false;
     buffer_clear(&request->key);
     entry_key_leaf_prefix((uint16_t)(partition + 1), 0, &request->key);
-    request->is_past_key = false;
+    request->scan.is_past_key = false;
     return true;
 }
 
@@ -60,7 +60,7 @@ static void go_on(struct node *node, struct request *request) {
         struct store_entry entry;
         enum store_status status =
             store_scan(node->store, bytes_of(&PREFIX, 1), buffer_bytes(&request->key),
-                       request->is_past_key, request->number, &entry, node->effects);
+                       request->scan.is_past_key, request->number, &entry, node->effects);
         if (status == STORE_NEED_BLOCK)
             return;
         struct entry_key key;
@@ -69,43 +69,39 @@ static void go_on(struct node *node, struct request *request) {
             return;
         }
         if (status != STORE_OK || !entry_key_decode(entry.key, &key)) {
-            coordinator_fail(node, request, OPERATION_FAILED, "what is held cannot be read");
-            request_release(node, request);
+            request_refuse(node, request, OPERATION_FAILED, "what is held cannot be read");
             return;
         }
         uint64_t position = (uint64_t)key.partition << 8 | key.leaf;
-        bool enough = request->found >= request->wanted || examined >= SCAN_EXAMINED_MAX;
-        if (enough && position + 1 != request->cursor) {
+        bool enough = request->scan.found >= request->scan.wanted || examined >= SCAN_EXAMINED_MAX;
+        if (enough && position + 1 != request->scan.cursor) {
             complete(node, request, position + 1);
             return;
         }
         examined++;
         if (pass_partition(node, request, key.partition))
             continue;
-        request->cursor = position + 1;
+        request->scan.cursor = position + 1;
         take_entry(node, request, &key, entry.value);
         buffer_clear(&request->key);
         buffer_append(&request->key, entry.key);
-        request->is_past_key = true;
+        request->scan.is_past_key = true;
     }
 }
 
 void scan_begin(struct node *node, const struct operation *operation) {
-    struct request *request = request_acquire(node, REQUEST_SCAN);
+    struct request *request = request_acquire(node, REQUEST_SCAN, operation->link, operation->tag);
     if (request == NULL || operation->cursor > SCAN_POSITION_END) {
         enum operation_status status = request == NULL ? OPERATION_BUSY : OPERATION_REFUSED;
         if (request != NULL)
             request_release(node, request);
-        coordinator_fail_operation(node, operation, status,
-                                   status == OPERATION_BUSY ? "too many requests are under way"
-                                                            : "the cursor is not one of a scan");
+        operation_fail(node, operation, status,
+                       status == OPERATION_BUSY ? "too many requests are under way"
+                                                : "the cursor is not one of a scan");
         return;
     }
-    request->link = operation->link;
-    request->tag = operation->tag;
-    request->cursor = operation->cursor;
-    request->wanted = operation->count;
-    request->scans_held = operation->held;
+    request->scan = (struct scan_state){
+        .cursor = operation->cursor, .wanted = operation->count, .takes_held = operation->held};
     request_move(node, request, REQUEST_READING);
     request_start_timer(node, request, node->config.request_timeout);
     prepare(request);

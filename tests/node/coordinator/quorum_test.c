@@ -373,7 +373,7 @@ static void the_own_sync_of_a_first_round_does_not_count_in_the_second(void **st
     for (uint32_t node = 0; node < NODES; node++)
         small_cluster_stall(cluster, node, mints, false);
     small_cluster_run(cluster, duration_of_milliseconds(1));
-    assert_int_equal(request_at(small_cluster_node(cluster, mints), 0)->stage, STAGE_FINAL);
+    assert_int_equal(request_at(small_cluster_node(cluster, mints), 0)->put.stage, STAGE_FINAL);
     propose(second, NULL);
     small_cluster_hold_syncs(cluster, mints, false);
     assert_int_equal(small_cluster_reply(cluster, mints)[0], '-');

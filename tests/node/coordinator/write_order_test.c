@@ -200,8 +200,8 @@ static void a_write_comes_after_all_that_its_replicas_hold_whichever_answers_fir
 static void hold_disks_in_second_round(void *cluster, struct node *node) {
     for (uint32_t i = 0; i < request_capacity(node); i++) {
         const struct request *request = request_at(node, i);
-        for (uint32_t other = 1; request != NULL && request->stage == STAGE_FINAL && other < 3;
-             other++)
+        bool is_put = request != NULL && request->kind == REQUEST_PUT;
+        for (uint32_t other = 1; is_put && request->put.stage == STAGE_FINAL && other < 3; other++)
             small_cluster_hold_disk(cluster, other, true);
     }
 }
@@ -258,7 +258,7 @@ static struct small_cluster *create_strict(uint32_t nodes, enum store_sync sync)
 static void note_stages(void *stages, struct node *node) {
     for (uint32_t i = 0; i < request_capacity(node); i++) {
         if (request_at(node, i) != NULL)
-            *(uint32_t *)stages |= 1U << request_at(node, i)->stage;
+            *(uint32_t *)stages |= 1U << request_at(node, i)->put.stage;
     }
 }
 

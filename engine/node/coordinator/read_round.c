@@ -1,0 +1,273 @@
+/* Asks the replicas of a key for its object, and merges their answers.
+ *
+ *     coordinator --READ--> replica          PEER_LARGE, 1 MiB: the object stays where it is
+ *     session <--OPERATION_LARGE-- coordinator
+ *        | waits until there is room for 1 MiB
+ *     session --get, with room--> coordinator --READ, any size--> replica --object-->
+ *
+ * So no more large objects are under way than this node has room for, whatever its clients ask for.
+ * Small ones, nearly all in most stores, come at once. An update that meets a large object goes the
+ * same way, through the node of its client. */
+#include "engine/base/mark.h"
+#include "engine/node/coordinator/coordinator_internal.h"
+
+_Static_assert((int)PEER_SMALL_OBJECT_MAX == (int)OPERATION_ROOM_SMALL,
+               "what a peer sends unasked fits into the room of a read");
+
+/* --- asking ----------------------------------------------------------------------------------- */
+
+/* The id of the owner whose hints a stand-in is asked for; 0 for an owner. */
+static uint64_t hint_target(const struct node *node, const struct quorum_round *round,
+                            const struct round_slot *slot) {
+    return quorum_round_is_owner(round, slot)
+               ? 0
+               : node->member_ids[round->slots[slot->stands_for].member];
+}
+
+/* This node itself is only noted. It is asked last, because its answer may end the request. */
+static void ask(struct node *node, struct request *request, struct round_slot *slot) {
+    slot->state = SLOT_ASKED;
+    if (is_self(node, slot->member))
+        return;
+    slot->read.any_size = request->room > OPERATION_ROOM_SMALL;
+    struct peer_message message = {
+        .kind = PEER_READ,
+        .request = request->number,
+        .key = buffer_bytes(&request->key),
+        .member = hint_target(node, &request->round, slot),
+        .flags = (slot->read.any_size ? (uint32_t)PEER_FLAG_ANY_SIZE : 0) |
+                 (quorum_round_is_owner(&request->round, slot) ? 0 : (uint32_t)PEER_FLAG_HINT),
+    };
+    admission_ask(node, request, slot->member);
+    if (!peer_send(node, slot->member, &message))
+        quorum_round_take(slot, false);
+}
+
+/* Returns news, like the answer of another node. */
+static bool ask_self(struct node *node, struct request *request) {
+    struct round_slot *slot = quorum_round_asked_slot(&request->round, node->self);
+    if (slot == NULL)
+        return false;
+    struct replica_read read = {.key = buffer_bytes(&request->key),
+                                .target = hint_target(node, &request->round, slot),
+                                .origin = {.kind = ORIGIN_REQUEST, .number = request->number}};
+    struct replica_answer answer = replica_read(node, &read);
+    return answer.origin.kind == ORIGIN_REQUEST &&
+           read_round_take(node, request, node->self, answer.status, answer.object, answer.known);
+}
+
+/* Another owner that was spared so far, or else a fallback that stands in for this one. True when
+ * it is this node that must now be asked. */
+static bool ask_another(struct node *node, struct request *request, uint8_t owner,
+                        bool fallbacks_too) {
+    struct quorum_round *round = &request->round;
+    for (uint32_t i = 0; i < round->quorum.n; i++) {
+        struct round_slot *spare = &round->slots[i];
+        if (spare->state != SLOT_UNASKED || !quorum_round_takes_instead(round, i, owner))
+            continue;
+        ask(node, request, spare);
+        if (spare->state == SLOT_ASKED)
+            return is_self(node, spare->member);
+    }
+    if (!fallbacks_too)
+        return false;
+    struct round_slot *slot = quorum_round_add_stand_in(
+        round, owner, route_fallbacks(node, &round->quorum, request->began, true));
+    if (slot == NULL)
+        return false;
+    MARK(node, READ_ASKS_FALLBACK);
+    round->slots[owner].has_stand_in = true;
+    ask(node, request, slot);
+    return is_self(node, slot->member);
+}
+
+/* With read repair, all owners are asked, so that each is seen and can be repaired; without, only
+ * as many as are needed, unless the fastest of all are to answer. */
+static uint32_t how_many_to_ask(const struct node *node, const struct request *request) {
+    const struct quorum *quorum = &request->round.quorum;
+    /* Its own answer is enough, and its write repairs the others. */
+    if (request->kind == REQUEST_UPDATE && quorum->r == 1 && quorum->pr <= 1)
+        return 1;
+    if (node->config.read_repair || node->config.ask_all || quorum_repairs_first(quorum) ||
+        quorum_reads_beyond_own(quorum))
+        return quorum_count(quorum_to_read(quorum));
+    return quorum->r > quorum->pr ? quorum->r : quorum->pr;
+}
+
+/* Asks owners until so many are asked: first those of which each data centre wants some. Returns
+ * how many are. */
+static uint32_t ask_owners(struct node *node, struct request *request, uint32_t usable,
+                           uint32_t wanted) {
+    struct quorum_round *round = &request->round;
+    uint32_t n = round->quorum.n, asked = quorum_round_awaited(round);
+    bool writes = quorum_repairs_first(&round->quorum) || request->kind == REQUEST_UPDATE;
+    uint32_t spared =
+        admission_spare(node, request, usable, QUORUM_OF_READ | (writes ? QUORUM_OF_WRITE : 0));
+    for (uint32_t i = 0; i < 2 * n && asked < wanted; i++) {
+        uint32_t place = i < n ? i : i - n;
+        struct round_slot *slot = &round->slots[place];
+        if (slot->state != SLOT_UNASKED || quorum_has(spared, place) ||
+            (i < n && !quorum_round_wants_more(round, place)))
+            continue;
+        ask(node, request, slot);
+        asked += slot->state == SLOT_ASKED;
+    }
+    return asked;
+}
+
+/* An owner of those before or after, while the partition moves. */
+static bool is_being_filled(const struct node *node, const struct quorum_round *round,
+                            const struct round_slot *slot) {
+    const struct quorum *quorum = &round->quorum;
+    return quorum_round_is_owner(round, slot) &&
+           moving_list_of(&node->moving, quorum->partition, quorum->keyspace->key_class) != NULL;
+}
+
+bool read_round_begin(struct node *node, struct request *request) {
+    struct quorum_round *round = &request->round;
+    uint64_t number = request->number;
+    uint32_t usable = route_readers(node, &round->quorum, request->began);
+    request_move(node, request, REQUEST_COLLECTING);
+    quorum_round_reset(round, ROUND_READ);
+    quorum_round_open(round, usable);
+    for (uint32_t i = 0; i < round->quorum.n; i++) {
+        struct round_slot *slot = &round->slots[i];
+        if (is_self(node, slot->member) && slot->state == SLOT_UNASKED)
+            ask(node, request, slot);
+        else if (is_self(node, slot->member))
+            slot->read.is_filling = is_being_filled(node, round, slot);
+    }
+    uint32_t wanted = how_many_to_ask(node, request);
+    uint32_t asked = ask_owners(node, request, usable, wanted);
+    for (uint8_t i = 0; i < round->quorum.n && asked < wanted; i++) {
+        if (round->slots[i].state == SLOT_FAILED && !is_self(node, round->slots[i].member) &&
+            quorum_has(quorum_to_read(&round->quorum), i)) {
+            (void)ask_another(node, request, i, true);
+            asked++;
+        }
+    }
+    return ask_self(node, request) || request->number == number;
+}
+
+bool read_round_hedge(struct node *node, struct request *request) {
+    if (request->phase != REQUEST_COLLECTING)
+        return false;
+    MARK(node, READ_HEDGED);
+    uint64_t number = request->number;
+    bool self_next = false;
+    for (uint8_t i = 0; i < request->round.quorum.n; i++) {
+        const struct round_slot *slot = &request->round.slots[i];
+        if (slot->state == SLOT_ASKED && !slot->has_stand_in)
+            self_next = ask_another(node, request, i, true) || self_next;
+    }
+    return (self_next && ask_self(node, request)) || request->number == number;
+}
+
+/* --- answers ---------------------------------------------------------------------------------- */
+
+/* A former owner that has yet to hear of the joint phase still answers. Writes need not have
+ * reached it, so its answer must not take the place of a next owner's. */
+static bool is_no_reader(const struct quorum_round *round, const struct round_slot *slot) {
+    return quorum_round_is_owner(round, slot) &&
+           !quorum_has(round->quorum.readers, slot->stands_for);
+}
+
+bool read_round_take(struct node *node, struct request *request, uint32_t member,
+                     enum peer_status status, struct bytes payload, struct timestamp known) {
+    struct quorum_round *round = &request->round;
+    struct round_slot *slot = quorum_round_asked_slot(round, member);
+    if (slot == NULL)
+        return false;
+    if (status == PEER_OTHER_MAP) {
+        if (request_gives_map(node, member, &slot->refusals))
+            ask(node, request, slot);
+        if (slot->state == SLOT_ASKED)
+            return false;
+    }
+    if ((status == PEER_OK || status == PEER_UNWRITTEN) && is_no_reader(round, slot)) {
+        MARK(node, READ_FROM_FORMER_REPLICA);
+        status = PEER_NOT_HELD;
+        payload = (struct bytes){0};
+    }
+    slot->read.is_unlogged = status == PEER_UNWRITTEN;
+    if (slot->read.is_unlogged)
+        status = PEER_OK;
+    if (request->phase == REQUEST_COLLECTING && payload.size > request->room) {
+        MARK(node, READ_NEEDS_MORE_ROOM);
+        request_postpone(node, request, payload.size);
+        return false;
+    }
+    bool is_merged = status == PEER_OK && read_merge(request, slot, payload, known);
+    bool keeps_nothing = !quorum_round_is_owner(round, slot) && payload.size == 0;
+    slot->state = is_merged && !keeps_nothing ? SLOT_ANSWERED : SLOT_FAILED;
+    slot->read.is_filling = status == PEER_NOT_HELD && is_being_filled(node, round, slot);
+    /* An owner that lost what it held has no stand-in, because there are no hints for it. */
+    bool self_next = !is_merged && request->phase == REQUEST_COLLECTING &&
+                     ask_another(node, request, slot->stands_for, status != PEER_NOT_HELD);
+    return !self_next || ask_self(node, request);
+}
+
+bool read_round_lost(struct node *node, struct request *request, uint32_t member) {
+    if (quorum_round_asked_slot(&request->round, member) != NULL)
+        return read_round_take(node, request, member, PEER_FAILED, (struct bytes){0},
+                               (struct timestamp){0});
+    for (uint32_t i = 0; i < request->round.quorum.n; i++) {
+        struct round_slot *slot = &request->round.slots[i];
+        if (slot->member == member && slot->read.repairs_under_way > 0)
+            slot->read.repairs_under_way = 1;
+    }
+    return read_repair_take(request, member, false);
+}
+
+bool read_round_take_size(struct node *node, struct request *request, uint32_t member,
+                          uint64_t bytes) {
+    struct round_slot *slot = quorum_round_asked_slot(&request->round, member);
+    if (slot == NULL)
+        return false;
+    /* No member of good faith says so. */
+    if (slot->read.any_size || bytes <= PEER_SMALL_OBJECT_MAX || bytes > PEER_FRAME_MAX)
+        return read_round_lost(node, request, member);
+    if (request->phase == REQUEST_COLLECTING && bytes > request->room) {
+        request_postpone(node, request, bytes);
+        return false;
+    }
+    /* The client has its answer, or has room for this one: the object is wanted for what
+     * follows. */
+    if (request->room < bytes)
+        request->room = bytes;
+    ask(node, request, slot);
+    return slot->state == SLOT_FAILED;
+}
+
+/* --- the end ---------------------------------------------------------------------------------- */
+
+/* Whether a client who is answered now is given a value. */
+static bool has_live_value(const struct node *node, const struct request *request) {
+    struct object object;
+    return request->object.size > 0 && object_decode(buffer_bytes(&request->object), &object) &&
+           object_exists(&object, node->wall);
+}
+
+/* A stand-in counts only when no owner is waited for, or the hedge has passed, because an owner may
+ * know better. */
+bool read_round_is_met(const struct node *node, const struct request *request) {
+    const struct quorum_round *round = &request->round;
+    if (quorum_round_read_is_met(round, false))
+        return true;
+    bool awaits_owner =
+        (quorum_round_slots(round, SLOT_ASKED) & quorum_owners(&round->quorum)) != 0;
+    return (!awaits_owner || request_is_hedged(request)) && quorum_round_read_is_met(round, true) &&
+           has_live_value(node, request);
+}
+
+void read_round_fail(struct node *node, struct request *request, uint16_t partition) {
+    request_refuse(
+        node, request, OPERATION_UNAVAILABLE,
+        route_why_unavailable(node, partition, "too few owners of the key answered the read"));
+}
+
+void read_round_finish(struct node *node, struct request *request) {
+    if (node->config.read_repair)
+        read_repair_send(node, request, false);
+    request_release(node, request);
+}

@@ -1,0 +1,355 @@
+/* Sends what this node has minted to the key's replicas, or to those that stand in for them. */
+#include "engine/base/mark.h"
+#include "engine/base/text.h"
+#include "engine/node/coordinator/coordinator_internal.h"
+
+/* --- asking ----------------------------------------------------------------------------------- */
+
+/* Before the client has its answer, a replica is told which sibling is new: it reports what is
+ * newer than that. Afterwards it takes the object like any repair. */
+static struct peer_message write_message(const struct request *request) {
+    struct peer_message message = {
+        .kind = PEER_WRITE,
+        .request = request->number,
+        .key = buffer_bytes(&request->key),
+        .payload = buffer_bytes(&request->object),
+        .flags = request->round.quorum.dw > 0 ? (uint32_t)PEER_FLAG_DURABLE : 0,
+    };
+    if (request->phase != REQUEST_ANSWERED)
+        message.dot = request->write.dot;
+    return message;
+}
+
+/* A stand-in takes the write as a hint. */
+static void ask(struct node *node, struct request *request, struct round_slot *slot) {
+    struct peer_message message = write_message(request);
+    if (!quorum_round_is_owner(&request->round, slot)) {
+        message.request = request->fallback_number;
+        message.flags |= PEER_FLAG_HINT;
+        message.member = node->member_ids[request->round.slots[slot->stands_for].member];
+    }
+    slot->state = peer_send(node, slot->member, &message) ? SLOT_ASKED : SLOT_FAILED;
+}
+
+/* The next usable fallback takes the write for this owner, unless another one did so before. */
+static void ask_stand_in(struct node *node, struct request *request, uint8_t owner) {
+    struct quorum_round *round = &request->round;
+    if (round->slots[owner].has_stand_in)
+        return;
+    struct round_slot *slot = quorum_round_add_stand_in(
+        round, owner, route_fallbacks(node, &round->quorum, request->began, false));
+    if (slot == NULL)
+        return;
+    MARK(node, FALLBACK_ASKED);
+    ask(node, request, slot);
+    round->slots[owner].has_stand_in = slot->state == SLOT_ASKED;
+}
+
+/* The object is encoded once, and the same frame goes to every replica. The other frame is for
+ * those that pass it on. */
+static struct bytes frame_for(const struct node *node, const struct request *request,
+                              bool passes_on, struct buffer frames[2]) {
+    struct buffer *frame = &frames[passes_on];
+    if (frame->size == 0) {
+        struct peer_message message = write_message(request);
+        message.flags |= passes_on ? (uint32_t)PEER_FLAG_PASS_ON : 0;
+        message.clock = node->clock.last;
+        message.map = node->map;
+        peer_message_encode(&message, frame);
+    }
+    return buffer_bytes(frame);
+}
+
+/* Returns the owners that pass the write on. */
+static uint32_t open_slots(struct node *node, struct request *request) {
+    struct quorum_round *round = &request->round;
+    uint32_t usable = route_owners(node, &round->quorum, request->began), relays = 0;
+    /* Without hints, one that is spared would lack the write until anti-entropy comes. */
+    bool keeps_hints =
+        round->quorum.keyspace->config.sloppy && node->config.handoff_interval.nanoseconds != 0;
+    uint32_t spared = keeps_hints ? admission_spare(node, request, usable, QUORUM_OF_WRITE) : 0;
+    usable &= ~spared;
+    quorum_round_open(round, usable);
+    request_renumber_fallbacks(request);
+    for (uint32_t i = 0; i < round->quorum.n; i++) {
+        struct round_slot *slot = &round->slots[i];
+        slot->write.is_spared = quorum_has(spared, i);
+        if (slot->state != SLOT_ASKED || is_self(node, slot->member))
+            continue;
+        admission_ask(node, request, slot->member);
+        slot->write.relay = (uint8_t)relay_place(node, &round->quorum, i, usable);
+        relays |= slot->write.relay == i ? 0 : 1U << slot->write.relay;
+    }
+    return relays;
+}
+
+static bool spares_any(const struct quorum_round *round) {
+    for (uint32_t i = 0; i < round->quorum.n; i++) {
+        if (round->slots[i].write.is_spared)
+            return true;
+    }
+    return false;
+}
+
+static void ask_all(struct node *node, struct request *request) {
+    const struct quorum_round *round = &request->round;
+    struct buffer frames[2] = {{0}, {0}};
+    uint32_t relays = open_slots(node, request);
+    for (uint32_t i = 0; i < round->quorum.n; i++) {
+        const struct round_slot *slot = &round->slots[i];
+        if (slot->state == SLOT_ASKED && slot->write.relay == i && !is_self(node, slot->member))
+            peer_send_frame(node, slot->member,
+                            frame_for(node, request, quorum_has(relays, i), frames));
+    }
+    /* A relay may be cut off from an owner that this node reaches, and does not say so. */
+    if (relays != 0 || spares_any(round))
+        request_hedge_in_any_case(node, request);
+    buffer_deinit(&frames[0]);
+    buffer_deinit(&frames[1]);
+    for (uint8_t i = 0; i < round->quorum.n; i++) {
+        if (round->slots[i].state == SLOT_FAILED)
+            ask_stand_in(node, request, i);
+    }
+}
+
+/* Asks the replicas that were left out because they are behind: the quorum needs them after all. */
+static void ask_spared(struct node *node, struct request *request) {
+    for (uint32_t i = 0; i < request->round.quorum.n; i++) {
+        struct round_slot *slot = &request->round.slots[i];
+        if (slot->write.is_spared && slot->state == SLOT_FAILED)
+            ask(node, request, slot);
+        slot->write.is_spared = false;
+    }
+}
+
+/* The same once half of its time is over: one that it counts on instead may be silent. */
+static void ask_spared_late(struct node *node, struct request *request) {
+    struct duration half = {duration_between(request->began, request->expires).nanoseconds / 2};
+    struct instant due = instant_after(request->began, half);
+    if (instant_reached(node->now, due))
+        ask_spared(node, request);
+    else if (spares_any(&request->round))
+        deadlines_set(&node->deadlines, &request->timer, due);
+}
+
+/* The member of this slot does not pass the write on, or too late: the others are asked
+ * directly. */
+static void ask_without(struct node *node, struct request *request, uint32_t relay) {
+    for (uint8_t i = 0; i < request->round.quorum.n; i++) {
+        struct round_slot *slot = &request->round.slots[i];
+        if (slot->write.relay != relay || i == relay || slot->state != SLOT_ASKED)
+            continue;
+        MARK(node, RELAY_BYPASSED);
+        slot->write.relay = i;
+        ask(node, request, slot);
+        if (slot->state == SLOT_FAILED)
+            ask_stand_in(node, request, i);
+    }
+}
+
+void write_round_hedge(struct node *node, struct request *request) {
+    if (request->phase == REQUEST_WRITING) {
+        MARK(node, WRITE_OVERTAKES_LOG);
+        replica_stop_awaiting_log(node);
+        return;
+    }
+    for (uint8_t i = 0; i < request->round.quorum.n; i++) {
+        const struct round_slot *slot = &request->round.slots[i];
+        if (slot->state != SLOT_ASKED || is_self(node, slot->member))
+            continue;
+        /* To another data centre the distance alone may take longer, and the client has its answer
+         * already. */
+        if (request->phase == REQUEST_ANSWERED && !relay_is_near(node, slot->member))
+            continue;
+        MARK(node, WRITE_HEDGED);
+        if (slot->write.relay == i && node->config.hedge_after.nanoseconds != 0)
+            ask_stand_in(node, request, i);
+        ask_without(node, request, slot->write.relay);
+    }
+    if (request->phase == REQUEST_REPLICATING)
+        ask_spared_late(node, request);
+}
+
+/* --- answers ---------------------------------------------------------------------------------- */
+
+static bool take(struct node *node, struct request *request, struct round_slot *slot,
+                 enum peer_status status, bool is_durable) {
+    if (slot == NULL)
+        return false;
+    slot->state = status == PEER_OK ? SLOT_ANSWERED : SLOT_FAILED;
+    slot->is_full = status == PEER_NO_SPACE;
+    slot->write.is_durable = is_durable;
+    if (status != PEER_OK) {
+        request->round.slots[slot->stands_for].has_stand_in = false;
+        ask_stand_in(node, request, slot->stands_for);
+        ask_without(node, request, (uint32_t)(slot - request->round.slots));
+    }
+    return true;
+}
+
+/* The replica goes by another map. False when the write neither asks it again nor waits for that
+ * map. */
+static bool outlasts_refusal(struct node *node, struct request *request, struct round_slot *slot) {
+    if (slot->write.was_asked_again) {
+        slot->write.was_asked_again = false;
+        return true;
+    }
+    if (!request_gives_map(node, slot->member, &slot->refusals))
+        return request->phase != REQUEST_ANSWERED;
+    ask(node, request, slot);
+    return slot->state == SLOT_ASKED;
+}
+
+bool write_round_take_reply(struct node *node, struct request *request, uint32_t member,
+                            const struct peer_message *reply) {
+    struct round_slot *slot = quorum_round_asked_slot(&request->round, member);
+    /* The owner that minted a delete may have missed what it deletes. */
+    request->write.existed |= (reply->flags & PEER_FLAG_EXISTED) != 0;
+    /* What a former owner acknowledges is no hint, and a fallback's hint is no copy. */
+    if (slot == NULL ||
+        quorum_round_is_owner(&request->round, slot) != (reply->request == request->number))
+        return false;
+    if (reply->status == PEER_OTHER_MAP && outlasts_refusal(node, request, slot))
+        return false;
+    request->write.newer = timestamp_later(request->write.newer, reply->at);
+    return take(node, request, slot, reply->status, (reply->flags & PEER_FLAG_DURABLE) != 0);
+}
+
+bool write_round_take_own(struct node *node, struct request *request,
+                          const struct replica_answer *answer) {
+    struct quorum_round *round = &request->round;
+    if (!answer->durable_part)
+        return take(node, request, quorum_round_asked_slot(round, node->self), answer->status,
+                    false);
+    if (round->own_sync != OWN_SYNC_AWAITED)
+        return false;
+    round->own_sync = OWN_SYNC_DONE;
+    return true;
+}
+
+bool write_round_lost(struct node *node, struct request *request, uint32_t member) {
+    return take(node, request, quorum_round_asked_slot(&request->round, member), PEER_FAILED,
+                false);
+}
+
+/* --- the end ---------------------------------------------------------------------------------- */
+
+static const char *why_in_doubt(struct node *node, const struct request *request) {
+    struct buffer reason = {0}, nodes = {0};
+    text_append(&reason, "too few replicas acknowledged the write in time");
+    request_name_full_nodes(node, request, &nodes);
+    text_append(&reason, nodes.size > 0 ? ": no space is left on the disk " : "");
+    buffer_append(&reason, buffer_bytes(&nodes));
+    buffer_deinit(&nodes);
+    return operation_keep_reason(node, &reason);
+}
+
+void write_round_give_up(struct node *node, struct request *request, const char *reason) {
+    MARK(node, WRITE_IN_DOUBT);
+    bool has_changed = request->write.dot.counter != 0;
+    request_move(node, request, REQUEST_ANSWERED);
+    request_fail(node, request, has_changed ? OPERATION_IN_DOUBT : OPERATION_UNAVAILABLE,
+                 reason != NULL ? reason : why_in_doubt(node, request));
+}
+
+static void give_up_if_hopeless(struct node *node, struct request *request) {
+    if (quorum_round_write_can_be_met(&request->round))
+        return;
+    ask_spared(node, request);
+    if (!quorum_round_write_can_be_met(&request->round))
+        write_round_give_up(node, request, NULL);
+}
+
+bool write_round_is_met(struct node *node, struct request *request) {
+    if (request->phase != REQUEST_REPLICATING)
+        return false;
+    if (quorum_round_write_is_met(&request->round))
+        return true;
+    give_up_if_hopeless(node, request);
+    return false;
+}
+
+void write_round_acknowledge(struct node *node, struct request *request) {
+    const struct quorum *quorum = &request->round.quorum;
+    struct dot dot = request->write.dot;
+    MARK_IF(node, dot.counter != 0, WRITE_ACKNOWLEDGED, .key = buffer_bytes(&request->key),
+            .number = dot.actor, .other = dot.counter,
+            .value =
+                bytes_of((uint8_t[]){quorum->wished.w, quorum->wished.dw, quorum->wished.pw}, 3));
+    MARK_IF(node, quorum_round_rests_on_stand_in(&request->round), WRITE_ACKNOWLEDGED_BY_HINTS);
+    MARK_IF(node, node->moving.phase != MOVING_NOT, WRITE_ACKNOWLEDGED_IN_MOVE);
+    MARK_IF(node, quorum->keyspace->config.w_place == QUORUM_LOCAL, WRITE_QUORUM_LOCAL);
+    MARK_IF(node, quorum->keyspace->config.w_place == QUORUM_EACH, WRITE_QUORUM_EACH);
+    node->figures.writes++;
+    request_move(node, request, REQUEST_ANSWERED);
+}
+
+void write_round_finish(struct node *node, struct request *request) {
+    const struct quorum *quorum = &request->round.quorum;
+    for (uint32_t i = 0; quorum->keyspace->config.sloppy && i < quorum->n; i++) {
+        uint32_t member = quorum->list[i];
+        if (is_self(node, member) || quorum_round_covers(&request->round, i))
+            continue;
+        struct replica_write hint = {.key = buffer_bytes(&request->key),
+                                     .object = buffer_bytes(&request->object),
+                                     .target = node->member_ids[member]};
+        MARK(node, COORDINATOR_KEEPS_HINT);
+        (void)replica_write(node, &hint);
+        if (!instant_before(node->replica->hints.owners_changed_at, request->began))
+            hints_add_to_backlog(node, member);
+    }
+    request_release(node, request);
+}
+
+void write_round_settle(struct node *node, struct request *request) {
+    if (request->phase == REQUEST_ANSWERED && quorum_round_awaited(&request->round) == 0)
+        write_round_finish(node, request);
+}
+
+/* --- beginning -------------------------------------------------------------------------------- */
+
+static enum own_sync own_sync_for(const struct node *node, const struct request *request) {
+    bool counts = request->round.quorum.dw > 0 && !node->members[node->self].only_coordinates;
+    return counts ? OWN_SYNC_AWAITED : OWN_SYNC_NONE;
+}
+
+bool write_round_written(struct node *node, struct request *request) {
+    if (request->phase != REQUEST_WRITING)
+        return false;
+    request_move(node, request, REQUEST_REPLICATING);
+    ask_all(node, request);
+    return true;
+}
+
+void write_round_begin(struct node *node, struct request *request, uint64_t sequence) {
+    request_move(node, request, REQUEST_WRITING);
+    quorum_round_reset(&request->round, ROUND_WRITE);
+    request->round.own_sync = own_sync_for(node, request);
+    /* Nobody has answered yet, so it can only turn out to be hopeless. */
+    if (!replica_await_written(node, request->number, sequence) &&
+        write_round_written(node, request))
+        give_up_if_hopeless(node, request);
+    replica_acknowledge_request(node, request->number, sequence, request->round.quorum.dw > 0);
+}
+
+bool write_round_anew(struct node *node, struct request *request, bool was_durable) {
+    struct quorum_round *round = &request->round;
+    bool was_sent = request->phase == REQUEST_REPLICATING;
+    if (!was_durable && round->quorum.dw > 0) {
+        /* Replicas that were not asked to sync never say that they have, so their answers are
+         * void. */
+        if (was_sent)
+            request_restart(node, request, ROUND_WRITE);
+        round->own_sync = own_sync_for(node, request);
+        replica_acknowledge_request(node, request->number, node->replica->last_sequence, true);
+    }
+    if (!round->quorum.self_is_owner)
+        round->own_sync = OWN_SYNC_NONE;
+    if (!was_sent)
+        return false;
+    MARK(node, WRITE_REPLANNED);
+    struct quorum_round before = *round;
+    ask_all(node, request);
+    quorum_round_keep_answers(round, &before);
+    return true;
+}
