@@ -96,7 +96,7 @@ file(GLOB_RECURSE NODE_SOURCES CONFIGURE_DEPENDS engine/node/*.c)
 add_library(dunlin_node STATIC ${NODE_SOURCES})
 target_link_libraries(dunlin_node PUBLIC dunlin_cluster dunlin_store PkgConfig::NETTLE)
 
-file(GLOB SIM_SOURCES CONFIGURE_DEPENDS sim/*.c)
+file(GLOB_RECURSE SIM_SOURCES CONFIGURE_DEPENDS sim/*.c)
 add_library(dunlin_world STATIC ${SIM_SOURCES})
 target_link_libraries(dunlin_world PUBLIC dunlin_node)
 

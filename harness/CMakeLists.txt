@@ -1,16 +1,16 @@
 # The harness library (everything but main) and the command dunlin-sim.
-foreach(room scenario faults judge clients run explain replay export shrink sweep explore commands)
-    file(GLOB sources CONFIGURE_DEPENDS ${room}/*.c)
-    list(APPEND HARNESS_SOURCES ${sources})
-endforeach()
-file(GLOB REPORT_SOURCES CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/reports/*.c)
+file(GLOB_RECURSE HARNESS_SOURCES CONFIGURE_DEPENDS *.c)
+list(FILTER HARNESS_SOURCES EXCLUDE REGEX "/harness/(main\\.c|bench/[^/]*)$")
+file(GLOB_RECURSE REPORT_SOURCES CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/reports/*.c)
 # Pages and plots are texts of the program: people change them where they lie.
-set(TEXTS explain/page.html=PAGE_TEMPLATE ../reports/tradeoff.html=TRADEOFF_PAGE
-    ../reports/plot.gnuplot=PLOT_BEGIN ../reports/latency.gnuplot=PLOT_LATENCY
-    ../reports/choice.gnuplot=PLOT_CHOICE ../reports/freshness.gnuplot=PLOT_FRESHNESS
-    ../reports/availability.gnuplot=PLOT_AVAILABILITY ../reports/staleness.gnuplot=PLOT_STALENESS
-    ../reports/partition.gnuplot=PLOT_PARTITION ../reports/likelihood.gnuplot=PLOT_LIKELIHOOD
-    ../reports/coverage.gnuplot=PLOT_COVERAGE ../scenarios/tradeoff.yaml=TRADEOFF_SCENARIO)
+set(reports ../reports)
+set(tradeoff ../reports/tradeoff)
+set(TEXTS explain/page.html=PAGE_TEMPLATE ../scenarios/tradeoff.yaml=TRADEOFF_SCENARIO
+    ${reports}/plot.gnuplot=PLOT_BEGIN ${reports}/freshness.gnuplot=PLOT_FRESHNESS
+    ${reports}/likelihood.gnuplot=PLOT_LIKELIHOOD ${reports}/coverage.gnuplot=PLOT_COVERAGE
+    ${tradeoff}/tradeoff.html=TRADEOFF_PAGE ${tradeoff}/availability.gnuplot=PLOT_AVAILABILITY
+    ${tradeoff}/latency.gnuplot=PLOT_LATENCY ${tradeoff}/staleness.gnuplot=PLOT_STALENESS
+    ${tradeoff}/choice.gnuplot=PLOT_CHOICE ${tradeoff}/partition.gnuplot=PLOT_PARTITION)
 foreach(text ${TEXTS})
     string(REGEX MATCH "^(.*)=(.*)$" text ${text})
     set(file ${CMAKE_CURRENT_SOURCE_DIR}/${CMAKE_MATCH_1})

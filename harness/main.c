@@ -1,7 +1,7 @@
 /* dunlin-sim: runs scenarios against the production engine in a simulated world. */
+#include "harness/base/breakdown.h"
+#include "harness/base/stack.h"
 #include "harness/commands/sim_command.h"
-#include "harness/run/breakdown.h"
-#include "harness/run/stack.h"
 #include "server/release/release.h"
 
 #include <stdio.h>

@@ -1,7 +1,7 @@
 #include "reports/freshness.h"
 
+#include "harness/base/progress.h"
 #include "harness/run/run.h"
-#include "harness/sweep/progress.h"
 #include "reports/crew.h"
 #include "reports/visibility.h"
 

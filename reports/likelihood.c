@@ -1,6 +1,6 @@
 #include "reports/likelihood.h"
 
-#include "harness/commands/output.h"
+#include "harness/base/output.h"
 #include "reports/plot.h"
 
 #include <inttypes.h>

@@ -1,6 +1,6 @@
 #include "reports/plot.h"
 
-#include "harness/commands/output.h"
+#include "harness/base/output.h"
 #include "harness/sweep/worker_child.h"
 
 #include <errno.h>

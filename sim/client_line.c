@@ -1,6 +1,6 @@
 #include "sim/client_line.h"
 
-#include "sim/connection.h"
+#include "sim/network/connection.h"
 
 bool client_line_is_for(const struct delivery *delivery) {
     bool keeps_order = delivery->kind == EVENT_LINK_ACCEPTED ||

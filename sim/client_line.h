@@ -12,7 +12,7 @@
 #ifndef DUNLIN_SIM_CLIENT_LINE_H
 #define DUNLIN_SIM_CLIENT_LINE_H
 
-#include "sim/delivery.h"
+#include "sim/base/delivery.h"
 #include "sim/world.h"
 
 #define CLIENT_LINE_TURN ((struct duration){2000000})

@@ -1,6 +1,6 @@
 #include "sim/simulated_host.h"
 
-#include "sim/random_stream.h"
+#include "sim/base/random_stream.h"
 
 #include <stdlib.h>
 

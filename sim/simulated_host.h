@@ -11,10 +11,10 @@
 #ifndef DUNLIN_SIM_SIMULATED_HOST_H
 #define DUNLIN_SIM_SIMULATED_HOST_H
 
+#include "sim/base/timeline.h"
 #include "sim/client_line.h"
+#include "sim/disk/simulated_disk.h"
 #include "sim/host_clock.h"
-#include "sim/simulated_disk.h"
-#include "sim/timeline.h"
 
 struct simulated_host {
     char *name;

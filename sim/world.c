@@ -1,7 +1,7 @@
 #include "sim/world_internal.h"
 
 #include "engine/base/hash.h"
-#include "sim/random_stream.h"
+#include "sim/base/random_stream.h"
 
 #include <stdlib.h>
 

@@ -23,7 +23,7 @@
 
 #include "engine/base/effect.h"
 #include "engine/base/prng.h"
-#include "sim/distribution.h"
+#include "sim/base/distribution.h"
 
 struct world;
 

@@ -2,8 +2,8 @@
 #ifndef DUNLIN_SIM_WORLD_INTERNAL_H
 #define DUNLIN_SIM_WORLD_INTERNAL_H
 
-#include "sim/network.h"
-#include "sim/rolling_hash.h"
+#include "sim/base/rolling_hash.h"
+#include "sim/network/network.h"
 #include "sim/simulated_host.h"
 #include "sim/world.h"
 

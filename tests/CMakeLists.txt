@@ -97,7 +97,7 @@ add_dependencies(cluster_probe_test dunlin-sim)
 # Programs on real processes that are run by hand: scripts/torture, scripts/move-benchmark,
 # scripts/probe-benchmark, scripts/benchmark.
 file(GLOB torture CONFIGURE_DEPENDS server/torture/*.c)
-set(paced_load server/bench/paced_load.c ../harness/judge/histogram.c)
+set(paced_load server/bench/paced_load.c ../harness/base/histogram.c)
 set(move_bench server/bench/move_bench.c server/bench/distance.c ${paced_load})
 set(probe_bench server/bench/probe_bench.c ${paced_load})
 set(latency_bench server/bench/latency_bench.c ${paced_load})

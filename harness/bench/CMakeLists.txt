@@ -16,7 +16,7 @@ if(NOT DUNLIN_STORE_BENCH OR NOT ROCKSDB_INCLUDE OR NOT ROCKSDB_LIBRARY OR NOT L
 endif()
 
 file(GLOB BENCH_SOURCES CONFIGURE_DEPENDS bench_*.c store_bench.c)
-add_executable(store_bench ${BENCH_SOURCES} ${PROJECT_SOURCE_DIR}/harness/judge/histogram.c)
+add_executable(store_bench ${BENCH_SOURCES} ${PROJECT_SOURCE_DIR}/harness/base/histogram.c)
 target_compile_definitions(store_bench PRIVATE _GNU_SOURCE)
 target_include_directories(store_bench SYSTEM PRIVATE ${ROCKSDB_INCLUDE} ${LEVELDB_INCLUDE})
 target_link_libraries(store_bench PRIVATE dunlin_config dunlin_blocking_store ${ROCKSDB_LIBRARY}

@@ -16,8 +16,8 @@
 #ifndef DUNLIN_HARNESS_BENCH_BENCH_WORKLOAD_H
 #define DUNLIN_HARNESS_BENCH_BENCH_WORKLOAD_H
 
+#include "harness/base/histogram.h"
 #include "harness/bench/bench_engine.h"
-#include "harness/judge/histogram.h"
 
 enum bench_kind {
     BENCH_LOAD,

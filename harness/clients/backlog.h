@@ -18,7 +18,7 @@
 #ifndef DUNLIN_HARNESS_BACKLOG_H
 #define DUNLIN_HARNESS_BACKLOG_H
 
-#include "harness/judge/request_log.h"
+#include "harness/judge/record/request_log.h"
 
 struct skipped_requests {
     uint64_t due, count; /* the first one; the others follow at the backlog's `gap` */

@@ -3,7 +3,7 @@
 
 #include "engine/base/text.h"
 #include "harness/clients/reply_reader.h"
-#include "harness/clients/written_value.h"
+#include "harness/judge/record/written_value.h"
 
 enum { WORDS_MAX = 12, MILLISECONDS_PER_SECOND = 1000 };
 

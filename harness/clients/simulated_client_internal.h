@@ -15,7 +15,7 @@
 #include "engine/base/event.h"
 #include "harness/clients/backlog.h"
 #include "harness/clients/simulated_client.h"
-#include "harness/judge/oracle_walks.h"
+#include "harness/judge/oracles/oracle_walks.h"
 
 enum client_phase { CLIENT_IDLE, CLIENT_CONNECTING, CLIENT_READING, CLIENT_WRITING };
 enum client_link_state { CLIENT_LINK_NONE, CLIENT_LINK_CONNECTING, CLIENT_LINK_OPEN };

@@ -2,8 +2,8 @@
 #include "harness/clients/simulated_client_internal.h"
 
 #include "harness/clients/reply_reader.h"
-#include "harness/judge/oracle.h"
-#include "harness/judge/oracle_updates.h"
+#include "harness/judge/oracles/oracle.h"
+#include "harness/judge/oracles/oracle_updates.h"
 
 #include <stdio.h>
 

@@ -3,7 +3,7 @@
 #include "harness/clients/simulated_client_internal.h"
 
 #include "harness/clients/reply_reader.h"
-#include "harness/judge/oracle_updates.h"
+#include "harness/judge/oracles/oracle_updates.h"
 
 #include <inttypes.h>
 #include <stdio.h>

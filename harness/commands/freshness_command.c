@@ -1,6 +1,6 @@
+#include "harness/base/progress.h"
 #include "harness/commands/sim_command.h"
 #include "harness/scenario/scenario.h"
-#include "harness/sweep/progress.h"
 #include "reports/freshness.h"
 #include "server/text/quoting.h"
 

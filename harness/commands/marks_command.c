@@ -1,5 +1,5 @@
 #include "harness/commands/sim_command.h"
-#include "harness/run/coverage.h"
+#include "harness/run/cluster/coverage.h"
 #include "harness/run/run.h"
 
 #include <stdio.h>

@@ -1,4 +1,4 @@
-#include "harness/commands/output.h"
+#include "harness/base/output.h"
 #include "harness/commands/sim_command.h"
 #include "harness/sweep/pool.h"
 #include "harness/sweep/results.h"

@@ -1,10 +1,10 @@
 #include "engine/base/text.h"
-#include "harness/commands/output.h"
+#include "harness/base/output.h"
+#include "harness/base/progress.h"
 #include "harness/commands/sim_command.h"
 #include "harness/scenario/scenario_node_file.h"
 #include "harness/scenario/scenario_source.h"
-#include "harness/sweep/progress.h"
-#include "reports/tradeoff_files.h"
+#include "reports/tradeoff/tradeoff_files.h"
 #include "server/text/quoting.h"
 #include "server/yaml/config_reader.h"
 

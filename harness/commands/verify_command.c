@@ -1,5 +1,5 @@
 #include "harness/commands/sim_command.h"
-#include "harness/run/narrator.h"
+#include "harness/explain/narrator.h"
 #include "harness/run/run_report.h"
 #include "harness/scenario/scenario.h"
 

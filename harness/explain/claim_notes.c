@@ -2,7 +2,7 @@
 
 #include "engine/base/text.h"
 #include "engine/data/entry_key.h"
-#include "harness/judge/generations.h"
+#include "harness/judge/ledger/generations.h"
 #include "server/text/quoting.h"
 
 /* --- recording -------------------------------------------------------------------------------- */

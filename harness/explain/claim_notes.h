@@ -13,7 +13,7 @@
 
 #include "engine/base/mark.h"
 #include "harness/explain/subject.h"
-#include "harness/judge/claims.h"
+#include "harness/judge/claims/claims.h"
 
 struct claim_watch {
     struct recording *recording;

@@ -3,7 +3,7 @@
 #include "engine/base/text.h"
 #include "harness/explain/claim_notes.h"
 #include "harness/explain/turning_points.h"
-#include "harness/judge/request_log.h"
+#include "harness/judge/record/request_log.h"
 #include "harness/run/run_report.h"
 #include "harness/scenario/name_set.h"
 

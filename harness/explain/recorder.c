@@ -3,10 +3,10 @@
 #include "engine/base/hash.h"
 #include "engine/base/text.h"
 #include "engine/data/entry_key.h"
-#include "harness/run/narrator.h"
-#include "harness/run/run_claims.h"
+#include "harness/explain/narrator.h"
+#include "harness/run/cluster/survey.h"
 #include "harness/run/run_report.h"
-#include "harness/run/survey.h"
+#include "harness/run/watch/run_claims.h"
 #include "harness/scenario/name_set.h"
 
 #include <stdlib.h>

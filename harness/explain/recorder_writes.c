@@ -3,8 +3,8 @@
 #include "engine/base/hash.h"
 #include "engine/base/text.h"
 #include "harness/clients/reply_reader.h"
-#include "harness/clients/written_value.h"
-#include "harness/judge/generations.h"
+#include "harness/judge/ledger/generations.h"
+#include "harness/judge/record/written_value.h"
 
 /* --- what an object holds --------------------------------------------------------------------- */
 

@@ -1,7 +1,7 @@
 /* The story of a broken bound: the requests that failed, and the slowest that did not. */
 #include "engine/base/text.h"
 #include "harness/explain/story_internal.h"
-#include "harness/judge/request_log.h"
+#include "harness/judge/record/request_log.h"
 #include "harness/scenario/name_set.h"
 #include "server/text/quoting.h"
 

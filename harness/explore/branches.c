@@ -1,6 +1,6 @@
 #include "harness/explore/branches.h"
 
-#include "harness/scenario/mark_names.h"
+#include "harness/tables/mark_names.h"
 
 #include <stdio.h>
 

@@ -1,7 +1,7 @@
 #include "harness/explore/corpus_files.h"
 
 #include "engine/base/hash.h"
-#include "harness/commands/output.h"
+#include "harness/base/output.h"
 #include "server/text/quoting.h"
 
 #include <inttypes.h>

@@ -1,7 +1,7 @@
 /* Faults and operations that wait for a mark. They stay with their mark when later mutations move
  * it. A mutant knows which marks its parent reached; a dense scenario guesses from its themes. */
 #include "harness/explore/draft.h"
-#include "harness/scenario/mark_names.h"
+#include "harness/tables/mark_names.h"
 
 static uint64_t just_before(const struct sighting *seen) {
     return seen->at - seen->at % MILLISECOND;

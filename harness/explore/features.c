@@ -3,7 +3,7 @@
 #include "engine/base/hash.h"
 #include "engine/base/mark.h"
 #include "harness/faults/schedule.h"
-#include "harness/run/coverage.h"
+#include "harness/run/cluster/coverage.h"
 
 #include <sys/mman.h>
 

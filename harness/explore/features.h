@@ -4,7 +4,7 @@
  *     counts     a mark or a metric, and roughly how often: 1, 2-3, 4-15, 16 or more times
  *     settings   a mark under one kind of quorum
  *     pairs      a mark, the last fault before it, and whether that hit its node
- *     states     an abstract state of the cluster (harness/run/coverage.h)
+ *     states     an abstract state of the cluster (harness/run/cluster/coverage.h)
  *     sequences  two marks that one node reached for the first time, one after the other
  *
  * The run is in a child process, so the result lies in memory that is shared with it.
@@ -17,8 +17,8 @@
 #ifndef DUNLIN_HARNESS_FEATURES_H
 #define DUNLIN_HARNESS_FEATURES_H
 
-#include "harness/scenario/mark_names.h"
 #include "harness/shrink/trial.h"
+#include "harness/tables/mark_names.h"
 
 enum feature_family {
     FEATURE_COUNTS,

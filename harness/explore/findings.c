@@ -1,7 +1,7 @@
 #include "harness/explore/findings.h"
 
 #include "engine/base/hash.h"
-#include "harness/commands/output.h"
+#include "harness/base/output.h"
 #include "harness/commands/sim_command.h"
 #include "harness/shrink/case_file.h"
 #include "harness/sweep/worker.h"

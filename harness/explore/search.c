@@ -1,7 +1,7 @@
 #include "harness/explore/search.h"
 
 #include "engine/base/hash.h"
-#include "harness/commands/output.h"
+#include "harness/base/output.h"
 #include "harness/commands/sim_command.h"
 #include "harness/explore/candidates.h"
 #include "harness/explore/corpus_files.h"

@@ -1,7 +1,7 @@
 #include "harness/explore/search_log.h"
 
-#include "harness/commands/output.h"
-#include "harness/judge/shares.h"
+#include "harness/base/output.h"
+#include "harness/judge/record/shares.h"
 #include "harness/shrink/timeline.h"
 #include "harness/sweep/worker.h"
 #include "reports/plot.h"

@@ -6,10 +6,10 @@
 #ifndef DUNLIN_HARNESS_SEARCH_LOG_H
 #define DUNLIN_HARNESS_SEARCH_LOG_H
 
+#include "harness/base/progress.h"
 #include "harness/explore/corpus.h"
 #include "harness/explore/findings.h"
 #include "harness/explore/search.h"
-#include "harness/sweep/progress.h"
 
 struct search_log {
     const struct search_settings *settings;

@@ -8,9 +8,9 @@
 #include "engine/data/slot.h"
 #include "engine/node/replica/only_copy.h"
 #include "engine/store/store.h"
-#include "harness/clients/written_value.h"
-#include "harness/judge/oracle.h"
-#include "harness/judge/oracle_updates.h"
+#include "harness/judge/oracles/oracle.h"
+#include "harness/judge/oracles/oracle_updates.h"
+#include "harness/judge/record/written_value.h"
 
 /* A checkpoint as a store. What it writes goes nowhere. */
 struct opened {

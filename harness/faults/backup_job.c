@@ -4,7 +4,7 @@
 #include "engine/data/backup_protocol.h"
 #include "harness/clients/reply_reader.h"
 #include "harness/faults/backup_copy.h"
-#include "harness/judge/truth_notes.h"
+#include "harness/judge/truth/truth_notes.h"
 
 enum { SILENCE_SECONDS = 2 };
 

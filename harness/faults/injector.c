@@ -2,7 +2,7 @@
 
 #include "engine/cluster/agreement.h"
 #include "engine/node/core/core.h"
-#include "harness/judge/uptime.h"
+#include "harness/judge/truth/uptime.h"
 #include "sim/world_load.h"
 
 #include <stdlib.h>

@@ -11,7 +11,7 @@
 #define DUNLIN_HARNESS_INJECTOR_H
 
 #include "harness/faults/schedule.h"
-#include "harness/judge/oracle.h"
+#include "harness/judge/oracles/oracle.h"
 
 struct injector;
 struct administrator;

@@ -8,7 +8,7 @@
 #include "harness/faults/impostor.h"
 #include "harness/faults/injector.h"
 #include "harness/faults/mover.h"
-#include "harness/judge/truth_notes.h"
+#include "harness/judge/truth/truth_notes.h"
 
 enum { SECRET_TEXT_SIZE = 24 };
 

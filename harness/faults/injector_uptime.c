@@ -1,10 +1,10 @@
 /* Tells the ground truth what condition each node and link is in (uptime.h). */
 #include "harness/faults/injector_internal.h"
 
-#include "harness/judge/key_promises.h"
-#include "harness/judge/obstacles.h"
-#include "harness/judge/reachable_quorum.h"
-#include "harness/judge/uptime.h"
+#include "harness/judge/oracles/reachable_quorum.h"
+#include "harness/judge/record/key_promises.h"
+#include "harness/judge/truth/obstacles.h"
+#include "harness/judge/truth/uptime.h"
 
 /* A node that has stood still refuses writes for this long after its next step. */
 enum { WAKING_MILLISECONDS = 250 };

@@ -4,7 +4,7 @@
 #include "engine/base/quantity.h"
 #include "engine/base/text.h"
 #include "harness/faults/schedule_internal.h"
-#include "harness/scenario/mark_names.h"
+#include "harness/tables/mark_names.h"
 
 uint64_t planner_draw(struct planner *planner, struct value_range range) {
     return range.low == range.high ? range.low : prng_between(planner->prng, range.low, range.high);

@@ -1,12 +1,12 @@
-#include "harness/judge/history_internal.h"
+#include "harness/judge/record/history_internal.h"
 
 #include "engine/base/text.h"
-#include "harness/judge/key_promises.h"
-#include "harness/judge/obstacles.h"
-#include "harness/judge/oracle.h"
-#include "harness/judge/oracle_updates.h"
-#include "harness/judge/truth_notes.h"
-#include "harness/judge/uptime.h"
+#include "harness/judge/oracles/oracle.h"
+#include "harness/judge/oracles/oracle_updates.h"
+#include "harness/judge/record/key_promises.h"
+#include "harness/judge/truth/obstacles.h"
+#include "harness/judge/truth/truth_notes.h"
+#include "harness/judge/truth/uptime.h"
 
 #include <stdarg.h>
 #include <stdio.h>

@@ -27,13 +27,13 @@
 #define DUNLIN_HARNESS_HISTORY_H
 
 #include "engine/base/list.h"
-#include "harness/judge/figures.h"
-#include "harness/judge/histogram.h"
-#include "harness/judge/id_set.h"
-#include "harness/judge/operation_log.h"
-#include "harness/judge/truth.h"
-#include "harness/judge/violation.h"
+#include "harness/base/histogram.h"
+#include "harness/judge/record/id_set.h"
+#include "harness/judge/record/operation_log.h"
+#include "harness/judge/record/violation.h"
+#include "harness/judge/truth/truth.h"
 #include "harness/scenario/scenario.h"
+#include "harness/tables/figures.h"
 #include "sim/world.h"
 
 enum { FRONTIER_MAX = 8, HISTORY_SESSIONS = 1 << 14 };

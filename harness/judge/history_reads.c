@@ -1,10 +1,10 @@
 /* The history is told of reads, and of the values that they show. */
-#include "harness/judge/history_internal.h"
+#include "harness/judge/record/history_internal.h"
 
 #include "engine/base/text.h"
-#include "harness/judge/key_promises.h"
-#include "harness/judge/oracle.h"
-#include "harness/judge/oracle_updates.h"
+#include "harness/judge/oracles/oracle.h"
+#include "harness/judge/oracles/oracle_updates.h"
+#include "harness/judge/record/key_promises.h"
 
 void history_begin_read(const struct history *history, struct read_record *read,
                         const struct read_request *request, struct instant now) {

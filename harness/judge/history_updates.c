@@ -1,8 +1,8 @@
 /* What the oracles of updates remember of a run, and the check of each value that a read shows. */
-#include "harness/judge/oracle_updates.h"
+#include "harness/judge/oracles/oracle_updates.h"
 
 #include "engine/base/text.h"
-#include "harness/clients/written_value.h"
+#include "harness/judge/record/written_value.h"
 #include "server/text/quoting.h"
 
 #include <inttypes.h>

@@ -1,7 +1,7 @@
 /* The history is told how writes begin and end. */
-#include "harness/judge/history_internal.h"
+#include "harness/judge/record/history_internal.h"
 
-#include "harness/judge/oracle_updates.h"
+#include "harness/judge/oracles/oracle_updates.h"
 
 #include <stdlib.h>
 

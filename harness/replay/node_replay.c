@@ -1,8 +1,8 @@
 #include "harness/replay/node_replay.h"
 
 #include "engine/node/node.h"
+#include "harness/base/breakdown.h"
 #include "harness/commands/sim_command.h"
-#include "harness/run/breakdown.h"
 #include "server/recording/recording_reader.h"
 #include "server/text/quoting.h"
 

@@ -6,7 +6,7 @@
 #include "engine/data/object.h"
 #include "engine/node/client/commands/command_table.h"
 #include "engine/node/client/protocol/resp_parser.h"
-#include "harness/scenario/mark_names.h"
+#include "harness/tables/mark_names.h"
 #include "server/text/quoting.h"
 
 #include <inttypes.h>

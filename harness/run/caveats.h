@@ -10,7 +10,7 @@
 #define DUNLIN_HARNESS_CAVEATS_H
 
 #include "engine/base/bytes.h"
-#include "harness/judge/figures.h"
+#include "harness/tables/figures.h"
 
 uint64_t caveats_failed_requests(const uint64_t figures[FIGURE_COUNT]);
 /* False when nothing was lost, failed, excused or left undone. */

@@ -1,11 +1,11 @@
 #include "harness/run/run.h"
 
-#include "harness/judge/request_log.h"
-#include "harness/judge/truth_notes.h"
-#include "harness/run/run_claims.h"
-#include "harness/run/run_decisions.h"
+#include "harness/judge/record/request_log.h"
+#include "harness/judge/truth/truth_notes.h"
+#include "harness/run/cluster/survey.h"
 #include "harness/run/run_internal.h"
-#include "harness/run/survey.h"
+#include "harness/run/watch/run_claims.h"
+#include "harness/run/watch/run_decisions.h"
 
 #include <stdio.h>
 #include <stdlib.h>

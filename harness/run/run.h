@@ -12,8 +12,8 @@
 #define DUNLIN_HARNESS_RUN_H
 
 #include "harness/faults/sabotage.h"
-#include "harness/judge/figures.h"
 #include "harness/judge/history.h"
+#include "harness/tables/figures.h"
 #include "sim/world.h"
 
 enum run_status {

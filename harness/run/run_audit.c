@@ -9,8 +9,8 @@
  *
  * To the oracles a round is a short one-way partition, and an auditor is a client like any other.
  */
-#include "harness/run/run_claims.h"
 #include "harness/run/run_internal.h"
+#include "harness/run/watch/run_claims.h"
 
 #include <stdlib.h>
 

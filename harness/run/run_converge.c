@@ -1,9 +1,9 @@
 #include "harness/run/run_internal.h"
 
 #include "engine/base/text.h"
-#include "harness/judge/obstacles.h"
-#include "harness/judge/truth_notes.h"
-#include "harness/judge/uptime.h"
+#include "harness/judge/truth/obstacles.h"
+#include "harness/judge/truth/truth_notes.h"
+#include "harness/judge/truth/uptime.h"
 #include "harness/run/run_report.h"
 #include "sim/world_traffic.h"
 

@@ -28,12 +28,12 @@
 
 #include "engine/base/list.h"
 #include "harness/clients/administrator.h"
+#include "harness/clients/inspector.h"
 #include "harness/clients/simulated_client.h"
+#include "harness/clients/visitor.h"
 #include "harness/faults/injector.h"
 #include "harness/faults/liar.h"
-#include "harness/run/inspector.h"
 #include "harness/run/run.h"
-#include "harness/run/visitor.h"
 
 /* One of the keys whose only copy a running node may have lost. */
 struct lost_key {

@@ -3,11 +3,11 @@
 
 #include "engine/cluster/agreement.h"
 #include "engine/node/peers/node_link.h"
-#include "harness/judge/decisions.h"
-#include "harness/judge/oracle_updates.h"
-#include "harness/judge/uptime.h"
-#include "harness/run/run_claims.h"
-#include "harness/run/run_decisions.h"
+#include "harness/judge/claims/decisions.h"
+#include "harness/judge/oracles/oracle_updates.h"
+#include "harness/judge/truth/uptime.h"
+#include "harness/run/watch/run_claims.h"
+#include "harness/run/watch/run_decisions.h"
 
 #include <stdio.h>
 #include <stdlib.h>

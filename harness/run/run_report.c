@@ -2,7 +2,7 @@
 
 #include "engine/base/text.h"
 #include "harness/commands/sim_command.h"
-#include "harness/judge/shares.h"
+#include "harness/judge/record/shares.h"
 #include "harness/run/caveats.h"
 
 #include <errno.h>

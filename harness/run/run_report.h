@@ -6,7 +6,7 @@
 #ifndef DUNLIN_HARNESS_RUN_REPORT_H
 #define DUNLIN_HARNESS_RUN_REPORT_H
 
-#include "harness/run/release_stamp.h"
+#include "harness/base/release_stamp.h"
 #include "harness/run/run.h"
 #include "server/text/quoting.h"
 

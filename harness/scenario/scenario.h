@@ -13,9 +13,9 @@
 #define DUNLIN_HARNESS_SCENARIO_H
 
 #include "engine/node/node.h"
-#include "harness/faults/faults.h"
-#include "harness/judge/oracles.h"
-#include "harness/scenario/actions.h"
+#include "harness/tables/actions.h"
+#include "harness/tables/faults.h"
+#include "harness/tables/oracles.h"
 #include "server/yaml/config_problem.h"
 #include "sim/world.h"
 

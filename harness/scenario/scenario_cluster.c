@@ -2,7 +2,7 @@
 #include "engine/node/core/limits_fit.h"
 #include "harness/scenario/name_set.h"
 #include "harness/scenario/scenario_names.h"
-#include "sim/file_image.h"
+#include "sim/disk/file_image.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,6 +1,6 @@
-#include "harness/judge/figures.h"
 #include "harness/scenario/scenario_units.h"
 #include "harness/scenario/scenario_words.h"
+#include "harness/tables/figures.h"
 
 #define ORACLE_NAME(enumerator, name, mode) [ORACLE_##enumerator] = #name,
 static const char *const ORACLE_NAMES[ORACLE_COUNT] = {

@@ -7,8 +7,8 @@
 #define DUNLIN_HARNESS_SCENARIO_FILE_H
 
 #include "engine/node/node.h"
-#include "harness/judge/oracles.h"
-#include "harness/scenario/actions.h"
+#include "harness/tables/actions.h"
+#include "harness/tables/oracles.h"
 #include "server/yaml/config_problem.h"
 
 struct distribution_file {

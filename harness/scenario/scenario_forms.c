@@ -1,10 +1,10 @@
 #include "harness/scenario/scenario_forms.h"
 
-#include "harness/judge/figures.h"
-#include "harness/scenario/mark_names.h"
 #include "harness/scenario/scenario.h"
 #include "harness/scenario/scenario_file.h"
 #include "harness/scenario/scenario_words.h"
+#include "harness/tables/figures.h"
+#include "harness/tables/mark_names.h"
 
 /* --- texts ------------------------------------------------------------------------------------ */
 

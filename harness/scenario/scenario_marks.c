@@ -1,8 +1,8 @@
 /* Marks in a scenario: the one that a fault or an operation waits for, and those that a run must
  * reach. */
-#include "harness/scenario/mark_names.h"
 #include "harness/scenario/name_set.h"
 #include "harness/scenario/scenario_units.h"
+#include "harness/tables/mark_names.h"
 #include "server/yaml/config_hints.h"
 
 #include <stdio.h>

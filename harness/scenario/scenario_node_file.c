@@ -3,7 +3,7 @@
 #include "engine/base/text.h"
 #include "engine/data/ring.h"
 #include "harness/scenario/scenario_names.h"
-#include "harness/shrink/yaml_tree.h"
+#include "harness/scenario/yaml_tree.h"
 #include "server/text/quoting.h"
 #include "server/yaml/config_reader.h"
 #include "server/yaml/former_values.h"

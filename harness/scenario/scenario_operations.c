@@ -1,10 +1,10 @@
 /* Operations that are written out, and what a run must reach for its verdict to mean anything. */
 #include "engine/base/text.h"
-#include "harness/judge/figures.h"
 #include "harness/scenario/expected_reply.h"
 #include "harness/scenario/name_set.h"
 #include "harness/scenario/scenario_units.h"
 #include "harness/scenario/scenario_words.h"
+#include "harness/tables/figures.h"
 
 #include <stdlib.h>
 

@@ -1,7 +1,7 @@
 #include "harness/scenario/scenario_words.h"
 
-#include "harness/faults/faults.h"
-#include "harness/scenario/actions.h"
+#include "harness/tables/actions.h"
+#include "harness/tables/faults.h"
 
 #include <stddef.h>
 

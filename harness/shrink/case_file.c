@@ -1,7 +1,7 @@
 #include "harness/shrink/case_file.h"
 
 #include "engine/base/text.h"
-#include "harness/run/release_stamp.h"
+#include "harness/base/release_stamp.h"
 #include "server/text/quoting.h"
 
 #include <inttypes.h>

@@ -9,7 +9,7 @@
 #ifndef DUNLIN_HARNESS_RENAMING_H
 #define DUNLIN_HARNESS_RENAMING_H
 
-#include "harness/shrink/yaml_tree.h"
+#include "harness/scenario/yaml_tree.h"
 
 struct renaming;
 

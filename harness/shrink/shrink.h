@@ -16,8 +16,8 @@
 #ifndef DUNLIN_HARNESS_SHRINK_H
 #define DUNLIN_HARNESS_SHRINK_H
 
+#include "harness/scenario/yaml_tree.h"
 #include "harness/shrink/trial.h"
-#include "harness/shrink/yaml_tree.h"
 
 /* Slightly different worlds in which a case should fail as well. */
 enum { SHRINK_WORLDS = 2 };

@@ -14,7 +14,7 @@
 #define DUNLIN_HARNESS_TIMELINE_H
 
 #include "engine/base/list.h"
-#include "harness/shrink/yaml_tree.h"
+#include "harness/scenario/yaml_tree.h"
 
 #define MILLISECOND ((uint64_t)1000000)
 #define SECOND (1000 * MILLISECOND)

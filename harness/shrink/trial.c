@@ -1,7 +1,7 @@
 #include "harness/shrink/trial.h"
 
+#include "harness/base/kept_memory.h"
 #include "harness/commands/sim_command.h"
-#include "harness/run/kept_memory.h"
 #include "harness/run/watchdog.h"
 #include "harness/sweep/worker.h"
 

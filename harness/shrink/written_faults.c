@@ -1,7 +1,7 @@
 /* What the faults of one seed came to, as faults with one time and with names. */
 #include "harness/faults/schedule.h"
-#include "harness/scenario/mark_names.h"
 #include "harness/shrink/written_run.h"
+#include "harness/tables/mark_names.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -13,7 +13,7 @@
 #define DUNLIN_HARNESS_WRITTEN_RUN_H
 
 #include "harness/clients/simulated_client.h"
-#include "harness/shrink/yaml_tree.h"
+#include "harness/scenario/yaml_tree.h"
 
 /* What happened up to `end`. The scenario's text must be as it was read. */
 struct tree *written_run(const struct scenario *scenario, uint64_t seed,

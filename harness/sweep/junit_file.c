@@ -1,6 +1,6 @@
 #include "harness/sweep/junit_file.h"
 
-#include "harness/commands/output.h"
+#include "harness/base/output.h"
 #include "harness/commands/sim_command.h"
 
 #include <inttypes.h>

@@ -1,8 +1,8 @@
 #include "harness/sweep/results.h"
 
-#include "harness/commands/output.h"
+#include "harness/base/output.h"
 #include "harness/commands/sim_command.h"
-#include "harness/judge/shares.h"
+#include "harness/judge/record/shares.h"
 #include "harness/run/caveats.h"
 
 #include <inttypes.h>

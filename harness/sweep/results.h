@@ -13,9 +13,9 @@
 #ifndef DUNLIN_HARNESS_RESULTS_H
 #define DUNLIN_HARNESS_RESULTS_H
 
+#include "harness/base/progress.h"
 #include "harness/sweep/causes.h"
 #include "harness/sweep/junit_file.h"
-#include "harness/sweep/progress.h"
 
 struct results_settings {
     bool jsonl;        /* objects on standard output; what is for people goes to standard error */

@@ -1,7 +1,7 @@
 #include "harness/sweep/shard.h"
 
 #include "engine/base/text.h"
-#include "harness/commands/output.h"
+#include "harness/base/output.h"
 
 #include <cyaml/cyaml.h>
 #include <errno.h>

@@ -1,14 +1,14 @@
 #include "harness/sweep/worker_child.h"
 
-#include "harness/commands/output.h"
+#include "harness/base/breakdown.h"
+#include "harness/base/kept_memory.h"
+#include "harness/base/output.h"
 #include "harness/commands/sim_command.h"
 #include "harness/explain/explained_run.h"
 #include "harness/explain/page.h"
 #include "harness/explain/story.h"
 #include "harness/export/history_file.h"
 #include "harness/export/trace_file.h"
-#include "harness/run/breakdown.h"
-#include "harness/run/kept_memory.h"
 #include "harness/run/watchdog.h"
 
 #include <errno.h>

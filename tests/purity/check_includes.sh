@@ -46,10 +46,10 @@ client/clients"
 # The folders of the server, lowest first. All may include the headers in server/ itself.
 SERVER_FOLDERS="text options yaml release recording memory files library log tls client plan
 daemon/system daemon/config daemon/join daemon/monitor daemon/host daemon
-tools tools/store tools/cluster tools/backup"
+tools tools/store tools/cluster/view tools/cluster/change tools/cluster/status
+tools/cluster/probe tools/cluster tools/backup"
 # Files that call each other in a circle can only be understood together.
 CIRCLE_FILES_MAX=8
-CIRCLE_EXCEPTION=engine/node/coordinator/
 SYSTEM_HEADERS='^(stdbool|stddef|stdint|string|limits|xxhash|lz4|zstd|'
 SYSTEM_HEADERS+='nettle/(hmac|memops|sha2))\.h$'
 # The host lends memory (engine/base/memory.h) and stops at a failed check; nothing else comes from
@@ -74,15 +74,15 @@ may_include() {
             [ "engine/$room" = "$1" ] && return
         done
         ;;
-    sim) engine_folders; echo sim ;;
+    sim*) engine_folders; folders_below sim ;;
     harness/bench) # measures the store alone, as a library on real files
-        engine_folders; echo harness/bench harness/judge server/{library,files,text,options} ;;
+        engine_folders; echo harness/{base,bench} server/{library,files,text,options} ;;
     server/text) engine_folders; echo server/text ;;
     server/recording) engine_folders; echo server/{text,release,recording} ;;
     server/yaml) engine_folders; echo server/{text,yaml} ;;
-    harness* | reports)
-        engine_folders; echo server/{text,options,yaml,release,recording} sim reports
-        folders_below harness ;;
+    harness* | reports*)
+        engine_folders; echo server/{text,options,yaml,release,recording}
+        folders_below sim harness reports ;;
     server) engine_folders; echo server server/release ;;
     server/*)
         engine_folders; echo server
@@ -95,7 +95,7 @@ may_include() {
     esac
 }
 engine_folders() { printf 'engine/%s\n' $ROOMS; }
-folders_below() { find "$1" -type d; }
+folders_below() { find "$@" -type d; }
 
 # Prints "file included" for every quoted (or, with <, every system) include of a folder's files.
 includes_of() {
@@ -106,7 +106,7 @@ includes_of() {
 
 check_includes() {
     local folder file included allowed
-    for folder in $(engine_folders) sim reports $(folders_below harness) $(folders_below server); do
+    for folder in $(engine_folders) $(folders_below sim reports harness server); do
         allowed=" $(may_include "$folder" | tr '\n' ' ') $CONTRACTS "
         [[ $folder = engine/store* ]] && allowed+="$STORE_ROOMS "
         while read -r file included; do

@@ -195,9 +195,9 @@ sub check_rows {
 }
 
 check_scenarios();
-check_rows('harness/faults/faults.h', 'FAULTS', qr/^ +X\(\w+, (\w+),/m, 'docs/faults.md');
-check_rows('harness/judge/oracles.h', 'ORACLES', qr/^ +X\(\w+, (\w+),/m, 'docs/oracles.md');
-check_rows('harness/judge/figures.h', 'FIGURES', qr/^ +X\(\w+, (\w+)\)/m, 'docs/oracles.md');
+check_rows('harness/tables/faults.h', 'FAULTS', qr/^ +X\(\w+, (\w+),/m, 'docs/faults.md');
+check_rows('harness/tables/oracles.h', 'ORACLES', qr/^ +X\(\w+, (\w+),/m, 'docs/oracles.md');
+check_rows('harness/tables/figures.h', 'FIGURES', qr/^ +X\(\w+, (\w+)\)/m, 'docs/oracles.md');
 check_rows('engine/node/client/commands/commands.h', 'COMMANDS', qr/^ +[A-Z]+\((\w+), command_/m,
            'docs/clients.md');
 for my $file (@files) {

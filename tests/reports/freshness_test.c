@@ -3,8 +3,8 @@
 #include "reports/freshness.h"
 #include "reports/visibility.h"
 
+#include "harness/base/progress.h"
 #include "harness/scenario/scenario_source.h"
-#include "harness/sweep/progress.h"
 #include "tests/reports/support/wars.h"
 #include "tests/support/source_path.h"
 

@@ -11,8 +11,8 @@
 #include "server/tools/backup/backup_commands.h"
 #include "server/tools/backup/backup_reader.h"
 #include "server/tools/backup/key_loader.h"
-#include "server/tools/cluster/change_stage.h"
-#include "server/tools/cluster/change_wait.h"
+#include "server/tools/cluster/change/change_stage.h"
+#include "server/tools/cluster/change/change_wait.h"
 
 #include <inttypes.h>
 

@@ -3,7 +3,7 @@
 #include "server/subcommand.h"
 #include "server/tools/backup/export_file.h"
 #include "server/tools/backup/export_keys.h"
-#include "server/tools/cluster/cluster_options.h"
+#include "server/tools/cluster/view/cluster_options.h"
 
 #include <inttypes.h>
 

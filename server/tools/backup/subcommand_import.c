@@ -3,7 +3,7 @@
 #include "server/options/options.h"
 #include "server/subcommand.h"
 #include "server/tools/backup/import_sources.h"
-#include "server/tools/cluster/cluster_options.h"
+#include "server/tools/cluster/view/cluster_options.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -4,7 +4,7 @@
 #include "engine/cluster/member_address.h"
 #include "server/options/options.h"
 #include "server/subcommand.h"
-#include "server/tools/cluster/cluster_options.h"
+#include "server/tools/cluster/view/cluster_options.h"
 
 #include <stdio.h>
 #include <string.h>

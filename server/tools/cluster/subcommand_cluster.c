@@ -3,12 +3,12 @@
 #include "server/options/options.h"
 #include "server/subcommand.h"
 #include "server/tools/cluster/address_command.h"
-#include "server/tools/cluster/change_command.h"
-#include "server/tools/cluster/cluster_options.h"
-#include "server/tools/cluster/probe_command.h"
-#include "server/tools/cluster/status_screen.h"
-#include "server/tools/cluster/status_watch.h"
+#include "server/tools/cluster/change/change_command.h"
+#include "server/tools/cluster/probe/probe_command.h"
+#include "server/tools/cluster/status/status_screen.h"
+#include "server/tools/cluster/status/status_watch.h"
 #include "server/tools/cluster/upgrade_command.h"
+#include "server/tools/cluster/view/cluster_options.h"
 
 #include <poll.h>
 #include <string.h>

@@ -7,8 +7,8 @@
 #include "server/options/options.h"
 #include "server/subcommand.h"
 #include "server/text/json_values.h"
-#include "server/tools/cluster/cluster_options.h"
-#include "server/tools/cluster/cluster_versions.h"
+#include "server/tools/cluster/view/cluster_options.h"
+#include "server/tools/cluster/view/cluster_versions.h"
 
 #include <poll.h>
 #include <stdio.h>

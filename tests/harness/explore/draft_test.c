@@ -1,5 +1,5 @@
 #include "harness/explore/draft.h"
-#include "harness/scenario/mark_names.h"
+#include "harness/tables/mark_names.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,5 +1,5 @@
 /* Work, volume and backlogs, as whole runs show them. */
-#include "harness/judge/trend.h"
+#include "harness/judge/record/trend.h"
 #include "harness/run/run.h"
 #include "tests/harness/support/scenario_text.h"
 

@@ -1,7 +1,7 @@
 /* Each form that people type gives the run of its clean form, or a refusal that says why. */
 #include "harness/run/run.h"
 #include "harness/scenario/scenario_source.h"
-#include "harness/shrink/yaml_tree.h"
+#include "harness/scenario/yaml_tree.h"
 #include "server/text/quoting.h"
 
 #include <setjmp.h>

@@ -1,6 +1,6 @@
 #include "recorded_history.h"
 
-#include "harness/judge/uptime.h"
+#include "harness/judge/truth/uptime.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -11,8 +11,8 @@
 #ifndef DUNLIN_TESTS_HARNESS_RECORDED_HISTORY_H
 #define DUNLIN_TESTS_HARNESS_RECORDED_HISTORY_H
 
-#include "harness/judge/oracle.h"
-#include "harness/judge/truth_notes.h"
+#include "harness/judge/oracles/oracle.h"
+#include "harness/judge/truth/truth_notes.h"
 
 struct recorded {
     struct scenario *scenario;

@@ -14,7 +14,7 @@
 #define DUNLIN_TESTS_PACED_LOAD_H
 
 #include "engine/base/prng.h"
-#include "harness/judge/histogram.h"
+#include "harness/base/histogram.h"
 #include "tests/server/support/processes.h"
 
 #include <pthread.h>

@@ -1,0 +1,53 @@
+#include "harness/base/output.h"
+
+#include <errno.h>
+#include <string.h>
+#include <sys/stat.h>
+
+enum { PATH_LENGTH_MAX = 4095, DIRECTORY_MODE = 0777 };
+
+bool output_directory_make(const char *path) {
+    char part[PATH_LENGTH_MAX + 1];
+    size_t size = strlen(path);
+    if (size > PATH_LENGTH_MAX) {
+        fprintf(stderr, "dunlin-sim: %.40s...: the path is too long\n", path);
+        return false;
+    }
+    memcpy(part, path, size + 1);
+    for (size_t i = 1; i <= size; i++) {
+        if (part[i] != '/' && part[i] != 0)
+            continue;
+        char kept = part[i];
+        part[i] = 0;
+        if (mkdir(part, DIRECTORY_MODE) != 0 && errno != EEXIST) {
+            fprintf(stderr, "dunlin-sim: cannot make directory %s: %s\n", part, strerror(errno));
+            return false;
+        }
+        part[i] = kept;
+    }
+    return true;
+}
+
+static bool cannot_write(const char *path) {
+    fprintf(stderr, "dunlin-sim: cannot write %s: %s\n", path, strerror(errno));
+    return false;
+}
+
+FILE *output_file_open(const char *path) {
+    FILE *file = fopen(path, "w");
+    if (file == NULL)
+        (void)cannot_write(path);
+    return file;
+}
+
+bool output_file_end(FILE *file, const char *path) {
+    bool is_written = ferror(file) == 0;
+    is_written = fclose(file) == 0 && is_written;
+    return is_written || cannot_write(path);
+}
+
+bool output_file_close(FILE *file, const char *path, const struct buffer *text) {
+    if (text->size > 0)
+        fwrite(text->data, 1, text->size, file);
+    return output_file_end(file, path);
+}

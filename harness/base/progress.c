@@ -1,0 +1,58 @@
+#include "harness/base/progress.h"
+
+#include "harness/sweep/worker.h"
+#include "server/text/quoting.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <unistd.h>
+
+enum { BAR_WIDTH = 30, MINUTE = 60, HOUR = 3600 };
+#define SECOND UINT64_C(1000000000)
+
+void progress_begin(struct progress *progress, uint64_t total) {
+    uint64_t now = wall_nanoseconds();
+    *progress = (struct progress){
+        .total = total, .begun = now, .shown_at = now, .is_terminal = isatty(STDERR_FILENO) != 0};
+}
+
+void progress_append_left(uint64_t elapsed, uint64_t done, uint64_t total, struct buffer *to) {
+    if (done == 0)
+        return;
+    uint64_t seconds = elapsed / done * (total - done) / SECOND + 1;
+    if (seconds < 2 * MINUTE)
+        append_format(to, "about %" PRIu64 " s left", seconds);
+    else if (seconds < 2 * HOUR)
+        append_format(to, "about %" PRIu64 " min left", seconds / MINUTE);
+    else
+        append_format(to, "about %" PRIu64 " h left", seconds / HOUR);
+}
+
+static void append_bar(const struct progress *progress, uint64_t done, struct buffer *to) {
+    append_format(to, "\r\033[K[");
+    for (uint64_t i = 0; i < BAR_WIDTH; i++)
+        buffer_put_u8(to, i < done * BAR_WIDTH / progress->total ? '#' : '.');
+    append_format(to, "] ");
+}
+
+void progress_show(struct progress *progress, uint64_t done, const char *note) {
+    uint64_t now = wall_nanoseconds();
+    struct buffer text = {0};
+    if (done == progress->total ||
+        (!progress->is_terminal && now - progress->shown_at < MINUTE * SECOND))
+        return;
+    progress->shown_at = now;
+    if (progress->is_terminal)
+        append_bar(progress, done, &text);
+    append_format(&text, "%" PRIu64 "/%" PRIu64 "  %s  ", done, progress->total, note);
+    progress_append_left(now - progress->begun, done, progress->total, &text);
+    fprintf(stderr, "%.*s%s", (int)text.size, (const char *)text.data,
+            progress->is_terminal ? "" : "\n");
+    fflush(stderr);
+    buffer_deinit(&text);
+}
+
+void progress_hide(const struct progress *progress) {
+    if (progress->is_terminal)
+        fprintf(stderr, "\r\033[K");
+}

@@ -1,0 +1,351 @@
+#include "harness/clients/inspector_internal.h"
+
+#include "engine/base/hash.h"
+#include "engine/base/text.h"
+#include "harness/clients/reply_reader.h"
+#include "harness/judge/ledger/generations.h"
+#include "harness/judge/record/written_value.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+enum {
+    TICK_MILLISECONDS = 100,
+    SAMPLE_PATIENCE_SECONDS = 2,
+    FINAL_PATIENCE_SECONDS = 10,
+};
+
+enum { FIELD_ACTOR, FIELD_COUNTER, FIELD_TIMESTAMP, FIELD_KIND, FIELD_VALUE, DLOCAL_FIELDS };
+
+struct inspector *inspector_create(const struct inspector_setup *setup) {
+    struct inspector *inspector = calloc(1, sizeof *inspector);
+    CHECK(inspector != NULL);
+    inspector->setup = *setup;
+    size_t owners = (size_t)setup->history->key_count * NODE_REPLICAS_MAX + 1;
+    inspector->digests = calloc(owners, sizeof *inspector->digests);
+    inspector->answers = calloc(owners, sizeof *inspector->answers);
+    CHECK(inspector->digests != NULL && inspector->answers != NULL);
+    return inspector;
+}
+
+void inspector_destroy(struct inspector *inspector) {
+    if (inspector == NULL)
+        return;
+    for (uint32_t i = 0; i < SCENARIO_NODES_MAX; i++)
+        buffer_deinit(&inspector->links[i].input);
+    size_t owners = (size_t)inspector->setup.history->key_count * NODE_REPLICAS_MAX;
+    for (size_t i = 0; i < owners; i++)
+        free(inspector->answers[i]);
+    free(inspector->answers);
+    free(inspector->digests);
+    buffer_deinit(&inspector->scratch);
+    free(inspector);
+}
+
+/* --- asking ----------------------------------------------------------------------------------- */
+
+static void connect_to(struct inspector *inspector, uint32_t node, struct effects *effects) {
+    struct inspector_link *link = &inspector->links[node];
+    link->id = (struct link_id){2 * inspector->links_made++ + 1};
+    link->state = INSPECTOR_LINK_CONNECTING;
+    link->count = 0;
+    buffer_clear(&link->input);
+    buffer_clear(&inspector->scratch);
+    text_append(&inspector->scratch, inspector->setup.history->scenario->cluster.nodes[node].name);
+    text_append(&inspector->scratch, ":7000");
+    effects_connect(effects, link->id,
+                    arena_copy(&effects->arena, buffer_bytes(&inspector->scratch)));
+}
+
+/* Puts a question behind those that `scratch` has, until send_questions(). */
+static void ask(struct inspector *inspector, uint32_t node, struct question question) {
+    struct inspector_link *link = &inspector->links[node];
+    CHECK(link->count < UNDER_WAY_MAX && link->state == INSPECTOR_LINK_OPEN);
+    struct buffer key = {0};
+    history_key_text(inspector->setup.history, question.key, &key);
+    struct bytes words[2] = {bytes_of_text("DLOCAL"), buffer_bytes(&key)};
+    reply_put_command(&inspector->scratch, words, 2);
+    buffer_deinit(&key);
+    question.asked = world_now(inspector->setup.world);
+    link->under_way[(link->first + link->count++) % UNDER_WAY_MAX] = question;
+}
+
+static void send_questions(struct inspector *inspector, uint32_t node, struct effects *effects) {
+    struct bytes questions = buffer_bytes(&inspector->scratch);
+    if (questions.size > 0)
+        effects_send(effects, inspector->links[node].id, arena_copy(&effects->arena, questions));
+}
+
+/* Asks a node for as much as the link takes, as soon as half of what was asked is answered. */
+static void ask_on(struct inspector *inspector, uint32_t node, struct effects *effects) {
+    struct inspector_link *link = &inspector->links[node];
+    uint32_t keys = inspector->setup.history->key_count;
+    if (!inspector->inspecting || link->next_key >= keys || link->count > UNDER_WAY_MAX / 2)
+        return;
+    if (link->state == INSPECTOR_LINK_NONE)
+        connect_to(inspector, node, effects);
+    buffer_clear(&inspector->scratch);
+    for (;
+         link->state == INSPECTOR_LINK_OPEN && link->count < UNDER_WAY_MAX && link->next_key < keys;
+         link->next_key++) {
+        uint32_t key = link->next_key;
+        for (uint32_t i = 0; i < NODE_REPLICAS_MAX && inspector_was_written(inspector, key); i++) {
+            if (inspector_owner_of(inspector, key, i) == node &&
+                !inspector_is_answered(inspector, key, i))
+                ask(inspector, node, (struct question){.key = key, .owner = i});
+        }
+    }
+    send_questions(inspector, node, effects);
+}
+
+static void ask_sample(struct inspector *inspector, struct effects *effects) {
+    const struct history *history = inspector->setup.history;
+    uint32_t key = prng_below(&inspector->prng, history->key_count);
+    uint32_t owner = prng_below(&inspector->prng, NODE_REPLICAS_MAX);
+    uint32_t owners = inspector_owner_count(inspector, key);
+    if (!inspector_was_written(inspector, key) || owners == 0)
+        return;
+    owner %= owners;
+    uint32_t node = inspector_owner_of(inspector, key, owner);
+    struct inspector_link *link = &inspector->links[node];
+    if (link->state == INSPECTOR_LINK_NONE) {
+        connect_to(inspector, node, effects);
+    } else if (link->state == INSPECTOR_LINK_OPEN && link->count < UNDER_WAY_MAX) {
+        buffer_clear(&inspector->scratch);
+        ask(inspector, node, (struct question){.key = key, .owner = owner, .sample = true});
+        send_questions(inspector, node, effects);
+    }
+}
+
+/* --- answers ---------------------------------------------------------------------------------- */
+
+struct shown_sibling {
+    struct dot dot;
+    bool is_tombstone, is_shed;
+    struct bytes value;
+};
+
+/* [actor, counter, timestamp, kind, value]; deadline and sum may follow. The digest gets all but
+ * the kind and the value, in which replicas may differ once one has shed it. */
+static bool decode_sibling(struct reply_reader *reader, struct shown_sibling *sibling,
+                           uint64_t *digest) {
+    struct reply reply;
+    if (reply_next(reader, &reply) != REPLY_WHOLE || reply.kind != REPLY_ARRAY ||
+        reply.integer < DLOCAL_FIELDS)
+        return false;
+    for (int64_t field = 0, fields = reply.integer; field < fields; field++) {
+        if (reply_next(reader, &reply) != REPLY_WHOLE)
+            return false;
+        if (field == FIELD_KIND) {
+            sibling->is_tombstone = bytes_equal(reply.text, bytes_of_text("tombstone"));
+            sibling->is_shed = bytes_equal(reply.text, bytes_of_text("expired"));
+        } else if (field == FIELD_VALUE) {
+            sibling->value = reply.text;
+        } else if (field == FIELD_ACTOR) {
+            char digits[2 * sizeof(uint64_t) + 1] = {0};
+            if (reply.text.size != sizeof digits - 1)
+                return false;
+            memcpy(digits, reply.text.data, reply.text.size);
+            sibling->dot.actor = strtoull(digits, NULL, 16);
+            *digest = hash_mix(*digest, sibling->dot.actor);
+        } else {
+            if (field == FIELD_COUNTER)
+                sibling->dot.counter = (uint64_t)reply.integer;
+            *digest = hash_mix(*digest, (uint64_t)reply.integer);
+        }
+    }
+    return true;
+}
+
+/* A shed value counts as the write that it was. */
+static bool decode_state(struct inspector *inspector, struct bytes bytes, uint32_t key) {
+    struct history *history = inspector->setup.history;
+    struct reply_reader reader = {.bytes = bytes};
+    struct reply reply;
+    struct replica_state *state = &inspector->state;
+    state->live.count = 0;
+    state->tombstones = 0;
+    state->has_counter = false;
+    state->digest = 1;
+    if (reply_next(&reader, &reply) != REPLY_WHOLE || reply.kind != REPLY_ARRAY)
+        return false;
+    for (int64_t i = 0; i < reply.integer; i++) {
+        struct shown_sibling sibling = {0};
+        if (!decode_sibling(&reader, &sibling, &state->digest))
+            return false;
+        uint32_t id = sibling.is_shed ? generations_shed_write(history, key, sibling.dot) : 0;
+        bool is_counter = !sibling.is_tombstone && !sibling.is_shed && sibling.value.size == 0 &&
+                          history->keys[key].last_update != 0;
+        state->tombstones += sibling.is_tombstone;
+        state->has_counter |= is_counter;
+        bool is_written = !sibling.is_tombstone && !is_counter;
+        if (is_written && id == 0 && !written_value_decode(sibling.value, key, &id)) {
+            history_saw_phantom(history, key, sibling.value, world_now(inspector->setup.world));
+            return false;
+        }
+        if (is_written && !id_set_add(&state->live, id))
+            return false;
+        state->digest = hash_mix(state->digest, (uint64_t)id << 1 | sibling.is_tombstone) | 1;
+    }
+    return true;
+}
+
+static void take_answer(struct inspector *inspector, uint32_t node, struct bytes bytes) {
+    struct inspector_link *link = &inspector->links[node];
+    struct question question = link->under_way[link->first];
+    link->first = (link->first + 1) % UNDER_WAY_MAX;
+    link->count--;
+    struct instant now = world_now(inspector->setup.world);
+    /* An error (recovering, busy): it is asked again when all others were. */
+    if (bytes.data[0] == '-') {
+        inspector_keep_refusal(inspector, &question, bytes);
+        return;
+    }
+    if (!decode_state(inspector, bytes, question.key)) {
+        history_fail(
+            inspector->setup.history,
+            VIOLATION(ORACLE_PHANTOM_VALUES, now, .node = named(node), .key = named(question.key)),
+            "%s answered DLOCAL with what is no reply to it",
+            inspector->setup.history->scenario->cluster.nodes[node].name);
+        return;
+    }
+    if (!inspector->setup.has_given_away(inspector->setup.context, node, question.key))
+        oracle_check_sample(inspector->setup.history, inspector->setup.samples, node, question.key,
+                            &inspector->state, question.asked, now);
+    if (!question.sample && inspector->inspecting)
+        inspector_keep_final(inspector, &question);
+}
+
+static void on_bytes(struct inspector *inspector, uint32_t node, struct bytes bytes,
+                     struct effects *effects) {
+    struct inspector_link *link = &inspector->links[node];
+    buffer_append(&link->input, bytes);
+    size_t size;
+    while (link->input.size > 0) {
+        enum reply_state state = reply_is_complete(buffer_bytes(&link->input), &size);
+        if (state == REPLY_CUT)
+            break;
+        if (state == REPLY_MALFORMED || link->count == 0) {
+            history_fail(inspector->setup.history,
+                         VIOLATION(ORACLE_PHANTOM_VALUES, world_now(inspector->setup.world),
+                                   .node = named(node)),
+                         "%s sent the inspector bytes that are no reply to anything",
+                         inspector->setup.history->scenario->cluster.nodes[node].name);
+            effects_close(effects, link->id);
+            link->state = INSPECTOR_LINK_NONE;
+            return;
+        }
+        take_answer(inspector, node, bytes_of(link->input.data, size));
+        buffer_consume(&link->input, size);
+    }
+    ask_on(inspector, node, effects);
+}
+
+static void on_closed(struct inspector *inspector, uint32_t node) {
+    struct inspector_link *link = &inspector->links[node];
+    link->state = INSPECTOR_LINK_NONE;
+    link->count = 0;
+}
+
+/* --- the program ------------------------------------------------------------------------------ */
+
+static void *inspector_start(void *context, uint32_t host) {
+    struct inspector *inspector = context;
+    world_stream(inspector->setup.world, host, "inspector", &inspector->prng);
+    inspector->running = true;
+    inspector->due = INSTANT_NEVER;
+    return inspector;
+}
+
+/* The inspector outlives its process, because the run asks for its findings after the world has
+ * stopped. */
+static void inspector_stop(void *instance) {
+    ((struct inspector *)instance)->running = false;
+}
+
+/* A host that only waits for answers never hears that the other side has lost its power. So the
+ * inspector gives up a link on which nothing comes back, and asks its questions on another. */
+static void give_up_silent_links(struct inspector *inspector, struct effects *effects) {
+    struct instant now = world_now(inspector->setup.world);
+    for (uint32_t i = 0; i < inspector->setup.history->scenario->cluster.node_count; i++) {
+        struct inspector_link *link = &inspector->links[i];
+        const struct question *oldest = &link->under_way[link->first];
+        uint32_t patience = oldest->sample ? SAMPLE_PATIENCE_SECONDS : FINAL_PATIENCE_SECONDS;
+        if (link->count == 0 ||
+            !instant_reached(now, instant_after(oldest->asked, duration_of_seconds(patience))))
+            continue;
+        effects_close(effects, link->id);
+        on_closed(inspector, i);
+    }
+}
+
+static void tick(struct inspector *inspector, struct instant now, struct effects *effects) {
+    const struct scenario *scenario = inspector->setup.history->scenario;
+    inspector->due = instant_after(now, duration_of_milliseconds(TICK_MILLISECONDS));
+    give_up_silent_links(inspector, effects);
+    if (inspector->inspecting) {
+        for (uint32_t i = 0; i < scenario->cluster.node_count; i++) {
+            struct inspector_link *link = &inspector->links[i];
+            /* When to ask again what was not answered: never sooner than at the next tick. */
+            if (link->count == 0 && link->next_key == inspector->setup.history->key_count)
+                link->next_key = 0;
+            ask_on(inspector, i, effects);
+        }
+        return;
+    }
+    struct duration every = scenario->expect.sample_every;
+    if (every.nanoseconds == 0 || inspector->setup.history->key_count == 0)
+        return;
+    if (instant_reached(now, inspector->next_sample)) {
+        ask_sample(inspector, effects);
+        inspector->next_sample = instant_after(now, every);
+    }
+    inspector->due = instant_earlier(inspector->due, inspector->next_sample);
+}
+
+static bool find_node(const struct inspector *inspector, struct link_id id, uint32_t *node) {
+    uint32_t count = inspector->setup.history->scenario->cluster.node_count;
+    for (*node = 0; *node < count; (*node)++) {
+        const struct inspector_link *link = &inspector->links[*node];
+        if (link->state != INSPECTOR_LINK_NONE && link->id.value == id.value)
+            return true;
+    }
+    return false;
+}
+
+static void inspector_step(void *instance, const struct event *event, struct effects *effects) {
+    struct inspector *inspector = instance;
+    uint32_t node;
+    effects_clear(effects);
+    if (event->kind == EVENT_START) {
+        tick(inspector, event->now, effects);
+        return;
+    }
+    if (event->kind == EVENT_TIMEOUT) {
+        if (instant_reached(event->now, inspector->due))
+            tick(inspector, event->now, effects);
+        return;
+    }
+    if (!find_node(inspector, event->link, &node))
+        return;
+    if (event->kind == EVENT_LINK_OPENED) {
+        inspector->links[node].state = INSPECTOR_LINK_OPEN;
+        ask_on(inspector, node, effects);
+    } else if (event->kind == EVENT_LINK_BYTES) {
+        on_bytes(inspector, node, event->bytes, effects);
+    } else if (event->kind == EVENT_LINK_CLOSED) {
+        on_closed(inspector, node);
+    }
+}
+
+static struct instant inspector_deadline(const void *instance) {
+    return ((const struct inspector *)instance)->due;
+}
+
+struct program inspector_program(struct inspector *inspector) {
+    return (struct program){.context = inspector,
+                            .create = inspector_start,
+                            .destroy = inspector_stop,
+                            .step = inspector_step,
+                            .deadline = inspector_deadline};
+}

@@ -1,0 +1,117 @@
+/* claims: checks what a node says of its data against the ledger, at the moment when it says so.
+ *
+ * A false claim often does no harm, because another repair comes first. These oracles do not wait
+ * for the harm. Each states what must be true of the copies, and none asks how the node decided.
+ *
+ *     claims_copies.c     follows the stores; what a start finds     acknowledgements
+ *     claims_checkpoint.c "the checkpoint is made"                   acknowledgements
+ *     claims_sync.c       "I am in sync", "I have compared"          in_sync, compared
+ *     claims_watermark.c  "I know all writes up to T", and its uses  watermark
+ *     claims_expiry.c     "this has expired everywhere"              expiry
+ *     claims_quorum.c     "it is written", "others have it now"      acknowledgements, handover
+ *     claims_map.c        "I will not forget this vote, or map"      durable_map
+ *
+ *     struct claims *claims = claims_create(history, &beliefs);
+ *     claims_entry(claims, node, name, value, sequence);     // for each entry that a store takes
+ *     claims_in_sync(claims, node, partition);
+ *     if (history->verdict.failed) -> claims_falsehood(claims)
+ */
+#ifndef DUNLIN_HARNESS_CLAIMS_H
+#define DUNLIN_HARNESS_CLAIMS_H
+
+#include "engine/cluster/agreement_message.h"
+#include "engine/node/key_standing.h"
+#include "harness/judge/ledger/ledger.h"
+
+/* How to ask a running node what it claims of its copy (engine/node/key_standing.h), and the time.
+ * Owners and members are read from the map that the node goes by, or from the scenario. */
+struct beliefs {
+    void *context;
+    /* False when the node does not serve. */
+    bool (*standing)(void *context, uint32_t node, struct bytes key, struct key_standing *standing);
+    /* Null while it goes by the founders' settings. */
+    const struct cluster_map *(*map)(void *context, uint32_t node);
+    struct instant (*now)(void *context);
+};
+
+/* "n2 CLAIM, but TRUTH" is the verdict. */
+struct falsehood {
+    uint32_t node;
+    const struct version *version; /* that refutes it; null: the claim is about no key */
+    struct buffer claim, truth;
+};
+
+/* A write's quorums, as its coordinator was asked for them. More than NODE_REPLICAS_MAX: as the
+ * keyspace has it. */
+struct asked_quorums {
+    uint8_t w, dw, pw;
+    bool precedes_move; /* the map that names the next owners came later in the same step */
+};
+
+struct claims;
+
+struct claims *claims_create(struct history *history, const struct beliefs *beliefs);
+void claims_destroy(struct claims *claims);
+const struct ledger *claims_ledger(const struct claims *claims);
+/* Null unless the run has failed by a claim. */
+const struct falsehood *claims_falsehood(const struct claims *claims);
+/* In seconds of the nodes' clocks since the run began: "12.345", or with a counter "12.345+2". */
+void claims_append_timestamp(const struct claims *claims, struct timestamp at, struct buffer *to);
+
+/* "#12 of k3" */
+void claims_append_version(const struct claims *claims, const struct version *version,
+                           struct buffer *to);
+/* What the node does at this moment with the version, and on what grounds. */
+void claims_tell_quorum(const struct claims *claims, uint32_t node, const struct version *version,
+                        struct buffer *to);
+void claims_tell_discard(const struct claims *claims, uint32_t node, const struct version *version,
+                         struct buffer *to);
+
+/* Appends what some owner stores with a deadline up to `due`. False when there is nothing. */
+bool claims_tell_expired(const struct claims *claims, uint64_t due, struct buffer *to);
+
+/* --- what happens to stores */
+
+/* The disk of a node that is down is read: the first, claims_entry() with sequence 0 for all that
+ * is on it and claims_damaged() for what cannot be read, then the second. */
+void claims_begin_reading(struct claims *claims, uint32_t node);
+void claims_end_reading(struct claims *claims, uint32_t node);
+/* Entries from `from` to `to` may be lost; an empty `to` is the end of all. `is_silent`: the store
+ * does not know that. */
+void claims_damaged(struct claims *claims, uint32_t node, struct bytes from, struct bytes to,
+                    bool is_silent);
+void claims_start(struct claims *claims, uint32_t node, bool syncs_always);
+/* The newest cluster map has changed. */
+void claims_replicas_changed(struct claims *claims);
+/* `name` is an entry's (entry_key.h). An empty value removes it. */
+void claims_entry(struct claims *claims, uint32_t node, struct bytes name, struct bytes value,
+                  uint64_t sequence);
+void claims_advance(struct claims *claims, uint32_t node, uint64_t written, uint64_t durable);
+void claims_partition_dropped(struct claims *claims, uint32_t node, uint32_t partition);
+
+/* --- what nodes say */
+
+/* It has read its records, and says again what they say. */
+void claims_serving(struct claims *claims, uint32_t node);
+void claims_map_adopted(struct claims *claims, uint32_t node, uint64_t version);
+void claims_in_sync(struct claims *claims, uint32_t node, uint32_t partition);
+void claims_session_begun(struct claims *claims, uint32_t node, uint64_t peer_id);
+/* `trees`: the numbers of the trees that it counts as compared, a uint32_t each. */
+void claims_session_complete(struct claims *claims, uint32_t node, uint64_t peer_id,
+                             struct bytes trees);
+/* It knows more than before of the partition. */
+void claims_known(struct claims *claims, uint32_t node, uint32_t partition, struct timestamp known);
+void claims_promise(struct claims *claims, uint32_t node, struct timestamp promised);
+void claims_watermark(struct claims *claims, uint32_t node, struct timestamp watermark);
+void claims_discarded(struct claims *claims, uint32_t node, struct bytes key, struct dot dot);
+void claims_acknowledged(struct claims *claims, uint32_t node, struct bytes key, struct dot dot,
+                         struct asked_quorums asked);
+/* It has made the checkpoint that it was asked for after `asked`. `entries` are the names and
+ * values in that, with a length before each. */
+void claims_checkpoint(struct claims *claims, uint32_t node, uint64_t asked, struct bytes entries);
+void claims_vote(struct claims *claims, uint32_t node, bool accepts,
+                 const struct agreement_message *vote);
+/* It tells a member or an operator that it has this version of the map for good. */
+void claims_map_is_durable(struct claims *claims, uint32_t node, uint64_t version);
+
+#endif

@@ -1,0 +1,272 @@
+/* Keeps the ledger up to date, and checks that a node starts with all that it had called safe. */
+#include "harness/judge/claims/claims_internal.h"
+
+#include "engine/base/hash.h"
+#include "engine/base/text.h"
+#include "engine/data/entry_key.h"
+#include "engine/data/merkle.h"
+#include "engine/data/node_record.h"
+#include "harness/judge/oracles/oracle_updates.h"
+
+/* --- entries ---------------------------------------------------------------------------------- */
+
+/* What goes without a successor, and what a pruned vector no longer names, the node goes on knowing
+ * by its GC watermark. `next` is null when the entry is removed. */
+static void note_collected(struct claims *claims, uint32_t key, const struct copy *copy,
+                           const struct object *next) {
+    if (copy == NULL || copy->is_doubtful)
+        return;
+    claims_check_collected(claims, key, copy, next);
+    bool is_pruned = next != NULL && next->vector.count < copy->vector.count;
+    if (copy->target != AS_DATA || !(is_pruned || claims_only_shrinks(claims, key, copy, next)))
+        return;
+    for (uint32_t i = 0; i < copy->siblings.count; i++) {
+        const struct held_sibling *sibling = &copy->siblings.items[i];
+        if (is_pruned || next == NULL || object_sibling(next, sibling->version->dot) == NULL)
+            ledger_note_collected(&claims->ledger, key, copy->node, sibling->at);
+    }
+}
+
+static void give_away(struct claims *claims, uint32_t key, const struct copy *copy) {
+    if (copy == NULL)
+        return;
+    claims_check_given_away(claims, key, copy);
+    ledger_remove(&claims->ledger, key, copy->node, copy->target);
+    ledger_review(&claims->ledger, key, claims_now(claims));
+}
+
+static void remove_copy(struct claims *claims, const struct stored *stored) {
+    const struct copy *copy =
+        ledger_copy(&claims->ledger, stored->key, stored->node, stored->target);
+    note_collected(claims, stored->key, copy, NULL);
+    give_away(claims, stored->key, copy);
+}
+
+static void store_updates(struct claims *claims, const struct stored *stored, struct instant now) {
+    struct history *history = claims->history;
+    const struct key_generations *of_key = &history->updates->generations.keys[stored->key];
+    uint32_t effects = of_key->effects.count;
+    generations_store(history, &claims->ledger, stored, &claims->object, now);
+    lapses_note_store(history, &claims->ledger, stored->key, now.nanoseconds);
+    const struct copy *copy =
+        ledger_copy(&claims->ledger, stored->key, stored->node, stored->target);
+    for (uint32_t i = 0; effects < of_key->effects.count && i < copy->siblings.count; i++) {
+        struct version *version = copy->siblings.items[i].version;
+        if (version->generation == of_key->effects.items[effects].steps->generation)
+            ledger_note_change(&claims->ledger, version, &of_key->effects.items[effects++]);
+    }
+}
+
+/* A node that has lost a map takes writes for partitions that have moved, and drops them when the
+ * map comes (docs/guarantees.md, "Traps for operators"). */
+static void note_astray(struct claims *claims, const struct stored *stored, uint32_t first_change) {
+    const struct ledger_key *key = &claims->ledger.keys[stored->key];
+    struct replicas replicas = truth_replicas(claims->history, stored->key);
+    struct roles roles;
+    if (!claims_roles(claims, stored->node, stored->key, &roles) ||
+        (replicas.since <= roles.standing.placed_by && node_set_equal(replicas.was, roles.was)))
+        return;
+    struct node_set keepers =
+        node_set_common(roles.was, node_set_union(replicas.was, replicas.will));
+    for (uint32_t i = first_change; i < key->changes.count; i++) {
+        const struct change *change = &key->changes.items[i];
+        if (change->write == 0 ||
+            truth_note_astray(claims->history, change->write, node_set_count(roles.was),
+                              node_set_count(keepers)))
+            change->version->is_excused |= change->steps == NULL;
+    }
+}
+
+static void store_copy(struct claims *claims, const struct stored *stored) {
+    struct ledger *ledger = &claims->ledger;
+    struct instant now = {claims_now(claims)};
+    uint32_t changes = ledger->keys[stored->key].changes.count;
+    bool is_found = stored->sequence == 0;
+    if (!is_found)
+        note_collected(claims, stored->key,
+                       ledger_copy(ledger, stored->key, stored->node, stored->target),
+                       &claims->object);
+    struct version *minted = ledger_store(ledger, stored, &claims->object, now);
+    if (claims->history->updates != NULL)
+        store_updates(claims, stored, now);
+    if (is_found)
+        return;
+    if (stored->target == AS_DATA)
+        ledger_note_repairs(ledger, stored->key, stored->node, now.nanoseconds);
+    claims_check_shed(claims, stored->key, stored->node);
+    if (changes < ledger->keys[stored->key].changes.count &&
+        truth_is_astray(claims->history, stored->node))
+        note_astray(claims, stored, changes);
+    if (minted != NULL)
+        claims_check_minted(claims, minted);
+}
+
+void claims_entry(struct claims *claims, uint32_t node, struct bytes name, struct bytes value,
+                  uint64_t sequence) {
+    struct entry_key entry;
+    struct stored stored = {
+        .node = node, .target = AS_DATA, .sequence = sequence, .size = name.size + value.size};
+    if (!entry_key_decode(name, &entry) || entry.space == ENTRY_GRAVE ||
+        entry.space == ENTRY_DEADLINE)
+        return;
+    if (entry.space == ENTRY_META) {
+        if (bytes_equal(entry.key, bytes_of_text(node_record_name(NODE_RECORD_MAP))))
+            claims_note_map_record(claims, node, value, sequence);
+        return;
+    }
+    if (entry.space == ENTRY_HINT)
+        stored.target = claims_node_of(claims, entry.target);
+    if ((entry.space == ENTRY_HINT && stored.target == AS_DATA) ||
+        !ledger_find_key(&claims->ledger, entry.key, &stored.key))
+        return;
+    stored.digest = hash64(value);
+    if (value.size == 0)
+        remove_copy(claims, &stored);
+    else if (object_decode(value, &claims->object))
+        store_copy(claims, &stored);
+}
+
+void claims_partition_dropped(struct claims *claims, uint32_t node, uint32_t partition) {
+    struct ledger *ledger = &claims->ledger;
+    for (uint32_t key = ledger->first_keys[partition]; key != 0; key = ledger->keys[key - 1].next)
+        give_away(claims, key - 1, ledger_copy(ledger, key - 1, node, AS_DATA));
+}
+
+void claims_advance(struct claims *claims, uint32_t node, uint64_t written, uint64_t durable) {
+    ledger_advance(&claims->ledger, node, written, durable);
+}
+
+/* --- faults ----------------------------------------------------------------------------------- */
+
+void claims_append_entry_name(const struct claims *claims, uint32_t key, uint32_t target,
+                              struct buffer *to) {
+    const struct ledger_key *record = &claims->ledger.keys[key];
+    entry_key_encode(
+        &(struct entry_key){.space = target == AS_DATA ? ENTRY_DATA : ENTRY_HINT,
+                            .target = target == AS_DATA ? 0 : truth_id_of(claims->history, target),
+                            .partition = (uint16_t)record->partition,
+                            .leaf = merkle_leaf_of_key(record->name),
+                            .key = record->name},
+        to);
+}
+
+static bool is_in_range(const struct claims *claims, uint32_t key, uint32_t target,
+                        struct bytes from, struct bytes to) {
+    struct buffer name = {0};
+    claims_append_entry_name(claims, key, target, &name);
+    bool is_inside = bytes_compare(from, buffer_bytes(&name)) <= 0 &&
+                     (to.size == 0 || bytes_compare(buffer_bytes(&name), to) <= 0);
+    buffer_deinit(&name);
+    return is_inside;
+}
+
+void claims_damaged(struct claims *claims, uint32_t node, struct bytes from, struct bytes to,
+                    bool is_silent) {
+    struct ledger *ledger = &claims->ledger;
+    if (!claims->is_reading)
+        ledger_remember(ledger, node);
+    for (uint32_t key = 0; key < claims->history->key_count; key++) {
+        const struct ledger_key *record = &ledger->keys[key];
+        if (record->newest != NULL && is_in_range(claims, key, AS_DATA, from, to))
+            ledger_doubt(ledger, key, node, AS_DATA);
+        for (uint32_t i = 0; i < record->copies.count; i++) {
+            const struct copy *copy = &record->copies.items[i];
+            if (copy->node == node && copy->target != AS_DATA &&
+                is_in_range(claims, key, copy->target, from, to))
+                ledger_doubt(ledger, key, node, copy->target);
+        }
+    }
+    claims->nodes[node].promised = (struct timestamp){0};
+    if (!claims->is_reading)
+        (void)ledger_find_losses(ledger, node, &(struct loss_cause){.doubts_silently = is_silent},
+                                 claims_now(claims));
+}
+
+void claims_replicas_changed(struct claims *claims) {
+    for (uint32_t key = 0; key < claims->history->key_count; key++)
+        ledger_review(&claims->ledger, key, claims_now(claims));
+}
+
+/* --- a disk is read --------------------------------------------------------------------------- */
+
+void claims_begin_reading(struct claims *claims, uint32_t node) {
+    struct ledger *ledger = &claims->ledger;
+    const struct ledger_node *store = &ledger->nodes[node];
+    claims->is_reading = true;
+    claims->fate = *truth_fate_of(claims->history, node);
+    bool needs_sync = claims->fate.has_lost_power || claims->fate.may_drop_unsynced;
+    truth_note_disk_read(claims->history, node, needs_sync ? store->durable : store->written);
+    ledger_remember(ledger, node);
+    for (uint32_t key = 0; key < claims->history->key_count; key++) {
+        for (uint32_t i = 0; i < ledger->keys[key].copies.count; i++) {
+            struct copy *copy = &ledger->keys[key].copies.items[i];
+            copy->is_unread = copy->node == node;
+            copy->is_doubtful &= copy->node != node;
+        }
+    }
+    if (claims->fate.is_replaced || claims->fate.may_lose_silently)
+        claims->nodes[node].promised = (struct timestamp){0};
+    claims->nodes[node].map_records.count = 0;
+}
+
+static void report_lost(struct claims *claims, uint32_t node, const struct remembered *lost) {
+    const struct version *version =
+        claims->ledger.keys[lost->key].changes.items[lost->change].version;
+    struct falsehood *falsehood = claims_refute(claims, ORACLE_ACKNOWLEDGEMENTS, node, version);
+    if (falsehood == NULL)
+        return;
+    text_append(&falsehood->claim, lost->target == AS_DATA ? "took " : "took its hint with ");
+    claims_append_version(claims, version, &falsehood->claim);
+    text_append(&falsehood->claim, " for safe on its disk");
+    text_append(&falsehood->truth, "it starts without it");
+    claims_fail(claims, ORACLE_ACKNOWLEDGEMENTS);
+}
+
+static void remove_unread(struct ledger *ledger, uint32_t key) {
+    for (uint32_t i = ledger->keys[key].copies.count; i-- > 0;) {
+        struct copy copy = ledger->keys[key].copies.items[i];
+        if (copy.is_unread)
+            ledger_remove(ledger, key, copy.node, copy.target);
+        if (copy.is_unread && copy.is_doubtful)
+            ledger_doubt(ledger, key, copy.node, copy.target);
+    }
+}
+
+void claims_end_reading(struct claims *claims, uint32_t node) {
+    struct ledger *ledger = &claims->ledger;
+    for (uint32_t key = 0; key < claims->history->key_count; key++) {
+        remove_unread(ledger, key);
+        /* Only now is it known whether what was found lies in a damaged range. */
+        ledger_note_repairs(ledger, key, node, claims_now(claims));
+    }
+    const struct remembered *lost = ledger_find_losses(
+        ledger, node, &(struct loss_cause){.fate = claims->fate}, claims_now(claims));
+    if (lost != NULL)
+        report_lost(claims, node, lost);
+    /* A write may have reached the disk without the last process hearing of it. */
+    ledger_advance(ledger, node, UINT64_MAX, UINT64_MAX);
+    ledger_advance(ledger, node, 0, 0);
+    claims->is_reading = false;
+}
+
+/* --- a start ---------------------------------------------------------------------------------- */
+
+void claims_start(struct claims *claims, uint32_t node, bool syncs_always) {
+    claims->ledger.nodes[node].syncs_always = syncs_always;
+    claims->nodes[node].started_at = claims_now(claims);
+    claims->nodes[node].adoptions.count = 0;
+}
+
+void claims_serving(struct claims *claims, uint32_t node) {
+    for (uint32_t key = 0; key < claims->history->key_count; key++)
+        claims_check_known(claims, node, key);
+}
+
+void claims_map_adopted(struct claims *claims, uint32_t node, uint64_t version) {
+    *LIST_ADD(&claims->nodes[node].adoptions) = (struct adoption){version, claims_now(claims)};
+    if (version <= claims->newest_map)
+        return;
+    claims->newest_map = version;
+    for (uint32_t key = 0; key < claims->history->key_count; key++)
+        claims_check_handover(claims, node, key);
+}

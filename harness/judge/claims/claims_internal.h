@@ -1,0 +1,120 @@
+/* claims_internal: what the files of claims.h share. */
+#ifndef DUNLIN_HARNESS_CLAIMS_INTERNAL_H
+#define DUNLIN_HARNESS_CLAIMS_INTERNAL_H
+
+#include "harness/judge/claims/claims.h"
+#include "harness/judge/ledger/generations.h"
+
+/* A key_standing, with sets of nodes in place of its owners. */
+struct roles {
+    struct key_standing standing;
+    struct keyspace_config keyspaces[2]; /* what `standing` points to */
+    struct node_set was, will, owners, leaving, uncounted;
+};
+
+/* What one version of a node's record of the cluster map says. */
+struct map_record {
+    uint64_t sequence, version;
+    struct ballot promised, accepted;
+};
+
+struct adoption {
+    uint64_t version, at;
+};
+
+struct claimant {
+    uint64_t started_at;
+    struct timestamp promised;
+    uint64_t sessions_begun[SCENARIO_NODES_MAX];
+    LIST_OF(struct adoption) adoptions; /* by this process */
+    LIST_OF(struct map_record) map_records;
+};
+
+struct claims {
+    struct history *history;
+    struct beliefs beliefs;
+    struct ledger ledger;
+    struct claimant nodes[SCENARIO_NODES_MAX];
+    struct timestamp most_promised, most_known, most_watermark; /* by any node so far */
+    uint64_t newest_map;
+    bool is_reading;       /* a disk */
+    struct disk_fate fate; /* of that one */
+    bool has_failed;
+    struct falsehood falsehood;
+    struct object object;
+};
+
+static inline uint64_t claims_now(const struct claims *claims) {
+    return claims->beliefs.now(claims->beliefs.context).nanoseconds;
+}
+
+static inline bool copy_is_doubtful(const struct copy *copy) {
+    return copy != NULL && copy->is_doubtful;
+}
+
+/* The owners that stay, also in the cluster. */
+static inline struct node_set roles_staying(const struct roles *roles) {
+    return node_set_minus(node_set_common(roles->was, roles->will), roles->leaving);
+}
+
+/* --- claims.c */
+
+/* SCENARIO_NODES_MAX when no node has this id. */
+uint32_t claims_node_of(const struct claims *claims, uint64_t id);
+const char *claims_name(const struct claims *claims, uint32_t node);
+/* By the map that the node goes by. False when it does not serve. */
+bool claims_roles(const struct claims *claims, uint32_t node, uint32_t key, struct roles *roles);
+/* Whether that map has the other node, and has not given it up. */
+bool claims_relies_on(const struct claims *claims, uint32_t node, uint32_t other);
+/* Whether the cluster must not lose the version, even if no client was told that it is written. */
+bool claims_must_keep(const struct version *version, const struct roles *roles);
+/* Whether a node has lost the version and could not tell. It then vouches for what it lacks. */
+bool claims_was_lost_unnoticed(const struct claims *claims, const struct version *version);
+/* " n1 n2", or " no node" */
+void claims_append_nodes(const struct claims *claims, struct node_set nodes, struct buffer *to);
+/* "it lacks #12 of k3, which n1 has held since 1.500000 s" */
+void claims_append_lack(const struct claims *claims, const struct copy *holder,
+                        const struct held_sibling *sibling, struct buffer *to);
+/* " (streaming from n1 n2 to n2 n3)"; nothing when the key does not move. */
+void claims_append_move(const struct claims *claims, const struct roles *roles, struct buffer *to);
+/* Returns the falsehood, empty, for the caller to put into words before claims_fail(). Null when
+ * the oracle is not checked, or the run has failed already. */
+struct falsehood *claims_refute(struct claims *claims, enum oracle oracle, uint32_t node,
+                                const struct version *version);
+/* Each function that refutes a claim is a rule of its own (violation.h). */
+#define claims_fail(claims, oracle) claims_fail_rule(claims, oracle, __func__)
+void claims_fail_rule(struct claims *claims, enum oracle oracle, const char *rule);
+
+/* --- claims_copies.c */
+
+/* Under which the store has the copy (entry_key.h). */
+void claims_append_entry_name(const struct claims *claims, uint32_t key, uint32_t target,
+                              struct buffer *to);
+
+/* --- claims_watermark.c */
+
+/* Whether a replica may lack the sibling: no reader is shown it, and no replica holds what it has
+ * removed. Before some node claims to know its time, it may not. `holder` may be null. */
+bool claims_may_be_collected(const struct claims *claims, const struct copy *holder,
+                             const struct held_sibling *sibling);
+
+/* --- what claims_copies.c asks before a copy changes, and after */
+
+void claims_check_minted(struct claims *claims, struct version *version);
+/* Whether `next` has no sibling that the copy lacks: then nothing takes the place of what goes. */
+bool claims_only_shrinks(const struct claims *claims, uint32_t key, const struct copy *copy,
+                         const struct object *next);
+/* `next` is null when the entry is removed. */
+void claims_check_collected(struct claims *claims, uint32_t key, const struct copy *copy,
+                            const struct object *next);
+void claims_check_expired(struct claims *claims, uint32_t key, const struct copy *copy,
+                          const struct object *next);
+/* After the node has stored claims->object. */
+void claims_check_shed(struct claims *claims, uint32_t key, uint32_t node);
+void claims_check_given_away(struct claims *claims, uint32_t key, const struct copy *copy);
+void claims_check_known(struct claims *claims, uint32_t node, uint32_t key);
+void claims_check_handover(struct claims *claims, uint32_t node, uint32_t key);
+void claims_note_map_record(struct claims *claims, uint32_t node, struct bytes value,
+                            uint64_t sequence);
+
+#endif

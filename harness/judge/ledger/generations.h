@@ -1,0 +1,155 @@
+/* generations: every generation of every key, and the updates that owners have applied to it.
+ *
+ *     k3   #7, SET PX 900 ---- n1: +12 ---- n1: +15, deadline 4.2 s      steps of one actor
+ *                         \--- n3: +14
+ *
+ * It learns all this from the objects that nodes store. An actor's share of a body (body.h) that
+ * no store has had before is a new step, and its difference from the actor's last step is what was
+ * added. The new steps of one stored object are the effect of one command. Which command that was
+ * is for oracle_updates.c to find.
+ *
+ * Every stored body must be the join of the steps that it names. Its base names those that its
+ * owner held when it folded them. That is checked here.
+ *
+ *     generations_store(history, ledger, &stored, &object, now);
+ */
+#ifndef DUNLIN_HARNESS_GENERATIONS_H
+#define DUNLIN_HARNESS_GENERATIONS_H
+
+#include "engine/data/body.h"
+#include "harness/judge/ledger/ledger.h"
+
+/* A deadline in milliseconds, and the update that set it. */
+struct dating {
+    uint64_t deadline;     /* 0: none */
+    struct timestamp at;   /* 0: it came with the value */
+    uint64_t setter_clock; /* the most that its owner's wall clock had shown by then */
+};
+
+struct step {
+    struct generation *generation;
+    struct step *beside; /* of the same effect, on another generation */
+    uint64_t actor;
+    struct timestamp at;
+    struct timestamp until; /* with the actor, it names the share */
+    uint64_t sum;           /* of this share's steps so far */
+    struct dating dating;   /* the latest of them */
+};
+
+struct step_list {
+    const struct step **items;
+    uint32_t count, capacity;
+};
+
+/* The steps in a base. */
+struct fold {
+    struct body_base base;
+    const struct fold *before; /* which has the rest of them */
+    struct step_list tips;
+    struct dating dating; /* the latest of them all */
+};
+
+/* What a node stored last of a generation. The ledger says whether it still has that. */
+struct holding {
+    uint32_t node, target;
+    bool is_shown; /* no newer write hides it */
+    struct dating dating;
+    struct step_list tips;   /* the last step of each share */
+    const struct fold *fold; /* null: it has no base */
+};
+
+struct generation {
+    uint32_t key;
+    uint32_t number;           /* among those of its key */
+    uint32_t write;            /* 0: an increment has founded it */
+    struct generation *repeat; /* an earlier one of the same write */
+    struct timestamp at;
+    uint64_t born;
+    uint64_t written_deadline;
+    uint64_t latest_deadline; /* of all that it has had; UINT64_MAX: it has been without one */
+    uint64_t shed_by; /* the slowest clock when a node last dropped its value; 0: none has */
+    bool has_had_deadline;
+    bool has_expired;    /* some node's clock has reached a deadline that it has had */
+    bool is_below_floor; /* see history_note_below_floor() */
+    struct step_list tips;
+    LIST_OF(struct fold *) folds;
+    LIST_OF(struct holding) holdings;
+};
+
+struct effect_record {
+    uint64_t at;
+    uint32_t node;
+    int64_t amount;
+    uint64_t deadline;
+    bool sets_deadline;
+    bool meets_text; /* a generation of it cannot be incremented */
+    struct step *steps;
+};
+
+struct key_generations {
+    LIST_OF(struct generation *) all;
+    LIST_OF(struct effect_record) effects; /* in the order of time */
+    LIST_OF(uint64_t) deadlines;           /* all that it has had */
+    uint64_t expired_at;                   /* when a clock last reached a deadline; 0: never */
+};
+
+struct pending_deadline {
+    struct generation *generation;
+    uint64_t deadline;
+};
+
+/* What a backup has of one key. */
+struct backed_up {
+    struct backed_up_generation {
+        const struct generation *generation;
+        struct holding holding;
+    } * items;
+    uint32_t count, capacity;
+};
+
+struct generations {
+    struct key_generations *keys;
+    struct id_map by_write; /* the latest generation of each */
+    struct id_map steps;
+    LIST_OF(struct pending_deadline) pending;
+    uint64_t next_due; /* the least of them */
+    struct arena memory;
+};
+
+void generations_init(struct generations *generations, uint32_t key_count);
+void generations_deinit(struct generations *generations, uint32_t key_count);
+/* After ledger_store(). */
+void generations_store(struct history *history, struct ledger *ledger, const struct stored *stored,
+                       const struct object *object, struct instant now);
+/* Reads what a restore would make of a key's copies, and checks its bodies as those of a store. */
+void generations_read_backup(struct history *history, uint32_t key, const struct object *object,
+                             struct backed_up *backup, struct instant now);
+void backed_up_deinit(struct backed_up *backup);
+/* Null when the backup does not show the generation. */
+const struct holding *backed_up_holding(const struct backed_up *backup,
+                                        const struct generation *generation);
+/* Some node's clock shows this time. */
+void generations_note_clock(struct history *history, uint64_t milliseconds, struct instant now);
+
+/* A value that has expired by some node's clock counts as a delete. */
+static inline bool version_has_ended(const struct version *version) {
+    return version->deletes || (version->generation != NULL && version->generation->has_expired);
+}
+/* Null when the copy does not show the generation. */
+const struct holding *generation_held_by(const struct generation *generation,
+                                         const struct copy *copy);
+/* The write whose value a node has shed under this dot; 0 when no store has had the value. */
+uint32_t generations_shed_write(const struct history *history, uint32_t key, struct dot dot);
+/* The step of this share in the list; null when there is none. */
+const struct step **step_list_find(const struct step_list *tips, uint64_t actor,
+                                   struct timestamp until);
+bool holding_includes(const struct holding *holding, const struct step *step);
+/* By timestamp, and then by deadline. No deadline is the latest. */
+bool dating_is_later(struct dating left, struct dating right);
+/* "#12 of k3", or "the counter that was founded at 1.500000 s under k3" */
+void generation_append(const struct history *history, const struct generation *generation,
+                       struct buffer *to);
+/* In seconds of the nodes' clocks since the run began: "deadline 12.345", or "no deadline". */
+void deadline_append(const struct history *history, uint64_t deadline, struct buffer *to);
+
+#endif

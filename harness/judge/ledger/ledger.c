@@ -1,0 +1,333 @@
+#include "harness/judge/ledger/ledger.h"
+
+#include "engine/base/hash.h"
+#include "engine/data/slot.h"
+#include "harness/judge/oracles/oracle.h"
+#include "harness/judge/record/written_value.h"
+
+/* --- keys ------------------------------------------------------------------------------------- */
+
+void ledger_init(struct ledger *ledger, struct history *history) {
+    const struct scenario_cluster *cluster = &history->scenario->cluster;
+    uint32_t partitions = cluster->node.partition_count;
+    *ledger = (struct ledger){
+        .history = history,
+        .node_count = cluster->node_count,
+        .partition_count = partitions,
+        .keys = memory_allocate_zeroed(history->key_count, sizeof *ledger->keys),
+        .first_keys = memory_allocate_zeroed(partitions, sizeof *ledger->first_keys)};
+    for (uint32_t i = 0; i < ledger->node_count; i++)
+        ledger->nodes[i].sums = memory_allocate_zeroed(partitions, sizeof(uint64_t));
+    struct buffer name = {0};
+    for (uint32_t i = 0; i < history->key_count; i++) {
+        buffer_clear(&name);
+        history_key_text(history, i, &name);
+        ledger->keys[i].name = arena_copy(&ledger->memory, buffer_bytes(&name));
+        id_map_put(&ledger->names, hash64(buffer_bytes(&name)), &ledger->keys[i]);
+    }
+    buffer_deinit(&name);
+}
+
+static void copy_deinit(struct copy *copy) {
+    LIST_DEINIT(&copy->vector);
+    LIST_DEINIT(&copy->gaps);
+    LIST_DEINIT(&copy->siblings);
+}
+
+void ledger_deinit(struct ledger *ledger) {
+    for (uint32_t i = 0; i < ledger->history->key_count; i++) {
+        struct ledger_key *key = &ledger->keys[i];
+        for (uint32_t j = 0; j < key->copies.count; j++)
+            copy_deinit(&key->copies.items[j]);
+        LIST_DEINIT(&key->copies);
+        LIST_DEINIT(&key->open);
+        LIST_DEINIT(&key->changes);
+        LIST_DEINIT(&key->unrepaired);
+        LIST_DEINIT(&key->collected);
+        LIST_DEINIT(&key->under_way);
+    }
+    for (uint32_t i = 0; i < ledger->node_count; i++) {
+        LIST_DEINIT(&ledger->nodes[i].unsynced);
+        memory_release(ledger->nodes[i].sums);
+    }
+    LIST_DEINIT(&ledger->scratch);
+    LIST_DEINIT(&ledger->remembered);
+    id_map_deinit(&ledger->names);
+    id_map_deinit(&ledger->versions);
+    arena_deinit(&ledger->memory);
+    memory_release(ledger->keys);
+    memory_release(ledger->first_keys);
+}
+
+bool ledger_find_key(const struct ledger *ledger, struct bytes name, uint32_t *key) {
+    const struct ledger_key *found = id_map_get(&ledger->names, hash64(name));
+    *key = found == NULL ? 0 : (uint32_t)(found - ledger->keys);
+    return found != NULL;
+}
+
+/* A key is listed in its partition from its first version on. */
+static void list_key(struct ledger *ledger, uint32_t number) {
+    struct ledger_key *key = &ledger->keys[number];
+    key->partition = partition_of_slot(slot_of_key(key->name), ledger->partition_count);
+    key->next = ledger->first_keys[key->partition];
+    ledger->first_keys[key->partition] = number + 1;
+}
+
+/* --- versions --------------------------------------------------------------------------------- */
+
+static uint64_t hash_of(uint32_t key, struct dot dot) {
+    return hash_mix(hash_mix(dot.actor, dot.counter), key);
+}
+
+struct version *ledger_version(const struct ledger *ledger, uint32_t key, struct dot dot) {
+    return id_map_get(&ledger->versions, hash_of(key, dot));
+}
+
+/* A value that is minted again with another timestamp is a repeated write. */
+static void look_for_repeat(struct history *history, const struct version *version) {
+    for (const struct version *older = version->older;
+         older != NULL && older->minted_at >= history->writes[version->write].begun;
+         older = older->older) {
+        if (older->write == version->write && older->at.value != version->at.value)
+            oracle_note_repeat(history, version->write);
+    }
+}
+
+static struct version *add_version(struct ledger *ledger, const struct stored *stored,
+                                   const struct sibling *sibling, struct instant now) {
+    struct ledger_key *key = &ledger->keys[stored->key];
+    const struct history *history = ledger->history;
+    struct version *version = arena_allocate(&ledger->memory, sizeof *version);
+    bool deletes = (sibling->flags & SIBLING_TOMBSTONE) != 0;
+    uint32_t write = deletes ? history_guess_delete(history, stored->key, stored->node)
+                             : written_value_claimed_id(sibling->value);
+    *version = (struct version){.dot = sibling->dot,
+                                .at = sibling->at,
+                                .minted_at = now.nanoseconds,
+                                .older = key->newest,
+                                .key = stored->key,
+                                .number = key->newest == NULL ? 0 : key->newest->number + 1,
+                                .write = write < history->write_count ? write : 0,
+                                .minter = stored->node,
+                                .deletes = deletes};
+    if (key->newest == NULL)
+        list_key(ledger, stored->key);
+    key->newest = version;
+    /* NOLINTNEXTLINE(bugprone-sizeof-expression): the items are pointers. */
+    *LIST_ADD(&key->open) = version;
+    id_map_put(&ledger->versions, hash_of(stored->key, sibling->dot), version);
+    if (!deletes && version->write != 0)
+        look_for_repeat(ledger->history, version);
+    ledger_note_change(ledger, version, NULL);
+    return version;
+}
+
+bool ledger_is_current(const struct ledger *ledger, const struct version *version) {
+    const struct ledger_key *key = &ledger->keys[version->key];
+    return !version->is_superseded && !version->is_removed &&
+           (timestamp_is_later(version->at, key->reach) || version == key->reach_of);
+}
+
+/* --- copies ----------------------------------------------------------------------------------- */
+
+static struct copy *find_copy(const struct ledger_key *key, uint32_t node, uint32_t target) {
+    for (uint32_t i = 0; i < key->copies.count; i++) {
+        if (key->copies.items[i].node == node && key->copies.items[i].target == target)
+            return &key->copies.items[i];
+    }
+    return NULL;
+}
+
+const struct copy *ledger_copy(const struct ledger *ledger, uint32_t key, uint32_t node,
+                               uint32_t target) {
+    return find_copy(&ledger->keys[key], node, target);
+}
+
+const struct held_sibling *copy_sibling(const struct copy *copy, const struct version *version) {
+    for (uint32_t i = 0; copy != NULL && i < copy->siblings.count; i++) {
+        if (copy->siblings.items[i].version == version)
+            return &copy->siblings.items[i];
+    }
+    return NULL;
+}
+
+/* Gaps in the vector are ignored, which errs towards knowing. */
+static bool covers(const struct copy *copy, struct dot dot) {
+    for (uint32_t i = 0; i < copy->vector.count; i++) {
+        if (copy->vector.items[i].actor == dot.actor)
+            return copy->vector.items[i].counter >= dot.counter;
+    }
+    return false;
+}
+
+bool copy_knows(const struct copy *copy, const struct held_sibling *sibling) {
+    return copy != NULL &&
+           (covers(copy, sibling->version->dot) || !timestamp_is_later(sibling->at, copy->reach));
+}
+
+bool copy_lacks(const struct copy *copy, const struct held_sibling *sibling) {
+    return copy == NULL || (!copy->is_doubtful && !copy_knows(copy, sibling));
+}
+
+bool copy_has_heard_of(const struct copy *copy, const struct version *version) {
+    struct dot dot = version->dot;
+    bool is_covered = covers(copy, dot);
+    for (uint32_t i = 0; i < copy->gaps.count; i++) {
+        const struct dots *gap = &copy->gaps.items[i];
+        is_covered &=
+            gap->actor != dot.actor || dot.counter < gap->first || dot.counter > gap->last;
+    }
+    return is_covered || !timestamp_is_later(version->at, copy->reach);
+}
+
+/* Adds the copy to its node's sums, or takes it out again. */
+static void toggle_sum(struct ledger *ledger, const struct ledger_key *key,
+                       const struct copy *copy) {
+    for (uint32_t i = 0; copy->target == AS_DATA && i < copy->siblings.count; i++) {
+        const struct version *version = copy->siblings.items[i].version;
+        ledger->nodes[copy->node].sums[key->partition] ^= hash_mix(version->key, version->number);
+    }
+}
+
+static void note_reached(struct ledger *ledger, const struct stored *stored,
+                         struct version *version) {
+    struct reached *reached = stored->target == AS_DATA ? &version->data : &version->hints;
+    if (node_set_has(reached->stored, stored->node))
+        return;
+    node_set_add(&reached->stored, stored->node);
+    *LIST_ADD(&ledger->nodes[stored->node].unsynced) =
+        (struct unsynced){.sequence = stored->sequence, .reached = reached};
+}
+
+/* What the copy covers and does not hold has reached the node as well, and is superseded. */
+static void note_covered(struct ledger *ledger, const struct stored *stored,
+                         const struct copy *copy) {
+    struct ledger_key *key = &ledger->keys[stored->key];
+    struct version *recent = key->newest;
+    for (uint32_t i = 0; recent != NULL && i < LEDGER_RECENT; i++, recent = recent->older) {
+        if (recent->promised_copies == 0 && covers(copy, recent->dot))
+            note_reached(ledger, stored, recent);
+    }
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < key->open.count; i++) {
+        struct version *version = key->open.items[i];
+        version->is_superseded = copy_sibling(copy, version) == NULL && covers(copy, version->dot);
+        if (!version->is_superseded)
+            key->open.items[kept++] = version;
+    }
+    key->open.count = kept;
+}
+
+/* Fills ledger->scratch with the object's siblings. Returns a new version among them. */
+static struct version *read_siblings(struct ledger *ledger, const struct stored *stored,
+                                     const struct copy *before, const struct object *object,
+                                     struct instant now) {
+    struct version *minted = NULL;
+    ledger->scratch.count = 0;
+    for (uint32_t i = 0; i < object->sibling_count; i++) {
+        const struct sibling *sibling = &object->siblings[i];
+        struct version *version = ledger_version(ledger, stored->key, sibling->dot);
+        if (version == NULL)
+            version = minted = add_version(ledger, stored, sibling, now);
+        if (sibling->at.value != version->at.value && stored->sequence != 0)
+            history_fail(ledger->history,
+                         VIOLATION(ORACLE_WRITE_ORDER, now, .writes = {version->write}),
+                         "a stored timestamp of write #%u has changed", version->write);
+        const struct held_sibling *held = copy_sibling(before, version);
+        bool stays = held != NULL && held->at.value == sibling->at.value;
+        /* What a start finds is not safe before the new process says so of anything. */
+        uint64_t sequence = stored->sequence == 0 ? 1 : stays ? held->sequence : stored->sequence;
+        /* A copy that was doubtful may have lacked it until now. */
+        uint64_t since = stays && !before->is_doubtful ? held->since : now.nanoseconds;
+        *LIST_ADD(&ledger->scratch) = (struct held_sibling){
+            .version = version, .at = sibling->at, .since = since, .sequence = sequence};
+        if (stored->target == AS_DATA && !version->deletes && version->write != 0 &&
+            !node_set_has(version->data.stored, stored->node))
+            truth_note_arrival(ledger->history, version->write, stored->node, now.nanoseconds);
+        note_reached(ledger, stored, version);
+    }
+    return minted;
+}
+
+static void note_reach(struct ledger *ledger, struct ledger_key *key, struct copy *copy,
+                       const struct object *object) {
+    copy->reach = (struct timestamp){0};
+    for (uint32_t i = 0; i < object->sibling_count; i++) {
+        struct timestamp reach = sibling_reach(&object->siblings[i]);
+        if (timestamp_is_later(reach, copy->reach))
+            copy->reach = reach;
+        if (timestamp_is_later(reach, key->reach)) {
+            key->reach = reach;
+            key->reach_of = ledger->scratch.items[i].version;
+        } else if (reach.value == key->reach.value &&
+                   key->reach_of != ledger->scratch.items[i].version) {
+            key->reach_of = NULL;
+        }
+    }
+}
+
+static struct copy *claim_copy(struct ledger *ledger, uint32_t key, uint32_t node,
+                               uint32_t target) {
+    struct copy *copy = find_copy(&ledger->keys[key], node, target);
+    if (copy != NULL)
+        return copy;
+    copy = LIST_ADD(&ledger->keys[key].copies);
+    *copy = (struct copy){.node = node, .target = target};
+    ledger->nodes[node].hint_count += target != AS_DATA;
+    return copy;
+}
+
+struct version *ledger_store(struct ledger *ledger, const struct stored *stored,
+                             const struct object *object, struct instant now) {
+    struct ledger_key *key = &ledger->keys[stored->key];
+    struct copy *copy = claim_copy(ledger, stored->key, stored->node, stored->target);
+    struct version *minted = read_siblings(ledger, stored, copy, object, now);
+    toggle_sum(ledger, key, copy);
+    copy->siblings.count = copy->vector.count = copy->gaps.count = 0;
+    copy->sequence = stored->sequence == 0 ? 1 : stored->sequence;
+    copy->size = stored->size;
+    copy->digest = stored->digest;
+    copy->stored_at = now.nanoseconds;
+    copy->is_doubtful = copy->is_unread = false;
+    for (uint32_t i = 0; i < ledger->scratch.count; i++)
+        *LIST_ADD(&copy->siblings) = ledger->scratch.items[i];
+    for (uint32_t i = 0; i < object->vector.count; i++)
+        *LIST_ADD(&copy->vector) = object->vector.dots[i];
+    for (uint32_t i = 0; i < object->vector.gap_count; i++)
+        *LIST_ADD(&copy->gaps) = object->vector.gaps[i];
+    toggle_sum(ledger, key, copy);
+    note_reach(ledger, key, copy, object);
+    note_covered(ledger, stored, copy);
+    return minted;
+}
+
+void ledger_remove(struct ledger *ledger, uint32_t number, uint32_t node, uint32_t target) {
+    struct ledger_key *key = &ledger->keys[number];
+    struct copy *copy = find_copy(key, node, target);
+    if (copy == NULL)
+        return;
+    ledger->nodes[node].hint_count -= target != AS_DATA;
+    toggle_sum(ledger, key, copy);
+    copy_deinit(copy);
+    *copy = key->copies.items[--key->copies.count];
+}
+
+/* --- disks ------------------------------------------------------------------------------------ */
+
+void ledger_doubt(struct ledger *ledger, uint32_t key, uint32_t node, uint32_t target) {
+    claim_copy(ledger, key, node, target)->is_doubtful = true;
+}
+
+void ledger_advance(struct ledger *ledger, uint32_t number, uint64_t written, uint64_t durable) {
+    struct ledger_node *node = &ledger->nodes[number];
+    const struct unsynced *items = node->unsynced.items;
+    uint32_t count = node->unsynced.count;
+    node->durable = durable;
+    node->written = node->syncs_always || durable > written ? durable : written;
+    while (node->logged_count < count && items[node->logged_count].sequence <= node->written)
+        node_set_add(&items[node->logged_count++].reached->logged, number);
+    while (node->synced_count < count && items[node->synced_count].sequence <= durable)
+        node_set_add(&items[node->synced_count++].reached->synced, number);
+    if (node->synced_count == count)
+        node->unsynced.count = node->logged_count = node->synced_count = 0;
+}

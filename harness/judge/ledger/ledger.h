@@ -1,0 +1,217 @@
+/* ledger: every version of every key, and every copy of it, as the nodes' stores have them now.
+ *
+ *     k3    n1  {#7 #9}             a copy: what one node stores, as data or as a hint
+ *           n2  {#7}
+ *           n4  {#9} for n2         #9 is a version: one dot, where it has been, how it ended
+ *
+ * The history knows what clients did, and the ledger what became of it. It is told each entry that
+ * a node gives to its store, and what a node finds on its disk when it starts. It judges nothing:
+ * claims.h does. What faults take from it goes into the ground truth (ledger_losses.c).
+ *
+ *     struct stored stored = {.key = key, .node = 0, .target = AS_DATA};
+ *     ledger_store(ledger, &stored, &object, now);
+ *     ledger_advance(ledger, 0, written, durable);
+ *     if (!copy_knows(ledger_copy(ledger, key, 1, AS_DATA), sibling)) ...
+ */
+#ifndef DUNLIN_HARNESS_LEDGER_H
+#define DUNLIN_HARNESS_LEDGER_H
+
+#include "engine/base/arena.h"
+#include "engine/base/id_map.h"
+#include "engine/base/list.h"
+#include "engine/data/object.h"
+#include "harness/judge/truth/truth_notes.h"
+
+enum {
+    AS_DATA = SCENARIO_NODES_MAX, /* in place of the target of a hint */
+    /* A copy that has a successor in place of a version counts for its acknowledgement. That is
+     * followed for so many of a key's newest versions. */
+    LEDGER_RECENT = 16,
+};
+
+/* The nodes that have had a version, or what superseded it. A loss clears none. */
+struct reached {
+    struct node_set stored;
+    struct node_set logged; /* as safely as the node's sync policy demands for an acknowledgement */
+    struct node_set synced;
+};
+
+struct effect_record;
+struct step;
+struct generation;
+
+struct version {
+    struct dot dot;
+    struct timestamp at;
+    uint64_t minted_at, acknowledged_at;
+    struct version *older;         /* of the same key */
+    struct generation *generation; /* generations.h; null: a tombstone, or nobody follows them */
+    struct reached data, hints;
+    struct node_set lost_by;             /* a fault has destroyed their copies */
+    struct node_set discarded_by;        /* as already deleted */
+    uint64_t least_deadline, redated_at; /* lapses.c: of its copies, and since when */
+    uint32_t key;
+    uint32_t number; /* among those of its key, from 0 */
+    uint32_t write;  /* 0: a delete, and it is not known which */
+    uint32_t minter;
+    uint8_t promised_copies; /* by its acknowledgement; 0: there was none */
+    bool has_full_quorum;    /* that were as many as its keyspace asks for */
+    bool was_acknowledged_in_move;
+    bool deletes;
+    bool is_superseded; /* on some node */
+    bool is_removed;    /* by some node, as expired */
+    bool has_lapsed;    /* a deadline of it has passed, and counts no more */
+    bool is_excused;    /* faults have destroyed all its copies, or let it be minted too early */
+};
+
+struct held_sibling {
+    struct version *version;
+    struct timestamp at;
+    uint64_t since;    /* this copy has had it without a break */
+    uint64_t sequence; /* of the store's write that brought it */
+};
+
+struct copy {
+    uint32_t node, target;
+    struct timestamp reach; /* it hides what is not later than this */
+    LIST_OF(struct dot) vector;
+    LIST_OF(struct dots) gaps;
+    LIST_OF(struct held_sibling) siblings;
+    uint64_t sequence, size; /* of the store's write that brought it; bytes */
+    uint64_t stored_at, digest;
+    /* Its disk is damaged there. The node may have this, something older, or nothing. */
+    bool is_doubtful;
+    bool is_unread; /* the disk is being read, and has not shown it yet */
+};
+
+/* A version or an update, and a client's command that can have made it. */
+struct change {
+    struct version *version;
+    const struct step *steps; /* of an update to that version */
+    uint32_t write;           /* 0: none is known */
+};
+
+/* A node lacks a change because of a fault. */
+struct unrepaired {
+    uint32_t change, node;
+    uint32_t loss; /* its number in the ground truth; 0: the change has no command */
+};
+
+/* A node has removed what it held of a key up to this time, because all replicas know of it. */
+struct collected {
+    uint32_t node;
+    struct timestamp up_to;
+};
+
+/* A change that a node knew before a fault. */
+struct remembered {
+    uint32_t key, change, target;
+    uint64_t sequence; /* it was there after this write of the store, at the latest */
+    bool is_held;      /* as a sibling */
+};
+
+struct loss_cause {
+    struct disk_fate fate;
+    bool doubts_silently; /* the store has not reported what makes copies doubtful */
+};
+
+struct ledger_key {
+    struct bytes name;
+    uint32_t partition;
+    uint32_t next; /* key of the same partition, plus one */
+    struct version *newest;
+    struct timestamp reach;         /* the greatest of any copy so far */
+    const struct version *reach_of; /* null: several have it, and may hide each other */
+    LIST_OF(struct version *) open; /* not superseded */
+    LIST_OF(struct copy) copies;
+    LIST_OF(struct change) changes;
+    LIST_OF(struct unrepaired) unrepaired;
+    struct node_set lacking; /* the nodes in that list */
+    LIST_OF(struct collected) collected;
+    LIST_OF(uint32_t) under_way; /* commands, of the first `writes_listed` of the history */
+    uint32_t writes_listed;
+};
+
+struct unsynced {
+    uint64_t sequence;
+    struct reached *reached;
+};
+
+struct ledger_node {
+    bool syncs_always;
+    uint64_t written, durable;
+    LIST_OF(struct unsynced) unsynced; /* by sequence */
+    uint32_t logged_count, synced_count;
+    uint32_t hint_count;
+    uint64_t *sums; /* by partition: equal for nodes with the same versions as data */
+};
+
+struct ledger {
+    struct history *history;
+    uint32_t node_count, partition_count;
+    struct ledger_key *keys; /* as the history numbers them */
+    uint32_t *first_keys;    /* by partition: a key plus one */
+    struct id_map names;     /* hash of a name -> key */
+    struct id_map versions;  /* hash of key and dot -> version */
+    struct arena memory;
+    struct ledger_node nodes[SCENARIO_NODES_MAX];
+    LIST_OF(struct remembered) remembered;
+    LIST_OF(struct held_sibling) scratch;
+};
+
+struct stored {
+    uint32_t key, node, target;
+    uint64_t sequence; /* 0: it was found on the disk */
+    uint64_t size, digest;
+};
+
+void ledger_init(struct ledger *ledger, struct history *history);
+void ledger_deinit(struct ledger *ledger);
+/* False when no client uses this name. */
+bool ledger_find_key(const struct ledger *ledger, struct bytes name, uint32_t *key);
+/* Null when no store has had it. */
+struct version *ledger_version(const struct ledger *ledger, uint32_t key, struct dot dot);
+/* Null when the node has none. Valid until the key's copies change. */
+const struct copy *ledger_copy(const struct ledger *ledger, uint32_t key, uint32_t node,
+                               uint32_t target);
+
+/* The object takes the place of the node's copy. Returns the version that it brings into the world,
+ * if any. */
+struct version *ledger_store(struct ledger *ledger, const struct stored *stored,
+                             const struct object *object, struct instant now);
+void ledger_remove(struct ledger *ledger, uint32_t key, uint32_t node, uint32_t target);
+/* The node's copy, which may be none, is doubtful until the node stores the key again. */
+void ledger_doubt(struct ledger *ledger, uint32_t key, uint32_t node, uint32_t target);
+/* The watermarks of the node's store. */
+void ledger_advance(struct ledger *ledger, uint32_t node, uint64_t written, uint64_t durable);
+
+/* Null when it does not hold the version. The copy may be null. */
+const struct held_sibling *copy_sibling(const struct copy *copy, const struct version *version);
+/* Whether it has the sibling, or what supersedes or hides it. The copy may be null. */
+bool copy_knows(const struct copy *copy, const struct held_sibling *sibling);
+/* The opposite, but false of a doubtful copy. */
+bool copy_lacks(const struct copy *copy, const struct held_sibling *sibling);
+/* As copy_knows(), but a gap in its vector counts as one. */
+bool copy_has_heard_of(const struct copy *copy, const struct version *version);
+/* Whether no write has taken the version's place anywhere. */
+bool ledger_is_current(const struct ledger *ledger, const struct version *version);
+
+/* --- ledger_losses.c */
+
+/* A new version, or with `effect` an update to it. */
+void ledger_note_change(struct ledger *ledger, struct version *version,
+                        const struct effect_record *effect);
+void ledger_note_collected(struct ledger *ledger, uint32_t key, uint32_t node,
+                           struct timestamp up_to);
+/* After the node has stored the key. */
+void ledger_note_repairs(struct ledger *ledger, uint32_t key, uint32_t node, uint64_t now);
+/* After a copy was given away, or the replicas have changed: what is left of the changes that
+ * faults have hit? */
+void ledger_review(struct ledger *ledger, uint32_t key, uint64_t now);
+/* Before and after a fault changes the node's copies. Returns a sibling that is lost although the
+ * cause cannot have taken it, if there is one. */
+void ledger_remember(struct ledger *ledger, uint32_t node);
+const struct remembered *ledger_find_losses(struct ledger *ledger, uint32_t node,
+                                            const struct loss_cause *cause, uint64_t now);
+
+#endif

@@ -1,0 +1,294 @@
+/* What faults take from the ledger's copies. A node *knows* a change while it has it, or what
+ * superseded it. What it knew before a fault and not after is lost there, and truth.h is told.
+ *
+ *     ledger_remember(ledger, node);
+ *     ... its disk is read, or a part of it is doubted ...
+ *     ledger_find_losses(ledger, node, cause, now);
+ */
+#include "harness/judge/ledger/generations.h"
+#include "harness/judge/oracles/oracle_updates.h"
+
+/* --- changes ---------------------------------------------------------------------------------- */
+
+static void list_new_writes(const struct history *history, struct ledger_key *key, uint32_t last) {
+    for (uint32_t id = last; id > key->writes_listed; id = history->writes[id].previous)
+        *LIST_ADD(&key->under_way) = id;
+}
+
+static void list_writes_under_way(const struct history *history, struct ledger_key *key,
+                                  uint32_t number) {
+    list_new_writes(history, key, history->keys[number].last_write);
+    list_new_writes(history, key, history->keys[number].last_update);
+    key->writes_listed = history->write_count - 1;
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < key->under_way.count; i++) {
+        if (history->writes[key->under_way.items[i]].outcome == WRITE_UNDER_WAY)
+            key->under_way.items[kept++] = key->under_way.items[i];
+    }
+    key->under_way.count = kept;
+}
+
+static bool may_cause(const struct write_record *write, const struct version *version,
+                      const struct effect_record *effect) {
+    if (effect == NULL)
+        return version->deletes && write->deletes;
+    return !action_is(write->action, ACTION_MINTS) &&
+           (effect->amount == write->amount || effect->amount == 0);
+}
+
+static void add_change(struct ledger *ledger, struct change change) {
+    *LIST_ADD(&ledger->keys[change.version->key].changes) = change;
+    if (change.write != 0)
+        truth_note_stored(ledger->history, change.write);
+}
+
+/* A tombstone or an update does not name its command. It counts for each that can have made it. */
+void ledger_note_change(struct ledger *ledger, struct version *version,
+                        const struct effect_record *effect) {
+    struct ledger_key *key = &ledger->keys[version->key];
+    struct change change = {.version = version, .steps = effect == NULL ? NULL : effect->steps};
+    uint32_t count = key->changes.count;
+    bool is_named = effect == NULL && !version->deletes;
+    if (effect == NULL)
+        truth_note_minted(ledger->history, version->key, version->deletes, version->minted_at);
+    if (!is_named)
+        list_writes_under_way(ledger->history, key, version->key);
+    for (uint32_t i = 0; !is_named && i < key->under_way.count; i++) {
+        change.write = key->under_way.items[i];
+        if (may_cause(&ledger->history->writes[change.write], version, effect))
+            add_change(ledger, change);
+    }
+    change.write = is_named ? version->write : 0;
+    if (key->changes.count == count && effect == NULL)
+        add_change(ledger, change);
+}
+
+static bool knows(const struct copy *copy, const struct change *change) {
+    if (copy == NULL || copy->is_doubtful)
+        return false;
+    const struct holding *holding =
+        change->steps == NULL ? NULL : generation_held_by(change->steps->generation, copy);
+    if (holding != NULL)
+        return holding_includes(holding, change->steps);
+    return copy_has_heard_of(copy, change->version);
+}
+
+/* --- what a node has collected ---------------------------------------------------------------- */
+
+static struct collected *collected_by(const struct ledger_key *key, uint32_t node) {
+    for (uint32_t i = 0; i < key->collected.count; i++) {
+        if (key->collected.items[i].node == node)
+            return &key->collected.items[i];
+    }
+    return NULL;
+}
+
+void ledger_note_collected(struct ledger *ledger, uint32_t number, uint32_t node,
+                           struct timestamp up_to) {
+    struct ledger_key *key = &ledger->keys[number];
+    struct collected *collected = collected_by(key, node);
+    if (collected == NULL)
+        *(collected = LIST_ADD(&key->collected)) = (struct collected){.node = node};
+    collected->up_to = timestamp_later(collected->up_to, up_to);
+}
+
+/* Its GC watermark then stands for the copy. A value that is still alive is never collected. */
+static bool has_collected(const struct ledger *ledger, const struct change *change, uint32_t node) {
+    const struct version *version = change->version;
+    const struct collected *collected = collected_by(&ledger->keys[version->key], node);
+    return collected != NULL && !timestamp_is_later(version->at, collected->up_to) &&
+           (version_has_ended(version) || !ledger_is_current(ledger, version));
+}
+
+static bool node_knows(const struct ledger *ledger, const struct change *change, uint32_t node,
+                       uint32_t target) {
+    return knows(ledger_copy(ledger, change->version->key, node, target), change) ||
+           (target == AS_DATA && has_collected(ledger, change, node));
+}
+
+/* --- survivors -------------------------------------------------------------------------------- */
+
+static bool is_removed(const struct history *history, uint32_t node) {
+    return history->members[node].gone != 0;
+}
+
+static bool any_knows(const struct ledger *ledger, const struct change *change,
+                      struct node_set nodes) {
+    for (uint32_t node = 0; node_set_next(nodes, &node); node++) {
+        if (node_knows(ledger, change, node, AS_DATA))
+            return true;
+    }
+    return false;
+}
+
+/* A hint may yet reach a replica. Nobody will ask for the copy of a former replica. */
+static bool is_hinted(const struct ledger *ledger, const struct change *change) {
+    const struct ledger_key *key = &ledger->keys[change->version->key];
+    for (uint32_t i = 0; i < key->copies.count; i++) {
+        const struct copy *copy = &key->copies.items[i];
+        if (copy->target != AS_DATA && knows(copy, change) &&
+            !is_removed(ledger->history, copy->node) && !is_removed(ledger->history, copy->target))
+            return true;
+    }
+    return false;
+}
+
+void ledger_review(struct ledger *ledger, uint32_t number, uint64_t now) {
+    const struct ledger_key *key = &ledger->keys[number];
+    if (key->unrepaired.count == 0)
+        return;
+    struct replicas replicas = truth_replicas(ledger->history, number);
+    for (uint32_t i = 0; i < key->unrepaired.count; i++) {
+        const struct unrepaired *lack = &key->unrepaired.items[i];
+        const struct change *change = &key->changes.items[lack->change];
+        bool by_current = any_knows(ledger, change, replicas.was);
+        bool by_next = any_knows(ledger, change, replicas.will);
+        if (lack->loss != 0 && (!by_current || (replicas.phase == MOVING_JOINT && !by_next)))
+            truth_note_irreparable(ledger->history, lack->loss);
+        if (by_current || by_next || is_hinted(ledger, change))
+            continue;
+        change->version->is_excused |= change->steps == NULL;
+        if (change->write != 0)
+            truth_note_gone(ledger->history, change->write, now);
+    }
+}
+
+/* A replica that has gone on without a lost write cannot tell it from a deleted one. So the write
+ * is safe again only when every replica holds it. */
+static bool is_back(const struct ledger *ledger, const struct change *change) {
+    const struct version *version = change->version;
+    if (!version->is_excused || version->deletes || change->steps != NULL)
+        return false;
+    struct replicas replicas = truth_replicas(ledger->history, version->key);
+    struct node_set all = node_set_union(replicas.was, replicas.will);
+    for (uint32_t node = 0; node_set_next(all, &node); node++) {
+        const struct copy *copy = ledger_copy(ledger, version->key, node, AS_DATA);
+        if (copy_sibling(copy, version) == NULL || copy->is_doubtful)
+            return false;
+    }
+    return true;
+}
+
+void ledger_note_repairs(struct ledger *ledger, uint32_t number, uint32_t node, uint64_t now) {
+    struct ledger_key *key = &ledger->keys[number];
+    if (!node_set_has(key->lacking, node))
+        return;
+    uint32_t kept = 0;
+    key->lacking = (struct node_set){0};
+    for (uint32_t i = 0; i < key->unrepaired.count; i++) {
+        struct unrepaired lack = key->unrepaired.items[i];
+        const struct change *change = &key->changes.items[lack.change];
+        if (lack.node != node || !node_knows(ledger, change, node, AS_DATA)) {
+            key->unrepaired.items[kept++] = lack;
+            node_set_add(&key->lacking, lack.node);
+        } else if (lack.loss != 0) {
+            truth_note_repaired(ledger->history, lack.loss, now);
+            if (is_back(ledger, change))
+                truth_note_back(ledger->history, change->write, now);
+        }
+    }
+    key->unrepaired.count = kept;
+}
+
+/* --- a fault ---------------------------------------------------------------------------------- */
+
+static void remember_copy(struct ledger *ledger, uint32_t number, uint32_t node, uint32_t target) {
+    const struct ledger_key *key = &ledger->keys[number];
+    const struct copy *copy = ledger_copy(ledger, number, node, target);
+    for (uint32_t i = 0; i < key->changes.count; i++) {
+        const struct change *change = &key->changes.items[i];
+        if (!node_knows(ledger, change, node, target))
+            continue;
+        const struct held_sibling *held =
+            change->steps == NULL ? copy_sibling(copy, change->version) : NULL;
+        uint64_t sequence = copy == NULL ? 0 : copy->sequence;
+        *LIST_ADD(&ledger->remembered) =
+            (struct remembered){.key = number,
+                                .change = i,
+                                .target = target,
+                                .sequence = held != NULL ? held->sequence : sequence,
+                                .is_held = held != NULL};
+    }
+}
+
+void ledger_remember(struct ledger *ledger, uint32_t node) {
+    ledger->remembered.count = 0;
+    for (uint32_t number = 0; number < ledger->history->key_count; number++) {
+        const struct ledger_key *key = &ledger->keys[number];
+        if (key->changes.count > 0)
+            remember_copy(ledger, number, node, AS_DATA);
+        for (uint32_t i = 0; i < key->copies.count; i++) {
+            if (key->copies.items[i].node == node && key->copies.items[i].target != AS_DATA)
+                remember_copy(ledger, number, node, key->copies.items[i].target);
+        }
+    }
+}
+
+static enum loss_kind kind_of(const struct ledger *ledger, uint32_t node,
+                              const struct remembered *was, const struct loss_cause *cause) {
+    const struct ledger_node *store = &ledger->nodes[node];
+    const struct disk_fate *fate = &cause->fate;
+    const struct copy *copy = ledger_copy(ledger, was->key, node, was->target);
+    const struct change *change = &ledger->keys[was->key].changes.items[was->change];
+    if (fate->is_replaced)
+        return change->write != 0 && ledger->history->writes[change->write].completed < fate->spares
+                   ? LOSS_UNCOUNTED
+                   : LOSS_REPLACED;
+    if (copy != NULL && copy->is_doubtful)
+        return cause->doubts_silently ? LOSS_SILENT : LOSS_QUARANTINED;
+    if (fate->may_lose_silently || (fate->may_drop_unsynced && was->sequence > store->durable))
+        return LOSS_SILENT;
+    if (fate->has_lost_power && was->sequence > store->durable)
+        return store->syncs_always || fate->was_shut_down ? LOSS_UNCOUNTED : LOSS_UNSYNCED;
+    return was->sequence > store->written ? LOSS_UNCOUNTED : LOSS_UNEXPLAINED;
+}
+
+static bool awaits_sync(const struct ledger *ledger, uint32_t key, uint32_t node) {
+    const struct copy *copy = ledger_copy(ledger, key, node, AS_DATA);
+    return copy != NULL && copy->sequence > ledger->nodes[node].durable;
+}
+
+/* A hint stands for its replica, so its loss matters until that one has synced the change. */
+static void note_loss(struct ledger *ledger, uint32_t node, const struct remembered *was,
+                      enum loss_kind kind, uint64_t now) {
+    struct ledger_key *key = &ledger->keys[was->key];
+    const struct change *change = &key->changes.items[was->change];
+    bool is_hint = was->target != AS_DATA;
+    if (change->steps == NULL && (was->is_held || !is_hint))
+        node_set_add(&change->version->lost_by, node);
+    if (is_hint && node_knows(ledger, change, was->target, AS_DATA) &&
+        !awaits_sync(ledger, was->key, was->target))
+        return;
+    struct unrepaired lack = {.change = was->change, .node = is_hint ? was->target : node};
+    if (change->write != 0)
+        lack.loss = truth_note_lost(ledger->history,
+                                    (struct lost_copy){change->write, node, kind, is_hint, now});
+    *LIST_ADD(&key->unrepaired) = lack;
+    node_set_add(&key->lacking, lack.node);
+}
+
+const struct remembered *ledger_find_losses(struct ledger *ledger, uint32_t node,
+                                            const struct loss_cause *cause, uint64_t now) {
+    const struct remembered *all = ledger->remembered.items, *unexplained = NULL;
+    bool has_lost = false; /* of the present key */
+    for (uint32_t i = 0; i < ledger->remembered.count; i++) {
+        const struct remembered *was = &all[i];
+        struct ledger_key *key = &ledger->keys[was->key];
+        const struct copy *copy = ledger_copy(ledger, was->key, node, AS_DATA);
+        struct collected *collected = collected_by(key, node);
+        if (collected != NULL && (cause->fate.is_replaced || cause->fate.may_lose_silently ||
+                                  (copy != NULL && copy->is_doubtful)))
+            collected->up_to = (struct timestamp){0};
+        if (!node_knows(ledger, &key->changes.items[was->change], node, was->target)) {
+            enum loss_kind kind = kind_of(ledger, node, was, cause);
+            unexplained = kind == LOSS_UNEXPLAINED && was->is_held ? was : unexplained;
+            note_loss(ledger, node, was, kind, now);
+            has_lost = true;
+        }
+        if (has_lost && (i + 1 == ledger->remembered.count || all[i + 1].key != was->key)) {
+            ledger_review(ledger, was->key, now);
+            has_lost = false;
+        }
+    }
+    return unexplained;
+}

@@ -1,0 +1,45 @@
+#include "harness/judge/ledger/wall_clocks.h"
+
+void wall_clocks_deinit(struct wall_clocks *clocks) {
+    for (uint32_t i = 0; i < SCENARIO_NODES_MAX; i++)
+        LIST_DEINIT(&clocks->readings[i]);
+}
+
+uint64_t wall_clocks_last(const struct wall_clocks *clocks, uint32_t node) {
+    uint32_t count = clocks->readings[node].count;
+    return count == 0 ? 0 : clocks->readings[node].items[count - 1].milliseconds;
+}
+
+void wall_clocks_note(struct wall_clocks *clocks, uint32_t node, uint64_t now,
+                      uint64_t milliseconds) {
+    uint32_t count = clocks->readings[node].count;
+    if (count > 0 && wall_clocks_last(clocks, node) == milliseconds) {
+        clocks->readings[node].items[count - 1].until = now;
+        return;
+    }
+    *LIST_ADD(&clocks->readings[node]) = (struct wall_reading){now, now, milliseconds};
+    if (milliseconds > clocks->highest[node])
+        clocks->highest[node] = milliseconds;
+    if (milliseconds > clocks->highest_of_all)
+        clocks->highest_of_all = milliseconds;
+}
+
+struct wall_range wall_clocks_range(const struct wall_clocks *clocks, uint32_t node, uint64_t from,
+                                    uint64_t until) {
+    const struct wall_reading *readings = clocks->readings[node].items;
+    uint32_t count = clocks->readings[node].count, first = 0;
+    for (uint32_t end = count; first < end;) {
+        uint32_t middle = first + (end - first) / 2;
+        if (readings[middle].until < from)
+            first = middle + 1;
+        else
+            end = middle;
+    }
+    struct wall_range range = {.least = UINT64_MAX};
+    for (uint32_t i = first; i < count && readings[i].from <= until; i++) {
+        uint64_t shown = readings[i].milliseconds;
+        range.least = shown < range.least ? shown : range.least;
+        range.most = shown > range.most ? shown : range.most;
+    }
+    return range;
+}

@@ -1,0 +1,208 @@
+/* At the end of a run: whether there is an order that explains everything that clients saw of a
+ * key. */
+#include "harness/judge/oracles/oracle.h"
+#include "harness/judge/oracles/register_order.h"
+#include "harness/judge/record/key_promises.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+/* The operations of a log, key by key. */
+struct by_key {
+    uint32_t *operations;
+    uint32_t *ends; /* [key]: where the key's operations end, and those of the next begin */
+    struct register_operation *judged;
+};
+
+static void sort_by_key(const struct history *history, struct by_key *by_key) {
+    const struct operation_log *log = history->log;
+    *by_key = (struct by_key){.operations = calloc(log->count + 1, sizeof *by_key->operations),
+                              .ends = calloc(history->key_count + 1, sizeof *by_key->ends),
+                              .judged = calloc(log->count + 1, sizeof *by_key->judged)};
+    CHECK(by_key->operations != NULL && by_key->ends != NULL && by_key->judged != NULL);
+    for (uint32_t i = 0; i < log->count; i++)
+        by_key->ends[log->operations[i].key + 1]++;
+    for (uint32_t key = 0; key < history->key_count; key++)
+        by_key->ends[key + 1] += by_key->ends[key];
+    for (uint32_t i = 0; i < log->count; i++)
+        by_key->operations[by_key->ends[log->operations[i].key]++] = i;
+}
+
+static uint32_t replicas_of(const struct history *history, uint32_t key, uint32_t *unasked) {
+    struct buffer text = {0};
+    history_key_text(history, key, &text);
+    struct keyspace_config least = scenario_least_keyspace(history->scenario, buffer_bytes(&text));
+    buffer_deinit(&text);
+    *unasked = least.n - least.r;
+    return least.n;
+}
+
+/* The one race that the guarantees leave open: a reader may have superseded only the first copy. */
+void oracle_note_repeat(struct history *history, uint32_t id) {
+    uint32_t unasked;
+    if (id == 0 || id >= history->write_count)
+        return;
+    struct write_record *write = &history->writes[id];
+    bool is_strict = promises_order_until(history, write->key) == UINT64_MAX &&
+                     2U * write->copies > replicas_of(history, write->key, &unasked);
+    write->is_repeated = !is_strict && history->keys[write->key].has_blind_write;
+}
+
+/* The operations of one key: by_key->operations[from] up to [until]. */
+struct key_operations {
+    const struct history *history;
+    const struct by_key *by_key;
+    uint32_t key, from, until;
+    uint64_t cut;      /* what follows is not promised to fit */
+    uint64_t dated_at; /* from then on it may be absent through one node, and not through another */
+};
+
+static const struct logged_operation *operation_at(const struct key_operations *of, uint32_t i) {
+    return &of->history->log->operations[of->by_key->operations[i]];
+}
+
+/* The history ends before the first operation that may miss a write, because disks have lost it. */
+static void cut_at_losses(struct key_operations *of) {
+    uint32_t unasked;
+    (void)replicas_of(of->history, of->key, &unasked);
+    for (uint32_t i = of->from; i < of->until; i++) {
+        const struct logged_operation *write = operation_at(of, i);
+        if (write->write == 0 || write->end == OPERATION_FAILED ||
+            !truth_may_miss(of->history, write->write, unasked,
+                            (struct span){write->begun, of->cut}))
+            continue;
+        for (uint32_t j = of->from; j < of->until && operation_at(of, j)->begun < of->cut; j++) {
+            const struct logged_operation *other = operation_at(of, j);
+            struct span span = {other->begun,
+                                other->end == OPERATION_DONE ? other->ended : UINT64_MAX};
+            if (j != i && other->end != OPERATION_FAILED && span.until >= write->begun &&
+                truth_may_miss(of->history, write->write, unasked, span))
+                of->cut = other->begun;
+        }
+    }
+}
+
+static bool is_plain(const struct write_record *write) {
+    return write->blind && !write->is_update && write->ttl == 0;
+}
+
+/* Any other write is left out with the reads that return it. If it deletes, it may do so at any
+ * time. */
+static bool take_write(struct key_operations *of, const struct logged_operation *operation,
+                       struct register_operation *judged) {
+    const struct write_record *write = &of->history->writes[operation->write];
+    if ((write->ttl != 0 || write->is_update) && operation->begun < of->dated_at)
+        of->dated_at = operation->begun;
+    bool is_done =
+        is_plain(write) && operation->end == OPERATION_DONE && operation->ended < of->cut;
+    *judged = (struct register_operation){.from = operation->from,
+                                          .until = is_done ? operation->until : REGISTER_OPEN,
+                                          .writes = true,
+                                          .value = write->deletes ? 0 : operation->write};
+    return is_plain(write) || write->deletes;
+}
+
+/* A read that asks for a smaller quorum gives the guarantee up. */
+static bool take_read(const struct key_operations *of, const struct logged_operation *operation,
+                      struct register_operation *judged) {
+    const struct history *history = of->history;
+    struct read_record read = {
+        .client = operation->client, .key = of->key, .one_winner = operation->one_winner};
+    *judged = (struct register_operation){
+        .from = operation->from,
+        .until = operation->until,
+        .value = operation->id_count == 0 ? 0 : history->log->ids[operation->ids_from]};
+    return operation->end == OPERATION_DONE && operation->ended < of->cut && !operation->asks_ttl &&
+           operation->id_count <= 1 && !promises_less(history, &read) &&
+           (judged->value == 0 ? operation->ended < of->dated_at
+                               : judged->value < history->write_count &&
+                                     is_plain(&history->writes[judged->value]));
+}
+
+/* Fills in by_key->judged, and returns with how many operations. */
+static uint32_t gather(struct key_operations *of) {
+    uint32_t count = 0;
+    for (uint32_t pass = 0; pass < 2; pass++) {
+        count = 0; /* the first pass finds dated_at */
+        for (uint32_t i = of->from; i < of->until && operation_at(of, i)->begun < of->cut; i++) {
+            const struct logged_operation *operation = operation_at(of, i);
+            struct register_operation *judged = &of->by_key->judged[count];
+            if (operation->end != OPERATION_FAILED)
+                count += operation->write != 0 ? take_write(of, operation, judged)
+                                               : take_read(of, operation, judged);
+        }
+    }
+    return count;
+}
+
+static double seconds_at(const struct operation_log *log, uint32_t moment) {
+    const struct logged_operation *operation = &log->operations[log->moments[moment]];
+    return (double)(operation->from == moment ? operation->begun : operation->ended) / 1e9;
+}
+
+static void report(struct history *history, uint32_t key, const struct register_conflict *conflict,
+                   struct instant now) {
+    struct buffer name = {0};
+    char other[32] = "it was absent";
+    history_key_text(history, key, &name);
+    buffer_put_u8(&name, 0);
+    double known = seconds_at(history->log, conflict->known);
+    double asked = seconds_at(history->log, conflict->asked);
+    if (conflict->other != 0)
+        snprintf(other, sizeof other, "#%u came", conflict->other);
+    if (conflict->kind == CONFLICT_BETWEEN)
+        history_fail(history,
+                     VIOLATION(ORACLE_LINEARIZABILITY, now, .key = named(key),
+                               .writes = {conflict->value, conflict->other}),
+                     "%s went back: #%u was there by %.6f s and again at %.6f s, and %s in between",
+                     (const char *)name.data, conflict->value, known, asked, other);
+    else if (conflict->kind == CONFLICT_ABSENT)
+        history_fail(
+            history,
+            VIOLATION(ORACLE_LINEARIZABILITY, now, .key = named(key), .writes = {conflict->value}),
+            "%s was absent in a read that ended at %.6f s: #%u was there by %.6f s, and "
+            "no delete can stand between",
+            (const char *)name.data, asked, conflict->value, known);
+    else
+        history_fail(
+            history,
+            VIOLATION(ORACLE_LINEARIZABILITY, now, .key = named(key), .writes = {conflict->value}),
+            "a read of %s gave #%u and ended at %.6f s, before that was written",
+            (const char *)name.data, conflict->value, known);
+    buffer_deinit(&name);
+}
+
+static void check_key(struct history *history, struct key_operations *of, struct instant now) {
+    const struct key_record *record = &history->keys[of->key];
+    of->cut = promises_order_until(history, of->key);
+    of->dated_at = UINT64_MAX;
+    if (of->cut == 0 || record->last_write == 0)
+        return;
+    cut_at_losses(of);
+    struct register_conflict conflict;
+    bool has_order = register_has_order(of->by_key->judged, gather(of), &conflict);
+    bool is_whole = !record->has_updates && operation_at(of, of->until - 1)->begun < of->cut;
+    history->figures[FIGURE_STRICT_KEYS] += !record->has_updates;
+    history->figures[FIGURE_STRICT_KEYS_JUDGED] += is_whole;
+    history->figures[FIGURE_KEYS_LINEARIZABLE] += has_order && is_whole;
+    history->figures[FIGURE_KEYS_NOT_LINEARIZABLE] += !has_order;
+    if (!has_order)
+        report(history, of->key, &conflict, now);
+}
+
+void oracle_check_linearizability(struct history *history, struct instant now) {
+    struct by_key by_key;
+    if (history->log == NULL ||
+        history->scenario->expect.modes[ORACLE_LINEARIZABILITY] == ORACLE_OFF)
+        return;
+    sort_by_key(history, &by_key);
+    struct key_operations of = {.history = history, .by_key = &by_key};
+    for (; of.key < history->key_count; of.key++, of.from = of.until) {
+        of.until = by_key.ends[of.key];
+        if (of.from < of.until)
+            check_key(history, &of, now);
+    }
+    free(by_key.operations);
+    free(by_key.ends);
+    free(by_key.judged);
+}

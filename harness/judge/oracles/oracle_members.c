@@ -1,0 +1,66 @@
+/* Whether a member that was removed stays away: its disk still has what was deleted since. Judged
+ * is every map that any node goes by. Nodes lag behind each other, so maps come in any order. */
+#include "harness/judge/oracles/oracle.h"
+
+#include "engine/base/hash.h"
+#include "engine/base/text.h"
+
+static bool has_left(const struct cluster_map *map, uint16_t place, uint64_t id) {
+    return place == MAP_MEMBER_NONE ? cluster_map_is_banned(map, id)
+                                    : map_member_leaves(&cluster_map_contents(map)->members[place]);
+}
+
+/* The members of now hold each write, and so will those that stay or come. The fewer of both are
+ * sure to have it. */
+static void count_serving(struct history *history, const struct cluster_map *map) {
+    const struct map_contents *contents = cluster_map_contents(map);
+    const struct scenario_cluster *cluster = &history->scenario->cluster;
+    uint64_t now = 0, next = 0;
+    for (uint32_t i = 0; i < cluster->node_count; i++) {
+        uint16_t place = cluster_map_find(map, hash64(bytes_of_text(cluster->nodes[i].name)));
+        if (place == MAP_MEMBER_NONE)
+            continue;
+        const struct map_member *member = &contents->members[place];
+        now |= (uint64_t)(member->standing != STANDING_JOINING) << i;
+        next |= (uint64_t)!map_member_leaves(member) << i;
+    }
+    uint32_t machines_now = scenario_count_machines(cluster, now);
+    uint32_t machines_next = scenario_count_machines(cluster, next);
+    history->newest_map = contents->version;
+    history->serving_machines = machines_now < machines_next ? machines_now : machines_next;
+}
+
+void oracle_note_forced_map(struct history *history, uint64_t known) {
+    for (uint32_t i = 0; i < history->scenario->cluster.node_count; i++) {
+        struct membership_record *record = &history->members[i];
+        if (record->left > known)
+            record->left = 0;
+        if (record->gone > known) {
+            record->gone = 0;
+            history->nodes_removed &= ~((uint64_t)1 << i);
+        }
+    }
+}
+
+void oracle_check_map(struct history *history, const struct cluster_map *map, struct instant now) {
+    uint64_t version = cluster_map_contents(map)->version;
+    if (version > history->newest_map)
+        count_serving(history, map);
+    for (uint32_t i = 0; i < history->scenario->cluster.node_count; i++) {
+        struct membership_record *record = &history->members[i];
+        uint64_t id = hash64(bytes_of_text(history->scenario->cluster.nodes[i].name));
+        uint16_t place = cluster_map_find(map, id);
+        history->nodes_removed |= (uint64_t)cluster_map_is_banned(map, id) << i;
+        if (cluster_map_is_banned(map, id) && (record->gone == 0 || version < record->gone))
+            record->gone = version;
+        if (has_left(map, place, id))
+            record->left = record->left == 0 || version < record->left ? version : record->left;
+        else if (place != MAP_MEMBER_NONE && version > record->stayed)
+            record->stayed = version;
+        if (record->left != 0 && record->left < record->stayed)
+            history_fail(history, VIOLATION(ORACLE_REMOVED_MEMBERS, now, .node = named(i)),
+                         "%s was removed by map %llu, and is a member again by map %llu",
+                         history->scenario->cluster.nodes[i].name, (unsigned long long)record->left,
+                         (unsigned long long)record->stayed);
+    }
+}

@@ -1,0 +1,138 @@
+/* Whether the copies of a key lie as far apart as the cluster allows: on distinct hosts always, and
+ * on as many data centres and racks as there are. It counts names in the scenario, and asks nothing
+ * of the ring. */
+#include "harness/judge/oracles/oracle.h"
+
+/* Whether one accident can take both nodes. `level` 0: the same host; 1: the same rack; 2: the same
+ * data centre. */
+static bool are_together(const struct scenario_node *left, const struct scenario_node *right,
+                         uint32_t level) {
+    const char *left_host = left->host[0] != 0 ? left->host : left->name;
+    const char *right_host = right->host[0] != 0 ? right->host : right->name;
+    bool same_centre = strcmp(left->datacentre, right->datacentre) == 0;
+    switch (level) {
+    case 0:
+        return strcmp(left_host, right_host) == 0;
+    case 1:
+        return same_centre && strcmp(left->rack, right->rack) == 0;
+    default:
+        return same_centre;
+    }
+}
+
+/* How many hosts, racks or data centres these nodes stand in. */
+static uint32_t count_places(const struct scenario *scenario, const uint8_t *nodes, uint32_t count,
+                             uint32_t level) {
+    const struct scenario_node *all = scenario->cluster.nodes;
+    uint32_t places = 0;
+    for (uint32_t i = 0; i < count; i++) {
+        bool is_new = true;
+        for (uint32_t j = 0; j < i; j++)
+            is_new &= !are_together(&all[nodes[i]], &all[nodes[j]], level);
+        places += is_new;
+    }
+    return places;
+}
+
+/* Those of the nodes that stand in this data centre. */
+static uint32_t pick_inside(const struct scenario *scenario, struct bytes datacentre,
+                            const uint8_t *nodes, uint32_t count, uint8_t *inside) {
+    uint32_t found = 0;
+    for (uint32_t i = 0; i < count; i++) {
+        if (bytes_equal(bytes_of_text(scenario->cluster.nodes[nodes[i]].datacentre), datacentre))
+            inside[found++] = nodes[i];
+    }
+    return found;
+}
+
+/* On how many places the copies can lie. Where the keyspace names data centres, each has a number
+ * of its own. */
+static uint32_t count_wanted(const struct scenario *scenario, const uint8_t *members,
+                             uint32_t member_count, const struct keyspace_config *keyspace,
+                             uint32_t level) {
+    uint32_t there = count_places(scenario, members, member_count, level), wanted = 0;
+    if (keyspace->centres.count == 0)
+        return keyspace->n < there ? keyspace->n : there;
+    for (uint32_t i = 0; i < keyspace->centres.count; i++) {
+        const struct centre *centre = &keyspace->centres.list[i];
+        uint8_t inside[SCENARIO_NODES_MAX];
+        uint32_t count = pick_inside(scenario, centre->name, members, member_count, inside);
+        uint32_t places = count_places(scenario, inside, count, level);
+        wanted += centre->n < places ? centre->n : places;
+    }
+    return wanted;
+}
+
+/* Where some keyspace names data centres, each place of the list belongs to one, and a plain n
+ * takes the first places. So its copies can only be spread within their own data centres. */
+static struct keyspace_config as_placed(const struct scenario *scenario,
+                                        const struct scenario_cluster *cluster,
+                                        const uint8_t *owners, uint32_t owner_count,
+                                        const struct keyspace_config *keyspace) {
+    struct keyspace_config placed = *keyspace;
+    for (uint32_t i = 0; i < cluster->node.keyspace_count; i++) {
+        const struct centres *named = &cluster->keyspaces[i].centres;
+        if (keyspace->centres.count == 0 && named->count > placed.centres.count)
+            placed.centres = *named;
+    }
+    for (uint32_t i = 0; keyspace->centres.count == 0 && i < placed.centres.count; i++) {
+        uint8_t inside[SCENARIO_NODES_MAX];
+        struct centre *centre = &placed.centres.list[i];
+        centre->n = (uint8_t)pick_inside(scenario, centre->name, owners, owner_count, inside);
+    }
+    return centres_total(&placed.centres) == owner_count ? placed : *keyspace;
+}
+
+/* Each data centre has as many copies as the keyspace names for it, or as it has hosts. */
+static void check_centres(struct history *history, uint32_t key, const uint8_t *owners,
+                          uint32_t owner_count, const uint8_t *members, uint32_t member_count,
+                          const struct centres *centres, struct instant now) {
+    for (uint32_t i = 0; i < centres->count; i++) {
+        const struct centre *centre = &centres->list[i];
+        uint8_t inside[SCENARIO_NODES_MAX];
+        uint32_t count =
+            pick_inside(history->scenario, centre->name, members, member_count, inside);
+        uint32_t hosts = count_places(history->scenario, inside, count, 0);
+        uint32_t wanted = centre->n < hosts ? centre->n : hosts;
+        uint32_t copies = pick_inside(history->scenario, centre->name, owners, owner_count, inside);
+        if (copies >= wanted)
+            continue;
+        struct buffer name = {0};
+        history_key_text(history, key, &name);
+        history_fail(history, VIOLATION(ORACLE_PLACEMENT, now, .key = named(key)),
+                     "data centre %.*s has %u copies of %.*s, and is to have %u",
+                     (int)centre->name.size, (const char *)centre->name.data, copies,
+                     (int)name.size, (const char *)name.data, wanted);
+        buffer_deinit(&name);
+    }
+}
+
+void oracle_check_placement(struct history *history, uint32_t key, const uint8_t *owners,
+                            uint32_t owner_count, const struct scenario_cluster *cluster,
+                            struct instant now) {
+    static const char *const LEVELS[] = {"hosts", "racks", "data centres"};
+    const struct scenario *scenario = history->scenario;
+    uint8_t members[SCENARIO_NODES_MAX];
+    uint32_t member_count = 0;
+    for (uint32_t i = 0; i < scenario->cluster.node_count; i++) {
+        if ((history->strangers >> i & 1) == 0)
+            members[member_count++] = (uint8_t)i;
+    }
+    struct buffer name = {0};
+    history_key_text(history, key, &name);
+    const struct keyspace_config *keyspace = scenario_keyspace_of(cluster, buffer_bytes(&name));
+    check_centres(history, key, owners, owner_count, members, member_count, &keyspace->centres,
+                  now);
+    struct keyspace_config placed = as_placed(scenario, cluster, owners, owner_count, keyspace);
+    for (uint32_t level = 0; level < 3; level++) {
+        uint32_t wanted =
+            count_wanted(scenario, members, member_count, level == 0 ? keyspace : &placed, level);
+        uint32_t used = count_places(scenario, owners, owner_count, level);
+        if (used == wanted)
+            continue;
+        history_fail(history, VIOLATION(ORACLE_PLACEMENT, now, .key = named(key)),
+                     "the %u copies of %.*s lie on %u %s, and could lie on %u", owner_count,
+                     (int)name.size, (const char *)name.data, used, LEVELS[level], wanted);
+    }
+    buffer_deinit(&name);
+}

@@ -1,0 +1,141 @@
+#include "harness/judge/oracles/oracle_walks.h"
+
+#include "harness/judge/oracles/reachable_quorum.h"
+#include "harness/judge/record/key_promises.h"
+#include "harness/judge/truth/obstacles.h"
+
+#include <stdlib.h>
+
+static const struct id_set NOTHING = {0};
+
+static bool must_be_met(const struct history *history, const struct walk_record *walk,
+                        uint32_t id) {
+    uint32_t unasked;
+    return id != 0 && promises_listing(history, id, walk->begun, &unasked) &&
+           !truth_may_miss(history, id, unasked, (struct span){walk->begun, UINT64_MAX});
+}
+
+void walk_begin(struct history *history, struct walk_record *walk, struct instant now) {
+    if (walk->keys == NULL)
+        walk->keys = calloc(history->key_count + 1, sizeof *walk->keys);
+    CHECK(walk->keys != NULL);
+    walk->begun = now.nanoseconds;
+    for (uint32_t key = 0; key < history->key_count; key++) {
+        const struct key_record *record = &history->keys[key];
+        struct walked_key *walked = &walk->keys[key];
+        *walked = (struct walked_key){0};
+        for (uint32_t i = 0; i < record->frontier_count; i++) {
+            uint32_t id = record->frontier[i];
+            if (history->writes[id].outcome != WRITE_ACKNOWLEDGED)
+                continue;
+            if (history->writes[id].deletes)
+                walked->deletion = id;
+            else if (!history_is_covered(history, id, &NOTHING, now))
+                walked->value = id;
+        }
+    }
+}
+
+void walk_deinit(struct walk_record *walk) {
+    free(walk->keys);
+    walk->keys = NULL;
+}
+
+/* Whether some write may have given the key a value that `deletion` (0: none) has not removed. */
+static bool may_have_value(struct history *history, uint32_t key, uint32_t deletion) {
+    if (history->keys[key].last_update != 0)
+        return true;
+    for (uint32_t id = history->keys[key].last_write; id != 0; id = history->writes[id].previous) {
+        if (history->writes[id].deletes || history->writes[id].outcome == WRITE_NOT_WRITTEN)
+            continue;
+        bool is_deleted =
+            deletion != 0 &&
+            (history_supersedes(history, deletion, id) ||
+             (history->writes[deletion].blind && history_came_before(history, id, deletion)));
+        if (!is_deleted)
+            return true;
+    }
+    return false;
+}
+
+void walk_show(struct history *history, struct walk_record *walk, struct bytes text,
+               struct instant now) {
+    struct named found = history_find_key(history, text);
+    uint32_t key = found.id;
+    int size = (int)text.size;
+    const char *name = (const char *)text.data;
+    if (!found.is_named || !may_have_value(history, key, 0)) {
+        history_fail(history, VIOLATION(ORACLE_PHANTOM_VALUES, now),
+                     "%s showed %.*s, which nobody has written", walk->command, size, name);
+        return;
+    }
+    struct walked_key *walked = &walk->keys[key];
+    if (walked->is_shown && !walk->may_repeat)
+        history_fail(history, VIOLATION(ORACLE_PHANTOM_VALUES, now, .key = named(key)),
+                     "%s showed %.*s twice", walk->command, size, name);
+    walked->is_shown = true;
+    if (must_be_met(history, walk, walked->deletion) &&
+        !may_have_value(history, key, walked->deletion))
+        history_fail(history, VIOLATION(ORACLE_REGULAR_READS, now, .writes = {walked->deletion}),
+                     "a %s that began at %.6f s showed %.*s, which #%u had deleted before",
+                     walk->command, (double)walk->begun / 1e9, size, name, walked->deletion);
+}
+
+void walk_end(struct history *history, const struct walk_record *walk, struct instant now) {
+    for (uint32_t key = 0; key < history->key_count; key++) {
+        const struct walked_key *walked = &walk->keys[key];
+        uint32_t last = walked->value != 0 ? walked->value : walked->deletion;
+        bool is_judged = must_be_met(history, walk, last);
+        history->figures[FIGURE_KEYS_SCANNED] += last != 0;
+        history->figures[FIGURE_KEYS_SCANNED_JUDGED] += is_judged;
+        if (walked->is_shown || walked->value == 0 || !is_judged ||
+            history_is_covered(history, walked->value, &NOTHING, now))
+            continue;
+        struct buffer text = {0};
+        history_key_text(history, key, &text);
+        history_fail(history, VIOLATION(ORACLE_REGULAR_READS, now, .writes = {walked->value}),
+                     "a %s that began at %.6f s skipped %.*s, which #%u had written before and "
+                     "nobody has deleted",
+                     walk->command, (double)walk->begun / 1e9, (int)text.size,
+                     (const char *)text.data, walked->value);
+        buffer_deinit(&text);
+    }
+}
+
+void walk_count(struct history *history, const struct walk_record *walk, int64_t count,
+                struct instant now) {
+    uint32_t least = 0, most = 0;
+    for (uint32_t key = 0; key < history->key_count; key++) {
+        const struct walked_key *walked = &walk->keys[key];
+        least += must_be_met(history, walk, walked->value) &&
+                 !history_is_covered(history, walked->value, &NOTHING, now);
+        most += may_have_value(history, key,
+                               must_be_met(history, walk, walked->deletion) ? walked->deletion : 0);
+    }
+    if (count < least || count > most)
+        history_fail(history, VIOLATION(ORACLE_REGULAR_READS, now),
+                     "DBSIZE gave %lld, and since %.6f s there were between %u and %u keys",
+                     (long long)count, (double)walk->begun / 1e9, least, most);
+}
+
+/* A page may need any replica of any partition. */
+void walk_fail(struct history *history, const struct walk_record *walk, uint32_t node,
+               struct bytes error, struct instant now) {
+    uint64_t timeout = history->scenario->cluster.node.request_timeout.nanoseconds;
+    if (now.nanoseconds - walk->begun >= timeout && obstacles_slow_down_pages(history->scenario))
+        return;
+    if (bytes_start_with(error, bytes_of_text("-UNAVAILABLE")) &&
+        cluster_was_undisturbed(history, node, walk->begun))
+        history_fail(history, VIOLATION(ORACLE_AVAILABILITY, now, .node = named(node)),
+                     "a %s that began at %.6f s failed, although all members were linked and in "
+                     "sync: %.*s",
+                     walk->command, (double)walk->begun / 1e9, (int)error.size,
+                     (const char *)error.data);
+}
+
+/* Another delete or an expiry may have come first, and then the flush has found nothing. */
+bool walk_has_flushed(const struct history *history, const struct walk_record *walk, uint32_t id) {
+    uint32_t key = history->writes[id].key;
+    return history->keys[key].last_delete == id &&
+           must_be_met(history, walk, walk->keys[key].value);
+}

@@ -1,0 +1,98 @@
+/* request_log: what the application saw. It has every request that was due, sent or not, and how it
+ * ended after all its attempts. The attempts themselves are in operation_log.h.
+ *
+ *     due           begun                                 ended
+ *      |-- waits ----|-- attempt, fails --|-- attempt -----|      latency: ended - due
+ *
+ * With a `rate`, requests fall due whether their client is free or not. One that cannot begin
+ * within the client's patience is dropped. Without a rate, a request is due when it begins.
+ *
+ * A client without `in_flight` never catches up: it skips what falls due while it waits. Such a
+ * request has `was_sent` false, and its times and outcome are an estimate (backlog.h).
+ *
+ * The tallies are always kept, the records only with `keeps_log` (run.h). Records are in no order.
+ * Requests that are still under way have none, nor have those that were refused because the cluster
+ * had yet to form.
+ *
+ *     const struct request_log *log = run_history(run)->requests;
+ *     for (uint32_t i = 0; i < log->records.count; i++) {
+ *         const struct request_record *request = &log->records.items[i];
+ *         if (request->outcome == REQUEST_ANSWERED)
+ *             plot(request->due, request->ended - request->due);
+ *         else
+ *             errors[request->due / step] += request->count;
+ *     }
+ */
+#ifndef DUNLIN_HARNESS_REQUEST_LOG_H
+#define DUNLIN_HARNESS_REQUEST_LOG_H
+
+#include "engine/base/list.h"
+#include "harness/base/histogram.h"
+#include "harness/scenario/scenario.h"
+
+enum request_outcome {
+    REQUEST_ANSWERED,
+    REQUEST_FAILED,  /* its last attempt got an error, or no answer */
+    REQUEST_DROPPED, /* it was never begun: its client was busy for too long */
+};
+
+/* A cluster that takes longer to form is unavailable. */
+enum { FORMING_NANOSECONDS_MAX = 2000000000 };
+
+#define REQUEST_NO_OPERATION UINT32_MAX
+
+/* Times are nanoseconds of virtual time. */
+struct request_record {
+    uint64_t due, begun, ended; /* a dropped one begins and ends when the patience is over */
+    /* Of an answered one: what its last attempt's read and write took. 0: it had none. */
+    uint64_t read_took, write_took;
+    /* 1, or more: requests that were dropped within 10 ms share a record. */
+    uint32_t count;
+    uint32_t client;
+    /* Its last attempt in the history's operation_log, which has the key, the node and the error.
+     * REQUEST_NO_OPERATION: it was not sent, or there is no such log. */
+    uint32_t operation;
+    uint32_t failures; /* attempts that failed */
+    enum request_outcome outcome;
+    bool was_sent;
+};
+
+struct request_counts {
+    uint64_t due, answered;
+    uint64_t at_once; /* answered, and neither an attempt nor the wait for it failed */
+};
+
+/* Of one group of clients. */
+struct request_tally {
+    struct request_counts all, in_faults;
+    uint64_t unsent;
+    uint64_t sent_in_time; /* before the group's `stop` */
+    struct histogram read_latency, write_latency;
+    uint64_t longest_outage;
+    uint64_t waits_since; /* for any answer; UINT64_MAX: it does not */
+    uint64_t last_answer;
+    uint32_t under_way;
+};
+
+struct request_log {
+    const struct scenario *scenario;
+    bool keeps_records;
+    /* When all founders first served and were in sync; UINT64_MAX: not yet. The run sets it. */
+    uint64_t formed_at;
+    LIST_OF(struct request_record) records;
+    LIST_OF(uint64_t) fault_edges; /* when faults began, all had ended, began again, ... */
+    uint32_t last_dropped[SCENARIO_CLIENTS_MAX]; /* of each client: its record, plus one */
+    struct request_tally groups[];
+};
+
+struct request_log *request_log_create(const struct scenario *scenario, bool keeps_records);
+void request_log_destroy(struct request_log *log);
+/* Whether any fault goes on from now on. */
+void request_log_note_faults(struct request_log *log, bool are_active, struct instant now);
+/* A client sends a request. Then request_log_add() or request_log_forget() follows. */
+void request_log_begin(struct request_log *log, uint32_t group, uint64_t due);
+void request_log_add(struct request_log *log, uint32_t group, const struct request_record *request);
+/* The request counts for nothing. */
+void request_log_forget(struct request_log *log, uint32_t group);
+
+#endif

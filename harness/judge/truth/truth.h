@@ -1,0 +1,111 @@
+/* truth: the ground truth of a run, which is what the simulator did and saw. Every excuse of an
+ * oracle is a question to it about one key or node and one span of time. It holds nothing that a
+ * node believes.
+ *
+ *     truth_copies.c   which nodes had a write, and whose copies a fault destroyed
+ *     truth_disks.c    what faults did to each disk, and whether its node could know
+ *     truth_clocks.c   what each wall clock showed
+ *     truth_maps.c     whom the cluster map names for a key
+ *
+ * truth_notes.h has the functions that write the record.
+ *
+ *     if (!truth_may_miss(history, id, unasked, (struct span){read->begun, now}))
+ *         history_fail(...);
+ */
+#ifndef DUNLIN_HARNESS_TRUTH_H
+#define DUNLIN_HARNESS_TRUTH_H
+
+#include "harness/judge/record/node_set.h"
+
+struct history;
+
+/* Nanoseconds of virtual time, both ends included. `until` may be UINT64_MAX. */
+struct span {
+    uint64_t from, until;
+};
+
+static const struct span WHOLE_RUN = {0, UINT64_MAX};
+
+static inline bool spans_overlap(struct span left, struct span right) {
+    return left.from <= right.until && right.from <= left.until;
+}
+
+static inline uint64_t larger_of(uint64_t left, uint64_t right) {
+    return left > right ? left : right;
+}
+
+struct truth {
+    struct uptime *uptime; /* who was up, and who reached whom */
+    struct truth_copies *copies;
+    struct truth_disks *disks;
+    struct truth_clocks *clocks;
+    struct truth_maps *maps;
+    /* Members are trusted, so what any node stores or says may rest on lies from then on. */
+    bool has_met_liar;
+};
+
+/* --- copies */
+
+/* Whether the write may rightly be gone: faults have destroyed its last copy, and as many as its
+ * acknowledgement promised. Or a node that could not know better has misplaced it. */
+bool history_is_excused(const struct history *history, uint32_t id);
+/* Of an excused write: it would be there if it had been synced before the power failed. */
+bool history_was_lost_unsynced(const struct history *history, uint32_t id);
+/* Whether it was excused at any time. One that was not acknowledged may have had a single copy. */
+bool history_may_be_lost(const struct history *history, uint32_t id);
+/* Why the faults that destroyed copies of the write do not excuse it; null: there were none, or
+ * they do. */
+const char *truth_refutes_excuse(const struct history *history, uint32_t id);
+/* Whether faults had destroyed so many copies of the write that a read in this span, of all
+ * replicas but `unasked`, may miss it. A replica that can know of its loss must answer no read. */
+bool truth_may_miss(const struct history *history, uint32_t id, uint32_t unasked, struct span read);
+/* The same for a quorum of writes, in which such a replica does take part. */
+bool truth_may_pass_over(const struct history *history, uint32_t id, uint32_t unasked,
+                         struct span write);
+/* Whether the delete may have taken effect: it was acknowledged, or some store has taken a new
+ * tombstone of its key since it began. */
+bool truth_may_have_deleted(const struct history *history, uint32_t id);
+/* Whether any store has taken its value. */
+bool truth_was_stored(const struct history *history, uint32_t id);
+/* Whether a fault has destroyed any copy of the write, and whether no replica had one then. */
+bool truth_has_lost_copy(const struct history *history, uint32_t id);
+bool truth_has_left_replicas(const struct history *history, uint32_t id);
+/* Whether some node lacked, in this span, a copy of the key that a fault had destroyed. */
+bool truth_key_has_lost(const struct history *history, uint32_t key, struct span span);
+
+/* --- disks */
+
+/* When a fault last took synced data from the node, which may rightly put it out of sync for any
+ * key; 0: never. While its disk goes on doing harm, that is UINT64_MAX. */
+uint64_t truth_data_lost_at(const struct history *history, uint32_t node);
+/* When any node last lost data, synced or not; 0: never. */
+uint64_t truth_last_loss(const struct history *history);
+/* Whether the node did so in this span. */
+bool truth_had_loss(const struct history *history, uint32_t node, struct span span);
+/* When the node's disk was last replaced, if the node can know that; otherwise 0. */
+uint64_t truth_known_loss_at(const struct history *history, uint32_t node);
+/* Whether the disk has corrupted or failed anything since it was last emptied. */
+bool truth_disk_is_harmed(const struct history *history, uint32_t node);
+/* The same at any time. */
+bool truth_disk_was_harmed(const struct history *history, uint32_t node);
+/* True when all that a node has shown from `since` to `at` was on its disk by then, and the disk
+ * has lost nothing since. */
+bool history_is_on_disk(const struct history *history, uint32_t node, uint64_t since, uint64_t at);
+
+/* --- clocks */
+
+enum { ANY_NODE = SCENARIO_NODES_MAX };
+
+/* Nanoseconds by which a timestamp that was given by the time `earlier` may be ahead of the wall
+ * clock that `node` shows in the span `later`. Logical clocks follow the fastest wall clock. */
+uint64_t truth_clock_lead(const struct history *history, uint64_t earlier, uint32_t node,
+                          struct span later);
+/* The same for any node, and any timestamp up to the end of the span. */
+uint64_t truth_clock_skew(const struct history *history, struct span span);
+
+/* --- placement */
+
+/* The nodes that own the key when the map rests; none, while that is not known. */
+struct node_set history_owners_of(const struct history *history, uint32_t key);
+
+#endif

@@ -1,0 +1,378 @@
+/* Which nodes had a write, whose copies a fault destroyed, and when they had it again. A copy is
+ * the write itself or what superseded it.
+ *
+ *     n1  -- write -- power lost ......... repaired -->   lacks it, and answers all the same
+ *     n2  -- write -- emptied .................. repaired -->   must not answer meanwhile
+ *     n3  -- write --------------------------------->     a copy is left: nothing may be lost
+ */
+#include "harness/judge/truth/truth_notes.h"
+
+#include "engine/base/list.h"
+
+/* One node has got the write, or lacked it for a time. */
+struct copy_event {
+    struct lost_copy lost; /* of an arrival, only the node and the time */
+    bool is_arrival, is_irreparable;
+    uint64_t lacked_from, repaired_at;
+    uint32_t machines; /* that served at the time of the loss */
+    uint32_t earlier;  /* of the same write; 0: none */
+};
+
+struct write_fate {
+    uint32_t last_event;
+    bool is_stored, has_lost_copy, is_astray;
+    bool is_misplaced; /* its quorum may count former replicas */
+    bool was_gone;
+    struct span gone;
+};
+
+struct key_fate {
+    uint32_t unrepaired;
+    bool has_lost, has_misplaced_write;
+    struct span lacked; /* from its first loss to its last repair */
+    bool is_followed;   /* the ledger has told of it */
+    uint64_t buried_at; /* when its last tombstone was minted */
+};
+
+struct truth_copies {
+    LIST_OF(struct copy_event) events; /* [0] is none */
+    LIST_OF(struct write_fate) writes;
+    struct key_fate *keys;
+};
+
+struct truth_copies *truth_copies_create(uint32_t key_count) {
+    struct truth_copies *copies = memory_allocate_zeroed(1, sizeof *copies);
+    copies->keys = memory_allocate_zeroed(key_count + 1, sizeof *copies->keys);
+    *LIST_ADD(&copies->events) = (struct copy_event){0};
+    return copies;
+}
+
+void truth_copies_destroy(struct truth_copies *copies) {
+    LIST_DEINIT(&copies->events);
+    LIST_DEINIT(&copies->writes);
+    memory_release(copies->keys);
+    memory_release(copies);
+}
+
+/* --- notes ------------------------------------------------------------------------------------ */
+
+static struct write_fate *fate_of(const struct history *history, uint32_t id) {
+    struct truth_copies *copies = history->truth.copies;
+    while (copies->writes.count < history->write_count)
+        *LIST_ADD(&copies->writes) = (struct write_fate){0};
+    CHECK(id < copies->writes.count);
+    return &copies->writes.items[id];
+}
+
+static uint32_t add_event(struct history *history, struct copy_event event) {
+    struct truth_copies *copies = history->truth.copies;
+    struct write_fate *fate = fate_of(history, event.lost.write);
+    event.earlier = fate->last_event;
+    *LIST_ADD(&copies->events) = event;
+    return fate->last_event = copies->events.count - 1;
+}
+
+/* A forwarded write is minted again when its first replica has died. */
+void truth_note_stored(struct history *history, uint32_t id) {
+    struct write_fate *fate = fate_of(history, id);
+    fate->is_stored = true;
+    if (fate->was_gone && !history->writes[id].deletes && !history->writes[id].is_update)
+        fate->gone.until = fate->gone.from;
+}
+
+void truth_note_minted(struct history *history, uint32_t key, bool is_tombstone, uint64_t now) {
+    struct key_fate *fate = &history->truth.copies->keys[key];
+    fate->is_followed = true;
+    if (is_tombstone)
+        fate->buried_at = now;
+}
+
+void truth_note_arrival(struct history *history, uint32_t id, uint32_t node, uint64_t now) {
+    (void)add_event(history, (struct copy_event){.lost = {.write = id, .node = node, .at = now},
+                                                 .is_arrival = true});
+}
+
+/* A crash may take a repair back before it is synced. Returns the loss that was repaired, or 0. */
+static uint32_t loss_undone(const struct history *history, const struct lost_copy *lost) {
+    const struct copy_event *events = history->truth.copies->events.items;
+    uint32_t i = fate_of(history, lost->write)->last_event;
+    while (i != 0 && (events[i].is_arrival || events[i].lost.node != lost->node))
+        i = events[i].earlier;
+    if (i == 0 || (lost->kind != LOSS_UNSYNCED && lost->kind != LOSS_UNCOUNTED) || lost->is_hint ||
+        events[i].lost.is_hint || events[i].lost.kind == LOSS_UNCOUNTED ||
+        events[i].repaired_at == UINT64_MAX ||
+        !truth_may_be_unsynced(history, lost->node, events[i].repaired_at, lost->at))
+        return 0;
+    return i;
+}
+
+uint32_t truth_note_lost(struct history *history, struct lost_copy lost) {
+    struct key_fate *key = &history->truth.copies->keys[history->writes[lost.write].key];
+    if (!key->has_lost)
+        key->lacked.from = lost.at;
+    key->has_lost = true;
+    key->unrepaired++;
+    key->lacked.until = UINT64_MAX;
+    fate_of(history, lost.write)->has_lost_copy = true;
+    uint32_t earlier = loss_undone(history, &lost);
+    struct copy_event event = {.lost = lost, .machines = history->serving_machines};
+    if (earlier != 0)
+        event = history->truth.copies->events.items[earlier];
+    event.lacked_from = lost.at;
+    event.repaired_at = UINT64_MAX;
+    return add_event(history, event);
+}
+
+void truth_note_irreparable(struct history *history, uint32_t loss) {
+    history->truth.copies->events.items[loss].is_irreparable = true;
+}
+
+void truth_note_repaired(struct history *history, uint32_t loss, uint64_t now) {
+    struct copy_event *event = &history->truth.copies->events.items[loss];
+    struct key_fate *key = &history->truth.copies->keys[history->writes[event->lost.write].key];
+    CHECK(event->repaired_at == UINT64_MAX && key->unrepaired > 0);
+    event->repaired_at = now;
+    if (--key->unrepaired == 0)
+        key->lacked.until = now;
+}
+
+void truth_note_gone(struct history *history, uint32_t id, uint64_t now) {
+    struct write_fate *fate = fate_of(history, id);
+    fate->gone = (struct span){fate->was_gone ? fate->gone.from : now, UINT64_MAX};
+    fate->was_gone = true;
+}
+
+void truth_note_back(struct history *history, uint32_t id, uint64_t now) {
+    struct write_fate *fate = fate_of(history, id);
+    if (fate->was_gone && fate->gone.until == UINT64_MAX)
+        fate->gone.until = now;
+}
+
+static uint32_t least_of(uint32_t left, uint32_t right) {
+    return left < right ? left : right;
+}
+
+bool truth_note_astray(struct history *history, uint32_t id, uint32_t replicas, uint32_t keepers) {
+    struct write_record *write = &history->writes[id];
+    uint32_t copies = least_of(write->copies, replicas);
+    uint32_t kept = copies - least_of(copies, replicas - keepers);
+    write->copies = (uint8_t)(kept == 0 ? copies : kept);
+    write->durable_copies = (uint8_t)least_of(write->durable_copies, write->copies);
+    fate_of(history, id)->is_misplaced = kept < copies;
+    history->truth.copies->keys[write->key].has_misplaced_write |= kept < copies;
+    return fate_of(history, id)->is_astray = copies <= 1 || kept == 0;
+}
+
+void history_note_below_floor(struct history *history, uint32_t id) {
+    history->writes[id].is_below_floor = true;
+}
+
+/* --- the losses of one write ------------------------------------------------------------------ */
+
+struct losers {
+    struct node_set synced, unsynced; /* by what they may have lost */
+    uint32_t copies, durable_copies;  /* that its acknowledgement promised */
+    bool has_unexplained;
+};
+
+/* Which of the losses are asked for. */
+enum sight { LOSSES_EVER, LOSSES_UNREPAIRED, LOSSES_UNNOTICED };
+
+/* A power loss may take only what the sync policy leaves unsynced. */
+static bool is_allowed(const struct history *history, const struct lost_copy *lost) {
+    const struct write_record *write = &history->writes[lost->write];
+    if (lost->kind == LOSS_UNCOUNTED || lost->kind == LOSS_UNEXPLAINED ||
+        (lost->is_hint && write->owners != 0))
+        return false;
+    return lost->kind != LOSS_UNSYNCED ||
+           truth_may_be_unsynced(history, lost->node, write->completed, lost->at);
+}
+
+static bool is_lacking(const struct copy_event *event, struct span span) {
+    return !event->is_arrival &&
+           spans_overlap((struct span){event->lacked_from, event->repaired_at}, span);
+}
+
+/* A store reports damage itself, and only a later fault can make it forget that. */
+static bool is_unnoticed(const struct history *history, const struct copy_event *event,
+                         struct span span) {
+    const struct lost_copy *lost = &event->lost;
+    return event->is_irreparable || lost->is_hint || lost->kind == LOSS_UNSYNCED ||
+           lost->kind == LOSS_SILENT ||
+           truth_was_unaware(history, lost->node, lost->at + (lost->kind == LOSS_QUARANTINED),
+                             span);
+}
+
+/* Members that share a host, or are few, hold fewer copies than are asked for. */
+static struct losers find_losers(const struct history *history, uint32_t id, enum sight sight,
+                                 struct span span) {
+    const struct write_record *write = &history->writes[id];
+    const struct copy_event *events = history->truth.copies->events.items;
+    struct losers losers = {.copies = write->copies};
+    for (uint32_t i = fate_of(history, id)->last_event; i != 0; i = events[i].earlier) {
+        const struct copy_event *event = &events[i];
+        if (event->is_arrival)
+            continue;
+        losers.has_unexplained |= event->lost.kind == LOSS_UNEXPLAINED;
+        losers.copies = least_of(losers.copies, event->machines);
+        if (!is_allowed(history, &event->lost) ||
+            (sight != LOSSES_EVER && !is_lacking(event, span)) ||
+            (sight == LOSSES_UNNOTICED && !is_unnoticed(history, event, span)))
+            continue;
+        node_set_add(event->lost.kind == LOSS_UNSYNCED ? &losers.unsynced : &losers.synced,
+                     event->lost.node);
+    }
+    if (history->owners != NULL)
+        losers.copies =
+            least_of(losers.copies, node_set_count(history_owners_of(history, write->key)));
+    /* A strict read syncs what it shows only if every acknowledged copy would be synced. */
+    if (write->outcome == WRITE_ACKNOWLEDGED || write->durable_copies >= write->copies)
+        losers.durable_copies = least_of(write->durable_copies, losers.copies);
+    losers.unsynced = node_set_minus(losers.unsynced, losers.synced);
+    return losers;
+}
+
+/* How many of the promised copies these losses must have spared. */
+static uint32_t copies_left(const struct losers *losers) {
+    uint32_t lost =
+        node_set_count(losers->synced) +
+        least_of(node_set_count(losers->unsynced), losers->copies - losers->durable_copies);
+    return losers->copies - least_of(lost, losers->copies);
+}
+
+static bool was_destroyed(const struct history *history, uint32_t id, struct span span) {
+    const struct write_fate *fate = fate_of(history, id);
+    if (history->writes[id].is_below_floor || fate->is_astray)
+        return true;
+    if (!fate->was_gone || !spans_overlap(fate->gone, span))
+        return false;
+    struct losers losers = find_losers(history, id, LOSSES_EVER, span);
+    return !losers.has_unexplained && copies_left(&losers) == 0;
+}
+
+/* The replicas that had the value before the span, and all through it. While keys move, it is not
+ * certain which replicas a request asks. */
+static uint32_t count_sure_holders(const struct history *history, uint32_t id, struct span span) {
+    const struct copy_event *events = history->truth.copies->events.items;
+    struct replicas replicas = truth_replicas(history, history->writes[id].key);
+    struct node_set had = {0}, lacked = {0};
+    if (history->writes[id].is_repeated || history->writes[id].owners == 0 ||
+        replicas.phase != MOVING_NOT || truth_map_changed_at(history) >= span.from)
+        return 0;
+    for (uint32_t i = fate_of(history, id)->last_event; i != 0; i = events[i].earlier) {
+        if (events[i].is_arrival ? events[i].lost.at < span.from : is_lacking(&events[i], span))
+            node_set_add(events[i].is_arrival ? &had : &lacked, events[i].lost.node);
+    }
+    return node_set_count(node_set_common(node_set_minus(had, lacked), replicas.was));
+}
+
+struct question {
+    enum sight sight; /* LOSSES_EVER: whether it was destroyed, and no more */
+    uint32_t unasked;
+    struct span span;
+};
+
+static bool answer_for(const struct history *history, uint32_t id, struct question question) {
+    if (was_destroyed(history, id, question.span))
+        return true;
+    if (question.sight == LOSSES_EVER || !fate_of(history, id)->has_lost_copy)
+        return false;
+    struct losers losers = find_losers(history, id, question.sight, question.span);
+    return !node_set_is_empty(node_set_union(losers.synced, losers.unsynced)) &&
+           copies_left(&losers) <= question.unasked &&
+           count_sure_holders(history, id, question.span) <= question.unasked;
+}
+
+/* An acknowledged write leaves nothing of its own if a newer one hides it at once, or if there is
+ * nothing to delete. It rests on what the key held then. */
+static bool answer(const struct history *history, uint32_t id, struct question question) {
+    const struct write_record *write = &history->writes[id];
+    if (answer_for(history, id, question))
+        return true;
+    if (fate_of(history, id)->is_stored || write->outcome != WRITE_ACKNOWLEDGED ||
+        !history->truth.copies->keys[write->key].has_lost)
+        return false;
+    for (uint32_t other = history->keys[write->key].last_write; other != 0;
+         other = history->writes[other].previous) {
+        if (history->writes[other].begun <= write->completed &&
+            answer_for(history, other, question))
+            return true;
+    }
+    return false;
+}
+
+/* --- questions -------------------------------------------------------------------------------- */
+
+bool truth_may_have_deleted(const struct history *history, uint32_t id) {
+    const struct write_record *write = &history->writes[id];
+    const struct key_fate *key = &history->truth.copies->keys[write->key];
+    return write->deletes && write->outcome != WRITE_NOT_WRITTEN &&
+           (write->outcome == WRITE_ACKNOWLEDGED || !key->is_followed ||
+            history->truth.has_met_liar || key->buried_at >= write->begun);
+}
+
+bool truth_was_stored(const struct history *history, uint32_t id) {
+    const struct write_record *write = &history->writes[id];
+    return fate_of(history, id)->is_stored && !write->deletes && !write->is_update;
+}
+
+bool history_is_excused(const struct history *history, uint32_t id) {
+    return answer(history, id, (struct question){.span = {UINT64_MAX, UINT64_MAX}});
+}
+
+bool history_was_lost_unsynced(const struct history *history, uint32_t id) {
+    struct losers losers = find_losers(history, id, LOSSES_EVER, WHOLE_RUN);
+    return !node_set_is_empty(losers.unsynced) && node_set_count(losers.synced) < losers.copies;
+}
+
+bool history_may_be_lost(const struct history *history, uint32_t id) {
+    const struct write_record *write = &history->writes[id];
+    if (write->outcome == WRITE_ACKNOWLEDGED || write->is_below_floor)
+        return answer(history, id, (struct question){.span = WHOLE_RUN});
+    return write->outcome != WRITE_NOT_WRITTEN && fate_of(history, id)->was_gone;
+}
+
+const char *truth_refutes_excuse(const struct history *history, uint32_t id) {
+    const struct write_fate *fate = fate_of(history, id);
+    if (!fate->has_lost_copy || history_is_excused(history, id))
+        return NULL;
+    if (find_losers(history, id, LOSSES_EVER, WHOLE_RUN).has_unexplained)
+        return "a disk has lost it without any fault";
+    return fate->was_gone && fate->gone.until == UINT64_MAX
+               ? "faults may take fewer copies than it was acknowledged with"
+               : "a copy outlived the faults that destroyed others";
+}
+
+/* A node with an old disk may also ask replicas that the key has left. */
+bool truth_may_miss(const struct history *history, uint32_t id, uint32_t unasked,
+                    struct span read) {
+    uint32_t key = history->writes[id].key;
+    bool is_alone = history->scenario->cluster.founder_count == 1 ||
+                    node_set_count(history_owners_of(history, key)) == 1;
+    return answer(history, id, (struct question){LOSSES_UNNOTICED, unasked, read}) ||
+           fate_of(history, id)->is_misplaced ||
+           (truth_had_old_map(history, UINT64_MAX, is_alone, read) &&
+            truth_had_old_map(history, truth_replicas(history, key).since, is_alone, read));
+}
+
+bool truth_may_pass_over(const struct history *history, uint32_t id, uint32_t unasked,
+                         struct span write) {
+    return answer(history, id, (struct question){LOSSES_UNREPAIRED, unasked, write});
+}
+
+bool truth_has_lost_copy(const struct history *history, uint32_t id) {
+    return fate_of(history, id)->has_lost_copy;
+}
+
+bool truth_has_left_replicas(const struct history *history, uint32_t id) {
+    const struct copy_event *events = history->truth.copies->events.items;
+    uint32_t i = fate_of(history, id)->last_event;
+    while (i != 0 && !events[i].is_irreparable)
+        i = events[i].earlier;
+    return i != 0;
+}
+
+bool truth_key_has_lost(const struct history *history, uint32_t key, struct span span) {
+    const struct key_fate *fate = &history->truth.copies->keys[key];
+    return fate->has_misplaced_write || (fate->has_lost && spans_overlap(fate->lacked, span));
+}

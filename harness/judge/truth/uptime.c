@@ -1,0 +1,260 @@
+#include "harness/judge/truth/uptime.h"
+
+#include "engine/base/memory.h"
+#include "engine/store/live/trouble.h"
+#include "harness/judge/history.h"
+#include "harness/judge/truth/obstacles.h"
+#include "harness/scenario/name_set.h"
+
+/* The first start of a cluster takes no longer, and a node has saved by then what is in sync. */
+enum { START_SECONDS = 2 };
+
+static void forget_process(struct node_uptime *node) {
+    node->ready_since = node->informed_since = node->whole_since = UINT64_MAX;
+}
+
+struct uptime *uptime_create(const struct scenario *scenario) {
+    uint32_t nodes = scenario->cluster.node_count;
+    uint32_t links = (nodes + scenario_client_count(scenario)) * nodes;
+    struct uptime *uptime =
+        memory_allocate_zeroed(1, sizeof *uptime + nodes * sizeof uptime->nodes[0]);
+    uptime->node_count = nodes;
+    uptime->links = memory_allocate_zeroed(links, sizeof *uptime->links);
+    for (uint32_t i = 0; i < links; i++)
+        uptime->links[i] =
+            (struct link_uptime){.spell.condition = CONDITION_WELL, .answered_at = UINT64_MAX};
+    for (uint32_t i = 0; i < nodes; i++) {
+        uptime->nodes[i] = (struct node_uptime){
+            .config = &scenario->cluster.node,
+            .is_slow = obstacle_of_timeout(scenario, i, &scenario->cluster.node) != NULL,
+            .removed_at = UINT64_MAX,
+            .synced_at =
+                memory_allocate_zeroed(scenario->cluster.node.partition_count, sizeof(uint64_t))};
+        forget_process(&uptime->nodes[i]);
+    }
+    return uptime;
+}
+
+void uptime_destroy(struct uptime *uptime) {
+    for (uint32_t i = 0; i < uptime->node_count; i++)
+        memory_release(uptime->nodes[i].synced_at);
+    memory_release(uptime->links);
+    memory_release(uptime);
+}
+
+/* --- what happens ----------------------------------------------------------------------------- */
+
+static bool change(struct spell *spell, enum condition condition, struct instant now) {
+    if (spell->condition == condition)
+        return false;
+    *spell = (struct spell){condition, larger_of(spell->since, now.nanoseconds)};
+    return true;
+}
+
+static uint64_t start_time(const struct history *history) {
+    return duration_of_seconds(START_SECONDS).nanoseconds + 2 * history->slack;
+}
+
+void uptime_set_node(struct history *history, uint32_t node, enum condition condition,
+                     struct instant now) {
+    struct uptime *uptime = history->truth.uptime;
+    struct node_uptime *record = &uptime->nodes[node];
+    struct spell before = record->spell;
+    if (!change(&record->spell, condition, now))
+        return;
+    if (before.condition == CONDITION_ABSENT)
+        record->drains_since = 0;
+    uint64_t whole_since =
+        larger_of(larger_of(record->whole_since, record->informed_since), before.since);
+    record->has_settled |= before.condition == CONDITION_WELL && whole_since < now.nanoseconds &&
+                           now.nanoseconds - whole_since > start_time(history);
+    if (condition != CONDITION_ABSENT)
+        return;
+    record->has_settled &= record->whole_since != UINT64_MAX;
+    forget_process(record);
+    for (uint32_t peer = 0; peer < uptime->node_count; peer++)
+        uptime_note_closed(uptime, node, peer, now);
+}
+
+void uptime_set_link(struct uptime *uptime, uint32_t host, uint32_t node, enum condition condition,
+                     struct instant now) {
+    (void)change(&uptime_link(uptime, host, node)->spell, condition, now);
+    if (host < uptime->node_count)
+        (void)change(&uptime_link(uptime, node, host)->spell, condition, now);
+}
+
+void uptime_disturb_node(struct uptime *uptime, uint32_t node, uint64_t until) {
+    uptime->nodes[node].drains_since = 0;
+    uptime->nodes[node].spell.since = larger_of(uptime->nodes[node].spell.since, until);
+}
+
+/* Compaction begins again at each bad block that it meets, and writers wait for it. */
+void uptime_note_damage(struct uptime *uptime, uint32_t node, struct instant now) {
+    struct node_uptime *record = &uptime->nodes[node];
+    /* One that meets it in its start reads there again and again, and serves nothing meanwhile. */
+    struct duration retry = duration_of_milliseconds(
+        record->ready_since == UINT64_MAX ? TROUBLE_DELAY_MILLISECONDS_MAX : 0);
+    uptime_disturb_node(uptime, node, instant_after(now, retry).nanoseconds);
+    record->doubted_at = now.nanoseconds;
+    record->slow_until = instant_after(now, record->config->request_timeout).nanoseconds;
+}
+
+void uptime_disturb_link(struct uptime *uptime, uint32_t host, uint32_t node, uint64_t until) {
+    struct spell *spell = &uptime_link(uptime, host, node)->spell;
+    spell->since = larger_of(spell->since, until);
+    if (host >= uptime->node_count)
+        return;
+    uptime_link(uptime, node, host)->spell = *spell;
+    uptime_link(uptime, node, host)->cut_at = uptime_link(uptime, host, node)->cut_at = until;
+}
+
+static uint64_t changed_at(const struct uptime *uptime, uint32_t node, uint32_t other) {
+    const struct link_uptime *link = uptime_link(uptime, node, other);
+    return larger_of(larger_of(uptime->nodes[node].spell.since, uptime->nodes[other].spell.since),
+                     larger_of(link->spell.since, link->outdated_at));
+}
+
+static bool may_suspect(const struct uptime *uptime, uint32_t node, uint32_t peer, uint64_t now) {
+    const struct link_uptime *link = uptime_link(uptime, node, peer);
+    uint64_t patience = uptime->nodes[node].config->suspect_after_min.nanoseconds;
+    return link->spell.condition != CONDITION_WELL && now - link->last_answer >= patience * 3 / 4;
+}
+
+void uptime_note_answer(struct uptime *uptime, uint32_t node, uint32_t peer, struct instant now) {
+    struct link_uptime *link = uptime_link(uptime, node, peer);
+    link->closed_at = UINT64_MAX;
+    if (!link->is_outdated &&
+        (link->answered_at == UINT64_MAX || link->answered_at <= changed_at(uptime, node, peer) ||
+         may_suspect(uptime, node, peer, now.nanoseconds)))
+        link->answered_at = now.nanoseconds;
+    link->last_answer = now.nanoseconds;
+}
+
+void uptime_note_outdated(struct uptime *uptime, uint32_t node, uint32_t peer, struct instant now) {
+    struct link_uptime *link = uptime_link(uptime, node, peer);
+    link->is_outdated = true;
+    link->outdated_at = now.nanoseconds;
+}
+
+void uptime_note_closed(struct uptime *uptime, uint32_t node, uint32_t peer, struct instant now) {
+    struct link_uptime *link = uptime_link(uptime, node, peer);
+    link->answered_at = UINT64_MAX;
+    link->is_outdated = false;
+    if (link->closed_at == UINT64_MAX)
+        link->closed_at = now.nanoseconds;
+}
+
+/* --- questions -------------------------------------------------------------------------------- */
+
+/* Nodes must notice connections that died silently, and make new ones. */
+bool uptime_has_settled(const struct history *history, uint64_t changed, uint64_t begun) {
+    const struct node_config *config = &history->scenario->cluster.node;
+    uint64_t time = 2 * config->suspect_after_min.nanoseconds +
+                    config->request_timeout.nanoseconds + 2 * config->gossip_interval.nanoseconds +
+                    2 * history->slack;
+    return changed < begun && begun - changed > (changed == 0 ? start_time(history) : time);
+}
+
+static bool is_ready(const struct history *history, uint32_t node, uint64_t begun) {
+    const struct node_uptime *record = &history->truth.uptime->nodes[node];
+    return record->spell.condition == CONDITION_WELL && record->spell.since < begun &&
+           (record->ready_since < begun || uptime_has_settled(history, record->spell.since, begun));
+}
+
+bool uptime_drains_calmly(const struct uptime *uptime, uint32_t node) {
+    uint64_t since = uptime->nodes[node].drains_since;
+    for (uint32_t one = 0; since != 0 && one < uptime->node_count; one++) {
+        const struct node_uptime *record = &uptime->nodes[one];
+        if (record->replanned_at >= since || (one != node && record->spell.since >= since))
+            return false;
+        for (uint32_t other = 0; other < uptime->node_count; other++) {
+            const struct link_uptime *link = uptime_link(uptime, one, other);
+            if (larger_of(link->spell.since, link->outdated_at) >= since)
+                return false;
+        }
+    }
+    return since != 0;
+}
+
+static bool has_been_absent(const struct history *history, struct spell spell, uint64_t begun) {
+    return spell.condition == CONDITION_ABSENT && uptime_has_settled(history, spell.since, begun);
+}
+
+/* A connection that died silently is noticed only once it is used. Gossip uses each within two
+ * rounds of the members, and a pause comes before the next dial. */
+static uint64_t found_dead_by(const struct history *history, uint64_t cut_at) {
+    const struct scenario_cluster *cluster = &history->scenario->cluster;
+    uint64_t rounds = 2 * cluster->node.gossip_interval.nanoseconds * (cluster->node_count - 1);
+    uint64_t time = rounds + cluster->node.reconnect_after.nanoseconds;
+    uint64_t in_settling = cluster->node.suspect_after_min.nanoseconds;
+    return cut_at == 0 || time < in_settling ? cut_at : cut_at + time - in_settling;
+}
+
+enum contact uptime_contact(const struct history *history, uint32_t node, uint32_t other,
+                            uint64_t begun) {
+    const struct uptime *uptime = history->truth.uptime;
+    const struct link_uptime *link = uptime_link(uptime, node, other);
+    bool are_ready = is_ready(history, node, begun) && is_ready(history, other, begun);
+    if (node == other)
+        return are_ready ? CONTACT_LINKED : CONTACT_UNSURE;
+    uint64_t changed = changed_at(uptime, node, other);
+    bool may_refuse = uptime->nodes[node].may_be_refused || uptime->nodes[other].may_be_refused;
+    bool answers = changed < link->answered_at && link->answered_at < begun &&
+                   link->spell.condition != CONDITION_ABSENT &&
+                   !may_suspect(uptime, node, other, uptime->last_step);
+    uint64_t settles_from = larger_of(changed, found_dead_by(history, link->cut_at));
+    bool must_answer = link->spell.condition == CONDITION_WELL && !may_refuse &&
+                       uptime_has_settled(history, settles_from, begun);
+    if (are_ready && (answers || must_answer))
+        return CONTACT_LINKED;
+    return link->closed_at < begun || uptime_drains_calmly(uptime, other) ||
+                   has_been_absent(history, link->spell, begun) ||
+                   has_been_absent(history, uptime->nodes[other].spell, begun)
+               ? CONTACT_APART
+               : CONTACT_UNSURE;
+}
+
+bool uptime_are_linked(const struct history *history, struct node_set nodes, uint64_t begun) {
+    for (uint32_t node = 0; node_set_next(nodes, &node); node++) {
+        for (uint32_t other = 0; node_set_next(nodes, &other); other++) {
+            if (uptime_contact(history, node, other, begun) != CONTACT_LINKED)
+                return false;
+        }
+    }
+    return true;
+}
+
+uint64_t uptime_well_since(const struct uptime *uptime, uint32_t node, struct node_set others) {
+    uint64_t since = 0;
+    node_set_add(&others, node);
+    for (uint32_t other = 0; node_set_next(others, &other); other++) {
+        if (uptime->nodes[other].spell.condition != CONDITION_WELL ||
+            uptime->nodes[other].may_be_refused ||
+            uptime_link(uptime, node, other)->spell.condition != CONDITION_WELL)
+            return UINT64_MAX;
+        since = larger_of(since, changed_at(uptime, node, other));
+    }
+    return since;
+}
+
+bool uptime_may_be_slow(const struct uptime *uptime, struct node_set nodes, uint64_t begun) {
+    bool may = false;
+    for (uint32_t node = 0; node_set_next(nodes, &node); node++) {
+        may |= uptime->nodes[node].is_slow || uptime->nodes[node].slow_until > begun;
+        for (uint32_t other = node + 1; node_set_next(nodes, &other); other++) {
+            struct spell link = uptime_link(uptime, node, other)->spell;
+            may |= link.condition == CONDITION_AILING ||
+                   (link.condition == CONDITION_WELL && link.since >= begun);
+        }
+    }
+    return may;
+}
+
+struct node_set uptime_within_reach(const struct uptime *uptime, uint32_t host, uint64_t begun) {
+    struct node_set nodes = {0};
+    for (uint32_t node = 0; node < uptime->node_count; node++)
+        node_set_put(&nodes, node,
+                     uptime->nodes[node].ready_since < begun && !uptime->nodes[node].is_still &&
+                         uptime_link(uptime, host, node)->spell.condition != CONDITION_ABSENT);
+    return nodes;
+}

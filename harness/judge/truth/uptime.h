@@ -1,0 +1,146 @@
+/* uptime: the part of the ground truth (truth.h) that says who was up, and who reached whom.
+ *
+ *     n2        well ----------| absent |-- well ------------------------------>
+ *     n1 -> n2  answers --------x                 .... answers ---------------->
+ *                                       |<-- settling time -->|
+ *     for n1, n2 is   linked   | unsure  (or apart)   | linked
+ *
+ * Each node, and each link between a host and a node, is in one condition since some time. Nodes
+ * need a while to notice a change. That time is over sooner where the network has shown that they
+ * have, or a node says that it is ready: what a node believes can end an excuse, and never gives
+ * one.
+ *
+ *     uptime_set_node(uptime, node, CONDITION_ABSENT, now);
+ *     if (uptime_contact(history, node, other, request_begun) == CONTACT_LINKED) ...
+ */
+#ifndef DUNLIN_HARNESS_UPTIME_H
+#define DUNLIN_HARNESS_UPTIME_H
+
+#include "harness/judge/truth/truth.h"
+
+enum condition {
+    CONDITION_ABSENT, /* the process does not run; the link is blocked in some direction */
+    CONDITION_AILING, /* it may work or not: paused, stopping, slowed, lossy, short of space */
+    CONDITION_WELL,
+};
+
+struct spell {
+    enum condition condition;
+    uint64_t since; /* may lie ahead, while something of a fault is left */
+};
+
+/* Times of what has not happened are UINT64_MAX. */
+struct node_uptime {
+    struct spell spell;
+    const struct node_config *config; /* of its process */
+    bool is_slow;            /* by the scenario's own settings, a request may not fit its timeout */
+    bool has_other_files;    /* they place keys otherwise than the first ones, or once did */
+    bool is_still;           /* its process is paused */
+    bool may_be_refused;     /* its disk may be of a cluster or a map that the others have left */
+    uint64_t impaired_until; /* while it was asked to stop: by something else that it suffers */
+    uint64_t slow_until;     /* its store works around damage that its disk has shown it */
+    /* When it was asked to stop, if nothing was wrong with any member then, and nothing else has
+     * happened to it since; otherwise 0. */
+    uint64_t drains_since;
+    uint64_t disk_bytes;
+    uint64_t removed_at;   /* from the cluster; 0 if it was well until then */
+    uint64_t replanned_at; /* when it last took another map or other settings; 0: never */
+    /* When it last found a loss, or missed a map; and whether, since its disk was empty or since
+     * then, it has had its floor and all its partitions for long enough to remember that. */
+    uint64_t doubted_at;
+    bool has_settled;
+    /* What its process says. */
+    uint64_t ready_since;    /* it takes clients */
+    uint64_t informed_since; /* it knows its write floor, and how the founders place keys */
+    uint64_t whole_since;    /* no partition needs repair */
+    uint64_t *synced_at;     /* by partition: when it last came in sync; 0: before the start */
+};
+
+/* From a host to a node. The spell is the same in both directions. */
+struct link_uptime {
+    struct spell spell;
+    uint64_t cut_at; /* when a fault last may have killed its connections silently; 0: never */
+    /* On a connection that is still open: the first answer in this spell, and the last. On a link
+     * that ails, the first since a silence that was long enough for a suspicion. */
+    uint64_t answered_at, last_answer;
+    uint64_t closed_at;   /* since then it has had no connection; UINT64_MAX: it has one */
+    uint64_t outdated_at; /* when the host was last told to replace its connection */
+    bool is_outdated;     /* that connection is still open, and its answers show nothing */
+};
+
+/* Where a key lives, by the map or the settings that one node goes by. */
+struct key_replicas {
+    uint64_t map;
+    uint32_t partition;
+    struct node_set was, will, uncounted; /* as in struct roles */
+    struct node_set of_partition;         /* its replicas in any keyspace */
+    bool moves, is_joint;
+    bool has_old_version; /* the node uses an older cluster version than this program's */
+    const struct keyspace_config *before, *after;
+    struct keyspace_config keyspaces[2]; /* what those two point to */
+    uint8_t order[RING_LIST_MAX];        /* the owners, in the order of the preference list */
+    uint32_t owner_count;
+    bool is_in_sync; /* says that node of its own copy */
+};
+
+struct uptime {
+    uint32_t node_count;
+    uint64_t last_step; /* of any node */
+    void *context;
+    /* False when the node does not serve. Null: nobody knows, so nothing is demanded. */
+    bool (*find_replicas)(void *context, uint32_t node, uint32_t key, struct key_replicas *found);
+    struct link_uptime *links; /* hosts are the nodes, and then the clients */
+    struct node_uptime nodes[];
+};
+
+/* All nodes are absent, and all links well. */
+struct uptime *uptime_create(const struct scenario *scenario);
+void uptime_destroy(struct uptime *uptime);
+
+/* --- what happens. Setting the condition that something has changes nothing. */
+
+void uptime_set_node(struct history *history, uint32_t node, enum condition condition,
+                     struct instant now);
+void uptime_set_link(struct uptime *uptime, uint32_t host, uint32_t node, enum condition condition,
+                     struct instant now);
+/* Something has happened to it, whose effects last until then. */
+void uptime_disturb_node(struct uptime *uptime, uint32_t node, uint64_t until);
+void uptime_disturb_link(struct uptime *uptime, uint32_t host, uint32_t node, uint64_t until);
+/* Its disk has answered a read with an error, or with spoilt bytes. */
+void uptime_note_damage(struct uptime *uptime, uint32_t node, struct instant now);
+/* On the connection that `node` has dialled. */
+void uptime_note_answer(struct uptime *uptime, uint32_t node, uint32_t peer, struct instant now);
+void uptime_note_outdated(struct uptime *uptime, uint32_t node, uint32_t peer, struct instant now);
+void uptime_note_closed(struct uptime *uptime, uint32_t node, uint32_t peer, struct instant now);
+
+/* --- questions, each about the time from `begun` until now */
+
+enum contact {
+    CONTACT_APART,  /* the node cannot have waited in vain for the other */
+    CONTACT_UNSURE, /* something is wrong between them, or was until lately */
+    CONTACT_LINKED,
+};
+
+static inline struct link_uptime *uptime_link(const struct uptime *uptime, uint32_t host,
+                                              uint32_t node) {
+    return &uptime->links[host * uptime->node_count + node];
+}
+
+/* Whether something that changed then has been noticed by all. */
+bool uptime_has_settled(const struct history *history, uint64_t changed, uint64_t begun);
+/* Whether it stops gracefully or has done so, and that is all that is wrong with the cluster. */
+bool uptime_drains_calmly(const struct uptime *uptime, uint32_t node);
+/* A node that is ready is linked with itself. */
+enum contact uptime_contact(const struct history *history, uint32_t node, uint32_t other,
+                            uint64_t begun);
+/* Whether each of them has been linked with each. */
+bool uptime_are_linked(const struct history *history, struct node_set nodes, uint64_t begun);
+/* Since when all of them, and their links with this node, have been well; else UINT64_MAX. */
+uint64_t uptime_well_since(const struct uptime *uptime, uint32_t node, struct node_set others);
+/* Whether a request among these nodes may take longer than request_timeout, although they are
+ * linked. */
+bool uptime_may_be_slow(const struct uptime *uptime, struct node_set nodes, uint64_t begun);
+/* The nodes that have taken clients, and to which nothing blocks the host's way now. */
+struct node_set uptime_within_reach(const struct uptime *uptime, uint32_t host, uint64_t begun);
+
+#endif

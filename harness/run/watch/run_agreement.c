@@ -1,0 +1,89 @@
+/* When the replicas first agreed: at the start, and after the last fault. The workload may go on
+ * for long after that, so the run looks at the nodes' trees meanwhile. That changes no event.
+ *
+ * Under load some partition always has a write on its way. So it is enough that each has been the
+ * same on all its owners at one look. */
+#include "harness/run/run_internal.h"
+
+#include "engine/node/core/key_class.h"
+#include "harness/judge/record/request_log.h"
+
+static bool is_ready(const struct node *node) {
+    if (node == NULL || node_phase(node) != NODE_SERVING)
+        return false;
+    for (uint32_t i = 0; i < node_ring(node)->partition_count * (uint32_t)KEY_CLASSES; i++) {
+        struct node_copy copy;
+        if (node_copy(node, (uint16_t)(i / KEY_CLASSES), i % KEY_CLASSES, &copy) && !copy.is_held)
+            return false;
+    }
+    return true;
+}
+
+void run_watch_forming(struct run *run) {
+    struct request_log *requests = run->history->requests;
+    uint64_t now = world_now(run->world).nanoseconds;
+    if (requests->formed_at != UINT64_MAX || now > FORMING_NANOSECONDS_MAX)
+        return;
+    for (uint32_t i = 0; i < run->scenario->cluster.founder_count; i++) {
+        if (!is_ready(run->nodes[i].node))
+            return;
+    }
+    requests->formed_at = now;
+}
+
+void run_note_fault(struct run *run) {
+    run->agreement.faults_ended = world_now(run->world).nanoseconds;
+    run_doubt_agreement(run);
+}
+
+void run_doubt_agreement(struct run *run) {
+    run->agreement.found_at = 0;
+    run->agreement.differing.count = 0;
+}
+
+static bool copies_agree(const struct run *run, uint16_t partition, uint32_t key_class) {
+    struct node_copy copy, first = {0};
+    for (uint32_t i = 0; i < run->scenario->cluster.node_count; i++) {
+        if (!run_has_node(run, i) || !node_copy(run->nodes[i].node, partition, key_class, &copy))
+            continue;
+        if (!copy.is_counted || (first.is_counted && copy.digest != first.digest))
+            return false;
+        first = copy;
+    }
+    return true;
+}
+
+static bool partition_agrees(const struct run *run, uint16_t partition) {
+    for (uint32_t key_class = 0; key_class < KEY_CLASSES; key_class++) {
+        if (!copies_agree(run, partition, key_class))
+            return false;
+    }
+    return true;
+}
+
+void run_watch_agreement(struct run *run) {
+    struct agreement_watch *watch = &run->agreement;
+    uint64_t now = world_now(run->world).nanoseconds;
+    if (watch->found_at != 0 || run->history->figures[FIGURE_FAULTS] == 0 ||
+        run->history->faults_active > 0 || now == watch->faults_ended || !run_nodes_rest(run))
+        return;
+    if (watch->differing.count == 0) {
+        for (uint32_t i = 0; i < node_ring(run_any_member(run))->partition_count; i++)
+            *LIST_ADD(&watch->differing) = (uint16_t)i;
+    }
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < watch->differing.count; i++) {
+        if (!partition_agrees(run, watch->differing.items[i]))
+            watch->differing.items[kept++] = watch->differing.items[i];
+    }
+    watch->differing.count = kept;
+    watch->found_at = kept == 0 ? now : 0;
+}
+
+void run_confirm_agreement(struct run *run, uint64_t at) {
+    struct agreement_watch *watch = &run->agreement;
+    at = watch->found_at != 0 ? watch->found_at : at;
+    watch->is_confirmed = true;
+    run->history->figures[FIGURE_CONVERGED_AFTER_MILLISECONDS] =
+        (at - watch->faults_ended) / 1000000;
+}

@@ -1,0 +1,122 @@
+/* Tells the ground truth what the simulator sees: the clocks, the accidents of disks, what a disk
+ * holds after a fault, and the handshakes that the network delivers. It only looks, so the run and
+ * its hash stay the same. */
+#include "harness/run/run_internal.h"
+
+#include "harness/judge/claims/decisions.h"
+#include "harness/judge/oracles/oracle_repair.h"
+#include "harness/judge/truth/uptime.h"
+#include "harness/run/cluster/survey.h"
+#include "harness/run/watch/run_claims.h"
+#include "sim/world_traffic.h"
+
+/* --- disks ------------------------------------------------------------------------------------ */
+
+/* True when the disk has damaged a log or the manifest since the last look. */
+static bool note_accidents(struct run *run, uint32_t host) {
+    struct disk_accidents *seen = &run->nodes[host].accidents;
+    struct disk_accidents all = world_disk_accidents(run->world, host);
+    bool is_elsewhere = all.elsewhere != seen->elsewhere;
+    if (is_elsewhere || all.in_tables != seen->in_tables)
+        truth_note_accident(run->history, host, !is_elsewhere, world_now(run->world).nanoseconds);
+    if (all.met != seen->met && truth_disk_is_harmed(run->history, host))
+        uptime_note_damage(run->history->truth.uptime, host, world_now(run->world));
+    *seen = all;
+    return is_elsewhere;
+}
+
+static void note_found(void *context, struct instant at, uint32_t host, struct bytes name,
+                       struct bytes value) {
+    (void)at;
+    claims_entry(context, host, name, value, 0);
+}
+
+static void note_unreadable(void *context, struct instant at, uint32_t host, struct bytes from,
+                            struct bytes to) {
+    (void)at;
+    claims_damaged(context, host, from, to, false);
+}
+
+/* A node refuses the disk of another, so its own is read when that is back. */
+void run_read_disk(struct run *run, uint32_t host) {
+    struct claims *claims = run_following_claims(run);
+    (void)note_accidents(run, host);
+    run->nodes[host].last_damage = 0;
+    if (claims == NULL || !injector_has_own_disk(run->injector, host))
+        return;
+    claims_begin_reading(claims, host);
+    if (run->nodes[host].steps > 0)
+        survey_disk(run, host, claims, note_found);
+    if (run->nodes[host].steps > 0 && truth_disk_is_harmed(run->history, host))
+        survey_damage(run, host, claims, note_unreadable);
+    claims_end_reading(claims, host);
+    run->nodes[host].has_served = false;
+}
+
+void run_read_struck_disks(struct run *run) {
+    for (uint32_t host = 0; host < run->scenario->cluster.node_count; host++) {
+        const struct disk_fate *fate = truth_fate_of(run->history, host);
+        (void)note_accidents(run, host);
+        if (run->nodes[host].node == NULL && (fate->has_lost_power || fate->is_replaced))
+            run_read_disk(run, host);
+    }
+}
+
+/* The store says which keys it can no longer read. That is believed only of a disk that the
+ * simulator has harmed. Damage during a recovery may cut the log short without any sign. */
+static void note_damage(struct run *run, uint32_t host) {
+    struct node_host *node = &run->nodes[host];
+    struct claims *claims = run_following_claims(run);
+    struct store_damage damage;
+    bool may_be_silent = note_accidents(run, host) && !node->has_served;
+    node->has_served |= node_phase(node->node) == NODE_SERVING;
+    if (claims == NULL || !truth_disk_is_harmed(run->history, host))
+        return;
+    if (may_be_silent)
+        claims_damaged(claims, host, (struct bytes){0}, (struct bytes){0}, true);
+    while (store_next_damage(node_store(node->node), node->last_damage, &damage)) {
+        node->last_damage = damage.id;
+        claims_damaged(claims, host, damage.from, damage.to, false);
+    }
+}
+
+/* --- a step ----------------------------------------------------------------------------------- */
+
+static void note_greetings(struct run *run, uint32_t host) {
+    struct wiretap *tap = &run->decisions->nodes[host].tap;
+    const struct node *node = run->nodes[host].node;
+    for (uint32_t i = 0; i < tap->greetings.count; i++) {
+        const struct tapped_greeting *heard = &tap->greetings.items[i];
+        struct greeting_seen seen = {.from = heard->from,
+                                     .to = host,
+                                     .opened_at = heard->opened_at,
+                                     .at = world_now(run->world).nanoseconds,
+                                     .map = heard->map,
+                                     .sequence = store_next_sequence(node_store(node)) - 1};
+        (heard->is_welcome ? truth_note_welcome : truth_note_floor)(run->history, &seen);
+    }
+    tap->greetings.count = 0;
+}
+
+void run_note_truth(struct run *run, uint32_t host, const struct event *event) {
+    uint64_t now = world_now(run->world).nanoseconds;
+    truth_note_clock(run->history, host, event->wall, event->kind == EVENT_START, now);
+    if (event->kind == EVENT_LINK_CLOSED)
+        truth_note_turned_away(run->history, host, now);
+    note_greetings(run, host);
+    note_damage(run, host);
+}
+
+/* --- repair ----------------------------------------------------------------------------------- */
+
+/* Repair is promised once the faults have ended. */
+void run_check_repair(struct run *run) {
+    struct history *history = run->history;
+    uint64_t loss = truth_last_loss(history);
+    if (history->faults_active == 0 && run_following_claims(run) != NULL &&
+        run->scenario->expect.modes[ORACLE_CONVERGENCE] == ORACLE_CHECKED)
+        oracle_check_repair(history, claims_ledger(run_claims(run)),
+                            run->last_action_at > loss ? run->last_action_at : loss,
+                            world_now(run->world));
+    run->last_action_at = world_now(run->world).nanoseconds;
+}

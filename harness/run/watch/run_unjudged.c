@@ -1,0 +1,72 @@
+/* The oracles that a scenario's conditions keep from judging. A run names them, and does not pass
+ * if its file has asked for one. */
+#include "harness/run/run_internal.h"
+
+#include "harness/judge/oracles/oracle.h"
+#include "harness/judge/truth/obstacles.h"
+#include "harness/judge/truth/uptime.h"
+#include "sim/world_traffic.h"
+
+#include <stdio.h>
+
+void run_watch_space(struct run *run, uint32_t host) {
+    uint64_t used = world_disk_used(run->world, host);
+    if (used > run->history->figures[FIGURE_DISK_BYTES_MAX])
+        run->history->figures[FIGURE_DISK_BYTES_MAX] = used;
+    run->history->truth.uptime->nodes[host].disk_bytes = used;
+    if (run->history->obstacle == NULL)
+        run->history->obstacle = obstacle_of_space(&run->scenario->cluster, host, used);
+}
+
+static const char *repair_obstacle(const struct run *run) {
+    const struct history *history = run->history;
+    if (history->obstacle != NULL)
+        return history->obstacle;
+    for (uint32_t node = 0; node < run->scenario->cluster.node_count; node++) {
+        if (history->truth.uptime->nodes[node].has_other_files)
+            return "settings change where keys lie";
+    }
+    if (run->cluster->node.anti_entropy_interval.nanoseconds == 0)
+        return "anti-entropy is off";
+    if (run->scenario->expect.modes[ORACLE_CONVERGENCE] != ORACLE_CHECKED)
+        return "convergence is not checked";
+    return NULL;
+}
+
+/* "availability, repair (disks fail); in_sync (a node has lied)" */
+static void name(const struct run *run, const enum oracle *oracles, size_t count, const char *why,
+                 struct run_result *result) {
+    const struct scenario_expectations *expect = &run->scenario->expect;
+    char *text = result->not_judged;
+    size_t size = sizeof result->not_judged, begin = strlen(text);
+    for (size_t i = 0; why != NULL && i < count; i++) {
+        if (expect->modes[oracles[i]] != ORACLE_CHECKED)
+            continue;
+        size_t end = strlen(text);
+        const char *joint = end > begin ? ", " : "; ";
+        (void)snprintf(text + end, size - end, "%s%s", end == 0 ? "" : joint,
+                       oracle_name(oracles[i]));
+        if (expect->is_asked_for[oracles[i]] && result->status == RUN_PASSED) {
+            result->status = RUN_NOT_JUDGED;
+            (void)snprintf(result->sentence, sizeof result->sentence,
+                           "the file asks for %s, which cannot judge: %s", oracle_name(oracles[i]),
+                           why);
+        }
+    }
+    size_t end = strlen(text);
+    if (end > begin)
+        (void)snprintf(text + end, size - end, " (%s)", why);
+}
+
+#define AS_ENUMERATOR(enumerator, name, mode) ORACLE_##enumerator,
+
+void run_name_unjudged(const struct run *run, struct run_result *result) {
+    static const enum oracle LIVENESS[] = {ORACLE_REPAIR, ORACLE_AVAILABILITY, ORACLE_GRACEFUL_STOP,
+                                           ORACLE_SERIAL_UPDATES};
+    static const enum oracle CLAIMS[] = {CLAIM_ORACLES(AS_ENUMERATOR)};
+    size_t count = sizeof LIVENESS / sizeof LIVENESS[0] - (run->history->updates == NULL);
+    name(run, LIVENESS, run->history->obstacle == NULL ? 1 : count, repair_obstacle(run), result);
+    name(run, CLAIMS, sizeof CLAIMS / sizeof CLAIMS[0],
+         run->history->truth.has_met_liar ? "a node has lied" : NULL, result);
+    name(run, &(enum oracle){ORACLE_BACKLOGS}, 1, run_backlogs_obstacle(run), result);
+}

@@ -1,0 +1,111 @@
+/* What the steps of a node add to the record of who was up (uptime.h), and of where fallbacks
+ * took part. */
+#include "harness/run/run_internal.h"
+
+#include "engine/data/entry_key.h"
+#include "engine/data/stored_formats.h"
+#include "engine/node/core/core.h"
+#include "engine/node/peers/peers.h"
+#include "engine/node/replica/replica.h"
+#include "harness/judge/claims/claims_internal.h"
+#include "harness/judge/truth/uptime.h"
+#include "harness/run/watch/run_claims.h"
+
+static struct node_set replicas_of(const struct run *run, const struct node *node,
+                                   uint16_t partition) {
+    const struct ring *ring = node_ring(node);
+    struct node_set replicas = {0};
+    for (uint32_t i = 0; i < ring->owners; i++) {
+        uint32_t replica = run_node_of_member(run, node, ring_preference(ring, partition)[i]);
+        if (replica < run->scenario->cluster.node_count)
+            node_set_add(&replicas, replica);
+    }
+    return replicas;
+}
+
+static bool find_replicas(void *context, uint32_t node, uint32_t key, struct key_replicas *found) {
+    const struct run *run = context;
+    struct roles roles;
+    if (!claims_roles(run_claims(run), node, key, &roles))
+        return false;
+    *found = (struct key_replicas){.map = node_map_version(run->nodes[node].node),
+                                   .partition = partition_of_tree(roles.standing.tree),
+                                   .was = roles.was,
+                                   .will = roles.will,
+                                   .uncounted = roles.uncounted,
+                                   .moves = roles.standing.phase != MOVING_NOT,
+                                   .is_joint = roles.standing.phase == MOVING_JOINT,
+                                   .before = &found->keyspaces[0],
+                                   .after = &found->keyspaces[1],
+                                   .keyspaces = {*roles.standing.before, *roles.standing.after},
+                                   .owner_count = roles.standing.owner_count,
+                                   .is_in_sync = roles.standing.is_in_sync};
+    found->has_old_version = node_cluster_version(run->nodes[node].node) < PROTOCOL_ACTORS;
+    found->of_partition = replicas_of(run, run->nodes[node].node, (uint16_t)found->partition);
+    for (uint32_t i = 0; i < found->owner_count; i++)
+        found->order[i] = (uint8_t)claims_node_of(run_claims(run), roles.standing.owners[i].id);
+    return true;
+}
+
+void run_begin_uptime(struct run *run) {
+    struct uptime *uptime = run->history->truth.uptime;
+    uptime->context = run;
+    uptime->find_replicas = run_claims(run) != NULL ? find_replicas : NULL;
+}
+
+static void note_state(uint64_t *since, bool holds, uint64_t now) {
+    *since = !holds ? UINT64_MAX : *since < now ? *since : now;
+}
+
+static void note_fallbacks(struct run *run, const struct mark_hit *hit, uint64_t now) {
+    bool stores =
+        hit->mark == MARK_ENTRY_STORED && hit->value.size > 0 && hit->key.data[0] == ENTRY_HINT;
+    bool answers = hit->mark == MARK_REPLICA_ANSWERS && hit->other != 0;
+    struct entry_key entry = {.key = hit->key};
+    if (!answers && !(stores && entry_key_decode(hit->key, &entry)))
+        return;
+    struct named key = history_find_key(run->history, entry.key);
+    if (key.is_named && stores)
+        run->history->keys[key.id].hinted_at = now;
+    else if (key.is_named)
+        run->history->keys[key.id].fallback_asked_at = now;
+}
+
+/* A node may learn of an old disk long after the fault. */
+static void note_hit(struct run *run, uint32_t host, const struct mark_hit *hit, uint64_t now) {
+    struct node_uptime *record = &run->history->truth.uptime->nodes[host];
+    if (hit->mark == MARK_PARTITION_IN_SYNC)
+        record->synced_at[hit->partition] = now;
+    if (hit->mark == MARK_PARTITION_OUT_OF_SYNC && truth_data_lost_at(run->history, host) != 0)
+        record->doubted_at = now;
+}
+
+void run_watch_uptime(struct run *run, uint32_t host, const struct mark_log *log) {
+    struct node_uptime *record = &run->history->truth.uptime->nodes[host];
+    const struct node *node = run->nodes[host].node;
+    uint64_t now = world_now(run->world).nanoseconds;
+    bool serves = node->takes_clients && node_phase(node) == NODE_SERVING;
+    run->history->truth.uptime->last_step = now;
+    if (record->spell.condition == CONDITION_ABSENT)
+        injector_grade_nodes(run->injector);
+    for (uint32_t i = 0; i < log->count; i++) {
+        note_hit(run, host, &log->items[i], now);
+        note_fallbacks(run, &log->items[i], now);
+    }
+    note_state(&record->ready_since, serves || record->ready_since != UINT64_MAX, now);
+    note_state(&record->informed_since,
+               serves && node->identity.is_valid &&
+                   node->peers->settings_match.first_placement.certainty !=
+                       PLACEMENT_GUESSED_FROM_SETTINGS,
+               now);
+    if (serves)
+        note_state(&record->whole_since, trust_count_to_sync(&node->replica->trust) == 0, now);
+}
+
+void run_uptime_note_map(struct run *run, uint32_t host, uint64_t former) {
+    struct node_uptime *record = &run->history->truth.uptime->nodes[host];
+    record->replanned_at = world_now(run->world).nanoseconds;
+    /* A replica that finds that a move has passed without it treats the partition as lost. */
+    record->has_settled &= node_map_version(run->nodes[host].node) <= former + 1;
+    injector_grade_nodes(run->injector);
+}

@@ -1,0 +1,72 @@
+/* tradeoff_files: the measurements as files: CSV for programs, gnuplot scripts with the SVG and PNG
+ * that they draw, and the page.
+ *
+ *     out/page.html   settings.csv  latency_summary.csv  availability_summary.csv
+ *         choice  freshness  staleness  latency  availability  partition
+ *                                                              each .csv .gnuplot .svg .png
+ */
+#ifndef DUNLIN_REPORTS_TRADEOFF_FILES_H
+#define DUNLIN_REPORTS_TRADEOFF_FILES_H
+
+#include "reports/tradeoff/tradeoff_advice.h"
+
+/* False, with a sentence on stderr, when something cannot be written or drawn. */
+bool tradeoff_write(const struct tradeoff *tradeoff, const char *directory);
+bool tradeoff_write_tables(const struct tradeoff *tradeoff, const char *directory);
+bool tradeoff_draw(const struct tradeoff *tradeoff, const char *directory);
+/* With the pictures that lie in the directory. */
+bool tradeoff_write_page(const struct tradeoff *tradeoff, const char *directory);
+
+/* The columns of release 0.1, with the end of the line. They describe a whole setting, and follow
+ * today's columns in each of its rows. Availability is under the scenario's own kind of quorum. */
+extern const char TRADEOFF_LATENCY_COLUMNS[], TRADEOFF_AVAILABILITY_COLUMNS[];
+void tradeoff_append_latency(const struct tradeoff_row *row, struct buffer *to);
+void tradeoff_append_availability(const struct tradeoff *tradeoff, const struct tradeoff_row *row,
+                                  struct buffer *to);
+/* Whole tables in the layout of release 0.1. */
+void tradeoff_latency_summary(const struct tradeoff *tradeoff, struct buffer *to);
+void tradeoff_availability_summary(const struct tradeoff *tradeoff, struct buffer *to);
+void tradeoff_staleness_table(const struct tradeoff *tradeoff, struct buffer *to);
+
+/* "N3R2W2" */
+void tradeoff_append_configuration(const struct tradeoff_row *row, struct buffer *to);
+/* A share and its interval as three columns, which are empty if no request counts for it. */
+void tradeoff_append_columns(struct buffer *to, struct interval share);
+/* Parts of the page: an R by W grid for each N, and the table of all figures. */
+void tradeoff_append_grids(const struct tradeoff *tradeoff, struct buffer *to);
+void tradeoff_append_table(const struct tradeoff *tradeoff, struct buffer *to);
+
+/* The partition with clients on both sides: what happens, what a setting makes of it, how long
+ * reads stay stale after it, and partition.csv. */
+void tradeoff_append_split_about(const struct tradeoff *tradeoff, struct buffer *to);
+void tradeoff_append_split(const struct tradeoff *tradeoff, const struct tradeoff_row *row,
+                           enum quorum quorum, struct buffer *to);
+void tradeoff_append_last_stale(const struct tradeoff *tradeoff, uint64_t last, struct buffer *to);
+void tradeoff_split_table(const struct tradeoff *tradeoff, struct buffer *to);
+
+bool tradeoff_compares_n(const struct tradeoff *tradeoff);
+/* "R=2 W=2", and with N where settings differ in it. */
+void tradeoff_append_name(const struct tradeoff *tradeoff, const struct tradeoff_row *row,
+                          struct buffer *to);
+/* What holds whatever the measurements say, in one sentence. */
+const char *tradeoff_guarantee(const struct tradeoff_row *row);
+void tradeoff_append_latencies(const struct tradeoff_row *row, struct buffer *to);
+/* What the setting was measured to cost and buy, in one sentence. */
+void tradeoff_append_sentence(const struct tradeoff *tradeoff, const struct tradeoff_row *row,
+                              struct buffer *to);
+/* "0.70 ms"; "99.8 %", rounded down. */
+void tradeoff_append_time(struct buffer *to, double nanoseconds);
+void tradeoff_append_share(struct buffer *to, double share);
+/* "1.2 kB"; "3 times the data on disk, 1.2 kB of traffic per request". */
+void tradeoff_append_traffic(struct buffer *to, struct traffic traffic);
+void tradeoff_append_cost(struct buffer *to, uint32_t n, struct traffic traffic);
+/* Which setting beats this one, and in what. */
+void tradeoff_append_beaten(const struct tradeoff *tradeoff, const struct tradeoff_row *row,
+                            struct buffer *to);
+/* What the faults are, after "while". */
+const char *tradeoff_faults_mean(const struct tradeoff *tradeoff);
+
+/* Writes the text into a file of the directory. */
+bool tradeoff_write_file(const char *directory, const char *name, const struct buffer *text);
+
+#endif

@@ -1,0 +1,246 @@
+/* The runs, and what is taken from them. */
+#include "harness/base/progress.h"
+#include "harness/faults/schedule.h"
+#include "harness/run/run.h"
+#include "reports/crew.h"
+#include "reports/tradeoff/tradeoff.h"
+#include "reports/visibility.h"
+#include "server/text/quoting.h"
+
+#include <stdlib.h>
+
+/* What a run is for. Calm runs have sloppy quorums, or else are linearizable. */
+enum trial { TRIAL_CALM, TRIAL_FAULTS, TRIAL_SPLIT };
+
+/* One run of one setting. */
+struct piece {
+    struct tradeoff_row *row;
+    uint64_t seed;
+    enum trial trial;
+    enum quorum quorum;
+    struct scenario *scenario;
+    struct buffer prefixes;
+    struct split split;
+    struct run *run;
+    uint64_t bytes_sent; /* by nodes */
+};
+
+/* --- one run ---------------------------------------------------------------------------------- */
+
+/* A client waits for its answer before it asks again, and so one that gets none asks less often
+ * than the others: most failures would not show. In faults each client asks so seldom that it has
+ * its answer, or has given up, before its next request is due. */
+static void ask_seldom(struct client_group *group, struct duration timeout) {
+    uint64_t most = duration_of_seconds(1000).nanoseconds / timeout.nanoseconds;
+    if (group->rate_millis == 0 || group->rate_millis > most)
+        group->rate_millis = most > 0 ? most : 1;
+}
+
+/* The scenario with this setting for every key, and its keys renamed for the seed. */
+static struct scenario *copy_for(const struct scenario *scenario, struct piece *piece) {
+    struct buffer *prefixes = &piece->prefixes;
+    struct scenario *copy = malloc(sizeof *copy);
+    size_t at[SCENARIO_GROUPS_MAX];
+    CHECK(copy != NULL);
+    *copy = *scenario;
+    copy->cluster.node.keyspaces = copy->cluster.keyspaces;
+    if (piece->trial == TRIAL_CALM)
+        copy->fault_count = 0;
+    if (piece->trial == TRIAL_SPLIT)
+        split_arrange(&piece->split, copy);
+    for (uint32_t i = 0; i < copy->cluster.node.keyspace_count; i++) {
+        struct keyspace_config *keyspace = &copy->cluster.keyspaces[i];
+        tradeoff_setting_apply(&piece->row->setting, &scenario->cluster, keyspace);
+        keyspace->sloppy = piece->quorum == SLOPPY;
+        if (piece->trial == TRIAL_CALM && piece->quorum == STRICT) {
+            keyspace->strict = true;
+            keyspace->dw = tradeoff_setting_linearizable_dw(&piece->row->setting);
+        }
+    }
+    for (uint32_t i = 0; i < copy->group_count; i++) {
+        struct client_group *group = &copy->groups[i];
+        group->r = group->w = group->dw = group->pr = group->pw = 0;
+        group->tries_each_node = group->failover;
+        if (piece->trial != TRIAL_CALM)
+            ask_seldom(group, copy->cluster.node.request_timeout);
+        at[i] = prefixes->size;
+        append_format(prefixes, "%s%llu.%c", group->key_prefix, (unsigned long long)piece->seed, 0);
+    }
+    for (uint32_t i = 0; i < copy->group_count; i++)
+        copy->groups[i].key_prefix = (const char *)prefixes->data + at[i];
+    for (uint32_t i = 0; i < ORACLE_COUNT; i++)
+        copy->expect.modes[i] = ORACLE_MEASURED;
+    copy->expect.sample_every = (struct duration){0};
+    return copy;
+}
+
+static void take_times(const struct operation_log *log, struct tradeoff_row *row) {
+    for (uint32_t i = 0; i < log->count; i++) {
+        const struct logged_operation *operation = &log->operations[i];
+        if (operation->end != OPERATION_DONE)
+            continue;
+        struct series *times = operation->write != 0 ? &row->write_times : &row->read_times;
+        *LIST_ADD(&times->values) = operation->ended - operation->begun;
+        if (operation->write == 0 && operation->since_write != UINT64_MAX)
+            *LIST_ADD(&row->read_ages.values) =
+                visibility_read(operation->since_write, operation->is_stale);
+    }
+    series_end_run(&row->read_times);
+    series_end_run(&row->write_times);
+    series_end_run(&row->read_ages);
+}
+
+static void take_linearizable_times(const struct operation_log *log, struct series *times) {
+    for (uint32_t i = 0; i < log->count; i++) {
+        const struct logged_operation *operation = &log->operations[i];
+        if (operation->end == OPERATION_DONE)
+            *LIST_ADD(&times[operation->write != 0 ? A_WRITE : A_READ].values) =
+                operation->ended - operation->begun;
+    }
+    series_end_run(&times[A_READ]);
+    series_end_run(&times[A_WRITE]);
+}
+
+/* Goes through the faults as time goes on. */
+struct trouble {
+    const struct schedule *schedule;
+    uint32_t next, active;
+};
+
+static bool is_trouble(struct trouble *trouble, uint64_t at) {
+    const struct schedule *schedule = trouble->schedule;
+    for (; trouble->next < schedule->count && schedule->items[trouble->next].at <= at;
+         trouble->next++) {
+        trouble->active += schedule->items[trouble->next].begins;
+        trouble->active -= schedule->items[trouble->next].ends && trouble->active > 0;
+    }
+    return trouble->active > 0;
+}
+
+/* A client's request, which may take several attempts. */
+struct asked {
+    uint64_t begun;
+    uint32_t failures;
+    bool is_in_trouble;
+};
+
+static void take_answers(const struct run *run, struct run_answers *answers) {
+    const struct operation_log *log = run_history(run)->log;
+    struct trouble trouble = {.schedule = run_schedule(run)};
+    uint64_t step = run_scenario(run)->duration.nanoseconds / MOMENTS + 1;
+    struct asked requests[SCENARIO_CLIENTS_MAX] = {0};
+    for (uint32_t i = 0; i < log->count; i++) {
+        const struct logged_operation *operation = &log->operations[i];
+        struct asked *request = &requests[operation->client];
+        bool is_in_trouble = is_trouble(&trouble, operation->begun);
+        if (request->failures == 0)
+            *request = (struct asked){.begun = operation->begun, .is_in_trouble = is_in_trouble};
+        uint32_t failures = request->failures;
+        request->failures = operation->is_retried ? failures + 1 : 0;
+        /* Waiting for a fault to end is no failover. If the fault ends during the first attempt,
+         * nobody knows what the second would have got. */
+        bool has_outlasted = request->is_in_trouble && !is_in_trouble;
+        bool is_answered = operation->end == OPERATION_DONE && !has_outlasted;
+        if (operation->is_retried || (has_outlasted && failures == 1) ||
+            (operation->end == OPERATION_UNDER_WAY && failures < 2))
+            continue;
+        tally_count(&answers->moments[request->begun / step], is_answered);
+        if (!request->is_in_trouble)
+            continue;
+        tally_count(&answers->in_faults[operation->write != 0 ? A_WRITE : A_READ], is_answered);
+        if (operation->write == 0 && is_answered)
+            tally_count(&answers->stale, operation->is_stale);
+    }
+}
+
+/* --- all of them ------------------------------------------------------------------------------ */
+
+struct plan {
+    const struct scenario *scenario;
+    LIST_OF(struct piece) pieces;
+    struct progress *progress;
+    uint64_t done; /* runs, with those of earlier plans */
+};
+
+static void count_sent(void *context, struct instant at, uint32_t host,
+                       const struct effect *effect) {
+    struct piece *piece = context;
+    (void)at;
+    if (effect->kind == EFFECT_SEND && host < piece->scenario->cluster.node_count)
+        piece->bytes_sent += effect->bytes.size;
+}
+
+static void take_traffic(const struct piece *piece, struct traffic *traffic) {
+    traffic->bytes += piece->bytes_sent;
+    traffic->requests += run_history(piece->run)->log->count;
+}
+
+static void *simulate(void *context, uint32_t number) {
+    const struct plan *plan = context;
+    struct piece *piece = &plan->pieces.items[number];
+    struct run_result result;
+    piece->scenario = copy_for(plan->scenario, piece);
+    piece->run =
+        run_create_with(piece->scenario, piece->seed, &(struct run_setup){.keeps_log = true});
+    world_observe(run_world(piece->run),
+                  &(struct world_observer){.context = piece, .effect = count_sent});
+    run_execute(piece->run, (struct instant){piece->scenario->duration.nanoseconds}, &result);
+    return piece;
+}
+
+static void take(void *context, uint32_t number, void *result) {
+    struct plan *plan = context;
+    struct piece *piece = result;
+    struct tradeoff_row *row = piece->row;
+    (void)number;
+    row->operations += run_history(piece->run)->log->count;
+    if (piece->trial == TRIAL_CALM && piece->quorum == STRICT) {
+        take_linearizable_times(run_history(piece->run)->log, row->linearizable_times);
+        take_traffic(piece, &row->linearizable_traffic);
+    } else if (piece->trial == TRIAL_CALM) {
+        take_times(run_history(piece->run)->log, row);
+        take_traffic(piece, &row->traffic);
+        row->runs++;
+    } else if (piece->trial == TRIAL_SPLIT) {
+        split_take_answers(run_history(piece->run)->log, split_times_of(&plan->scenario->cluster),
+                           LIST_ADD(&row->splits[piece->quorum]));
+    } else {
+        struct run_answers *answers = LIST_ADD(&row->answers[piece->quorum]);
+        *answers = (struct run_answers){0};
+        take_answers(piece->run, answers);
+    }
+    run_destroy(piece->run);
+    free(piece->scenario);
+    buffer_deinit(&piece->prefixes);
+    split_deinit(&piece->split);
+    progress_show(plan->progress, ++plan->done, "measured");
+}
+
+void tradeoff_measure(struct tradeoff *tradeoff, uint64_t first_seed, struct progress *progress) {
+    static const struct piece OF_SEED[] = {
+        {.trial = TRIAL_CALM, .quorum = STRICT},   {.trial = TRIAL_CALM, .quorum = SLOPPY},
+        {.trial = TRIAL_FAULTS, .quorum = SLOPPY}, {.trial = TRIAL_FAULTS, .quorum = STRICT},
+        {.trial = TRIAL_SPLIT, .quorum = SLOPPY},  {.trial = TRIAL_SPLIT, .quorum = STRICT}};
+    uint64_t pieces = sizeof OF_SEED / sizeof OF_SEED[0];
+    pieces -= tradeoff_has_split(tradeoff) ? 0 : QUORUMS;
+    struct plan plan = {.scenario = tradeoff->scenario, .progress = progress};
+    progress->total = 0;
+    for (uint32_t i = 0; i < tradeoff->count; i++) {
+        struct tradeoff_row *row = &tradeoff->rows[i];
+        uint32_t most = row->runs == 0 ? row->wanted : 2 * row->runs;
+        uint32_t first = tradeoff_setting_can_be_linearizable(&row->setting) ? 0 : 1;
+        for (uint32_t run = row->runs; run < row->wanted && run < most; run++) {
+            for (uint32_t j = first; j < pieces; j++) {
+                struct piece *piece = LIST_ADD(&plan.pieces);
+                *piece = OF_SEED[j];
+                piece->row = row;
+                piece->seed = first_seed + run;
+            }
+        }
+        plan.done += row->runs * (pieces - first);
+        progress->total += (row->wanted > row->runs ? row->wanted : row->runs) * (pieces - first);
+    }
+    crew_work(&(struct crew_task){
+        .context = &plan, .count = plan.pieces.count, .work = simulate, .take = take});
+    LIST_DEINIT(&plan.pieces);
+}

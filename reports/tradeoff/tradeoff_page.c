@@ -1,0 +1,202 @@
+/* The sentences, and the page that holds everything. */
+#include "engine/base/text.h"
+#include "reports/template.h"
+#include "reports/tradeoff/tradeoff_files.h"
+#include "server/text/quoting.h"
+
+#include <inttypes.h>
+#include <math.h>
+#include <stdio.h>
+
+/* tradeoff.html, by way of harness/CMakeLists.txt. */
+extern const char TRADEOFF_PAGE[];
+
+enum { PATH_SIZE = 4096, RUNS_FEW = 3 };
+#define MILLISECOND 1e6
+
+/* --- words ------------------------------------------------------------------------------------ */
+
+bool tradeoff_compares_n(const struct tradeoff *tradeoff) {
+    for (uint32_t i = 1; i < tradeoff->count; i++) {
+        if (tradeoff->rows[i].setting.n != tradeoff->rows[0].setting.n)
+            return true;
+    }
+    return false;
+}
+
+void tradeoff_append_name(const struct tradeoff *tradeoff, const struct tradeoff_row *row,
+                          struct buffer *to) {
+    if (tradeoff_compares_n(tradeoff))
+        append_format(to, "N=%u ", row->setting.n);
+    tradeoff_setting_append(&row->setting, "=", " ", to);
+}
+
+/* Three digits at most: the intervals are wider than a fourth would be. */
+void tradeoff_append_time(struct buffer *to, double nanoseconds) {
+    double time = nanoseconds / MILLISECOND;
+    append_format(to, "%.*f ms", time < 0.995 ? 2 : time < 99.5 ? 1 : 0, time);
+}
+
+/* Rounded down, so that 100 % means all. */
+void tradeoff_append_share(struct buffer *to, double share) {
+    append_format(to, "%g %%", floor(share * 1000 + 1e-6) / 10);
+}
+
+void tradeoff_append_traffic(struct buffer *to, struct traffic traffic) {
+    double bytes = traffic_per_request(traffic);
+    if (bytes < 995)
+        append_format(to, "%.0f B", round(bytes / 10) * 10);
+    else
+        append_format(to, "%.*f kB", bytes < 99500 ? 1 : 0, bytes / 1000);
+}
+
+void tradeoff_append_cost(struct buffer *to, uint32_t n, struct traffic traffic) {
+    append_format(to, "%u times the data on disk, ", n);
+    tradeoff_append_traffic(to, traffic);
+    text_append(to, " of traffic per request");
+}
+
+void tradeoff_append_beaten(const struct tradeoff *tradeoff, const struct tradeoff_row *row,
+                            struct buffer *to) {
+    tradeoff_append_name(tradeoff, row->beaten_by, to);
+    append_format(to, " %s, and measured about as well or better in the rest.", row->beaten_in);
+}
+
+/* 7,308,496 */
+static void append_count(struct buffer *to, uint64_t count) {
+    if (count < 1000) {
+        append_format(to, "%" PRIu64, count);
+        return;
+    }
+    append_count(to, count / 1000);
+    append_format(to, ",%03" PRIu64, count % 1000);
+}
+
+/* What clients get while the faults last. */
+static void append_in_faults(const struct tradeoff_row *row, enum quorum quorum,
+                             struct buffer *to) {
+    const struct interval *stale = &row->in_faults[quorum].stale;
+    tradeoff_append_share(to, row->in_faults[quorum].answered.value);
+    text_append(to, quorum == SLOPPY ? " of requests are answered" : " with strict quorums");
+    if (stale->requests >= SHARE_REQUESTS_MIN && stale->value > 0)
+        append_format(to, ", %.1f %% of reads stale", fmax(0.1, stale->value * 100));
+}
+
+const char *tradeoff_faults_mean(const struct tradeoff *tradeoff) {
+    const char *told = tradeoff->scenario->tradeoff.faults_mean;
+    return told != NULL ? told : "the faults last";
+}
+
+const char *tradeoff_guarantee(const struct tradeoff_row *row) {
+    return tradeoff_setting_overlaps(&row->setting)
+               ? "Fresh reads are guaranteed only with sloppy: false."
+               : "Fresh reads are not guaranteed: a read and a write need not share a replica.";
+}
+
+void tradeoff_append_latencies(const struct tradeoff_row *row, struct buffer *to) {
+    text_append(to, "99.9 % of reads take at most ");
+    tradeoff_append_time(to, row->reads[AT_999].value);
+    text_append(to, ", of writes ");
+    tradeoff_append_time(to, row->writes[AT_999].value);
+}
+
+void tradeoff_append_sentence(const struct tradeoff *tradeoff, const struct tradeoff_row *row,
+                              struct buffer *to) {
+    tradeoff_append_latencies(row, to);
+    if (row->fresh_after.value > 0) {
+        text_append(to, "; 99.9 % of reads are fresh ");
+        tradeoff_append_time(to, row->fresh_after.value);
+        text_append(to, " after the write");
+    } else {
+        text_append(to, "; without faults, 99.9 % of reads were fresh at once");
+    }
+    if (tradeoff->scenario->fault_count > 0) {
+        append_format(to, "; while %s, ", tradeoff_faults_mean(tradeoff));
+        append_in_faults(row, SLOPPY, to);
+        text_append(to, " (");
+        append_in_faults(row, STRICT, to);
+        text_append(to, ")");
+    }
+    text_append(to, ".");
+}
+
+/* --- the page --------------------------------------------------------------------------------- */
+
+/* The picture without the lines that only a file of its own needs. */
+static bool append_picture(const char *directory, const char *name, struct buffer *to) {
+    char path[PATH_SIZE], part[4096];
+    struct buffer text = {0};
+    snprintf(path, sizeof path, "%s/%s.svg", directory, name);
+    FILE *file = fopen(path, "r");
+    if (file == NULL) {
+        perror(path);
+        return false;
+    }
+    for (size_t size; (size = fread(part, 1, sizeof part, file)) > 0;)
+        buffer_append(&text, bytes_of(part, size));
+    fclose(file);
+    buffer_put_u8(&text, 0);
+    const char *begin = strstr((const char *)text.data, "<svg");
+    if (begin != NULL)
+        text_append(to, begin);
+    buffer_deinit(&text);
+    return begin != NULL;
+}
+
+static void append_about(const struct tradeoff *tradeoff, struct buffer *to) {
+    uint64_t operations = 0;
+    uint32_t fewest = UINT32_MAX, most = 0;
+    for (uint32_t i = 0; i < tradeoff->count; i++) {
+        const struct tradeoff_row *row = &tradeoff->rows[i];
+        operations += row->operations;
+        fewest = row->runs < fewest ? row->runs : fewest;
+        most = row->runs > most ? row->runs : most;
+    }
+    append_format(to, "%u simulated nodes, ", tradeoff->scenario->cluster.node_count);
+    if (!tradeoff_compares_n(tradeoff))
+        append_format(to, "N=%u; ", tradeoff->rows[0].setting.n);
+    append_count(to, operations);
+    text_append(to, " requests in ");
+    if (fewest < most)
+        append_format(to, "%u to ", fewest);
+    append_format(to, "%u run%s for each setting", most, most == 1 ? "" : "s");
+    if (most < RUNS_FEW)
+        text_append(to, ". <b>So few runs give rough figures</b>: leave out <code>--seeds</code>");
+}
+
+bool tradeoff_write_page(const struct tradeoff *tradeoff, const char *directory) {
+    enum { TITLE, ABOUT, FAULTS, GRIDS, ADVICE, SPLIT_HIDDEN, SPLIT_ABOUT, TABLE };
+    enum { CHOICE = TABLE + 1, CHOICE_NARROW, FRESHNESS, LATENCY, AVAILABILITY, PARTITION, PARTS };
+    static const char *const NAMES[PARTS] = {
+        "TITLE", "ABOUT",  "FAULTS",        "GRIDS",     "ADVICE",  "SPLIT_HIDDEN", "SPLIT_ABOUT",
+        "TABLE", "choice", "choice_narrow", "freshness", "latency", "availability", "partition"};
+    struct buffer parts[PARTS] = {0}, page = {0};
+    struct template_value values[PARTS];
+    append_xml_text(&parts[TITLE], bytes_of_text(tradeoff->scenario->name));
+    append_about(tradeoff, &parts[ABOUT]);
+    append_xml_text(&parts[FAULTS], bytes_of_text(tradeoff_faults_mean(tradeoff)));
+    tradeoff_append_grids(tradeoff, &parts[GRIDS]);
+    tradeoff_append_advice(tradeoff, ADVICE_HTML, &parts[ADVICE]);
+    bool has_split = tradeoff_has_split(tradeoff);
+    text_append(&parts[SPLIT_HIDDEN], has_split ? "" : " hidden");
+    tradeoff_append_split_about(tradeoff, &parts[SPLIT_ABOUT]);
+    tradeoff_append_table(tradeoff, &parts[TABLE]);
+    bool good = true;
+    for (int i = CHOICE; good && i < (has_split ? PARTS : PARTITION); i++)
+        good = append_picture(directory, NAMES[i], &parts[i]);
+    for (int i = 0; i < PARTS; i++) {
+        buffer_put_u8(&parts[i], 0);
+        values[i] = (struct template_value){NAMES[i], (const char *)parts[i].data};
+    }
+    template_fill(TRADEOFF_PAGE, values, PARTS, &page);
+    good = good && tradeoff_write_file(directory, "page.html", &page);
+    for (int i = 0; i < PARTS; i++)
+        buffer_deinit(&parts[i]);
+    buffer_deinit(&page);
+    return good;
+}
+
+bool tradeoff_write(const struct tradeoff *tradeoff, const char *directory) {
+    return tradeoff_write_tables(tradeoff, directory) && tradeoff_draw(tradeoff, directory) &&
+           tradeoff_write_page(tradeoff, directory);
+}

@@ -1,0 +1,111 @@
+/* The gnuplot scripts, and their pictures. */
+#include "engine/base/text.h"
+#include "reports/plot.h"
+#include "reports/tradeoff/tradeoff_files.h"
+#include "server/text/quoting.h"
+
+#include <math.h>
+
+static void append_names(const struct tradeoff *tradeoff, struct buffer *to) {
+    for (uint32_t i = 0; i < tradeoff->count; i++) {
+        text_append(to, "\"");
+        tradeoff_append_name(tradeoff, &tradeoff->rows[i], to);
+        text_append(to, "\" ");
+    }
+}
+
+static void append_configurations(const struct tradeoff *tradeoff, struct buffer *to) {
+    for (uint32_t i = 0; i < tradeoff->count; i++) {
+        tradeoff_append_configuration(&tradeoff->rows[i], to);
+        text_append(to, " ");
+    }
+}
+
+/* From 1 on; 0: it was not measured. */
+static uint32_t place_of_default(const struct tradeoff *tradeoff) {
+    for (uint32_t i = 0; i < tradeoff->count; i++) {
+        if (tradeoff->rows[i].is_default)
+            return i + 1;
+    }
+    return 0;
+}
+
+/* Of the settings that are ever stale. The others would lie on each other at 100 %; the first one
+ * stands for them when there is nothing else to draw. */
+static void append_curves(const struct tradeoff *tradeoff, struct buffer *to) {
+    size_t before = to->size;
+    for (uint32_t i = 0; i < tradeoff->count; i++) {
+        if (tradeoff->rows[i].fresh_after.value > 0)
+            append_format(to, "%u ", i + 1);
+    }
+    if (to->size == before)
+        text_append(to, "1");
+}
+
+/* Milliseconds: long after the last of the moments from which on reads are fresh. */
+static void append_until(const struct tradeoff *tradeoff, struct buffer *to) {
+    double latest = 0.2;
+    for (uint32_t i = 0; i < tradeoff->count; i++)
+        latest = fmax(latest, tradeoff->rows[i].fresh_after.value / 1e6);
+    append_format(to, "%g", 5 * latest);
+}
+
+/* Each fault as a band with its name, from its earliest to its latest moment. */
+static void append_faults(const struct tradeoff *tradeoff, struct buffer *to) {
+    const struct scenario *scenario = tradeoff->scenario;
+    double end = (double)scenario->duration.nanoseconds / 1e9;
+    for (uint32_t i = 0; i < scenario->fault_count; i++) {
+        const struct scenario_fault *fault = &scenario->faults[i];
+        double from = (double)fault->at.low / 1e9;
+        double until =
+            fault->last.high == 0 ? end : (double)(fault->at.high + fault->last.high) / 1e9;
+        append_format(
+            to,
+            "set object rectangle from %g,graph 0 to %g,graph 1 behind fc rgb '#f3dcdc' "
+            "fs solid noborder\n"
+            "set label '%s' at %g,graph %g noenhanced font ',10' tc rgb '#a0282d' front\n",
+            from, until < end ? until : end, fault_kind_name(fault->kind), from,
+            0.08 + 0.1 * (i % 4));
+    }
+}
+
+bool tradeoff_draw(const struct tradeoff *tradeoff, const char *directory) {
+    enum { NAMES, CURVES, FAULTS, COUNT, SECONDS, DEFAULT, UNTIL, CONFIGURATIONS };
+    enum { CUT = CONFIGURATIONS + 1, HEALED, END, PARTS };
+    static const char *const PART_NAMES[PARTS] = {"NAMES",   "CURVES",  "FAULTS", "COUNT",
+                                                  "SECONDS", "DEFAULT", "UNTIL",  "CONFIGURATIONS",
+                                                  "CUT",     "HEALED",  "END"};
+    const struct {
+        const char *name, *text;
+    } scripts[] = {{"choice", PLOT_CHOICE},
+                   {"freshness", PLOT_FRESHNESS},
+                   {"staleness", PLOT_STALENESS},
+                   {"latency", PLOT_LATENCY},
+                   {"availability", PLOT_AVAILABILITY}};
+    struct buffer parts[PARTS] = {0};
+    struct template_value values[PARTS + 1] = {{"TITLE", tradeoff->scenario->name}};
+    append_names(tradeoff, &parts[NAMES]);
+    append_configurations(tradeoff, &parts[CONFIGURATIONS]);
+    append_curves(tradeoff, &parts[CURVES]);
+    append_faults(tradeoff, &parts[FAULTS]);
+    append_format(&parts[COUNT], "%u", tradeoff->count);
+    append_format(&parts[SECONDS], "%g", (double)tradeoff->scenario->duration.nanoseconds / 1e9);
+    append_format(&parts[DEFAULT], "%u", place_of_default(tradeoff));
+    append_until(tradeoff, &parts[UNTIL]);
+    struct split_times split = split_times_of(&tradeoff->scenario->cluster);
+    append_format(&parts[CUT], "%g", (double)split.cut / 1e9);
+    append_format(&parts[HEALED], "%g", (double)split.healed / 1e9);
+    append_format(&parts[END], "%g", (double)split.end / 1e9);
+    for (int i = 0; i < PARTS; i++) {
+        buffer_put_u8(&parts[i], 0);
+        values[i + 1] = (struct template_value){PART_NAMES[i], (const char *)parts[i].data};
+    }
+    bool good = true;
+    for (size_t i = 0; good && i < sizeof scripts / sizeof scripts[0]; i++)
+        good = plot_draw(directory, scripts[i].name, scripts[i].text, values, PARTS + 1);
+    if (good && tradeoff_has_split(tradeoff))
+        good = plot_draw(directory, "partition", PLOT_PARTITION, values, PARTS + 1);
+    for (int i = 0; i < PARTS; i++)
+        buffer_deinit(&parts[i]);
+    return good;
+}

@@ -1,0 +1,99 @@
+#include "server/tools/cluster/change/change_blockers.h"
+
+#include "engine/base/text.h"
+#include "engine/cluster/move_quorum.h"
+#include "engine/node/replica/readiness.h"
+#include "server/plan/change_plan.h"
+#include "server/text/quoting.h"
+
+#include <stdio.h>
+#include <string.h>
+
+/* Down is a member that neither the asked node nor this command reaches. */
+static void find_down(struct change_client *client, const struct map_contents *map, bool *is_down) {
+    redisReply *members = client_ask(&client->node, "CLUSTER MEMBERS");
+    for (uint32_t i = 0; i < map->member_count; i++) {
+        const struct map_member *member = &map->members[i];
+        const redisReply *row = map_named(members, member->name);
+        is_down[i] = row != NULL && map_number(row, "reached") == 0 &&
+                     member->standing != STANDING_LOST && !map_member_is_absent(member) &&
+                     !change_member_answers(member);
+    }
+    freeReplyObject(members);
+}
+
+/* The first node that would not skip the leaving one, in its own words. */
+static void ask_who_needs(const struct map_contents *map, const bool *is_down, uint32_t leaver,
+                          struct buffer *why) {
+    for (uint32_t i = 0; i < map->member_count && why->size == 0; i++) {
+        const struct map_member *member = &map->members[i];
+        if (is_down[i] || member->standing == STANDING_LOST || map_member_is_absent(member))
+            continue;
+        redisReply *members = change_member_ask(member, "CLUSTER MEMBERS");
+        const redisReply *row = map_named(members, map->members[leaver].name);
+        if (row != NULL && map_text(row, "needed")[0] != 0) {
+            text_append_quoted(why, member->name, MAP_NAME_MAX);
+            text_append(why, " ");
+            text_append(why, map_text(row, "needed"));
+        }
+        freeReplyObject(members);
+    }
+}
+
+/* In the joint phase a member cannot be removed, only given up. */
+static void tell(const struct map_contents *map, const struct map_member *member, struct bytes why,
+                 struct buffer *to) {
+    char name[MAP_NAME_MAX + 1];
+    (void)snprintf(name, sizeof name, "%.*s", (int)member->name.size,
+                   (const char *)member->name.data);
+    append_format(to,
+                  "the moves wait for %s, which is down: %.*s\n"
+                  "start %s again, or if it is lost for good: `dunlin cluster %s ",
+                  name, (int)why.size, (const char *)why.data, name,
+                  map_member_leaves(member) || map->is_joint ? "give-up" : "remove");
+    append_shell_word(to, name);
+    text_append(to, " --now`\n");
+}
+
+/* Only a move that runs can tell for certain. Before the commit, any such damage is a warning. */
+static void ask_for_lost_keys(const struct map_member *member, bool is_planned, struct buffer *to) {
+    char reason[sizeof READINESS_LOST_KEYS] = "";
+    redisReply *info = change_member_ask(member, "INFO");
+    if (info == NULL)
+        return;
+    (void)info_text(info, "move_waits_for", reason, sizeof reason);
+    bool waits = strcmp(reason, READINESS_LOST_KEYS) == 0;
+    if (waits || (is_planned && info_number(info, "damages_beyond_healing") > 0))
+        append_format(to,
+                      "the moves %s for %.*s, whose disk has lost keys that have no other replica\n"
+                      "to go on without those keys: stop %.*s, run `dunlin store repair --give-up "
+                      "DIR` on its directory, and start it again\n",
+                      waits ? "wait" : "may wait", (int)member->name.size,
+                      (const char *)member->name.data, (int)member->name.size,
+                      (const char *)member->name.data);
+    freeReplyObject(info);
+}
+
+void change_blockers_ask(struct change_client *client, const struct map_contents *map,
+                         struct buffer *to) {
+    bool is_down[MAP_MEMBERS_MAX] = {0};
+    if (change_partitions_moving(map) == 0)
+        return;
+    find_down(client, map, is_down);
+    bool is_planned = map->version > cluster_map_contents(client->map)->version;
+    for (uint32_t i = 0; i < map->member_count; i++) {
+        if (!is_down[i] && map->members[i].standing != STANDING_LOST &&
+            !map_member_is_absent(&map->members[i]))
+            ask_for_lost_keys(&map->members[i], is_planned, to);
+        if (!is_down[i])
+            continue;
+        struct buffer why = {0};
+        struct move_wait wait = move_quorum_forecast(map, is_down, i);
+        move_quorum_explain(&wait, &why);
+        if (map_member_leaves(&map->members[i]))
+            ask_who_needs(map, is_down, i, &why);
+        if (why.size > 0)
+            tell(map, &map->members[i], buffer_bytes(&why), to);
+        buffer_deinit(&why);
+    }
+}

@@ -1,0 +1,159 @@
+#include "server/tools/cluster/change/change_print.h"
+
+#include "server/plan/amounts.h"
+#include "server/plan/change_keyspace.h"
+#include "server/text/json_values.h"
+
+#include <stdio.h>
+#include <string.h>
+
+enum { CELL_SIZE = 16, NAME_WIDTH_MAX = 24, SOURCES_NAMED_MAX = 8 };
+
+static bool is_source(const struct change_plan *plan, const struct plan_member *row,
+                      uint32_t place) {
+    return row->gets_from[place] && !plan->members[place].is_down;
+}
+
+/* --- for people ------------------------------------------------------------------------------- */
+
+void change_print_lines(FILE *file, const struct buffer *text, const char *before) {
+    const char *line = (const char *)text->data;
+    size_t left = text->size;
+    while (left > 0) {
+        const char *end = memchr(line, '\n', left);
+        size_t size = end == NULL ? left : (size_t)(end - line) + 1;
+        fprintf(file, "%s%.*s", before, (int)size, line);
+        line += size;
+        left -= size;
+    }
+}
+
+static void print_changes(const struct change_plan *plan) {
+    struct buffer changes = {0};
+    change_plan_describe(plan->now, &changes);
+    if (changes.size > 0)
+        puts("planned:");
+    change_print_lines(stdout, &changes, "  ");
+    buffer_clear(&changes);
+    change_keyspace_describe_changes(plan->now, &changes);
+    if (changes.size > 0)
+        puts("under way:");
+    change_print_lines(stdout, &changes, "  ");
+    buffer_deinit(&changes);
+}
+
+static void print_moves(const struct change_plan *plan) {
+    bool is_planned = plan->now->staged_count > 0;
+    if (plan->compares && plan->to_get > 0)
+        printf("%u copies are made; then all nodes compare what they hold, and keyspaces change\n",
+               plan->to_get);
+    else if (plan->compares)
+        puts("no partition gets another owner: all nodes compare what they hold, and keyspaces "
+             "change");
+    else if (plan->moving == 0)
+        puts(is_planned ? "no partition moves" : "nothing is planned, and no partition moves");
+    else
+        printf("%s%u of %u partitions %s; %u copies are made\n",
+               is_planned ? "" : "nothing is planned; ", plan->moving, plan->now->partition_count,
+               is_planned ? "will move" : "move", plan->to_get);
+}
+
+static void write_share(uint32_t copies, uint32_t all, char cell[CELL_SIZE]) {
+    if (copies == 0)
+        strcpy(cell, "-");
+    else
+        snprintf(cell, CELL_SIZE, "%.1f %%", 100.0 * copies / all);
+}
+
+static void print_member(const struct change_plan *plan, const struct plan_member *row, int width) {
+    char now[CELL_SIZE], then[CELL_SIZE], to_get[CELL_SIZE] = "-";
+    const char *goes = row->leaves ? "  leaves" : row->is_new ? "  joins" : "";
+    write_share(row->copies_now, plan->copies_now, now);
+    write_share(row->copies_then, plan->copies_then, then);
+    if (row->to_get > 0)
+        snprintf(to_get, sizeof to_get, "%u", row->to_get);
+    printf("%-*.*s  %6u  %8s  %8s  %6s%s%s\n", width, (int)row->member->name.size,
+           (const char *)row->member->name.data, row->member->weight, now, then, to_get, goes,
+           row->is_down ? "  down" : "");
+}
+
+/* "n4 gets about 1.5 GiB from n1, n2, n3" */
+static void print_sources(const struct change_plan *plan, const struct plan_member *row) {
+    uint32_t count = 0;
+    printf("  %.*s gets %s%s", (int)row->member->name.size, (const char *)row->member->name.data,
+           plan->copy_bytes > 0 ? "about " : "its copies",
+           plan->copy_bytes > 0 ? amount_of_bytes(plan->copy_bytes * row->to_get).text : "");
+    for (uint32_t i = 0; i < plan->member_count; i++) {
+        struct bytes name = plan->members[i].member->name;
+        if (is_source(plan, row, i) && count++ < SOURCES_NAMED_MAX)
+            printf("%s%.*s", count == 1 ? " from " : ", ", (int)name.size, (const char *)name.data);
+    }
+    if (count > SOURCES_NAMED_MAX)
+        printf(" and %u more", count - SOURCES_NAMED_MAX);
+    if (row->free_bytes > 0)
+        printf("; it has %s free\n", amount_of_bytes(row->free_bytes).text);
+    else
+        puts("; its free space is not known here");
+}
+
+void change_print_plan(const struct change_plan *plan) {
+    int width = 4;
+    for (uint32_t i = 0; i < plan->member_count; i++) {
+        int size = (int)plan->members[i].member->name.size;
+        width = size > width ? size : width;
+    }
+    width = width > NAME_WIDTH_MAX ? NAME_WIDTH_MAX : width;
+    print_changes(plan);
+    printf("%s%-*s  %6s  %8s  %8s  %6s\n", plan->now->staged_count > 0 ? "\n" : "", width, "node",
+           "weight", "share", "then", "to get");
+    for (uint32_t i = 0; i < plan->member_count; i++)
+        print_member(plan, &plan->members[i], width);
+    puts("");
+    print_moves(plan);
+    for (uint32_t i = 0; i < plan->member_count; i++) {
+        if (plan->members[i].to_get > 0)
+            print_sources(plan, &plan->members[i]);
+    }
+    change_print_lines(stdout, &plan->warnings, "warning: ");
+}
+
+void change_print_summary(const struct change_plan *plan) {
+    print_changes(plan);
+    print_moves(plan);
+    change_print_lines(stdout, &plan->warnings, "warning: ");
+}
+
+/* --- for programs ----------------------------------------------------------------------------- */
+
+static json_t *describe_member(const struct change_plan *plan, const struct plan_member *row) {
+    json_t *sources = json_array();
+    for (uint32_t i = 0; i < plan->member_count; i++) {
+        if (is_source(plan, row, i))
+            json_add(sources, json_of_bytes(plan->members[i].member->name));
+    }
+    bool is_size_known = plan->copy_bytes > 0 || row->to_get == 0;
+    return JSON_OBJECT_OF(
+        {"name", json_of_bytes(row->member->name)}, {"weight", json_of_count(row->member->weight)},
+        {"share", json_of_decimal(100.0 * row->copies_now / plan->copies_now, 2)},
+        {"share_then", json_of_decimal(100.0 * row->copies_then / plan->copies_then, 2)},
+        {"copies_to_get", json_of_count(row->to_get)}, {"joins", json_boolean(row->is_new)},
+        {"leaves", json_boolean(row->leaves)}, {"down", json_boolean(row->is_down)},
+        {"bytes_to_get", json_of_known(is_size_known, plan->copy_bytes * row->to_get)},
+        {"free_bytes", json_of_known(row->free_bytes > 0, row->free_bytes)}, {"from", sources});
+}
+
+void change_print_json(const struct change_plan *plan) {
+    struct buffer changes = {0};
+    change_plan_describe(plan->now, &changes);
+    json_t *nodes = json_array();
+    for (uint32_t i = 0; i < plan->member_count; i++)
+        json_add(nodes, describe_member(plan, &plan->members[i]));
+    json_print(JSON_OBJECT_OF({"version", json_of_count(plan->now->version)},
+                              {"partitions", json_of_count(plan->now->partition_count)},
+                              {"partitions_to_move", json_of_count(plan->moving)},
+                              {"copies_to_make", json_of_count(plan->to_get)},
+                              {"planned", json_of_lines(buffer_bytes(&changes))},
+                              {"warnings", json_of_lines(buffer_bytes(&plan->warnings))},
+                              {"nodes", nodes}));
+    buffer_deinit(&changes);
+}

@@ -1,0 +1,194 @@
+#include "server/tools/cluster/change/change_run.h"
+
+#include "engine/base/hash.h"
+#include "engine/base/text.h"
+#include "engine/cluster/cluster_map_change.h"
+#include "server/plan/change_keyspace.h"
+#include "server/plan/change_sizes.h"
+#include "server/subcommand.h"
+#include "server/text/quoting.h"
+#include "server/tools/cluster/change/change_blockers.h"
+#include "server/tools/cluster/change/change_print.h"
+#include "server/tools/cluster/change/change_wait.h"
+#include "server/tools/cluster/view/differing_settings.h"
+
+#include <poll.h>
+#include <stdio.h>
+#include <string.h>
+
+enum { PAUSE_MILLISECONDS = 300, HAND_OVER_MILLISECONDS = 60000 };
+
+static int fail(const struct change_options *options) {
+    fprintf(stderr, "dunlin: %s\n", options->client.node.problem.sentence);
+    return EXIT_FAILED;
+}
+
+static void mark_down_nodes(struct change_client *client, struct change_plan *plan) {
+    redisReply *members = client_ask(&client->node, "CLUSTER MEMBERS");
+    for (uint32_t i = 0; i < plan->member_count; i++) {
+        const redisReply *row = map_named(members, plan->members[i].member->name);
+        plan->members[i].is_down = row != NULL && strcmp(map_text(row, "status"), "alive") != 0;
+    }
+    freeReplyObject(members);
+}
+
+static void warn_of_settings(struct change_plan *plan) {
+    struct buffer lines = {0};
+    for (uint32_t i = 0; i < plan->member_count; i++) {
+        const struct plan_member *row = &plan->members[i];
+        redisReply *answer =
+            row->is_down ? NULL : change_member_ask(row->member, DIFFERING_SETTINGS_QUESTION);
+        differing_settings_add(&lines, answer);
+        freeReplyObject(answer);
+    }
+    buffer_append(&plan->warnings, buffer_bytes(&lines));
+    buffer_deinit(&lines);
+}
+
+/* False when the plan has become impossible; then `problem` in the client says why. */
+static bool show(struct change_options *options, void (*print)(const struct change_plan *)) {
+    struct change_plan plan;
+    struct buffer problem = {0};
+    bool is_sound = change_plan_make(&plan, options->client.map, &problem);
+    if (is_sound) {
+        mark_down_nodes(&options->client, &plan);
+        change_blockers_ask(&options->client, cluster_map_contents(plan.then), &plan.warnings);
+        change_sizes_ask(&plan);
+        for (uint32_t i = 0; i < plan.member_count; i++)
+            change_sizes_warn(&plan, &plan.members[i], &plan.warnings);
+        warn_of_settings(&plan);
+        (options->common.json ? change_print_json : print)(&plan);
+        fflush(stdout); /* before the progress, also in a pipe */
+        change_plan_free(&plan);
+    }
+    snprintf(options->client.node.problem.sentence, sizeof options->client.node.problem.sentence,
+             "the plan cannot be committed (%.*s): `dunlin cluster cancel` drops it",
+             (int)problem.size, (const char *)problem.data);
+    buffer_deinit(&problem);
+    return is_sound;
+}
+
+static int wait_for_moves(struct change_options *options) {
+    if (!options->common.waits)
+        return EXIT_DONE;
+    if (change_wait(&options->client, options->common.patience)) {
+        fputs("dunlin: all partitions have moved\n", stderr);
+        return EXIT_DONE;
+    }
+    (void)fail(options);
+    return EXIT_STILL_MOVES;
+}
+
+/* While nodes hand over, which takes a second, nothing can be committed. */
+static bool await_hand_over(struct change_client *client) {
+    uint64_t until = change_milliseconds_now() + HAND_OVER_MILLISECONDS;
+    while (!cluster_map_may_commit(client->map) && change_milliseconds_now() < until) {
+        poll(NULL, 0, PAUSE_MILLISECONDS);
+        if (!change_client_read(client))
+            return false;
+    }
+    return true;
+}
+
+static bool commit(struct change_options *options) {
+    struct buffer plan = {0};
+    change_plan_describe(cluster_map_contents(options->client.map), &plan);
+    bool is_done;
+    do {
+        is_done = await_hand_over(&options->client) &&
+                  change_client_edit(&options->client, change_commit, &plan);
+        /* The hand-over may have begun after the last look. */
+    } while (!is_done && !cluster_map_may_commit(options->client.map) &&
+             cluster_map_contents(options->client.map)->staged_count > 0 &&
+             options->client.node.connection != NULL);
+    buffer_deinit(&plan);
+    return is_done;
+}
+
+int change_run_commit(struct change_options *options) {
+    if (cluster_map_contents(options->client.map)->staged_count == 0) {
+        if (options->common.waits) /* for what was committed before */
+            return wait_for_moves(options);
+        fputs("dunlin: nothing is planned: `dunlin cluster --help` tells how to plan a change\n",
+              stderr);
+        return EXIT_FAILED;
+    }
+    if (!show(options, change_print_plan) || !commit(options))
+        return fail(options);
+    fputs("dunlin: committed\n", stderr);
+    return wait_for_moves(options);
+}
+
+int change_run_plan(struct change_options *options) {
+    return show(options, change_print_plan) ? EXIT_DONE : fail(options);
+}
+
+int change_run_cancel(struct change_options *options) {
+    if (!change_client_edit(&options->client, change_cancel, NULL))
+        return fail(options);
+    return show(options, change_print_summary) ? EXIT_DONE : fail(options);
+}
+
+static bool is_about_member(const struct map_change *change, const struct change_request *request) {
+    struct bytes name = change->kind == MAP_ADD ? change->member.name : change->name;
+    return bytes_equal(name, bytes_of_text(request->name)) ||
+           (request->newcomer != NULL && bytes_equal(name, bytes_of_text(request->newcomer)));
+}
+
+/* Changes that are planned, and that this request is not about. */
+static uint32_t count_others(const struct change_options *options) {
+    const struct map_contents *map = cluster_map_contents(options->client.map);
+    const struct change_request *request = &options->request;
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < map->staged_count; i++) {
+        const struct map_change *change = &map->staged[i];
+        count += request->kind == MAP_KEYSPACE ? !change_keyspace_concerns(change, request->name)
+                                               : !is_about_member(change, request);
+    }
+    return count;
+}
+
+/* Nobody would wait for what only that node has, and after --now a warning would come too late. */
+static bool gives_up_the_living(const struct change_options *options) {
+    if (options->request.kind != MAP_GIVE_UP)
+        return false;
+    const struct cluster_map *map = options->client.map;
+    uint16_t member = cluster_map_find(map, hash64(bytes_of_text(options->request.name)));
+    return member != MAP_MEMBER_NONE &&
+           change_member_answers(&cluster_map_contents(map)->members[member]);
+}
+
+int change_run_stage(struct change_options *options) {
+    if (gives_up_the_living(options)) {
+        struct buffer word = {0};
+        append_shell_word(&word, options->request.name);
+        fprintf(stderr,
+                "dunlin: %s answers, so it is not lost: `dunlin cluster remove %.*s` lets it hand "
+                "its data over. To give it up all the same, stop it first\n",
+                options->request.name, (int)word.size, (const char *)word.data);
+        buffer_deinit(&word);
+        return EXIT_FAILED;
+    }
+    if (options->now && count_others(options) > 0) {
+        fputs("dunlin: nothing has changed, because --now would commit other changes that are "
+              "planned, too: `dunlin cluster plan` shows them. Commit or cancel them first, or "
+              "leave --now out\n",
+              stderr);
+        return EXIT_FAILED;
+    }
+    if (!change_client_edit(&options->client, change_stage, &options->request))
+        return fail(options);
+    if (options->now && count_others(options) > 0) {
+        fputs("dunlin: planned, but not committed, because another operator has planned a change, "
+              "too: `dunlin cluster plan` shows both, `dunlin cluster commit` begins them\n",
+              stderr);
+        return EXIT_FAILED;
+    }
+    if (options->now)
+        return change_run_commit(options);
+    if (!show(options, change_print_summary))
+        return fail(options);
+    if (!options->common.json)
+        puts("`dunlin cluster plan` shows more, `dunlin cluster commit` begins it");
+    return EXIT_DONE;
+}

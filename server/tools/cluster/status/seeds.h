@@ -1,0 +1,30 @@
+/* seeds: which nodes to ask, for commands that look again and again. After the first time these are
+ * also nodes that served then, because the one that was named may be down now.
+ *
+ *     struct seeds seeds = {.access = &options.access};
+ *     for (;;) {
+ *         struct cluster_view view;
+ *         seeds_ask(&seeds, &view);
+ *         ...
+ *         cluster_view_free(&view);
+ *     }
+ *     seeds_free(&seeds);
+ */
+#ifndef DUNLIN_SERVER_SEEDS_H
+#define DUNLIN_SERVER_SEEDS_H
+
+#include "server/client/client.h"
+#include "server/tools/cluster/view/cluster_view.h"
+
+enum { SEEDS_LEARNED_MAX = 3 };
+
+struct seeds {
+    const struct cluster_access *access;
+    char *learned[SEEDS_LEARNED_MAX];
+    uint32_t learned_count;
+};
+
+void seeds_ask(struct seeds *seeds, struct cluster_view *view);
+void seeds_free(struct seeds *seeds);
+
+#endif

@@ -1,0 +1,100 @@
+#include "server/text/json_values.h"
+#include "server/tools/cluster/status/status_screen.h"
+#include "server/tools/cluster/view/cluster_versions.h"
+
+/* A field of the node's INFO; empty when it does not answer. */
+static json_t *info_field(const struct node_answer *answer, const char *name) {
+    char text[512] = "";
+    if (answer->kind == NODE_ANSWERED)
+        (void)info_text(answer->info, name, text, sizeof text);
+    return json_of_text(text);
+}
+
+static json_t *describe_node(const struct node_view *node, const struct node_answer *answer) {
+    uint32_t spoken = cluster_versions_spoken(answer);
+    return JSON_OBJECT_OF(
+        {"name", json_of_text(node->name)}, {"address", json_of_text(node->address)},
+        {"rack", json_of_text(node->rack)}, {"datacentre", json_of_text(node->datacentre)},
+        {"state", json_of_text(node_state_name(node->state))},
+        {"problem", json_of_text(node->problem)},
+        {"expiry_waits_for", info_field(answer, "expiry_waits_for")},
+        {"clock_warning", info_field(answer, "clock_warning")},
+        {"share", json_of_decimal(node->share / 10000.0, 4)},
+        {"bytes", json_of_known(node->answers, node->bytes)},
+        {"keys", json_of_known(node->answers, node->keys)},
+        {"clients", json_of_known(node->answers, node->clients)},
+        {"uptime_seconds", json_of_known(node->answers, node->uptime_seconds)},
+        {"hints_kept", json_of_known(node->answers, node->hints_kept)},
+        {"hints_due", json_of_count(node->hints_due)},
+        {"partitions_to_fetch", json_of_known(node->answers, node->not_held)},
+        {"partitions_to_compare", json_of_known(node->answers, node->differing)},
+        {"filled_percent", json_of_known(node->answers, node->filled_percent)},
+        {"filled_in_seconds", json_of_known(node->seconds_left > 0, node->seconds_left)},
+        {"damages", json_of_known(node->answers, node->damages)},
+        {"damages_beyond_healing", json_of_known(node->answers, node->damages_lost)},
+        {"reads_wait_for", info_field(answer, "reads_wait_for")},
+        {"cluster_version_supported", json_of_known(spoken != 0, spoken)});
+}
+
+/* As release 0.1 had it: what the node that was asked believes, and each member's own figures. */
+static json_t *describe_member(const struct cluster_view *view, uint32_t member) {
+    const struct node_view *node = &view->nodes[member];
+    bool is_seen = map_number(view->lists.members->element[member], "reached") != 0;
+    uint64_t incarnation = info_number(view->answers[member].info, "incarnation");
+    return JSON_OBJECT_OF(
+        {"name", json_of_text(node->name)}, {"address", json_of_text(node->address)},
+        {"seen_alive", json_boolean(is_seen)}, {"answers", json_boolean(node->answers)},
+        {"uptime_seconds", json_of_known(node->answers, node->uptime_seconds)},
+        {"keys", json_of_known(node->answers, node->keys)},
+        {"hints_pending", json_of_known(node->answers, node->hints_kept)},
+        {"clients", json_of_known(node->answers, node->clients)},
+        {"incarnation", json_of_known(node->answers, incarnation)});
+}
+
+static json_t *describe_loss(const struct cluster_view *view, const struct tolerance *tolerance,
+                             enum failure_unit unit) {
+    bool is_lost = tolerance->failures == 0;
+    double stopped = is_lost ? (double)tolerance->partitions / view->partition_count : 0.0;
+    json_t *without = json_array();
+    for (uint32_t i = 0; i < tolerance->failures; i++)
+        json_add(without, json_of_text(cluster_unit_name(view, unit, tolerance->units[i])));
+    return JSON_OBJECT_OF({"may_fail", json_of_count(is_lost ? 0 : tolerance->failures - 1)},
+                          {"without", without}, {"stopped", json_of_decimal(stopped, 4)});
+}
+
+static json_t *describe_keyspace(const struct cluster_view *view,
+                                 const struct keyspace_view *keyspace) {
+    static const char *const UNIT_NAMES[FAILURE_UNITS] = {"node", "host", "rack", "datacentre"};
+    static const char *const LOSS_NAMES[LOSSES] = {"reads", "writes", "data"};
+    json_t *failures = json_array();
+    for (enum failure_unit unit = 0; unit < FAILURE_UNITS; unit++) {
+        if (!view->has_unit[unit])
+            continue;
+        json_t *failure = JSON_OBJECT_OF({"of", json_of_text(UNIT_NAMES[unit])});
+        for (uint32_t loss = 0; loss < LOSSES; loss++)
+            json_set(failure, LOSS_NAMES[loss],
+                     describe_loss(view, &keyspace->now[unit][loss], unit));
+        json_add(failures, failure);
+    }
+    return JSON_OBJECT_OF({"name", json_of_bytes(keyspace->config.name)}, {"failures", failures});
+}
+
+void status_json_print(const struct cluster_view *view) {
+    json_t *keyspaces = json_array(), *nodes = json_array(), *members = json_array();
+    for (uint32_t i = 0; i < view->keyspace_count; i++)
+        json_add(keyspaces, describe_keyspace(view, &view->keyspaces[i]));
+    for (uint32_t i = 0; i < view->node_count; i++) {
+        uint32_t node = view->by_name[i];
+        json_add(nodes, describe_node(&view->nodes[node], &view->answers[node]));
+        json_add(members, describe_member(view, i));
+    }
+    uint32_t version = cluster_versions_in_use(view);
+    json_print(JSON_OBJECT_OF({"state", json_of_text(cluster_state_name(view->state))},
+                              {"problem", json_of_text(view->problem)},
+                              {"cluster_id", json_of_text(view->cluster_id)},
+                              {"cluster_version", json_of_known(version != 0, version)},
+                              {"moves_wait", json_of_bytes(buffer_bytes(&view->moves_wait))},
+                              {"differing_settings", json_of_lines(buffer_bytes(&view->settings))},
+                              {"map_is_stuck", json_boolean(view->map_is_stuck)},
+                              {"keyspaces", keyspaces}, {"nodes", nodes}, {"members", members}));
+}

@@ -1,0 +1,232 @@
+#include "server/tools/cluster/status/status_screen.h"
+
+#include "server/plan/amounts.h"
+#include "server/tools/cluster/change/change_print.h"
+#include "server/tools/cluster/view/cluster_versions.h"
+
+#include <string.h>
+
+enum { NAME_WIDTH_MAX = 24, CELL_SIZE = 32, TO_DO_SIZE = 128, ROWS_AROUND_NODES = 4 };
+
+static const char RED[] = "\033[31m", YELLOW[] = "\033[33m", PLAIN[] = "\033[0m";
+
+/* A cell that has the width with and without colours. */
+static void print_cell(const struct screen *screen, const char *text, int width,
+                       const char *colour) {
+    bool has_colour = screen->has_colours && colour != NULL;
+    fprintf(screen->file, "%s%-*s%s", has_colour ? colour : "", width, text,
+            has_colour ? PLAIN : "");
+}
+
+/* --- what may fail ---------------------------------------------------------------------------- */
+
+static void write_allowance(const struct cluster_view *view, const struct tolerance *tolerance,
+                            enum failure_unit unit, enum loss loss, char cell[CELL_SIZE]) {
+    static const char *const NAMES[FAILURE_UNITS] = {"node", "host", "rack", "data centre"};
+    uint32_t failures = tolerance->failures;
+    if (failures == 0)
+        snprintf(cell, CELL_SIZE, "%.3g %% %s",
+                 100.0 * tolerance->partitions / view->partition_count,
+                 loss == LOSES_DATA ? "missing" : "stopped");
+    else
+        snprintf(cell, CELL_SIZE, "%u %s%s", failures - 1, NAMES[unit], failures == 2 ? "" : "s");
+}
+
+static void print_keyspace(const struct screen *screen, const struct cluster_view *view,
+                           const struct keyspace_view *keyspace) {
+    char name[NAME_WIDTH_MAX + 1];
+    snprintf(name, sizeof name, "%.*s", (int)keyspace->config.name.size,
+             (const char *)keyspace->config.name.data);
+    for (uint32_t unit = 0; unit < FAILURE_UNITS; unit++) {
+        if (!view->has_unit[unit])
+            continue;
+        fprintf(screen->file, "%-*s", NAME_WIDTH_MAX + 2, unit == FAILS_NODE ? name : "");
+        for (uint32_t loss = 0; loss < LOSSES; loss++) {
+            const struct tolerance *now = &keyspace->now[unit][loss];
+            char cell[CELL_SIZE];
+            write_allowance(view, now, (enum failure_unit)unit, (enum loss)loss, cell);
+            print_cell(screen, cell, loss + 1 == LOSSES ? 0 : 16,
+                       now->failures == 0   ? RED
+                       : now->failures == 1 ? YELLOW
+                                            : NULL);
+        }
+        fputc('\n', screen->file);
+    }
+}
+
+/* --- nodes ------------------------------------------------------------------------------------ */
+
+static void add_to_do(char text[TO_DO_SIZE], const char *words, uint64_t count, const char *what) {
+    size_t used = strlen(text);
+    if (count > 0)
+        snprintf(text + used, TO_DO_SIZE - used, "%s%s %llu %s%s", used > 0 ? ", " : "", words,
+                 (unsigned long long)count, what, count == 1 ? "" : "s");
+}
+
+static void write_to_do(const struct node_view *node, char text[TO_DO_SIZE]) {
+    text[0] = 0;
+    add_to_do(text, "get", node->hints_due, "hint");
+    add_to_do(text, "heal", node->damages, "damage");
+    add_to_do(text, "get", node->not_held, "partition");
+    uint32_t compared = node->to_compare > node->differing ? node->to_compare : node->differing;
+    if (node->hints_due == 0 && node->not_held == 0) /* else they differ for that */
+        add_to_do(text, "compare", compared, "partition");
+}
+
+static void print_node(const struct screen *screen, const struct node_view *node, int width,
+                       int state_width) {
+    struct amount bytes = {"-"}, progress = {""};
+    char hints[CELL_SIZE] = "-", to_do[TO_DO_SIZE];
+    if (node->answers) {
+        bytes = amount_of_bytes(node->bytes);
+        snprintf(hints, sizeof hints, "%llu", (unsigned long long)node->hints_kept);
+    }
+    write_to_do(node, to_do);
+    if (node->not_held > 0 || node->to_compare > 0)
+        progress = amount_of_progress(node->filled_percent, node->seconds_left);
+    fprintf(screen->file, "%-*.*s  ", width, width, node->name);
+    print_cell(screen, node_state_name(node->state), state_width,
+               node->state == STATE_UP ? NULL : RED);
+    fprintf(screen->file, " %6.1f %%  %9s  %7s%s%s%s\n", node->share / 100.0, bytes.text, hints,
+            to_do[0] == 0 ? "" : "  ", to_do, progress.text);
+}
+
+/* One line for all nodes that are well: how evenly they share the data. */
+static void print_well_nodes(const struct screen *screen, const struct cluster_view *view,
+                             uint32_t count) {
+    uint64_t bytes[2] = {UINT64_MAX, 0}; /* the least and the most */
+    uint32_t shares[2] = {UINT32_MAX, 0};
+    for (uint32_t i = 0; i < view->node_count; i++) {
+        const struct node_view *node = &view->nodes[i];
+        if (!node_view_is_well(node))
+            continue;
+        bytes[0] = node->bytes < bytes[0] ? node->bytes : bytes[0];
+        bytes[1] = node->bytes > bytes[1] ? node->bytes : bytes[1];
+        shares[0] = node->share < shares[0] ? node->share : shares[0];
+        shares[1] = node->share > shares[1] ? node->share : shares[1];
+    }
+    fprintf(screen->file, "%u nodes are well, with shares of %.1f to %.1f %%, %s to %s\n", count,
+            shares[0] / 100.0, shares[1] / 100.0, amount_of_bytes(bytes[0]).text,
+            amount_of_bytes(bytes[1]).text);
+}
+
+static void print_nodes(const struct screen *screen, const struct cluster_view *view,
+                        uint32_t rows) {
+    uint32_t well = 0, longest = 4;
+    int state_width = 10;
+    for (uint32_t i = 0; i < view->node_count; i++) {
+        uint32_t length = (uint32_t)strlen(view->nodes[i].name);
+        int state = (int)strlen(node_state_name(view->nodes[i].state));
+        state_width = state > state_width ? state : state_width;
+        well += node_view_is_well(&view->nodes[i]);
+        longest = length > longest ? length : longest;
+    }
+    int width = (int)(longest < NAME_WIDTH_MAX ? longest : NAME_WIDTH_MAX);
+    bool folds = view->node_count > rows && well > 0;
+    if (!folds || well < view->node_count)
+        fprintf(screen->file, "%-*s  %-*s %8s  %9s  %7s  still to do\n", width, "node", state_width,
+                "state", "share", "bytes", "hints");
+    for (uint32_t i = 0, left = rows; i < view->node_count && left > 0; i++) {
+        const struct node_view *node = &view->nodes[view->by_name[i]];
+        if (folds && node_view_is_well(node))
+            continue;
+        print_node(screen, node, width, state_width);
+        left--;
+    }
+    if (folds)
+        print_well_nodes(screen, view, well);
+}
+
+/* Whether another node said the same before. */
+static bool is_repeated(const struct cluster_view *view, uint32_t place) {
+    const char *problem = view->nodes[view->by_name[place]].problem;
+    for (uint32_t i = 0; i < place; i++) {
+        if (strcmp(view->nodes[view->by_name[i]].problem, problem) == 0)
+            return true;
+    }
+    return false;
+}
+
+/* A wrong clock loses nothing, so it is a warning and no problem. */
+static void print_warnings(FILE *file, const char *name, const struct node_answer *answer) {
+    char text[256];
+    if (answer->kind != NODE_ANSWERED)
+        return;
+    if (info_text(answer->info, "clock_warning", text, sizeof text) && text[0] != 0)
+        fprintf(file, "%s: warning: %s\n", name, text);
+    if (info_text(answer->info, "write_floor_valid", text, sizeof text) && text[0] == '0')
+        fprintf(
+            file,
+            "%s: is new or restored, and takes writes only for keys whose owners it has all met\n",
+            name);
+}
+
+/* A node that holds up a move has its reason in the lines about the moves. */
+static void print_read_obstacle(FILE *file, const char *name, const struct node_answer *answer) {
+    char reads[512] = "", move[512] = "";
+    if (answer->kind != NODE_ANSWERED)
+        return;
+    (void)info_text(answer->info, "reads_wait_for", reads, sizeof reads);
+    (void)info_text(answer->info, "move_waits_for", move, sizeof move);
+    if (reads[0] != 0 && move[0] == 0)
+        fprintf(file, "%s: %s\n", name, reads);
+}
+
+/* What a node says of itself, or why it does not answer. */
+static void print_problems(const struct screen *screen, const struct cluster_view *view) {
+    for (uint32_t i = 0; i < view->node_count; i++) {
+        const struct node_view *node = &view->nodes[view->by_name[i]];
+        if (node->problem[0] != 0 && node->state != STATE_DOWN && !is_repeated(view, i))
+            fprintf(screen->file, "%s: %s\n", node->name, node->problem);
+        print_warnings(screen->file, node->name, &view->answers[view->by_name[i]]);
+        print_read_obstacle(screen->file, node->name, &view->answers[view->by_name[i]]);
+        if (node->damages_lost > 0)
+            fprintf(screen->file, "%s: no other node has all that its disk has lost\n", node->name);
+    }
+}
+
+/* One line for the cluster, from the node that has waited longest: all wait for the same member. */
+static void print_expiry(const struct screen *screen, const struct cluster_view *view) {
+    char reason[256] = "", text[sizeof reason];
+    uint64_t longest = 0;
+    for (uint32_t i = 0; i < view->node_count; i++) {
+        const struct node_answer *answer = &view->answers[i];
+        if (answer->kind != NODE_ANSWERED ||
+            !info_text(answer->info, "expiry_waits_for", text, sizeof text) || text[0] == 0 ||
+            info_number(answer->info, "expiry_lag_seconds") < longest)
+            continue;
+        longest = info_number(answer->info, "expiry_lag_seconds");
+        memcpy(reason, text, sizeof reason);
+    }
+    if (reason[0] != 0)
+        fprintf(screen->file, "warning: expired keys have kept their space for %llu s: %s\n",
+                (unsigned long long)longest, reason);
+}
+
+void status_screen_print(const struct screen *screen, const struct cluster_view *view) {
+    status_verdict_print(screen, view);
+    if (view->state == CLUSTER_UNREACHABLE)
+        return;
+    if (view->cluster_id[0] != 0)
+        fprintf(screen->file, "Cluster identity: %s\n", view->cluster_id);
+    cluster_versions_print(screen->file, view);
+    fprintf(screen->file, "\n%-*s%-16s%-16s%s\n", NAME_WIDTH_MAX + 2, "may still fail before",
+            "reads stop", "writes stop", "data is lost");
+    uint32_t used = ROWS_AROUND_NODES + 5;
+    for (uint32_t i = 0; i < view->keyspace_count; i++) {
+        print_keyspace(screen, view, &view->keyspaces[i]);
+        for (uint32_t unit = 0; unit < FAILURE_UNITS; unit++)
+            used += view->has_unit[unit];
+    }
+    fputc('\n', screen->file);
+    print_nodes(screen, view,
+                screen->rows == 0     ? UINT32_MAX
+                : screen->rows > used ? screen->rows - used
+                                      : 1);
+    print_problems(screen, view);
+    print_expiry(screen, view);
+    change_print_lines(screen->file, &view->settings, "warning: ");
+    if (view->moves_wait.size > 0)
+        fprintf(screen->file, "\n%.*s", (int)view->moves_wait.size,
+                (const char *)view->moves_wait.data);
+}

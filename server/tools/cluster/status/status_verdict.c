@@ -1,0 +1,123 @@
+/* The line that matters most: how many more nodes may fail, and what comes first. */
+#include "server/tools/cluster/status/status_screen.h"
+
+#include <ctype.h>
+#include <string.h>
+
+enum { NAMES_SHOWN = 4 };
+
+static const char *const COLOURS[] = {
+    [CLUSTER_HEALTHY] = "\033[1;32m",
+    [CLUSTER_UNREACHABLE] = "\033[1;31m",
+    [CLUSTER_DEGRADED] = "\033[1;33m",
+    [CLUSTER_AT_RISK] = "\033[1;31m",
+};
+
+static void print_state(const struct screen *screen, const struct cluster_view *view) {
+    fputs(screen->has_colours ? COLOURS[view->state] : "", screen->file);
+    for (const char *at = cluster_state_name(view->state); *at != 0; at++)
+        fputc(toupper((unsigned char)*at), screen->file);
+    fputs(screen->has_colours ? "\033[0m" : "", screen->file);
+}
+
+static const char *between(uint32_t place, uint32_t count) {
+    return place == 0 ? "" : place + 1 == count ? " and " : ", ";
+}
+
+/* The keyspace that the fewest failures harm. */
+static const struct keyspace_view *find_weakest(const struct cluster_view *view, enum loss *loss) {
+    const struct keyspace_view *weakest = NULL;
+    for (uint32_t i = 0; i < view->keyspace_count; i++) {
+        for (uint32_t j = 0; j < LOSSES; j++) {
+            const struct keyspace_view *keyspace = &view->keyspaces[i];
+            if (weakest != NULL &&
+                keyspace->now[FAILS_NODE][j].failures >= weakest->now[FAILS_NODE][*loss].failures)
+                continue;
+            weakest = keyspace;
+            *loss = (enum loss)j;
+        }
+    }
+    return weakest;
+}
+
+static bool comes_with(const struct tolerance *left, const struct tolerance *right) {
+    return left->failures == right->failures && left->partitions == right->partitions &&
+           memcmp(left->units, right->units, left->failures * sizeof left->units[0]) == 0;
+}
+
+/* "stop reads and writes of sessions and lose data of it": what the same failures do to it. */
+static void print_losses(FILE *file, const struct keyspace_view *keyspace, enum loss first) {
+    const struct tolerance *now = keyspace->now[FAILS_NODE];
+    bool stops[LOSSES];
+    for (uint32_t i = 0; i < LOSSES; i++)
+        stops[i] = i >= first && comes_with(&now[first], &now[i]);
+    int size = (int)keyspace->config.name.size;
+    const char *name = (const char *)keyspace->config.name.data;
+    if (stops[LOSES_READS] || stops[LOSES_WRITES])
+        fprintf(file, "stop %s%s%s of %.*s", stops[LOSES_READS] ? "reads" : "",
+                stops[LOSES_READS] && stops[LOSES_WRITES] ? " and " : "",
+                stops[LOSES_WRITES] ? "writes" : "", size, name);
+    if (stops[LOSES_DATA])
+        fprintf(file, first == LOSES_DATA ? "lose data of %.*s" : " and lose its data", size, name);
+}
+
+static void print_names(FILE *file, const struct cluster_view *view,
+                        const struct tolerance *tolerance) {
+    uint32_t shown = tolerance->failures <= NAMES_SHOWN ? tolerance->failures : NAMES_SHOWN - 1;
+    for (uint32_t i = 0; i < shown; i++)
+        fprintf(file, "%s%s", between(i, tolerance->failures),
+                cluster_unit_name(view, FAILS_NODE, tolerance->units[i]));
+    if (shown < tolerance->failures)
+        fprintf(file, " and %u others", tolerance->failures - shown);
+}
+
+/* What does not work now. */
+static void print_stopped(const struct screen *screen, const struct cluster_view *view,
+                          const struct keyspace_view *keyspace) {
+    static const char *const SENTENCES[LOSSES] = {
+        "Reads of %.*s are stopped for %.3g %% of its keys.\n",
+        "Writes of %.*s are stopped for %.3g %% of its keys.\n",
+        "No complete copy answers in %.*s for %.3g %% of its keys.\n",
+    };
+    for (uint32_t loss = 0; loss < LOSSES; loss++) {
+        const struct tolerance *now = &keyspace->now[FAILS_NODE][loss];
+        if (now->failures == 0)
+            fprintf(screen->file, SENTENCES[loss], (int)keyspace->config.name.size,
+                    (const char *)keyspace->config.name.data,
+                    100.0 * now->partitions / view->partition_count);
+    }
+}
+
+void status_verdict_print(const struct screen *screen, const struct cluster_view *view) {
+    print_state(screen, view);
+    if (view->state == CLUSTER_UNREACHABLE) {
+        fprintf(screen->file, "  %s\n", view->problem);
+        return;
+    }
+    uint32_t up = 0;
+    for (uint32_t i = 0; i < view->node_count; i++)
+        up += view->copies.members[i].serves;
+    fprintf(screen->file, "  %u of %u nodes serve\n", up, view->node_count);
+    if (view->map_is_stuck)
+        fputs(
+            "The map cannot change: too few nodes can vote. Start those that are down. When they "
+            "or their\ndisks are lost for good, see --force in `dunlin cluster give-up --help`.\n",
+            screen->file);
+    enum loss loss = LOSES_READS;
+    const struct keyspace_view *weakest = find_weakest(view, &loss);
+    const struct tolerance *tolerance = &weakest->now[FAILS_NODE][loss];
+    if (tolerance->failures == 0) {
+        print_stopped(screen, view, weakest);
+        return;
+    }
+    if (tolerance->failures == 1)
+        fputs("No other node may fail: the loss of ", screen->file);
+    else if (tolerance->failures == 2)
+        fputs("One more node may fail. The loss of ", screen->file);
+    else
+        fprintf(screen->file, "%u more nodes may fail. The loss of ", tolerance->failures - 1);
+    print_names(screen->file, view, tolerance);
+    fputs(loss == LOSES_DATA ? " could " : " would ", screen->file);
+    print_losses(screen->file, weakest, loss);
+    fputs(".\n", screen->file);
+}

@@ -1,0 +1,24 @@
+/* cluster_versions: what `dunlin cluster status` says around an upgrade: nodes of another version,
+ * data that is being converted, and data that a node cannot read.
+ *
+ *     cluster_versions_judge(&view);      // once each node has the state that it gives itself
+ */
+#ifndef DUNLIN_SERVER_CLUSTER_VERSIONS_H
+#define DUNLIN_SERVER_CLUSTER_VERSIONS_H
+
+#include "server/tools/cluster/view/cluster_view.h"
+
+#include <stdio.h>
+
+/* Sets states and problems. The version of most nodes counts, in a tie that of the seed. */
+void cluster_versions_judge(struct cluster_view *view);
+/* Replaces the sentence about a seed that has not answered, if its release cannot be asked. */
+void cluster_versions_explain_seed(struct cluster_view *view, const char *address);
+/* The newest version that a node's program speaks; 0 when it has not answered. */
+uint32_t cluster_versions_spoken(const struct node_answer *answer);
+/* The cluster's version; 0 when no node knows it. */
+uint32_t cluster_versions_in_use(const struct cluster_view *view);
+/* One line with the cluster's version and those of its nodes, if the former is known. */
+void cluster_versions_print(FILE *file, const struct cluster_view *view);
+
+#endif

@@ -1,0 +1,468 @@
+#include "server/tools/cluster/view/cluster_view.h"
+
+#include "server/tools/cluster/view/cluster_copies.h"
+#include "server/tools/cluster/view/cluster_versions.h"
+#include "server/tools/cluster/view/differing_settings.h"
+#include "server/tools/cluster/view/map_votes.h"
+
+#include <poll.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+enum { LOOKS_MAX = 4, LOOK_AGAIN_MILLISECONDS = 1000 };
+
+/* --- who belongs to it ------------------------------------------------------------------------ */
+
+/* The members and their preference lists, as the first seed tells them that answers. */
+static bool take_lists(struct cluster_view *view, const char *const *seeds, uint32_t seed_count) {
+    for (uint32_t i = 0; i < seed_count; i++) {
+        ask_nodes(&seeds[i], 1, true, &view->lists);
+        if (view->lists.kind == NODE_ANSWERED) {
+            view->problem[0] = 0; /* of an earlier seed */
+            view->seed = strdup(seeds[i]);
+            CHECK(view->seed != NULL);
+            return true;
+        }
+        snprintf(view->problem, sizeof view->problem, "%s", view->lists.problem.sentence);
+        cluster_versions_explain_seed(view, seeds[i]);
+        node_answer_free(&view->lists);
+    }
+    return false;
+}
+
+static int compare_names(const void *left, const void *right, void *context) {
+    const struct node_view *nodes = context;
+    return strverscmp(nodes[*(const uint32_t *)left].name, nodes[*(const uint32_t *)right].name);
+}
+
+static void ask_members(struct cluster_view *view) {
+    const redisReply *members = view->lists.members;
+    view->node_count = (uint32_t)members->elements;
+    view->partition_count = (uint32_t)info_number(view->lists.info, "partitions");
+    view->nodes = calloc(view->node_count, sizeof *view->nodes);
+    view->by_name = calloc(view->node_count, sizeof *view->by_name);
+    view->answers = calloc(view->node_count, sizeof *view->answers);
+    const char **addresses = calloc(view->node_count, sizeof *addresses);
+    CHECK(view->nodes != NULL && view->by_name != NULL && view->answers != NULL &&
+          addresses != NULL);
+    for (uint32_t i = 0; i < view->node_count; i++) {
+        struct node_view *node = &view->nodes[i];
+        node->name = map_text(members->element[i], "name");
+        const char *address = map_text(members->element[i], "address");
+        /* A node on a wildcard knows only its port. */
+        node->address = addresses[i] = address[0] == ':' ? view->seed : address;
+        node->rack = map_text(members->element[i], "rack");
+        node->datacentre = map_text(members->element[i], "datacentre");
+        view->by_name[i] = i;
+    }
+    qsort_r(view->by_name, view->node_count, sizeof *view->by_name, compare_names, view->nodes);
+    ask_nodes(addresses, view->node_count, false, view->answers);
+    free(addresses);
+}
+
+/* --- who of them serves ----------------------------------------------------------------------- */
+
+static uint64_t map_version(const struct node_answer *answer) {
+    return info_number(answer->info, "map_version");
+}
+
+static void take_figures(struct cluster_view *view, uint32_t member) {
+    struct node_view *node = &view->nodes[member];
+    const redisReply *info = view->answers[member].info;
+    node->answers = true;
+    /* Once a map says who the members are, nodes learn of a change one after the other. */
+    bool has_map = map_version(&view->lists) > 1 || map_version(&view->answers[member]) > 1;
+    node->agrees = info_number(info, "partitions") == view->partition_count &&
+                   (has_map || view->answers[member].members->elements == view->node_count);
+    node->uptime_seconds = info_number(info, "uptime_in_seconds");
+    node->clients = info_number(info, "connected_clients");
+    node->keys = info_number(info, "keys_held");
+    node->bytes = info_stored_bytes(info);
+    node->hints_kept = info_number(info, "hints_pending");
+    node->not_held = (uint32_t)info_number(info, "partitions_not_held");
+    node->to_compare = (uint32_t)info_number(info, "partitions_to_compare");
+    node->filled_percent = info_number(info, "filled_percent");
+    node->seconds_left = info_number(info, "filled_in_seconds");
+    node->damages = info_number(info, "damages");
+    node->damages_lost = info_number(info, "damages_beyond_healing");
+}
+
+/* Up to release 0.2, other settings were the only reason for serves_clients:no. */
+static bool is_outvoted(const redisReply *info) {
+    char word[8] = "";
+    if (info_text(info, "settings_outvoted", word, sizeof word))
+        return strcmp(word, "1") == 0;
+    return info_text(info, "serves_clients", word, sizeof word) && strcmp(word, "no") == 0;
+}
+
+/* As the node itself sees it. */
+static enum node_state own_state(struct node_view *node, const redisReply *info) {
+    char store[16] = "";
+    (void)info_text(info, "store_state", store, sizeof store);
+    if (!info_text(info, "settings_problem", node->problem, sizeof node->problem) ||
+        node->problem[0] == 0)
+        (void)info_text(info, "store_problem", node->problem, sizeof node->problem);
+    if (!node->agrees || is_outvoted(info))
+        return STATE_OTHER_SETTINGS;
+    if (info_number(info, "loading") != 0)
+        return STATE_STARTING;
+    if (strcmp(store, "full") == 0)
+        return STATE_DISK_FULL;
+    return strcmp(store, "ok") == 0 || strcmp(store, "troubled") == 0 ? STATE_UP : STATE_DISK_FAILS;
+}
+
+static bool serves(const struct node_view *node) {
+    return node->state == STATE_UP || node->state == STATE_DISK_FULL ||
+           node->state == STATE_DISK_FAILS;
+}
+
+/* While members change, a node may know others than the one that told the members. */
+const redisReply *cluster_view_told(const struct cluster_view *view, uint32_t from, uint32_t to) {
+    const redisReply *members = view->answers[from].members;
+    if (to < members->elements &&
+        strcmp(map_text(members->element[to], "name"), view->nodes[to].name) == 0)
+        return members->element[to];
+    for (size_t i = 0; i < members->elements; i++) {
+        if (strcmp(map_text(members->element[i], "name"), view->nodes[to].name) == 0)
+            return members->element[i];
+    }
+    return NULL;
+}
+
+static bool reaches(const struct cluster_view *view, uint32_t from, uint32_t to) {
+    const redisReply *told = cluster_view_told(view, from, to);
+    return told != NULL && map_number(told, "reached") != 0;
+}
+
+static uint32_t count_unreached(const struct cluster_view *view, uint32_t member) {
+    uint32_t unreached = 0;
+    for (uint32_t i = 0; i < view->node_count; i++)
+        unreached +=
+            serves(&view->nodes[i]) && !(reaches(view, member, i) && reaches(view, i, member));
+    return unreached;
+}
+
+/* Leaves out the node that reaches the fewest others, again and again, until all that are left
+ * reach one another. */
+static void leave_out_cut_off(struct cluster_view *view) {
+    for (;;) {
+        uint32_t worst = 0, most = 0;
+        for (uint32_t i = 0; i < view->node_count; i++) {
+            uint32_t unreached = serves(&view->nodes[i]) ? count_unreached(view, i) : 0;
+            if (unreached > most)
+                worst = i;
+            most = unreached > most ? unreached : most;
+        }
+        if (most == 0)
+            return;
+        view->nodes[worst].state = STATE_CUT_OFF;
+    }
+}
+
+static bool is_reached_by_others(const struct cluster_view *view, uint32_t member) {
+    for (uint32_t i = 0; i < view->node_count; i++) {
+        if (serves(&view->nodes[i]) && reaches(view, i, member))
+            return true;
+    }
+    return false;
+}
+
+static void read_cluster_id(const struct node_answer *answer, char id[CLUSTER_ID_SIZE]) {
+    if (answer->kind != NODE_ANSWERED ||
+        !info_text(answer->info, "cluster_id", id, CLUSTER_ID_SIZE))
+        id[0] = 0;
+}
+
+/* The seed's, unless most members have another one. */
+static void find_cluster_id(struct cluster_view *view) {
+    read_cluster_id(&view->lists, view->cluster_id);
+    for (uint32_t i = 0; i < view->node_count; i++) {
+        char id[CLUSTER_ID_SIZE], other[CLUSTER_ID_SIZE];
+        read_cluster_id(&view->answers[i], id);
+        if (id[0] == 0 || strcmp(id, view->cluster_id) == 0)
+            continue;
+        uint32_t same = 0;
+        for (uint32_t j = 0; j < view->node_count; j++) {
+            read_cluster_id(&view->answers[j], other);
+            same += strcmp(id, other) == 0;
+        }
+        if (view->cluster_id[0] == 0 || 2 * same > view->node_count)
+            memcpy(view->cluster_id, id, sizeof id);
+    }
+}
+
+static void check_cluster_id(struct cluster_view *view, uint32_t member) {
+    struct node_view *node = &view->nodes[member];
+    char id[CLUSTER_ID_SIZE];
+    read_cluster_id(&view->answers[member], id);
+    if (id[0] == 0 || strcmp(id, view->cluster_id) == 0)
+        return;
+    node->state = STATE_OTHER_CLUSTER;
+    node->agrees = false;
+    snprintf(node->problem, sizeof node->problem,
+             "the node at %s has the data of cluster %s: correct the address, or start it with an "
+             "empty directory",
+             node->address, id);
+}
+
+static void judge_nodes(struct cluster_view *view) {
+    find_cluster_id(view);
+    for (uint32_t i = 0; i < view->node_count; i++) {
+        struct node_view *node = &view->nodes[i];
+        struct node_answer *answer = &view->answers[i];
+        if (answer->kind == NODE_ANSWERED) {
+            take_figures(view, i);
+            node->state = own_state(node, answer->info);
+            check_cluster_id(view, i);
+            differing_settings_add(&view->settings, answer->settings);
+            continue;
+        }
+        node->state = answer->kind == NODE_REFUSED ? STATE_REFUSES : STATE_DOWN;
+        snprintf(node->problem, sizeof node->problem, "%s", answer->problem.sentence);
+    }
+    cluster_versions_judge(view);
+    leave_out_cut_off(view);
+    for (uint32_t i = 0; i < view->node_count; i++) {
+        if (view->nodes[i].state == STATE_DOWN && is_reached_by_others(view, i))
+            view->nodes[i].state = STATE_SILENT;
+    }
+}
+
+/* --- keyspaces -------------------------------------------------------------------------------- */
+
+static uint8_t greater(uint8_t left, uint64_t right) {
+    return right > left ? (uint8_t)right : left;
+}
+
+static enum quorum_place stricter(enum quorum_place left, uint64_t right) {
+    return right > left && right < QUORUM_PLACES ? (enum quorum_place)right : left;
+}
+
+/* Nodes may differ in quorums, and each uses its own: the most demanding ones count. */
+static void add_keyspaces(struct cluster_view *view, const redisReply *keyspaces) {
+    for (uint32_t i = 0; i < view->keyspace_count && i < keyspaces->elements; i++) {
+        struct keyspace_config *config = &view->keyspaces[i].config;
+        const redisReply *told = keyspaces->element[i];
+        config->r = greater(config->r, map_number(told, "r"));
+        config->w = greater(config->w, map_number(told, "w"));
+        config->dw = greater(config->dw, map_number(told, "dw"));
+        config->pr = greater(config->pr, map_number(told, "pr"));
+        config->pw = greater(config->pw, map_number(told, "pw"));
+        config->r_place = stricter(config->r_place, map_number(told, "r_place"));
+        config->w_place = stricter(config->w_place, map_number(told, "w_place"));
+        config->sloppy = config->sloppy && map_number(told, "sloppy") != 0;
+        config->strict = config->strict || map_number(told, "strict") != 0;
+    }
+}
+
+static void take_keyspaces(struct cluster_view *view) {
+    const redisReply *keyspaces = view->lists.keyspaces;
+    for (uint32_t i = 0; i < keyspaces->elements && i < NODE_KEYSPACES_MAX; i++) {
+        const redisReply *told = keyspaces->element[i];
+        view->keyspaces[i].config = (struct keyspace_config){
+            .name = bytes_of_text(map_text(told, "name")),
+            .prefix = bytes_of_text(map_text(told, "prefix")),
+            .n = (uint8_t)map_number(told, "n"),
+            .sloppy = true,
+        };
+        view->keyspace_count = i + 1;
+    }
+    add_keyspaces(view, keyspaces);
+    for (uint32_t i = 0; i < view->node_count; i++) {
+        if (serves(&view->nodes[i]))
+            add_keyspaces(view, view->answers[i].keyspaces);
+    }
+}
+
+static void judge_keyspaces(struct cluster_view *view) {
+    struct copies whole = cluster_copies_whole(&view->copies);
+    for (uint32_t i = 0; i < view->keyspace_count; i++) {
+        struct keyspace_view *keyspace = &view->keyspaces[i];
+        for (uint32_t loss = 0; loss < LOSSES; loss++) {
+            for (uint32_t unit = 0; unit < FAILURE_UNITS; unit++)
+                keyspace->now[unit][loss] = tolerance_of(&view->copies, &keyspace->config,
+                                                         (enum failure_unit)unit, (enum loss)loss);
+            keyspace->allowed[loss] =
+                tolerance_of(&whole, &keyspace->config, FAILS_NODE, (enum loss)loss).failures;
+        }
+    }
+    cluster_copies_free(&whole);
+}
+
+/* --- the whole -------------------------------------------------------------------------------- */
+
+static uint32_t count_units(const struct cluster_view *view, enum failure_unit unit) {
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < view->node_count; i++)
+        count += view->copies.members[i].units[unit] == i;
+    return count;
+}
+
+static void find_units(struct cluster_view *view) {
+    uint32_t last = view->node_count;
+    view->has_unit[FAILS_NODE] = true;
+    for (uint32_t unit = FAILS_HOST; unit < FAILURE_UNITS; unit++) {
+        uint32_t count = count_units(view, (enum failure_unit)unit);
+        view->has_unit[unit] = count > 1 && count < last;
+        last = count > 1 ? count : last;
+    }
+}
+
+/* One more failure does harm that the settings would let the cluster survive. */
+static bool is_at_risk(const struct keyspace_view *keyspace) {
+    for (uint32_t loss = 0; loss < LOSSES; loss++) {
+        uint32_t failures = keyspace->now[FAILS_NODE][loss].failures;
+        if (failures == 0 || (failures == 1 && keyspace->allowed[loss] > 1))
+            return true;
+    }
+    return false;
+}
+
+bool node_view_is_well(const struct node_view *node) {
+    return node->state == STATE_UP && node->problem[0] == 0 && node->hints_due == 0 &&
+           node->not_held == 0 && node->differing == 0 && node->damages == 0;
+}
+
+static enum cluster_state judge(const struct cluster_view *view) {
+    enum cluster_state state = view->map_is_stuck ? CLUSTER_DEGRADED : CLUSTER_HEALTHY;
+    for (uint32_t i = 0; i < view->node_count; i++) {
+        if (!node_view_is_well(&view->nodes[i]))
+            state = CLUSTER_DEGRADED;
+    }
+    for (uint32_t i = 0; i < view->keyspace_count; i++) {
+        if (is_at_risk(&view->keyspaces[i]))
+            state = CLUSTER_AT_RISK;
+    }
+    return state;
+}
+
+/* A node with the newest map, when that is newer than the seed's; else null. What such a node says
+ * does not fit the seed's members and lists. */
+static const struct node_view *find_newer_map(const struct cluster_view *view) {
+    const struct node_view *found = NULL;
+    uint64_t newest = map_version(&view->lists);
+    for (uint32_t i = 0; i < view->node_count; i++) {
+        if (view->nodes[i].agrees && map_version(&view->answers[i]) > newest) {
+            newest = map_version(&view->answers[i]);
+            found = &view->nodes[i];
+        }
+    }
+    return found;
+}
+
+/* The address of another node, when the seed has an old map or other settings than most; else
+ * null. */
+static char *better_seed(const struct cluster_view *view) {
+    const struct node_view *newer = find_newer_map(view);
+    if (newer != NULL)
+        return strdup(newer->address);
+    for (uint32_t i = 0; i < view->node_count && is_outvoted(view->lists.info); i++) {
+        if (view->answers[i].kind == NODE_ANSWERED && !is_outvoted(view->answers[i].info))
+            return strdup(view->nodes[i].address);
+    }
+    return NULL;
+}
+
+static bool take_nodes(struct cluster_view *view, const char *const *seeds, uint32_t seed_count) {
+    *view = (struct cluster_view){.state = CLUSTER_UNREACHABLE};
+    if (!take_lists(view, seeds, seed_count))
+        return false;
+    ask_members(view);
+    judge_nodes(view);
+    return true;
+}
+
+static void take_once(struct cluster_view *view, const char *const *seeds, uint32_t seed_count) {
+    if (!take_nodes(view, seeds, seed_count))
+        return;
+    char *seed = better_seed(view);
+    if (seed != NULL) {
+        cluster_view_free(view);
+        bool is_taken = take_nodes(view, (const char *const[]){seed}, 1);
+        free(seed);
+        view->is_changing = !is_taken; /* it may have left just now */
+        if (!is_taken)
+            return;
+    }
+    take_keyspaces(view);
+    if (find_newer_map(view) != NULL || !cluster_copies_take(view)) {
+        cluster_view_free(view);
+        view->state = CLUSTER_UNREACHABLE;
+        view->is_changing = true;
+        snprintf(view->problem, sizeof view->problem, "the members change just now: ask again");
+        return;
+    }
+    find_units(view);
+    judge_keyspaces(view);
+    view->map_is_stuck = map_votes_are_too_few(view);
+    view->state = judge(view);
+}
+
+/* Nothing is wrong but that copies differ. */
+static bool only_differs(const struct cluster_view *view) {
+    bool differs = false;
+    for (uint32_t i = 0; i < view->node_count; i++) {
+        struct node_view node = view->nodes[i];
+        differs = differs || node.differing > 0;
+        node.differing = 0;
+        if (!node_view_is_well(&node))
+            return false;
+    }
+    return differs;
+}
+
+/* Owners remove tombstones one after the other. For a moment their copies differ, which means
+ * nothing. Nor do members change for longer than a moment. */
+void cluster_view_take(struct cluster_view *view, const char *const *seeds, uint32_t seed_count) {
+    take_once(view, seeds, seed_count);
+    for (uint32_t i = 0; i < LOOKS_MAX && (only_differs(view) || view->is_changing); i++) {
+        cluster_view_free(view);
+        poll(NULL, 0, LOOK_AGAIN_MILLISECONDS);
+        take_once(view, seeds, seed_count);
+    }
+}
+
+void cluster_view_free(struct cluster_view *view) {
+    for (uint32_t i = 0; i < view->node_count; i++)
+        node_answer_free(&view->answers[i]);
+    node_answer_free(&view->lists);
+    cluster_copies_free(&view->copies);
+    buffer_deinit(&view->moves_wait);
+    buffer_deinit(&view->settings);
+    free(view->seed);
+    free(view->nodes);
+    free(view->by_name);
+    free(view->answers);
+    *view = (struct cluster_view){0};
+}
+
+bool cluster_may_lose_a_node(const struct cluster_view *view) {
+    return view->state == CLUSTER_HEALTHY || view->state == CLUSTER_DEGRADED;
+}
+
+/* --- names ------------------------------------------------------------------------------------ */
+
+const char *cluster_state_name(enum cluster_state state) {
+#define STATE_TEXT(name, text, code) [name] = text,
+    static const char *const NAMES[] = {CLUSTER_STATES(STATE_TEXT)};
+    return NAMES[state];
+}
+
+int cluster_state_exit_code(enum cluster_state state) {
+#define STATE_CODE(name, text, code) [name] = code,
+    static const int CODES[] = {CLUSTER_STATES(STATE_CODE)};
+    return CODES[state];
+}
+
+const char *node_state_name(enum node_state state) {
+#define NODE_STATE_TEXT(name, text) [name] = text,
+    static const char *const NAMES[] = {NODE_STATES(NODE_STATE_TEXT)};
+    return NAMES[state];
+}
+
+const char *cluster_unit_name(const struct cluster_view *view, enum failure_unit unit,
+                              uint32_t number) {
+    static const char *const FIELDS[FAILURE_UNITS] = {"name", "host", "rack", "datacentre"};
+    return map_text(view->lists.members->element[number], FIELDS[unit]);
+}

@@ -1,0 +1,22 @@
+#include "server/tools/cluster/view/map_votes.h"
+
+/* A node that may run, but does not say how it would vote, gets the benefit of the doubt. Half of
+ * the voters are enough to let one with a new disk in again (engine/cluster/agreement.h). */
+bool map_votes_are_too_few(const struct cluster_view *view) {
+    uint64_t voters = 0, votes = 0;
+    bool one_is_outlived = false;
+    for (uint32_t i = 0; i < view->node_count; i++) {
+        const redisReply *info = view->answers[i].info;
+        uint64_t told = view->nodes[i].answers ? info_number(info, "map_voters") : 0;
+        if (told == 0) {
+            votes += view->nodes[i].state != STATE_DOWN;
+            continue;
+        }
+        bool is_voter = info_number(info, "map_voter") != 0;
+        bool is_outlived = info_number(info, "map_outlived") != 0;
+        voters = voters == 0 || told < voters ? told : voters;
+        votes += is_voter && !is_outlived;
+        one_is_outlived |= is_voter && is_outlived;
+    }
+    return voters > 0 && votes * 2 + one_is_outlived <= voters;
+}

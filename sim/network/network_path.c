@@ -1,0 +1,80 @@
+#include "sim/network/network_path.h"
+
+enum { NANOSECONDS_IN_SECOND = 1000000000 };
+
+void network_path_init(struct network_path *path, const struct link_settings *settings,
+                       uint64_t seed, uint32_t from, uint32_t to) {
+    *path = (struct network_path){.settings = *settings};
+    network_path_draw_from(path, seed, from, to);
+}
+
+void network_path_draw_from(struct network_path *path, uint64_t seed, uint32_t from, uint32_t to) {
+    uint64_t owner = random_stream_of_pair(from, to);
+    moment_stream_init(&path->latency_stream, seed, owner, "link latency");
+    moment_stream_init(&path->cut_stream, seed, owner, "link segments");
+    moment_stream_init(&path->coalesce_stream, seed, owner, "link coalescing");
+    moment_stream_init(&path->loss_stream, seed, owner, "link loss");
+    moment_stream_init(&path->flip_stream, seed, owner, "link flips");
+    moment_stream_init(&path->stall_stream, seed, owner, "link stalls");
+}
+
+uint32_t network_path_cut_by_bandwidth(const struct network_path *path, uint32_t size) {
+    enum { PIECES_IN_SECOND = 20, PIECE_MIN = 1460 };
+    uint64_t carried = path->settings.bandwidth / PIECES_IN_SECOND;
+    carried = carried < PIECE_MIN ? PIECE_MIN : carried;
+    return path->settings.bandwidth != 0 && carried < size ? (uint32_t)carried : size;
+}
+
+uint32_t network_path_cut(struct network_path *path, uint32_t size, struct instant from) {
+    uint32_t largest = path->settings.segment_bytes_max;
+    if (largest == 0)
+        return network_path_cut_by_bandwidth(path, size);
+    uint32_t drawn = prng_below(moment_stream_at(&path->cut_stream, from), largest) + 1;
+    return drawn < size ? drawn : size;
+}
+
+bool network_path_coalesces(struct network_path *path, struct instant now) {
+    return path->settings.segment_bytes_max != 0 &&
+           prng_chance(moment_stream_at(&path->coalesce_stream, now), 1, 2);
+}
+
+/* Nothing that a scenario can say makes a sum of delays overflow. */
+static struct duration bounded(uint64_t nanoseconds) {
+    uint64_t limit = (uint64_t)1 << 60;
+    return (struct duration){nanoseconds < limit ? nanoseconds : limit};
+}
+
+static void occupy(struct network_path *path, uint32_t size, struct instant from,
+                   struct departure *departure) {
+    const struct link_settings *settings = &path->settings;
+    if (moment_stream_strikes(&path->stall_stream, from, settings->stall_per_million)) {
+        uint64_t stall =
+            distribution_sample(&settings->stall, moment_stream_at(&path->stall_stream, from));
+        departure->left = instant_after(departure->left, bounded(stall));
+        path->free_at = departure->left;
+    }
+    if (settings->bandwidth != 0) {
+        uint64_t took = (uint64_t)size * NANOSECONDS_IN_SECOND / settings->bandwidth;
+        departure->left = instant_after(departure->left, bounded(took));
+        path->free_at = departure->left;
+    }
+}
+
+void network_path_depart(struct network_path *path, uint32_t size, const struct distribution *own,
+                         struct instant from, struct departure *departure) {
+    const struct link_settings *settings = &path->settings;
+    departure->left = instant_later(from, path->free_at);
+    occupy(path, size, from, departure);
+    uint64_t latency = distribution_sample(own != NULL ? own : &settings->latency,
+                                           moment_stream_at(&path->latency_stream, from));
+    if (latency < TIMELINE_DELAY_MIN.nanoseconds)
+        latency = TIMELINE_DELAY_MIN.nanoseconds;
+    departure->arrives = instant_after(departure->left, bounded(latency));
+    departure->lost = moment_stream_strikes(&path->loss_stream, from, settings->loss_per_million);
+    departure->flipped =
+        size > 0 && moment_stream_strikes(&path->flip_stream, from, settings->flip_per_million);
+    departure->flipped_bit =
+        departure->flipped
+            ? prng_below_u64(moment_stream_at(&path->flip_stream, from), (uint64_t)size * 8)
+            : 0;
+}

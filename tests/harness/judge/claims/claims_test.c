@@ -1,0 +1,470 @@
+/* Each claim is refuted by the data that makes it false, and passes with the data that makes it
+ * true. Four nodes; k0 belongs to the first three, with w = 2. */
+#include "harness/judge/claims/claims.h"
+
+#include "engine/base/hash.h"
+#include "engine/data/entry_key.h"
+#include "engine/data/merkle.h"
+#include "engine/data/node_record.h"
+#include "tests/harness/support/recorded_history.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <cmocka.h>
+
+enum { N1, N2, N3, N4, NODES, ACTOR = 7, AS_KEYSPACE = 0xff };
+
+static const struct bytes KEY = {(const uint8_t *)"k0", 2};
+
+struct bench {
+    struct recorded recorded;
+    struct claims *claims;
+    struct keyspace_config keyspace;
+    struct key_standing standing;
+    struct object object;
+    uint64_t now, sequence;
+};
+
+static struct bench bench;
+
+static uint64_t id_of(uint32_t node) {
+    return hash64(bytes_of_text(bench.recorded.scenario->cluster.nodes[node].name));
+}
+
+static bool standing(void *context, uint32_t node, struct bytes key, struct key_standing *to) {
+    (void)context, (void)node, (void)key;
+    *to = bench.standing;
+    return true;
+}
+
+static const struct cluster_map *no_map(void *context, uint32_t node) {
+    (void)context, (void)node;
+    return NULL;
+}
+
+static struct instant tick(void *context) {
+    (void)context;
+    return (struct instant){++bench.now};
+}
+
+static void place(enum moving_phase phase, uint32_t was, uint32_t will) {
+    bench.standing.phase = phase;
+    bench.standing.owner_count = 0;
+    for (uint32_t i = 0; i < NODES; i++) {
+        if (((was | will) >> i & 1) != 0)
+            bench.standing.owners[bench.standing.owner_count++] = (struct key_owner){
+                .id = id_of(i), .was = (was >> i & 1) != 0, .will = (will >> i & 1) != 0};
+    }
+}
+
+static void restart(uint32_t node) {
+    claims_begin_reading(bench.claims, node);
+    claims_end_reading(bench.claims, node);
+    claims_start(bench.claims, node, false);
+}
+
+static int begin(void **state) {
+    (void)state;
+    bench = (struct bench){.keyspace = {.n = 3, .r = 2, .w = 2, .sloppy = true}};
+    recorded_begin(&bench.recorded, "name: claims\nclients: [{keys: 1}]\n"
+                                    "cluster: {nodes: 4, partitions: 1}\n");
+    bench.claims =
+        claims_create(bench.recorded.history,
+                      &(struct beliefs){.standing = standing, .map = no_map, .now = tick});
+    bench.standing = (struct key_standing){
+        .before = &bench.keyspace, .after = &bench.keyspace, .is_in_sync = true};
+    place(MOVING_NOT, 07, 07);
+    for (uint32_t i = 0; i < NODES; i++)
+        restart(i);
+    return 0;
+}
+
+static int end(void **state) {
+    (void)state;
+    claims_destroy(bench.claims);
+    recorded_end(&bench.recorded);
+    return 0;
+}
+
+/* --- data ------------------------------------------------------------------------------------- */
+
+static void give(uint32_t node, const struct entry_key *entry, struct bytes value) {
+    struct buffer name = {0};
+    entry_key_encode(entry, &name);
+    claims_entry(bench.claims, node, buffer_bytes(&name), value, ++bench.sequence);
+    buffer_deinit(&name);
+}
+
+static struct entry_key entry_for(uint32_t target) {
+    return (struct entry_key){.space = target == AS_DATA ? ENTRY_DATA : ENTRY_HINT,
+                              .target = target == AS_DATA ? 0 : id_of(target),
+                              .key = KEY};
+}
+
+/* The write with this counter supersedes those before it, and has ten times it as its timestamp. */
+static void store(uint32_t node, uint32_t target, uint64_t counter, bool deletes) {
+    struct buffer encoded = {0};
+    struct entry_key entry = entry_for(target);
+    struct object_write write = {.counter = counter,
+                                 .value = bytes_of_text("value"),
+                                 .at = {10 * counter},
+                                 .tombstone = deletes};
+    struct dot dot;
+    object_clear(&bench.object);
+    assert_int_equal(object_write(&bench.object, ACTOR, NULL, &write, &dot), OBJECT_OK);
+    object_encode(&bench.object, &encoded);
+    give(node, &entry, buffer_bytes(&encoded));
+    buffer_deinit(&encoded);
+}
+
+static void erase(uint32_t node, uint32_t target) {
+    struct entry_key entry = entry_for(target);
+    give(node, &entry, (struct bytes){0});
+}
+
+static void write_out(uint32_t node) {
+    claims_advance(bench.claims, node, bench.sequence, 0);
+}
+
+static void sync_all(uint32_t node) {
+    claims_advance(bench.claims, node, bench.sequence, bench.sequence);
+}
+
+static void hold(uint32_t node, uint64_t counter) {
+    store(node, AS_DATA, counter, false);
+    write_out(node);
+}
+
+static void acknowledge(uint64_t counter, uint8_t dw) {
+    claims_acknowledged(bench.claims, N1, KEY, (struct dot){ACTOR, counter},
+                        (struct asked_quorums){.w = AS_KEYSPACE, .dw = dw, .pw = AS_KEYSPACE});
+}
+
+static void know(uint32_t node, uint64_t up_to) {
+    bench.standing.known.value = up_to;
+    claims_known(bench.claims, node, 0, bench.standing.known);
+}
+
+static void holds_so_far(void) {
+    assert_oracle_silent(&bench.recorded);
+}
+
+static void is_refuted(enum oracle oracle, const char *words) {
+    assert_oracle_speaks(&bench.recorded, oracle);
+    if (strstr(bench.recorded.history->verdict.sentence, words) == NULL)
+        fail_msg("'%s' is not in '%s'", words, bench.recorded.history->verdict.sentence);
+}
+
+/* --- claims ----------------------------------------------------------------------------------- */
+
+static void a_session_brings_what_the_peer_had_when_it_began(void **state) {
+    (void)state;
+    const uint32_t tree = 0;
+    claims_session_begun(bench.claims, N1, id_of(N2));
+    hold(N2, 1);
+    claims_session_complete(bench.claims, N1, id_of(N2), bytes_of(&tree, sizeof tree));
+    holds_so_far();
+    claims_session_begun(bench.claims, N1, id_of(N2));
+    claims_session_complete(bench.claims, N1, id_of(N2), bytes_of(&tree, sizeof tree));
+    is_refuted(ORACLE_COMPARED, "n1 has compared partition 0 with n2");
+}
+
+static void a_node_in_sync_has_what_others_had_before_its_start(void **state) {
+    (void)state;
+    hold(N2, 1);
+    claims_in_sync(bench.claims, N1, 0);
+    restart(N3);
+    hold(N3, 2);
+    claims_in_sync(bench.claims, N3, 0);
+    holds_so_far();
+    restart(N1);
+    claims_in_sync(bench.claims, N1, 0);
+    is_refuted(ORACLE_IN_SYNC, "n1 is in sync for partition 0, but it lacks");
+}
+
+static void damage_excuses_a_copy_only_until_it_is_stored_again(void **state) {
+    (void)state;
+    hold(N2, 2);
+    restart(N1);
+    claims_damaged(bench.claims, N1, (struct bytes){0}, (struct bytes){0}, false);
+    claims_in_sync(bench.claims, N1, 0);
+    holds_so_far();
+    hold(N1, 1);
+    claims_in_sync(bench.claims, N1, 0);
+    is_refuted(ORACLE_IN_SYNC, "n1 is in sync for partition 0, but it lacks");
+}
+
+static void a_copy_that_returns_after_damage_counts_from_then_on(void **state) {
+    (void)state;
+    const uint32_t tree = 0;
+    hold(N2, 1);
+    claims_damaged(bench.claims, N2, (struct bytes){0}, (struct bytes){0}, false);
+    claims_session_begun(bench.claims, N1, id_of(N2));
+    hold(N2, 1);
+    claims_session_complete(bench.claims, N1, id_of(N2), bytes_of(&tree, sizeof tree));
+    holds_so_far();
+    claims_session_begun(bench.claims, N1, id_of(N2));
+    hold(N2, 1);
+    claims_session_complete(bench.claims, N1, id_of(N2), bytes_of(&tree, sizeof tree));
+    is_refuted(ORACLE_COMPARED, "n1 has compared partition 0 with n2");
+}
+
+static void damage_to_other_keys_excuses_nothing(void **state) {
+    (void)state;
+    hold(N2, 1);
+    restart(N1);
+    claims_damaged(bench.claims, N1, bytes_of_text("g"), (struct bytes){0}, false);
+    claims_in_sync(bench.claims, N1, 0);
+    is_refuted(ORACLE_IN_SYNC, "n1 is in sync for partition 0, but it lacks");
+}
+
+static void a_node_knows_no_time_of_which_it_lacks_a_write(void **state) {
+    (void)state;
+    hold(N2, 1);
+    know(N1, 9);
+    holds_so_far();
+    know(N1, 10);
+    is_refuted(ORACLE_WATERMARK, "n1 knows all writes of partition 0");
+}
+
+static void only_a_superseded_value_is_discarded(void **state) {
+    (void)state;
+    hold(N2, 1);
+    hold(N2, 2);
+    claims_discarded(bench.claims, N1, KEY, (struct dot){ACTOR, 1});
+    holds_so_far();
+    claims_discarded(bench.claims, N1, KEY, (struct dot){ACTOR, 2});
+    is_refuted(ORACLE_WATERMARK, "as already deleted");
+}
+
+static void no_write_is_minted_below_a_promise(void **state) {
+    (void)state;
+    claims_promise(bench.claims, N1, (struct timestamp){20});
+    hold(N2, 1);
+    holds_so_far();
+    hold(N1, 2);
+    is_refuted(ORACLE_WATERMARK, "but it mints");
+}
+
+static void no_promise_passes_a_hint(void **state) {
+    (void)state;
+    store(N4, N3, 1, false);
+    claims_promise(bench.claims, N4, (struct timestamp){9});
+    holds_so_far();
+    claims_promise(bench.claims, N4, (struct timestamp){10});
+    is_refuted(ORACLE_WATERMARK, "but it keeps a hint");
+}
+
+static void a_tombstone_stays_while_an_owner_has_its_value(void **state) {
+    (void)state;
+    hold(N2, 1);
+    store(N1, AS_DATA, 2, true);
+    claims_watermark(bench.claims, N1, (struct timestamp){19});
+    holds_so_far();
+    erase(N1, AS_DATA);
+    is_refuted(ORACLE_WATERMARK, "n2 has not heard of it");
+}
+
+static void a_claim_to_know_excuses_no_tombstone_whose_value_is_left(void **state) {
+    (void)state;
+    const uint32_t tree = 0;
+    hold(N2, 1);
+    store(N1, AS_DATA, 2, true);
+    claims_known(bench.claims, N1, 0, (struct timestamp){20});
+    claims_session_begun(bench.claims, N2, id_of(N1));
+    holds_so_far();
+    claims_session_complete(bench.claims, N2, id_of(N1), bytes_of(&tree, sizeof tree));
+    is_refuted(ORACLE_COMPARED, "n2 has compared partition 0 with n1");
+}
+
+static void a_founder_cannot_name_other_replicas_than_its_settings_do(void **state) {
+    (void)state;
+    static const uint8_t OWNERS[NODE_REPLICAS_MAX + 1] = {N1, N2, N3, 0xff};
+    bench.recorded.history->owners = OWNERS;
+    truth_note_founding(bench.recorded.history);
+    place(MOVING_NOT, 013, 013);
+    hold(N1, 1);
+    hold(N4, 1);
+    acknowledge(1, AS_KEYSPACE);
+    is_refuted(ORACLE_ACKNOWLEDGEMENTS, "w = 2 of n1 n2 n3, but it is written only on n1");
+}
+
+/* The checkpoint has the object that was stored last. */
+static void make_checkpoint(uint64_t asked, struct buffer *entries) {
+    struct buffer name = {0}, value = {0};
+    struct entry_key entry = entry_for(AS_DATA);
+    entry.leaf = merkle_leaf_of_key(KEY);
+    entry_key_encode(&entry, &name);
+    object_encode(&bench.object, &value);
+    buffer_put_bytes(entries, buffer_bytes(&name));
+    buffer_put_bytes(entries, buffer_bytes(&value));
+    claims_checkpoint(bench.claims, N1, asked, buffer_bytes(entries));
+    buffer_deinit(&name);
+    buffer_deinit(&value);
+}
+
+static void a_checkpoint_has_what_the_node_held_when_it_was_asked(void **state) {
+    (void)state;
+    struct buffer entries = {0};
+    hold(N1, 1);
+    make_checkpoint(bench.now + 1, &entries);
+    uint64_t asked = bench.now;
+    hold(N1, 2);
+    claims_checkpoint(bench.claims, N1, asked, buffer_bytes(&entries));
+    holds_so_far();
+    claims_checkpoint(bench.claims, N1, bench.now + 1, buffer_bytes(&entries));
+    buffer_deinit(&entries);
+    is_refuted(ORACLE_ACKNOWLEDGEMENTS, "n1 has made the checkpoint");
+}
+
+static void a_copy_counts_for_w_once_it_is_written(void **state) {
+    (void)state;
+    hold(N1, 1);
+    store(N4, N2, 1, false);
+    write_out(N4);
+    acknowledge(1, AS_KEYSPACE);
+    holds_so_far();
+    hold(N1, 2);
+    store(N2, AS_DATA, 2, false);
+    acknowledge(2, AS_KEYSPACE);
+    is_refuted(ORACLE_ACKNOWLEDGEMENTS, "w = 2 of n1 n2 n3, but it is written only on n1");
+}
+
+static void a_copy_counts_for_dw_once_it_is_synced(void **state) {
+    (void)state;
+    hold(N1, 1);
+    hold(N2, 1);
+    sync_all(N2);
+    acknowledge(1, 2);
+    is_refuted(ORACLE_ACKNOWLEDGEMENTS, "dw = 2 of n1 n2 n3, but it is synced only on n2");
+}
+
+static void a_write_in_a_move_needs_both_placements(void **state) {
+    (void)state;
+    place(MOVING_FILLING, 07, 016);
+    hold(N1, 1);
+    hold(N2, 1);
+    acknowledge(1, AS_KEYSPACE);
+    is_refuted(ORACLE_ACKNOWLEDGEMENTS, "w = 2 of n2 n3 n4");
+}
+
+static void a_start_finds_what_was_synced(void **state) {
+    (void)state;
+    hold(N1, 1);
+    hold(N2, 1);
+    sync_all(N2);
+    truth_note_power_loss(bench.recorded.history, N1, false, bench.now);
+    truth_note_power_loss(bench.recorded.history, N2, false, bench.now);
+    restart(N1);
+    holds_so_far();
+    restart(N2);
+    is_refuted(ORACLE_ACKNOWLEDGEMENTS, "it starts without it");
+}
+
+static void a_hint_stays_until_its_owner_has_synced_it(void **state) {
+    (void)state;
+    store(N4, N2, 1, false);
+    store(N4, N3, 1, false);
+    hold(N2, 1);
+    hold(N3, 1);
+    sync_all(N2);
+    erase(N4, N2);
+    holds_so_far();
+    erase(N4, N3);
+    is_refuted(ORACLE_HANDOVER, "n4 deletes its hint for n3");
+}
+
+static void a_move_hands_over_a_quorum_of_each_write(void **state) {
+    (void)state;
+    hold(N1, 1);
+    hold(N2, 1);
+    acknowledge(1, AS_KEYSPACE);
+    place(MOVING_FILLING, 07, 016);
+    claims_map_adopted(bench.claims, N1, 2);
+    holds_so_far();
+    place(MOVING_JOINT, 07, 016);
+    claims_map_adopted(bench.claims, N1, 3);
+    is_refuted(ORACLE_HANDOVER, "2 of them must have");
+}
+
+static void the_last_copies_are_not_dropped(void **state) {
+    (void)state;
+    hold(N1, 1);
+    hold(N2, 1);
+    acknowledge(1, AS_KEYSPACE);
+    place(MOVING_NOT, 016, 016);
+    claims_partition_dropped(bench.claims, N1, 0);
+    holds_so_far();
+    place(MOVING_NOT, 014, 014);
+    claims_partition_dropped(bench.claims, N2, 0);
+    is_refuted(ORACLE_HANDOVER, "n2 drops its copy of partition 0");
+}
+
+static void save_promise(uint32_t node, struct ballot promised) {
+    struct buffer body = {0}, value = {0};
+    buffer_put_u8(&body, 1);
+    buffer_put_u64(&body, 0);
+    buffer_put_varint(&body, 0);
+    ballot_encode(promised, &body);
+    ballot_encode((struct ballot){0}, &body);
+    buffer_put_bytes(&body, (struct bytes){0});
+    node_record_encode(NODE_RECORD_MAP, buffer_bytes(&body), &value);
+    give(node, &(struct entry_key){.space = ENTRY_META, .key = bytes_of_text("map")},
+         buffer_bytes(&value));
+    buffer_deinit(&body);
+    buffer_deinit(&value);
+}
+
+static void a_vote_is_synced_before_it_is_sent(void **state) {
+    (void)state;
+    struct agreement_message vote = {.version = 1, .ballot = {3, 1, 0}, .promised = {3, 1, 0}};
+    save_promise(N1, vote.ballot);
+    save_promise(N2, vote.ballot);
+    sync_all(N1);
+    write_out(N2);
+    claims_vote(bench.claims, N1, false, &vote);
+    holds_so_far();
+    claims_vote(bench.claims, N2, false, &vote);
+    is_refuted(ORACLE_DURABLE_MAP, "n2 promises round 3");
+}
+
+static void a_map_is_synced_before_it_is_told(void **state) {
+    (void)state;
+    claims_map_is_durable(bench.claims, N1, 1);
+    holds_so_far();
+    claims_map_is_durable(bench.claims, N1, 2);
+    is_refuted(ORACLE_DURABLE_MAP, "n1 tells that it has map 2");
+}
+
+#define CLAIM(test) cmocka_unit_test_setup_teardown(test, begin, end)
+
+int main(void) {
+    const struct CMUnitTest tests[] = {
+        CLAIM(a_session_brings_what_the_peer_had_when_it_began),
+        CLAIM(a_node_in_sync_has_what_others_had_before_its_start),
+        CLAIM(damage_excuses_a_copy_only_until_it_is_stored_again),
+        CLAIM(a_copy_that_returns_after_damage_counts_from_then_on),
+        CLAIM(damage_to_other_keys_excuses_nothing),
+        CLAIM(a_node_knows_no_time_of_which_it_lacks_a_write),
+        CLAIM(only_a_superseded_value_is_discarded),
+        CLAIM(no_write_is_minted_below_a_promise),
+        CLAIM(no_promise_passes_a_hint),
+        CLAIM(a_tombstone_stays_while_an_owner_has_its_value),
+        CLAIM(a_claim_to_know_excuses_no_tombstone_whose_value_is_left),
+        CLAIM(a_founder_cannot_name_other_replicas_than_its_settings_do),
+        CLAIM(a_checkpoint_has_what_the_node_held_when_it_was_asked),
+        CLAIM(a_copy_counts_for_w_once_it_is_written),
+        CLAIM(a_copy_counts_for_dw_once_it_is_synced),
+        CLAIM(a_write_in_a_move_needs_both_placements),
+        CLAIM(a_start_finds_what_was_synced),
+        CLAIM(a_hint_stays_until_its_owner_has_synced_it),
+        CLAIM(a_move_hands_over_a_quorum_of_each_write),
+        CLAIM(the_last_copies_are_not_dropped),
+        CLAIM(a_vote_is_synced_before_it_is_sent),
+        CLAIM(a_map_is_synced_before_it_is_told),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
