@@ -1,7 +1,7 @@
 /* The simulator lends this process's memory to the engine. When it runs out, that says nothing
  * about the engine, so the program fails. */
 #include "engine/base/memory.h"
-#include "harness/commands/sim_command.h"
+#include "harness/base/exit_code.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,6 +1,6 @@
 #include "harness/base/progress.h"
 
-#include "harness/sweep/worker.h"
+#include "harness/base/machine.h"
 #include "server/text/quoting.h"
 
 #include <inttypes.h>

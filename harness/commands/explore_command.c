@@ -73,7 +73,7 @@ static bool make_directory(const struct search_settings *settings, const char *o
 int sim_command_explore(int count, char **arguments) {
     char directory[PATH_MAX];
     struct search_settings settings = {.seed = 1,
-                                       .jobs = command_count_processors(),
+                                       .jobs = machine_count_processors(),
                                        .shrink_seconds = SHRINK_SECONDS,
                                        .directory = directory};
     const char *out = NULL;

@@ -129,7 +129,7 @@ static int run_all(struct run_options *options) {
 }
 
 int sim_command_run(int count, char **arguments) {
-    struct run_options options = {.pool = {.jobs = command_count_processors()}};
+    struct run_options options = {.pool = {.jobs = machine_count_processors()}};
     struct operands files = read_options(&options, count, arguments);
     if (files.count == 0)
         return options_refuse("which scenario file?");

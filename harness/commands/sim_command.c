@@ -3,8 +3,6 @@
 #include "engine/base/text.h"
 #include "harness/scenario/scenario_source.h"
 
-#include <sched.h>
-#include <signal.h>
 #include <stdio.h>
 
 enum { SHARDS_MAX = 100000 };
@@ -34,7 +32,7 @@ struct option_row command_seeds_option(const char *form, struct seed_range *seed
 }
 
 struct option_row command_jobs_option(uint64_t *jobs) {
-    return option_number("-j, --jobs J", jobs, 1, COMMAND_JOBS_MAX,
+    return option_number("-j, --jobs J", jobs, 1, JOBS_MAX,
                          "so many runs at once (default: the processors)");
 }
 
@@ -47,32 +45,6 @@ static bool take_shard(const struct option_value *value) {
 
 struct option_row command_shard_option(struct shard_choice *shard, const char *help) {
     return option_call("--shard I/N", take_shard, shard, help);
-}
-
-uint64_t command_count_processors(void) {
-    cpu_set_t set;
-    int count = sched_getaffinity(0, sizeof set, &set) == 0 ? CPU_COUNT(&set) : 1;
-    return count < COMMAND_JOBS_MAX ? (uint64_t)count : COMMAND_JOBS_MAX;
-}
-
-int command_worse_exit(int left, int right) {
-    /* A program that fails says nothing about the rest; a violated property weighs more than
-     * slowness. */
-    static const int WEIGHTS[] = {
-        [EXIT_PASSED] = 0,        [EXIT_CUT_SHORT] = 1,       [EXIT_OUT_OF_DATE] = 2,
-        [EXIT_NOT_CONVERGED] = 3, [EXIT_PROPERTY_FAILED] = 4, [EXIT_PROGRAM_FAILED] = 5,
-        [EXIT_USAGE] = 6};
-    return WEIGHTS[left] >= WEIGHTS[right] ? left : right;
-}
-
-int command_end(int code, int ended_by) {
-    if (ended_by == 0)
-        return code;
-    /* The caller sees how it ended: a shell stops its loop, too. The first process of a container
-     * survives its own signal. */
-    signal(ended_by, SIG_DFL);
-    raise(ended_by);
-    return 128 + ended_by;
 }
 
 struct scenario *command_load_scenario(const char *path, uint64_t seed) {

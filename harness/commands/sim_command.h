@@ -7,6 +7,8 @@
 #ifndef DUNLIN_HARNESS_SIM_COMMAND_H
 #define DUNLIN_HARNESS_SIM_COMMAND_H
 
+#include "harness/base/exit_code.h"
+#include "harness/base/machine.h"
 #include "server/options/options.h"
 
 #define SIM_COMMANDS(X)                                                                            \
@@ -25,18 +27,6 @@
 #define SIM_COMMAND_FUNCTION(name, summary) int sim_command_##name(int count, char **arguments);
 SIM_COMMANDS(SIM_COMMAND_FUNCTION)
 
-enum {
-    EXIT_PASSED = 0,
-    EXIT_PROPERTY_FAILED = 1,
-    EXIT_USAGE = 2,
-    EXIT_NOT_CONVERGED = 3,
-    EXIT_PROGRAM_FAILED = 4,
-    EXIT_CUT_SHORT = 5,   /* out of real time: neither passed nor failed */
-    EXIT_OUT_OF_DATE = 6, /* a case that no longer reaches what it is about */
-};
-
-enum { COMMAND_JOBS_MAX = 256 };
-
 struct seed_range {
     uint64_t first, last;
     bool are_given;
@@ -54,13 +44,6 @@ struct option_row command_seeds_option(const char *form, struct seed_range *seed
                                        const char *help);
 struct option_row command_jobs_option(uint64_t *jobs);
 struct option_row command_shard_option(struct shard_choice *shard, const char *help);
-/* That this process may use: a container or a job has fewer than the machine. */
-uint64_t command_count_processors(void);
-
-/* Of two exit codes, the one that stands for both. */
-int command_worse_exit(int left, int right);
-/* Returns the code, or ends the process by the signal that asked for it; 0: none did. */
-int command_end(int code, int ended_by);
 
 struct scenario;
 /* Null when the file is no scenario; stderr then says why. */

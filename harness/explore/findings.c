@@ -1,8 +1,8 @@
 #include "harness/explore/findings.h"
 
 #include "engine/base/hash.h"
+#include "harness/base/exit_code.h"
 #include "harness/base/output.h"
-#include "harness/commands/sim_command.h"
 #include "harness/shrink/case_file.h"
 #include "harness/sweep/worker.h"
 

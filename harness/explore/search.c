@@ -1,8 +1,9 @@
 #include "harness/explore/search.h"
 
 #include "engine/base/hash.h"
+#include "harness/base/exit_code.h"
+#include "harness/base/machine.h"
 #include "harness/base/output.h"
-#include "harness/commands/sim_command.h"
 #include "harness/explore/candidates.h"
 #include "harness/explore/corpus_files.h"
 #include "harness/explore/findings.h"
@@ -10,7 +11,6 @@
 #include "harness/run/watchdog.h"
 #include "harness/shrink/timeline.h"
 #include "harness/sweep/shard.h"
-#include "harness/sweep/worker.h"
 
 #include <limits.h>
 #include <poll.h>
@@ -39,8 +39,8 @@ struct search {
     char corpus_directory[PATH_MAX];
     uint64_t begun, cpu_of_runs;
     uint32_t busy;
-    struct job jobs[COMMAND_JOBS_MAX];
-    struct pollfd channels[COMMAND_JOBS_MAX]; /* -1: the job is idle */
+    struct job jobs[JOBS_MAX];
+    struct pollfd channels[JOBS_MAX]; /* -1: the job is idle */
 };
 
 static uint64_t cpu_used(const struct search *search) {

@@ -1,9 +1,9 @@
 #include "harness/explore/search_log.h"
 
+#include "harness/base/machine.h"
 #include "harness/base/output.h"
 #include "harness/judge/record/shares.h"
 #include "harness/shrink/timeline.h"
-#include "harness/sweep/worker.h"
 #include "reports/plot.h"
 
 #include <inttypes.h>

@@ -98,28 +98,3 @@ void history_saw_phantom(struct history *history, uint32_t key, struct bytes val
                  (const char *)shown.data);
     buffer_deinit(&shown);
 }
-
-bool history_admit(struct history *history, uint32_t key, const struct id_set *ids,
-                   struct instant now) {
-    for (uint32_t i = 0; i < ids->count; i++) {
-        uint32_t id = ids->ids[i];
-        struct write_record *write = id < history->write_count ? &history->writes[id] : NULL;
-        if (id == 0 || write == NULL || write->key != key ||
-            !action_is(write->action, ACTION_VALUE)) {
-            history_fail(history, VIOLATION(ORACLE_PHANTOM_VALUES, now, .key = named(key)),
-                         "write #%u came back for key %u, and no such write was ever issued", id,
-                         key);
-            return false;
-        }
-        if (write->outcome == WRITE_NOT_WRITTEN) {
-            history_fail(history, VIOLATION(ORACLE_PHANTOM_VALUES, now, .writes = {id}),
-                         "write #%u to key %u is there although its client was told that nothing "
-                         "was written",
-                         id, key);
-            return false;
-        }
-        if (write->visible > now.nanoseconds)
-            write->visible = now.nanoseconds;
-    }
-    return true;
-}

@@ -1,4 +1,4 @@
-/* What the oracles of updates remember of a run, and the check of each value that a read shows. */
+/* Tells the oracles of updates what happens, and checks each value that a read shows. */
 #include "harness/judge/oracles/oracle_updates.h"
 
 #include "engine/base/text.h"
@@ -6,29 +6,6 @@
 #include "server/text/quoting.h"
 
 #include <inttypes.h>
-
-struct updates *updates_create(const struct history *history) {
-    struct updates *updates = memory_allocate_zeroed(1, sizeof *updates);
-    generations_init(&updates->generations, history->key_count);
-    updates->models = memory_allocate_zeroed(history->key_count + 1, sizeof *updates->models);
-    updates->series = memory_allocate_zeroed(history->key_count + 1, sizeof *updates->series);
-    return updates;
-}
-
-void updates_destroy(struct history *history) {
-    struct updates *updates = history->updates;
-    if (updates == NULL)
-        return;
-    for (uint32_t key = 0; key < history->key_count; key++)
-        memory_release(updates->series[key].recent);
-    generations_deinit(&updates->generations, history->key_count);
-    wall_clocks_deinit(&updates->clocks);
-    LIST_DEINIT(&updates->dated);
-    LIST_DEINIT(&updates->redated);
-    memory_release(updates->models);
-    memory_release(updates->series);
-    memory_release(updates);
-}
 
 void updates_note_step(struct history *history, uint32_t node, struct wall_time wall,
                        struct instant now) {
@@ -58,15 +35,6 @@ void updates_end_write(struct history *history, uint32_t id, const struct write_
     model->last_end = now.nanoseconds;
 }
 
-struct keyspace_config updates_keyspace_of(const struct history *history, uint32_t key) {
-    struct buffer name = {0};
-    history_key_text(history, key, &name);
-    struct keyspace_config keyspace =
-        scenario_least_keyspace(history->scenario, buffer_bytes(&name));
-    buffer_deinit(&name);
-    return keyspace;
-}
-
 void history_append_terms(const struct history *history, uint32_t id, struct buffer *to) {
     const struct write_record *write = &history->writes[id];
     if (write->action < ACTION_FIRST_OF_TYPES && write->ttl == 0)
@@ -86,38 +54,6 @@ void history_append_terms(const struct history *history, uint32_t id, struct buf
 
 /* --- deadlines -------------------------------------------------------------------------------- */
 
-struct wall_range updates_deadline_of(const struct history *history,
-                                      const struct write_record *write, uint64_t until) {
-    if (write->ttl == 0 || write->deadline != 0)
-        return (struct wall_range){write->deadline, write->deadline};
-    struct wall_range shown =
-        wall_clocks_range(&history->updates->clocks, write->node, write->begun, until);
-    if (shown.least > shown.most)
-        return shown;
-    return (struct wall_range){shown.least + write->ttl, shown.most + write->ttl};
-}
-
-bool updates_deadline_fits(const struct history *history, const struct write_record *write,
-                           uint64_t deadline, uint64_t until) {
-    struct wall_range range = updates_deadline_of(history, write, until);
-    return range.least <= deadline && deadline <= range.most;
-}
-
-static uint64_t time_told(const struct ttl_spelling *spelling, uint64_t deadline, uint64_t clock) {
-    uint64_t since = spelling->is_absolute ? 0 : clock,
-             left = deadline > since ? deadline - since : 0;
-    return (left + spelling->milliseconds / 2) / spelling->milliseconds;
-}
-
-struct wall_range updates_told_of(const struct history *history, const struct read_record *read,
-                                  struct wall_range deadline, struct instant now) {
-    const struct ttl_spelling *spelling = ttl_spelling_of(read->ttl_form);
-    struct wall_range clock =
-        wall_clocks_range(&history->updates->clocks, read->node, read->begun, now.nanoseconds);
-    return (struct wall_range){time_told(spelling, deadline.least, clock.most),
-                               time_told(spelling, deadline.most, clock.least)};
-}
-
 void oracle_check_told(struct history *history, const struct read_record *read, int64_t told,
                        struct instant now) {
     if (history->updates == NULL || history->truth.has_met_liar || told < 0)
@@ -136,18 +72,6 @@ void oracle_check_told(struct history *history, const struct read_record *read, 
                  "a %s of %.*s gives %" PRId64 ", which fits no deadline that the key has had",
                  ttl_spelling_of(read->ttl_form)->ask, (int)key.size, (const char *)key.data, told);
     buffer_deinit(&key);
-}
-
-void history_note_expired(struct history *history, uint32_t id) {
-    struct write_record *write = &history->writes[id];
-    uint32_t *link = &history->keys[write->key].last_delete;
-    while (*link > id)
-        link = &history->writes[*link].previous_delete;
-    write->has_expired = true;
-    if (*link == id)
-        return;
-    write->previous_delete = *link;
-    *link = id;
 }
 
 /* --- values ----------------------------------------------------------------------------------- */

@@ -2,7 +2,7 @@
 
 #include "engine/node/node.h"
 #include "harness/base/breakdown.h"
-#include "harness/commands/sim_command.h"
+#include "harness/base/exit_code.h"
 #include "server/recording/recording_reader.h"
 #include "server/text/quoting.h"
 

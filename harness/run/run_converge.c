@@ -4,71 +4,12 @@
 #include "harness/judge/truth/obstacles.h"
 #include "harness/judge/truth/truth_notes.h"
 #include "harness/judge/truth/uptime.h"
-#include "harness/run/run_report.h"
+#include "server/text/quoting.h"
 #include "sim/world_traffic.h"
 
-#include <stdarg.h>
 #include <stdio.h>
 
 enum { LOOK_EVERY_MILLISECONDS = 200, INSPECTION_SILENCE_SECONDS = 30 };
-
-struct violation *run_note_obstacle(struct run *run, const char *format, ...) {
-    va_list arguments;
-    va_start(arguments, format);
-    vsnprintf(run->why_not, sizeof run->why_not, format, arguments);
-    va_end(arguments);
-    run->obstacle = (struct violation){.oracle = ORACLE_CONVERGENCE};
-    violation_take_rule(&run->obstacle, format);
-    return &run->obstacle;
-}
-
-/* Their keys are named only when the time is over, because that takes a look at the disk. */
-static void complain_of_hints(struct run *run, uint32_t node, uint64_t count, bool is_over) {
-    struct buffer keys = {0};
-    struct named key = is_over ? run_name_hints(run, node, &keys) : (struct named){0};
-    buffer_put_u8(&keys, 0);
-    struct violation *obstacle = run_note_obstacle(
-        run, "%s still keeps %llu hint%s%s", run->scenario->cluster.nodes[node].name,
-        (unsigned long long)count, count == 1 ? "" : "s", (const char *)keys.data);
-    obstacle->node = named(node);
-    obstacle->key = key;
-    buffer_deinit(&keys);
-}
-
-static bool nodes_serve(struct run *run, bool is_over) {
-    for (uint32_t i = 0; i < run->scenario->cluster.node_count; i++) {
-        struct node *node = run->nodes[i].node;
-        if (!run_has_node(run, i))
-            continue;
-        if (node == NULL) {
-            struct bytes reason = world_host_halt_reason(run->world, i);
-            run_note_obstacle(run, "%s has given up: %.*s", run->scenario->cluster.nodes[i].name,
-                              (int)reason.size, (const char *)reason.data)
-                ->node = named(i);
-            return false;
-        }
-        if (node_phase(node) != NODE_SERVING) {
-            run_note_obstacle(run, "%s does not serve yet", run->scenario->cluster.nodes[i].name)
-                ->node = named(i);
-            return false;
-        }
-        struct node_figures figures;
-        node_figures(node, &figures);
-        uint64_t hints = figures.hints_pending;
-        /* With handoff off, hints are never delivered. Then the run waits only until the owners
-         * agree. */
-        if (hints > 0 && run->cluster->node.handoff_interval.nanoseconds > 0) {
-            complain_of_hints(run, i, hints, is_over);
-            return false;
-        }
-    }
-    return true;
-}
-
-bool run_nodes_rest(struct run *run) {
-    return nodes_serve(run, false) && run_any_member(run) != NULL &&
-           (run->roll == NULL || !run_map_is_changing(run));
-}
 
 /* A member with another identity is refused by the others, also if it owns nothing. */
 static bool are_one_cluster(struct run *run) {
@@ -186,7 +127,7 @@ static bool inspect(struct run *run, struct instant until) {
 /* The last reason says that hints are left or trees differ, but not of which keys. */
 static void name_keys(struct run *run, struct instant until) {
     enum { NAMED_MAX = 5 };
-    if (!nodes_serve(run, true) || trees_agree(run))
+    if (!run_nodes_serve(run, true) || trees_agree(run))
         return;
     struct buffer text = {0};
     struct violation trees = run->obstacle;
@@ -238,7 +179,7 @@ bool run_converge(struct run *run, struct instant until) {
         run->counts_wrongly = false;
         run_watch_voters(run);
         run->map_is_changing = run->roll != NULL;
-        if (!clients_rest(run) || !nodes_serve(run, false) || !are_one_cluster(run) ||
+        if (!clients_rest(run) || !run_nodes_serve(run, false) || !are_one_cluster(run) ||
             !run_map_rests(run))
             continue;
         run->map_is_changing = false;

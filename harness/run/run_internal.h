@@ -14,6 +14,7 @@
  *     run_lost_keys.c  no move passes over a key whose only copy may be lost
  *     run_waits.c      faults and operations that wait for a mark
  *     run_audit.c      asks for every key through the replicas that know least
+ *     run_members.c    which nodes are members, and whether they rest
  *     run_map.c        who owns which key, and whether the map has come to rest
  *     run_converge.c   after healing: do all owners agree?
  *     run_agreement.c  when they first did
@@ -223,6 +224,8 @@ void run_on(struct run *run, struct instant until);
 /* Runs on from the end of the faults until the owners agree or the time is over. False when there
  * is nothing more to judge: the run has failed, or was to stop earlier. */
 bool run_converge(struct run *run, struct instant until);
+/* False, with the reason in why_not, while a member does not serve, or keeps hints. */
+bool run_nodes_serve(struct run *run, bool is_over);
 /* All members serve, keep no hints, and go by one map by which nothing moves. It only looks. */
 bool run_nodes_rest(struct run *run);
 bool run_map_is_changing(struct run *run);

@@ -40,19 +40,6 @@ static void *node_host_create(void *context, uint32_t host) {
     return node_host;
 }
 
-static void time_since(struct run *run, enum figure figure, struct instant since) {
-    uint64_t milliseconds = duration_between(since, world_now(run->world)).nanoseconds / 1000000;
-    if (milliseconds > run->history->figures[figure])
-        run->history->figures[figure] = milliseconds;
-}
-
-void run_time_node(const struct node_host *node_host) {
-    if (node_host->moves)
-        time_since(node_host->run, FIGURE_MOVE_MILLISECONDS_MAX, node_host->moves_since);
-    if (node_host->stops)
-        time_since(node_host->run, FIGURE_STOP_MILLISECONDS_MAX, node_host->stops_since);
-}
-
 static void node_host_destroy(void *instance) {
     struct node_host *node_host = instance;
     run_time_node(node_host);
@@ -275,10 +262,6 @@ void run_add_nodes(struct run *run) {
         world_set_asking_cost(run->world, i, &cluster->nodes[i].asking_cost);
         world_set_clock(run->world, i, &cluster->nodes[i].clock);
     }
-}
-
-bool run_has_node(const struct run *run, uint32_t node) {
-    return run->roll == NULL || roll_has_member(run->roll, node);
 }
 
 void run_start_newcomers(struct run *run) {

@@ -1,7 +1,7 @@
 #include "harness/run/run_report.h"
 
 #include "engine/base/text.h"
-#include "harness/commands/sim_command.h"
+#include "harness/base/exit_code.h"
 #include "harness/judge/record/shares.h"
 #include "harness/run/caveats.h"
 

@@ -1,7 +1,7 @@
 #include "harness/run/watchdog.h"
 
 #include "harness/base/breakdown.h"
-#include "harness/commands/sim_command.h"
+#include "harness/base/exit_code.h"
 
 #include <signal.h>
 #include <stdio.h>

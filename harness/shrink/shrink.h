@@ -83,6 +83,13 @@ bool shrink_fails_alike(struct shrinking *shrinking, const struct tree *tree,
                         struct outcome *outcome);
 /* The same, and the other build passes it. The tree may get another limit. */
 bool shrink_shows_failure(struct shrinking *shrinking, struct tree *tree, struct outcome *outcome);
+/* Runs the scenario as it is. False: it passes. */
+bool shrink_run_first(struct shrinking *shrinking, const struct scenario *scenario);
+/* Whether the other build passes the tree; true if none is named. */
+bool shrink_others_pass(struct shrinking *shrinking, const struct tree *tree);
+/* Writes into the case what a run must reach for its pass to mean anything. */
+void shrink_note_reaches(struct shrinking *shrinking);
+struct run_size shrink_size_of(const struct tree *tree, const struct outcome *outcome);
 
 bool shrink_is_over(const struct shrinking *shrinking);
 /* The last eighth of the time is kept for making the case plain. */

@@ -1,9 +1,9 @@
 #include "harness/shrink/trial.h"
 
+#include "harness/base/exit_code.h"
 #include "harness/base/kept_memory.h"
-#include "harness/commands/sim_command.h"
+#include "harness/base/machine.h"
 #include "harness/run/watchdog.h"
-#include "harness/sweep/worker.h"
 
 #include <fcntl.h>
 #include <poll.h>

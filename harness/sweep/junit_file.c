@@ -1,7 +1,7 @@
 #include "harness/sweep/junit_file.h"
 
+#include "harness/base/exit_code.h"
 #include "harness/base/output.h"
-#include "harness/commands/sim_command.h"
 
 #include <inttypes.h>
 

@@ -1,7 +1,7 @@
 #include "harness/sweep/results.h"
 
+#include "harness/base/exit_code.h"
 #include "harness/base/output.h"
-#include "harness/commands/sim_command.h"
 #include "harness/judge/record/shares.h"
 #include "harness/run/caveats.h"
 

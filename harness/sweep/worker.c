@@ -1,6 +1,6 @@
 #include "harness/sweep/worker.h"
 
-#include "harness/commands/sim_command.h"
+#include "harness/base/exit_code.h"
 #include "harness/sweep/worker_child.h"
 
 #include <signal.h>
@@ -9,22 +9,6 @@
 #include <sys/wait.h>
 #include <time.h>
 #include <unistd.h>
-
-static uint64_t clock_nanoseconds(clockid_t clock) {
-    struct timespec time;
-    clock_gettime(clock, &time);
-    return (uint64_t)time.tv_sec * 1000000000u + (uint64_t)time.tv_nsec;
-}
-
-uint64_t wall_nanoseconds(void) {
-    return clock_nanoseconds(CLOCK_MONOTONIC);
-}
-
-/* A run has one thread. While the watchdog's timer runs, the clock of the process moves
- * only in ticks of some milliseconds. */
-uint64_t cpu_nanoseconds(void) {
-    return clock_nanoseconds(CLOCK_THREAD_CPUTIME_ID);
-}
 
 void stretch_advance(const struct sweep *sweep, struct stretch *stretch) {
     CHECK(stretch->count > 0);

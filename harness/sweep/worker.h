@@ -19,6 +19,7 @@
 #ifndef DUNLIN_HARNESS_WORKER_H
 #define DUNLIN_HARNESS_WORKER_H
 
+#include "harness/base/machine.h"
 #include "harness/sweep/causes.h"
 #include "harness/sweep/sweep.h"
 
@@ -65,8 +66,5 @@ void worker_stop(struct worker *worker);
 
 /* The stretch loses its first run. */
 void stretch_advance(const struct sweep *sweep, struct stretch *stretch);
-
-uint64_t wall_nanoseconds(void);
-uint64_t cpu_nanoseconds(void);
 
 #endif

@@ -1,9 +1,9 @@
 #include "harness/sweep/worker_child.h"
 
 #include "harness/base/breakdown.h"
+#include "harness/base/exit_code.h"
 #include "harness/base/kept_memory.h"
 #include "harness/base/output.h"
-#include "harness/commands/sim_command.h"
 #include "harness/explain/explained_run.h"
 #include "harness/explain/page.h"
 #include "harness/explain/story.h"

@@ -3,8 +3,8 @@
 #   - rooms include and call only lower rooms (base < data < store, cluster < node), and nothing
 #     looks out of the engine;
 #   - of a room, the engine includes only the door, and what the room keeps no other file changes;
-#   - the folders of the server include only lower ones;
 #   - few files of the engine call each other in a circle;
+#   - the folders of simulator, harness, reports and server include and call only lower ones;
 #   - simulator and server never meet, and headers form no cycle;
 #   - the engine includes few system headers and imports what its host lends it, string functions,
 #     xxhash, lz4, zstd and nettle's SHA-256 alone;
@@ -50,6 +50,18 @@ tools tools/store tools/cluster/view tools/cluster/change tools/cluster/status
 tools/cluster/probe tools/cluster tools/backup"
 # Files that call each other in a circle can only be understood together.
 CIRCLE_FILES_MAX=8
+# The folders of dunlin-sim, lowest first. As in the engine, all of a floor may include its
+# contract, and call only what lower folders define of it.
+HARNESS_FOLDERS="sim/base sim/disk sim/network sim
+harness/base harness/tables harness/scenario
+harness/judge/record harness/judge/truth harness/judge/ledger harness/judge/oracles
+harness/judge/claims harness/judge
+harness/clients harness/faults
+harness/run/cluster harness/run/watch harness/run/final harness/run
+harness/explain harness/export harness/replay harness/sweep harness/shrink
+reports reports/tradeoff harness/explore
+harness/commands harness"
+HARNESS_CONTRACTS="sim/world.h harness/judge/history.h harness/run/run.h harness/run/run_internal.h"
 SYSTEM_HEADERS='^(stdbool|stddef|stdint|string|limits|xxhash|lz4|zstd|'
 SYSTEM_HEADERS+='nettle/(hmac|memops|sha2))\.h$'
 # The host lends memory (engine/base/memory.h) and stops at a failed check; nothing else comes from
@@ -74,7 +86,7 @@ may_include() {
             [ "engine/$room" = "$1" ] && return
         done
         ;;
-    sim*) engine_folders; folders_below sim ;;
+    sim*) engine_folders; folders_up_to "$1" "$HARNESS_FOLDERS" ;;
     harness/bench) # measures the store alone, as a library on real files
         engine_folders; echo harness/{base,bench} server/{library,files,text,options} ;;
     server/text) engine_folders; echo server/text ;;
@@ -82,19 +94,20 @@ may_include() {
     server/yaml) engine_folders; echo server/{text,yaml} ;;
     harness* | reports*)
         engine_folders; echo server/{text,options,yaml,release,recording}
-        folders_below sim harness reports ;;
+        folders_up_to "$1" "$HARNESS_FOLDERS" ;;
     server) engine_folders; echo server server/release ;;
     server/*)
         engine_folders; echo server
-        [[ " ${SERVER_FOLDERS//$'\n'/ } " = *" ${1#server/} "* ]] || return
-        for room in $SERVER_FOLDERS; do
-            echo "server/$room"
-            [ "server/$room" = "$1" ] && return
-        done
+        folders_up_to "${1#server/}" "$SERVER_FOLDERS" | sed 's|^|server/|'
         ;;
     esac
 }
 engine_folders() { printf 'engine/%s\n' $ROOMS; }
+# Nothing, if the folder is not in the order.
+folders_up_to() { # folder order
+    local order=" ${2//$'\n'/ } "
+    [[ $order != *" $1 "* ]] || printf '%s\n' ${order%%" $1 "*} "$1"
+}
 folders_below() { find "$@" -type d; }
 
 # Prints "file included" for every quoted (or, with <, every system) include of a folder's files.
@@ -109,6 +122,9 @@ check_includes() {
     for folder in $(engine_folders) $(folders_below sim reports harness server); do
         allowed=" $(may_include "$folder" | tr '\n' ' ') $CONTRACTS "
         [[ $folder = engine/store* ]] && allowed+="$STORE_ROOMS "
+        for included in $HARNESS_CONTRACTS; do
+            [[ $folder = "${included%/*}"/* ]] && allowed+="$included "
+        done
         while read -r file included; do
             echo "$file $included" >>"$work/edges"
             case $allowed in
@@ -250,9 +266,39 @@ check_circles() {
             }
         }' >"$work/circles"
     while read -r count circle; do
-        [[ $count -le $CIRCLE_FILES_MAX || $circle = "$CIRCLE_EXCEPTION"* ]] ||
+        [ "$count" -le "$CIRCLE_FILES_MAX" ] ||
             fail "$count files call each other in a circle: $circle"
     done <"$work/circles"
+}
+
+# Prints "caller callee symbol" for the sources outside the engine that this build has compiled.
+# Names of files are unique. What the host lends the engine, every program defines for itself.
+calls_outside() {
+    find sim harness reports server -name '*.c' ! -name main.c >"$work/sources"
+    find "$build"/{CMakeFiles,harness,server} -name '*.c.o' | xargs -r nm -A -g | perl -e '
+        open my $sources, "<", shift or die;
+        my %path = map { chomp; m{([^/]*)$} => $_ } <$sources>;
+        while (<STDIN>) {
+            my ($name, $kind, $symbol) = m{([^/]*)\.o:\S*\s+(\w) (\S+)$} or next;
+            my $file = $path{$name};
+            next if !$file || $symbol =~ /^host_(memory_|check_failed)/;
+            $kind eq "U" ? ($used{$file}{$symbol} = 1) : ($defined{$symbol} = $file);
+        }
+        for my $file (sort keys %used) {
+            $defined{$_} and print "$file $defined{$_} $_\n" for sort keys %{ $used{$file} };
+        }
+    ' "$work/sources"
+}
+
+check_calls_outside() {
+    local caller callee symbol
+    local -A allowed
+    calls_outside >"$work/calls_outside"
+    while read -r caller callee symbol; do
+        : "${allowed[${caller%/*}]:= $(may_include "${caller%/*}" | tr '\n' ' ')}"
+        [[ ${allowed[${caller%/*}]} = *" ${callee%/*} "* ]] ||
+            fail "$caller calls $symbol(), which is in a higher folder: $callee"
+    done <"$work/calls_outside"
 }
 
 check_includes
@@ -262,6 +308,7 @@ check_cycles
 check_floating_point
 check_symbols
 check_circles
+check_calls_outside
 if [ "$failures" -gt 0 ]; then
     echo "purity: $failures broken rule(s)" >&2
     exit 1

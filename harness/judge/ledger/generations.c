@@ -3,7 +3,7 @@
 #include "engine/base/hash.h"
 #include "engine/base/text.h"
 #include "harness/judge/ledger/folds.h"
-#include "harness/judge/oracles/oracle_updates.h"
+#include "harness/judge/ledger/updates.h"
 #include "server/text/quoting.h"
 
 #include <inttypes.h>

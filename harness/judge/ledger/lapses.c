@@ -6,7 +6,7 @@
  *
  *     SET EX 2 --- PERSIST everywhere --- 2 s: counts as deleted --- timeouts are over: must stay
  */
-#include "harness/judge/oracles/oracle_updates.h"
+#include "harness/judge/ledger/updates.h"
 
 enum { LOOK_EVERY = 100 * 1000 * 1000 };
 

@@ -2,7 +2,7 @@
 
 #include "engine/base/hash.h"
 #include "engine/data/slot.h"
-#include "harness/judge/oracles/oracle.h"
+#include "harness/judge/record/key_promises.h"
 #include "harness/judge/record/written_value.h"
 
 /* --- keys ------------------------------------------------------------------------------------- */
@@ -83,13 +83,23 @@ struct version *ledger_version(const struct ledger *ledger, uint32_t key, struct
     return id_map_get(&ledger->versions, hash_of(key, dot));
 }
 
+/* The one race that the guarantees leave open: a reader may have superseded only the first copy. */
+void ledger_note_repeat(struct history *history, uint32_t id) {
+    if (id == 0 || id >= history->write_count)
+        return;
+    struct write_record *write = &history->writes[id];
+    bool is_strict = promises_order_until(history, write->key) == UINT64_MAX &&
+                     2U * write->copies > promises_least_keyspace(history, write->key).n;
+    write->is_repeated = !is_strict && history->keys[write->key].has_blind_write;
+}
+
 /* A value that is minted again with another timestamp is a repeated write. */
 static void look_for_repeat(struct history *history, const struct version *version) {
     for (const struct version *older = version->older;
          older != NULL && older->minted_at >= history->writes[version->write].begun;
          older = older->older) {
         if (older->write == version->write && older->at.value != version->at.value)
-            oracle_note_repeat(history, version->write);
+            ledger_note_repeat(history, version->write);
     }
 }
 

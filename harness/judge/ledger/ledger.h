@@ -171,6 +171,8 @@ void ledger_deinit(struct ledger *ledger);
 bool ledger_find_key(const struct ledger *ledger, struct bytes name, uint32_t *key);
 /* Null when no store has had it. */
 struct version *ledger_version(const struct ledger *ledger, uint32_t key, struct dot dot);
+/* A node writes this value once more, with a later timestamp. */
+void ledger_note_repeat(struct history *history, uint32_t id);
 /* Null when the node has none. Valid until the key's copies change. */
 const struct copy *ledger_copy(const struct ledger *ledger, uint32_t key, uint32_t node,
                                uint32_t target);

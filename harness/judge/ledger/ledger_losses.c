@@ -6,7 +6,7 @@
  *     ledger_find_losses(ledger, node, cause, now);
  */
 #include "harness/judge/ledger/generations.h"
-#include "harness/judge/oracles/oracle_updates.h"
+#include "harness/judge/ledger/updates.h"
 
 /* --- changes ---------------------------------------------------------------------------------- */
 

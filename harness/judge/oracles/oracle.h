@@ -61,9 +61,6 @@ void oracle_check_request(struct history *history, const struct ended_request *r
 void oracle_check_stop(struct history *history, uint32_t node, struct instant asked, bool ended,
                        struct instant now);
 
-/* A node writes this value once more, with a later timestamp. */
-void oracle_note_repeat(struct history *history, uint32_t id);
-
 /* Of all operations in the history's log. */
 void oracle_check_linearizability(struct history *history, struct instant now);
 

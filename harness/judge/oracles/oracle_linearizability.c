@@ -29,23 +29,9 @@ static void sort_by_key(const struct history *history, struct by_key *by_key) {
 }
 
 static uint32_t replicas_of(const struct history *history, uint32_t key, uint32_t *unasked) {
-    struct buffer text = {0};
-    history_key_text(history, key, &text);
-    struct keyspace_config least = scenario_least_keyspace(history->scenario, buffer_bytes(&text));
-    buffer_deinit(&text);
+    struct keyspace_config least = promises_least_keyspace(history, key);
     *unasked = least.n - least.r;
     return least.n;
-}
-
-/* The one race that the guarantees leave open: a reader may have superseded only the first copy. */
-void oracle_note_repeat(struct history *history, uint32_t id) {
-    uint32_t unasked;
-    if (id == 0 || id >= history->write_count)
-        return;
-    struct write_record *write = &history->writes[id];
-    bool is_strict = promises_order_until(history, write->key) == UINT64_MAX &&
-                     2U * write->copies > replicas_of(history, write->key, &unasked);
-    write->is_repeated = !is_strict && history->keys[write->key].has_blind_write;
 }
 
 /* The operations of one key: by_key->operations[from] up to [until]. */

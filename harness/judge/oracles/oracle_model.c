@@ -10,6 +10,7 @@
 #include "harness/judge/oracles/oracle_updates.h"
 
 #include "engine/base/text.h"
+#include "harness/judge/record/key_promises.h"
 #include "server/text/quoting.h"
 
 #include <inttypes.h>
@@ -44,7 +45,7 @@ static bool has_passed_everywhere(const struct history *history, uint64_t deadli
 /* What an operation that began then must have met. False when the model cannot say. */
 static bool foresee(const struct history *history, uint32_t key, uint64_t begun, struct instant now,
                     struct key_model *met) {
-    struct keyspace_config keyspace = updates_keyspace_of(history, key);
+    struct keyspace_config keyspace = promises_least_keyspace(history, key);
     *met = history->updates->models[key];
     if (met->is_unknown || met->is_given_up || met->first_stray != 0 ||
         !is_promised(history, key, &keyspace, now))
@@ -232,7 +233,7 @@ static void apply(const struct history *history, uint32_t id, struct key_model *
 /* Whether a SET or DEL has a later timestamp than all that came before it. */
 static bool comes_last(const struct history *history, const struct write_record *write,
                        const struct key_model *model, struct instant now) {
-    struct keyspace_config keyspace = updates_keyspace_of(history, write->key);
+    struct keyspace_config keyspace = promises_least_keyspace(history, write->key);
     return model->last_end == 0 ||
            (2 * keyspace.w > keyspace.n && !model->has_gap &&
             is_promised(history, write->key, &keyspace, now)) ||
@@ -254,7 +255,7 @@ static bool follows_strays(const struct history *history, uint32_t id, uint32_t 
 
 static void take_plain_write(const struct history *history, uint32_t id, bool is_alone,
                              struct key_model *model, struct instant now) {
-    struct keyspace_config keyspace = updates_keyspace_of(history, history->writes[id].key);
+    struct keyspace_config keyspace = promises_least_keyspace(history, history->writes[id].key);
     bool is_last = is_alone && comes_last(history, &history->writes[id], model, now);
     model->has_gap = !is_last && (model->has_gap ||
                                   !is_promised(history, history->writes[id].key, &keyspace, now));

@@ -1,4 +1,4 @@
-/* history_internal: what history.c, history_writes.c and history_reads.c share. */
+/* history_internal: what history_writes.c and history_reads.c share. */
 #ifndef DUNLIN_HARNESS_HISTORY_INTERNAL_H
 #define DUNLIN_HARNESS_HISTORY_INTERNAL_H
 

@@ -165,3 +165,13 @@ uint64_t promises_order_until(const struct history *history, uint32_t key) {
     }
     return UINT64_MAX;
 }
+
+struct keyspace_config promises_least_keyspace(const struct history *history, uint32_t key) {
+    struct buffer name = {0};
+    history_key_text(history, key, &name);
+    struct keyspace_config keyspace =
+        scenario_least_keyspace(history->scenario, buffer_bytes(&name));
+    buffer_deinit(&name);
+    return keyspace;
+}
+

@@ -34,5 +34,7 @@ bool promises_refusal(const struct history *history, uint32_t key);
 bool promises_one_owner(const struct history *history, uint32_t key);
 /* Until when the key's keyspace is linearizable; 0: it never is. */
 uint64_t promises_order_until(const struct history *history, uint32_t key);
+/* scenario_least_keyspace() of the key. */
+struct keyspace_config promises_least_keyspace(const struct history *history, uint32_t key);
 
 #endif

@@ -9,7 +9,7 @@
 #include "engine/node/core/key_class.h"
 #include "engine/node/replica/trees.h"
 #include "harness/run/cluster/survey.h"
-#include "harness/run/run_report.h"
+#include "server/text/quoting.h"
 
 #include <stdlib.h>
 

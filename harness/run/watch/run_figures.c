@@ -189,6 +189,19 @@ void run_check_limits(struct run *run) {
     }
 }
 
+static void time_since(struct run *run, enum figure figure, struct instant since) {
+    uint64_t milliseconds = duration_between(since, world_now(run->world)).nanoseconds / 1000000;
+    if (milliseconds > run->history->figures[figure])
+        run->history->figures[figure] = milliseconds;
+}
+
+void run_time_node(const struct node_host *node_host) {
+    if (node_host->moves)
+        time_since(node_host->run, FIGURE_MOVE_MILLISECONDS_MAX, node_host->moves_since);
+    if (node_host->stops)
+        time_since(node_host->run, FIGURE_STOP_MILLISECONDS_MAX, node_host->stops_since);
+}
+
 void run_finish_figures(struct run *run) {
     struct history *history = run->history;
     for (uint32_t i = 0; i < run->scenario->cluster.node_count; i++) {

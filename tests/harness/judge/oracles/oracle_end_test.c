@@ -1,3 +1,4 @@
+#include "harness/judge/ledger/ledger.h"
 #include "tests/harness/support/recorded_history.h"
 
 #include <setjmp.h>
@@ -298,7 +299,7 @@ static void delete_what_was_read(const char *scenario, bool is_blind, bool is_re
     struct write_request request = {.copies = 2, .blind = is_blind};
     uint32_t value = recorded_write(&recorded, request, NULL, 0, 10, 60, WRITE_ACKNOWLEDGED);
     if (is_repeated)
-        oracle_note_repeat(recorded.history, value);
+        ledger_note_repeat(recorded.history, value);
     request = (struct write_request){.client = 1, .copies = 2, .deletes = true};
     recorded_write(&recorded, request, IDS(value), 30, 40, WRITE_ACKNOWLEDGED);
     recorded_finish(&recorded, 0, IDS(value));

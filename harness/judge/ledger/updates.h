@@ -1,0 +1,73 @@
+/* updates: what the oracles of expiry, counters and conditional writes (oracle_updates.h) remember
+ * of a run, and which deadlines a write can have set.
+ *
+ *     if (!updates_deadline_fits(history, write, deadline, now.nanoseconds))
+ *         history_fail(...);
+ */
+#ifndef DUNLIN_HARNESS_UPDATES_H
+#define DUNLIN_HARNESS_UPDATES_H
+
+#include "harness/judge/ledger/generations.h"
+#include "harness/judge/ledger/wall_clocks.h"
+
+/* What one Redis server would hold under a key. The zero value is an absent key. */
+struct key_model {
+    struct shown value;
+    struct wall_range deadline; /* it lies between these; 0: none */
+    bool is_unknown;            /* until the next SET or DEL */
+    bool has_gap;               /* a quorum may not know the key's greatest timestamp */
+    bool is_given_up;           /* an update of the key may take effect at any time */
+    uint32_t first_stray;       /* write in doubt or causal, that no SET or DEL has come after */
+    uint32_t base;              /* the last SET or DEL, on which all since has built; 0: none */
+    uint32_t under_way;         /* writes */
+    uint64_t last_end;          /* of any of them */
+};
+
+enum { SERIAL_RECENT = 32 };
+
+/* Since the last write that may have removed the key or lowered its counter. */
+struct key_series {
+    uint32_t breaks_under_way;
+    uint64_t broken_from, broken_until; /* by those that no later one certainly hides */
+    uint32_t last_grant;                /* of NX */
+    uint32_t count; /* of increments; the latest are kept, each with the value that it met */
+    struct {
+        uint32_t id;
+        struct shown met;
+    } * recent;
+};
+
+struct updates {
+    const struct ledger *ledger; /* borrowed */
+    struct wall_clocks clocks;
+    struct generations generations;
+    struct key_model *models;
+    struct key_series *series;
+    LIST_OF(uint32_t) dated; /* writes that name a time of day, and that their node may yet read */
+    LIST_OF(struct version *) redated; /* lapses.c: those that an update may have extended */
+    uint64_t next_look;                /* at them */
+};
+
+struct updates *updates_create(const struct history *history);
+void updates_destroy(struct history *history);
+
+/* The deadline that the write names, or those that the clock of the write's node can have made of
+ * its ttl until then. */
+struct wall_range updates_deadline_of(const struct history *history,
+                                      const struct write_record *write, uint64_t until);
+bool updates_deadline_fits(const struct history *history, const struct write_record *write,
+                           uint64_t deadline, uint64_t until);
+/* From now on the value counts as a delete, too. */
+void history_note_expired(struct history *history, uint32_t id);
+/* What PTTL or one of its kin can answer until now, for a deadline in this range. */
+struct wall_range updates_told_of(const struct history *history, const struct read_record *read,
+                                  struct wall_range deadline, struct instant now);
+
+/* --- lapses.c */
+
+/* After generations_store(); in each step of a node. */
+void lapses_note_store(struct history *history, const struct ledger *ledger, uint32_t key,
+                       uint64_t now);
+void lapses_note_time(struct history *history, uint64_t now);
+
+#endif

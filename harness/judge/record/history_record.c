@@ -1,0 +1,135 @@
+/* What every part of the judge asks of the history or adds to it: keys, figures, the verdict. */
+#include "harness/judge/record/history_internal.h"
+
+#include "engine/base/text.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+void history_keep_log(struct history *history) {
+    if (history->log == NULL)
+        history->log = calloc(1, sizeof *history->log);
+    CHECK(history->log != NULL);
+}
+
+const char *history_command(const struct history *history,
+                            const struct logged_operation *operation) {
+    if (operation->write != 0)
+        return action_command(history->writes[operation->write].action);
+    if (operation->asks_ttl)
+        return ttl_spelling_of(operation->ttl_form)->ask;
+    return operation->one_winner ? "GET" : "DGET";
+}
+
+void history_key_text(const struct history *history, uint32_t key, struct buffer *to) {
+    const struct scenario *scenario = history->scenario;
+    uint32_t found = 0;
+    for (uint32_t i = 0; i < scenario->group_count; i++) {
+        if (history->group_key_first[i] <= key &&
+            history->group_key_first[i] >= history->group_key_first[found])
+            found = i;
+    }
+    text_append(to, scenario->groups[found].key_prefix);
+    text_append_u64(to, key - history->group_key_first[found]);
+}
+
+struct named history_find_key(const struct history *history, struct bytes name) {
+    const struct scenario *scenario = history->scenario;
+    for (uint32_t i = 0; i < scenario->group_count; i++) {
+        struct bytes prefix = bytes_of_text(scenario->groups[i].key_prefix);
+        uint64_t number;
+        if (bytes_start_with(name, prefix) &&
+            text_parse_u64(bytes_slice(name, prefix.size, name.size - prefix.size), &number) &&
+            number < scenario->groups[i].keys)
+            return named(history->group_key_first[i] + (uint32_t)number);
+    }
+    return (struct named){0};
+}
+
+static void name_key(const struct history *history, struct violation *violation) {
+    for (uint32_t i = 0; i < VIOLATION_WRITES_MAX && !violation->key.is_named; i++) {
+        if (violation->writes[i] != 0 && violation->writes[i] < history->write_count)
+            violation->key = named(history->writes[violation->writes[i]].key);
+    }
+    if (!violation->key.is_named)
+        return;
+    struct buffer name = {0};
+    history_key_text(history, violation->key.id, &name);
+    (void)snprintf(violation->key_name, sizeof violation->key_name, "%.*s", (int)name.size,
+             (const char *)name.data);
+    buffer_deinit(&name);
+}
+
+void history_fail(struct history *history, const struct violation *violation, const char *format,
+                  ...) {
+    if (history->verdict.failed ||
+        history->scenario->expect.modes[violation->oracle] != ORACLE_CHECKED)
+        return;
+    history->verdict.failed = true;
+    history->verdict.violation = *violation;
+    violation_take_rule(&history->verdict.violation, format);
+    name_key(history, &history->verdict.violation);
+    va_list arguments;
+    va_start(arguments, format);
+    (void)vsnprintf(history->verdict.sentence, sizeof history->verdict.sentence, format, arguments);
+    va_end(arguments);
+}
+
+void history_count(struct history *history, uint32_t client, enum figure figure, uint64_t more) {
+    history->figures[figure] += more;
+    if (figure < FIGURE_GROUP_COUNT)
+        history->group_figures[history->client_group[client]][figure] += more;
+}
+
+void history_raise(struct history *history, uint32_t client, enum figure figure, uint64_t value) {
+    CHECK(figure < FIGURE_GROUP_COUNT);
+    uint64_t *of_group = &history->group_figures[history->client_group[client]][figure];
+    *of_group = value > *of_group ? value : *of_group;
+    history->figures[figure] = value > history->figures[figure] ? value : history->figures[figure];
+}
+
+void history_count_attempt(struct history *history, uint32_t client) {
+    history_count(history, client, FIGURE_OPERATIONS, 1);
+    history_count(history, client, FIGURE_OPERATIONS_IN_FAULTS, history->faults_active > 0);
+}
+
+struct session_record *history_session_of(const struct history *history, uint32_t client,
+                                          uint32_t key) {
+    uint32_t slot = (client * 2654435761u ^ key * 2246822519u) >> 7 & (HISTORY_SESSIONS - 1);
+    return &history->sessions[slot];
+}
+
+struct session_record *history_claim_session(struct history *history, uint32_t client,
+                                             uint32_t key) {
+    struct session_record *session = history_session_of(history, client, key);
+    if (session->client_and_one != client + 1 || session->key != key)
+        *session = (struct session_record){.client_and_one = client + 1, .key = key};
+    return session;
+}
+
+bool history_admit(struct history *history, uint32_t key, const struct id_set *ids,
+                   struct instant now) {
+    for (uint32_t i = 0; i < ids->count; i++) {
+        uint32_t id = ids->ids[i];
+        struct write_record *write = id < history->write_count ? &history->writes[id] : NULL;
+        if (id == 0 || write == NULL || write->key != key ||
+            !action_is(write->action, ACTION_VALUE)) {
+            history_fail(history, VIOLATION(ORACLE_PHANTOM_VALUES, now, .key = named(key)),
+                         "write #%u came back for key %u, and no such write was ever issued", id,
+                         key);
+            return false;
+        }
+        if (write->outcome == WRITE_NOT_WRITTEN) {
+            history_fail(history, VIOLATION(ORACLE_PHANTOM_VALUES, now, .writes = {id}),
+                         "write #%u to key %u is there although its client was told that nothing "
+                         "was written",
+                         id, key);
+            return false;
+        }
+        if (write->visible > now.nanoseconds)
+            write->visible = now.nanoseconds;
+    }
+    return true;
+}
+
