@@ -1,8 +1,10 @@
 #include "reports/freshness.h"
 
+#include "harness/base/exit_code.h"
+#include "harness/base/machine.h"
 #include "harness/base/progress.h"
 #include "harness/run/run.h"
-#include "reports/crew.h"
+#include "harness/runner/runner.h"
 #include "reports/visibility.h"
 
 #include <math.h>
@@ -47,9 +49,10 @@ static void take_operation(struct freshness *freshness, const struct logged_oper
             visibility_read(operation->since_write, operation->is_stale);
 }
 
-static void take_run(struct freshness *freshness, const struct operation_log *log) {
-    for (uint32_t i = 0; i < log->count; i++)
-        take_operation(freshness, &log->operations[i]);
+static void take_run(struct freshness *freshness, struct bytes answer) {
+    const struct logged_operation *operations = (const void *)answer.data;
+    for (size_t i = 0; i < answer.size / sizeof *operations; i++)
+        take_operation(freshness, &operations[i]);
     for (uint32_t i = 0; i < freshness->scenario->group_count; i++) {
         series_end_run(&freshness->groups[i].read_times);
         series_end_run(&freshness->groups[i].write_times);
@@ -65,31 +68,37 @@ struct seeds {
     struct progress *progress;
 };
 
-static void *run_seed(void *context, uint32_t piece) {
+static bool run_seed(void *context, uint64_t job, struct child *child) {
     const struct seeds *seeds = context;
     const struct scenario *scenario = seeds->freshness->scenario;
     struct run_result result;
     struct run *run =
-        run_create_with(scenario, seeds->first + piece, &(struct run_setup){.keeps_log = true});
+        run_create_with(scenario, seeds->first + job, &(struct run_setup){.keeps_log = true});
     run_execute(run, (struct instant){scenario->duration.nanoseconds}, &result);
-    return run;
+    const struct operation_log *log = run_history(run)->log;
+    child_answer(child, bytes_of(log->operations, log->count * sizeof *log->operations),
+                 (struct bytes){0});
+    run_destroy(run);
+    return true;
 }
 
-static void take_seed(void *context, uint32_t piece, void *result) {
+static bool take_seed(void *context, const struct job_end *end) {
     const struct seeds *seeds = context;
-    (void)piece;
-    take_run(seeds->freshness, run_history(result)->log);
-    run_destroy(result);
+    runner_insist(end);
+    take_run(seeds->freshness, buffer_bytes(&end->answer));
     progress_show(seeds->progress, ++seeds->freshness->runs, "measured");
+    return true;
 }
 
 void freshness_measure(struct freshness *freshness, uint64_t first_seed, uint64_t last_seed,
                        struct progress *progress) {
     struct seeds seeds = {freshness, first_seed, progress};
-    crew_work(&(struct crew_task){.context = &seeds,
-                                  .count = (uint32_t)(last_seed - first_seed + 1),
-                                  .work = run_seed,
-                                  .take = take_seed});
+    if (!runner_run(&(struct runner_task){.context = &seeds,
+                                          .work = run_seed,
+                                          .take = take_seed,
+                                          .count = last_seed - first_seed + 1,
+                                          .at_once = machine_count_processors()}))
+        exit(EXIT_PROGRAM_FAILED);
     for (uint32_t i = 0; i < freshness->scenario->group_count; i++) {
         series_sort(&freshness->groups[i].read_times);
         series_sort(&freshness->groups[i].write_times);

@@ -1,7 +1,6 @@
 #include "reports/plot.h"
 
 #include "harness/base/output.h"
-#include "harness/sweep/worker_child.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -35,7 +34,7 @@ static bool draw(const char *directory, const char *script) {
     int messages = memfd_create("gnuplot", MFD_CLOEXEC);
     bool is_drawn = messages >= 0 && run_gnuplot(directory, script, messages);
     if (messages >= 0 && !is_drawn)
-        worker_read(messages, MESSAGES_SIZE, &told);
+        output_read_back(messages, MESSAGES_SIZE, &told);
     if (told.size > 0)
         fwrite(told.data, 1, told.size, stderr);
     buffer_deinit(&told);

@@ -1,10 +1,15 @@
 #include "harness/base/machine.h"
 
+#include "engine/base/check.h"
+
 #include <sched.h>
+#include <signal.h>
+#include <sys/resource.h>
+#include <sys/wait.h>
 #include <time.h>
 
 static uint64_t clock_nanoseconds(clockid_t clock) {
-    struct timespec time;
+    struct timespec time = {0};
     clock_gettime(clock, &time);
     return (uint64_t)time.tv_sec * 1000000000U + (uint64_t)time.tv_nsec;
 }
@@ -19,8 +24,37 @@ uint64_t cpu_nanoseconds(void) {
     return clock_nanoseconds(CLOCK_THREAD_CPUTIME_ID);
 }
 
+uint64_t cpu_nanoseconds_of(pid_t process) {
+    clockid_t clock;
+    return clock_getcpuclockid(process, &clock) == 0 ? clock_nanoseconds(clock) : 0;
+}
+
 uint64_t machine_count_processors(void) {
     cpu_set_t set;
     int count = sched_getaffinity(0, sizeof set, &set) == 0 ? CPU_COUNT(&set) : 1;
     return count < JOBS_MAX ? (uint64_t)count : JOBS_MAX;
+}
+
+int machine_wait_for(pid_t child, uint64_t *cpu) {
+    struct rusage usage = {0};
+    int status = 0;
+    CHECK(wait4(child, &status, 0, &usage) == child);
+    *cpu += (uint64_t)(usage.ru_utime.tv_sec + usage.ru_stime.tv_sec) * 1000000000U +
+            (uint64_t)(usage.ru_utime.tv_usec + usage.ru_stime.tv_usec) * 1000U;
+    return status;
+}
+
+static volatile sig_atomic_t interrupt;
+
+static void on_interrupt(int number) {
+    interrupt = number;
+}
+
+void machine_note_interrupt(int number) {
+    struct sigaction action = {.sa_handler = on_interrupt, .sa_flags = SA_RESTART};
+    CHECK(sigaction(number, &action, NULL) == 0);
+}
+
+int machine_interrupt(void) {
+    return interrupt;
 }

@@ -1,4 +1,4 @@
-/* machine: the clocks and processors of the real machine. No run depends on them.
+/* machine: clocks, processors and signals of the real machine. No run depends on them.
  *
  *     uint64_t before = cpu_nanoseconds();
  */
@@ -6,13 +6,22 @@
 #define DUNLIN_HARNESS_MACHINE_H
 
 #include <stdint.h>
+#include <sys/types.h>
 
 enum { JOBS_MAX = 256 };
 
 uint64_t wall_nanoseconds(void);
 /* Of this process alone. */
 uint64_t cpu_nanoseconds(void);
+uint64_t cpu_nanoseconds_of(pid_t process);
 /* That this process may use, up to JOBS_MAX: a container has fewer than the machine. */
 uint64_t machine_count_processors(void);
+/* Returns the status of the child's end, and adds the processor time that it took to `cpu`. */
+int machine_wait_for(pid_t child, uint64_t *cpu);
+
+/* From now on this signal only sets machine_interrupt(), also in new children. */
+void machine_note_interrupt(int number);
+/* The signal that came; 0: none. */
+int machine_interrupt(void);
 
 #endif

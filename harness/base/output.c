@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 enum { PATH_LENGTH_MAX = 4095, DIRECTORY_MODE = 0777 };
 
@@ -50,4 +51,12 @@ bool output_file_close(FILE *file, const char *path, const struct buffer *text) 
     if (text->size > 0)
         fwrite(text->data, 1, text->size, file);
     return output_file_end(file, path);
+}
+
+void output_read_back(int file, size_t limit, struct buffer *to) {
+    off_t size = lseek(file, 0, SEEK_END);
+    size_t wanted = size < 0 ? 0 : (size_t)size < limit ? (size_t)size : limit;
+    uint8_t *into = buffer_reserve(to, wanted + 1);
+    ssize_t got = pread(file, into, wanted, 0);
+    to->size += got > 0 ? (size_t)got : 0;
 }

@@ -92,5 +92,5 @@ int sim_command_explore(int count, char **arguments) {
     int code =
         is_good && make_directory(&settings, out) ? search_run(&settings, &inputs) : EXIT_USAGE;
     inputs_deinit(&inputs);
-    return command_end(code, trial_interrupt());
+    return command_end(code, machine_interrupt());
 }

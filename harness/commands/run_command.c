@@ -1,10 +1,11 @@
 #include "harness/base/output.h"
 #include "harness/commands/sim_command.h"
-#include "harness/sweep/pool.h"
 #include "harness/sweep/results.h"
 #include "harness/sweep/shard.h"
+#include "harness/sweep/sweep_runs.h"
 
 #include <errno.h>
+#include <signal.h>
 #include <stdlib.h>
 #include <unistd.h>
 
@@ -32,7 +33,7 @@ static const char HELP[] =
 
 struct run_options {
     struct sweep sweep;
-    struct pool_settings pool;
+    struct sweep_runs runs;
     struct results results;
     bool fails_fast;
     const char *out;
@@ -45,7 +46,7 @@ static struct operands read_options(struct run_options *options, int count, char
     int seconds = 0;
     const struct option_row rows[] = {
         SEED_OPTIONS(&seeds, "every seed from A to B (default: seed 1)"),
-        command_jobs_option(&options->pool.jobs),
+        command_jobs_option(&options->runs.at_once),
         option_flag("--fail-fast", &options->fails_fast, "stop at the first failure"),
         option_flag("-q, --quiet", &results->quiet,
                     "lines only for failures, and for each cause only the first"),
@@ -69,7 +70,7 @@ static struct operands read_options(struct run_options *options, int count, char
                                     .last_seed = seeds.last,
                                     .shard = shard.number,
                                     .shards = shard.of};
-    options->pool.common.seconds_max = (unsigned)seconds;
+    options->runs.seconds_max = (unsigned)seconds;
     return files;
 }
 
@@ -84,18 +85,20 @@ static bool make_out(const struct run_options *options, char *directory, size_t 
     return output_directory_make(directory) && shard_write_head(&head, sweep_digest(sweep));
 }
 
-static void run_pool(struct run_options *options, int *signal) {
-    struct run_report report;
-    struct pool *pool = pool_create(&options->sweep, &options->pool);
-    while (pool_next(pool, &report)) {
-        results_add(&options->results, &report);
-        if (options->fails_fast && run_report_property(&report) != NULL)
-            break;
+static bool take_report(void *context, const struct run_report *report) {
+    struct run_options *options = context;
+    results_add(&options->results, report);
+    return !options->fails_fast || run_report_property(report) == NULL;
+}
+
+/* A signal that the caller ignores, as nohup does, stays ignored. */
+static void note_interrupts(void) {
+    static const int ENDING[] = {SIGINT, SIGTERM, SIGHUP};
+    for (size_t i = 0; i < sizeof ENDING / sizeof ENDING[0]; i++) {
+        struct sigaction now;
+        if (sigaction(ENDING[i], NULL, &now) == 0 && now.sa_handler != SIG_IGN)
+            machine_note_interrupt(ENDING[i]);
     }
-    if (pool_is_broken(pool))
-        options->results.worst = EXIT_PROGRAM_FAILED;
-    *signal = pool_signal(pool);
-    pool_destroy(pool);
 }
 
 /* Release 0.1 wrote the same lines as results.json. A hard link keeps both names whole at every
@@ -111,25 +114,31 @@ static void link_former_name(const char *directory, const char *lines) {
 
 static int run_all(struct run_options *options) {
     char directory[PATH_SIZE], lines[PATH_SIZE + 16];
-    int ended_by = 0;
     if (options->out != NULL) {
         if (!make_out(options, directory, sizeof directory))
             return EXIT_USAGE;
         snprintf(lines, sizeof lines, "%s/results.jsonl", directory);
         options->results.settings.lines = lines;
-        options->pool.common.out = directory;
+        options->runs.out = directory;
     }
-    options->pool.common.known = &options->results.causes;
+    options->runs.sweep = &options->sweep;
+    options->runs.known = &options->results.causes;
+    options->runs.is_interruptible = true;
+    options->runs.context = options;
+    options->runs.take = take_report;
     if (!results_begin(&options->results, sweep_size(&options->sweep)))
         return EXIT_USAGE;
     if (options->out != NULL)
         link_former_name(directory, lines);
-    run_pool(options, &ended_by);
-    return command_end(results_end(&options->results), ended_by);
+    note_interrupts();
+    if (!sweep_runs_do(&options->runs))
+        options->results.worst = EXIT_PROGRAM_FAILED;
+    int code = results_end(&options->results);
+    return command_end(code, machine_interrupt());
 }
 
 int sim_command_run(int count, char **arguments) {
-    struct run_options options = {.pool = {.jobs = machine_count_processors()}};
+    struct run_options options = {.runs = {.at_once = machine_count_processors()}};
     struct operands files = read_options(&options, count, arguments);
     if (files.count == 0)
         return options_refuse("which scenario file?");

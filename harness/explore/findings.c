@@ -2,15 +2,14 @@
 
 #include "engine/base/hash.h"
 #include "harness/base/exit_code.h"
+#include "harness/base/machine.h"
 #include "harness/base/output.h"
 #include "harness/shrink/case_file.h"
-#include "harness/sweep/worker.h"
+#include "harness/sweep/sweep_runs.h"
 
 #include <errno.h>
 #include <inttypes.h>
 #include <limits.h>
-#include <sys/resource.h>
-#include <sys/wait.h>
 
 static FILE *open_file(const struct findings *findings, const char *name) {
     char path[PATH_MAX];
@@ -108,34 +107,28 @@ static void shrink_case(struct findings *findings, struct bytes text, const char
     buffer_deinit(&problem);
 }
 
-static void take_story(struct findings *findings, struct worker *worker) {
-    struct run_report report;
-    struct buffer memory = {0}, line = {0};
-    struct rusage usage = {0};
-    int status = 0;
-    while (wait4(worker->process, &status, 0, &usage) < 0 && errno == EINTR)
-        continue;
-    findings->cpu_nanoseconds += trial_cpu_of(&usage);
-    worker_collect(worker, status);
-    if (worker_next_report(worker, &report, &memory)) {
-        (void)causes_add(&findings->cases, &report);
-        run_report_append_json(&report, &line);
-        write_record(findings, findings->results, &line);
-        findings->told++;
-    }
-    worker_release(worker);
-    buffer_deinit(&memory);
+static bool take_story(void *context, const struct run_report *report) {
+    struct findings *findings = context;
+    struct buffer line = {0};
+    (void)causes_add(&findings->cases, report);
+    run_report_append_json(report, &line);
+    write_record(findings, findings->results, &line);
+    findings->told++;
+    return true;
 }
 
 static void tell_story(struct findings *findings, char *path) {
     struct sweep sweep = {.first_seed = 1, .last_seed = 1, .shard = 1, .shards = 1};
     struct causes none = {0};
-    struct worker_task task = {
-        .sweep = &sweep, .stretch = {.count = 1}, .out = findings->directory, .known = &none};
-    struct worker worker = {0};
-    if (sweep_open(&sweep, &path, 1) && sweep_next(&sweep, &task.stretch.first) &&
-        worker_start(&worker, &task))
-        take_story(findings, &worker);
+    struct sweep_runs runs = {.sweep = &sweep,
+                              .at_once = 1,
+                              .out = findings->directory,
+                              .known = &none,
+                              .context = findings,
+                              .take = take_story};
+    if (sweep_open(&sweep, &path, 1))
+        (void)sweep_runs_do(&runs);
+    findings->cpu_nanoseconds += runs.cpu_nanoseconds;
     sweep_close(&sweep);
 }
 

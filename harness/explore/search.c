@@ -49,7 +49,7 @@ static uint64_t cpu_used(const struct search *search) {
 
 static bool may_start(const struct search *search) {
     const struct search_settings *settings = search->settings;
-    return !trial_is_interrupted() && !corpus_is_broken(search->corpus) &&
+    return machine_interrupt() == 0 && !corpus_is_broken(search->corpus) &&
            !(settings->fails_fast && search->findings.failures > 0) &&
            (settings->runs == 0 || search->log.runs + search->busy < settings->runs) &&
            (settings->cpu_seconds == 0 || cpu_used(search) / SECOND < settings->cpu_seconds) &&
@@ -97,7 +97,7 @@ static void finish_job(struct search *search, struct job *job) {
     uint64_t cost = outcome.result.events + RUN_COST + job->candidate.text.size / BYTES_PER_EVENT;
     search->cpu_of_runs += outcome.cpu_nanoseconds;
     candidates_charge(search->candidates, &job->candidate, cost);
-    if (trial_is_interrupted())
+    if (machine_interrupt() != 0)
         return;
     if (!outcome.is_scenario) {
         search->log.unreadable += job->candidate.stream == STREAM_KEPT;
@@ -131,10 +131,10 @@ static void start_jobs(struct search *search) {
 }
 
 static void finish_jobs(struct search *search) {
-    if (poll(search->channels, search->settings->jobs, LOOK_EVERY_MILLISECONDS) <= 0)
-        return;
+    bool any = poll(search->channels, search->settings->jobs, LOOK_EVERY_MILLISECONDS) > 0;
     for (uint32_t i = 0; i < search->settings->jobs; i++) {
-        if (search->channels[i].revents == 0)
+        const struct pollfd *channel = &search->channels[i];
+        if (channel->fd < 0 || !(machine_interrupt() != 0 || (any && channel->revents != 0)))
             continue;
         search->channels[i].fd = -1;
         search->busy--;
@@ -194,7 +194,7 @@ int search_run(const struct search_settings *settings, struct inputs *inputs) {
     search->log.unreadable += candidates_damaged(search->candidates);
     if (is_ready &&
         (!search_log_end(&search->log, cpu_used(search), kinds) ||
-         !write_head(search, !trial_is_interrupted()) || corpus_is_broken(search->corpus)))
+         !write_head(search, machine_interrupt() == 0) || corpus_is_broken(search->corpus)))
         code = EXIT_PROGRAM_FAILED;
     candidates_destroy(search->candidates);
     corpus_destroy(search->corpus);

@@ -24,7 +24,7 @@ struct search_settings {
     bool keeps_corpus;
 };
 
-/* Returns the exit code. SIGINT and SIGTERM end it early (trial_interrupt()). */
+/* Returns the exit code. SIGINT and SIGTERM end it early (machine_interrupt()). */
 int search_run(const struct search_settings *settings, struct inputs *inputs);
 
 #endif

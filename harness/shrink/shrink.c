@@ -231,12 +231,12 @@ bool shrink_try_seeds(struct shrinking *shrinking, struct tree *changed, uint64_
 }
 
 bool shrink_is_over(const struct shrinking *shrinking) {
-    return trial_is_interrupted() ||
+    return machine_interrupt() != 0 ||
            shrinking->cpu_nanoseconds >= shrinking->cpu_seconds_max * SECOND;
 }
 
 bool shrink_may_search(const struct shrinking *shrinking) {
-    return !trial_is_interrupted() &&
+    return machine_interrupt() == 0 &&
            shrinking->cpu_nanoseconds < shrinking->cpu_seconds_max * SECOND / 8 * 7;
 }
 

@@ -1,9 +1,9 @@
 #include "harness/shrink/trial.h"
 
 #include "harness/base/exit_code.h"
-#include "harness/base/kept_memory.h"
 #include "harness/base/machine.h"
 #include "harness/run/watchdog.h"
+#include "harness/runner/child.h"
 
 #include <fcntl.h>
 #include <poll.h>
@@ -12,10 +12,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/mman.h>
-#include <sys/resource.h>
-#include <sys/socket.h>
 #include <sys/wait.h>
-#include <time.h>
 #include <unistd.h>
 
 extern char **environ;
@@ -33,34 +30,14 @@ struct desk {
 };
 
 struct laboratory {
-    pid_t child; /* 0: none */
-    int channel; /* a word each way for each trial */
-    int errors;  /* what the child says before it ends */
-    uint64_t cpu_of_child;
+    struct child *child;
+    int channel; /* of the trial under way */
     struct desk *desk;
 };
 
-/* --- interrupts ------------------------------------------------------------------------------- */
-
-static volatile sig_atomic_t interrupted, child_at_work;
-
-static void on_interrupt(int number) {
-    interrupted = number;
-    if (child_at_work != 0)
-        kill(child_at_work, SIGKILL);
-}
-
 void trial_obey_interrupts(void) {
-    struct sigaction action = {.sa_handler = on_interrupt, .sa_flags = SA_RESTART};
-    CHECK(sigaction(SIGINT, &action, NULL) == 0 && sigaction(SIGTERM, &action, NULL) == 0);
-}
-
-bool trial_is_interrupted(void) {
-    return interrupted != 0;
-}
-
-int trial_interrupt(void) {
-    return interrupted;
+    machine_note_interrupt(SIGINT);
+    machine_note_interrupt(SIGTERM);
 }
 
 /* --- the child -------------------------------------------------------------------------------- */
@@ -125,66 +102,27 @@ static void run_here(struct desk *desk) {
     outcome->cpu_nanoseconds = cpu_nanoseconds() - cpu;
 }
 
-/* Until the parent has gone. */
-static _Noreturn void serve(const struct laboratory *laboratory) {
-    char word;
-    child_at_work = 0;
-    dup2(laboratory->errors, STDERR_FILENO);
-    kept_memory_begin();
-    while (read(laboratory->channel, &word, 1) == 1) {
-        run_here(laboratory->desk);
-        if (write(laboratory->channel, &word, 1) != 1)
-            break;
-    }
-    _exit(EXIT_PASSED);
+static bool do_trial(void *context, uint64_t job, struct child *child) {
+    (void)job;
+    (void)child;
+    run_here(context);
+    return true;
 }
 
-static void begin_child(struct laboratory *laboratory) {
-    int ends[2];
-    CHECK(socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) == 0);
-    fflush(NULL);
-    laboratory->child = fork();
-    CHECK(laboratory->child >= 0);
-    laboratory->channel = ends[laboratory->child == 0];
-    close(ends[laboratory->child != 0]);
-    if (laboratory->child == 0)
-        serve(laboratory);
-    child_at_work = laboratory->child;
-}
-
-uint64_t trial_cpu_of(const struct rusage *usage) {
-    return (uint64_t)(usage->ru_utime.tv_sec + usage->ru_stime.tv_sec) * 1000000000u +
-           (uint64_t)(usage->ru_utime.tv_usec + usage->ru_stime.tv_usec) * 1000u;
-}
-
-static int end_child(struct laboratory *laboratory, uint64_t *cpu) {
-    struct rusage usage = {0};
-    int status = 0;
-    child_at_work = 0;
-    /* Children of other laboratories have inherited this end, so closing it would tell nothing. */
-    shutdown(laboratory->channel, SHUT_RDWR);
-    close(laboratory->channel);
-    CHECK(wait4(laboratory->child, &status, 0, &usage) == laboratory->child);
-    laboratory->child = 0;
-    *cpu = trial_cpu_of(&usage);
-    return status;
-}
+/* --- the parent ------------------------------------------------------------------------------- */
 
 struct laboratory *laboratory_open(void) {
     struct laboratory *laboratory = calloc(1, sizeof *laboratory);
     CHECK(laboratory != NULL);
-    laboratory->errors = memfd_create("stderr", MFD_CLOEXEC);
     laboratory->desk = mmap(NULL, sizeof *laboratory->desk, PROT_READ | PROT_WRITE,
                             MAP_SHARED | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
-    CHECK(laboratory->errors >= 0 && laboratory->desk != MAP_FAILED);
+    CHECK(laboratory->desk != MAP_FAILED);
+    laboratory->child = child_create(do_trial, laboratory->desk);
     return laboratory;
 }
 
 void laboratory_close(struct laboratory *laboratory) {
-    uint64_t cpu;
-    if (laboratory->child != 0)
-        (void)end_child(laboratory, &cpu);
-    close(laboratory->errors);
+    child_destroy(laboratory->child);
     munmap(laboratory->desk, sizeof *laboratory->desk);
     free(laboratory);
 }
@@ -194,13 +132,13 @@ const struct written_operations *trial_operations(const struct laboratory *labor
 }
 
 /* "check failed: a < b (FILE:12)" names the check up to its place, which changes. */
-static void note_check(int errors, int status, struct outcome *outcome) {
+static void note_check(const struct job_end *end, struct outcome *outcome) {
     char said[sizeof outcome->sentence] = "";
-    ssize_t size = pread(errors, said, sizeof said - 1, 0);
-    said[size < 0 ? 0 : size] = 0;
+    if (end->said.size > 0)
+        snprintf(said, sizeof said, "%.*s", (int)end->said.size, (const char *)end->said.data);
     said[strcspn(said, "\n")] = 0;
-    if (said[0] == 0 && WIFSIGNALED(status))
-        snprintf(said, sizeof said, "it was ended by a signal: %s", strsignal(WTERMSIG(status)));
+    if (said[0] == 0 && end->signal != 0)
+        snprintf(said, sizeof said, "it was ended by a signal: %s", strsignal(end->signal));
     const char *place = strstr(said, " (");
     outcome->fails = outcome->reason.is_check = true;
     memcpy(outcome->sentence, said, sizeof said);
@@ -208,20 +146,14 @@ static void note_check(int errors, int status, struct outcome *outcome) {
              place == NULL ? REASON_MAX - 1 : (int)(place - said), said);
 }
 
-static uint64_t cpu_of_process(pid_t process) {
-    clockid_t clock;
-    struct timespec time = {0};
-    if (clock_getcpuclockid(process, &clock) == 0)
-        (void)clock_gettime(clock, &time);
-    return (uint64_t)time.tv_sec * 1000000000u + (uint64_t)time.tv_nsec;
-}
-
-/* Waits until the child answers, ends, or has used so much processor time since it began. */
-static bool is_in_time(const struct laboratory *laboratory, uint64_t until) {
+/* Waits until the child answers or ends, or the trial is to be given up. */
+static bool is_in_time(const struct laboratory *laboratory) {
     enum { LOOK_EVERY_MILLISECONDS = 10 };
+    uint64_t most = laboratory->desk->trial.cpu_nanoseconds_max;
     struct pollfd channel = {.fd = laboratory->channel, .events = POLLIN};
     while (poll(&channel, 1, LOOK_EVERY_MILLISECONDS) <= 0) {
-        if (cpu_of_process(laboratory->child) > until)
+        if (machine_interrupt() != 0 ||
+            (most > 0 && child_cpu_nanoseconds(laboratory->child) > most))
             return false;
     }
     return true;
@@ -229,7 +161,6 @@ static bool is_in_time(const struct laboratory *laboratory, uint64_t until) {
 
 int trial_start(struct laboratory *laboratory, const struct trial *trial, struct bytes text) {
     struct desk *desk = laboratory->desk;
-    char word = 0;
     CHECK(text.size <= sizeof desk->text);
     memcpy(desk->text, text.data, text.size);
     desk->text_size = text.size;
@@ -237,37 +168,27 @@ int trial_start(struct laboratory *laboratory, const struct trial *trial, struct
     desk->outcome = (struct outcome){0};
     desk->log = (struct written_operations){.operations = desk->operations,
                                             .capacity = OPERATIONS_LOGGED_MAX};
-    if (laboratory->child == 0)
-        begin_child(laboratory);
-    (void)send(laboratory->channel, &word, 1, MSG_NOSIGNAL); /* it fails if the child has ended */
+    laboratory->channel = child_ask(laboratory->child, 0);
+    CHECK(laboratory->channel >= 0);
     return laboratory->channel;
 }
 
 void trial_finish(struct laboratory *laboratory, struct outcome *outcome) {
-    const struct desk *desk = laboratory->desk;
-    char word;
-    uint64_t most = desk->trial.cpu_nanoseconds_max;
-    bool given_up = most > 0 && !is_in_time(laboratory, laboratory->cpu_of_child + most);
-    if (given_up)
-        kill(laboratory->child, SIGKILL);
-    /* A child that ended answers nothing. */
-    bool answered = !given_up && read(laboratory->channel, &word, 1) == 1;
-    if (answered) {
-        *outcome = desk->outcome;
-        laboratory->cpu_of_child = cpu_of_process(laboratory->child);
-        return;
+    struct job_end end = {0};
+    bool is_given_up = !is_in_time(laboratory);
+    if (is_given_up)
+        child_kill(laboratory->child);
+    child_finish(laboratory->child, &end);
+    if (end.is_done && !is_given_up) {
+        *outcome = laboratory->desk->outcome;
+    } else {
+        *outcome = (struct outcome){.is_scenario = true,
+                                    .engine_checked = end.engine_checked,
+                                    .cpu_nanoseconds = end.cpu_nanoseconds};
+        if (!is_given_up && machine_interrupt() == 0)
+            note_check(&end, outcome);
     }
-    uint64_t cpu;
-    int status = end_child(laboratory, &cpu);
-    *outcome = (struct outcome){.is_scenario = true};
-    if (!given_up && !trial_is_interrupted())
-        note_check(laboratory->errors, status, outcome);
-    outcome->cpu_nanoseconds =
-        cpu - (cpu < laboratory->cpu_of_child ? cpu : laboratory->cpu_of_child);
-    laboratory->cpu_of_child = 0;
-    outcome->engine_checked = WIFEXITED(status) && WEXITSTATUS(status) == EXIT_PROPERTY_FAILED;
-    CHECK(!WIFEXITED(status) || WEXITSTATUS(status) != EXIT_PASSED);
-    CHECK(ftruncate(laboratory->errors, 0) == 0 && lseek(laboratory->errors, 0, SEEK_SET) == 0);
+    job_end_deinit(&end);
 }
 
 void trial_run(struct laboratory *laboratory, const struct trial *trial, struct bytes text,
@@ -292,17 +213,14 @@ bool trial_passes_with(const char *program, const char *path, uint64_t seed, uin
              (unsigned long long)(seed + seeds - 1));
     const char *const words[] = {program,  "run", path,      "--seeds",     range,
                                  "--jobs", "1",   "--quiet", "--fail-fast", NULL};
-    struct rusage usage = {0};
     posix_spawn_file_actions_t actions;
     pid_t child;
-    int status = -1;
     posix_spawn_file_actions_init(&actions);
     posix_spawn_file_actions_addopen(&actions, STDOUT_FILENO, "/dev/null", O_WRONLY, 0);
     posix_spawn_file_actions_addopen(&actions, STDERR_FILENO, "/dev/null", O_WRONLY, 0);
     bool begun =
         posix_spawn(&child, program, &actions, NULL, (char **)(uintptr_t)words, environ) == 0;
     posix_spawn_file_actions_destroy(&actions);
-    bool ended = begun && wait4(child, &status, 0, &usage) == child;
-    *cpu += trial_cpu_of(&usage);
-    return ended && WIFEXITED(status) && WEXITSTATUS(status) == EXIT_PASSED;
+    int status = begun ? machine_wait_for(child, cpu) : -1;
+    return begun && WIFEXITED(status) && WEXITSTATUS(status) == EXIT_PASSED;
 }

@@ -1,9 +1,4 @@
-/* trial: runs a scenario in a process of its own, and tells whether and why it fails.
- *
- *     parent --text, seed--> child: run --outcome--> parent --text, seed--> the same child ...
- *
- * One child runs many trials, which spares most of the time that a new process takes. When the
- * engine breaks a check the child ends, and the next trial begins another one.
+/* trial: runs a scenario in a child process (child.h), and tells whether and why it fails.
  *
  *     struct laboratory *laboratory = laboratory_open();
  *     struct trial trial = {.seed = 7};
@@ -81,11 +76,8 @@ void trial_run(struct laboratory *laboratory, const struct trial *trial, struct 
 int trial_start(struct laboratory *laboratory, const struct trial *trial, struct bytes text);
 void trial_finish(struct laboratory *laboratory, struct outcome *outcome);
 /* From now on SIGINT and SIGTERM end the trial under way, whose outcome says nothing then, and not
- * the program. */
+ * the program (machine_interrupt()). */
 void trial_obey_interrupts(void);
-bool trial_is_interrupted(void);
-/* The signal that came; 0: none. */
-int trial_interrupt(void);
 /* What the clients of the last trial did, also when the engine broke a check. */
 const struct written_operations *trial_operations(const struct laboratory *laboratory);
 
@@ -96,9 +88,5 @@ const char *reason_name(const struct reason *reason);
  * the processor time that it took to `cpu`. */
 bool trial_passes_with(const char *program, const char *path, uint64_t seed, uint32_t seeds,
                        uint64_t *cpu);
-
-/* Processor time in nanoseconds, of user and system together. */
-struct rusage;
-uint64_t trial_cpu_of(const struct rusage *usage);
 
 #endif

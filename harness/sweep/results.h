@@ -1,5 +1,5 @@
 /* results: what came of many runs, for people, programs and build servers. `run` fills it from its
- * workers, `merge` from the files of shards.
+ * its runs, `merge` from the files of shards.
  *
  *     each run     a line, or with --jsonl an object            standard output
  *                  a case of the JUnit file, a line of results.jsonl

@@ -1,8 +1,10 @@
 /* The runs, and what is taken from them. */
+#include "harness/base/exit_code.h"
+#include "harness/base/machine.h"
 #include "harness/base/progress.h"
 #include "harness/faults/schedule.h"
 #include "harness/run/run.h"
-#include "reports/crew.h"
+#include "harness/runner/runner.h"
 #include "reports/tradeoff/tradeoff.h"
 #include "reports/visibility.h"
 #include "server/text/quoting.h"
@@ -21,8 +23,15 @@ struct piece {
     struct scenario *scenario;
     struct buffer prefixes;
     struct split split;
-    struct run *run;
     uint64_t bytes_sent; /* by nodes */
+};
+
+/* What a child answers. Of a calm run, the operations follow. */
+struct measured {
+    uint64_t bytes_sent;
+    uint32_t operation_count;
+    struct split_answers split;
+    struct run_answers answers;
 };
 
 /* --- one run ---------------------------------------------------------------------------------- */
@@ -170,50 +179,58 @@ static void count_sent(void *context, struct instant at, uint32_t host,
         piece->bytes_sent += effect->bytes.size;
 }
 
-static void take_traffic(const struct piece *piece, struct traffic *traffic) {
-    traffic->bytes += piece->bytes_sent;
-    traffic->requests += run_history(piece->run)->log->count;
-}
-
-static void *simulate(void *context, uint32_t number) {
+static bool simulate(void *context, uint64_t job, struct child *child) {
     const struct plan *plan = context;
-    struct piece *piece = &plan->pieces.items[number];
+    struct piece *piece = &plan->pieces.items[job];
     struct run_result result;
     piece->scenario = copy_for(plan->scenario, piece);
-    piece->run =
+    struct run *run =
         run_create_with(piece->scenario, piece->seed, &(struct run_setup){.keeps_log = true});
-    world_observe(run_world(piece->run),
-                  &(struct world_observer){.context = piece, .effect = count_sent});
-    run_execute(piece->run, (struct instant){piece->scenario->duration.nanoseconds}, &result);
-    return piece;
-}
-
-static void take(void *context, uint32_t number, void *result) {
-    struct plan *plan = context;
-    struct piece *piece = result;
-    struct tradeoff_row *row = piece->row;
-    (void)number;
-    row->operations += run_history(piece->run)->log->count;
-    if (piece->trial == TRIAL_CALM && piece->quorum == STRICT) {
-        take_linearizable_times(run_history(piece->run)->log, row->linearizable_times);
-        take_traffic(piece, &row->linearizable_traffic);
-    } else if (piece->trial == TRIAL_CALM) {
-        take_times(run_history(piece->run)->log, row);
-        take_traffic(piece, &row->traffic);
-        row->runs++;
-    } else if (piece->trial == TRIAL_SPLIT) {
-        split_take_answers(run_history(piece->run)->log, split_times_of(&plan->scenario->cluster),
-                           LIST_ADD(&row->splits[piece->quorum]));
-    } else {
-        struct run_answers *answers = LIST_ADD(&row->answers[piece->quorum]);
-        *answers = (struct run_answers){0};
-        take_answers(piece->run, answers);
-    }
-    run_destroy(piece->run);
+    world_observe(run_world(run), &(struct world_observer){.context = piece, .effect = count_sent});
+    run_execute(run, (struct instant){piece->scenario->duration.nanoseconds}, &result);
+    const struct operation_log *log = run_history(run)->log;
+    struct measured measured = {.bytes_sent = piece->bytes_sent, .operation_count = log->count};
+    if (piece->trial == TRIAL_SPLIT)
+        split_take_answers(log, split_times_of(&plan->scenario->cluster), &measured.split);
+    if (piece->trial == TRIAL_FAULTS)
+        take_answers(run, &measured.answers);
+    size_t size = piece->trial == TRIAL_CALM ? log->count * sizeof *log->operations : 0;
+    child_answer(child, bytes_of(&measured, sizeof measured), bytes_of(log->operations, size));
+    run_destroy(run);
     free(piece->scenario);
     buffer_deinit(&piece->prefixes);
     split_deinit(&piece->split);
+    return true;
+}
+
+static void take_traffic(const struct measured *measured, struct traffic *traffic) {
+    traffic->bytes += measured->bytes_sent;
+    traffic->requests += measured->operation_count;
+}
+
+static bool take(void *context, const struct job_end *end) {
+    struct plan *plan = context;
+    const struct piece *piece = &plan->pieces.items[end->job];
+    struct tradeoff_row *row = piece->row;
+    runner_insist(end);
+    struct measured *measured = (void *)end->answer.data;
+    struct operation_log log = {.operations = (void *)(measured + 1),
+                                .count = measured->operation_count};
+    row->operations += measured->operation_count;
+    if (piece->trial == TRIAL_CALM && piece->quorum == STRICT) {
+        take_linearizable_times(&log, row->linearizable_times);
+        take_traffic(measured, &row->linearizable_traffic);
+    } else if (piece->trial == TRIAL_CALM) {
+        take_times(&log, row);
+        take_traffic(measured, &row->traffic);
+        row->runs++;
+    } else if (piece->trial == TRIAL_SPLIT) {
+        *LIST_ADD(&row->splits[piece->quorum]) = measured->split;
+    } else {
+        *LIST_ADD(&row->answers[piece->quorum]) = measured->answers;
+    }
     progress_show(plan->progress, ++plan->done, "measured");
+    return true;
 }
 
 void tradeoff_measure(struct tradeoff *tradeoff, uint64_t first_seed, struct progress *progress) {
@@ -240,7 +257,11 @@ void tradeoff_measure(struct tradeoff *tradeoff, uint64_t first_seed, struct pro
         plan.done += row->runs * (pieces - first);
         progress->total += (row->wanted > row->runs ? row->wanted : row->runs) * (pieces - first);
     }
-    crew_work(&(struct crew_task){
-        .context = &plan, .count = plan.pieces.count, .work = simulate, .take = take});
+    if (!runner_run(&(struct runner_task){.context = &plan,
+                                          .work = simulate,
+                                          .take = take,
+                                          .count = plan.pieces.count,
+                                          .at_once = machine_count_processors()}))
+        exit(EXIT_PROGRAM_FAILED);
     LIST_DEINIT(&plan.pieces);
 }

@@ -1,0 +1,279 @@
+#include "harness/sweep/sweep_runs.h"
+
+#include "harness/base/breakdown.h"
+#include "harness/base/exit_code.h"
+#include "harness/base/machine.h"
+#include "harness/base/output.h"
+#include "harness/explain/explained_run.h"
+#include "harness/explain/page.h"
+#include "harness/explain/story.h"
+#include "harness/export/history_file.h"
+#include "harness/export/trace_file.h"
+#include "harness/run/watchdog.h"
+#include "harness/runner/runner.h"
+
+#include <fcntl.h>
+#include <signal.h>
+#include <stdio.h>
+#include <unistd.h>
+
+/* A child that has worked for so long ends after the run. The next one knows of newer causes, and
+ * has none of the memory that a large run has left. */
+enum { WORKING_NANOSECONDS_MAX = 2000000000 };
+
+/* Parent and child each have their own. */
+struct position {
+    struct sweep_runs *runs;
+    struct sweep_run run;
+    uint64_t passed; /* runs, with that one */
+};
+
+/* A child's answer. The story follows it. */
+struct run_message {
+    struct run_result result;
+    uint64_t cpu, wall;
+    bool has_left;       /* a directory */
+    bool is_broken;      /* a check has ended the run */
+    bool engine_checked; /* ... one of the engine */
+};
+
+static void move_to(struct position *position, uint64_t job) {
+    CHECK(position->passed <= job);
+    for (; position->passed <= job; position->passed++) {
+        bool has_next = sweep_next(position->runs->sweep, &position->run);
+        CHECK(has_next);
+    }
+}
+
+static const struct scenario_source *source_at(const struct position *position) {
+    return position->runs->sweep->sources.items[position->run.source];
+}
+
+static struct run_report report_at(const struct position *position,
+                                   const struct run_message *message) {
+    return (struct run_report){.scenario = scenario_source_name(source_at(position)),
+                               .path = scenario_source_path(source_at(position)),
+                               .seed = position->run.seed,
+                               .result = message->result,
+                               .crashed = message->is_broken,
+                               .engine_checked = message->engine_checked,
+                               .cpu_nanoseconds = message->cpu,
+                               .wall_nanoseconds = message->wall,
+                               .out = message->has_left ? position->runs->out : NULL};
+}
+
+/* --- the child -------------------------------------------------------------------------------- */
+
+/* One run: the scenario as its seed draws it. */
+struct assignment {
+    const struct child *child;
+    const struct position *position;
+    struct scenario *scenario;
+    struct run_message message;
+    const struct run *plain;
+    struct explained_run explained; /* the second run, with a recorder */
+};
+
+static bool write_file(const char *directory, const char *name, const struct buffer *text) {
+    char path[1200];
+    (void)snprintf(path, sizeof path, "%s/%s", directory, name);
+    FILE *stream = output_file_open(path);
+    return stream != NULL && output_file_close(stream, path, text);
+}
+
+/* The run for other programs. */
+static bool write_exports(const char *directory, const struct recording *recording,
+                          const struct story_options *options) {
+    char history_path[1200], trace_path[1200];
+    (void)snprintf(history_path, sizeof history_path, "%s/history.jsonl", directory);
+    (void)snprintf(trace_path, sizeof trace_path, "%s/trace.json", directory);
+    FILE *history = output_file_open(history_path);
+    if (history == NULL)
+        return false;
+    history_file_write(recording->history, options, HISTORY_JSON, history);
+    FILE *trace = output_file_end(history, history_path) ? output_file_open(trace_path) : NULL;
+    if (trace == NULL)
+        return false;
+    trace_file_write(recording, options, trace);
+    return output_file_end(trace, trace_path);
+}
+
+/* Everything that is needed to see the failure again: the scenario as it was drawn, the story, the
+ * page. */
+static bool leave_directory(const struct assignment *work, const struct run_report *report) {
+    struct story_options whole = {.key = KEY_NONE, .node = HOST_NONE, .until = NOT_YET};
+    const struct recording *recording = &work->explained.recording;
+    struct buffer directory = {0}, text = {0};
+    run_report_append_place(report, &directory);
+    buffer_put_u8(&directory, 0);
+    const char *place = (const char *)directory.data;
+    buffer_append(&text, buffer_bytes(&work->scenario->text));
+    release_stamp_append_line(&text);
+    bool is_left = output_directory_make(place) && write_file(place, "scenario.yaml", &text);
+    buffer_clear(&text);
+    story_append(recording, &whole, &text);
+    is_left = is_left && write_file(place, "story.txt", &text);
+    buffer_clear(&text);
+    page_append(recording, &text);
+    is_left =
+        is_left && write_file(place, "page.html", &text) && write_exports(place, recording, &whole);
+    buffer_clear(&text);
+    run_report_append_line(report, &text);
+    run_report_append_failure(report, &text);
+    is_left = is_left && write_file(place, "report.txt", &text);
+    buffer_deinit(&text);
+    buffer_deinit(&directory);
+    return is_left;
+}
+
+static void hand_over(const struct assignment *work, struct bytes story) {
+    child_answer(work->child, bytes_of(&work->message, sizeof work->message), story);
+}
+
+static struct run_report report_so_far(const struct assignment *work, struct buffer *said) {
+    struct run_report report = report_at(work->position, &work->message);
+    if (report.crashed)
+        child_append_said(work->child, said);
+    report.crash = buffer_bytes(said);
+    return report;
+}
+
+static bool is_story_wanted(const struct assignment *work) {
+    struct buffer said = {0};
+    struct run_report report = report_so_far(work, &said);
+    bool is_wanted = causes_want(work->position->runs->known, &report);
+    buffer_deinit(&said);
+    return is_wanted;
+}
+
+/* What concerns the failure, from the second run. */
+static void tell_story(struct assignment *work) {
+    struct buffer story = {0}, said = {0};
+    struct run_report report = report_so_far(work, &said);
+    story_append_failure(&work->explained.recording, &story);
+    report.story = buffer_bytes(&story);
+    report.out = work->position->runs->out;
+    work->message.has_left = report.out != NULL && leave_directory(work, &report);
+    hand_over(work, buffer_bytes(&story));
+    buffer_deinit(&story);
+    buffer_deinit(&said);
+}
+
+/* The second run has come to the same check. */
+static void tell_breakdown(void *context, bool engine_checked) {
+    struct assignment *work = context;
+    (void)engine_checked;
+    explained_run_stop(&work->explained);
+    tell_story(work);
+}
+
+/* Runs it once more in what is left of this process: the check will end that run too. */
+static void explain_breakdown(void *context, bool engine_checked) {
+    struct assignment *work = context;
+    work->message.is_broken = true;
+    work->message.engine_checked = engine_checked;
+    if (work->plain != NULL)
+        work->message.result.events = world_event_count(run_world(work->plain));
+    hand_over(work, (struct bytes){0});
+    if (!engine_checked || !is_story_wanted(work))
+        return;
+    alarm(0);
+    sigset_t watchdog;
+    sigemptyset(&watchdog);
+    sigaddset(&watchdog, SIGVTALRM); /* which may have brought us here */
+    sigprocmask(SIG_UNBLOCK, &watchdog, NULL);
+    dup2(open("/dev/null", O_WRONLY), STDERR_FILENO); /* it has been said */
+    breakdown_listen(tell_breakdown, work);
+    explained_run_begin(&work->explained, work->scenario, work->position->run.seed);
+    watchdog_begin(work->explained.run);
+    explained_run_execute(&work->explained, INSTANT_NEVER);
+}
+
+static struct scenario *draw_scenario(const struct position *position) {
+    struct buffer problem = {0};
+    struct scenario *scenario =
+        scenario_source_draw(source_at(position), position->run.seed, &problem);
+    if (scenario != NULL)
+        return scenario;
+    (void)fprintf(stderr, "%.*s\n", (int)problem.size, (const char *)problem.data);
+    _exit(EXIT_PROGRAM_FAILED);
+}
+
+static void run_plain(struct assignment *work) {
+    struct run_message *message = &work->message;
+    uint64_t wall = wall_nanoseconds(), cpu = cpu_nanoseconds();
+    breakdown_listen(explain_breakdown, work);
+    struct run *run = run_create(work->scenario, work->position->run.seed);
+    work->plain = run;
+    watchdog_begin(run);
+    run_execute(run, INSTANT_NEVER, &message->result);
+    watchdog_end();
+    run_destroy(run);
+    breakdown_listen(NULL, NULL);
+    message->cpu = cpu_nanoseconds() - cpu;
+    message->wall = wall_nanoseconds() - wall;
+}
+
+static bool do_run(void *context, uint64_t job, struct child *child) {
+    static struct assignment work;
+    static uint64_t begun;
+    struct position *position = context;
+    begun = begun == 0 ? wall_nanoseconds() : begun;
+    move_to(position, job);
+    alarm(position->runs->seconds_max);
+    work = (struct assignment){
+        .child = child, .position = position, .scenario = draw_scenario(position)};
+    run_plain(&work);
+    alarm(0);
+    /* First, so that the verdict stands whatever becomes of its story. */
+    hand_over(&work, (struct bytes){0});
+    if (work.message.result.status == RUN_PASSED) {
+        scenario_destroy(work.scenario);
+        return wall_nanoseconds() - begun < WORKING_NANOSECONDS_MAX;
+    }
+    if (is_story_wanted(&work)) {
+        explained_run_begin(&work.explained, work.scenario, position->run.seed);
+        explained_run_execute(&work.explained, INSTANT_NEVER);
+        tell_story(&work);
+    }
+    return false;
+}
+
+/* --- the parent ------------------------------------------------------------------------------- */
+
+static bool take_run(void *context, const struct job_end *end) {
+    struct position *position = context;
+    struct run_message message = {.is_broken = end->signal != SIGALRM,
+                                  .engine_checked = end->engine_checked};
+    struct reader answer = reader_of(buffer_bytes(&end->answer));
+    struct buffer crash = {0};
+    bool has_message = answer.left >= sizeof message;
+    if (has_message)
+        memcpy(&message, reader_take(&answer, sizeof message).data, sizeof message);
+    move_to(position, end->job);
+    struct run_report report = report_at(position, &message);
+    report.timed_out = !has_message && end->signal == SIGALRM;
+    report.story = reader_take(&answer, has_message ? answer.left : 0);
+    if (!has_message && report.crashed && end->signal != 0)
+        append_format(&crash, "it was ended by signal %d (%s)\n", end->signal,
+                      strsignal(end->signal));
+    if (report.crashed || report.timed_out)
+        buffer_append(&crash, buffer_bytes(&end->said));
+    else if (end->said.size > 0) /* for instance that its directory could not be written */
+        (void)fwrite(end->said.data, 1, end->said.size, stderr);
+    report.crash = buffer_bytes(&crash);
+    position->runs->cpu_nanoseconds += end->cpu_nanoseconds;
+    bool wants_more = position->runs->take(position->runs->context, &report);
+    buffer_deinit(&crash);
+    return wants_more;
+}
+
+bool sweep_runs_do(struct sweep_runs *runs) {
+    struct position position = {.runs = runs};
+    return runner_run(&(struct runner_task){.context = &position,
+                                            .work = do_run,
+                                            .take = take_run,
+                                            .count = sweep_size(runs->sweep),
+                                            .at_once = runs->at_once,
+                                            .is_interruptible = runs->is_interruptible});
+}

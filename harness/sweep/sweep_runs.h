@@ -1,0 +1,36 @@
+/* sweep_runs: the runs of a sweep as jobs of the runner (runner.h); their reports in order.
+ *
+ *     a run --> passed                                                     the next run
+ *           \-> failed, and shows its cause best --> the run again, with a recorder
+ *                                                --> story, directory;       the child ends
+ *
+ * When a check of the engine ends the run, the child first does the same with what is left of it.
+ *
+ *     struct sweep_runs runs = {.sweep = &sweep, .at_once = 2, .known = &causes, .take = tell};
+ *     if (!sweep_runs_do(&runs)) return EXIT_PROGRAM_FAILED;
+ */
+#ifndef DUNLIN_HARNESS_SWEEP_RUNS_H
+#define DUNLIN_HARNESS_SWEEP_RUNS_H
+
+#include "harness/sweep/causes.h"
+#include "harness/sweep/sweep.h"
+
+struct sweep_runs {
+    const struct sweep *sweep;
+    uint64_t at_once;
+    const char *out; /* directory for what a failed run leaves; null: none */
+    /* Failures so far: a run is explained when it shows its cause better than these. */
+    const struct causes *known;
+    /* Of real time, then the run is cut short, without a verdict; 0: no limit. */
+    unsigned seconds_max;
+    bool is_interruptible; /* as in runner.h */
+    void *context;
+    /* The report's texts are valid during the call. False: no more runs are wanted. */
+    bool (*take)(void *context, const struct run_report *report);
+    uint64_t cpu_nanoseconds; /* that the runs and their stories have taken */
+};
+
+/* False when a process could not be started; stderr then says why. */
+bool sweep_runs_do(struct sweep_runs *runs);
+
+#endif
