@@ -1,5 +1,7 @@
 #include "harness/bench/bench_report.h"
 
+#include "server/text/json_values.h"
+
 #include <inttypes.h>
 
 #define MEBIBYTE 1048576.0
@@ -79,62 +81,73 @@ void bench_report_table(const struct bench_results *results, bool markdown, FILE
                 "stalls: writes of more than a millisecond.\n");
 }
 
-static void print_settings(const struct bench_options *options, FILE *to) {
+static json_t *json_of_settings(const struct bench_options *options) {
     const struct bench_engine_settings *engine = &options->setup.engine;
-    fprintf(to,
-            "  \"settings\": {\"cache_bytes\": %" PRIu64 ", \"write_buffer_bytes\": %" PRIu64
-            ", \"block_bytes\": %" PRIu64 ", \"filter_bits_per_key\": %" PRIu32
-            ", \"compression\": \"%s\", \"verify\": %s, \"settle\": %s, \"cores\": \"%s\", "
-            "\"rounds\": %" PRIu32 ", \"threads\": %" PRIu32 "},\n",
-            engine->cache_bytes, engine->write_buffer_bytes, engine->block_bytes,
-            engine->filter_bits_per_key,
-            engine->compression == BENCH_COMPRESSION_FAST ? "fast" : "none",
-            engine->verify ? "true" : "false", options->setup.settle ? "true" : "false",
-            options->setup.cores, options->rounds, options->setup.threads);
+    bool is_fast = engine->compression == BENCH_COMPRESSION_FAST;
+    return JSON_OBJECT_OF(
+        {"cache_bytes", json_of_count(engine->cache_bytes)},
+        {"write_buffer_bytes", json_of_count(engine->write_buffer_bytes)},
+        {"block_bytes", json_of_count(engine->block_bytes)},
+        {"filter_bits_per_key", json_of_count(engine->filter_bits_per_key)},
+        {"compression", json_string(is_fast ? "fast" : "none")},
+        {"verify", json_boolean(engine->verify)}, {"settle", json_boolean(options->setup.settle)},
+        {"cores", json_of_text(options->setup.cores)}, {"rounds", json_of_count(options->rounds)},
+        {"threads", json_of_count(options->setup.threads)});
 }
 
-static void print_result(const struct bench_results *results, uint32_t size, uint32_t workload,
-                         uint32_t engine, const struct bench_result *median, FILE *to) {
-    fprintf(to,
-            "    {\"keys\": %" PRIu64 ", \"value_bytes\": %" PRIu32
-            ", \"workload\": \"%s\", \"engine\": \"%s\", \"operations\": %" PRIu64
-            ", \"seconds\": %.6f, \"operations_per_second\": %.1f, "
-            "\"cpu_microseconds_per_operation\": %.4f, "
-            "\"cpu_microseconds_per_operation_until_idle\": %.4f, "
-            "\"cpu_seconds_per_million_operations\": %.4f, \"rest_seconds\": %.3f",
-            results->sizes[size].keys, results->sizes[size].value_size,
-            bench_workload_at(workload)->name, bench_engine_at(engine)->name, median->operations,
-            median->seconds, bench_rate(median), bench_cpu(median), bench_cpu_until_idle(median),
-            bench_cpu_until_idle(median), median->rest_seconds);
-    fprintf(to,
-            ", \"latency_ns\": {\"p50\": %" PRIu64 ", \"p99\": %" PRIu64 ", \"p999\": %" PRIu64
-            ", \"worst\": %" PRIu64 "}, \"stalls\": %" PRIu64 ", \"stall_ns\": %" PRIu64
-            ", \"file_read_bytes\": %" PRIu64 ", \"file_written_bytes\": %" PRIu64
-            ", \"disk_read_bytes\": %" PRIu64 ", \"disk_written_bytes\": %" PRIu64
-            ", \"space_bytes\": %" PRIu64 ", \"peak_memory_bytes\": %" PRIu64,
-            median->p50, median->p99, median->p999, median->worst, median->stalls,
-            median->stall_nanoseconds, median->file_read, median->file_written, median->disk_read,
-            median->disk_written, median->space, median->peak_memory);
-    double rate, cpu;
+static json_t *json_of_result(const struct bench_results *results, uint32_t size, uint32_t workload,
+                              uint32_t engine, const struct bench_result *median) {
+    double until_idle = bench_cpu_until_idle(median), rate, cpu;
+    json_t *latency = JSON_OBJECT_OF(
+        {"p50", json_of_count(median->p50)}, {"p99", json_of_count(median->p99)},
+        {"p999", json_of_count(median->p999)}, {"worst", json_of_count(median->worst)});
+    json_t *result = JSON_OBJECT_OF(
+        {"keys", json_of_count(results->sizes[size].keys)},
+        {"value_bytes", json_of_count(results->sizes[size].value_size)},
+        {"workload", json_string(bench_workload_at(workload)->name)},
+        {"engine", json_string(bench_engine_at(engine)->name)},
+        {"operations", json_of_count(median->operations)},
+        {"seconds", json_of_decimal(median->seconds, 6)},
+        {"operations_per_second", json_of_decimal(bench_rate(median), 1)},
+        {"cpu_microseconds_per_operation", json_of_decimal(bench_cpu(median), 4)},
+        {"cpu_microseconds_per_operation_until_idle", json_of_decimal(until_idle, 4)},
+        {"cpu_seconds_per_million_operations", json_of_decimal(until_idle, 4)},
+        {"rest_seconds", json_of_decimal(median->rest_seconds, 3)}, {"latency_ns", latency},
+        {"stalls", json_of_count(median->stalls)},
+        {"stall_ns", json_of_count(median->stall_nanoseconds)},
+        {"file_read_bytes", json_of_count(median->file_read)},
+        {"file_written_bytes", json_of_count(median->file_written)},
+        {"disk_read_bytes", json_of_count(median->disk_read)},
+        {"disk_written_bytes", json_of_count(median->disk_written)},
+        {"space_bytes", json_of_count(median->space)},
+        {"peak_memory_bytes", json_of_count(median->peak_memory)});
     if (bench_results_compare(results, size, workload, engine, &rate, &cpu))
-        fprintf(to, ", \"rate_ratio\": %.3f, \"cpu_ratio\": %.3f", rate, cpu);
-    fprintf(to, "}");
+        json_extend(result, JSON_FIELDS({"rate_ratio", json_of_decimal(rate, 3)},
+                                        {"cpu_ratio", json_of_decimal(cpu, 3)}));
+    return result;
 }
 
+/* Without its line feed. */
+static void print_line(const char *before, json_t *value, FILE *to) {
+    struct buffer line = {0};
+    json_append_line(&line, value);
+    fprintf(to, "%s%.*s", before, (int)line.size - 1, (const char *)line.data);
+    buffer_deinit(&line);
+}
+
+/* A line for each result, so that files of two runs can be compared. */
 void bench_report_json(const struct bench_results *results, FILE *to) {
-    fprintf(to, "{\n");
-    print_settings(results->options, to);
-    fprintf(to, "  \"results\": [");
-    const char *between = "\n";
+    print_line("{\n  \"settings\": ", json_of_settings(results->options), to);
+    fprintf(to, ",\n  \"results\": [");
+    const char *between = "\n    ";
     for (uint32_t size = 0; size < results->size_count; size++) {
         for (uint32_t workload = 0; workload < BENCH_WORKLOADS; workload++) {
             for (uint32_t engine = 0; engine < BENCH_ENGINES; engine++) {
                 struct bench_result median;
                 if (!bench_results_median(results, size, workload, engine, &median))
                     continue;
-                fputs(between, to);
-                print_result(results, size, workload, engine, &median, to);
-                between = ",\n";
+                print_line(between, json_of_result(results, size, workload, engine, &median), to);
+                between = ",\n    ";
             }
         }
     }

@@ -6,104 +6,109 @@
 #include "harness/judge/record/request_log.h"
 #include "harness/run/run_report.h"
 #include "harness/scenario/name_set.h"
-
-#include <inttypes.h>
+#include "server/text/json_values.h"
 
 /* page.html, by way of harness/CMakeLists.txt. */
 extern const char PAGE_TEMPLATE[];
 
-static void append_microseconds(struct buffer *to, uint64_t at) {
-    if (at == NOT_YET)
-        text_append(to, "-1");
-    else
-        append_format(to, "%" PRIu64 ".%03" PRIu64, at / 1000, at % 1000);
+static json_t *json_of_microseconds(uint64_t at) {
+    return at == NOT_YET ? json_integer(-1) : json_of_decimal((double)at / 1000, 3);
 }
 
-static void append_ids(struct buffer *to, const uint32_t *ids, uint32_t count) {
-    text_append(to, "[");
+static json_t *json_of_ids(const uint32_t *ids, uint32_t count) {
+    json_t *array = json_array();
     for (uint32_t i = 0; i < count; i++)
-        append_format(to, "%s%u", i == 0 ? "" : ",", ids[i]);
-    text_append(to, "]");
+        json_add(array, json_integer(ids[i]));
+    return array;
 }
 
-static void append_hosts(const struct recording *recording, struct buffer *to) {
-    uint32_t count =
-        recording->scenario->cluster.node_count + scenario_client_count(recording->scenario);
+static json_t *json_of_hosts(const struct scenario *scenario) {
+    json_t *hosts = json_array();
     char name[2 * SCENARIO_NAME_MAX];
-    append_format(to, "\"nodes\":%u,\"hosts\":[", recording->scenario->cluster.node_count);
-    for (uint32_t i = 0; i < count; i++) {
-        scenario_host_name(recording->scenario, i, name);
-        text_append(to, i == 0 ? "" : ",");
-        append_json_text(to, name);
+    for (uint32_t i = 0; i < scenario->cluster.node_count + scenario_client_count(scenario); i++) {
+        scenario_host_name(scenario, i, name);
+        json_add(hosts, json_of_text(name));
     }
-    text_append(to, "],\"keys\":[");
+    return hosts;
+}
+
+static json_t *json_of_keys(const struct history *history) {
+    json_t *keys = json_array();
     struct buffer key = {0};
-    for (uint32_t i = 0; i < recording->history->key_count; i++) {
+    for (uint32_t i = 0; i < history->key_count; i++) {
         buffer_clear(&key);
-        history_key_text(recording->history, i, &key);
-        buffer_put_u8(&key, 0);
-        text_append(to, i == 0 ? "" : ",");
-        append_json_text(to, (const char *)key.data);
+        history_key_text(history, i, &key);
+        json_add(keys, json_of_bytes(buffer_bytes(&key)));
     }
     buffer_deinit(&key);
-    text_append(to, "]");
+    return keys;
 }
 
 /* What is true of a write beside its fact: [deletes, outcome], and for those that came with
  * expiry and counters [deletes, outcome, command, whether it makes a value]. */
-static void append_writes(const struct recording *recording, struct buffer *to) {
+static json_t *json_of_writes(const struct history *history) {
     static const char *const OUTCOMES[] = {[WRITE_UNDER_WAY] = "under way",
                                            [WRITE_ACKNOWLEDGED] = "acknowledged",
                                            [WRITE_IN_DOUBT] = "in doubt",
                                            [WRITE_NOT_WRITTEN] = "refused"};
-    text_append(to, ",\"writes\":[[0,\"\"]");
-    for (uint32_t i = 1; i < recording->history->write_count; i++) {
-        const struct write_record *write = &recording->history->writes[i];
-        append_format(to, ",[%d,\"%s\"", write->deletes,
-                      write->is_declined ? "declined" : OUTCOMES[write->outcome]);
+    json_t *writes = json_pack("[[i s]]", 0, "");
+    for (uint32_t i = 1; i < history->write_count; i++) {
+        const struct write_record *write = &history->writes[i];
+        json_t *row = json_pack("[i s]", write->deletes,
+                                write->is_declined ? "declined" : OUTCOMES[write->outcome]);
         if (write->action >= ACTION_FIRST_OF_TYPES || write->ttl != 0) {
-            text_append(to, ",\"");
-            history_append_terms(recording->history, i, to);
-            append_format(to, "\",%d", action_is(write->action, ACTION_VALUE));
+            struct buffer terms = {0};
+            history_append_terms(history, i, &terms);
+            json_add(row, json_of_bytes(buffer_bytes(&terms)));
+            json_add(row, json_integer(action_is(write->action, ACTION_VALUE)));
+            buffer_deinit(&terms);
         }
-        text_append(to, "]");
+        json_add(writes, row);
     }
-    text_append(to, "]");
+    return writes;
 }
 
 /* [due, latency, count] in microseconds; a latency of -1: they were not answered. */
-static void append_requests(const struct recording *recording, struct buffer *to) {
-    const struct request_log *log = recording->history->requests;
-    text_append(to, ",\"requests\":[");
+static json_t *json_of_requests(const struct request_log *log) {
+    json_t *requests = json_array();
     for (uint32_t i = 0; log != NULL && i < log->records.count; i++) {
         const struct request_record *request = &log->records.items[i];
-        bool is_answered = request->outcome == REQUEST_ANSWERED;
-        text_append(to, i == 0 ? "[" : ",[");
-        append_microseconds(to, request->due);
-        text_append(to, ",");
-        append_microseconds(to, is_answered ? request->ended - request->due : NOT_YET);
-        append_format(to, ",%u]", request->count);
+        uint64_t latency =
+            request->outcome == REQUEST_ANSWERED ? request->ended - request->due : NOT_YET;
+        json_add(requests, json_pack("[o o o]", json_of_microseconds(request->due),
+                                     json_of_microseconds(latency), json_integer(request->count)));
     }
-    text_append(to, "]");
+    return requests;
 }
 
 /* [at, until, kind, host, other, key, ids, text, turning point] in microseconds; -1: none. */
-static void append_fact(const struct recording *recording, const struct fact *fact,
-                        const char *turn, struct buffer *to) {
-    text_append(to, "[");
-    append_microseconds(to, fact->at);
-    text_append(to, ",");
-    append_microseconds(to, fact->until);
-    append_format(to, ",%d,%d,%d,%d,", (int)fact->kind, (int)fact->host, (int)fact->other,
-                  (int)fact->key);
-    append_ids(to, recording->ids + fact->ids_from, fact->id_count);
-    text_append(to, ",");
-    append_json_text(to, fact->text == NULL ? "" : fact->text);
-    if (turn != NULL) {
-        text_append(to, ",");
-        append_json_text(to, turn);
-    }
-    text_append(to, "]");
+static json_t *json_of_fact(const struct recording *recording, const struct fact *fact,
+                            const char *turn) {
+    json_t *row = json_pack("[o o i i i i o o]", json_of_microseconds(fact->at),
+                            json_of_microseconds(fact->until), (int)fact->kind, (int)fact->host,
+                            (int)fact->other, (int)fact->key,
+                            json_of_ids(recording->ids + fact->ids_from, fact->id_count),
+                            json_of_text(fact->text == NULL ? "" : fact->text));
+    if (turn != NULL)
+        json_add(row, json_of_text(turn));
+    return row;
+}
+
+static json_t *json_of_run(const struct recording *recording, const struct subject *subject) {
+    const struct run_result *result = &recording->result;
+    bool has_failed = result->status == RUN_FAILED || result->status == RUN_NOT_CONVERGED;
+    struct instant end = has_failed ? result->violation.at : result->ended;
+    return JSON_OBJECT_OF(
+        {"scenario", json_of_text(recording->scenario->name)},
+        {"seed", json_of_count(recording->seed)},
+        {"property", json_of_text(has_failed ? oracle_name(result->violation.oracle) : "")},
+        {"because", json_of_text(has_failed ? result->sentence : "")},
+        {"end", json_of_microseconds(end.nanoseconds)}, {"key", json_integer((int)subject->key)},
+        {"ids", json_of_ids(subject->ids, subject->id_count)},
+        {"nodes", json_integer(recording->scenario->cluster.node_count)},
+        {"hosts", json_of_hosts(recording->scenario)}, {"keys", json_of_keys(recording->history)},
+        {"writes", json_of_writes(recording->history)},
+        {"requests", json_of_requests(recording->history->requests)});
 }
 
 /* Claims about a key are shown with whichever key is chosen. */
@@ -118,26 +123,13 @@ static bool is_shown(const struct subject *subject, struct claim_choice *claims,
 }
 
 void page_append_data(const struct recording *recording, struct buffer *to) {
-    const struct run_result *result = &recording->result;
-    bool has_failed = result->status == RUN_FAILED || result->status == RUN_NOT_CONVERGED;
     struct subject subject = subject_of(recording);
     struct turning_points *points = turning_points_find(recording, &subject);
     struct claim_choice claims;
     claim_choice_init(&claims, recording, subject.key, &subject);
-    text_append(to, "{\"scenario\":");
-    append_json_text(to, recording->scenario->name);
-    append_format(to, ",\"seed\":%" PRIu64 ",\"property\":\"%s\",\"because\":", recording->seed,
-                  has_failed ? oracle_name(result->violation.oracle) : "");
-    append_json_text(to, has_failed ? result->sentence : "");
-    text_append(to, ",\"end\":");
-    append_microseconds(to,
-                        has_failed ? result->violation.at.nanoseconds : result->ended.nanoseconds);
-    append_format(to, ",\"key\":%d,\"ids\":", (int)subject.key);
-    append_ids(to, subject.ids, subject.id_count);
-    text_append(to, ",");
-    append_hosts(recording, to);
-    append_writes(recording, to);
-    append_requests(recording, to);
+    json_append(to, json_of_run(recording, &subject));
+    /* Facts may be millions, so they are written one by one, in place of the closing brace. */
+    to->size--;
     text_append(to, ",\"facts\":[\n");
     const char *between = "";
     for (uint32_t i = 0; i < recording->count; i++) {
@@ -145,7 +137,7 @@ void page_append_data(const struct recording *recording, struct buffer *to) {
         if (!is_shown(&subject, &claims, fact))
             continue;
         text_append(to, between);
-        append_fact(recording, fact, turning_points_at(points, fact), to);
+        json_append(to, json_of_fact(recording, fact, turning_points_at(points, fact)));
         between = ",\n";
     }
     text_append(to, "]}");

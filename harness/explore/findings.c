@@ -6,6 +6,7 @@
 #include "harness/base/output.h"
 #include "harness/shrink/case_file.h"
 #include "harness/sweep/sweep_runs.h"
+#include "server/text/json_values.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -67,15 +68,13 @@ static void announce(struct findings *findings, const struct failure *failure,
     append_format(&line, "FAIL  run %" PRIu64 "  %.2f s cpu  %s: %s\n", failure->run, seconds,
                   property, failure->outcome->sentence);
     write_line(stdout, &line);
-    append_format(&line, "{\"run\": %" PRIu64 ", \"cpu_seconds\": %.3f, \"property\": \"%s\"",
-                  failure->run, seconds, property);
-    append_format(&line, ", \"kind\": ");
-    append_json_bytes(&line, buffer_bytes(&kind));
-    append_format(&line, ", \"from\": ");
-    append_json_text(&line, failure->path == NULL ? "" : failure->path);
-    append_format(&line, ", \"case\": ");
-    append_json_text(&line, path);
-    append_format(&line, "}\n");
+    const char *from = failure->path == NULL ? "" : failure->path;
+    json_append_line(&line,
+                     JSON_OBJECT_OF({"run", json_of_count(failure->run)},
+                                    {"cpu_seconds", json_of_decimal(seconds, 3)},
+                                    {"property", json_of_text(property)},
+                                    {"kind", json_of_bytes(buffer_bytes(&kind))},
+                                    {"from", json_of_text(from)}, {"case", json_of_text(path)}));
     write_record(findings, findings->seen, &line);
     buffer_deinit(&kind);
 }

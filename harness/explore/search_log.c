@@ -68,13 +68,11 @@ static void tell_shares(const struct search_log *log) {
     struct buffer line = {0}, json = {0};
     shares_append(log->figures, &line);
     (void)printf("%.*s", (int)line.size, line.size == 0 ? "" : (const char *)line.data);
-    shares_append_json(log->figures, &json);
+    json_append_line(&json, shares_json(log->figures));
     (void)snprintf(path, sizeof path, "%s/judged.json", log->settings->directory);
     FILE *file = output_file_open(path);
-    if (file != NULL) {
-        (void)fprintf(file, "%.*s\n", (int)json.size, (const char *)json.data);
-        (void)output_file_end(file, "judged.json");
-    }
+    if (file != NULL)
+        (void)output_file_close(file, "judged.json", &json);
     buffer_deinit(&line);
     buffer_deinit(&json);
 }

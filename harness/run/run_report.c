@@ -171,62 +171,64 @@ void run_report_append_failure(const struct run_report *report, struct buffer *t
     }
 }
 
-static void append_json_field(struct buffer *to, const char *name, struct bytes text) {
-    append_format(to, ", \"%s\": ", name);
-    append_json_bytes(to, text);
+static json_t *json_of_seconds(uint64_t nanoseconds) {
+    return json_of_decimal((double)nanoseconds / 1e9, 6);
+}
+
+static void add_failure(const struct run_report *report, json_t *line) {
+    const struct violation *violation = &report->result.violation;
+    struct buffer replay = {0}, place = {0};
+    run_report_append_replay(report, &replay);
+    if (report->out != NULL)
+        run_report_append_place(report, &place);
+    json_extend(line, JSON_FIELDS({"failed_at_seconds", json_of_seconds(violation->at.nanoseconds)},
+                                  {"property", json_of_text(run_report_property(report))},
+                                  {"rule", json_of_text(violation->rule)},
+                                  {"because", json_of_text(run_report_reason(report))},
+                                  {"crash", json_of_bytes(report->crash)},
+                                  {"story", json_of_bytes(report->story)},
+                                  {"replay", json_of_bytes(buffer_bytes(&replay))},
+                                  {"directory", json_of_bytes(buffer_bytes(&place))}));
+    buffer_deinit(&replay);
+    buffer_deinit(&place);
+}
+
+static void add_caveats(const struct run_result *result, json_t *line) {
+    struct buffer caveats = {0};
+    caveats_append(result->figures, result->fault_without_effect, &caveats);
+    json_set(line, "caveats", json_of_bytes(buffer_bytes(&caveats)));
+    buffer_deinit(&caveats);
+    json_set(line, "requests_failed", json_of_count(caveats_failed_requests(result->figures)));
+    if (result->not_judged[0] != 0)
+        json_set(line, "not_judged", json_of_text(result->not_judged));
+    if (result->status == RUN_NOT_JUDGED || result->status == RUN_OUT_OF_DATE)
+        json_set(line, "because", json_of_text(result->sentence));
+    if (result->fault_without_effect[0] != 0)
+        json_set(line, "fault_without_effect", json_of_text(result->fault_without_effect));
 }
 
 void run_report_append_json(const struct run_report *report, struct buffer *to) {
     const struct run_result *result = &report->result;
-    const char *property = run_report_property(report);
-    text_append(to, "{\"scenario\": ");
-    append_json_text(to, report->scenario);
-    append_json_field(to, "file", bytes_of_text(report->path));
     struct release_stamp stamp = run_report_stamp(report);
-    append_format(to, ", \"release\": \"%s\", \"commit\": \"%s\"", stamp.release, stamp.commit);
-    append_format(to, ", \"seed\": %" PRIu64 ", \"result\": \"%s\"", report->seed,
-                  run_report_verdict(report));
-    append_format(
-        to, ", \"hash\": \"%016" PRIx64 "\", \"events\": %" PRIu64 ", \"operations\": %" PRIu64,
-        result->hash, result->events, result->figures[FIGURE_OPERATIONS]);
-    append_format(to, ", \"virtual_seconds\": %.6f, \"cpu_seconds\": %.6f, \"wall_seconds\": %.6f",
-                  (double)result->ended.nanoseconds / 1e9, (double)report->cpu_nanoseconds / 1e9,
-                  (double)report->wall_nanoseconds / 1e9);
-    if (property != NULL) {
-        struct buffer replay = {0}, place = {0};
-        run_report_append_replay(report, &replay);
-        if (report->out != NULL)
-            run_report_append_place(report, &place);
-        append_format(to, ", \"failed_at_seconds\": %.6f",
-                      (double)result->violation.at.nanoseconds / 1e9);
-        append_json_field(to, "property", bytes_of_text(property));
-        append_json_field(to, "rule", bytes_of_text(result->violation.rule));
-        append_json_field(to, "because", bytes_of_text(run_report_reason(report)));
-        append_json_field(to, "crash", report->crash);
-        append_json_field(to, "story", report->story);
-        append_json_field(to, "replay", buffer_bytes(&replay));
-        append_json_field(to, "directory", buffer_bytes(&place));
-        buffer_deinit(&replay);
-        buffer_deinit(&place);
-    }
-    struct buffer caveats = {0};
-    caveats_append(result->figures, result->fault_without_effect, &caveats);
-    append_json_field(to, "caveats", buffer_bytes(&caveats));
-    buffer_deinit(&caveats);
-    append_format(to, ", \"requests_failed\": %" PRIu64, caveats_failed_requests(result->figures));
-    if (result->not_judged[0] != 0)
-        append_json_field(to, "not_judged", bytes_of_text(result->not_judged));
-    if (result->status == RUN_NOT_JUDGED || result->status == RUN_OUT_OF_DATE)
-        append_json_field(to, "because", bytes_of_text(result->sentence));
-    if (result->fault_without_effect[0] != 0)
-        append_json_field(to, "fault_without_effect", bytes_of_text(result->fault_without_effect));
-    text_append(to, ", \"judged\": ");
-    shares_append_json(result->figures, to);
-    text_append(to, ", \"figures\": {");
-    for (uint32_t i = 0; i < FIGURE_COUNT; i++)
-        append_format(to, "%s\"%s\": %" PRIu64, i == 0 ? "" : ", ", figure_name((enum figure)i),
-                      result->figures[i]);
-    text_append(to, "}}\n");
+    json_t *figures = json_object();
+    json_t *line = JSON_OBJECT_OF(
+        {"scenario", json_of_text(report->scenario)}, {"file", json_of_text(report->path)},
+        {"release", json_of_text(stamp.release)}, {"commit", json_of_text(stamp.commit)},
+        {"seed", json_of_count(report->seed)}, {"result", json_string(run_report_verdict(report))},
+        {"hash", json_sprintf("%016" PRIx64, result->hash)},
+        {"events", json_of_count(result->events)},
+        {"operations", json_of_count(result->figures[FIGURE_OPERATIONS])},
+        {"virtual_seconds", json_of_seconds(result->ended.nanoseconds)},
+        {"cpu_seconds", json_of_seconds(report->cpu_nanoseconds)},
+        {"wall_seconds", json_of_seconds(report->wall_nanoseconds)});
+    if (run_report_property(report) != NULL)
+        add_failure(report, line);
+    add_caveats(result, line);
+    for (enum figure figure = 0; figure < FIGURE_COUNT; figure++)
+        json_set(figures, figure_name(figure), json_of_count(result->figures[figure]));
+    json_set(line, "judged", shares_json(result->figures));
+    json_set(line, "figures", figures);
+    json_append_line(to, line);
 }
 
 /* Build servers show a case's output also when it has passed. */

@@ -2,6 +2,7 @@
 
 #include "engine/base/text.h"
 #include "harness/base/output.h"
+#include "server/text/json_values.h"
 
 #include <cyaml/cyaml.h>
 #include <errno.h>
@@ -94,10 +95,10 @@ bool shard_write_head(const struct shard *shard, uint64_t digest) {
     FILE *file = output_file_open(path);
     if (file == NULL)
         return false;
-    append_format(&text,
-                  "{\"sweep\": \"%016" PRIx64 "\", \"shard\": %" PRIu64 ", \"shards\": %" PRIu64
-                  ", \"runs\": %" PRIu64 "}\n",
-                  digest, shard->number, shard->of, shard->runs);
+    json_append_line(&text, JSON_OBJECT_OF({"sweep", json_sprintf("%016" PRIx64, digest)},
+                                           {"shard", json_of_count(shard->number)},
+                                           {"shards", json_of_count(shard->of)},
+                                           {"runs", json_of_count(shard->runs)}));
     bool is_written = output_file_close(file, path, &text);
     buffer_deinit(&text);
     return is_written;

@@ -100,8 +100,8 @@ void json_set_values(json_t *object, const struct bytes *const *values, size_t c
 
 /* --- writing ---------------------------------------------------------------------------------- */
 
-void json_append(struct buffer *to, json_t *value) {
-    char *text = json_dumps(value, JSON_COMPACT | JSON_ENCODE_ANY);
+static void append_with(struct buffer *to, json_t *value, size_t flags) {
+    char *text = json_dumps(value, flags | JSON_ENCODE_ANY);
     CHECK(text != NULL);
     const char *at = text;
     for (const char *mark; (mark = strstr(at, "\"" VERBATIM)) != NULL; at++) {
@@ -115,6 +115,15 @@ void json_append(struct buffer *to, json_t *value) {
     buffer_append(to, bytes_of_text(at));
     free(text);
     json_decref(value);
+}
+
+void json_append(struct buffer *to, json_t *value) {
+    append_with(to, value, JSON_COMPACT);
+}
+
+void json_append_line(struct buffer *to, json_t *value) {
+    append_with(to, value, 0);
+    buffer_put_u8(to, '\n');
 }
 
 void json_put(json_t *value) {

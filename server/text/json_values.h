@@ -45,7 +45,9 @@ void json_set_values(json_t *object, const struct bytes *const *values, size_t c
 
 /* Without spaces. */
 void json_append(struct buffer *to, json_t *value);
-/* The same on standard output; json_print() ends the line. */
+/* With a space after each comma and colon, and a line feed at the end. */
+void json_append_line(struct buffer *to, json_t *value);
+/* As json_append(), on standard output; json_print() ends the line. */
 void json_put(json_t *value);
 void json_print(json_t *value);
 

@@ -38,12 +38,15 @@ void shares_append(const uint64_t figures[FIGURE_COUNT], struct buffer *to) {
         append_format(to, "\n");
 }
 
-void shares_append_json(const uint64_t figures[FIGURE_COUNT], struct buffer *to) {
+static json_t *json_of_share(uint64_t judged, uint64_t all) {
+    return JSON_OBJECT_OF({"judged", json_of_count(judged)}, {"of", json_of_count(all)});
+}
+
+json_t *shares_json(const uint64_t figures[FIGURE_COUNT]) {
+    json_t *shares = json_object();
+    uint64_t all = figures[FIGURE_VALUES_AT_END];
     for (const struct share *share = SHARES; share < SHARES + SHARE_COUNT; share++)
-        append_format(to, "%s\"%s\": {\"judged\": %" PRIu64 ", \"of\": %" PRIu64 "}",
-                      share == SHARES ? "{" : ", ", share->name, figures[share->judged],
-                      figures[share->all]);
-    append_format(to, ", \"lost_writes\": {\"judged\": %" PRIu64 ", \"of\": %" PRIu64 "}}",
-                  figures[FIGURE_VALUES_AT_END] - figures[FIGURE_VALUES_UNGUARDED],
-                  figures[FIGURE_VALUES_AT_END]);
+        json_set(shares, share->name, json_of_share(figures[share->judged], figures[share->all]));
+    json_set(shares, "lost_writes", json_of_share(all - figures[FIGURE_VALUES_UNGUARDED], all));
+    return shares;
 }

@@ -10,10 +10,11 @@
 
 #include "engine/base/bytes.h"
 #include "harness/tables/figures.h"
+#include "server/text/json_values.h"
 
 /* One line, with its end. Nothing if no guarantee had anything to judge. */
 void shares_append(const uint64_t figures[FIGURE_COUNT], struct buffer *to);
 /* {"availability": {"judged": 262, "of": 312}, ...} */
-void shares_append_json(const uint64_t figures[FIGURE_COUNT], struct buffer *to);
+json_t *shares_json(const uint64_t figures[FIGURE_COUNT]);
 
 #endif
