@@ -5,7 +5,7 @@
 #include "engine/base/text.h"
 #include "engine/cluster/cluster_map_change.h"
 #include "engine/cluster/peer_message.h"
-#include "harness/clients/reply_reader.h"
+#include "harness/clients/simulated_connection.h"
 #include "harness/scenario/name_set.h"
 
 #include <stdio.h>
@@ -14,15 +14,7 @@
 
 enum { AGAIN_MILLISECONDS = 100, PATIENCE_SECONDS = 15, WEIGHT_DRAWN_MAX = 6, UPGRADE_TRIES = 10 };
 
-enum administrator_state {
-    AWAY,
-    CONNECTING,
-    READING_MAP,
-    ENDING_PLAN,
-    STAGING,
-    COMMITTING,
-    FORCING
-};
+enum administrator_state { AWAY, READING_MAP, ENDING_PLAN, STAGING, COMMITTING, FORCING };
 
 struct order {
     enum map_change_kind kind;
@@ -40,9 +32,8 @@ struct administrator {
     struct prng prng;
     uint64_t links_made;
     enum administrator_state state;
-    struct link_id link;
+    struct simulated_connection connection;
     struct instant due;
-    struct buffer input;
     struct cluster_map *next; /* that is being proposed */
     LIST_OF(struct order) orders;
     uint32_t done;
@@ -66,7 +57,7 @@ struct administrator *administrator_create(const struct scenario *scenario, stru
 void administrator_destroy(struct administrator *administrator) {
     if (administrator == NULL)
         return;
-    buffer_deinit(&administrator->input);
+    connection_deinit(&administrator->connection);
     buffer_deinit(&administrator->refusal);
     cluster_map_destroy(administrator->next);
     LIST_DEINIT(&administrator->orders);
@@ -170,30 +161,19 @@ static void wait_until(struct administrator *administrator, struct instant now,
     administrator->due = instant_after(now, duration_of_milliseconds(milliseconds));
 }
 
-static void begin_anew(struct administrator *administrator, struct instant now) {
+static void begin_anew(struct administrator *administrator, struct instant now,
+                       struct effects *effects) {
+    connection_hang_up(&administrator->connection, effects);
     administrator->state = AWAY;
-    buffer_clear(&administrator->input);
     wait_until(administrator, now, AGAIN_MILLISECONDS);
 }
 
 static void connect_to_any(struct administrator *administrator, struct effects *effects) {
-    struct buffer address = {0};
-    uint32_t node = prng_below(&administrator->prng, administrator->scenario->cluster.node_count);
-    text_append(&address, administrator->scenario->cluster.nodes[node].name);
-    text_append(&address, ":7000");
-    administrator->link = (struct link_id){2 * administrator->links_made++ + 1};
-    administrator->state = CONNECTING;
-    effects_connect(effects, administrator->link,
-                    arena_copy(&effects->arena, buffer_bytes(&address)));
-    buffer_deinit(&address);
-}
-
-static void send(struct administrator *administrator, const struct bytes *words, uint32_t count,
-                 struct effects *effects) {
-    struct buffer command = {0};
-    reply_put_command(&command, words, count);
-    effects_send(effects, administrator->link, arena_copy(&effects->arena, buffer_bytes(&command)));
-    buffer_deinit(&command);
+    const struct scenario_cluster *cluster = &administrator->scenario->cluster;
+    uint32_t node = prng_below(&administrator->prng, cluster->node_count);
+    administrator->state = READING_MAP;
+    connection_dial(&administrator->connection, &administrator->links_made,
+                    bytes_of_text(cluster->nodes[node].name), effects);
 }
 
 static void propose(struct administrator *administrator, struct cluster_map *next,
@@ -202,7 +182,7 @@ static void propose(struct administrator *administrator, struct cluster_map *nex
     administrator->next = next;
     struct bytes words[] = {bytes_of_text("DMAP"), bytes_of_text("PROPOSE"),
                             cluster_map_bytes(next)};
-    send(administrator, words, 3, effects);
+    connection_ask(&administrator->connection, words, 3, effects);
 }
 
 /* As the scenario has it, but for a weight that was drawn. */
@@ -319,28 +299,21 @@ static void take_reply(struct administrator *administrator, const struct reply *
     }
     if (is_agreed && !is_map && administrator->state == COMMITTING)
         note_done(administrator, administrator->next);
-    effects_close(effects, administrator->link);
-    begin_anew(administrator, now);
+    begin_anew(administrator, now, effects);
 }
 
-static void take_bytes(struct administrator *administrator, struct bytes bytes, struct instant now,
+static void take_bytes(struct administrator *administrator, struct instant now,
                        struct effects *effects) {
-    size_t size;
-    buffer_append(&administrator->input, bytes);
-    if (reply_is_complete(buffer_bytes(&administrator->input), &size) == REPLY_CUT)
-        return;
-    struct buffer taken = administrator->input;
-    struct reply_reader reader = {.bytes = buffer_bytes(&taken)};
+    struct reply_reader reader = {0};
     struct reply reply;
-    administrator->input = (struct buffer){0};
-    if (reply_next(&reader, &reply) == REPLY_WHOLE) {
-        if (reply.kind == REPLY_ERROR) {
-            buffer_clear(&administrator->refusal);
-            buffer_append(&administrator->refusal, reply.text);
-        }
-        take_reply(administrator, &reply, now, effects);
+    if (connection_next_reply(&administrator->connection, &reader.bytes) == REPLY_CUT ||
+        reply_next(&reader, &reply) != REPLY_WHOLE)
+        return;
+    if (reply.kind == REPLY_ERROR) {
+        buffer_clear(&administrator->refusal);
+        buffer_append(&administrator->refusal, reply.text);
     }
-    buffer_deinit(&taken);
+    take_reply(administrator, &reply, now, effects);
 }
 
 /* Other orders may wait for a member that is lost. One that was replaced need not be given up. */
@@ -371,8 +344,7 @@ static void on_time(struct administrator *administrator, struct instant now,
         return;
     }
     if (administrator->state != AWAY) {
-        effects_close(effects, administrator->link);
-        begin_anew(administrator, now);
+        begin_anew(administrator, now, effects);
         return;
     }
     wait_until(administrator, now, PATIENCE_SECONDS * 1000);
@@ -381,19 +353,17 @@ static void on_time(struct administrator *administrator, struct instant now,
 
 static void administrator_step(void *instance, const struct event *event, struct effects *effects) {
     struct administrator *administrator = instance;
+    enum connection_news news = connection_hear(&administrator->connection, event);
+    struct bytes word = bytes_of_text("DMAP");
     effects_clear(effects);
-    bool concerned = administrator->state != AWAY && administrator->link.value == event->link.value;
-    if (event->kind == EVENT_TIMEOUT || event->kind == EVENT_START) {
+    if (event->kind == EVENT_TIMEOUT || event->kind == EVENT_START)
         on_time(administrator, event->now, effects);
-    } else if (concerned && event->kind == EVENT_LINK_OPENED) {
-        struct bytes word = bytes_of_text("DMAP");
-        administrator->state = READING_MAP;
-        send(administrator, &word, 1, effects);
-    } else if (concerned && event->kind == EVENT_LINK_BYTES) {
-        take_bytes(administrator, event->bytes, event->now, effects);
-    } else if (concerned && event->kind == EVENT_LINK_CLOSED) {
-        begin_anew(administrator, event->now);
-    }
+    else if (news == CONNECTION_OPENED)
+        connection_ask(&administrator->connection, &word, 1, effects);
+    else if (news == CONNECTION_BYTES)
+        take_bytes(administrator, event->now, effects);
+    else if (news == CONNECTION_CLOSED)
+        begin_anew(administrator, event->now, effects);
 }
 
 static struct instant administrator_deadline(const void *instance) {
@@ -401,19 +371,6 @@ static struct instant administrator_deadline(const void *instance) {
     return administrator->due;
 }
 
-static void *administrator_start(void *context, uint32_t host) {
-    (void)host;
-    return context;
-}
-
-static void administrator_stop(void *instance) {
-    (void)instance;
-}
-
 struct program administrator_program(struct administrator *administrator) {
-    return (struct program){.context = administrator,
-                            .create = administrator_start,
-                            .destroy = administrator_stop,
-                            .step = administrator_step,
-                            .deadline = administrator_deadline};
+    return lasting_program(administrator, administrator_step, administrator_deadline);
 }

@@ -1,8 +1,6 @@
 #include "harness/clients/inspector_internal.h"
 
 #include "engine/base/hash.h"
-#include "engine/base/text.h"
-#include "harness/clients/reply_reader.h"
 #include "harness/judge/ledger/generations.h"
 #include "harness/judge/record/written_value.h"
 
@@ -21,6 +19,7 @@ struct inspector *inspector_create(const struct inspector_setup *setup) {
     struct inspector *inspector = calloc(1, sizeof *inspector);
     CHECK(inspector != NULL);
     inspector->setup = *setup;
+    world_stream(setup->world, setup->host, "inspector", &inspector->prng);
     size_t owners = (size_t)setup->history->key_count * NODE_REPLICAS_MAX + 1;
     inspector->digests = calloc(owners, sizeof *inspector->digests);
     inspector->answers = calloc(owners, sizeof *inspector->answers);
@@ -32,7 +31,7 @@ void inspector_destroy(struct inspector *inspector) {
     if (inspector == NULL)
         return;
     for (uint32_t i = 0; i < SCENARIO_NODES_MAX; i++)
-        buffer_deinit(&inspector->links[i].input);
+        connection_deinit(&inspector->links[i].connection);
     size_t owners = (size_t)inspector->setup.history->key_count * NODE_REPLICAS_MAX;
     for (size_t i = 0; i < owners; i++)
         free(inspector->answers[i]);
@@ -45,22 +44,15 @@ void inspector_destroy(struct inspector *inspector) {
 /* --- asking ----------------------------------------------------------------------------------- */
 
 static void connect_to(struct inspector *inspector, uint32_t node, struct effects *effects) {
-    struct inspector_link *link = &inspector->links[node];
-    link->id = (struct link_id){2 * inspector->links_made++ + 1};
-    link->state = INSPECTOR_LINK_CONNECTING;
-    link->count = 0;
-    buffer_clear(&link->input);
-    buffer_clear(&inspector->scratch);
-    text_append(&inspector->scratch, inspector->setup.history->scenario->cluster.nodes[node].name);
-    text_append(&inspector->scratch, ":7000");
-    effects_connect(effects, link->id,
-                    arena_copy(&effects->arena, buffer_bytes(&inspector->scratch)));
+    const char *name = inspector->setup.history->scenario->cluster.nodes[node].name;
+    connection_dial(&inspector->links[node].connection, &inspector->links_made, bytes_of_text(name),
+                    effects);
 }
 
 /* Puts a question behind those that `scratch` has, until send_questions(). */
 static void ask(struct inspector *inspector, uint32_t node, struct question question) {
     struct inspector_link *link = &inspector->links[node];
-    CHECK(link->count < UNDER_WAY_MAX && link->state == INSPECTOR_LINK_OPEN);
+    CHECK(link->count < UNDER_WAY_MAX && link->connection.is_open);
     struct buffer key = {0};
     history_key_text(inspector->setup.history, question.key, &key);
     struct bytes words[2] = {bytes_of_text("DLOCAL"), buffer_bytes(&key)};
@@ -73,7 +65,7 @@ static void ask(struct inspector *inspector, uint32_t node, struct question ques
 static void send_questions(struct inspector *inspector, uint32_t node, struct effects *effects) {
     struct bytes questions = buffer_bytes(&inspector->scratch);
     if (questions.size > 0)
-        effects_send(effects, inspector->links[node].id, arena_copy(&effects->arena, questions));
+        connection_send(&inspector->links[node].connection, questions, effects);
 }
 
 /* Asks a node for as much as the link takes, as soon as half of what was asked is answered. */
@@ -82,11 +74,10 @@ static void ask_on(struct inspector *inspector, uint32_t node, struct effects *e
     uint32_t keys = inspector->setup.history->key_count;
     if (!inspector->inspecting || link->next_key >= keys || link->count > UNDER_WAY_MAX / 2)
         return;
-    if (link->state == INSPECTOR_LINK_NONE)
+    if (!connection_is_dialled(&link->connection))
         connect_to(inspector, node, effects);
     buffer_clear(&inspector->scratch);
-    for (;
-         link->state == INSPECTOR_LINK_OPEN && link->count < UNDER_WAY_MAX && link->next_key < keys;
+    for (; link->connection.is_open && link->count < UNDER_WAY_MAX && link->next_key < keys;
          link->next_key++) {
         uint32_t key = link->next_key;
         for (uint32_t i = 0; i < NODE_REPLICAS_MAX && inspector_was_written(inspector, key); i++) {
@@ -108,9 +99,9 @@ static void ask_sample(struct inspector *inspector, struct effects *effects) {
     owner %= owners;
     uint32_t node = inspector_owner_of(inspector, key, owner);
     struct inspector_link *link = &inspector->links[node];
-    if (link->state == INSPECTOR_LINK_NONE) {
+    if (!connection_is_dialled(&link->connection)) {
         connect_to(inspector, node, effects);
-    } else if (link->state == INSPECTOR_LINK_OPEN && link->count < UNDER_WAY_MAX) {
+    } else if (link->connection.is_open && link->count < UNDER_WAY_MAX) {
         buffer_clear(&inspector->scratch);
         ask(inspector, node, (struct question){.key = key, .owner = owner, .sample = true});
         send_questions(inspector, node, effects);
@@ -216,52 +207,31 @@ static void take_answer(struct inspector *inspector, uint32_t node, struct bytes
         inspector_keep_final(inspector, &question);
 }
 
-static void on_bytes(struct inspector *inspector, uint32_t node, struct bytes bytes,
-                     struct effects *effects) {
+static void hang_up(struct inspector_link *link, struct effects *effects) {
+    connection_hang_up(&link->connection, effects);
+    link->count = 0;
+}
+
+static void take_answers(struct inspector *inspector, uint32_t node, struct effects *effects) {
     struct inspector_link *link = &inspector->links[node];
-    buffer_append(&link->input, bytes);
-    size_t size;
-    while (link->input.size > 0) {
-        enum reply_state state = reply_is_complete(buffer_bytes(&link->input), &size);
-        if (state == REPLY_CUT)
-            break;
+    struct bytes reply;
+    enum reply_state state;
+    while ((state = connection_next_reply(&link->connection, &reply)) != REPLY_CUT) {
         if (state == REPLY_MALFORMED || link->count == 0) {
             history_fail(inspector->setup.history,
                          VIOLATION(ORACLE_PHANTOM_VALUES, world_now(inspector->setup.world),
                                    .node = named(node)),
                          "%s sent the inspector bytes that are no reply to anything",
                          inspector->setup.history->scenario->cluster.nodes[node].name);
-            effects_close(effects, link->id);
-            link->state = INSPECTOR_LINK_NONE;
+            hang_up(link, effects);
             return;
         }
-        take_answer(inspector, node, bytes_of(link->input.data, size));
-        buffer_consume(&link->input, size);
+        take_answer(inspector, node, reply);
     }
     ask_on(inspector, node, effects);
 }
 
-static void on_closed(struct inspector *inspector, uint32_t node) {
-    struct inspector_link *link = &inspector->links[node];
-    link->state = INSPECTOR_LINK_NONE;
-    link->count = 0;
-}
-
 /* --- the program ------------------------------------------------------------------------------ */
-
-static void *inspector_start(void *context, uint32_t host) {
-    struct inspector *inspector = context;
-    world_stream(inspector->setup.world, host, "inspector", &inspector->prng);
-    inspector->running = true;
-    inspector->due = INSTANT_NEVER;
-    return inspector;
-}
-
-/* The inspector outlives its process, because the run asks for its findings after the world has
- * stopped. */
-static void inspector_stop(void *instance) {
-    ((struct inspector *)instance)->running = false;
-}
 
 /* A host that only waits for answers never hears that the other side has lost its power. So the
  * inspector gives up a link on which nothing comes back, and asks its questions on another. */
@@ -274,8 +244,7 @@ static void give_up_silent_links(struct inspector *inspector, struct effects *ef
         if (link->count == 0 ||
             !instant_reached(now, instant_after(oldest->asked, duration_of_seconds(patience))))
             continue;
-        effects_close(effects, link->id);
-        on_closed(inspector, i);
+        hang_up(link, effects);
     }
 }
 
@@ -303,19 +272,8 @@ static void tick(struct inspector *inspector, struct instant now, struct effects
     inspector->due = instant_earlier(inspector->due, inspector->next_sample);
 }
 
-static bool find_node(const struct inspector *inspector, struct link_id id, uint32_t *node) {
-    uint32_t count = inspector->setup.history->scenario->cluster.node_count;
-    for (*node = 0; *node < count; (*node)++) {
-        const struct inspector_link *link = &inspector->links[*node];
-        if (link->state != INSPECTOR_LINK_NONE && link->id.value == id.value)
-            return true;
-    }
-    return false;
-}
-
 static void inspector_step(void *instance, const struct event *event, struct effects *effects) {
     struct inspector *inspector = instance;
-    uint32_t node;
     effects_clear(effects);
     if (event->kind == EVENT_START) {
         tick(inspector, event->now, effects);
@@ -326,15 +284,12 @@ static void inspector_step(void *instance, const struct event *event, struct eff
             tick(inspector, event->now, effects);
         return;
     }
-    if (!find_node(inspector, event->link, &node))
-        return;
-    if (event->kind == EVENT_LINK_OPENED) {
-        inspector->links[node].state = INSPECTOR_LINK_OPEN;
-        ask_on(inspector, node, effects);
-    } else if (event->kind == EVENT_LINK_BYTES) {
-        on_bytes(inspector, node, event->bytes, effects);
-    } else if (event->kind == EVENT_LINK_CLOSED) {
-        on_closed(inspector, node);
+    for (uint32_t node = 0; node < inspector->setup.history->scenario->cluster.node_count; node++) {
+        enum connection_news news = connection_hear(&inspector->links[node].connection, event);
+        if (news == CONNECTION_CLOSED)
+            hang_up(&inspector->links[node], effects);
+        else if (news != CONNECTION_NO_NEWS)
+            take_answers(inspector, node, effects);
     }
 }
 
@@ -343,9 +298,5 @@ static struct instant inspector_deadline(const void *instance) {
 }
 
 struct program inspector_program(struct inspector *inspector) {
-    return (struct program){.context = inspector,
-                            .create = inspector_start,
-                            .destroy = inspector_stop,
-                            .step = inspector_step,
-                            .deadline = inspector_deadline};
+    return lasting_program(inspector, inspector_step, inspector_deadline);
 }

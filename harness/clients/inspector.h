@@ -21,6 +21,7 @@ struct inspector;
 struct inspector_setup {
     struct history *history;
     struct world *world;
+    uint32_t host; /* that it runs on */
     struct replica_samples *samples;
     const uint8_t
         *owners; /* [key][NODE_REPLICAS_MAX]: the nodes that hold a key, 0xff behind the last */

@@ -7,6 +7,7 @@
 #define DUNLIN_HARNESS_INSPECTOR_INTERNAL_H
 
 #include "harness/clients/inspector.h"
+#include "harness/clients/simulated_connection.h"
 
 enum { UNDER_WAY_MAX = 16 };
 
@@ -17,9 +18,7 @@ struct question {
 };
 
 struct inspector_link {
-    enum { INSPECTOR_LINK_NONE, INSPECTOR_LINK_CONNECTING, INSPECTOR_LINK_OPEN } state;
-    struct link_id id;
-    struct buffer input;
+    struct simulated_connection connection;
     struct question under_way[UNDER_WAY_MAX];
     uint32_t first, count;
     uint32_t next_key; /* how far the final inspection has come with this node */
@@ -28,7 +27,6 @@ struct inspector_link {
 struct inspector {
     struct inspector_setup setup;
     struct prng prng;
-    bool running;
     struct instant due, next_sample;
     uint64_t links_made;
     struct inspector_link links[SCENARIO_NODES_MAX];

@@ -1,7 +1,7 @@
 #include "harness/clients/visitor.h"
 
 #include "engine/base/text.h"
-#include "harness/clients/reply_reader.h"
+#include "harness/clients/simulated_connection.h"
 
 #include <stdlib.h>
 
@@ -9,9 +9,8 @@ enum { AGAIN_MILLISECONDS = 200, COMPLAINT_MAX = 160 };
 
 /* Two steps for each keyspace: a write, then a read of the same key. */
 struct visit {
-    enum { VISIT_AWAY, VISIT_CONNECTING, VISIT_READY, VISIT_WAITING } state;
-    struct link_id link;
-    struct buffer input;
+    struct simulated_connection connection;
+    bool is_ready; /* it is open, and no answer is awaited */
     uint32_t step;
     uint64_t left_out;  /* a bit for each keyspace */
     struct instant due; /* when to try again, or to give an answer up */
@@ -40,7 +39,7 @@ void visitor_destroy(struct visitor *visitor) {
     if (visitor == NULL)
         return;
     for (uint32_t i = 0; i < SCENARIO_NODES_MAX; i++)
-        buffer_deinit(&visitor->visits[i].input);
+        connection_deinit(&visitor->visits[i].connection);
     free(visitor);
 }
 
@@ -51,29 +50,12 @@ static bool is_done(const struct visitor *visitor, const struct visit *visit) {
     return visit->step == 2 * visitor->scenario->cluster.node.keyspace_count;
 }
 
-static void complain(struct visit *visit, struct bytes why) {
+static void try_again(struct visit *visit, struct bytes why, struct instant now) {
     size_t size = why.size < COMPLAINT_MAX - 1 ? why.size : COMPLAINT_MAX - 1;
     memcpy(visit->complaint, why.data, size);
     visit->complaint[size] = 0;
     visit->complaint[strcspn(visit->complaint, "\r")] = 0;
-}
-
-static void give_up(struct visit *visit, const char *why, struct instant now) {
-    complain(visit, bytes_of_text(why));
-    visit->state = VISIT_AWAY;
     visit->due = instant_after(now, duration_of_milliseconds(AGAIN_MILLISECONDS));
-    buffer_clear(&visit->input);
-}
-
-static void connect_to(struct visitor *visitor, uint32_t node, struct effects *effects) {
-    struct visit *visit = &visitor->visits[node];
-    struct buffer address = {0};
-    text_append(&address, visitor->scenario->cluster.nodes[node].name);
-    text_append(&address, ":7000");
-    visit->link = (struct link_id){2 * visitor->links_made++ + 1};
-    visit->state = VISIT_CONNECTING;
-    effects_connect(effects, visit->link, arena_copy(&effects->arena, buffer_bytes(&address)));
-    buffer_deinit(&address);
 }
 
 static void append_key(const struct visitor *visitor, uint32_t node, uint32_t keyspace,
@@ -90,16 +72,13 @@ static void pass_left_out(struct visit *visit) {
 
 static void ask(struct visitor *visitor, uint32_t node, struct effects *effects) {
     struct visit *visit = &visitor->visits[node];
-    struct buffer key = {0}, command = {0};
+    struct buffer key = {0};
     append_key(visitor, node, visit->step / 2, &key);
     bool writes = visit->step % 2 == 0;
     struct bytes words[3] = {bytes_of_text(writes ? "SET" : "GET"), buffer_bytes(&key),
                              bytes_of_text("was here")};
-    reply_put_command(&command, words, writes ? 3 : 2);
-    effects_send(effects, visit->link, arena_copy(&effects->arena, buffer_bytes(&command)));
-    visit->state = VISIT_WAITING;
+    connection_ask(&visit->connection, words, writes ? 3 : 2, effects);
     buffer_deinit(&key);
-    buffer_deinit(&command);
 }
 
 /* Does what is due with one node, and waits for its answer for as long as any client would. */
@@ -109,69 +88,45 @@ static void go_on(struct visitor *visitor, uint32_t node, struct instant now,
     uint64_t patience = 2 * visitor->scenario->cluster.node.request_timeout.nanoseconds;
     if (!visitor->begun || is_done(visitor, visit) || !instant_reached(now, visit->due))
         return;
-    switch (visit->state) {
-    case VISIT_CONNECTING:
-    case VISIT_WAITING:
-        effects_close(effects, visit->link);
-        give_up(visit, "no answer came", now);
-        return;
-    case VISIT_AWAY:
-        connect_to(visitor, node, effects);
-        break;
-    case VISIT_READY:
-        ask(visitor, node, effects);
-        break;
-    }
+    const char *name = visitor->scenario->cluster.nodes[node].name;
     visit->due = instant_after(now, (struct duration){patience});
-}
-
-static void take_reply(struct visitor *visitor, uint32_t node, struct bytes bytes,
-                       struct instant now, struct effects *effects) {
-    struct visit *visit = &visitor->visits[node];
-    size_t size;
-    buffer_append(&visit->input, bytes);
-    if (reply_is_complete(buffer_bytes(&visit->input), &size) == REPLY_CUT)
-        return;
-    bool failed = visit->input.data[0] == '-';
-    visit->state = VISIT_READY;
-    visit->step += !failed;
-    pass_left_out(visit);
-    visit->due = now;
-    if (failed) {
-        complain(visit, buffer_bytes(&visit->input));
-        visit->due = instant_after(now, duration_of_milliseconds(AGAIN_MILLISECONDS));
+    if (!connection_is_dialled(&visit->connection)) {
+        connection_dial(&visit->connection, &visitor->links_made, bytes_of_text(name), effects);
+    } else if (visit->is_ready) {
+        ask(visitor, node, effects);
+    } else {
+        connection_hang_up(&visit->connection, effects);
+        try_again(visit, bytes_of_text("no answer came"), now);
     }
-    buffer_clear(&visit->input);
-    go_on(visitor, node, now, effects);
+    visit->is_ready = false;
 }
 
-static void *visitor_start(void *context, uint32_t host) {
-    (void)host;
-    return context;
-}
-
-/* The run asks for its findings after the world has stopped. */
-static void visitor_stop(void *instance) {
-    (void)instance;
+/* False when the event changes nothing for this visit. */
+static bool take_link_event(struct visit *visit, const struct event *event) {
+    enum connection_news news = connection_hear(&visit->connection, event);
+    struct bytes reply;
+    bool is_answered = connection_next_reply(&visit->connection, &reply) != REPLY_CUT;
+    if (news == CONNECTION_CLOSED)
+        try_again(visit, bytes_of_text("the connection was closed"), event->now);
+    if (news != CONNECTION_OPENED && !is_answered)
+        return false;
+    visit->is_ready = true;
+    visit->due = event->now;
+    if (is_answered && reply.data[0] == '-')
+        try_again(visit, reply, event->now);
+    else
+        visit->step += is_answered;
+    pass_left_out(visit);
+    return true;
 }
 
 static void visitor_step(void *instance, const struct event *event, struct effects *effects) {
     struct visitor *visitor = instance;
     effects_clear(effects);
     for (uint32_t i = 0; i < visitor->scenario->cluster.node_count; i++) {
-        struct visit *visit = &visitor->visits[i];
-        bool concerned = visit->state != VISIT_AWAY && visit->link.value == event->link.value;
-        if (event->kind == EVENT_TIMEOUT || event->kind == EVENT_START) {
+        if (event->kind == EVENT_TIMEOUT || event->kind == EVENT_START ||
+            take_link_event(&visitor->visits[i], event))
             go_on(visitor, i, event->now, effects);
-        } else if (concerned && event->kind == EVENT_LINK_OPENED) {
-            visit->state = VISIT_READY;
-            visit->due = event->now;
-            go_on(visitor, i, event->now, effects);
-        } else if (concerned && event->kind == EVENT_LINK_BYTES) {
-            take_reply(visitor, i, event->bytes, event->now, effects);
-        } else if (concerned && event->kind == EVENT_LINK_CLOSED) {
-            give_up(visit, "the connection was closed", event->now);
-        }
     }
 }
 
@@ -186,11 +141,7 @@ static struct instant visitor_deadline(const void *instance) {
 }
 
 struct program visitor_program(struct visitor *visitor) {
-    return (struct program){.context = visitor,
-                            .create = visitor_start,
-                            .destroy = visitor_stop,
-                            .step = visitor_step,
-                            .deadline = visitor_deadline};
+    return lasting_program(visitor, visitor_step, visitor_deadline);
 }
 
 void visitor_skip(struct visitor *visitor, const struct run *run,

@@ -1,8 +1,8 @@
 #include "harness/faults/archivist.h"
 
 #include "engine/base/hash.h"
-#include "engine/base/text.h"
 #include "engine/node/core/core.h"
+#include "harness/clients/simulated_connection.h"
 #include "harness/faults/backup_job.h"
 #include "harness/faults/injector_internal.h"
 
@@ -12,7 +12,7 @@ enum { LOOK_EVERY_MILLISECONDS = 20 };
 
 struct errand {
     bool is_asked;
-    struct link_id link;       /* 0: none is open */
+    struct simulated_connection connection;
     struct instant started_at; /* of the process that is asked */
     struct instant dialled_at;
     struct kept_checkpoint wanted, kept;
@@ -35,8 +35,11 @@ struct archivist *archivist_create(struct injector *injector) {
 }
 
 void archivist_destroy(struct archivist *archivist) {
-    if (archivist != NULL)
-        backup_job_destroy(archivist->job);
+    if (archivist == NULL)
+        return;
+    for (uint32_t i = 0; i < SCENARIO_NODES_MAX; i++)
+        connection_deinit(&archivist->errands[i].connection);
+    backup_job_destroy(archivist->job);
     free(archivist);
 }
 
@@ -78,23 +81,12 @@ void archivist_forget(struct archivist *archivist, uint32_t node) {
 
 /* --- the program ------------------------------------------------------------------------------ */
 
-static void hang_up(struct errand *errand, struct effects *effects) {
-    if (errand->link.value != 0)
-        effects_close(effects, errand->link);
-    errand->link.value = 0;
-}
-
 static void dial(struct archivist *archivist, uint32_t node, struct effects *effects) {
     struct errand *errand = &archivist->errands[node];
-    struct buffer address = {0};
-    hang_up(errand, effects);
-    text_append(&address, archivist->injector->scenario->cluster.nodes[node].name);
-    text_append(&address, ":7000");
+    const char *name = archivist->injector->scenario->cluster.nodes[node].name;
     errand->is_asked = false;
     errand->dialled_at = world_now(archivist->injector->world);
-    errand->link = (struct link_id){2 * archivist->links_made++ + 1};
-    effects_connect(effects, errand->link, arena_copy(&effects->arena, buffer_bytes(&address)));
-    buffer_deinit(&address);
+    connection_dial(&errand->connection, &archivist->links_made, bytes_of_text(name), effects);
 }
 
 /* `dunlin store restore` refuses a checkpoint that is damaged, so none is taken from a disk that
@@ -122,16 +114,15 @@ static void take_copy(struct archivist *archivist, uint32_t node) {
 
 static void take_link_event(struct archivist *archivist, uint32_t node, const struct event *event,
                             struct effects *effects) {
-    struct errand *errand = &archivist->errands[node];
-    if (event->kind == EVENT_LINK_OPENED) {
-        effects_send(effects, errand->link, bytes_of_text("SAVE\r\n"));
-    } else if (event->kind == EVENT_LINK_BYTES) {
-        if (bytes_start_with(event->bytes, bytes_of_text("+")))
-            take_copy(archivist, node);
-        hang_up(errand, effects);
-    } else if (event->kind == EVENT_LINK_CLOSED) {
-        errand->link.value = 0;
-    }
+    struct simulated_connection *connection = &archivist->errands[node].connection;
+    struct bytes reply;
+    if (connection_hear(connection, event) == CONNECTION_OPENED)
+        connection_send(connection, bytes_of_text("SAVE\r\n"), effects);
+    if (connection_next_reply(connection, &reply) == REPLY_CUT)
+        return;
+    if (reply.data[0] == '+')
+        take_copy(archivist, node);
+    connection_hang_up(connection, effects);
 }
 
 static void step(void *instance, const struct event *event, struct effects *effects) {
@@ -140,10 +131,9 @@ static void step(void *instance, const struct event *event, struct effects *effe
     effects_clear(effects);
     backup_job_step(archivist->job, event, effects);
     for (uint32_t node = 0; node < archivist->injector->scenario->cluster.node_count; node++) {
-        const struct errand *errand = &archivist->errands[node];
-        if (is_time && errand->is_asked)
+        if (is_time && archivist->errands[node].is_asked)
             dial(archivist, node, effects);
-        else if (!is_time && errand->link.value != 0 && errand->link.value == event->link.value)
+        else if (!is_time)
             take_link_event(archivist, node, event, effects);
     }
     if (is_time)
@@ -156,16 +146,6 @@ static struct instant deadline(const void *instance) {
     return archivist->due;
 }
 
-static void *start(void *context, uint32_t host) {
-    (void)host;
-    return context;
-}
-
-static void stop(void *instance) {
-    (void)instance;
-}
-
 struct program archivist_program(struct archivist *archivist) {
-    return (struct program){
-        .context = archivist, .create = start, .destroy = stop, .step = step, .deadline = deadline};
+    return lasting_program(archivist, step, deadline);
 }

@@ -2,20 +2,20 @@
 
 #include "engine/base/text.h"
 #include "engine/data/backup_protocol.h"
-#include "harness/clients/reply_reader.h"
+#include "harness/clients/simulated_connection.h"
 #include "harness/faults/backup_copy.h"
 #include "harness/judge/truth/truth_notes.h"
 
 enum { SILENCE_SECONDS = 2 };
 
-/* Odd, and far above the archivist's own. */
-static const uint64_t FIRST_LINK = ((uint64_t)1 << 30) + 1;
+/* The numbers of its links begin far above those of the archivist's own. */
+enum { LINKS_SKIPPED = 1 << 29 };
 
 enum job_phase { JOB_IDLE, JOB_ASKED, JOB_MAP, JOB_INFO, JOB_PINNING, JOB_READING, JOB_SCRUBBING };
 
 struct pin {
     uint32_t member;
-    struct link_id link; /* 0: none is open */
+    struct simulated_connection connection;
 };
 
 struct backup_job {
@@ -25,10 +25,11 @@ struct backup_job {
     uint32_t node;
     uint32_t at; /* the member or pin whose turn it is */
     LIST_OF(struct pin) pins;
-    struct link_id link; /* on which an answer is awaited */
+    struct simulated_connection errand;   /* for the map, and for INFO */
+    struct simulated_connection *awaited; /* that one, or a pin's */
     uint64_t links_made;
     struct instant gives_up;
-    struct buffer command, input;
+    struct buffer command;
     struct backup_copy copy;
     struct effects *effects; /* of the present step */
 };
@@ -37,14 +38,17 @@ struct backup_job *backup_job_create(const struct world *world, struct history *
     struct backup_job *job = memory_allocate_zeroed(1, sizeof *job);
     job->world = world;
     job->history = history;
+    job->links_made = LINKS_SKIPPED;
     return job;
 }
 
 void backup_job_destroy(struct backup_job *job) {
     backup_copy_deinit(&job->copy);
+    for (uint32_t i = 0; i < job->pins.count; i++)
+        connection_deinit(&job->pins.items[i].connection);
     LIST_DEINIT(&job->pins);
     buffer_deinit(&job->command);
-    buffer_deinit(&job->input);
+    connection_deinit(&job->errand);
     memory_release(job);
 }
 
@@ -57,42 +61,27 @@ void backup_job_ask(struct backup_job *job, uint32_t node) {
 
 /* --- links ------------------------------------------------------------------------------------ */
 
-static void hang_up(struct backup_job *job, struct link_id link, bool is_closed) {
-    if (link.value != 0 && !is_closed)
-        effects_close(job->effects, link);
-    if (job->link.value == link.value)
-        job->link.value = 0;
-    for (uint32_t i = 0; i < job->pins.count; i++) {
-        if (job->pins.items[i].link.value == link.value)
-            job->pins.items[i].link.value = 0;
-    }
-}
-
 static void end(struct backup_job *job, bool is_complete) {
-    hang_up(job, job->link, false);
-    for (uint32_t i = 0; i < job->pins.count; i++)
-        hang_up(job, job->pins.items[i].link, false);
+    connection_hang_up(job->awaited, job->effects);
+    for (uint32_t i = 0; i < job->pins.count; i++) {
+        connection_hang_up(&job->pins.items[i].connection, job->effects);
+        connection_deinit(&job->pins.items[i].connection);
+    }
     job->history->figures[is_complete ? FIGURE_BACKUPS : FIGURE_BACKUPS_FAILED]++;
     job->pins.count = 0;
     job->phase = JOB_IDLE;
     backup_copy_deinit(&job->copy);
-    buffer_clear(&job->input);
 }
 
 static void send_command(struct backup_job *job) {
     text_append(&job->command, "\r\n");
-    effects_send(job->effects, job->link,
-                 arena_copy(&job->effects->arena, buffer_bytes(&job->command)));
+    connection_send(job->awaited, buffer_bytes(&job->command), job->effects);
 }
 
-static void dial(struct backup_job *job, struct bytes name, const char *command) {
-    struct buffer address = {0};
-    buffer_append(&address, name);
-    text_append(&address, ":7000");
-    job->link = (struct link_id){FIRST_LINK + 2 * job->links_made++};
-    effects_connect(job->effects, job->link,
-                    arena_copy(&job->effects->arena, buffer_bytes(&address)));
-    buffer_deinit(&address);
+static void dial(struct backup_job *job, struct simulated_connection *connection, struct bytes name,
+                 const char *command) {
+    connection_dial(connection, &job->links_made, name, job->effects);
+    job->awaited = connection;
     buffer_clear(&job->command);
     text_append(&job->command, command);
 }
@@ -117,7 +106,7 @@ static bool ask_for_chunk(struct backup_job *job) {
     text_append(&job->command, name);
     text_append(&job->command, " ");
     text_append_u64(&job->command, checkpoint->contents.items[begun - 1].size);
-    job->link = job->pins.items[job->at].link;
+    job->awaited = &job->pins.items[job->at].connection;
     send_command(job);
     return true;
 }
@@ -145,7 +134,7 @@ static void read_next(struct backup_job *job) {
     for (; job->at < job->pins.count; job->at++) {
         if (ask_for_chunk(job))
             return;
-        hang_up(job, job->pins.items[job->at].link, false);
+        connection_hang_up(&job->pins.items[job->at].connection, job->effects);
     }
     end(job, backup_copy_judge(&job->copy, job->history, world_now(job->world)));
 }
@@ -158,8 +147,8 @@ static void pin_next(struct backup_job *job) {
         return;
     }
     struct pin *pin = &job->pins.items[job->at];
-    dial(job, cluster_map_contents(job->copy.map)->members[pin->member].name, "DBACKUP BEGIN");
-    pin->link = job->link;
+    dial(job, &pin->connection, cluster_map_contents(job->copy.map)->members[pin->member].name,
+         "DBACKUP BEGIN");
 }
 
 static void ask_next_member(struct backup_job *job) {
@@ -167,7 +156,7 @@ static void ask_next_member(struct backup_job *job) {
     while (job->at < map->member_count && map_member_is_absent(&map->members[job->at]))
         job->at++;
     if (job->at < map->member_count) {
-        dial(job, map->members[job->at].name, "INFO replication");
+        dial(job, &job->errand, map->members[job->at].name, "INFO replication");
         return;
     }
     for (uint32_t i = 0; i < map->member_count; i++) {
@@ -223,14 +212,14 @@ static bool take_reply(struct backup_job *job, const struct bytes *parts) {
         job->copy.map = decode_map(parts[0]);
         if (job->copy.map == NULL)
             return false;
-        hang_up(job, job->link, false);
+        connection_hang_up(&job->errand, job->effects);
         job->phase = JOB_INFO;
         job->at = 0;
         ask_next_member(job);
     } else if (job->phase == JOB_INFO) {
         if (memmem(parts[0].data, parts[0].size, NO_HINTS, strlen(NO_HINTS)) == NULL)
             *LIST_ADD(&job->pins) = (struct pin){.member = job->at};
-        hang_up(job, job->link, false);
+        connection_hang_up(&job->errand, job->effects);
         job->at++;
         ask_next_member(job);
     } else if (job->phase == JOB_PINNING) {
@@ -250,12 +239,10 @@ static bool take_reply(struct backup_job *job, const struct bytes *parts) {
     return true;
 }
 
-static void take_bytes(struct backup_job *job, const struct event *event) {
-    size_t size;
-    buffer_append(&job->input, event->bytes);
-    if (reply_is_complete(buffer_bytes(&job->input), &size) == REPLY_CUT)
+static void take_bytes(struct backup_job *job) {
+    struct reply_reader reader = {0};
+    if (connection_next_reply(job->awaited, &reader.bytes) == REPLY_CUT)
         return;
-    struct reply_reader reader = {.bytes = buffer_bytes(&job->input)};
     struct reply reply;
     struct bytes parts[BACKUP_PARTS] = {0};
     uint32_t count = 0;
@@ -265,31 +252,31 @@ static void take_bytes(struct backup_job *job, const struct event *event) {
     }
     if (count == 0 || !take_reply(job, parts))
         end(job, false);
-    buffer_clear(&job->input);
 }
 
-static bool owns(const struct backup_job *job, struct link_id link) {
-    bool is_ours = link.value == job->link.value;
-    for (uint32_t i = 0; i < job->pins.count; i++)
-        is_ours = is_ours || job->pins.items[i].link.value == link.value;
-    return is_ours && link.value != 0;
+static enum connection_news hear(struct backup_job *job, const struct event *event) {
+    enum connection_news news = connection_hear(&job->errand, event);
+    for (uint32_t i = 0; news == CONNECTION_NO_NEWS && i < job->pins.count; i++)
+        news = connection_hear(&job->pins.items[i].connection, event);
+    return news;
 }
 
 void backup_job_step(struct backup_job *job, const struct event *event, struct effects *effects) {
     job->effects = effects;
     if (job->phase == JOB_IDLE)
         return;
+    enum connection_news news = hear(job, event);
     if (job->phase == JOB_ASKED) {
+        const char *name = job->history->scenario->cluster.nodes[job->node].name;
         job->phase = JOB_MAP;
         job->copy.began = world_now(job->world);
-        dial(job, bytes_of_text(job->history->scenario->cluster.nodes[job->node].name), "DMAP");
-    } else if (event->kind == EVENT_LINK_CLOSED && owns(job, event->link)) {
-        hang_up(job, event->link, true);
+        dial(job, &job->errand, bytes_of_text(name), "DMAP");
+    } else if (news == CONNECTION_CLOSED) {
         end(job, false);
-    } else if (event->kind == EVENT_LINK_OPENED && event->link.value == job->link.value) {
+    } else if (news == CONNECTION_OPENED) {
         send_command(job);
-    } else if (event->kind == EVENT_LINK_BYTES && event->link.value == job->link.value) {
-        take_bytes(job, event);
+    } else if (news == CONNECTION_BYTES) {
+        take_bytes(job);
     } else {
         if (event->kind == EVENT_TIMEOUT && instant_reached(event->now, job->gives_up))
             end(job, false);

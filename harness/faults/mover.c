@@ -1,6 +1,7 @@
 #include "harness/faults/mover.h"
 
 #include "engine/cluster/member_address.h"
+#include "harness/clients/simulated_connection.h"
 #include "harness/faults/injector_internal.h"
 
 #include <stdio.h>
@@ -18,7 +19,7 @@ struct moved_node {
     char filed[ADDRESS_SIZE]; /* empty: the files have its first address */
     /* how many moves of each member this node knows of; then the command that is under way */
     uint32_t knows[SCENARIO_NODES_MAX];
-    struct link_id link; /* 0: none */
+    struct simulated_connection connection;
     uint32_t member, member_moves;
     struct instant until;
     bool is_outdated; /* the node has been restarted since it was dialled */
@@ -39,6 +40,8 @@ struct mover *mover_create(struct injector *injector) {
 }
 
 void mover_destroy(struct mover *mover) {
+    for (uint32_t i = 0; mover != NULL && i < SCENARIO_NODES_MAX; i++)
+        connection_deinit(&mover->nodes[i].connection);
     free(mover);
 }
 
@@ -124,26 +127,21 @@ bool mover_is_busy(const struct mover *mover) {
 
 /* --- the program ------------------------------------------------------------------------------ */
 
-static void hang_up(struct moved_node *told, struct effects *effects) {
-    effects_close(effects, told->link);
-    told->link.value = 0;
-}
-
 static void look_after(struct mover *mover, uint32_t node, struct instant now,
                        struct effects *effects) {
     struct moved_node *told = &mover->nodes[node];
     uint32_t member;
-    if (told->link.value != 0 && (told->is_outdated || instant_reached(now, told->until)))
-        hang_up(told, effects);
-    if (told->link.value != 0 || !find_news(mover, node, &member))
+    if (connection_is_dialled(&told->connection) && !told->is_outdated &&
+        !instant_reached(now, told->until))
         return;
-    char address[ADDRESS_SIZE];
-    (void)snprintf(address, sizeof address, "%s:7000", name_of(mover, node));
+    connection_hang_up(&told->connection, effects);
+    if (!find_news(mover, node, &member))
+        return;
     told->member = member;
     told->is_outdated = false;
     told->until = instant_after(now, duration_of_seconds(PATIENCE_SECONDS));
-    told->link = (struct link_id){2 * mover->links_made++ + 1};
-    effects_connect(effects, told->link, arena_copy(&effects->arena, bytes_of_text(address)));
+    connection_dial(&told->connection, &mover->links_made, bytes_of_text(name_of(mover, node)),
+                    effects);
 }
 
 static void send_command(struct mover *mover, struct moved_node *told, struct effects *effects) {
@@ -152,31 +150,29 @@ static void send_command(struct mover *mover, struct moved_node *told, struct ef
     told->member_moves = mover->nodes[told->member].moves;
     write_address(mover, told->member, told->member_moves, address);
     (void)snprintf(command, sizeof command, "DADDRESS %s %s %s:7000\r\n", name, address, name);
-    effects_send(effects, told->link, arena_copy(&effects->arena, bytes_of_text(command)));
+    connection_send(&told->connection, bytes_of_text(command), effects);
 }
 
 static void take_link_event(struct mover *mover, struct moved_node *told, const struct event *event,
                             struct effects *effects) {
-    if (event->kind == EVENT_LINK_OPENED) {
+    struct bytes reply;
+    if (connection_hear(&told->connection, event) == CONNECTION_OPENED)
         send_command(mover, told, effects);
-    } else if (event->kind == EVENT_LINK_BYTES) {
-        if (bytes_start_with(event->bytes, bytes_of_text("+")) && !told->is_outdated)
-            told->knows[told->member] = told->member_moves;
-        hang_up(told, effects);
-    } else if (event->kind == EVENT_LINK_CLOSED) {
-        told->link.value = 0;
-    }
+    if (connection_next_reply(&told->connection, &reply) == REPLY_CUT)
+        return;
+    if (reply.data[0] == '+' && !told->is_outdated)
+        told->knows[told->member] = told->member_moves;
+    connection_hang_up(&told->connection, effects);
 }
 
 static void step(void *instance, const struct event *event, struct effects *effects) {
     struct mover *mover = instance;
     bool is_time = event->kind == EVENT_START || event->kind == EVENT_TIMEOUT;
     for (uint32_t node = 0; node < node_count(mover); node++) {
-        struct moved_node *told = &mover->nodes[node];
         if (is_time)
             look_after(mover, node, event->now, effects);
-        else if (told->link.value != 0 && told->link.value == event->link.value)
-            take_link_event(mover, told, event, effects);
+        else
+            take_link_event(mover, &mover->nodes[node], event, effects);
     }
     if (is_time)
         mover->due = instant_after(event->now, duration_of_milliseconds(LOOK_EVERY_MILLISECONDS));
@@ -186,16 +182,6 @@ static struct instant deadline(const void *instance) {
     return ((const struct mover *)instance)->due;
 }
 
-static void *start(void *context, uint32_t host) {
-    (void)host;
-    return context;
-}
-
-static void stop(void *instance) {
-    (void)instance;
-}
-
 struct program mover_program(struct mover *mover) {
-    return (struct program){
-        .context = mover, .create = start, .destroy = stop, .step = step, .deadline = deadline};
+    return lasting_program(mover, step, deadline);
 }

@@ -88,6 +88,7 @@ static void add_clients(struct run *run) {
     }
     struct inspector_setup setup = {.history = run->history,
                                     .world = run->world,
+                                    .host = nodes + client,
                                     .samples = run->samples,
                                     .owners = run->owners,
                                     .has_given_away = run_has_given_away,

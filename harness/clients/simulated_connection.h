@@ -1,0 +1,57 @@
+/* simulated_connection: how a program of the harness talks to a node's client port.
+ *
+ *     dial --> CONNECTION_OPENED --> ask --> CONNECTION_BYTES --> next reply ... --> hang up
+ *       '---------------------- CONNECTION_CLOSED, at any time
+ *
+ * It has no timer: how long to wait, and what to do then, is its owner's business.
+ *
+ *     connection_dial(&connection, &links_made, bytes_of_text("n1"), effects);
+ *     if (connection_hear(&connection, event) == CONNECTION_OPENED)
+ *         connection_ask(&connection, words, count, effects);
+ *     while (connection_next_reply(&connection, &reply) == REPLY_WHOLE) ...
+ *     connection_hang_up(&connection, effects);
+ */
+#ifndef DUNLIN_HARNESS_SIMULATED_CONNECTION_H
+#define DUNLIN_HARNESS_SIMULATED_CONNECTION_H
+
+#include "harness/clients/reply_reader.h"
+#include "sim/world.h"
+
+/* The zero value is not dialled. */
+struct simulated_connection {
+    struct link_id link; /* 0: none */
+    bool is_open;
+    struct buffer input;
+    size_t taken; /* bytes of the input that were replies */
+};
+
+enum connection_news { CONNECTION_NO_NEWS, CONNECTION_OPENED, CONNECTION_BYTES, CONNECTION_CLOSED };
+
+void connection_deinit(struct simulated_connection *connection);
+
+static inline bool connection_is_dialled(const struct simulated_connection *connection) {
+    return connection->link.value != 0;
+}
+
+/* Hangs up first. All connections of a host share `links_made`, which numbers their links. */
+void connection_dial(struct simulated_connection *connection, uint64_t *links_made,
+                     struct bytes node, struct effects *effects);
+/* Does nothing to one that is not dialled. */
+void connection_hang_up(struct simulated_connection *connection, struct effects *effects);
+void connection_send(struct simulated_connection *connection, struct bytes commands,
+                     struct effects *effects);
+void connection_ask(struct simulated_connection *connection, const struct bytes *words,
+                    uint32_t count, struct effects *effects);
+/* Takes any event of the host. */
+enum connection_news connection_hear(struct simulated_connection *connection,
+                                     const struct event *event);
+/* A whole reply lives until the connection next hears bytes, also if it hangs up. */
+enum reply_state connection_next_reply(struct simulated_connection *connection,
+                                       struct bytes *reply);
+
+/* A program whose state is `context`, which outlives its process. */
+struct program lasting_program(void *context,
+                               void (*step)(void *, const struct event *, struct effects *),
+                               struct instant (*deadline)(const void *));
+
+#endif
