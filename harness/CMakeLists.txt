@@ -8,6 +8,7 @@ set(tradeoff ../reports/tradeoff)
 set(TEXTS explain/page.html=PAGE_TEMPLATE ../scenarios/tradeoff.yaml=TRADEOFF_SCENARIO
     ${reports}/plot.gnuplot=PLOT_BEGIN ${reports}/freshness.gnuplot=PLOT_FRESHNESS
     ${reports}/likelihood.gnuplot=PLOT_LIKELIHOOD ${reports}/coverage.gnuplot=PLOT_COVERAGE
+    ${reports}/compare.gnuplot=PLOT_COMPARE
     ${tradeoff}/tradeoff.html=TRADEOFF_PAGE ${tradeoff}/availability.gnuplot=PLOT_AVAILABILITY
     ${tradeoff}/latency.gnuplot=PLOT_LATENCY ${tradeoff}/staleness.gnuplot=PLOT_STALENESS
     ${tradeoff}/choice.gnuplot=PLOT_CHOICE ${tradeoff}/partition.gnuplot=PLOT_PARTITION)
@@ -26,7 +27,8 @@ add_library(dunlin_harness STATIC ${HARNESS_SOURCES} ${REPORT_SOURCES} ${TEXT_SO
 target_compile_definitions(dunlin_harness PUBLIC _GNU_SOURCE)
 # The engine comes after this archive on the linker's line, and needs the memory that it lends.
 target_link_options(dunlin_harness PUBLIC -Wl,-u,host_memory_allocate)
-target_link_libraries(dunlin_harness PUBLIC dunlin_config dunlin_world m)
+pkg_check_modules(TLS REQUIRED IMPORTED_TARGET libssl>=3 libcrypto>=3)
+target_link_libraries(dunlin_harness PUBLIC dunlin_config dunlin_world PkgConfig::TLS m)
 
 add_executable(dunlin-sim main.c)
 target_link_libraries(dunlin-sim PRIVATE dunlin_harness)

@@ -15,7 +15,7 @@
 
 /* By way of harness/CMakeLists.txt. */
 extern const char PLOT_CHOICE[], PLOT_FRESHNESS[], PLOT_LATENCY[], PLOT_AVAILABILITY[],
-    PLOT_STALENESS[], PLOT_PARTITION[], PLOT_LIKELIHOOD[], PLOT_COVERAGE[];
+    PLOT_STALENESS[], PLOT_PARTITION[], PLOT_LIKELIHOOD[], PLOT_COVERAGE[], PLOT_COMPARE[];
 
 /* False, with a sentence on standard error, when it fails. */
 bool plot_draw(const char *directory, const char *name, const char *script,

@@ -54,6 +54,14 @@ static struct simulated_host *host_at(const struct world *world, uint32_t host) 
     return world->hosts[host];
 }
 
+/* True when the host's program takes the fault on itself. */
+static bool hand_over(const struct world *world, uint32_t host, struct host_fault fault) {
+    const struct program *program = &host_at(world, host)->program;
+    if (program->suffer != NULL)
+        (void)program->suffer(program->context, &fault);
+    return program->suffer != NULL;
+}
+
 struct simulated_host *world_find_host(const struct world *world, struct bytes name) {
     struct simulated_host *host = id_map_get(&world->names, hash64(name));
     return host != NULL && bytes_equal(bytes_of_text(host->name), name) ? host : NULL;
@@ -142,6 +150,8 @@ struct bytes world_host_halt_reason(const struct world *world, uint32_t host) {
 }
 
 void world_pause_host(struct world *world, uint32_t host) {
+    if (hand_over(world, host, (struct host_fault){.kind = HOST_PAUSED}))
+        return;
     if (host_at(world, host)->instance != NULL)
         host_at(world, host)->paused = true;
 }
@@ -154,22 +164,30 @@ void world_suspend_host(struct world *world, uint32_t host) {
 }
 
 void world_resume_host(struct world *world, uint32_t host) {
+    if (hand_over(world, host, (struct host_fault){.kind = HOST_RESUMED}))
+        return;
     simulated_host_end_suspension(host_at(world, host));
     host_at(world, host)->paused = false;
     simulated_host_wake(host_at(world, host));
 }
 
 void world_wipe_disk(struct world *world, uint32_t host) {
+    if (hand_over(world, host, (struct host_fault){.kind = HOST_WIPED}))
+        return;
     CHECK(!world_host_is_up(world, host));
     simulated_disk_wipe(&host_at(world, host)->disk);
     host_at(world, host)->disk_changes++;
 }
 
 void world_snapshot_disk(struct world *world, uint32_t host) {
+    if (hand_over(world, host, (struct host_fault){.kind = HOST_COPIED}))
+        return;
     simulated_disk_take_snapshot(&host_at(world, host)->disk);
 }
 
 void world_swap_disks(struct world *world, uint32_t left, uint32_t right) {
+    if (hand_over(world, left, (struct host_fault){.kind = HOST_SWAPPED, .other = right}))
+        return;
     CHECK(left != right && !world_host_is_up(world, left) && !world_host_is_up(world, right));
     simulated_disk_swap(&host_at(world, left)->disk, &host_at(world, right)->disk);
     host_at(world, left)->disk_changes++;
@@ -183,7 +201,9 @@ void world_copy_disk(struct world *to, uint32_t to_host, const struct world *fro
 }
 
 void world_rot_disk(struct world *world, uint32_t host, uint32_t kinds, uint32_t bits) {
-    simulated_disk_rot(&host_at(world, host)->disk, kinds, bits);
+    struct host_fault fault = {.kind = HOST_ROTTEN, .kinds = kinds, .bits = bits};
+    if (!hand_over(world, host, fault))
+        simulated_disk_rot(&host_at(world, host)->disk, kinds, bits);
 }
 
 void world_wear_disk(struct world *world, uint32_t host, uint32_t kinds) {
@@ -191,16 +211,24 @@ void world_wear_disk(struct world *world, uint32_t host, uint32_t kinds) {
 }
 
 void world_rollback_disk(struct world *world, uint32_t host) {
+    if (hand_over(world, host, (struct host_fault){.kind = HOST_ROLLED_BACK}))
+        return;
     CHECK(!world_host_is_up(world, host));
     simulated_disk_roll_back(&host_at(world, host)->disk);
     host_at(world, host)->disk_changes++;
 }
 
 bool world_keep_checkpoint(struct world *world, uint32_t host) {
+    const struct program *program = &host_at(world, host)->program;
+    if (program->suffer != NULL)
+        return program->suffer(program->context,
+                               &(struct host_fault){.kind = HOST_CHECKPOINT_KEPT});
     return simulated_disk_keep_checkpoint(&host_at(world, host)->disk);
 }
 
 void world_restore_checkpoint(struct world *world, uint32_t host) {
+    if (hand_over(world, host, (struct host_fault){.kind = HOST_RESTORED}))
+        return;
     CHECK(!world_host_is_up(world, host));
     simulated_disk_restore_checkpoint(&host_at(world, host)->disk);
     host_at(world, host)->disk_changes++;
@@ -291,6 +319,10 @@ void world_draw_from(struct world *world, uint64_t seed) {
 
 struct instant world_now(const struct world *world) {
     return world->timeline.now;
+}
+
+struct instant world_next(const struct world *world) {
+    return event_queue_next(&world->timeline.queue);
 }
 
 uint64_t world_hash(const struct world *world) {

@@ -29,6 +29,23 @@ struct world;
 
 enum { WORLD_HOSTS_MAX = 256, WORLD_NO_HOST = WORLD_HOSTS_MAX };
 
+/* What is done to a host, for a program that stands for a real process with a real directory. */
+struct host_fault {
+    enum {
+        HOST_PAUSED,
+        HOST_RESUMED,
+        HOST_WIPED,
+        HOST_COPIED,
+        HOST_ROLLED_BACK,
+        HOST_SWAPPED,
+        HOST_ROTTEN,
+        HOST_CHECKPOINT_KEPT,
+        HOST_RESTORED,
+    } kind;
+    uint32_t other;       /* host, of a swap */
+    uint32_t kinds, bits; /* as in world_rot_disk() */
+};
+
 /* What runs on a host. The world creates it at every start of the host's process, and destroys it
  * at a kill. */
 struct program {
@@ -46,6 +63,9 @@ struct program {
     /* How many bytes of a client's link the program takes now (client_line.h). Null: the host has
      * no flow control, and gives it all events in the order of their coming. */
     uint64_t (*wants_bytes)(const void *instance, struct link_id link);
+    /* Null: the world pauses the host and changes its disk. Otherwise this does, and returns what
+     * the world's function would. */
+    bool (*suffer)(void *context, const struct host_fault *fault);
 };
 
 /* --- network: per directed pair of hosts ------------------------------------------------------ */
@@ -232,6 +252,8 @@ bool world_knows_link(const struct world *world, uint32_t host, struct link_id l
 bool world_has_news_of_end(const struct world *world, uint32_t host, struct link_id link);
 
 struct instant world_now(const struct world *world);
+/* When the next thing is scheduled; INSTANT_NEVER: nothing is. */
+struct instant world_next(const struct world *world);
 /* Performs one event; false when nothing is scheduled. */
 bool world_step(struct world *world);
 /* Performs everything that is due up to and including `until`, where virtual time then stands. */

@@ -16,16 +16,6 @@ enum { AGAIN_MILLISECONDS = 100, PATIENCE_SECONDS = 15, WEIGHT_DRAWN_MAX = 6, UP
 
 enum administrator_state { AWAY, READING_MAP, ENDING_PLAN, STAGING, COMMITTING, FORCING };
 
-struct order {
-    enum map_change_kind kind;
-    uint32_t node, weight;
-    uint32_t replaced;                      /* by `node` */
-    const struct scenario_cluster *cluster; /* of a keyspace: it is that number in there */
-    uint32_t keyspace;
-    bool is_refused; /* the keyspace cannot have its copies: too few members are left, perhaps */
-    uint32_t upgrade_tries; /* that are left, of an order to raise the version, which has no kind */
-};
-
 struct administrator {
     const struct scenario *scenario;
     struct world *world;
@@ -330,6 +320,27 @@ static void put_losses_first(struct administrator *administrator) {
     }
     while (!administrator_is_done(administrator) && orders[administrator->done].kind == MAP_GIVE_UP)
         administrator->done++;
+}
+
+const struct order *administrator_next_order(struct administrator *administrator,
+                                             const struct cluster_map *map) {
+    put_losses_first(administrator);
+    if (administrator_is_done(administrator))
+        return NULL;
+    const struct order *order = &administrator->orders.items[administrator->done];
+    struct cluster_map *next = order->upgrade_tries > 0
+                                   ? upgrade(administrator, cluster_map_bytes(map))
+                                   : stage(administrator, cluster_map_bytes(map));
+    bool is_due = next != NULL;
+    cluster_map_destroy(next);
+    return is_due ? order : NULL;
+}
+
+void administrator_hear(struct administrator *administrator, bool is_done, struct bytes refusal) {
+    administrator->done += is_done;
+    buffer_clear(&administrator->refusal);
+    if (!is_done)
+        buffer_append(&administrator->refusal, refusal);
 }
 
 static void on_time(struct administrator *administrator, struct instant now,

@@ -16,6 +16,16 @@
 
 struct administrator;
 
+struct order {
+    enum map_change_kind kind;
+    uint32_t node, weight;
+    uint32_t replaced;                      /* by `node` */
+    const struct scenario_cluster *cluster; /* of a keyspace: it is that number in there */
+    uint32_t keyspace;
+    bool is_refused; /* the keyspace cannot have its copies: too few members are left, perhaps */
+    uint32_t upgrade_tries; /* that are left, of an order to raise the version, which has no kind */
+};
+
 /* `number` says which of ADMINISTRATORS it is. */
 struct administrator *administrator_create(const struct scenario *scenario, struct world *world,
                                            struct roll *roll, uint32_t number);
@@ -38,5 +48,12 @@ const struct scenario_cluster *administrator_last_keyspaces(struct administrator
 bool administrator_is_done(const struct administrator *administrator);
 /* What it still asks for: "for another weight of n2, and was told last: UNAVAILABLE ...". */
 void administrator_describe(const struct administrator *administrator, struct buffer *to);
+
+/* For a caller that carries the orders out itself, while the administrator's host stands still.
+ * Null when there is none, or none can be carried out by this map. */
+const struct order *administrator_next_order(struct administrator *administrator,
+                                             const struct cluster_map *map);
+/* What has come of that order. */
+void administrator_hear(struct administrator *administrator, bool is_done, struct bytes refusal);
 
 #endif

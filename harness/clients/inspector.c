@@ -167,6 +167,8 @@ static bool decode_state(struct inspector *inspector, struct bytes bytes, uint32
         uint32_t id = sibling.is_shed ? generations_shed_write(history, key, sibling.dot) : 0;
         bool is_counter = !sibling.is_tombstone && !sibling.is_shed && sibling.value.size == 0 &&
                           history->keys[key].last_update != 0;
+        /* Only the ledger knows which write a shed value was. */
+        sibling.is_tombstone |= sibling.is_shed && history->truth.is_real;
         state->tombstones += sibling.is_tombstone;
         state->has_counter |= is_counter;
         bool is_written = !sibling.is_tombstone && !is_counter;
@@ -179,6 +181,11 @@ static bool decode_state(struct inspector *inspector, struct bytes bytes, uint32
         state->digest = hash_mix(state->digest, (uint64_t)id << 1 | sibling.is_tombstone) | 1;
     }
     return true;
+}
+
+const struct id_set *inspector_values_in(struct inspector *inspector, struct bytes reply,
+                                         uint32_t key) {
+    return decode_state(inspector, reply, key) ? &inspector->state.live : NULL;
 }
 
 static void take_answer(struct inspector *inspector, uint32_t node, struct bytes bytes) {

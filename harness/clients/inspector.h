@@ -45,6 +45,9 @@ bool inspector_agrees(const struct inspector *inspector, uint32_t *key);
 bool inspector_agrees_on(const struct inspector *inspector, uint32_t key);
 /* What the owners of a key hold, taken together; false when one of them has not said. */
 bool inspector_tell_end(const struct inspector *inspector, uint32_t key, struct key_end *end);
+/* Of an answer to DLOCAL that somebody else has got; null when it is none. */
+const struct id_set *inspector_values_in(struct inspector *inspector, struct bytes reply,
+                                         uint32_t key);
 /* One sentence about what the owners of a key hold. */
 void inspector_describe(const struct inspector *inspector, uint32_t key, struct buffer *to);
 

@@ -239,7 +239,8 @@ bool client_take_reply(struct client *client, struct bytes reply, struct effects
 void client_note_departure(struct client *client, uint32_t id) {
     uint32_t node = client->setup->nodes[client->node];
     struct link_id link = client->links[client->node].beyond;
-    if (world_knows_link(client->setup->world, node, link))
+    if (world_knows_link(client->setup->world, node, link) ||
+        client->history->truth.reset_at[node] > client->history->writes[id].begun)
         history_note_departure(client->history, id, node, link);
 }
 

@@ -1,4 +1,5 @@
 #include "harness/base/output.h"
+#include "harness/commands/real_options.h"
 #include "harness/commands/sim_command.h"
 #include "harness/sweep/results.h"
 #include "harness/sweep/shard.h"
@@ -23,18 +24,22 @@ static const char HELP[] =
     "  dunlin-sim run scenarios/*.yaml --seeds 1..1000 --junit results.xml --out failures\n"
     "  dunlin-sim run scenarios/flapping_link.yaml --seed 7 --jsonl | jq .figures\n"
     "  dunlin-sim run scenarios/*.yaml --seeds 1..100000 --shard 3/8 --out sweep\n"
+    "  dunlin-sim run scenarios/real/both_worlds.yaml --compare --out out\n"
     "\n"
     "Ctrl-C ends the runs under way and sums up those that are over.\n"
     "\n"
     "Exit: 0 all passed, 1 a safety property failed, 2 usage or bad file, 3 did not converge,\n"
-    "      4 the program itself failed, 5 none of these, and a run was cut short by --timeout,\n"
+    "      4 the program itself failed, 5 none of these, and a run was cut short by --timeout\n"
+    "        or a stalled machine,\n"
     "      6 a case is out of date: nothing failed, but it did not reach what it is about;\n"
-    "        or an oracle that the file asks for cannot judge\n";
+    "        or an oracle that the file asks for cannot judge\n"
+    "A scenario with something that cannot be real counts as a bad file under --real.\n";
 
 struct run_options {
     struct sweep sweep;
     struct sweep_runs runs;
     struct results results;
+    struct real_options real;
     bool fails_fast;
     const char *out;
 };
@@ -63,6 +68,7 @@ static struct operands read_options(struct run_options *options, int count, char
         command_shard_option(
             &shard, "only shard I of N: the shards have every run once. What --out gets lies in a "
                     "directory for each shard, and dunlin-sim merge puts them together"),
+        REAL_OPTIONS(&options->real),
         OPTIONS_END,
     };
     struct operands files = options_read("dunlin-sim run", HELP, rows, count, arguments);
@@ -88,6 +94,9 @@ static bool make_out(const struct run_options *options, char *directory, size_t 
 static bool take_report(void *context, const struct run_report *report) {
     struct run_options *options = context;
     results_add(&options->results, report);
+    if (!real_options_show(&options->real, report,
+                           options->results.settings.jsonl ? stderr : stdout))
+        options->results.worst = EXIT_PROGRAM_FAILED;
     return !options->fails_fast || run_report_property(report) == NULL;
 }
 
@@ -126,13 +135,17 @@ static int run_all(struct run_options *options) {
     options->runs.is_interruptible = true;
     options->runs.context = options;
     options->runs.take = take_report;
-    if (!results_begin(&options->results, sweep_size(&options->sweep)))
+    if (!real_options_begin(&options->real, &options->runs) ||
+        !results_begin(&options->results, sweep_size(&options->sweep))) {
+        real_options_end(&options->real);
         return EXIT_USAGE;
+    }
     if (options->out != NULL)
         link_former_name(directory, lines);
     note_interrupts();
     if (!sweep_runs_do(&options->runs))
         options->results.worst = EXIT_PROGRAM_FAILED;
+    real_options_end(&options->real);
     int code = results_end(&options->results);
     return command_end(code, machine_interrupt());
 }

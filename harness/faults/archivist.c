@@ -55,6 +55,9 @@ static uint64_t members_known(const struct injector *injector, uint32_t node) {
         uint64_t id = hash64(bytes_of_text(cluster->nodes[i].name));
         members |= (uint64_t)(member_of_id(running, id) != MEMBER_NONE) << i;
     }
+    /* A real node hears of a newcomer within moments. */
+    for (uint32_t i = 0; injector->history->truth.is_real && i < cluster->node_count; i++)
+        members |= (uint64_t)(injector->roll == NULL || roll_needs(injector->roll, i)) << i;
     return members;
 }
 

@@ -152,22 +152,33 @@ static void note_synced_map(struct injector *injector, const struct node *runnin
         roll_hear_synced(injector->roll, map);
 }
 
-void injector_note_phase(struct injector *injector, uint32_t node, bool serves) {
-    injector_note_identity(injector, node);
-    if (serves) {
+static void note_serving(struct injector *injector, uint32_t node, bool serves, uint64_t map) {
+    if (serves)
         injector_note_killed(injector, node, false);
-        const struct node *running = *injector->nodes[node].running;
-        injector->nodes[node].durable_map = running->map_durable;
-        injector->nodes[node].last_map =
-            node_agreement(running) == NULL ? 0 : node_map_version(running);
-        note_synced_map(injector, running);
-        if (node_map_version(running) >= injector->nodes[node].lost_map)
-            injector->nodes[node].lost_map = 0;
-    }
+    if (serves && map >= injector->nodes[node].lost_map)
+        injector->nodes[node].lost_map = 0;
     if (!serves)
         injector->history->serves_since[node] = INSTANT_NEVER;
     else if (injector->history->serves_since[node].nanoseconds == INSTANT_NEVER.nanoseconds)
         injector->history->serves_since[node] = world_now(injector->world);
+}
+
+void injector_note_phase(struct injector *injector, uint32_t node, bool serves) {
+    const struct node *running = *injector->nodes[node].running;
+    injector_note_identity(injector, node);
+    if (serves) {
+        injector->nodes[node].durable_map = running->map_durable;
+        injector->nodes[node].last_map =
+            node_agreement(running) == NULL ? 0 : node_map_version(running);
+        note_synced_map(injector, running);
+    }
+    note_serving(injector, node, serves, serves ? node_map_version(running) : 0);
+}
+
+void injector_note_report(struct injector *injector, uint32_t node, bool serves, uint64_t map) {
+    if (serves)
+        injector->nodes[node].durable_map = injector->nodes[node].last_map = map;
+    note_serving(injector, node, serves, map);
 }
 
 bool injector_has_own_disk(const struct injector *injector, uint32_t node) {

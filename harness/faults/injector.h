@@ -62,8 +62,12 @@ struct instant injector_aftermath_end(const struct injector *injector);
 void injector_let_in(struct injector *injector, uint32_t node);
 /* After each step of a node: whether it serves now. */
 void injector_note_phase(struct injector *injector, uint32_t node, bool serves);
+/* The same of a real node, with the version of its map. */
+void injector_note_report(struct injector *injector, uint32_t node, bool serves, uint64_t map);
 /* The node has halted because its program is too old. The operator installs the new one. */
 void injector_note_outdated(struct injector *injector, uint32_t node);
+/* Gracefully, as an operator does once lost keys are given up. */
+void injector_restart(struct injector *injector, uint32_t index);
 /* Whether the operator is giving up the keys that the node's disk has lost. */
 bool injector_node_gives_up(const struct injector *injector, uint32_t node);
 /* False while it has the disk of another node. */

@@ -91,7 +91,8 @@ static void note_remains(struct injector *injector, const struct action *action)
             note_retry(injector, action, i);
         if (action->kind == ACT_DISK_BACK)
             last_until(injector, world_last_completion(injector->world, i).nanoseconds);
-        if (action->kind == ACT_POWER || action->kind == ACT_LOSE)
+        if ((action->kind == ACT_POWER || action->kind == ACT_LOSE) &&
+            !injector->history->truth.is_real)
             injector->history->power_lost_at[i] = world_now(injector->world).nanoseconds;
         if (action->kind == ACT_SNAPSHOT) {
             injector->nodes[i].has_snapshot = true;

@@ -26,7 +26,7 @@ static void give_up(struct injector *injector, uint32_t index, struct node *node
     injector->nodes[index].gives_up = true;
 }
 
-static void restart(struct injector *injector, uint32_t index) {
+void injector_restart(struct injector *injector, uint32_t index) {
     struct action action = {.kind = ACT_STOP};
     host_set_add(&action.from, index);
     injector_apply(injector, &action);
@@ -43,7 +43,7 @@ static void watch_node(struct injector *injector, uint32_t index) {
     if (!is_at_hand || !waits_for_operator(node)) {
         *since = now;
         if (is_at_hand && injector->nodes[index].gives_up)
-            restart(injector, index);
+            injector_restart(injector, index);
         return;
     }
     if (!instant_reached(now, instant_after(*since, duration_of_seconds(PATIENCE_SECONDS))) ||

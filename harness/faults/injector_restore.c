@@ -17,7 +17,8 @@ void injector_checkpoint(struct injector *injector, const struct action *action,
 
 void injector_backup(struct injector *injector, const struct action *action, uint32_t node) {
     (void)action;
-    archivist_back_up(injector->archivist, node);
+    if (!injector->history->truth.is_real)
+        archivist_back_up(injector->archivist, node);
 }
 
 /* If no member that its checkpoint knows has kept its disk, the node takes all for restored. It

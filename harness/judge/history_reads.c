@@ -5,6 +5,7 @@
 #include "harness/judge/oracles/oracle.h"
 #include "harness/judge/oracles/oracle_updates.h"
 #include "harness/judge/record/key_promises.h"
+#include "harness/judge/truth/truth_notes.h"
 
 void history_begin_read(const struct history *history, struct read_record *read,
                         const struct read_request *request, struct instant now) {
@@ -50,6 +51,7 @@ void history_end_read_unseen(struct history *history, const struct read_record *
 
 void history_end_ttl_read(struct history *history, const struct read_record *read, int64_t ttl,
                           struct instant now) {
+    truth_guess_fallback(history, read->key, read->begun, now.nanoseconds);
     operation_log_end(history->log, read->client, OPERATION_DONE, NULL, now);
     history_count_attempt(history, read->client);
     history_count(history, read->client, FIGURE_READS, 1);
@@ -69,6 +71,7 @@ static void remember_read(struct history *history, const struct read_record *rea
 
 void history_end_read(struct history *history, const struct read_record *read,
                       const struct id_set *ids, struct instant now) {
+    truth_guess_fallback(history, read->key, read->begun, now.nanoseconds);
     operation_log_end(history->log, read->client, OPERATION_DONE, ids, now);
     history_count_attempt(history, read->client);
     history_count(history, read->client, FIGURE_READS, 1);

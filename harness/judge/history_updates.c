@@ -56,7 +56,7 @@ void history_append_terms(const struct history *history, uint32_t id, struct buf
 
 void oracle_check_told(struct history *history, const struct read_record *read, int64_t told,
                        struct instant now) {
-    if (history->updates == NULL || history->truth.has_met_liar || told < 0)
+    if (history->updates == NULL || !truth_follows_stores(&history->truth) || told < 0)
         return;
     const struct key_generations *of_key = &history->updates->generations.keys[read->key];
     for (uint32_t i = of_key->deadlines.count; i-- > 0;) {
@@ -114,7 +114,7 @@ static const struct generation *find_source(const struct generations *generation
 void oracle_check_shown(struct history *history, const struct read_record *read,
                         const struct shown *shown, struct instant now) {
     const struct updates *updates = history->updates;
-    if (updates == NULL || history->truth.has_met_liar)
+    if (updates == NULL || !truth_follows_stores(&history->truth))
         return;
     const struct generation *source = find_source(&updates->generations, read->key, shown->write);
     uint64_t clock =

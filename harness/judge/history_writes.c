@@ -1,5 +1,6 @@
 /* The history is told how writes begin and end. */
 #include "harness/judge/record/history_internal.h"
+#include "harness/judge/truth/truth_notes.h"
 
 #include "harness/judge/oracles/oracle_updates.h"
 
@@ -164,6 +165,7 @@ static void end_write(struct history *history, uint32_t id, enum write_outcome o
     CHECK(id > 0 && id < history->write_count && outcome != WRITE_UNDER_WAY);
     struct write_record *write = &history->writes[id];
     CHECK(write->outcome == WRITE_UNDER_WAY);
+    truth_guess_fallback(history, write->key, write->begun, now.nanoseconds);
     bool may_have_deleted = outcome == WRITE_ACKNOWLEDGED && write->as_delete != 0;
     write->outcome = (uint8_t)(answer->is_declined ? WRITE_NOT_WRITTEN
                                : may_have_deleted  ? WRITE_IN_DOUBT

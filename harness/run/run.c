@@ -133,6 +133,7 @@ struct run *run_create_with(const struct scenario *scenario, uint64_t seed,
     run->setup = *setup;
     run->world = world_create(seed + scenario->seed_offset, &scenario->world);
     run->history = history_create(scenario);
+    run->history->truth.is_real = setup->real != NULL;
     if (setup->keeps_log)
         history_keep_log(run->history);
     run->history->requests = request_log_create(scenario, setup->keeps_log);
@@ -207,6 +208,8 @@ void run_perform(struct run *run, const struct action *action) {
     }
     run_check_repair(run);
     injector_perform(run->injector, action);
+    if (run->setup.real != NULL)
+        run->setup.real->note_action(run->setup.real->context, action);
     run_note_fault(run);
     request_log_note_faults(run->history->requests, run->history->faults_active > 0,
                             world_now(run->world));
@@ -308,6 +311,8 @@ void run_execute(struct run *run, struct instant until, struct run_result *resul
     run_finish_figures(run);
     if (whole)
         run_judge(run);
+    if (whole && run->setup.real != NULL)
+        run->setup.real->judge(run->setup.real->context);
     if (whole && !run->history->verdict.failed)
         check_nodes(run);
     if (!whole && !run->history->verdict.failed)

@@ -23,23 +23,40 @@ enum run_status {
     RUN_CUT_SHORT,     /* the caller asked to stop earlier */
     RUN_OUT_OF_DATE,   /* nothing failed, but the run did not reach what gives that a meaning */
     RUN_NOT_JUDGED,    /* nothing failed, but an oracle that the file asks for could not judge */
+    RUN_REFUSED,       /* it was to be real, and something in it cannot be */
 };
 
 struct run_result {
     enum run_status status;
+    bool is_real; /* then no hash or replay can repeat it */
     uint64_t hash, events;
     struct instant ended;
     struct violation violation; /* of a run that failed */
     char sentence[1024];
     char fault_without_effect[128]; /* the first one, and why; empty: none */
-    char not_judged[256];           /* the oracles that could not judge, and why; empty: none */
+    char not_judged[768];           /* the oracles that could not judge, and why; empty: none */
     uint64_t figures[FIGURE_COUNT];
 };
 
 struct run;
 
 struct run *run_create(const struct scenario *scenario, uint64_t seed);
+struct action;
+/* Processes that take the place of the simulated nodes (harness/real). */
+struct real_nodes {
+    void *context;
+    struct program (*program)(void *context, struct run *run, uint32_t node);
+    /* In place of world_run_until(). */
+    void (*pass_time)(void *context, struct instant until);
+    /* After each action. */
+    void (*note_action)(void *context, const struct action *action);
+    /* Whether all members serve and nothing is left to do; else run_note_obstacle() says why. */
+    bool (*rest)(void *context);
+    /* After the other final oracles. */
+    void (*judge)(void *context);
+};
 struct run_setup {
+    const struct real_nodes *real; /* null: the nodes are simulated */
     enum sabotage sabotage; /* planted into every node: the test of the tests */
     bool tells_entries;     /* nodes tell what they give to their stores, as a recorder needs it */
     bool keeps_log;         /* the history has every operation and request */
@@ -69,7 +86,6 @@ struct world *run_world(const struct run *run);
 const struct history *run_history(const struct run *run);
 const struct scenario *run_scenario(const struct run *run);
 /* Called before each fault is performed, for narration. */
-struct action;
 void run_watch_actions(struct run *run, void *context,
                        void (*watch)(void *context, struct instant at,
                                      const struct action *action));

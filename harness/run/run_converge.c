@@ -164,6 +164,17 @@ static struct instant end_of_faults(const struct run *run) {
     return (struct instant){run->scenario->duration.nanoseconds};
 }
 
+/* For an inspection. Real nodes do not show their trees, so theirs may come too early. */
+static bool nodes_are_ready(struct run *run) {
+    const struct real_nodes *real = run->setup.real;
+    if (real != NULL ? !real->rest(real->context)
+                     : !run_nodes_serve(run, false) || !are_one_cluster(run) || !run_map_rests(run))
+        return false;
+    run->map_is_changing = false;
+    return real != NULL || (run_holds_nothing(run) && run_keeps_no_moved_keys(run) &&
+                            trees_agree(run) && run_keeps_nothing_expired(run));
+}
+
 bool run_converge(struct run *run, struct instant until) {
     struct instant limit = instant_after(end_of_faults(run), run->scenario->converge_within);
     struct instant end = instant_earlier(limit, until);
@@ -177,21 +188,17 @@ bool run_converge(struct run *run, struct instant until) {
         /* First, because the others keep hints for them. */
         run_start_newcomers(run);
         run->counts_wrongly = false;
-        run_watch_voters(run);
+        if (run->setup.real == NULL)
+            run_watch_voters(run);
         run->map_is_changing = run->roll != NULL;
-        if (!clients_rest(run) || !run_nodes_serve(run, false) || !are_one_cluster(run) ||
-            !run_map_rests(run))
-            continue;
-        run->map_is_changing = false;
-        if (!run_holds_nothing(run) || !run_keeps_no_moved_keys(run) || !trees_agree(run) ||
-            !run_keeps_nothing_expired(run))
+        if (!clients_rest(run) || !nodes_are_ready(run))
             continue;
         uint64_t agreed_at = world_now(run->world).nanoseconds;
         if (!inspect(run, until)) {
             run_doubt_agreement(run);
             continue;
         }
-        run->counts_wrongly = !run_counts_keys(run);
+        run->counts_wrongly = run->setup.real == NULL && !run_counts_keys(run);
         if (!run->counts_wrongly) {
             run_confirm_agreement(run, agreed_at);
             return !run->history->verdict.failed;
@@ -204,7 +211,8 @@ bool run_converge(struct run *run, struct instant until) {
     if (run->counts_wrongly)
         return true;
     struct instant late = world_now(run->world);
-    name_keys(run, until);
+    if (run->setup.real == NULL)
+        name_keys(run, until);
     run->obstacle.oracle = ORACLE_CONVERGENCE;
     run->obstacle.at = late;
     history_fail(run->history, &run->obstacle,
@@ -277,8 +285,11 @@ bool run_visit(struct run *run, struct instant until) {
     while (
         !visitor_is_done(run->visitor) &&
         instant_before(world_now(run->world), instant_earlier(end_of_visit(run, began), until))) {
-        world_run_until(run->world,
-                        instant_after(world_now(run->world), duration_of_milliseconds(10)));
+        struct instant next = instant_after(world_now(run->world), duration_of_milliseconds(10));
+        if (run->setup.real != NULL)
+            run_on(run, next);
+        else
+            world_run_until(run->world, next);
         /* The operator's work may be unfinished if the run has not waited for convergence. */
         injector_watch(run->injector);
     }

@@ -254,6 +254,8 @@ void run_add_nodes(struct run *run) {
                                   .serves_half_closed = true};
         if (cluster->has_flow_control)
             program.wants_bytes = node_host_wants_bytes;
+        if (run->setup.real != NULL)
+            program = run->setup.real->program(run->setup.real->context, run, i);
         uint32_t host = world_add_host(run->world, cluster->nodes[i].name, &program);
         CHECK(host == i);
         world_stream(run->world, i, "lies", &node_host->liar.prng);

@@ -36,6 +36,10 @@ static uint64_t happenings_until(const struct run *run, struct instant until) {
 }
 
 void run_on(struct run *run, struct instant until) {
+    if (run->setup.real != NULL) {
+        run->setup.real->pass_time(run->setup.real->context, until);
+        return;
+    }
     run_read_struck_disks(run);
     run_look_at_cluster(run);
     uint64_t allowed = happenings_until(run, until);

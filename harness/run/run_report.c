@@ -27,6 +27,8 @@ const char *run_report_verdict(const struct run_report *report) {
         return "out_of_date";
     case RUN_NOT_JUDGED:
         return "not_judged";
+    case RUN_REFUSED:
+        return "refused";
     }
     CHECK_UNREACHABLE("a run ended in a known way");
 }
@@ -41,6 +43,8 @@ int run_report_exit_code(const struct run_report *report) {
         return report->engine_checked ? EXIT_PROPERTY_FAILED : EXIT_PROGRAM_FAILED;
     if (report->timed_out)
         return EXIT_CUT_SHORT;
+    if (report->result.status == RUN_REFUSED)
+        return EXIT_USAGE;
     if (report->result.status == RUN_FAILED)
         return EXIT_PROPERTY_FAILED;
     if (report->result.status == RUN_OUT_OF_DATE || report->result.status == RUN_NOT_JUDGED)
@@ -78,6 +82,13 @@ static void append_caveats(const struct run_result *result, struct buffer *to) {
 /* The hash stays the last word, where programs look for it. */
 static void append_pass(const struct run_report *report, struct buffer *to) {
     const struct run_result *result = &report->result;
+    if (result->is_real) {
+        append_format(to, "  %6" PRIu64 " operations  %7.2f s real",
+                      result->figures[FIGURE_OPERATIONS], (double)result->ended.nanoseconds / 1e9);
+        append_caveats(result, to);
+        text_append(to, "\n");
+        return;
+    }
     append_format(to,
                   "  %8" PRIu64 " events  %6" PRIu64 " operations  %7.2f s virtual  %6.3f s cpu",
                   result->events, result->figures[FIGURE_OPERATIONS],
@@ -101,10 +112,13 @@ void run_report_append_line(const struct run_report *report, struct buffer *to) 
                   cut                                 ? "cut "
                   : result->status == RUN_OUT_OF_DATE ? "OLD "
                   : result->status == RUN_NOT_JUDGED  ? "ERR "
+                  : result->status == RUN_REFUSED     ? "ERR "
                   : passed                            ? "pass"
                                                       : "FAIL",
                   report->scenario, report->seed);
-    if (report->timed_out)
+    if (report->timed_out && result->is_real)
+        append_format(to, "  no verdict: %s\n", result->sentence);
+    else if (report->timed_out)
         text_append(to, "  ran out of real time (--timeout): no verdict\n");
     else if (cut)
         append_format(to, "  stopped at %.6f s, before its end: nothing had failed so far\n",
@@ -113,7 +127,7 @@ void run_report_append_line(const struct run_report *report, struct buffer *to) 
         append_format(to, "  %s\n", crash_sentence(report));
     else if (result->status == RUN_OUT_OF_DATE)
         append_format(to, "  the case is out of date: %s\n", result->sentence);
-    else if (result->status == RUN_NOT_JUDGED)
+    else if (result->status == RUN_NOT_JUDGED || result->status == RUN_REFUSED)
         append_format(to, "  %s\n", result->sentence);
     else if (!passed)
         append_fail(result, to);
@@ -134,8 +148,9 @@ static void append_indented(struct bytes lines, const char *before, struct buffe
 void run_report_append_replay(const struct run_report *report, struct buffer *to) {
     append_shell_word(to, program_invocation_name);
     struct release_stamp stamp = run_report_stamp(report);
-    text_append(to, " replay --made-by ");
-    release_stamp_append(&stamp, to);
+    text_append(to, report->result.is_real ? " run --real" : " replay --made-by ");
+    if (!report->result.is_real)
+        release_stamp_append(&stamp, to);
     text_append(to, " ");
     struct buffer path = {0};
     /* What begins with a dash would be taken for an option. */
@@ -161,7 +176,7 @@ void run_report_append_failure(const struct run_report *report, struct buffer *t
         text_append(to, "      what concerns it:\n");
         append_indented(report->story, "        ", to);
     }
-    text_append(to, "      replay    ");
+    text_append(to, report->result.is_real ? "      again     " : "      replay    ");
     run_report_append_replay(report, to);
     text_append(to, "\n");
     if (report->out != NULL) {
@@ -169,6 +184,17 @@ void run_report_append_failure(const struct run_report *report, struct buffer *t
         run_report_append_place(report, to);
         text_append(to, "/page.html\n");
     }
+    if (report->out != NULL && report->result.is_real) {
+        text_append(to, "      nodes     ");
+        run_report_append_place(report, to);
+        text_append(to, "/nodes: logs, directories and recordings\n");
+    }
+}
+
+/* Nothing failed, and the sentence says why that is no pass. */
+static bool has_no_verdict(const struct run_result *result) {
+    return result->status == RUN_NOT_JUDGED || result->status == RUN_OUT_OF_DATE ||
+           result->status == RUN_REFUSED;
 }
 
 static json_t *json_of_seconds(uint64_t nanoseconds) {
@@ -201,7 +227,9 @@ static void add_caveats(const struct run_result *result, json_t *line) {
     json_set(line, "requests_failed", json_of_count(caveats_failed_requests(result->figures)));
     if (result->not_judged[0] != 0)
         json_set(line, "not_judged", json_of_text(result->not_judged));
-    if (result->status == RUN_NOT_JUDGED || result->status == RUN_OUT_OF_DATE)
+    if (result->is_real)
+        json_set(line, "real", json_true());
+    if (has_no_verdict(result) || (result->is_real && result->status == RUN_CUT_SHORT))
         json_set(line, "because", json_of_text(result->sentence));
     if (result->fault_without_effect[0] != 0)
         json_set(line, "fault_without_effect", json_of_text(result->fault_without_effect));
@@ -232,10 +260,10 @@ void run_report_append_json(const struct run_report *report, struct buffer *to) 
 }
 
 /* Build servers show a case's output also when it has passed. */
-static void append_junit_end(const struct run_result *result, struct buffer *to) {
-    if (result->status == RUN_NOT_JUDGED || result->status == RUN_OUT_OF_DATE) {
-        append_format(to, "    <error type=\"%s\" message=\"",
-                      result->status == RUN_NOT_JUDGED ? "not_judged" : "out_of_date");
+static void append_junit_end(const struct run_report *report, struct buffer *to) {
+    const struct run_result *result = &report->result;
+    if (has_no_verdict(result)) {
+        append_format(to, "    <error type=\"%s\" message=\"", run_report_verdict(report));
         append_xml_text(to, bytes_of_text(result->sentence));
         text_append(to, "\"/>\n");
     }
@@ -259,7 +287,10 @@ void run_report_append_junit_case(const struct run_report *report, struct buffer
     append_format(to, "\" time=\"%.6f\"", (double)report->wall_nanoseconds / 1e9);
     const char *property = run_report_property(report);
     if (report->timed_out) {
-        text_append(to, "><skipped message=\"ran out of real time\"/></testcase>\n");
+        text_append(to, "><skipped message=\"");
+        append_xml_text(to, bytes_of_text(report->result.is_real ? report->result.sentence
+                                                                 : "ran out of real time"));
+        text_append(to, "\"/></testcase>\n");
         return;
     }
     if (run_report_exit_code(report) == EXIT_PASSED && !caveats_exist(report->result.figures) &&
@@ -269,7 +300,7 @@ void run_report_append_junit_case(const struct run_report *report, struct buffer
     }
     if (property == NULL) {
         text_append(to, ">\n");
-        append_junit_end(&report->result, to);
+        append_junit_end(report, to);
         return;
     }
     const char *element = report->crashed ? "error" : "failure";
@@ -280,6 +311,6 @@ void run_report_append_junit_case(const struct run_report *report, struct buffer
     text_append(to, "\">");
     append_xml_text(to, buffer_bytes(&details));
     append_format(to, "</%s>\n", element);
-    append_junit_end(&report->result, to);
+    append_junit_end(report, to);
     buffer_deinit(&details);
 }

@@ -46,7 +46,8 @@ void junit_file_add(struct junit_file *junit, const struct run_report *report) {
     struct buffer text = {0};
     run_report_append_junit_case(report, &text);
     junit->tests++;
-    junit->errors += report->crashed || run_report_exit_code(report) == EXIT_OUT_OF_DATE;
+    junit->errors += report->crashed || run_report_exit_code(report) == EXIT_OUT_OF_DATE ||
+                     report->result.status == RUN_REFUSED;
     junit->stamp = run_report_stamp(report);
     junit->failures += !report->crashed && run_report_property(report) != NULL;
     junit->skipped += report->timed_out;

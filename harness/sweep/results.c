@@ -33,7 +33,8 @@ static void print_run(struct results *results, const struct run_report *report,
 }
 
 static uint64_t count_done(const struct results *results) {
-    return results->passed + results->failed + results->cut_short + results->out_of_date;
+    return results->passed + results->failed + results->cut_short + results->out_of_date +
+           results->refused;
 }
 
 void results_add(struct results *results, const struct run_report *report) {
@@ -43,13 +44,15 @@ void results_add(struct results *results, const struct run_report *report) {
     results->cut_short += code == EXIT_CUT_SHORT;
     results->out_of_date += code == EXIT_OUT_OF_DATE;
     results->not_judged += report->result.status == RUN_NOT_JUDGED;
-    results->failed += code != EXIT_PASSED && code != EXIT_CUT_SHORT && code != EXIT_OUT_OF_DATE;
+    results->refused += code == EXIT_USAGE;
+    bool has_failed = run_report_property(report) != NULL;
+    results->failed += has_failed;
     results->worst = command_worse_exit(results->worst, code);
     for (uint32_t i = 0; i < FIGURE_COUNT; i++)
         results->figures[i] += report->result.figures[i];
     bool is_new = causes_add(&results->causes, report);
     run_report_append_json(report, &json);
-    print_run(results, report, &json, is_new || code == EXIT_CUT_SHORT || code == EXIT_OUT_OF_DATE);
+    print_run(results, report, &json, is_new || (!has_failed && code != EXIT_PASSED));
     if (results->lines != NULL) {
         fwrite(json.data, 1, json.size, results->lines);
         fflush(results->lines);
@@ -80,6 +83,8 @@ static void print_summary(const struct results *results) {
                       results->out_of_date - results->not_judged);
     if (results->not_judged > 0)
         append_format(&text, ", %" PRIu64 " not judged", results->not_judged);
+    if (results->refused > 0)
+        append_format(&text, ", %" PRIu64 " cannot be real", results->refused);
     if (done < results->total)
         append_format(&text, ", %" PRIu64 " not run", results->total - done);
     fprintf(stream, "%.*s\n", (int)text.size, (const char *)text.data);

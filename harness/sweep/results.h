@@ -27,7 +27,7 @@ struct results_settings {
 struct results {
     struct results_settings settings;
     struct causes causes;
-    uint64_t total, passed, failed, cut_short, out_of_date;
+    uint64_t total, passed, failed, cut_short, out_of_date, refused;
     uint64_t not_judged; /* of those that count as out of date */
     uint64_t figures[FIGURE_COUNT]; /* the sums over all runs */
     int worst;                      /* exit code */

@@ -37,6 +37,7 @@ static const cyaml_schema_field_t FIGURE_FIELDS[] = {FIGURES(FIGURE_FIELD) CYAML
 struct run_line {
     struct line_figures figures;
     char *fault_without_effect, *not_judged;
+    bool real;
     char *scenario, *result, *hash, *release, *commit;
     char *property, *rule, *because, *crash, *story, *file, *directory;
     uint64_t seed, events, operations;
@@ -47,6 +48,7 @@ struct run_line {
     CYAML_FIELD_STRING_PTR(#member, CYAML_FLAG_POINTER | (flags), struct run_line, member, 0,      \
                            CYAML_UNLIMITED)
 #define NUMBER(member) CYAML_FIELD_UINT(#member, CYAML_FLAG_DEFAULT, struct run_line, member)
+#define SWITCH(member) CYAML_FIELD_BOOL(#member, CYAML_FLAG_OPTIONAL, struct run_line, member)
 #define SECONDS(member) CYAML_FIELD_FLOAT(#member, CYAML_FLAG_DEFAULT, struct run_line, member)
 #define FAILED_AT                                                                                  \
     CYAML_FIELD_FLOAT_PTR("failed_at_seconds", CYAML_FLAG_POINTER | CYAML_FLAG_OPTIONAL,           \
@@ -74,6 +76,7 @@ static const cyaml_schema_field_t LINE_FIELDS[] = {TEXT(scenario, CYAML_FLAG_DEF
                                                    TEXT(directory, CYAML_FLAG_OPTIONAL),
                                                    TEXT(fault_without_effect, CYAML_FLAG_OPTIONAL),
                                                    TEXT(not_judged, CYAML_FLAG_OPTIONAL),
+                                                   SWITCH(real),
                                                    ALL_FIGURES,
                                                    CYAML_FIELD_END};
 static const cyaml_schema_value_t LINE = {
@@ -160,7 +163,8 @@ static bool fill(const struct run_line *line, const char *directory, struct run_
                                           [RUN_NOT_CONVERGED] = "not_converged",
                                           [RUN_CUT_SHORT] = "cut_short",
                                           [RUN_OUT_OF_DATE] = "out_of_date",
-                                          [RUN_NOT_JUDGED] = "not_judged"};
+                                          [RUN_NOT_JUDGED] = "not_judged",
+                                          [RUN_REFUSED] = "refused"};
     const char *property = or_empty(line->property);
     *report = (struct run_report){.scenario = line->scenario,
                                   .path = line->file,
@@ -177,6 +181,7 @@ static bool fill(const struct run_line *line, const char *directory, struct run_
         release_stamp_of(bytes_of_text(line->release == NULL ? RELEASE_UNSTAMPED : line->release),
                          bytes_of_text(or_empty(line->commit)));
     struct run_result *result = &report->result;
+    result->is_real = line->real;
     result->hash = strtoull(line->hash, NULL, 16);
     result->events = line->events;
     result->ended.nanoseconds = nanoseconds_of(line->virtual_seconds);
@@ -196,7 +201,8 @@ static bool fill(const struct run_line *line, const char *directory, struct run_
         result->status = (enum run_status)i;
         if (strcmp(RESULTS[i], line->result) == 0)
             return result->status == RUN_PASSED || result->status == RUN_OUT_OF_DATE ||
-                   result->status == RUN_NOT_JUDGED || result->violation.oracle != ORACLE_COUNT;
+                   result->status == RUN_NOT_JUDGED || result->status == RUN_REFUSED ||
+                   result->violation.oracle != ORACLE_COUNT;
     }
     return false;
 }

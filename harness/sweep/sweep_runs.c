@@ -9,10 +9,13 @@
 #include "harness/explain/story.h"
 #include "harness/export/history_file.h"
 #include "harness/export/trace_file.h"
+#include "harness/real/comparison.h"
 #include "harness/run/watchdog.h"
 #include "harness/runner/runner.h"
 
+#include <errno.h>
 #include <fcntl.h>
+#include <limits.h>
 #include <signal.h>
 #include <stdio.h>
 #include <unistd.h>
@@ -55,6 +58,7 @@ static struct run_report report_at(const struct position *position,
                                .path = scenario_source_path(source_at(position)),
                                .seed = position->run.seed,
                                .result = message->result,
+                               .timed_out = message->result.status == RUN_CUT_SHORT,
                                .crashed = message->is_broken,
                                .engine_checked = message->engine_checked,
                                .cpu_nanoseconds = message->cpu,
@@ -72,6 +76,7 @@ struct assignment {
     struct run_message message;
     const struct run *plain;
     struct explained_run explained; /* the second run, with a recorder */
+    struct comparison *comparison;
 };
 
 static bool write_file(const char *directory, const char *name, const struct buffer *text) {
@@ -203,10 +208,15 @@ static void run_plain(struct assignment *work) {
     struct run_message *message = &work->message;
     uint64_t wall = wall_nanoseconds(), cpu = cpu_nanoseconds();
     breakdown_listen(explain_breakdown, work);
-    struct run *run = run_create(work->scenario, work->position->run.seed);
+    bool compares = work->position->runs->compares;
+    struct run *run = run_create_with(work->scenario, work->position->run.seed,
+                                      &(struct run_setup){.keeps_log = compares});
     work->plain = run;
     watchdog_begin(run);
-    run_execute(run, INSTANT_NEVER, &message->result);
+    if (compares)
+        comparison_simulate(work->comparison, run, &message->result);
+    else
+        run_execute(run, INSTANT_NEVER, &message->result);
     watchdog_end();
     run_destroy(run);
     breakdown_listen(NULL, NULL);
@@ -214,16 +224,92 @@ static void run_plain(struct assignment *work) {
     message->wall = wall_nanoseconds() - wall;
 }
 
+/* --- real runs -------------------------------------------------------------------------------- */
+
+static bool leave_comparison(const struct assignment *work, const char *place) {
+    struct buffer text = {0};
+    comparison_append_csv(work->comparison, &text);
+    bool is_left = output_directory_make(place) && write_file(place, "compare.csv", &text);
+    buffer_clear(&text);
+    comparison_append_table(work->comparison, &text);
+    is_left = is_left && write_file(place, "compare.txt", &text);
+    buffer_deinit(&text);
+    return is_left;
+}
+
+/* Those of an earlier run into the same directory give way, like its other files. */
+static void leave_nodes(const char *directory, const char *place) {
+    char path[PATH_MAX];
+    (void)snprintf(path, sizeof path, "%s/nodes", place);
+    real_remove_directory(path);
+    if (!output_directory_make(place) || rename(directory, path) != 0)
+        (void)fprintf(stderr, "dunlin-sim: cannot keep %s: %s\n", path, strerror(errno));
+}
+
+static void leave_real(struct assignment *work, const struct real *real, const char *directory) {
+    const struct sweep_runs *runs = work->position->runs;
+    enum run_status status = work->message.result.status;
+    struct run_report report = report_at(work->position, &work->message);
+    struct buffer place = {0};
+    report.out = runs->out;
+    run_report_append_place(&report, &place);
+    buffer_put_u8(&place, 0);
+    if (runs->compares) {
+        comparison_add_real(work->comparison, real);
+        work->message.has_left = leave_comparison(work, (const char *)place.data);
+    }
+    hand_over(work, (struct bytes){0});
+    if (status == RUN_FAILED || status == RUN_NOT_CONVERGED || status == RUN_CUT_SHORT) {
+        leave_nodes(directory, (const char *)place.data);
+        recorder_finish(work->explained.recorder, &work->message.result,
+                        &work->explained.recording);
+        tell_story(work);
+    }
+    buffer_deinit(&place);
+}
+
+static void run_real(struct assignment *work, uint64_t job) {
+    const struct sweep_runs *runs = work->position->runs;
+    struct run_message *message = &work->message;
+    uint64_t wall = wall_nanoseconds(), cpu = cpu_nanoseconds();
+    char directory[PATH_MAX];
+    (void)snprintf(directory, sizeof directory, "%s/%llu", runs->scratch, (unsigned long long)job);
+    struct real *real = real_create(work->scenario, work->position->run.seed, runs->real, directory,
+                                    &message->result);
+    if (real == NULL) {
+        hand_over(work, (struct bytes){0});
+        return;
+    }
+    work->explained.recorder = recorder_attach(real_run_of(real));
+    real_execute(real, &message->result);
+    alarm(0);
+    message->cpu = cpu_nanoseconds() - cpu;
+    message->wall = wall_nanoseconds() - wall;
+    leave_real(work, real, directory);
+    real_destroy(real);
+    real_remove_directory(directory);
+}
+
+/* --- a job ------------------------------------------------------------------------------------ */
+
 static bool do_run(void *context, uint64_t job, struct child *child) {
     static struct assignment work;
+    static struct comparison comparison;
     static uint64_t begun;
     struct position *position = context;
     begun = begun == 0 ? wall_nanoseconds() : begun;
     move_to(position, job);
     alarm(position->runs->seconds_max);
-    work = (struct assignment){
-        .child = child, .position = position, .scenario = draw_scenario(position)};
-    run_plain(&work);
+    work = (struct assignment){.child = child,
+                               .position = position,
+                               .scenario = draw_scenario(position),
+                               .comparison = &comparison};
+    if (position->runs->real == NULL || position->runs->compares)
+        run_plain(&work);
+    if (position->runs->real != NULL && work.message.result.status == RUN_PASSED) {
+        run_real(&work, job);
+        return false;
+    }
     alarm(0);
     /* First, so that the verdict stands whatever becomes of its story. */
     hand_over(&work, (struct bytes){0});
@@ -252,7 +338,7 @@ static bool take_run(void *context, const struct job_end *end) {
         memcpy(&message, reader_take(&answer, sizeof message).data, sizeof message);
     move_to(position, end->job);
     struct run_report report = report_at(position, &message);
-    report.timed_out = !has_message && end->signal == SIGALRM;
+    report.timed_out |= !has_message && end->signal == SIGALRM;
     report.story = reader_take(&answer, has_message ? answer.left : 0);
     if (!has_message && report.crashed && end->signal != 0)
         append_format(&crash, "it was ended by signal %d (%s)\n", end->signal,

@@ -12,6 +12,7 @@
 #ifndef DUNLIN_HARNESS_SWEEP_RUNS_H
 #define DUNLIN_HARNESS_SWEEP_RUNS_H
 
+#include "harness/real/real_run.h"
 #include "harness/sweep/causes.h"
 #include "harness/sweep/sweep.h"
 
@@ -23,6 +24,11 @@ struct sweep_runs {
     const struct causes *known;
     /* Of real time, then the run is cut short, without a verdict; 0: no limit. */
     unsigned seconds_max;
+    /* Null: the runs are simulated. A real one cannot be repeated, so each that fails is explained
+     * in `out`, and gets its nodes' files there from `scratch`. */
+    const struct real_settings *real;
+    const char *scratch;
+    bool compares;         /* it is simulated first, and leaves compare.csv and compare.txt */
     bool is_interruptible; /* as in runner.h */
     void *context;
     /* The report's texts are valid during the call. False: no more runs are wanted. */

@@ -58,7 +58,7 @@ harness/judge/record harness/judge/truth harness/judge/ledger harness/judge/orac
 harness/judge/claims harness/judge
 harness/clients harness/faults
 harness/run/cluster harness/run/watch harness/run/final harness/run
-harness/explain harness/export harness/replay harness/sweep harness/shrink
+harness/real harness/explain harness/export harness/replay harness/sweep harness/shrink
 reports reports/tradeoff harness/explore
 harness/commands harness"
 HARNESS_CONTRACTS="sim/world.h harness/judge/history.h harness/run/run.h harness/run/run_internal.h"

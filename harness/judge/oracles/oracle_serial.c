@@ -86,7 +86,8 @@ static void check_increment(struct history *history, uint32_t id, struct shown m
 /* Not all can lose: somebody must have written the key. */
 static void check_denial(struct history *history, uint32_t id, struct instant now) {
     uint32_t key = history->writes[id].key;
-    if (history->updates->generations.keys[key].all.count > 0 || history->truth.has_met_liar)
+    if (history->updates->generations.keys[key].all.count > 0 ||
+        !truth_follows_stores(&history->truth))
         return;
     struct buffer name = {0};
     history_key_text(history, key, &name);

@@ -308,7 +308,7 @@ static void count_shares(struct history *history, const struct ledger *ledger, u
 
 void oracle_check_updates(struct history *history, const struct ledger *ledger, uint32_t key,
                           struct instant now) {
-    if (history->updates == NULL || history->truth.has_met_liar)
+    if (history->updates == NULL || !truth_follows_stores(&history->truth))
         return;
     count_shares(history, ledger, key);
     judge(&(struct audit){
@@ -318,7 +318,7 @@ void oracle_check_updates(struct history *history, const struct ledger *ledger, 
 void oracle_check_backed_up_updates(struct history *history, uint32_t key,
                                     const struct object *object, struct instant began,
                                     struct instant now) {
-    if (history->updates == NULL || history->truth.has_met_liar)
+    if (history->updates == NULL || !truth_follows_stores(&history->truth))
         return;
     struct backed_up backup = {0};
     generations_read_backup(history, key, object, &backup, now);

@@ -6,6 +6,7 @@
  *     truth_disks.c    what faults did to each disk, and whether its node could know
  *     truth_clocks.c   what each wall clock showed
  *     truth_maps.c     whom the cluster map names for a key
+ *     truth_guesses.c  the worst that can have happened inside real nodes
  *
  * truth_notes.h has the functions that write the record.
  *
@@ -42,7 +43,17 @@ struct truth {
     struct truth_maps *maps;
     /* Members are trusted, so what any node stores or says may rest on lies from then on. */
     bool has_met_liar;
+    /* The nodes are real processes, into which nobody looks. Then also: since when no fallback can
+     * have been needed (UINT64_MAX: one may be now), and when the network last reset a connection
+     * of a client with each node. */
+    bool is_real;
+    uint64_t calm_since, reset_at[SCENARIO_NODES_MAX];
 };
+
+/* Whether the ledger knows what every store holds. */
+static inline bool truth_follows_stores(const struct truth *truth) {
+    return !truth->has_met_liar && !truth->is_real;
+}
 
 /* --- copies */
 

@@ -283,10 +283,21 @@ static bool answer_for(const struct history *history, uint32_t id, struct questi
            count_sure_holders(history, id, question.span) <= question.unasked;
 }
 
+static bool guess(const struct history *history, uint32_t id, struct question question) {
+    struct guessed_losses losses = truth_guess_losses(history, id, question.span.until);
+    uint32_t lacking = question.sight == LOSSES_UNNOTICED    ? losses.unnoticed
+                       : question.sight == LOSSES_UNREPAIRED ? losses.lost
+                                                             : 0;
+    return losses.lost >= losses.copies ||
+           (lacking > 0 && losses.copies - lacking <= question.unasked);
+}
+
 /* An acknowledged write leaves nothing of its own if a newer one hides it at once, or if there is
  * nothing to delete. It rests on what the key held then. */
 static bool answer(const struct history *history, uint32_t id, struct question question) {
     const struct write_record *write = &history->writes[id];
+    if (history->truth.is_real)
+        return guess(history, id, question);
     if (answer_for(history, id, question))
         return true;
     if (fate_of(history, id)->is_stored || write->outcome != WRITE_ACKNOWLEDGED ||
@@ -329,7 +340,9 @@ bool history_may_be_lost(const struct history *history, uint32_t id) {
     const struct write_record *write = &history->writes[id];
     if (write->outcome == WRITE_ACKNOWLEDGED || write->is_below_floor)
         return answer(history, id, (struct question){.span = WHOLE_RUN});
-    return write->outcome != WRITE_NOT_WRITTEN && fate_of(history, id)->was_gone;
+    return write->outcome != WRITE_NOT_WRITTEN &&
+           (history->truth.is_real ? history_is_excused(history, id)
+                                   : fate_of(history, id)->was_gone);
 }
 
 const char *truth_refutes_excuse(const struct history *history, uint32_t id) {
@@ -361,6 +374,8 @@ bool truth_may_pass_over(const struct history *history, uint32_t id, uint32_t un
 }
 
 bool truth_has_lost_copy(const struct history *history, uint32_t id) {
+    if (history->truth.is_real)
+        return truth_guess_losses(history, id, UINT64_MAX).lost > 0;
     return fate_of(history, id)->has_lost_copy;
 }
 
@@ -374,5 +389,7 @@ bool truth_has_left_replicas(const struct history *history, uint32_t id) {
 
 bool truth_key_has_lost(const struct history *history, uint32_t key, struct span span) {
     const struct key_fate *fate = &history->truth.copies->keys[key];
+    if (history->truth.is_real)
+        return truth_last_loss(history) != 0;
     return fate->has_misplaced_write || (fate->has_lost && spans_overlap(fate->lacked, span));
 }

@@ -53,6 +53,18 @@ bool truth_note_astray(struct history *history, uint32_t id, uint32_t replicas, 
  * as deleted, with all that it has superseded (docs/tombstones.md, "The write floor"). */
 void history_note_below_floor(struct history *history, uint32_t id);
 
+/* --- truth_guesses.c */
+
+/* Before an answered request is judged. Does nothing in a simulated run. */
+void truth_guess_fallback(struct history *history, uint32_t key, uint64_t begun, uint64_t now);
+/* How many copies of the write faults can have taken by then; of these, how many their nodes may
+ * not miss; and how many it had. */
+struct guessed_losses {
+    uint32_t lost, unnoticed, copies;
+};
+struct guessed_losses truth_guess_losses(const struct history *history, uint32_t id,
+                                         uint64_t until);
+
 /* --- truth_disks.c */
 
 /* What has happened to a disk since the ledger last read it. */

@@ -30,6 +30,9 @@ struct node *run_any_member(const struct run *run) {
 bool run_has_given_away(const void *context, uint32_t node, uint32_t key) {
     const struct run *run = context;
     const struct node *asked = run->nodes[node].node;
+    /* A real node does not say when it drops a key, or comes upon damage. */
+    if (run->setup.real != NULL)
+        return run->history->newest_map > 1 || truth_disk_was_harmed(run->history, node);
     if (asked == NULL || node_map_version(asked) <= 1)
         return false;
     struct buffer text = {0};

@@ -64,6 +64,8 @@ static bool partition_agrees(const struct run *run, uint16_t partition) {
 void run_watch_agreement(struct run *run) {
     struct agreement_watch *watch = &run->agreement;
     uint64_t now = world_now(run->world).nanoseconds;
+    if (run->setup.real != NULL)
+        return;
     if (watch->found_at != 0 || run->history->figures[FIGURE_FAULTS] == 0 ||
         run->history->faults_active > 0 || now == watch->faults_ended || !run_nodes_rest(run))
         return;

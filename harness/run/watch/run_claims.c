@@ -56,7 +56,7 @@ const struct claims *run_claims(const struct run *run) {
 }
 
 struct claims *run_following_claims(const struct run *run) {
-    return run->history->truth.has_met_liar ? NULL : run->claims->claims;
+    return truth_follows_stores(&run->history->truth) ? run->claims->claims : NULL;
 }
 
 void run_note_start(struct run *run, uint32_t host) {

@@ -1,0 +1,42 @@
+/* real_options: what `dunlin-sim run --real` needs around its runs.
+ *
+ *     if (!real_options_begin(&options, &runs)) return EXIT_USAGE;
+ *     ... real_options_show(&options, report) for each run ...
+ *     real_options_end(&options);
+ */
+#ifndef DUNLIN_HARNESS_REAL_OPTIONS_H
+#define DUNLIN_HARNESS_REAL_OPTIONS_H
+
+#include "harness/sweep/sweep_runs.h"
+#include "server/options/options.h"
+
+#include <limits.h>
+#include <stdio.h>
+
+struct real_options {
+    bool is_real, compares;
+    struct real_settings settings; /* as given; after the beginning with absolute paths */
+    char programs[2][PATH_MAX];
+    char own_out[PATH_MAX], scratch[PATH_MAX]; /* empty: not made */
+};
+
+#define REAL_OPTIONS(options)                                                                      \
+    option_flag("--real", &(options)->is_real,                                                     \
+                "run on real `dunlin serve` processes on 127.0.0.1, in real time"),                \
+        option_flag("--compare", &(options)->compares,                                             \
+                    "run simulated and real, and plot errors, latency and hints of both"),         \
+        option_text("--program FILE", &(options)->settings.program,                                \
+                    "of real nodes (default: the dunlin beside this program, or on the PATH)"),    \
+        option_text("--old-program FILE", &(options)->settings.old_program,                        \
+                    "an earlier release of it, for `old_program` and `downgrade`"),                \
+        option_flag("--tls", &(options)->settings.uses_tls, "real nodes and clients use TLS")
+
+/* False when something is wrong; it has said what. Without --out, failed runs get a directory of
+ * their own. */
+MUST_USE bool real_options_begin(struct real_options *options, struct sweep_runs *runs);
+/* Draws and prints a comparison. False when that has failed. */
+MUST_USE bool real_options_show(const struct real_options *options, const struct run_report *report,
+                                FILE *stream);
+void real_options_end(const struct real_options *options);
+
+#endif

@@ -1,0 +1,275 @@
+/* Carries the administrators' orders out with `dunlin cluster`, one command at a time. A command
+ * that fails is tried again through the next node. Each leaves its output in a file of its own. */
+#include "harness/real/real_internal.h"
+
+#include "engine/base/text.h"
+#include "engine/cluster/cluster_map_change.h"
+#include "harness/judge/truth/truth_notes.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+
+enum { TOOL_SECONDS_MAX = 60, LOST_KEYS_SECONDS = 3 };
+
+/* --- subcommands ------------------------------------------------------------------------------ */
+
+void command_add(struct command_line *command, const char *format, ...) {
+    char word[PATH_MAX];
+    va_list arguments;
+    va_start(arguments, format);
+    (void)vsnprintf(word, sizeof word, format, arguments);
+    va_end(arguments);
+    struct bytes kept = arena_copy(&command->texts, bytes_of(word, strlen(word) + 1));
+    *LIST_ADD(&command->words) = (const char *)kept.data;
+}
+
+void command_begin(struct command_line *command, const struct real *real, ...) {
+    va_list words;
+    *command = (struct command_line){0};
+    command_add(command, "%s", real->settings.program);
+    va_start(words, real);
+    for (const char *word; (word = va_arg(words, const char *)) != NULL;)
+        command_add(command, "%s", word);
+    va_end(words);
+}
+
+void command_add_address(struct command_line *command, const struct real_node *node) {
+    char address[ADDRESS_SIZE];
+    real_address(node->clients, address);
+    command_add(command, "--address=%s", address);
+    if (node->real->tls != NULL)
+        command_add(command, "--tls-authority=ca.pem");
+}
+
+static const char *const *prepare(struct real *real, struct real_tool *tool,
+                                  struct command_line *command) {
+    const char *const *words = command->words.items;
+    (void)snprintf(tool->log, sizeof tool->log, "%04u-%s-%s.out", ++real->tools_started, words[1],
+                   words[2]);
+    *LIST_ADD(&command->words) = NULL;
+    return command->words.items;
+}
+
+static void command_deinit(struct command_line *command) {
+    arena_deinit(&command->texts);
+    LIST_DEINIT(&command->words);
+}
+
+void tool_start(struct real *real, struct real_tool *tool, struct command_line *command) {
+    const char *const *words = prepare(real, tool, command);
+    tool->began = real_world_now(real).nanoseconds;
+    tool->process = process_start(real->directory, tool->log, words);
+    command_deinit(command);
+}
+
+bool tool_run(struct real *real, struct real_tool *tool, struct command_line *command) {
+    const char *const *words = prepare(real, tool, command);
+    bool has_succeeded = process_run(real->directory, tool->log, words);
+    command_deinit(command);
+    return has_succeeded;
+}
+
+bool tool_has_ended(struct real *real, struct real_tool *tool, bool *has_succeeded) {
+    uint64_t now = real_world_now(real).nanoseconds;
+    int status = -1;
+    if (tool->process == 0 ||
+        (!process_has_ended(&tool->process, &status) &&
+         now - tool->began < duration_of_seconds(TOOL_SECONDS_MAX).nanoseconds))
+        return false;
+    process_kill(&tool->process);
+    tool->ended = real_now(real).nanoseconds;
+    *has_succeeded = status == 0;
+    return true;
+}
+
+void tool_read_end(const struct real *real, const struct real_tool *tool, char said[SAID_SIZE]) {
+    char path[PATH_MAX], line[PATH_MAX];
+    (void)snprintf(path, sizeof path, "%s/%s", real->directory, tool->log);
+    FILE *file = fopen(path, "re");
+    said[0] = 0;
+    if (file == NULL)
+        return;
+    while (fgets(line, sizeof line, file) != NULL)
+        (void)snprintf(said, SAID_SIZE, "%.*s", (int)strcspn(line, "\n"), line);
+    (void)fclose(file);
+}
+
+/* --- orders ----------------------------------------------------------------------------------- */
+
+static void add_newcomer(struct command_line *command, const struct real *real, uint32_t index) {
+    const struct scenario_node *node = &real->scenario->cluster.nodes[index];
+    char address[ADDRESS_SIZE];
+    command_add(command, "%s", node->name);
+    real_address(real->nodes[index].proxy, address);
+    command_add(command, "--peers=%s", address);
+    real_address(real->nodes[index].clients, address);
+    command_add(command, "--clients=%s", address);
+    command_add(command, "--weight=%u", node->weight);
+    const char *const places[][2] = {
+        {"host", node->host}, {"rack", node->rack}, {"datacentre", node->datacentre}};
+    for (size_t i = 0; i < sizeof places / sizeof places[0]; i++) {
+        if (places[i][1][0] != 0)
+            command_add(command, "--%s=%s", places[i][0], places[i][1]);
+    }
+}
+
+/* The command finds a keyspace by its name, and a scenario by its prefix. */
+static void add_keyspace(struct command_line *command, const struct real *real,
+                         const struct keyspace_config *keyspace) {
+    uint32_t count;
+    const struct keyspace_config *all =
+        map_target_keyspaces(cluster_map_contents(real->map), &count);
+    const struct keyspace_config *present = map_keyspace_of(all, count, keyspace->prefix);
+    struct bytes name =
+        bytes_equal(present->prefix, keyspace->prefix) ? present->name : keyspace->name;
+    struct buffer value = {0};
+    command_add(command, "%.*s", (int)name.size, (const char *)name.data);
+    for (uint32_t i = 0; i < KEYSPACE_TABLE.count; i++) {
+        buffer_clear(&value);
+        keyspace_append_value(&value, &KEYSPACE_TABLE.rows[i], keyspace);
+        buffer_put_u8(&value, 0);
+        command_add(command, "%s=%s", KEYSPACE_TABLE.rows[i].key, (const char *)value.data);
+    }
+    buffer_deinit(&value);
+}
+
+static void spell(struct command_line *command, const struct real *real,
+                  const struct order *order) {
+    static const char *const VERBS[] = {
+        [MAP_ADD] = "add",       [MAP_REMOVE] = "remove",     [MAP_REPLACE] = "replace",
+        [MAP_WEIGHT] = "weight", [MAP_KEYSPACE] = "keyspace", [MAP_GIVE_UP] = "give-up"};
+    command_begin(command, real, "cluster",
+                  order->upgrade_tries > 0 ? "upgrade" : VERBS[order->kind], NULL);
+    if (order->upgrade_tries > 0)
+        return;
+    if (order->kind == MAP_REPLACE)
+        command_add(command, "%s", real->nodes[order->replaced].name);
+    if (order->kind == MAP_ADD || order->kind == MAP_REPLACE)
+        add_newcomer(command, real, order->node);
+    else if (order->kind == MAP_KEYSPACE)
+        add_keyspace(command, real, &order->cluster->keyspaces[order->keyspace]);
+    else
+        command_add(command, "%s", real->nodes[order->node].name);
+    if (order->kind == MAP_WEIGHT)
+        command_add(command, "%u", order->weight);
+    command_add(command, "--now");
+}
+
+/* Whether most of those who decide on the next map have lost their disks since the last one. */
+static bool map_is_stuck(const struct real *real) {
+    const struct map_contents *map = cluster_map_contents(real->map);
+    uint16_t voters[MAP_VOTERS_MAX];
+    uint32_t count = cluster_map_voters(real->map, voters), lost = 0;
+    for (uint32_t i = 0; i < count; i++) {
+        const struct map_member *voter = &map->members[voters[i]];
+        const struct node_report *report =
+            &real->nodes[truth_node_of(real->run->history, voter->id)].report;
+        lost += report->serves && report->life != voter->life;
+    }
+    return map->version > 1 && lost * 2 > count &&
+           real_world_now(real).nanoseconds > real->scenario->duration.nanoseconds;
+}
+
+/* The command refuses what would change nothing, such as a second try whose first had worked. */
+static bool is_in_force(const struct real *real, const struct order *order) {
+    const struct map_contents *map = cluster_map_contents(real->map);
+    uint32_t count;
+    const struct keyspace_config *all = map_target_keyspaces(map, &count);
+    if (order->kind == MAP_KEYSPACE) {
+        const struct keyspace_config *wanted = &order->cluster->keyspaces[order->keyspace];
+        return keyspace_configs_are_equal(map_keyspace_of(all, count, wanted->prefix), wanted);
+    }
+    uint16_t place = cluster_map_find(real->map, truth_id_of(real->run->history, order->node));
+    return order->kind == MAP_WEIGHT && place != MAP_MEMBER_NONE &&
+           map->members[place].weight == order->weight;
+}
+
+/* False when there is nothing to do now. A plan is left by a command that broke off. */
+static bool choose_command(struct real *real, struct command_line *command) {
+    struct real_operator *admin = &real->admin;
+    struct administrator *administrator = real->run->administrators[admin->turn % ADMINISTRATORS];
+    admin->ordered_by = NULL;
+    if (map_is_stuck(real)) {
+        command_begin(command, real, "cluster", "give-up", "--force", NULL);
+        return true;
+    }
+    const struct order *order = administrator_next_order(administrator, real->map);
+    if (order == NULL)
+        return false;
+    if (cluster_map_contents(real->map)->staged_count > 0 && order->upgrade_tries == 0) {
+        struct buffer problem = {0};
+        struct cluster_map *next = cluster_map_commit(real->map, &problem);
+        command_begin(command, real, "cluster", next != NULL ? "commit" : "cancel", NULL);
+        cluster_map_destroy(next);
+        buffer_deinit(&problem);
+        return true;
+    }
+    if (is_in_force(real, order)) {
+        administrator_hear(administrator, true, (struct bytes){0});
+        return false;
+    }
+    admin->ordered_by = administrator;
+    spell(command, real, order);
+    return true;
+}
+
+static const struct real_node *choose_node(struct real *real) {
+    const struct real_node *chosen = NULL;
+    for (uint32_t i = 0, count = 0; i < real->scenario->cluster.node_count; i++) {
+        const struct real_node *node = &real->nodes[i];
+        if (node->report.serves && !node->is_paused && run_has_node(real->run, i) &&
+            prng_below(&real->prng, ++count) == 0)
+            chosen = node;
+    }
+    return chosen;
+}
+
+void operator_tend(struct real *real) {
+    struct real_operator *admin = &real->admin;
+    struct history *history = real->run->history;
+    struct command_line command;
+    char said[SAID_SIZE];
+    bool has_succeeded;
+    if (tool_has_ended(real, &admin->tool, &has_succeeded) && admin->ordered_by != NULL) {
+        tool_read_end(real, &admin->tool, said);
+        administrator_hear(admin->ordered_by, has_succeeded, bytes_of_text(said));
+    }
+    const struct real_node *node = choose_node(real);
+    if (admin->tool.process != 0 || real->map == NULL || node == NULL ||
+        !reports_are_fresh(real, admin->tool.ended))
+        return;
+    admin->turn++;
+    if (!choose_command(real, &command))
+        return;
+    /* The next map may be in force before any node has reported it. */
+    history->newest_map = larger_of(history->newest_map, 2);
+    command_add_address(&command, node);
+    tool_start(real, &admin->tool, &command);
+}
+
+/* --- lost keys -------------------------------------------------------------------------------- */
+
+/* docs/runbook.md, "Data is corrupt": moves and hints wait until the operator gives them up. */
+void operator_note_waiting(struct real *real) {
+    struct instant now = real_world_now(real);
+    for (uint32_t i = 0; i < real->scenario->cluster.node_count; i++) {
+        struct real_node *node = &real->nodes[i];
+        if (node->report.lost_ranges == 0 || node->was_told_to_stop)
+            node->lost_keys_since = now;
+        if (!instant_reached(
+                now, instant_after(node->lost_keys_since, duration_of_seconds(LOST_KEYS_SECONDS))))
+            continue;
+        node->gives_up = true;
+        injector_restart(real->run->injector, i);
+    }
+}
+
+void operator_give_up_keys(struct real_node *node) {
+    struct real_tool tool = {0};
+    struct command_line command;
+    char data[PATH_MAX];
+    daemon_path(node, ".data", data);
+    command_begin(&command, node->real, "store", "repair", data, "--give-up", "--yes", NULL);
+    (void)tool_run(node->real, &tool, &command); /* after a refusal, the keys are still lost */
+    node->gives_up = false;
+}

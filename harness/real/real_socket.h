@@ -1,0 +1,58 @@
+/* real_socket: a TCP connection on 127.0.0.1 that never blocks, with or without TLS.
+ *
+ *     struct real_socket socket = {.poller = poller, .on_news = wake, .owner = link};
+ *     socket_connect(&socket, port, tls);
+ *     socket_send(&socket, bytes);
+ *     sockets_wait(poller, duration);          // calls wake(link) when socket.input has grown
+ *     socket_close(&socket);
+ */
+#ifndef DUNLIN_HARNESS_REAL_SOCKET_H
+#define DUNLIN_HARNESS_REAL_SOCKET_H
+
+#include "engine/base/bytes.h"
+#include "engine/base/units.h"
+
+#include <openssl/types.h>
+
+/* It must not move while it is open. */
+struct real_socket {
+    int poller;
+    void (*on_news)(void *owner); /* closes no socket */
+    void *owner;
+    bool is_open, listens;
+    bool has_ended;   /* nothing follows what `input` has */
+    bool ends_output; /* behind what `output` has */
+    bool is_full;     /* its owner takes nothing for now */
+    int descriptor;
+    uint32_t awaited; /* events of the poller */
+    SSL *tls;
+    struct buffer input, output;
+};
+
+/* A port that stays taken for as long as the descriptor is open. A server may still listen there,
+ * so nobody else gets the port of a node that is down. */
+struct real_port {
+    int descriptor;
+    uint16_t number;
+};
+struct real_port port_reserve(void);
+
+/* Trusts only this authority, and only for 127.0.0.1. */
+SSL_CTX *sockets_trust(const char *authority);
+/* Until something has come, but no longer than this. */
+void sockets_wait(int poller, struct duration most);
+
+/* Takes the port's descriptor over. */
+void socket_listen(struct real_socket *socket, struct real_port port);
+/* False when nobody waits. `inode` is that of the dialler's socket; 0: not known, or not wanted. */
+bool socket_accept(const struct real_socket *listener, struct real_socket *accepted,
+                   unsigned long long *inode);
+/* `tls` may be null. A refusal shows as `has_ended`. */
+void socket_connect(struct real_socket *socket, struct real_port port, SSL_CTX *tls);
+void socket_send(struct real_socket *socket, struct bytes bytes);
+/* Reads and writes what it can. Call it after changing a flag. */
+void socket_pump(struct real_socket *socket);
+/* It can then connect again. */
+void socket_close(struct real_socket *socket);
+
+#endif
