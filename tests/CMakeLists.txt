@@ -94,14 +94,13 @@ set_tests_properties(reports/freshness_test PROPERTIES LABELS deep)
 add_dependencies(run_command_test dunlin-sim)
 add_dependencies(cluster_probe_test dunlin-sim)
 
-# Programs on real processes that are run by hand: scripts/torture, scripts/move-benchmark,
+# Programs on real processes that are run by hand: scripts/move-benchmark,
 # scripts/probe-benchmark, scripts/benchmark.
-file(GLOB torture CONFIGURE_DEPENDS server/torture/*.c)
 set(paced_load server/bench/paced_load.c ../harness/base/histogram.c)
 set(move_bench server/bench/move_bench.c server/bench/distance.c ${paced_load})
 set(probe_bench server/bench/probe_bench.c ${paced_load})
 set(latency_bench server/bench/latency_bench.c ${paced_load})
-foreach(name torture move_bench probe_bench latency_bench)
+foreach(name move_bench probe_bench latency_bench)
     add_executable(${name} ${${name}})
     target_compile_definitions(${name} PRIVATE _GNU_SOURCE)
     target_link_libraries(${name} PRIVATE dunlin_server_test_helpers dunlin_server
@@ -159,6 +158,11 @@ add_test(NAME harness/sim_commands_test
          COMMAND /usr/bin/python3
                  ${CMAKE_CURRENT_SOURCE_DIR}/harness/commands/sim_commands_test.py
                  $<TARGET_FILE:dunlin-sim>)
+
+# Scenarios on real nodes, as people run them.
+add_test(NAME harness/real_command_test
+         COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/harness/real/real_command_test.py
+                 $<TARGET_FILE_DIR:dunlin-sim>)
 
 # A key through hundreds of restarts.
 add_test(NAME harness/many_restarts_test
