@@ -55,6 +55,7 @@ struct write_record {
     /* When its client got the context that came with the write; 0: none came. Such a context covers
      * all that was superseded by then, also by writes that no reply has shown. */
     uint64_t context_at;
+    struct span hidden; /* in which it counted as expired; see lapses.c */
     int64_t amount; /* that it adds */
     uint64_t ttl;   /* milliseconds; 0: it sets no deadline, or removes it */
     uint64_t deadline;  /* that its client has made of the ttl; 0: its node does that */
@@ -300,8 +301,10 @@ void history_note_node_ended(struct history *history, uint32_t node, struct inst
 bool history_saw(struct history *history, uint32_t later, uint32_t earlier);
 /* True when `earlier` must not be read beside or after `later`, whose client had seen it. */
 bool history_supersedes(struct history *history, uint32_t later, uint32_t earlier);
-/* True when `later` may have superseded `earlier`: it saw it, or a blind write in between may have
- * met it. */
+/* Whether `later` got its context while `earlier` counted as expired, which it does no more. */
+bool history_hid_from(const struct history *history, uint32_t later, uint32_t earlier);
+/* True when `later` may have superseded `earlier`: it saw it, it was hidden from it, or a blind
+ * write in between may have met it. */
 bool history_may_cover(struct history *history, uint32_t later, uint32_t earlier);
 /* True when the write is one of `ids`, or one of `ids` or a delete begun before `now` may have
  * superseded it. */

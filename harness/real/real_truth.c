@@ -149,7 +149,7 @@ static void watch_calm(struct real *real) {
 
 static void expire(struct history *history, uint32_t id, uint64_t now) {
     if (action_is(history->writes[id].action, ACTION_VALUE))
-        history_note_expired(history, id);
+        history_note_expired(history, id, now);
     history->updates->generations.keys[history->writes[id].key].expired_at = now;
 }
 

@@ -23,7 +23,8 @@ static void note_collected(struct claims *claims, uint32_t key, const struct cop
     for (uint32_t i = 0; i < copy->siblings.count; i++) {
         const struct held_sibling *sibling = &copy->siblings.items[i];
         if (is_pruned || next == NULL || object_sibling(next, sibling->version->dot) == NULL)
-            ledger_note_collected(&claims->ledger, key, copy->node, sibling->at);
+            ledger_note_collected(&claims->ledger, key, copy->node, sibling->at,
+                                  claims_now(claims));
     }
 }
 
@@ -72,7 +73,7 @@ static void note_astray(struct claims *claims, const struct stored *stored, uint
         const struct change *change = &key->changes.items[i];
         if (change->write == 0 ||
             truth_note_astray(claims->history, change->write, node_set_count(roles.was),
-                              node_set_count(keepers)))
+                              node_set_count(keepers), claims_now(claims)))
             change->version->is_excused |= change->steps == NULL;
     }
 }

@@ -77,7 +77,7 @@ void generations_note_clock(struct history *history, uint64_t milliseconds, stru
         pending.generation->has_expired = true;
         generations->keys[pending.generation->key].expired_at = now.nanoseconds;
         if (pending.generation->write != 0)
-            history_note_expired(history, pending.generation->write);
+            history_note_expired(history, pending.generation->write, now.nanoseconds);
     }
     generations->pending.count = kept;
 }

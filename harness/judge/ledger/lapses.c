@@ -75,7 +75,7 @@ static void look_at(struct history *history, struct version *version, uint64_t n
         return;
     set_expired(history, generation, false);
     version->has_lapsed = true;
-    history->keys[version->key].revived_at = now;
+    history->keys[version->key].revived_at = history->writes[generation->write].hidden.until = now;
 }
 
 void lapses_note_time(struct history *history, uint64_t now) {

@@ -101,6 +101,7 @@ struct unrepaired {
 struct collected {
     uint32_t node;
     struct timestamp up_to;
+    uint64_t at; /* when it last did */
 };
 
 /* A change that a node knew before a fault. */
@@ -204,7 +205,7 @@ bool ledger_is_current(const struct ledger *ledger, const struct version *versio
 void ledger_note_change(struct ledger *ledger, struct version *version,
                         const struct effect_record *effect);
 void ledger_note_collected(struct ledger *ledger, uint32_t key, uint32_t node,
-                           struct timestamp up_to);
+                           struct timestamp up_to, uint64_t now);
 /* After the node has stored the key. */
 void ledger_note_repairs(struct ledger *ledger, uint32_t key, uint32_t node, uint64_t now);
 /* After a copy was given away, or the replicas have changed: what is left of the changes that

@@ -84,12 +84,18 @@ static struct collected *collected_by(const struct ledger_key *key, uint32_t nod
 }
 
 void ledger_note_collected(struct ledger *ledger, uint32_t number, uint32_t node,
-                           struct timestamp up_to) {
+                           struct timestamp up_to, uint64_t now) {
     struct ledger_key *key = &ledger->keys[number];
     struct collected *collected = collected_by(key, node);
     if (collected == NULL)
         *(collected = LIST_ADD(&key->collected)) = (struct collected){.node = node};
     collected->up_to = timestamp_later(collected->up_to, up_to);
+    collected->at = now;
+}
+
+/* A checkpoint has the watermark of its time. */
+static bool loses_watermark(const struct collected *collected, const struct disk_fate *fate) {
+    return fate->may_lose_silently || (fate->is_replaced && collected->at >= fate->spares);
 }
 
 /* Its GC watermark then stands for the copy. A value that is still alive is never collected. */
@@ -276,8 +282,8 @@ const struct remembered *ledger_find_losses(struct ledger *ledger, uint32_t node
         struct ledger_key *key = &ledger->keys[was->key];
         const struct copy *copy = ledger_copy(ledger, was->key, node, AS_DATA);
         struct collected *collected = collected_by(key, node);
-        if (collected != NULL && (cause->fate.is_replaced || cause->fate.may_lose_silently ||
-                                  (copy != NULL && copy->is_doubtful)))
+        if (collected != NULL &&
+            (loses_watermark(collected, &cause->fate) || (copy != NULL && copy->is_doubtful)))
             collected->up_to = (struct timestamp){0};
         if (!node_knows(ledger, &key->changes.items[was->change], node, was->target)) {
             enum loss_kind kind = kind_of(ledger, node, was, cause);

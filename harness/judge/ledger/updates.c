@@ -55,7 +55,7 @@ struct wall_range updates_told_of(const struct history *history, const struct re
                                time_told(spelling, deadline.most, clock.least)};
 }
 
-void history_note_expired(struct history *history, uint32_t id) {
+void history_note_expired(struct history *history, uint32_t id, uint64_t now) {
     struct write_record *write = &history->writes[id];
     uint32_t *link = &history->keys[write->key].last_delete;
     while (*link > id)
@@ -63,6 +63,7 @@ void history_note_expired(struct history *history, uint32_t id) {
     write->has_expired = true;
     if (*link == id)
         return;
+    write->hidden.from = now;
     write->previous_delete = *link;
     *link = id;
 }

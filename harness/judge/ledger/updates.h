@@ -58,7 +58,7 @@ struct wall_range updates_deadline_of(const struct history *history,
 bool updates_deadline_fits(const struct history *history, const struct write_record *write,
                            uint64_t deadline, uint64_t until);
 /* From now on the value counts as a delete, too. */
-void history_note_expired(struct history *history, uint32_t id);
+void history_note_expired(struct history *history, uint32_t id, uint64_t now);
 /* What PTTL or one of its kin can answer until now, for a deadline in this range. */
 struct wall_range updates_told_of(const struct history *history, const struct read_record *read,
                                   struct wall_range deadline, struct instant now);

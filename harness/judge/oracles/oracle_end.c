@@ -8,7 +8,7 @@
  *     live values and deletes  -->  what their writers had seen  -->  what those had seen ...
  *     a blind write            -->  whatever was begun before it ended
  *     a context                -->  what was superseded before it was given, also by a write that
- *                                   disks have lost since
+ *                                   disks have lost since, and what was hidden as expired then
  *
  * An acknowledged write that is not reached this way was lost. The last line in the order of time:
  *
@@ -43,6 +43,12 @@ static void reach_superseded(struct reached *reached, uint32_t id, uint64_t unti
     const struct write_record *write = &history->writes[id];
     for (uint32_t i = 0; i < write->seen_count; i++)
         reach(reached, history->seen[write->seen_from + i]);
+    const struct key_record *key = &history->keys[write->key];
+    uint32_t value = key->revived_at != 0 && write->context_at != 0 ? key->last_delete : 0;
+    for (; value != 0; value = history->writes[value].previous_delete) {
+        if (history_hid_from(history, id, value))
+            reach(reached, value);
+    }
     if (!write->blind)
         return;
     uint64_t blind_reach = history_reach(history, id),

@@ -141,6 +141,12 @@ bool history_supersedes(struct history *history, uint32_t later, uint32_t earlie
     return !history->writes[earlier].is_repeated && history_saw(history, later, earlier);
 }
 
+bool history_hid_from(const struct history *history, uint32_t later, uint32_t earlier) {
+    const struct write_record *write = &history->writes[later], *value = &history->writes[earlier];
+    return write->context_at != 0 && write->key == value->key &&
+           spans_overlap(value->hidden, (struct span){write->context_at, write->context_at});
+}
+
 bool history_may_cover(struct history *history, uint32_t later, uint32_t earlier) {
     const struct write_record *target = &history->writes[earlier];
     uint32_t depth = 0, steps = 0;
@@ -154,6 +160,8 @@ bool history_may_cover(struct history *history, uint32_t later, uint32_t earlier
             return give_up(history);
         if (write->blind && write->key == target->key && id != earlier &&
             !history_came_before(history, id, earlier))
+            return true;
+        if (id != earlier && history_hid_from(history, id, earlier))
             return true;
         if (id < earlier && write->begun + skew < target->begun)
             continue;

@@ -28,7 +28,8 @@ struct write_fate {
 
 struct key_fate {
     uint32_t unrepaired;
-    bool has_lost, has_misplaced_write;
+    bool has_lost;
+    uint64_t misplaced_at; /* when a node last stored a misplaced write */
     struct span lacked; /* from its first loss to its last repair */
     bool is_followed;   /* the ledger has told of it */
     uint64_t buried_at; /* when its last tombstone was minted */
@@ -152,14 +153,16 @@ static uint32_t least_of(uint32_t left, uint32_t right) {
     return left < right ? left : right;
 }
 
-bool truth_note_astray(struct history *history, uint32_t id, uint32_t replicas, uint32_t keepers) {
+bool truth_note_astray(struct history *history, uint32_t id, uint32_t replicas, uint32_t keepers,
+                       uint64_t now) {
     struct write_record *write = &history->writes[id];
     uint32_t copies = least_of(write->copies, replicas);
     uint32_t kept = copies - least_of(copies, replicas - keepers);
     write->copies = (uint8_t)(kept == 0 ? copies : kept);
     write->durable_copies = (uint8_t)least_of(write->durable_copies, write->copies);
     fate_of(history, id)->is_misplaced = kept < copies;
-    history->truth.copies->keys[write->key].has_misplaced_write |= kept < copies;
+    if (kept < copies)
+        history->truth.copies->keys[write->key].misplaced_at = now;
     return fate_of(history, id)->is_astray = copies <= 1 || kept == 0;
 }
 
@@ -363,7 +366,8 @@ bool truth_may_miss(const struct history *history, uint32_t id, uint32_t unasked
     bool is_alone = history->scenario->cluster.founder_count == 1 ||
                     node_set_count(history_owners_of(history, key)) == 1;
     return answer(history, id, (struct question){LOSSES_UNNOTICED, unasked, read}) ||
-           fate_of(history, id)->is_misplaced ||
+           (fate_of(history, id)->is_misplaced &&
+            count_sure_holders(history, id, read) <= unasked) ||
            (truth_had_old_map(history, UINT64_MAX, is_alone, read) &&
             truth_had_old_map(history, truth_replicas(history, key).since, is_alone, read));
 }
@@ -391,5 +395,6 @@ bool truth_key_has_lost(const struct history *history, uint32_t key, struct span
     const struct key_fate *fate = &history->truth.copies->keys[key];
     if (history->truth.is_real)
         return truth_last_loss(history) != 0;
-    return fate->has_misplaced_write || (fate->has_lost && spans_overlap(fate->lacked, span));
+    return (fate->misplaced_at != 0 && fate->misplaced_at >= span.from) ||
+           (fate->has_lost && spans_overlap(fate->lacked, span));
 }

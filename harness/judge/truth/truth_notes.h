@@ -48,7 +48,8 @@ void truth_note_gone(struct history *history, uint32_t id, uint64_t now);
 void truth_note_back(struct history *history, uint32_t id, uint64_t now);
 /* A node that has lost the cluster map took the write, for only so many replicas, of which
  * `keepers` are replicas still. True when that may leave it without a copy. */
-bool truth_note_astray(struct history *history, uint32_t id, uint32_t replicas, uint32_t keepers);
+bool truth_note_astray(struct history *history, uint32_t id, uint32_t replicas, uint32_t keepers,
+                       uint64_t now);
 /* A node with an old floor has minted the write below the true one. Intact replicas may discard it
  * as deleted, with all that it has superseded (docs/tombstones.md, "The write floor"). */
 void history_note_below_floor(struct history *history, uint32_t id);

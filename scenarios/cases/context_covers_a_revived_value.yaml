@@ -1,5 +1,5 @@
 # A reader's context covers a value that had expired by its node's fast clock. PERSIST revives it
-# elsewhere, and the reader's next write supersedes it. The oracle knows no such excuse.
+# elsewhere, and the reader's next write rightly supersedes it.
 name: context_covers_a_revived_value
 duration: 501ms
 converge_within: 276s

@@ -1,5 +1,5 @@
-# Every disk that knew of a delete is restored or emptied, one of them twice, and an older value
-# returns. The oracle sees no excuse, since the first node had dropped that value for a moment.
+# Two nodes keep a delete through a restore only as their checkpoints' watermark. Their disks are
+# emptied later, and that is when the delete is lost.
 name: value_returns_after_three_restores
 duration: 15258486998ns
 converge_within: 246s
