@@ -401,3 +401,11 @@ void agreement_saved(struct agreement *agreement, uint64_t number, struct instan
         agreement->saved = number;
     deliver_to_self(agreement);
 }
+
+bool agreement_has_output(const struct agreement *agreement) {
+    return agreement->waiting.count > 0 || agreement_is_unsaved(agreement);
+}
+
+bool agreement_has_outcome(const struct agreement *agreement) {
+    return agreement->outcomes.count > 0;
+}

@@ -110,6 +110,7 @@ MUST_USE bool agreement_propose(struct agreement *agreement, const struct cluste
 bool agreement_is_proposing(const struct agreement *agreement);
 /* Ends it without an outcome, as a restart would. */
 void agreement_withdraw(struct agreement *agreement);
+bool agreement_has_outcome(const struct agreement *agreement);
 bool agreement_next_outcome(struct agreement *agreement, enum agreement_outcome *outcome);
 /* "no majority of the voters can be reached: nothing has changed" */
 const char *agreement_outcome_sentence(enum agreement_outcome outcome);
@@ -136,6 +137,8 @@ struct instant agreement_deadline(const struct agreement *agreement);
 bool agreement_next_message(struct agreement *agreement, uint64_t *target,
                             struct peer_message *message);
 
+/* Whether a message waits, or something is unsaved. */
+bool agreement_has_output(const struct agreement *agreement);
 /* Whether there is something that agreement_save() has not returned yet. */
 bool agreement_is_unsaved(const struct agreement *agreement);
 /* Appends what must be kept, in place of what was kept before. Returns its number. */

@@ -252,3 +252,8 @@ const char *member_status_name(enum member_status status) {
     }
     return "unknown";
 }
+
+bool membership_has_news(const struct membership *membership) {
+    return membership->outbox.count > 0 || membership->changed_count > 0 ||
+           membership->rival_incarnation != 0;
+}

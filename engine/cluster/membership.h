@@ -106,6 +106,8 @@ void membership_link_lost(struct membership *membership, uint32_t member, struct
 bool membership_next_message(struct membership *membership, uint32_t *target,
                              struct peer_message *message);
 bool membership_next_change(struct membership *membership, uint32_t *member);
+/* A message, a change or a rival. */
+bool membership_has_news(const struct membership *membership);
 
 enum member_status membership_status(const struct membership *membership, uint32_t member);
 /* Whether requests should be sent to the member: it is this one, or alive and answering. */

@@ -18,11 +18,19 @@
 #include "engine/node/replica/replica.h"
 #include "engine/node/reshape.h"
 #include "engine/node/shape/shape.h"
+#include "engine/node/step_order.h"
 #include "engine/node/stopping.h"
 #include "engine/store/store_marks.h"
 
+static inline uint32_t stage_of(const struct node *node) {
+    static const uint8_t STAGES[NODE_HALTED + 1] = {
+        [NODE_RECOVERING] = STARTING, [NODE_SERVING] = SERVING, [NODE_STOPPING] = DRAINING};
+    return node->close_began && node->phase != NODE_HALTED ? CLOSING : STAGES[node->phase];
+}
+
 static void serve(struct node *node) {
     node->phase = NODE_SERVING;
+    node->awake = MODULES_ALL; /* what the start has read may be work for any */
     narrate(node, NOTE_INFO, "serves");
     bool is_counted = node->map > 1 ? filing_is_done(node) : node->replica->former.is_counted;
     if (!is_counted || node->replica->conversion.is_due)
@@ -31,7 +39,7 @@ static void serve(struct node *node) {
     (void)replica_save_records(node); /* a new layout, before any data is filed under it */
     write_floor_look(node);
     horizon_tell(node, node->map_durable);
-    membership_start(node->membership, node->identity.incarnation, node->now);
+    membership_start(membership_to_change(node), node->identity.incarnation, node->now);
     peers_start(node);
     holdings_clean_up(node);
     opening_begin(node);
@@ -43,6 +51,7 @@ static void serve(struct node *node) {
 static void start(struct node *node, const struct event *event) {
     CHECK(node->phase == NODE_NEW);
     node->phase = NODE_RECOVERING;
+    module_wake(node, MODULE_START);
     node->started_at = event->now;
     memcpy(&node->entropy, event->entropy, sizeof node->entropy);
     /* A joining node's secret must not displace the cluster's, however late its clock is. */
@@ -72,7 +81,7 @@ static void take_event(struct node *node, const struct event *event) {
             store_tell_space(node->store, event->disk_free_bytes, node->config.disk_reserve_bytes,
                              node->effects);
         }
-        break; /* whatever is due is done in every step */
+        break; /* any event fires the timers that are due */
     case EVENT_LINK_ACCEPTED:
     case EVENT_LINK_OPENED:
     case EVENT_LINK_BYTES:
@@ -82,6 +91,7 @@ static void take_event(struct node *node, const struct event *event) {
         break;
     case EVENT_DISK_DONE:
         (void)store_on_disk(node->store, &event->disk, node->now, node->effects);
+        module_wake(node, MODULE_DAMAGE);
         break;
     case EVENT_STOP:
         stopping_begin(node);
@@ -95,7 +105,7 @@ static void take_event(struct node *node, const struct event *event) {
     }
 }
 
-/* --- what follows every event ----------------------------------------------------------------- */
+/* --- the rows of step_order.h ----------------------------------------------------------------- */
 
 static void note_change(struct node *node, uint32_t member) {
     enum member_status status = membership_status(node->membership, member);
@@ -129,19 +139,26 @@ static bool is_gossip_reply(const struct peer_message *message) {
     return message->kind == PEER_GOSSIP_REPLY || message->kind == PEER_PROBE_REPLY;
 }
 
+static bool heartbeat_is_due(const struct node *node) {
+    return instant_reached(node->now, membership_deadline(node->membership));
+}
+
+static bool has_gossip(const struct node *node) {
+    return heartbeat_is_due(node) || membership_has_news(node->membership);
+}
+
 /* Replies go back on the link that the other side dialled. */
 static void carry_gossip(struct node *node) {
-    struct instant due = membership_deadline(node->membership);
-    if (instant_reached(node->now, due)) {
+    if (heartbeat_is_due(node)) {
         write_floor_look(node);
         horizon_tell(node, node->map_durable);
-        membership_tick(node->membership, node->now);
+        membership_tick(membership_to_change(node), node->now);
         shape_listen(node);
         settings_drift_tell(node);
     }
     uint32_t member;
     struct peer_message message;
-    while (membership_next_message(node->membership, &member, &message)) {
+    while (membership_next_message(membership_to_change(node), &member, &message)) {
         struct node_link *accepted = node->peers->members[member]->accepted;
         message.seal = node->seals.known[0];
         message.digest = node->wall.milliseconds;
@@ -150,18 +167,11 @@ static void carry_gossip(struct node *node) {
         else if (accepted != NULL)
             peer_reply(node, accepted->id, &message);
     }
-    while (membership_next_change(node->membership, &member))
+    while (membership_next_change(membership_to_change(node), &member))
         note_change(node, member);
     uint64_t rival = membership_rival_incarnation(node->membership);
     if (rival != 0 && node->phase == NODE_SERVING)
         node_start_anew(node, rival);
-}
-
-/* Once the store is being closed nothing may be written any more, and no client is left to
- * answer. */
-static bool works(const struct node *node) {
-    bool open = node->phase == NODE_SERVING || node->phase == NODE_STOPPING;
-    return open && !node->close_began;
 }
 
 /* The new incarnation also voids the sessions of peers with this node (replica/trust.h). */
@@ -174,52 +184,108 @@ static void look_for_damage(struct node *node) {
     }
 }
 
-static void follow_up(struct node *node, const struct event *event) {
-    if (node->phase == NODE_RECOVERING && node_start_advance(node)) {
-        look_for_damage(node);
-        serve(node);
-    }
-    if (works(node)) {
-        switch_ready(node);
-        if (event->kind == EVENT_DISK_DONE || event->kind == EVENT_TIMEOUT ||
-            store_write_pressure(node->store) > 0)
-            switch_room(node);
-        link_events_take_checked(node);
-        carry_gossip(node);
-        node_start_save(node);
-        coordinator_end_surplus(node);
-        switch_answers(node, ANSWERS_WRITTEN);
-        switch_answers(node, ANSWERS_DURABLE);
-        handoff_look(node);
-        node_checkpoint_settle(node);
-        node_backup_settle(node);
-        node_map_settle(node);
-        node_probe_settle(node);
-        if (event->kind == EVENT_LINK_CLOSED)
-            clients_serve_soon(node);
-        else
-            clients_serve(node);
-    }
-    if (node->phase == NODE_SERVING) {
-        filing_stage(node);
-        conversion_settle(node);
-        shape_settle(node);
-        reshape_settle(node);
-        horizon_settle(node);
-        clock_lead_settle(node);
-        relink_settle(node);
-    }
-    if (works(node))
+static void advance_start(struct node *node) {
+    if (!node_start_advance(node))
+        return;
+    look_for_damage(node);
+    serve(node);
+}
+
+/* Only the disk or time can have made room, unless writers are being slowed. */
+static void offer_room(struct node *node, enum event_kind event) {
+    if (event == EVENT_DISK_DONE || event == EVENT_TIMEOUT || store_write_pressure(node->store) > 0)
+        switch_room(node);
+}
+
+static void give_answers(struct node *node) {
+    switch_answers(node, ANSWERS_WRITTEN);
+    switch_answers(node, ANSWERS_DURABLE);
+}
+
+static void serve_clients(struct node *node, enum event_kind event) {
+    if (event == EVENT_LINK_CLOSED)
+        clients_serve_soon(node);
+    else
+        clients_serve(node);
+}
+
+static void follow_map(struct node *node) {
+    shape_settle(node);
+    reshape_settle(node);
+}
+
+static void save_records(struct node *node) {
+    if (replica_has_unsaved_records(node))
         (void)replica_save_records(node);
-    if (node->lifecycle->is_removed && node->phase == NODE_SERVING) {
-        narrate(node, NOTE_WARNING, "was removed from the cluster, and stops");
-        stopping_begin(node);
+}
+
+static void stop_if_removed(struct node *node) {
+    if (!node->lifecycle->is_removed)
+        return;
+    narrate(node, NOTE_WARNING, "was removed from the cluster, and stops");
+    stopping_begin(node);
+}
+
+static void open_to_clients(struct node *node) {
+    if (!opening_ends(node))
+        return;
+    strangers_begin_waiting(node);
+    standstill_end_recovery(node);
+    link_events_take_waiting(node, LINK_CLIENT);
+}
+
+static void pump_store(struct node *node) {
+    store_pump(node->store, node->now, node->effects);
+    if (store_phase(node->store) == STORE_PHASE_FAILED)
+        node_fail(node, store_failure(node->store));
+}
+
+/* --- a step ----------------------------------------------------------------------------------- */
+
+#define NO_ROW(...)
+#define ADD_BIT(NAME, ...) +(1 << MODULE_##NAME)
+_Static_assert(0 STEP_ORDER(ADD_BIT, NO_ROW) == MODULES_ALL, "each module has one row");
+
+static bool is_awake(const struct node *node, enum module module) {
+    return (node->awake >> module & 1) != 0;
+}
+
+#define RUN_ALWAYS(stages, call)                                                                   \
+    if ((stage_of(node) & (stages)) != 0)                                                          \
+        (call);
+#define RUN_IF_AWAKE(NAME, stages, call, has_work)                                                 \
+    if (is_awake(node, MODULE_##NAME)) {                                                           \
+        RUN_ALWAYS(stages, call)                                                                   \
+        if (!(has_work))                                                                           \
+            node->awake &= ~(1u << MODULE_##NAME);                                                 \
     }
-    if (node->phase == NODE_SERVING && opening_ends(node)) {
-        strangers_begin_waiting(node);
-        standstill_end_recovery(node);
-        link_events_take_waiting(node, LINK_CLIENT);
+
+static void run_modules(struct node *node, enum event_kind event) {
+    STEP_ORDER(RUN_IF_AWAKE, RUN_ALWAYS)
+}
+
+/* Grows with whatever a module does that others can notice. */
+static uint64_t activity_of(const struct node *node) {
+    return node->effects->count + node->peers->links.dirty.count + node->deadlines.orders +
+           node->replica->records.staged + node->replica->last_sequence +
+           (node->marks == NULL ? 0 : node->marks->count);
+}
+
+#define CHECK_IF_ASLEEP(NAME, stages, call, has_work)                                              \
+    if ((awake >> MODULE_##NAME & 1) == 0 && (stage_of(node) & (stages)) != 0) {                   \
+        if ((has_work) || ((call), activity_of(node) != activity))                                 \
+            CHECK_UNREACHABLE("MODULE_" #NAME " has work, and was not woken");                     \
     }
+
+void node_check_wake_ups(struct node *node) {
+    struct effects effects = {0};
+    node->effects = &effects;
+    enum event_kind event = EVENT_TIMEOUT;
+    uint32_t awake = node->awake;
+    uint64_t activity = activity_of(node);
+    STEP_ORDER(CHECK_IF_ASLEEP, NO_ROW)
+    node->awake = awake;
+    node->effects = NULL;
 }
 
 /* What lies in the memtable goes into tables when memory is short: the rest of it is needed sooner
@@ -228,7 +294,7 @@ static void note_memory(struct node *node, bool is_short) {
     struct store_snapshot *frozen;
     bool begins = is_short && !node->memory_is_short;
     node->memory_is_short = is_short;
-    if (!begins || !works(node))
+    if (!begins || (stage_of(node) & WORKING) == 0)
         return;
     narrate(node, NOTE_WARNING, "memory is short: writes are refused until there is some");
     if (store_snapshot_acquire(node->store, &frozen) == STORE_OK)
@@ -237,13 +303,13 @@ static void note_memory(struct node *node, bool is_short) {
 
 static struct instant find_deadline(const struct node *node) {
     struct instant due = store_deadline(node->store);
-    if (!node->close_began)
+    if (!node->close_began) {
         due = instant_earlier(due, deadlines_next(&node->deadlines));
-    if (!node->close_began)
         due = instant_earlier(due, scheduler_deadline(&node->scheduler));
-    if (!node->close_began)
-        due = instant_earlier(due, node_members_deadline(node));
-    if (works(node))
+        if (is_awake(node, MODULE_LEAVERS))
+            due = instant_earlier(due, node_members_deadline(node));
+    }
+    if ((stage_of(node) & WORKING) != 0)
         due = instant_earlier(due, membership_deadline(node->membership));
     return instant_earlier(due, standstill_deadline(node));
 }
@@ -267,25 +333,11 @@ void node_step(struct node *node, const struct event *event, struct effects *eff
     note_memory(node, event->memory_is_short);
     links_reclaim(node);
     standstill_look(node, event->kind, node->due);
+    if (heartbeat_is_due(node))
+        node->awake = MODULES_ALL;
     take_event(node, event);
-    if (works(node))
-        look_for_damage(node);
-    if (node->phase != NODE_HALTED && !node->close_began) {
-        switch_timers(node);
-        background_run(node);
-        node_members_settle(node);
-    }
-    if (node->phase != NODE_HALTED)
-        follow_up(node, event);
-    (void)node_start_fail_if_outdated(node);
-    if (node->phase == NODE_STOPPING)
-        stopping_go_on(node);
-    if (node->phase != NODE_HALTED)
-        store_pump(node->store, node->now, effects);
-    if (node->phase != NODE_HALTED && store_phase(node->store) == STORE_PHASE_FAILED)
-        node_fail(node, store_failure(node->store));
-    if (node->phase != NODE_HALTED)
-        switch_changes(node);
+    run_modules(node, event->kind);
+    budget_note_peak(&node->budget);
     background_follow_store(node);
     links_flush(node);
     link_events_let_go(node);

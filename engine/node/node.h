@@ -36,8 +36,8 @@ void node_lend_marks(struct node *node, struct mark_log *log);
 void node_step(struct node *node, const struct event *event, struct effects *effects);
 struct instant node_deadline(const struct node *node);
 /* Between two steps: stops at a failed check when a room of the node contradicts itself. For
- * simulations and tests: it looks at all that the node keeps in memory. */
-void node_check(const struct node *node);
+ * simulations and tests: it looks at all that the node keeps in memory, and changes nothing. */
+void node_check(struct node *node);
 /* How many bytes from this link are welcome in its next event. None while they would only pile up
  * inside the node: the host may stop reading it, and asks again after later steps. */
 uint64_t node_wants_bytes(const struct node *node, struct link_id link);

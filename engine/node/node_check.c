@@ -7,8 +7,9 @@
 #include "engine/node/repair/repair.h"
 #include "engine/node/replica/replica.h"
 #include "engine/node/shape/shape.h"
+#include "engine/node/step_order.h"
 
-void node_check(const struct node *node) {
+void node_check(struct node *node) {
     if (node->phase == NODE_HALTED)
         return;
     CHECK((node->phase >= NODE_SERVING) == (node->lifecycle->start.phase == START_DONE));
@@ -20,4 +21,5 @@ void node_check(const struct node *node) {
     repair_check(node);
     coordinator_check(node);
     clients_check(node);
+    node_check_wake_ups(node);
 }

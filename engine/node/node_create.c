@@ -117,7 +117,7 @@ void node_destroy(struct node *node) {
     replica_deinit(node->replica);
     peers_deinit(node);
     budget_deinit(&node->budget);
-    membership_destroy(node->membership);
+    membership_destroy(membership_to_change(node));
     store_destroy(node->store);
     ring_deinit(&node->ring);
     moving_deinit(&node->moving);

@@ -10,7 +10,8 @@
 
 uint32_t node_add_member(struct node *node, const struct member_config *config) {
     uint32_t member = members_add(node, config);
-    membership_add(node->membership, member, node->member_ids[member], node->now);
+    module_wake(node, MODULE_SHAPE);
+    membership_add(membership_to_change(node), member, node->member_ids[member], node->now);
     peers_add_member(node, member);
     replica_add_member(node, member);
     repair_add_member(node, member);
@@ -27,6 +28,7 @@ void node_remove_member(struct node *node, uint32_t member) {
     }
     *LIST_ADD(&lifecycle->leavers) = (struct leaver){
         .member = member, .until = instant_after(node->now, node->config.request_timeout)};
+    module_wake(node, MODULE_LEAVERS);
 }
 
 void node_keep_member(struct node *node, uint32_t member) {
@@ -42,7 +44,8 @@ void node_keep_member(struct node *node, uint32_t member) {
 /* What the rooms above the peers have under way with it ends as when a link is lost. */
 static void let_go(struct node *node, uint32_t member) {
     members_remove(node, member);
-    membership_remove(node->membership, member);
+    module_wake(node, MODULE_SHAPE);
+    membership_remove(membership_to_change(node), member);
     peers_remove_member(node, member);
     switch_changes(node);
     replica_remove_member(node, member);

@@ -27,7 +27,7 @@ uint32_t node_add_member(struct node *node, const struct member_config *config);
 void node_remove_member(struct node *node, uint32_t member);
 /* It has come back before it was gone. */
 void node_keep_member(struct node *node, uint32_t member);
-/* In every step, when nothing is half done: lets those go that are to be removed. */
+/* When nothing is half done: lets those go that are to be removed. */
 void node_members_settle(struct node *node);
 /* When the next one goes in any case. */
 struct instant node_members_deadline(const struct node *node);

@@ -93,7 +93,7 @@ static enum store_status count_hints(struct node *node) {
 static enum store_status begin_unsaved(struct node *node) {
     narrate(node, NOTE_WARNING,
             "starts on a full disk: answers reads, and takes writes as soon as there is space");
-    node->identity.is_unsaved = true;
+    identity_changed(node);
     node->lifecycle->start.phase = START_READ_HELD;
     return STORE_OK;
 }

@@ -109,7 +109,7 @@ void node_start_take_life(struct node *node, struct node_record saved, bool is_l
 
 void node_start_lose_promise(struct node *node) {
     node->identity.is_valid = false;
-    node->identity.is_unsaved = true;
+    identity_changed(node);
 }
 
 enum store_status node_start_save_life(struct node *node) {
@@ -136,8 +136,8 @@ enum store_status node_start_save_life(struct node *node) {
 
 static void begin_life(struct node *node, uint64_t incarnation) {
     node->identity.incarnation = incarnation;
-    membership_outlive(node->membership, incarnation);
-    node->identity.is_unsaved = true;
+    membership_outlive(membership_to_change(node), incarnation);
+    identity_changed(node);
 }
 
 void node_start_renew(struct node *node, enum note_level level, const char *why) {

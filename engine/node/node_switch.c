@@ -57,7 +57,7 @@ static void wake(struct node *node, uint64_t number) {
     case NUMBER_NOBODY:
     case NUMBER_PROBE:
     case NUMBER_START:
-        break; /* the start is advanced in every step */
+        break; /* the start is awake until it is done */
     case NUMBER_REQUEST:
         dispatch_wake(node, number);
         break;
@@ -160,7 +160,7 @@ static void fire(struct node *node, const struct deadline *deadline) {
     case TIMER_STOP:
     case TIMER_ADMISSION:
     case TIMER_OPENING:
-        break; /* what it is for is looked at in every step */
+        break; /* its module is awake, and only needs a step */
     }
 }
 

@@ -182,12 +182,12 @@ static bool take(struct node *node, struct node_link *link, const struct peer_me
     case PEER_GOSSIP_REPLY:
         peer_hear_seal(node, message);
         clock_skew_hear(node, member, (struct wall_time){message->digest});
-        return membership_receive(node->membership, member, message, node->now);
+        return membership_receive(membership_to_change(node), member, message, node->now);
     case PEER_PROBE_REPLY:
         node_probe_answered(node, member, message);
-        return membership_receive(node->membership, member, message, node->now);
+        return membership_receive(membership_to_change(node), member, message, node->now);
     case PEER_PROBE:
-        return membership_receive(node->membership, member, message, node->now);
+        return membership_receive(membership_to_change(node), member, message, node->now);
     case PEER_PUT:
         if (knows_other_owners(node, link, message))
             refuse(node, link, message, PEER_PUT_REPLY, PEER_OTHER_MAP);

@@ -78,6 +78,7 @@ static void remember_removed(struct node *node, const struct cluster_map *map) {
 static void leave(struct node *node) {
     MARK(node, SELF_REMOVED);
     node->lifecycle->is_removed = true;
+    module_wake(node, MODULE_REMOVED);
     for (uint32_t member = 0; members_next(node, &member); member++) {
         if (!is_self(node, member))
             shape_tell(node, member);
@@ -193,6 +194,7 @@ static void take_owners(struct node *node, const struct map_contents *map) {
         node->history[i].since = map->partitions[i].since;
     node->map = map->version;
     node->map_filed = map->filed;
+    module_wake(node, MODULE_FILING);
     node->layout_digest = map->birth;
     horizon_follow_map(node);
     memory_release(indexes);

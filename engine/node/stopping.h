@@ -12,7 +12,7 @@ struct node;
 
 /* The host tells the node to stop. */
 void stopping_begin(struct node *node);
-/* At the end of every step from then on. */
+/* In every step from then on. */
 void stopping_go_on(struct node *node);
 /* Says why, answers all that wait, and halts. */
 void node_fail(struct node *node, struct bytes why);

@@ -30,7 +30,7 @@ static void save_map(struct node *node) {
     struct map_contents first = *cluster_map_contents(shape_map(node, &problem));
     first.protocol = PEER_PROTOCOL_OF_0_2;
     struct cluster_map *map = cluster_map_make(&first, &problem);
-    agreement_replace_first(node->shape->agreement, map);
+    agreement_replace_first((struct agreement *)node->shape->agreement, map);
     cluster_map_destroy(map);
     shape_save_again(node);
     shape_settle(node);

@@ -22,6 +22,7 @@
 /* Which check has to fail, and what to do for it. */
 #define CONTRADICTIONS(X)                                                                          \
     X("node_check.c", node->lifecycle->start.phase = START_READ_HELD)                              \
+    X("MODULE_IDENTITY", (node->awake &= ~(1u << MODULE_IDENTITY), node->identity.is_unsaved = 1)) \
     X("core_check.c", node->close_began = true)                                                    \
     X("core_check.c",                                                                              \
       (node->phase = NODE_STOPPING, node->close_began = node->identity.is_unsaved = true))         \

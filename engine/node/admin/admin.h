@@ -16,4 +16,8 @@ struct admin {
     struct node_probes probes;
 };
 
+bool admin_is_busy(const struct node *node);
+/* Answers the clients whose operations have ended. */
+void admin_settle(struct node *node);
+
 #endif

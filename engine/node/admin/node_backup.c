@@ -193,6 +193,7 @@ static void begin(struct node *node, const struct operation *operation) {
 }
 
 void node_backup_submit(struct node *node, const struct operation *operation) {
+    module_wake(node, MODULE_ADMIN);
     struct node_backup *backup = backup_of(node, operation->link);
     CHECK(backup == NULL || backup->phase == BACKUP_IDLE); /* the command waits for earlier ones */
     if (operation->kind == OPERATION_BACKUP_BEGIN) {

@@ -10,7 +10,7 @@
  * length of the lease: a client's machine may vanish without closing anything.
  *
  *     node_backup_submit(node, &operation);
- *     node_backup_settle(node);                    // in every step: answers the clients that wait
+ *     node_backup_settle(node);                    // when woken: answers the clients that wait
  */
 #ifndef DUNLIN_NODE_NODE_BACKUP_H
 #define DUNLIN_NODE_NODE_BACKUP_H

@@ -39,6 +39,7 @@ static void begin(struct node *node, const struct operation *operation) {
 }
 
 void node_checkpoint_submit(struct node *node, const struct operation *operation) {
+    module_wake(node, MODULE_ADMIN);
     if (operation->kind != OPERATION_CHECKPOINT_REMOVE) {
         begin(node, operation);
         return;

@@ -6,7 +6,7 @@
  * One is made at a time, so one operation waits at the most.
  *
  *     node_checkpoint_submit(node, &operation);
- *     node_checkpoint_settle(node);                // in every step: answers the client that waits
+ *     node_checkpoint_settle(node);                // when woken: answers the client that waits
  */
 #ifndef DUNLIN_NODE_NODE_CHECKPOINT_H
 #define DUNLIN_NODE_NODE_CHECKPOINT_H

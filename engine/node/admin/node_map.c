@@ -19,6 +19,7 @@ static void answer(struct node *node, const struct operation *operation,
 }
 
 void node_map_submit(struct node *node, const struct operation *operation) {
+    module_wake(node, MODULE_ADMIN);
     struct buffer problem = {0};
     const struct cluster_map *map = shape_map(node, &problem);
     if (map == NULL) {

@@ -5,7 +5,7 @@
  *                              agreed on it or on another one. One waits at a time
  *
  *     node_map_submit(node, &operation);
- *     node_map_settle(node);                       // in every step: answers the client that waits
+ *     node_map_settle(node);                       // when woken: answers the client that waits
  */
 #ifndef DUNLIN_NODE_NODE_MAP_H
 #define DUNLIN_NODE_NODE_MAP_H

@@ -52,6 +52,7 @@ static struct node_probe *find_free(struct node_probes *probes) {
 }
 
 void node_probe_submit(struct node *node, const struct operation *operation) {
+    module_wake(node, MODULE_ADMIN);
     struct node_probes *probes = &node->admin->probes;
     struct node_probe *probe = find_free(probes);
     if (probe == NULL) {

@@ -9,7 +9,7 @@
  *
  *     node_probe_submit(node, &operation);
  *     node_probe_answered(node, member, &message);     // PEER_PROBE_REPLY
- *     node_probe_settle(node);                         // in every step: answers the client
+ *     node_probe_settle(node);                         // when woken: answers the client
  */
 #ifndef DUNLIN_NODE_NODE_PROBE_H
 #define DUNLIN_NODE_NODE_PROBE_H

@@ -94,6 +94,24 @@ void clients_begin_step(struct node *node, const struct host_report *report) {
         command_stats_settle(&clients->stats, report != NULL ? report->step_ended : node->now);
 }
 
+static bool needs_timer(const struct node *node) {
+    const struct budget *budget = &node->budget;
+    bool somebody_owes =
+        budget->replies > 0 || budget->slack > 0 || budget->rooms[BUDGET_INPUT].count > 0;
+    bool may_be_idle =
+        node->config.client_idle_timeout.nanoseconds > 0 && node->peers->links.client_count > 0;
+    return (somebody_owes || may_be_idle) && node->clients->timer.position == 0;
+}
+
+bool clients_want_service(const struct node *node) {
+    for (uint32_t kind = 0; kind < BUDGET_ROOMS; kind++) {
+        if (node->budget.rooms[kind].count > 0)
+            return true;
+    }
+    return node->figures.clients_waiting > 0 || node->clients->admission.timer.position != 0 ||
+           needs_timer(node);
+}
+
 void clients_serve(struct node *node) {
     struct budget *budget = &node->budget;
     for (uint32_t kind = 0; kind < BUDGET_ROOMS; kind++) {
@@ -105,14 +123,7 @@ void clients_serve(struct node *node) {
         session_take_turn(session);
     if (budget->rooms[BUDGET_LARGE].count > 0)
         let_one_finish(node);
-    uint64_t used = budget_used(budget);
-    if (used > budget->used_most)
-        budget->used_most = used;
-    bool somebody_owes =
-        budget->replies > 0 || budget->slack > 0 || budget->rooms[BUDGET_INPUT].count > 0;
-    bool may_be_idle =
-        node->config.client_idle_timeout.nanoseconds > 0 && node->peers->links.client_count > 0;
-    if ((somebody_owes || may_be_idle) && node->clients->timer.position == 0)
+    if (needs_timer(node))
         deadlines_set(&node->deadlines, &node->clients->timer,
                       instant_after(node->now, duration_of_seconds(1)));
 }
@@ -163,6 +174,7 @@ void clients_serve_soon(struct node *node) {
 }
 
 void clients_on_timer(struct node *node) {
+    module_wake(node, MODULE_CLIENTS);
     struct duration idle_timeout = node->config.client_idle_timeout;
     bool others_wait = node->budget.rooms[BUDGET_INPUT].count > 0;
     for (size_t position = 0; link_at(node, position) != NULL; position++) {

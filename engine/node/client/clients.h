@@ -35,7 +35,8 @@ void clients_end_input(struct node *node, struct node_link *link, struct duratio
 void clients_refuse(struct node *node, struct node_link *link, const char *reply);
 /* At the beginning of every step, before the node's time moves on. */
 void clients_begin_step(struct node *node, const struct host_report *report);
-/* At the end of every step. */
+/* Whether a session stands in a line, or the timer is to be set. */
+bool clients_want_service(const struct node *node);
 void clients_serve(struct node *node);
 /* At the end of a step in which a link was closed, instead: clients often leave together, and work
  * for one that has left, too, would be wasted. So the next step serves. */

@@ -15,7 +15,6 @@
 struct node;
 
 void relink_begin(struct node *node, struct link_id id);
-/* At the end of every step. */
 void relink_settle(struct node *node);
 
 #endif

@@ -124,6 +124,7 @@ static void join_tail(struct node *node, struct request *request) {
         place_at(pool, pool->tail_last - 1)->tail_next = reference;
     pool->tail_last = reference;
     pool->tails++;
+    module_wake(node, MODULE_SURPLUS);
 }
 
 void request_count_asked(struct node *node, struct request *request, uint64_t bytes) {

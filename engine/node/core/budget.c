@@ -99,3 +99,9 @@ uint64_t budget_operations(const struct budget *budget) {
         taken += budget->rooms[i].taken;
     return taken;
 }
+
+void budget_note_peak(struct budget *budget) {
+    uint64_t used = budget_used(budget);
+    if (used > budget->used_most)
+        budget->used_most = used;
+}

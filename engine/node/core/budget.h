@@ -97,6 +97,8 @@ static inline bool budget_is_crowded(const struct budget *budget) {
     return budget->pieces > budget->pieces_most;
 }
 uint64_t budget_used(const struct budget *budget);
+/* Once a step: keeps the most that was ever used. */
+void budget_note_peak(struct budget *budget);
 /* What operations hold, and those that are answered: nothing when none is under way. */
 uint64_t budget_operations(const struct budget *budget);
 

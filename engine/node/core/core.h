@@ -85,6 +85,35 @@ enum task_kind {
     TASK_HEALING,
 };
 
+/* What a step runs only when it has been woken. engine/node/step_order.h has their order. */
+enum module {
+    MODULE_ADMIN,
+    MODULE_ANSWERS,
+    MODULE_CLIENTS,
+    MODULE_CLOCK_LEAD,
+    MODULE_CONVERSION,
+    MODULE_DAMAGE,
+    MODULE_DIAL_BACK,
+    MODULE_FILING,
+    MODULE_GOSSIP,
+    MODULE_HINTS,
+    MODULE_HORIZON,
+    MODULE_IDENTITY,
+    MODULE_LEAVERS,
+    MODULE_LINK_CHANGES,
+    MODULE_OPENING,
+    MODULE_OUTDATED,
+    MODULE_RELINK,
+    MODULE_REMOVED,
+    MODULE_ROOM,
+    MODULE_SHAPE,
+    MODULE_START,
+    MODULE_STOPPING,
+    MODULE_SURPLUS,
+    MODULE_COUNT,
+};
+enum { MODULES_ALL = (1 << MODULE_COUNT) - 1 };
+
 /* Who this node is in dots and to its peers, in this life: node_start.h. */
 struct identity {
     uint64_t incarnation, actor;
@@ -125,6 +154,7 @@ struct node {
     enum node_phase phase;
     bool takes_clients; /* opening.h */
     bool close_began;   /* of the store */
+    uint32_t awake;     /* a bit for each enum module */
     struct instant now, started_at;
     struct instant due;      /* when the node wants to be called again */
     struct instant asked_at; /* when a client or another node last wanted a key of this one */
@@ -134,7 +164,7 @@ struct node {
     struct mark_log *marks;  /* null: the host wants none */
 
     struct store *store;
-    struct membership *membership;
+    const struct membership *membership; /* membership_to_change() */
     struct logical_clock clock;
     struct prng prng;
     uint64_t entropy;
@@ -166,6 +196,23 @@ struct node {
 
 static inline bool is_self(const struct node *node, uint32_t member) {
     return member == node->self;
+}
+
+/* For whoever gives a module work. It stays awake until it has none. */
+static inline void module_wake(struct node *node, enum module module) {
+    node->awake |= 1u << module;
+}
+
+/* Any change may leave a message to send, so the only way to make one wakes gossip. */
+static inline struct membership *membership_to_change(struct node *node) {
+    module_wake(node, MODULE_GOSSIP);
+    return (struct membership *)node->membership;
+}
+
+/* The note of this life is to be written anew. */
+static inline void identity_changed(struct node *node) {
+    node->identity.is_unsaved = true;
+    module_wake(node, MODULE_IDENTITY);
 }
 
 /* Between two steps. */

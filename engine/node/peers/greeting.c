@@ -244,7 +244,7 @@ static bool take_welcome(struct node *node, struct node_link *link,
     link->protocol.told = PROTOCOL_FIRST; /* goes without saying */
     peer->phase = PEER_READY;
     deadlines_cancel(&node->deadlines, &peer->timer);
-    membership_answered(node->membership, link->member, node->now);
+    membership_answered(membership_to_change(node), link->member, node->now);
     peer_watch(node, link->member);
     narrate_member(node, NOTE_INFO, link->member, "is linked");
     return true;

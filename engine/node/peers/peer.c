@@ -80,6 +80,7 @@ void peers_start(struct node *node) {
 
 static void note_change(struct node *node, const struct peer *peer, enum peer_change_kind kind) {
     *LIST_ADD(&node->peers->changes) = (struct peer_change){.kind = kind, .member = peer->member};
+    module_wake(node, MODULE_LINK_CHANGES);
 }
 
 bool peers_next_change(struct node *node, struct peer_change *change) {
@@ -102,7 +103,7 @@ static void lose(struct node *node, struct peer *peer) {
     if (!was_ready)
         return;
     narrate_member(node, NOTE_INFO, peer->member, "is no longer linked");
-    membership_link_lost(node->membership, peer->member, node->now);
+    membership_link_lost(membership_to_change(node), peer->member, node->now);
 }
 
 void peer_drop(struct node *node, uint32_t member) {
@@ -120,6 +121,7 @@ void peer_retire_link(struct node *node, uint32_t member) {
     /* Requests of this very instant may have been sent already. */
     peer->retired_at = instant_after(node->now, (struct duration){1});
     node->peers->retired_links++;
+    module_wake(node, MODULE_RELINK);
 }
 
 void peer_dial_again(struct node *node, uint32_t member) {
@@ -212,7 +214,7 @@ bool peer_may_warn(struct node *node, uint32_t member, enum peer_warning warning
 /* A peer that has been let in may be believed. */
 void peer_hear_seal(struct node *node, const struct peer_message *message) {
     if (seals_hear(&node->seals, message->seal))
-        node->identity.is_unsaved = true;
+        identity_changed(node);
 }
 
 void peer_hear_dot(struct node *node, uint32_t member, struct dot dot) {

@@ -76,9 +76,9 @@ static void end(struct node *node, const struct peer_input *input) {
     struct bytes left = bytes_slice(input->bytes, input->taken, input->bytes.size - input->taken);
     bool is_alive = comes_along(link, input->taken, left.size);
     if (is_alive && link->dialled)
-        membership_answered(node->membership, link->member, node->now);
+        membership_answered(membership_to_change(node), link->member, node->now);
     else if (is_alive)
-        membership_heard_from(node->membership, link->member, node->now);
+        membership_heard_from(membership_to_change(node), link->member, node->now);
     if (input->taken > 0 || !input->is_continued)
         link->frame_began = node->now;
     else if (is_alive && !link->dialled)

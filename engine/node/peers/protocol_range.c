@@ -17,9 +17,11 @@ uint32_t protocol_least(const struct node *node) {
 }
 
 bool protocol_admit(struct node *node, uint32_t version) {
-    if (version > protocol_newest(node))
-        node->peers->protocol.too_new = version;
-    return version <= protocol_newest(node);
+    if (version <= protocol_newest(node))
+        return true;
+    node->peers->protocol.too_new = version;
+    module_wake(node, MODULE_OUTDATED);
+    return false;
 }
 
 void protocol_use(struct node *node, uint32_t version) {

@@ -61,6 +61,7 @@ void unknown_peers_admit(struct node *node, const struct node_link *link) {
         turn_away_oldest(node);
     unknown->waiting[unknown->count++] = (struct unknown_peer){
         .link = link->id.value, .until = instant_after(node->now, peer_greeting_time(node))};
+    module_wake(node, MODULE_DIAL_BACK);
     schedule(node);
 }
 

@@ -53,7 +53,7 @@ static bool has_heard_enough(const struct node *node) {
 static void become_valid(struct node *node) {
     MARK(node, WRITE_FLOOR_KNOWN);
     node->identity.is_valid = true;
-    node->identity.is_unsaved = true;
+    identity_changed(node);
     narrate(node, NOTE_INFO, "knows how new its writes must be, and takes them for all keys");
     for (uint32_t member = 0; members_next(node, &member); member++) {
         if (!is_self(node, member) && node->peers->members[member]->phase == PEER_READY)
@@ -67,7 +67,8 @@ bool write_floor_hear(struct node *node, uint32_t member, const struct peer_mess
     if (reader.failed || (message->status != PEER_OK && message->status != PEER_NOT_HELD))
         return false;
     for (uint32_t i = 0; i < told.count; i++)
-        node->identity.is_unsaved |= seals_hear(&node->seals, told.known[i]);
+        if (seals_hear(&node->seals, told.known[i]))
+            identity_changed(node);
     logical_clock_raise_floor(&node->clock, message->at);
     logical_clock_observe(&node->clock, message->clock, node->wall);
     struct peer *peer = node->peers->members[member];

@@ -57,7 +57,7 @@ struct handoff {
 
 /* The peer became usable: deliver now. */
 void handoff_kick(struct node *node, uint32_t member);
-/* At the end of every step: hints that came in are delivered within an interval. */
+/* Hints that came in are delivered within an interval. */
 void handoff_look(struct node *node);
 void handoff_on_timer(struct node *node, uint32_t member);
 /* A slice of the pass. */

@@ -98,7 +98,7 @@ static void take_damage(struct node *node, const struct store_damage *damage) {
         report_given_up(node, damage);
     if (meets_space(damage, ENTRY_META)) {
         MARK(node, OWN_RECORDS_DAMAGED);
-        node->identity.is_unsaved = true;
+        identity_changed(node);
         replica_save_again(node);
         shape_save_again(node);
     }
@@ -128,6 +128,12 @@ void healing_note_map_read(struct node *node) {
     struct store_damage damage = {0};
     while (store_next_damage(node->store, damage.id, &damage))
         node->repair->healing.before_map = damage.id;
+}
+
+bool healing_is_looking(const struct node *node) {
+    const struct healing *healing = &node->repair->healing;
+    return healing->awaits_members || healing->has_news ||
+           healing->changes != store_damage_changes(node->store);
 }
 
 enum healing_find healing_look(struct node *node) {
@@ -212,6 +218,7 @@ static void await_members(struct node *node) {
                 "may have lost its cluster map: that part of its disk stays in quarantine until it "
                 "has met another member, or is given up");
     node->repair->healing.awaits_members = true;
+    module_wake(node, MODULE_DAMAGE);
 }
 
 /* True when everything is here again, if only in memory. */

@@ -12,7 +12,7 @@
  * back what they have, the node says so, loudly and once for each damage. It gives up nothing by
  * itself (replica/only_copy.h). Operators may, with `dunlin store repair --give-up`.
  *
- *     while ((find = healing_look(node)) != HEALING_FINDS_NOTHING) ...     // in every step
+ *     while ((find = healing_look(node)) != HEALING_FINDS_NOTHING) ...     // when woken
  */
 #ifndef DUNLIN_NODE_HEALING_H
 #define DUNLIN_NODE_HEALING_H
@@ -47,6 +47,8 @@ void healing_init(struct node *node);
 /* Takes note of the next thing that the store says it has lost: until nothing is found, before
  * anything is read. */
 MUST_USE enum healing_find healing_look(struct node *node);
+/* Whether that may find something, or waits for a member. */
+bool healing_is_looking(const struct node *node);
 /* At the start: the actor that was just drawn covers what is lost already. */
 void healing_note_new_actor(struct node *node);
 /* At the start, when the record of the cluster map has been read. */

@@ -28,7 +28,6 @@ void orphan_hints_init(struct node *node);
 void orphan_hints_deinit(struct orphan_hints *orphans);
 /* A member has been removed, and its hints may lie before the cursor. */
 void orphan_hints_restart(struct orphan_hints *orphans);
-/* At the end of every step. */
 void orphan_hints_look(struct node *node);
 /* Its slice has begun, or a block has come. */
 void orphan_hints_continue(struct node *node);

@@ -32,14 +32,20 @@ static void save(struct node *node, struct clock_lead *lead) {
 
 void clock_lead_note_forwarded(struct node *node) {
     node->replica->clock_lead.has_forwarded = true;
+    module_wake(node, MODULE_CLOCK_LEAD);
+}
+
+bool clock_lead_is_unnoted(const struct node *node) {
+    const struct replica *replica = node->replica;
+    return replica->last_sequence != replica->records.list[NODE_RECORD_CLOCK].sequence ||
+           replica->clock_lead.has_forwarded;
 }
 
 void clock_lead_settle(struct node *node) {
     struct clock_lead *lead = &node->replica->clock_lead;
     uint64_t now = timestamp_lead(node->clock.last, node->wall);
-    uint64_t noted = node->replica->records.list[NODE_RECORD_CLOCK].sequence;
-    bool has_written = node->replica->last_sequence != noted || lead->has_forwarded;
-    if (!has_written || (now <= lead->milliseconds && instant_before(node->now, lead->due)))
+    if (!clock_lead_is_unnoted(node) ||
+        (now <= lead->milliseconds && instant_before(node->now, lead->due)))
         return;
     lead->has_forwarded = false;
     lead->milliseconds = with_room(now);

@@ -10,7 +10,7 @@
  * lead, and a restart changes nothing.
  *
  *     clock_lead_load(node, saved);       // at the start
- *     clock_lead_settle(node);            // at the end of every step
+ *     clock_lead_settle(node);            // when woken
  */
 #ifndef DUNLIN_NODE_CLOCK_LEAD_H
 #define DUNLIN_NODE_CLOCK_LEAD_H
@@ -28,6 +28,8 @@ struct clock_lead {
 void clock_lead_load(struct node *node, struct bytes saved);
 /* This node has given a timestamp to a write that it does not store. */
 void clock_lead_note_forwarded(struct node *node);
+/* Whether the node has written or forwarded something since the last note. */
+bool clock_lead_is_unnoted(const struct node *node);
 void clock_lead_settle(struct node *node);
 
 #endif

@@ -85,6 +85,10 @@ static void follow_recount(struct node *node) {
     conversion->unsaved = left == 0;
 }
 
+bool conversion_is_pending(const struct node *node) {
+    return node->replica->conversion.is_due || node->replica->conversion.unsaved;
+}
+
 void conversion_settle(struct node *node) {
     static const uint8_t BODY = OBJECT_VERSION;
     struct conversion *conversion = &node->replica->conversion;

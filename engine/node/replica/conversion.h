@@ -11,7 +11,7 @@
  *
  *     conversion_load(node, saved);
  *     if (node->replica->conversion.is_due) ...    // recount all partitions
- *     conversion_settle(node);                     // in every step
+ *     conversion_settle(node);                     // when woken
  */
 #ifndef DUNLIN_NODE_CONVERSION_H
 #define DUNLIN_NODE_CONVERSION_H
@@ -37,6 +37,7 @@ MUST_USE enum store_status conversion_check_partitions(struct node *node, uint64
 /* Partitions that are still to be converted. */
 uint32_t conversion_left(const struct node *node);
 /* Logs the progress, and stores the end. */
+bool conversion_is_pending(const struct node *node);
 void conversion_settle(struct node *node);
 
 #endif

@@ -7,7 +7,7 @@
  *
  *     filing_load(node, saved);
  *     if (!filing_is_done(node)) ...       // all partitions are to be recounted
- *     filing_stage(node);                  // in every step
+ *     filing_stage(node);                  // when woken
  */
 #ifndef DUNLIN_NODE_FILING_H
 #define DUNLIN_NODE_FILING_H

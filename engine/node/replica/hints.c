@@ -93,6 +93,7 @@ void hints_count(struct node *node, uint32_t member, uint64_t old_size, uint64_t
     kept->bytes += size;
     hints->count += is_another;
     hints->bytes += size;
+    module_wake(node, MODULE_HINTS);
 }
 
 void hints_uncount(struct node *node, uint32_t member, uint64_t size) {
@@ -115,6 +116,7 @@ void hints_orphan(struct node *node, uint32_t member) {
     orphans->count += kept->count;
     orphans->bytes += kept->bytes;
     kept->count = kept->bytes = 0;
+    module_wake(node, MODULE_HINTS);
 }
 
 void hints_came(struct node *node, uint32_t member) {
@@ -122,6 +124,11 @@ void hints_came(struct node *node, uint32_t member) {
     if (!hints->members[member].is_fresh)
         *LIST_ADD(&hints->fresh) = member;
     hints->members[member].is_fresh = true;
+    module_wake(node, MODULE_HINTS);
+}
+
+bool hints_are_new_or_orphaned(const struct node *node) {
+    return node->replica->hints.fresh.count > 0 || hints_are_kept(node, node->self);
 }
 
 bool hints_next_fresh(struct node *node, uint32_t *member) {

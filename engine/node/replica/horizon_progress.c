@@ -28,7 +28,7 @@ void horizon_tell(struct node *node, uint64_t map) {
             told.promised.value = oldest.value == 0 ? 0 : oldest.value - 1;
     }
     MARK(node, PROGRESS_GOSSIPED, .number = told.promised.value, .other = told.map);
-    membership_tell_horizon(node->membership, &told);
+    membership_tell_horizon(membership_to_change(node), &told);
 }
 
 /* Every clock was there already. */
@@ -50,6 +50,7 @@ static struct duration pause_between_promises(const struct node *node) {
 static void promise(struct node *node, struct timestamp promised) {
     struct horizon *horizon = &node->replica->horizon;
     horizon->promising = promised;
+    module_wake(node, MODULE_HORIZON);
     MARK(node, GC_PROMISE_MADE, .number = promised.value);
     logical_clock_raise_floor(&node->clock, promised);
     horizon->unsaved = true;
@@ -101,6 +102,7 @@ void horizon_learn(struct node *node) {
         return;
     MARK(node, GC_KNOWLEDGE_UNSYNCED);
     horizon->learned = learned;
+    module_wake(node, MODULE_HORIZON);
     horizon->learned_sequence = node->replica->last_sequence;
     store_want_durable(node->store, horizon->learned_sequence);
 }
@@ -143,6 +145,11 @@ void horizon_on_timer(struct node *node) {
     expiry_on_watermark(node);
     deadlines_set(&node->deadlines, &horizon->timer,
                   instant_after(node->now, pause_between_promises(node)));
+}
+
+bool horizon_awaits_disk(const struct node *node) {
+    const struct horizon *horizon = &node->replica->horizon;
+    return horizon->promising.value != horizon->promised.value || horizon->learned.value != 0;
 }
 
 void horizon_settle(struct node *node) {

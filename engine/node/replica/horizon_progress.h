@@ -21,7 +21,8 @@ void horizon_start(struct node *node);
 void horizon_on_timer(struct node *node);
 /* Before each heartbeat: what it says. `map` is the version that it reports. */
 void horizon_tell(struct node *node, uint64_t map);
-/* At the end of every step: what has become durable counts from now on. */
+bool horizon_awaits_disk(const struct node *node);
+/* What has become durable counts from now on. */
 void horizon_settle(struct node *node);
 
 struct timestamp horizon_least_promise(const struct node *node);

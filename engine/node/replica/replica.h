@@ -263,6 +263,8 @@ void replica_stop_awaiting_log(struct node *node);
  * when `durable`, once more when it is durable. */
 void replica_acknowledge_request(struct node *node, uint64_t number, uint64_t sequence,
                                  bool durable);
+/* Whether something waits for the log. */
+bool replica_owes_answers(const struct node *node);
 /* The next answer that need not wait any more; false when there is none. */
 MUST_USE bool replica_next_answer(struct node *node, enum answers answers,
                                   struct replica_answer *answer);

@@ -39,6 +39,7 @@ static enum store_status write_batch(struct node *node, const struct store_batch
                                    : store_write_undelayed(node->store, batch, node->now, sequence);
     if (status == STORE_OK) {
         node->replica->last_sequence = *sequence;
+        module_wake(node, MODULE_CLOCK_LEAD);
         uint64_t bytes = 0;
         for (uint32_t i = 0; i < batch->count; i++)
             bytes += batch->entries[i].value.size;
@@ -81,6 +82,7 @@ void replica_save_again(struct node *node) {
     node->replica->clock_lead.due = (struct instant){0};
     node->replica->former.unsaved = true;
     node->replica->conversion.unsaved = !node->replica->conversion.is_due;
+    module_wake(node, MODULE_CONVERSION);
 }
 
 bool replica_has_unsaved_records(const struct node *node) {

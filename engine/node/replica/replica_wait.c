@@ -28,6 +28,7 @@ static void enqueue(struct node *node, bool durable, const struct acknowledgemen
           queue->items[(last - 1) & (queue->capacity - 1)].sequence <= item->sequence);
     queue->items[last] = *item;
     queue->count++;
+    module_wake(node, MODULE_ANSWERS);
     if (durable && node->config.store.sync != STORE_SYNC_ALWAYS)
         store_want_durable(node->store, item->sequence);
 }
@@ -114,6 +115,11 @@ static bool take_next(struct node *node, enum answers answers, struct acknowledg
     CHECK_UNREACHABLE("answers wait for one of these");
 }
 
+bool replica_owes_answers(const struct node *node) {
+    const struct replica *replica = node->replica;
+    return replica->written.count > 0 || replica->durable.count > 0 || replica->log_is_late;
+}
+
 bool replica_next_answer(struct node *node, enum answers answers, struct replica_answer *answer) {
     struct acknowledgement item;
     node->replica->is_waking = false;
@@ -194,6 +200,7 @@ bool replica_waits_to_keep(struct node *node, const struct placement *place, uin
 void replica_stop_awaiting_log(struct node *node) {
     struct replica *replica = node->replica;
     replica->log_is_late = true;
+    module_wake(node, MODULE_ANSWERS);
     /* Those that go on may add others: these need not wait any more. */
     replica->released = 0;
     replica->to_release = replica->written.count;
@@ -228,10 +235,12 @@ static bool next_number(struct number_queue *queue, uint64_t *number) {
 }
 
 void replica_wait_for_room(struct node *node, uint64_t waiter) {
+    module_wake(node, MODULE_ROOM);
     queue_number(&node->replica->busy, waiter);
 }
 
 void replica_wait_first_for_room(struct node *node, uint64_t waiter) {
+    module_wake(node, MODULE_ROOM);
     struct number_queue *queue = &node->replica->busy;
     make_room(queue);
     queue->first = (queue->first + queue->capacity - 1) & (queue->capacity - 1);

@@ -74,11 +74,13 @@ static void set_correction(struct node *node, struct address_entry *entry,
     entry->corrected = keep(node, corrected);
     entry->replaced = keep(node, mapped);
     node->shape->addresses.is_unsaved = true;
+    module_wake(node, MODULE_SHAPE);
 }
 
 static void drop_correction(struct node *node, struct address_entry *entry) {
     *entry = (struct address_entry){.member = entry->member, .configured = entry->configured};
     node->shape->addresses.is_unsaved = true;
+    module_wake(node, MODULE_SHAPE);
 }
 
 /* --- the record ------------------------------------------------------------------------------- */

@@ -23,11 +23,18 @@ void cluster_id_load(struct node *node, struct bytes saved) {
     node->cluster_id = node->cluster_id_durable = id;
 }
 
+static bool is_staged(const struct node *node) {
+    const struct cluster_id_protocol *protocol = &node->shape->cluster_id;
+    bool has_count =
+        node->cluster_id.value == 0 || members_count(node) == protocol->written.member_count;
+    return cluster_id_equal(&node->cluster_id, &protocol->written.id) && has_count &&
+           !protocol->is_lost;
+}
+
 void cluster_id_stage(struct node *node) {
     struct cluster_id_protocol *protocol = &node->shape->cluster_id;
     struct cluster_id_record record = {.id = node->cluster_id, .member_count = members_count(node)};
-    bool has_count = record.id.value == 0 || record.member_count == protocol->written.member_count;
-    if (cluster_id_equal(&record.id, &protocol->written.id) && has_count && !protocol->is_lost)
+    if (is_staged(node))
         return;
     struct buffer body = {0};
     cluster_id_record_encode(&record, &body);
@@ -113,6 +120,11 @@ static void announce(struct node *node, const struct cluster_id *durable) {
         if (peers->members[member]->accepted != NULL)
             introduction_send(node, peers->members[member]->accepted);
     }
+}
+
+bool cluster_id_is_pending(const struct node *node) {
+    return !cluster_id_is_settled(&node->cluster_id) || !is_staged(node) ||
+           !cluster_id_equal(&node->cluster_id, &node->cluster_id_durable);
 }
 
 void cluster_id_settle(struct node *node) {

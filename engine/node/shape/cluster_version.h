@@ -31,7 +31,6 @@ void cluster_version_forget(struct node *node);
 void cluster_version_hear(struct node *node, struct node_link *link);
 /* False when this program is too old for the map. */
 MUST_USE bool cluster_version_follow(struct node *node, const struct cluster_map *map);
-/* At the end of every step. */
 void cluster_version_settle(struct node *node);
 /* False, with a sentence, when the map has a version that some member may be unable to speak. */
 MUST_USE bool cluster_version_may_propose(const struct node *node, const struct cluster_map *next,

@@ -14,7 +14,7 @@ struct node;
 
 /* Null when the settings cannot be those of a map; says why. */
 MUST_USE struct cluster_map *founding_map(const struct node *node, struct buffer *problem);
-/* At the end of every step: acts on what handshakes have told of the first placement
+/* Acts on what handshakes have told of the first placement
  * (peers/first_placement.h). True when partitions have other owners now. */
 MUST_USE bool founding_settle_placement(struct node *node);
 

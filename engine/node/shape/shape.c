@@ -16,13 +16,21 @@ enum {
     LOOK_EVERY_MILLISECONDS = 500
 };
 
+/* Any change may leave a message, a record or an outcome, so the only way to make one wakes those
+ * who take them. */
+static struct agreement *agreement_to_change(struct node *node) {
+    module_wake(node, MODULE_SHAPE);
+    module_wake(node, MODULE_ADMIN);
+    return (struct agreement *)node->shape->agreement;
+}
+
 void shape_init(struct node *node) {
     node->shape->taken = 1;
     node->shape->timer.kind = TIMER_SHAPE;
 }
 
 void shape_deinit(struct node *node) {
-    agreement_destroy(node->shape->agreement);
+    agreement_destroy(agreement_to_change(node));
     LIST_DEINIT(&node->shape->addresses.entries);
     map_log_deinit(&node->shape->log);
 }
@@ -47,7 +55,7 @@ static void create(struct node *node) {
 
 void shape_load(struct node *node, struct bytes saved) {
     create(node);
-    if (agreement_restore(node->shape->agreement, saved)) {
+    if (agreement_restore(agreement_to_change(node), saved)) {
         const struct cluster_map *map = agreement_map(node->shape->agreement);
         node->map_durable = map == NULL ? 0 : cluster_map_contents(map)->version;
         map_log_begin(node);
@@ -55,7 +63,7 @@ void shape_load(struct node *node, struct bytes saved) {
     }
     MARK(node, MAP_UNREADABLE);
     narrate(node, NOTE_WARNING, "cannot read the cluster's map in its store, and asks for it anew");
-    agreement_begin(node->shape->agreement, node->identity.actor, NULL);
+    agreement_begin(agreement_to_change(node), node->identity.actor, NULL);
 }
 
 void shape_join(struct node *node) {
@@ -66,7 +74,7 @@ void shape_join(struct node *node) {
     if (map != NULL) {
         MARK(node, JOIN_BEGUN);
         create(node);
-        agreement_begin(node->shape->agreement, node->identity.actor, map);
+        agreement_begin(agreement_to_change(node), node->identity.actor, map);
         map_log_begin(node);
     }
     cluster_map_destroy(map);
@@ -89,7 +97,7 @@ static bool open(struct node *node, struct buffer *problem) {
         return false;
     uint64_t life = shape_life(node);
     create(node);
-    agreement_begin(node->shape->agreement, life, founding);
+    agreement_begin(agreement_to_change(node), life, founding);
     map_log_begin(node);
     cluster_map_destroy(founding);
     return true;
@@ -116,7 +124,7 @@ void shape_refresh_first_map(struct node *node) {
     struct buffer problem = {0};
     struct cluster_map *founding = version_of(node) == 1 ? founding_map(node, &problem) : NULL;
     if (founding != NULL) {
-        agreement_replace_first(node->shape->agreement, founding);
+        agreement_replace_first(agreement_to_change(node), founding);
         map_log_begin(node);
     }
     cluster_map_destroy(founding);
@@ -130,9 +138,9 @@ void shape_meets(struct node *node, uint32_t member, uint64_t remembered) {
         shape->has_lived_before = true;
     address_book_linked(node, member);
     if (shape->agreement != NULL)
-        agreement_ask_again(shape->agreement, node->member_ids[member]);
+        agreement_ask_again(agreement_to_change(node), node->member_ids[member]);
     if (version_of(node) > 1)
-        agreement_tell(shape->agreement, node->member_ids[member]);
+        agreement_tell(agreement_to_change(node), node->member_ids[member]);
 }
 
 /* A node with an empty disk must hear from the member's WELCOME whether it has had another disk, or
@@ -146,7 +154,7 @@ static bool receive(struct node *node, uint64_t from, const struct peer_message 
     struct buffer problem = {0};
     bool is_open = open(node, &problem);
     buffer_deinit(&problem);
-    return !is_open || agreement_receive(node->shape->agreement, from, message, node->now);
+    return !is_open || agreement_receive(agreement_to_change(node), from, message, node->now);
 }
 
 bool shape_receive(struct node *node, uint32_t member, const struct peer_message *message) {
@@ -165,7 +173,8 @@ void shape_listen(struct node *node) {
         struct buffer problem = {0};
         if (version > 1 && version > version_of(node) && may_hear(node, member) &&
             open(node, &problem))
-            agreement_hear(node->shape->agreement, node->member_ids[member], version, 0, node->now);
+            agreement_hear(agreement_to_change(node), node->member_ids[member], version, 0,
+                           node->now);
         buffer_deinit(&problem);
     }
 }
@@ -174,7 +183,7 @@ void shape_listen(struct node *node) {
 static void send_all(struct node *node) {
     uint64_t target;
     struct peer_message message;
-    while (agreement_next_message(node->shape->agreement, &target, &message)) {
+    while (agreement_next_message(agreement_to_change(node), &target, &message)) {
         uint32_t member = member_of_id(node, target);
         if (member == MEMBER_NONE)
             continue;
@@ -189,7 +198,7 @@ static void send_all(struct node *node) {
 }
 
 void shape_tell(struct node *node, uint32_t member) {
-    agreement_give(node->shape->agreement, node->member_ids[member]);
+    agreement_give(agreement_to_change(node), node->member_ids[member]);
     send_all(node);
 }
 
@@ -202,7 +211,7 @@ static bool map_is_durable(const struct node *node) {
 static void stage_map(struct node *node) {
     struct shape *shape = node->shape;
     struct buffer body = {0};
-    shape->save_number = agreement_save(shape->agreement, &body);
+    shape->save_number = agreement_save(agreement_to_change(node), &body);
     shape->save_version = version_of(node);
     shape->map_is_lost = false;
     records_stage(&node->replica->records, NODE_RECORD_MAP, buffer_bytes(&body));
@@ -211,6 +220,7 @@ static void stage_map(struct node *node) {
 }
 
 void shape_save_again(struct node *node) {
+    module_wake(node, MODULE_SHAPE);
     if (node_cluster_version(node) != 0)
         cluster_version_save(node);
     node->shape->cluster_id.is_lost = node->shape->addresses.is_unsaved = true;
@@ -228,7 +238,7 @@ static void save(struct node *node) {
         stage_map(node);
     if (shape->save_number == 0 || !map_is_durable(node))
         return;
-    agreement_saved(shape->agreement, shape->save_number, node->now);
+    agreement_saved(agreement_to_change(node), shape->save_number, node->now);
     shape->save_number = 0;
     MARK_IF(node, shape->save_version > node->map_durable, MAP_SYNCED,
             .number = shape->save_version);
@@ -246,7 +256,7 @@ static struct cluster_map *renewed(const struct node *node, struct buffer *probl
 }
 
 static bool propose(struct node *node, const struct cluster_map *next) {
-    if (next == NULL || !agreement_propose(node->shape->agreement, next, node->now))
+    if (next == NULL || !agreement_propose(agreement_to_change(node), next, node->now))
         return false;
     map_log_proposed(&node->shape->log, next);
     return true;
@@ -265,7 +275,7 @@ bool shape_propose(struct node *node, struct bytes bytes, struct buffer *problem
         return false;
     }
     /* The node's own proposals would stand in the way of a forced map for ever. */
-    struct agreement *agreement = node->shape->agreement;
+    struct agreement *agreement = agreement_to_change(node);
     bool is_forced = cluster_map_is_forced(agreement_map(agreement), next);
     if (is_forced)
         agreement_withdraw(agreement);
@@ -305,7 +315,7 @@ bool shape_next_outcome(struct node *node, enum agreement_outcome *outcome) {
     }
     if (shape->is_awaited && may_forget_map(node))
         return false;
-    while (shape->agreement != NULL && agreement_next_outcome(shape->agreement, outcome)) {
+    while (shape->agreement != NULL && agreement_next_outcome(agreement_to_change(node), outcome)) {
         bool was_awaited = shape->is_awaited;
         shape->is_awaited = false;
         if (shape->yields && *outcome == AGREEMENT_CHOSEN)
@@ -318,13 +328,13 @@ bool shape_next_outcome(struct node *node, enum agreement_outcome *outcome) {
     return false;
 }
 
-/* --- every step ------------------------------------------------------------------------------- */
+/* --- what a step runs ------------------------------------------------------------------------- */
 
 void shape_on_timer(struct node *node) {
     struct shape *shape = node->shape;
     if (node->moving.phase != MOVING_NOT)
         replica_review_partitions(node);
-    agreement_tick(shape->agreement, node->now);
+    agreement_tick(agreement_to_change(node), node->now);
     struct cluster_map *next = moves_next_map(node, agreement_map(shape->agreement));
     /* One that is under way goes first: this is tried again. */
     bool is_proposed = !shape->is_awaited && propose(node, next);
@@ -341,13 +351,30 @@ static void found_again(struct node *node) {
     if (shape->agreement == NULL)
         return;
     MARK(node, FIRST_MAP_REMADE);
-    agreement_destroy(shape->agreement);
+    agreement_destroy(agreement_to_change(node));
     shape->agreement = NULL;
     shape->is_abandoned = shape->is_awaited;
     shape->has_lived_before = true;
     if (open(node, &problem))
         shape_save_again(node);
     buffer_deinit(&problem);
+}
+
+bool shape_has_outcome(const struct node *node) {
+    const struct shape *shape = node->shape;
+    return shape->is_abandoned ||
+           (shape->agreement != NULL && agreement_has_outcome(shape->agreement));
+}
+
+bool shape_is_unsettled(const struct node *node) {
+    const struct shape *shape = node->shape;
+    if (node->peers->settings_match.first_placement.certainty != PLACEMENT_CERTAIN ||
+        cluster_id_is_pending(node) || node_cluster_version(node) == 0 || shape_is_unsaved(node))
+        return true;
+    return shape->agreement != NULL &&
+           (agreement_has_output(shape->agreement) || shape->save_number != 0 ||
+            version_of(node) > shape->taken || shape->timer.position == 0 ||
+            instant_before(agreement_deadline(shape->agreement), shape->timer.due));
 }
 
 void shape_settle(struct node *node) {

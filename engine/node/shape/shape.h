@@ -12,7 +12,7 @@
  *
  *     shape_load(node, saved);                         // at the start
  *     shape_receive(node, member, &message);           // PEER_MAP_...
- *     shape_settle(node);                              // at the end of every step
+ *     shape_settle(node);                              // when woken
  *     const struct cluster_map *map = shape_next_map(node);    // null: nothing new
  *
  *     if (shape_propose(node, bytes, &problem))
@@ -32,8 +32,8 @@
 struct node;
 
 struct shape {
-    struct agreement *agreement; /* null: nobody has asked for a map yet */
-    uint64_t taken;              /* version of the last map that shape_next_map() gave */
+    const struct agreement *agreement; /* null: nobody has asked for a map yet */
+    uint64_t taken;                    /* version of the last map that shape_next_map() gave */
     struct deadline timer;
     bool has_lived_before; /* others remember an earlier life, and this disk does not */
 
@@ -72,6 +72,8 @@ void shape_listen(struct node *node);
 /* Gives the member this node's map, on the link that it has dialled. */
 void shape_tell(struct node *node, uint32_t member);
 void shape_on_timer(struct node *node);
+/* Whether shape_settle() or shape_next_map() may have something to do. */
+bool shape_is_unsettled(const struct node *node);
 void shape_settle(struct node *node);
 /* A map that is newer than the last one that this gave. Valid until the next call. Its record is
  * staged or written, so nothing that follows from it reaches the log before it. */
@@ -85,6 +87,7 @@ const struct cluster_map *shape_map(struct node *node, struct buffer *problem);
  * cannot begin; says why. */
 MUST_USE bool shape_propose(struct node *node, struct bytes map, struct buffer *problem);
 /* What has become of it. */
+bool shape_has_outcome(const struct node *node);
 MUST_USE bool shape_next_outcome(struct node *node, enum agreement_outcome *outcome);
 
 #endif

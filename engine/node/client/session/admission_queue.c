@@ -39,6 +39,7 @@ static enum turn join(struct node *node, struct admission_place *place, uint32_t
     *(line->last == NULL ? &line->first : &line->last->behind) = place;
     line->last = place;
     node->figures.clients_waiting++;
+    module_wake(node, MODULE_CLIENTS);
     /* The step may have served the lines already. */
     if (queue->timer.position == 0)
         admission_queue_serve_soon(node);

@@ -35,6 +35,7 @@ const struct host_report *node_host_report(const struct node *node) {
 }
 
 struct budget *node_budget(struct node *node) {
+    module_wake(node, MODULE_CLIENTS);
     return &node->budget;
 }
 

@@ -19,7 +19,7 @@ void node_drop_link(struct node *node, struct link_id link);
 struct command_stats *node_command_stats(struct node *node);
 /* What came with this step's event; may be null. */
 const struct host_report *node_host_report(const struct node *node);
-/* Where sessions count what they hold. */
+/* Where sessions count what they hold, and stand in line. So this wakes clients_serve(). */
 struct budget *node_budget(struct node *node);
 /* Whether a command on keys may begin: admission_queue.h. */
 MUST_USE enum turn node_ask_turn(struct node *node, struct admission_place *place,
