@@ -1,6 +1,7 @@
 /* dunlin serve: one node, until it is told to stop. */
 #include "engine/node/core/budget.h"
 #include "server/daemon/config/config_check.h"
+#include "server/daemon/config/daemon_rows.h"
 #include "server/daemon/config/server_config.h"
 #include "server/daemon/host/host.h"
 #include "server/daemon/join/discover.h"
@@ -196,6 +197,8 @@ struct serve_options {
 static struct operands read_options(struct serve_options *options, int argc, char **argv,
                                     struct buffer *problem) {
     struct server_overrides *set = &options->overrides;
+    struct daemon_options daemon;
+    daemon_options_init(&daemon, set);
     const struct option_row rows[] = {
         option_text("--config FILE", &options->path,
                     "settings in YAML (docs/deploy.md); without it, a cluster of one"),
@@ -208,18 +211,7 @@ static struct operands read_options(struct serve_options *options, int argc, cha
         option_text("--discover HOST:PORT", &set->discover,
                     "founds, joins or rejoins the cluster whose nodes have this name, so that all "
                     "nodes can have the same command line"),
-        option_text("--dir DIRECTORY", &set->directory,
-                    "where it keeps its data (default dunlin-data)"),
-        option_text("--listen HOST:PORT", &set->listen, "for clients (default 127.0.0.1:7000)"),
-        option_text("--listen-peers HOST:PORT", &set->listen_peers,
-                    "for the other nodes (default 127.0.0.1:8000)"),
-        option_text("--listen-metrics HOST:PORT", &set->listen_metrics,
-                    "for /metrics, /live and /ready over HTTP (default: off)"),
-        option_text(
-            "--advertise HOST:PORT", &set->advertise,
-            "where clients reach it, when it listens on a wildcard or behind address translation"),
-        option_text("--advertise-peers HOST:PORT", &set->advertise_peers,
-                    "the same for the other nodes"),
+        {.group = daemon.rows},
         option_text("--password-file FILE", &set->password_file,
                     "holds the password of the user `default` (docs/security.md)"),
         option_text("--password TEXT", &set->password,
@@ -240,7 +232,6 @@ static struct operands read_options(struct serve_options *options, int argc, cha
                     "for --sync interval (default 1s)"),
         option_text("--log-level LEVEL", &set->general.log_level,
                     "none, error, warning, info or detail"),
-        option_text("--log-format FORMAT", &set->log_format, "text, or json for one object a line"),
         option_text("--record FILE", &set->record,
                     "writes every event down, values and secrets too, for `dunlin-sim replay "
                     "FILE`. If FILE is there: FILE.1, FILE.2, ..."),

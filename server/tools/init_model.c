@@ -1,6 +1,7 @@
 #include "server/tools/init_model.h"
 
 #include "engine/base/text.h"
+#include "server/daemon/config/daemon_rows.h"
 #include "server/text/quoting.h"
 #include "server/yaml/config_document.h"
 #include "server/yaml/config_reader.h"
@@ -10,10 +11,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-static const char *const NOT_SHARED[] = {
-    "node",           "directory", "listen",          "listen_peers",
-    "listen_metrics", "advertise", "advertise_peers", "tls",
-    "join",           "members",   "keyspaces"};
+static const char *const NOT_SHARED[] = {"node", "tls", "join", "members", "keyspaces"};
 
 /* --- the settings ----------------------------------------------------------------------------- */
 
@@ -21,6 +19,10 @@ static bool is_shared(const char *key) {
     for (size_t i = 0; i < sizeof NOT_SHARED / sizeof NOT_SHARED[0]; i++) {
         if (strcmp(key, NOT_SHARED[i]) == 0)
             return false;
+    }
+    for (size_t i = 0; i < DAEMON_ROW_COUNT; i++) {
+        if (strcmp(key, DAEMON_ROWS[i].setting.key) == 0)
+            return (DAEMON_ROWS[i].traits & DAEMON_OWN) == 0;
     }
     return true;
 }

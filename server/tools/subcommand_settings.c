@@ -1,6 +1,7 @@
 /* dunlin settings: docs/settings.md, printed from the rows that both readers of settings walk. */
 #include "engine/base/text.h"
 #include "engine/node/node.h"
+#include "server/daemon/config/daemon_rows.h"
 #include "server/options/options.h"
 #include "server/subcommand.h"
 #include "server/yaml/tls_settings.h"
@@ -20,8 +21,8 @@ static const char INTRODUCTION[] =
     "`1MiB` or `1GiB`.\n"
     "\n"
     "`dunlin settings >docs/settings.md` writes this page, from the rows in\n"
-    "`engine/node/core/node_config.h`, `engine/store/store_config.h` and\n"
-    "`server/yaml/tls_settings.h`.\n";
+    "`engine/node/core/node_config.h`, `engine/store/store_config.h`,\n"
+    "`server/yaml/daemon_settings.h` and `server/yaml/tls_settings.h`.\n";
 
 static const struct {
     const char *title, *note;
@@ -39,11 +40,15 @@ static const struct {
      &TLS_TABLE},
 };
 
-static void print_row(const struct setting_row *row) {
+static void print_head(const char *title, const char *note) {
+    printf("\n## %s\n\n%s| key | default | may be | |\n| --- | --- | --- | --- |\n", title, note);
+}
+
+static void print_row(const struct setting_row *row, const char *remark) {
     struct buffer bounds = {0};
     setting_append_bounds(&bounds, row);
-    printf("| `%s` | %s | %.*s | %s |\n", row->key, row->value[0] != 0 ? row->value : "empty",
-           (int)bounds.size, (const char *)bounds.data, row->sentence);
+    printf("| `%s` | %s | %.*s | %s%s |\n", row->key, row->value[0] != 0 ? row->value : "empty",
+           (int)bounds.size, (const char *)bounds.data, row->sentence, remark);
     buffer_deinit(&bounds);
 }
 
@@ -51,11 +56,13 @@ int subcommand_settings(int argc, char **argv) {
     if (options_read("dunlin settings", USAGE, &OPTIONS_END, argc, argv).count > 0)
         return options_refuse("settings takes no other word");
     fputs(INTRODUCTION, stdout);
+    print_head("At the top of a node's file only", "");
+    for (const struct daemon_row *row = DAEMON_ROWS; row < DAEMON_ROWS + DAEMON_ROW_COUNT; row++)
+        print_row(&row->setting, (row->traits & DAEMON_RELOADED) != 0 ? ". Reloaded" : "");
     for (size_t i = 0; i < sizeof GROUPS / sizeof GROUPS[0]; i++) {
-        printf("\n## %s\n\n%s| key | default | may be | |\n| --- | --- | --- | --- |\n",
-               GROUPS[i].title, GROUPS[i].note);
+        print_head(GROUPS[i].title, GROUPS[i].note);
         for (uint32_t j = 0; j < GROUPS[i].table->count; j++)
-            print_row(&GROUPS[i].table->rows[j]);
+            print_row(&GROUPS[i].table->rows[j], "");
     }
     return EXIT_DONE;
 }

@@ -5,6 +5,11 @@
 enum { MEMBERS_MAX = 1024, KEYSPACES_MAX = 32 };
 
 #define GENERAL_SETTING(group, key, ...) CONFIG_TEXT_AT(config_file, #key, group.key),
+#define DAEMON_SETTING(key, type, standard, flag, traits, meaning)                                 \
+    CYAML_FIELD_STRING_PTR(#key,                                                                   \
+                           CYAML_FLAG_POINTER | CYAML_FLAG_OPTIONAL |                              \
+                               ((traits)&DAEMON_VITAL ? CONFIG_NOT_NULL : 0),                      \
+                           struct config_file, key, 0, CONFIG_TEXT_MAX),
 
 static const cyaml_schema_field_t MEMBER_FIELDS[] = {
     CYAML_FIELD_STRING_PTR("name", CYAML_FLAG_POINTER, struct member_file, name, 1, 63),
@@ -18,7 +23,7 @@ static const cyaml_schema_field_t MEMBER_FIELDS[] = {
     CYAML_FIELD_END,
 };
 
-/* Left out by accident, secrets and TLS would leave a node open, and the directory empty. */
+/* Left out by accident, secrets and TLS would leave a node open. */
 #define TLS_SETTING(group, key, ...) CONFIG_VITAL_TEXT(tls_texts, #key, key),
 #define SECRET(structure, key)                                                                     \
     CONFIG_VITAL_TEXT(structure, #key, key.text),                                                  \
@@ -57,12 +62,6 @@ static const cyaml_schema_value_t KEYSPACE_ENTRY = {
 static const cyaml_schema_field_t FILE_FIELDS[] = {
     CONFIG_TEXT(config_file, cluster),
     CONFIG_TEXT(config_file, node),
-    CONFIG_VITAL_TEXT(config_file, "directory", directory),
-    CONFIG_TEXT(config_file, listen),
-    CONFIG_TEXT(config_file, listen_peers),
-    CONFIG_TEXT(config_file, listen_metrics),
-    CONFIG_TEXT(config_file, advertise),
-    CONFIG_TEXT(config_file, advertise_peers),
     CONFIG_TEXT(config_file, join),
     SECRET(config_file, password),
     SECRET(config_file, second_password),
@@ -70,7 +69,6 @@ static const cyaml_schema_field_t FILE_FIELDS[] = {
     SECRET(config_file, second_peer_secret),
     CYAML_FIELD_SEQUENCE("users", CYAML_FLAG_POINTER | CYAML_FLAG_OPTIONAL, struct config_file,
                          users, &USER_ENTRY, 1, USERS_MAX),
-    CONFIG_TEXT(config_file, log_format),
     CYAML_FIELD_SEQUENCE("members", CYAML_FLAG_POINTER | CYAML_FLAG_OPTIONAL, struct config_file,
                          members, &MEMBER_ENTRY, 1, MEMBERS_MAX),
     CYAML_FIELD_SEQUENCE("keyspaces", CYAML_FLAG_POINTER | CYAML_FLAG_OPTIONAL, struct config_file,
@@ -79,7 +77,7 @@ static const cyaml_schema_field_t FILE_FIELDS[] = {
     CYAML_FIELD_MAPPING("timing", CYAML_FLAG_OPTIONAL, struct config_file, timing, TIMING),
     CYAML_FIELD_MAPPING("limits", CYAML_FLAG_OPTIONAL, struct config_file, limits, LIMITS),
     CYAML_FIELD_MAPPING("tls", CYAML_FLAG_OPTIONAL, struct config_file, tls, TLS),
-    GENERAL_SETTINGS(GENERAL_SETTING) CYAML_FIELD_END,
+    DAEMON_SETTINGS(DAEMON_SETTING) GENERAL_SETTINGS(GENERAL_SETTING) CYAML_FIELD_END,
 };
 
 static const cyaml_schema_value_t SCHEMA = {

@@ -5,6 +5,7 @@
 
 #include "engine/node/node.h"
 #include "server/yaml/config_problem.h"
+#include "server/yaml/daemon_settings.h"
 #include "server/yaml/tls_settings.h"
 
 enum { CONFIG_FILE_MEBIBYTES_MAX = 1 };
@@ -27,13 +28,12 @@ struct user_file {
 };
 
 struct config_file {
-    char *cluster, *node, *directory, *listen, *listen_peers, *listen_metrics;
+    char *cluster, *node;
+    DAEMON_SETTINGS(DAEMON_AS_TEXT)
     struct secret_source password, second_password, peer_secret, second_peer_secret;
     struct user_file *users;
     uint32_t users_count;
-    char *advertise, *advertise_peers;
     char *join; /* addresses, with spaces between them */
-    char *log_format;
     struct member_file *members;
     uint32_t members_count;
     struct keyspace_texts *keyspaces;

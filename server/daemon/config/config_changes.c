@@ -1,5 +1,6 @@
 #include "server/daemon/config/config_changes.h"
 
+#include "server/daemon/config/daemon_rows.h"
 #include "server/text/quoting.h"
 #include "server/yaml/config_file.h"
 
@@ -65,14 +66,9 @@ void config_changes_append(const struct server_config *started, const struct ser
         wanted.partition_count = left->partition_count;
     }
     name_if(!bytes_equal(left->cluster, right->cluster), "", "cluster", keys);
-#define COMPARE_TEXT(key) name_if(texts_differ(started->key, now->key), "", #key, keys)
-    COMPARE_TEXT(directory);
-    COMPARE_TEXT(listen);
-    COMPARE_TEXT(listen_peers);
-    COMPARE_TEXT(listen_metrics);
-    COMPARE_TEXT(advertise);
-    COMPARE_TEXT(advertise_peers);
-    name_if(started->log.is_json != now->log.is_json, "", "log_format", keys);
+    for (const struct daemon_row *row = DAEMON_ROWS; row < DAEMON_ROWS + DAEMON_ROW_COUNT; row++)
+        name_if((row->traits & DAEMON_RELOADED) == 0 && daemon_row_differs(row, started, now), "",
+                row->setting.key, keys);
     bool lists_members = started->file->members_count > 0 || now->file->members_count > 0;
     name_if(lists_members && members_differ(left, right), "", "members", keys);
     name_if(keyspaces_differ(started->file, now->file), "", "keyspaces", keys);

@@ -5,6 +5,7 @@
 #include "engine/node/core/limits_fit.h"
 #include "server/client/address.h"
 #include "server/daemon/config/advertise.h"
+#include "server/daemon/config/daemon_rows.h"
 #include "server/memory/machine_memory.h"
 #include "server/plan/strict_warnings.h"
 #include "server/text/quoting.h"
@@ -17,9 +18,6 @@
 #include <stdlib.h>
 
 #define LIMITS_MEMORY_DEFAULT_MAX ((uint64_t)1 << 30)
-static const char DEFAULT_LISTEN[] = "127.0.0.1:7000";
-static const char DEFAULT_LISTEN_PEERS[] = "127.0.0.1:8000";
-static const char DEFAULT_DIRECTORY[] = "dunlin-data";
 static const char DEFAULT_NODE[] = "n1";
 
 struct settings {
@@ -144,15 +142,9 @@ static const char *first_of(const char *first, const char *second, const char *t
     return first != NULL ? first : second != NULL ? second : third;
 }
 
-static void apply_log_style(struct settings *settings, struct server_config *config,
+static void apply_log_style(struct server_config *config,
                             const struct server_overrides *overrides) {
-    const char *from_file = config->file != NULL ? config->file->log_format : NULL;
-    const char *format = first_of(overrides->log_format, from_file, "text");
-    config->log.is_json = text_equal_ignoring_case(bytes_of_text(format), "json");
-    if (!config->log.is_json && !text_equal_ignoring_case(bytes_of_text(format), "text"))
-        config_refuse(&settings->problem, settings->text,
-                      overrides->log_format != NULL ? "--log_format" : "log_format",
-                      "'%s' is not one of: text, json", format);
+    config->log.is_json = config->log_format == LOG_FORMAT_JSON;
     snprintf(config->log.node, sizeof config->log.node, "%s",
              config->file != NULL ? first_of(overrides->node, config->file->node, DEFAULT_NODE)
                                   : first_of(overrides->node, "", NULL));
@@ -164,13 +156,6 @@ static void apply_all(struct settings *settings, struct server_config *config,
     struct node_config *node = &config->node;
     former_values_translate(config->file, &config->warnings);
     node_config_default(node);
-    config->directory = first_of(overrides->directory, file->directory, DEFAULT_DIRECTORY);
-    config->listen = first_of(overrides->listen, file->listen, DEFAULT_LISTEN);
-    config->listen_peers =
-        first_of(overrides->listen_peers, file->listen_peers, DEFAULT_LISTEN_PEERS);
-    config->listen_metrics = first_of(overrides->listen_metrics, file->listen_metrics, NULL);
-    config->advertise = first_of(overrides->advertise, file->advertise, NULL);
-    config->advertise_peers = first_of(overrides->advertise_peers, file->advertise_peers, NULL);
     node->cluster = bytes_of_text(first_of(file->cluster, "dunlin", NULL));
     node->name = bytes_of_text(first_of(overrides->node, file->node, DEFAULT_NODE));
     apply(settings, "", &GENERAL_TABLE, &file->general, node);
@@ -238,7 +223,8 @@ bool server_config_load(struct server_config *config, const char *path,
     if (path == NULL || config_read_text(path, CONFIG_FILE_MEBIBYTES_MAX, &text, &settings.problem))
         config->file = config_file_load(buffer_bytes(&text), &settings.problem);
     settings.text = buffer_bytes(&text);
-    apply_log_style(&settings, config, overrides);
+    daemon_rows_apply(config, overrides, settings.text, &settings.problem);
+    apply_log_style(config, overrides);
     if (config->file != NULL) {
         apply_all(&settings, config, overrides);
         config_secrets_apply(config, overrides, path, settings.text, &settings.problem);

@@ -16,15 +16,13 @@
 #include "server/daemon/config/config_secrets.h"
 #include "server/daemon/config/tls_config.h"
 #include "server/log/notes.h"
+#include "server/yaml/daemon_settings.h"
 
 /* Flags of the command line; null or empty means "as the file says". */
 struct server_overrides {
     const char *node;
-    const char *directory;
-    const char *listen, *listen_peers, *listen_metrics;
-    const char *advertise, *advertise_peers;
+    DAEMON_SETTINGS(DAEMON_AS_TEXT)
     const char *password, *password_file, *peer_secret_file;
-    const char *log_format;
     const char *record;
     uint64_t record_bytes_max;
     const char *discover; /* with it, the node need not be among the file's members: discover.h */
@@ -37,10 +35,7 @@ struct config_file; /* as libcyaml loads it */
 
 struct server_config {
     struct node_config node;
-    const char *directory;
-    const char *listen, *listen_peers;
-    const char *listen_metrics;              /* null: not set */
-    const char *advertise, *advertise_peers; /* null: not set. See advertise.h */
+    DAEMON_SETTINGS(DAEMON_AS_FIELD)
     struct buffer announced;
     struct tls_config tls;
     struct config_secrets secrets;

@@ -215,6 +215,12 @@ class Files(Tls):
         self.processes["n1"].wait(PATIENCE_SECONDS)
         self.assertGreater(self.logged("n1", "info: "), self.logged("n1", "has reloaded") + 1)
 
+    def test_a_reload_sets_the_log_format_and_asks_no_restart_for_it(self) -> None:
+        self.found(1)
+        self.start(None)
+        self.configure("n1", None, "log_format: json\nlisten_metrics: 'localhost:1'\n")
+        self.reload("n1", until='need a restart: listen_metrics"')
+
     def test_a_reload_cannot_take_the_password_from_a_node_that_listens_widely(self) -> None:
         self.found(1)
         self.configure("n1", None)

@@ -1,0 +1,46 @@
+/* daemon_settings: the keys at the top of a node's file that only the daemon uses.
+ *
+ *     X(listen, DAEMON_TEXT, "127.0.0.1:7000", "--listen HOST:PORT", DAEMON_OWN, "for clients")
+ *       key     what it may be  default         its flag             traits      what it does
+ *
+ * A row makes the key in the file, the flag of `dunlin serve`, the field of struct server_config
+ * and the line of `dunlin settings`. What it may be is as in engine/base/setting.h. The node's
+ * names, lists and secrets are no rows.
+ */
+#ifndef DUNLIN_SERVER_DAEMON_SETTINGS_H
+#define DUNLIN_SERVER_DAEMON_SETTINGS_H
+
+#include "engine/base/setting.h"
+
+#define DAEMON_SETTINGS(X)                                                                         \
+    X(directory, DAEMON_TEXT, "dunlin-data", "--dir DIRECTORY", DAEMON_OWN | DAEMON_VITAL,         \
+      "where the node keeps its data; made when missing, and locked while the node runs")          \
+    X(listen, DAEMON_TEXT, "127.0.0.1:7000", "--listen HOST:PORT", DAEMON_OWN,                     \
+      "for clients; any address but loopback needs `password` or `users`")                         \
+    X(listen_peers, DAEMON_TEXT, "127.0.0.1:8000", "--listen-peers HOST:PORT", DAEMON_OWN,         \
+      "for the other nodes; any address but loopback needs `password` or `peer_secret`")           \
+    X(listen_metrics, DAEMON_TEXT, "", "--listen-metrics HOST:PORT", DAEMON_OWN,                   \
+      "for /metrics, /live and /ready over HTTP; off unless set")                                  \
+    X(advertise, DAEMON_TEXT, "", "--advertise HOST:PORT", DAEMON_OWN,                             \
+      "where clients reach the node, if not as `members` or `listen` say")                         \
+    X(advertise_peers, DAEMON_TEXT, "", "--advertise-peers HOST:PORT", DAEMON_OWN,                 \
+      "the same for the other nodes")                                                              \
+    X(log_format, SETTING_CHOICE(log_format, "text, json"), "text", "--log-format FORMAT",         \
+      DAEMON_RELOADED, "`text`, or `json` for one object a line")
+
+enum daemon_trait {
+    DAEMON_RELOADED = 1, /* a reload applies it; a change of any other one needs a restart */
+    DAEMON_OWN = 2,      /* about one node: `dunlin init --join` does not copy it */
+    DAEMON_VITAL = 4,    /* may be left out, but not by a null */
+};
+
+enum log_format { LOG_FORMAT_TEXT, LOG_FORMAT_JSON };
+
+/* Null when it has no default and is not set. */
+#define FIELD_OF_DAEMON_TEXT const char *
+#define ROW_OF_DAEMON_TEXT ROW_OF_SETTING_TEXT
+
+#define DAEMON_AS_FIELD(key, type, ...) FIELD_OF_##type key;
+#define DAEMON_AS_TEXT(key, ...) const char *key;
+
+#endif
