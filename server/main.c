@@ -19,7 +19,8 @@
  *         config/     the node's file and flags: read, checked, compared
  *         join/       finding a cluster, and being let in
  *         monitor/    /metrics, /live and /ready
- *         host/       the event loop, which gives the engine its sockets, files and time
+ *         wire/       sockets and their TLS, and the I/O threads that run them
+ *         host/       the event loop, which gives the engine its links, files and time
  *     tools/      the other commands: tools/store/ for the files of a stopped node, tools/cluster/
  *                 for all nodes of a cluster, tools/backup/ for its keys
  *

@@ -295,6 +295,7 @@ add_test(NAME library/check_exports
                  $<TARGET_FILE:dunlin_shared_library>)
 
 include(install/install_tests.cmake)
+include(io_threads.cmake)
 include(checks.cmake)
 
 if(DUNLIN_FUZZ)

@@ -98,15 +98,11 @@ bool address_resolve(const char *text, struct address_list *list, struct buffer 
     return false;
 }
 
-void address_of_peer(const uv_tcp_t *socket, char text[ADDRESS_TEXT_SIZE]) {
-    struct sockaddr_storage address;
-    int size = sizeof address;
+void address_text(const struct sockaddr_storage *address, char text[ADDRESS_NUMERIC_SIZE]) {
     char host[INET6_ADDRSTRLEN] = "?";
-    int port = 0;
-    if (uv_tcp_getpeername(socket, (struct sockaddr *)&address, &size) == 0) {
-        address_host_text(&address, host);
-        port = ntohs(address.ss_family == AF_INET6 ? ((struct sockaddr_in6 *)&address)->sin6_port
-                                                   : ((struct sockaddr_in *)&address)->sin_port);
-    }
-    snprintf(text, ADDRESS_TEXT_SIZE, "%s:%d", host, port);
+    address_host_text(address, host);
+    uint16_t port =
+        ntohs(address->ss_family == AF_INET6 ? ((const struct sockaddr_in6 *)address)->sin6_port
+                                             : ((const struct sockaddr_in *)address)->sin_port);
+    (void)snprintf(text, ADDRESS_NUMERIC_SIZE, "%s:%u", host, port);
 }

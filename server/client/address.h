@@ -7,6 +7,7 @@
 #include <uv.h>
 
 enum { ADDRESS_TEXT_SIZE = 280, ADDRESS_RESULTS_MAX = 8 };
+enum { ADDRESS_NUMERIC_SIZE = INET6_ADDRSTRLEN + 6 }; /* with a port */
 
 /* The different results of one lookup, in the order in which they are to be tried. */
 struct address_list {
@@ -29,7 +30,7 @@ MUST_USE bool address_parse(const char *host, int port, struct sockaddr_storage 
 MUST_USE bool address_split(const char *text, char host[ADDRESS_TEXT_SIZE], int *port);
 /* True when the host part is a loopback address or "localhost". */
 bool address_is_loopback(const char *text);
-/* Who is on the other side of a connected socket, as "host:port". */
-void address_of_peer(const uv_tcp_t *socket, char text[ADDRESS_TEXT_SIZE]);
+/* As "host:port", in numbers. */
+void address_text(const struct sockaddr_storage *address, char text[ADDRESS_NUMERIC_SIZE]);
 
 #endif

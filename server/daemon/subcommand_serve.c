@@ -2,6 +2,7 @@
 #include "engine/node/core/budget.h"
 #include "server/daemon/config/config_check.h"
 #include "server/daemon/config/daemon_rows.h"
+#include "server/daemon/config/io_thread_count.h"
 #include "server/daemon/config/server_config.h"
 #include "server/daemon/host/host.h"
 #include "server/daemon/join/discover.h"
@@ -9,6 +10,7 @@
 #include "server/daemon/monitor/http_server.h"
 #include "server/daemon/monitor/monitor.h"
 #include "server/daemon/system/descriptors.h"
+#include "server/daemon/wire/io_threads.h"
 #include "server/memory/host_memory.h"
 #include "server/subcommand.h"
 
@@ -37,13 +39,13 @@ static const char USAGE[] =
 
 /* Takes no more clients than there are descriptors for. False when there are too few to work
  * with. */
-static bool share_descriptors(struct node_config *node, struct host_options *options,
-                              struct buffer *problem) {
-    uint64_t limit = descriptors_raise();
-    uint64_t for_http = options->monitor != NULL ? HTTP_DESCRIPTORS : 0;
+static bool share_descriptors(uint64_t limit, struct node_config *node,
+                              struct host_options *options, struct buffer *problem) {
+    uint64_t for_loops = (options->monitor != NULL ? HTTP_DESCRIPTORS : 0) +
+                         (uint64_t)options->io_threads * IO_THREAD_DESCRIPTORS;
     struct descriptor_shares shares;
-    if (limit < for_http ||
-        !descriptors_share(limit - for_http, node->member_count, node->clients_max, &shares)) {
+    if (limit < for_loops ||
+        !descriptors_share(limit - for_loops, node->member_count, node->clients_max, &shares)) {
         text_append(problem, "the system allows this process only ");
         text_append_u64(problem, limit);
         text_append(problem, " file descriptors: raise the limit (ulimit -n, LimitNOFILE=)");
@@ -97,7 +99,10 @@ static int run(const struct host_source *source, struct monitor *monitor, struct
                                    .directory = config->directory,
                                    .client_address = config->listen,
                                    .peer_address = config->listen_peers};
-    if (!share_descriptors(&node, &options, problem))
+    uint64_t descriptors = descriptors_raise();
+    if (!io_thread_count_choose(config, descriptors, &options.io_threads, problem))
+        return EXIT_USAGE;
+    if (!share_descriptors(descriptors, &node, &options, problem))
         return EXIT_FAILED;
     host_memory_reserve(MEMORY_RESERVE_BYTES);
     struct host *host = host_create(&options, problem);
@@ -105,6 +110,8 @@ static int run(const struct host_source *source, struct monitor *monitor, struct
         return EXIT_FAILED;
     print_start(config);
     print_memory(&config->node);
+    if (options.io_threads > 0)
+        note_report(NOTE_INFO, "threads for sockets and TLS: %u (io_threads)", options.io_threads);
     int code = host_run(host) == 0 ? EXIT_DONE : EXIT_FAILED;
     host_destroy(host);
     return code;

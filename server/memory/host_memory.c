@@ -3,7 +3,9 @@
 #include "server/last_words.h"
 
 #include <malloc.h>
+#include <pthread.h>
 #include <stdalign.h>
+#include <stdatomic.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -31,10 +33,11 @@ void host_memory_leave(void) {
 static bool recover(struct host_memory_pool *pool) {
     if (pool->reserve != NULL || pool->reserve_bytes == 0)
         return true;
-    pool->reserve = malloc(pool->reserve_bytes);
-    if (pool->reserve == NULL)
+    void *reserve = malloc(pool->reserve_bytes);
+    if (reserve == NULL)
         return false;
-    memset(pool->reserve, RESERVE_FILL, pool->reserve_bytes);
+    memset(reserve, RESERVE_FILL, pool->reserve_bytes);
+    pool->reserve = reserve;
     return true;
 }
 
@@ -89,18 +92,17 @@ bool host_memory_is_short(void) {
     return !recover(&process);
 }
 
-/* The pool that lends memory now: the one that is entered, or the process's. */
-static struct host_memory_pool *lender(void) {
-    return entered == NULL ? &process : entered;
-}
-
+/* True when a second attempt may succeed. Another thread may have given up the process's reserve
+ * just after the first: the lock waits until that memory is free. */
 static bool give_up_reserve(void) {
-    struct host_memory_pool *pool = lender();
-    if (pool->reserve == NULL)
-        return false;
-    free(pool->reserve);
-    pool->reserve = NULL;
-    return true;
+    static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
+    struct host_memory_pool *pool = entered == NULL ? &process : entered;
+    pthread_mutex_lock(&lock);
+    void *reserve = atomic_exchange(&pool->reserve, NULL);
+    bool may_help = reserve != NULL || (pool == &process && process.reserve_bytes > 0);
+    free(reserve);
+    pthread_mutex_unlock(&lock);
+    return may_help;
 }
 
 static _Noreturn void end(size_t wanted) {
@@ -137,10 +139,9 @@ static struct host_memory_block *obtain(size_t size, bool zeroed) {
     if (size > SIZE_MAX / 2)
         end(size);
     size_t whole = sizeof(struct host_memory_block) + size;
-    struct host_memory_block *block;
-    do
+    struct host_memory_block *block = zeroed ? calloc(1, whole) : malloc(whole);
+    if (block == NULL && give_up_reserve())
         block = zeroed ? calloc(1, whole) : malloc(whole);
-    while (block == NULL && give_up_reserve());
     if (block == NULL)
         end(size);
     link_block(block);
@@ -182,10 +183,9 @@ void *host_memory_resize(void *memory, size_t size) {
     if (size > SIZE_MAX / 2)
         end(size);
     struct host_memory_block *old = (struct host_memory_block *)memory - 1;
-    struct host_memory_block *block;
-    do
+    struct host_memory_block *block = try_resize(old, size);
+    if (block == NULL && give_up_reserve())
         block = try_resize(old, size);
-    while (block == NULL && give_up_reserve());
     if (block == NULL)
         end(size);
     return block + 1;

@@ -44,7 +44,7 @@ struct host_memory_block {
 
 struct host_memory_pool {
     struct host_memory_block blocks; /* a ring, with this as its seam */
-    void *reserve;                   /* null while it is given up */
+    void *_Atomic reserve;           /* null while it is given up */
     size_t reserve_bytes;
     size_t wanted; /* bytes that were asked for when memory ran out */
     jmp_buf door;  /* set by the function that enters */
@@ -72,7 +72,7 @@ void host_memory_enter(struct host_memory_pool *pool);
 void host_memory_leave(void);
 
 /* The same for a process without pools: keeps so much in reserve from now on, and up to 64 MiB of
- * pages that were freed. */
+ * pages that were freed. Any thread may allocate and spend the reserve; one calls these two. */
 void host_memory_reserve(size_t bytes);
 bool host_memory_is_short(void);
 

@@ -206,13 +206,50 @@ struct tls_context *tls_context_share(const struct tls_context *context) {
     struct tls_context *copy = malloc(sizeof *copy);
     CHECK(copy != NULL && SSL_CTX_up_ref(context->ssl) == 1);
     *copy = *context;
+    copy->authorities = (struct buffer){0};
+    buffer_append(&copy->authorities, buffer_bytes(&context->authorities));
     return copy;
 }
 
 void tls_context_close(struct tls_context *context) {
-    if (context != NULL)
-        SSL_CTX_free(context->ssl);
+    if (context == NULL)
+        return;
+    SSL_CTX_free(context->ssl);
+    buffer_deinit(&context->authorities);
     free(context);
+}
+
+struct tls_fingerprint tls_fingerprint_of(const X509 *certificate) {
+    struct tls_fingerprint fingerprint = {0};
+    CHECK(certificate == NULL ||
+          X509_digest(certificate, EVP_sha256(), fingerprint.bytes, NULL) == 1);
+    return fingerprint;
+}
+
+/* Later, handshakes in other threads may sort the list of authorities. */
+static void note_fingerprints(struct tls_context *context) {
+    context->certificate = tls_fingerprint_of(SSL_CTX_get0_certificate(context->ssl));
+    const STACK_OF(X509_OBJECT) *trusted =
+        X509_STORE_get0_objects(SSL_CTX_get_cert_store(context->ssl));
+    for (int i = 0; i < sk_X509_OBJECT_num(trusted); i++) {
+        const X509 *authority = X509_OBJECT_get0_X509(sk_X509_OBJECT_value(trusted, i));
+        struct tls_fingerprint fingerprint = tls_fingerprint_of(authority);
+        if (authority != NULL)
+            buffer_append(&context->authorities, bytes_of(&fingerprint, sizeof fingerprint));
+    }
+}
+
+bool tls_context_trusts(const struct tls_context *context, const struct tls_certificates *shown) {
+    size_t size = sizeof shown->their_authority;
+    for (size_t at = 0; at < context->authorities.size; at += size) {
+        if (memcmp(context->authorities.data + at, &shown->their_authority, size) == 0)
+            return true;
+    }
+    return !shown->has_theirs;
+}
+
+bool tls_context_shows(const struct tls_context *context, const struct tls_certificates *shown) {
+    return memcmp(&context->certificate, &shown->own, sizeof shown->own) == 0;
 }
 
 static void note_ends(struct tls_context *context, const STACK_OF(X509) * chain) {
@@ -266,6 +303,7 @@ static bool check_name(const X509 *certificate, struct bytes name, struct buffer
 bool tls_context_check_member(struct tls_context *context, struct bytes name,
                               struct setting_problem *problem) {
     problem->key = "certificate";
+    note_fingerprints(context);
     return verify(context, X509_PURPOSE_SSL_SERVER, &problem->why) &&
            verify(context, X509_PURPOSE_SSL_CLIENT, &problem->why) &&
            check_name(SSL_CTX_get0_certificate(context->ssl), name, &problem->why);

@@ -17,11 +17,23 @@ struct tls_files {
     const char *authority;         /* null: the system's authorities */
 };
 
+struct tls_fingerprint {
+    uint8_t bytes[32]; /* SHA-256 of a certificate */
+};
+
+/* What a handshake has shown, as values that any thread may keep. */
+struct tls_certificates {
+    bool has_theirs;
+    struct tls_fingerprint their_authority, own;
+};
+
 struct tls_context {
     SSL_CTX *ssl;
     /* Seconds since 1970, set by tls_context_check_member(). The authority is the one that has
      * signed the certificate. */
     int64_t certificate_ends, authority_ends;
+    struct tls_fingerprint certificate; /* set there too, */
+    struct buffer authorities;          /* and the fingerprints of all that are trusted */
 };
 
 struct tls_context *tls_context_open(const struct tls_files *files,
@@ -33,12 +45,19 @@ MUST_USE bool tls_context_check_member(struct tls_context *context, struct bytes
 struct tls_context *tls_context_share(const struct tls_context *context);
 /* Takes null. */
 void tls_context_close(struct tls_context *context);
+/* Of a member's context. False when the other side's certificate is from an authority that it does
+ * not have. Checks no signature again: a reload asks this of every connection. */
+bool tls_context_trusts(const struct tls_context *context, const struct tls_certificates *shown);
+/* Whether this side has shown the certificate that the context has. */
+bool tls_context_shows(const struct tls_context *context, const struct tls_certificates *shown);
 
 /* The first one in a PEM file. Null, with a sentence, when there is none. */
 X509 *tls_read_certificate(const char *path, struct buffer *why);
 EVP_PKEY *tls_read_key(const char *path, struct buffer *why);
 /* The common name and the DNS names, each as buffer_put_bytes() writes it. */
 void tls_put_names(const X509 *certificate, struct buffer *to);
+/* Zeros for null. */
+struct tls_fingerprint tls_fingerprint_of(const X509 *certificate);
 /* Seconds since 1970. */
 int64_t tls_end_of(const X509 *certificate);
 /* "2031-05-04 12:00 UTC" */

@@ -302,32 +302,21 @@ void tls_session_end(struct tls_session *session) {
 
 /* --- certificates ----------------------------------------------------------------------------- */
 
-bool tls_session_has_certificate(const struct tls_session *session) {
+static bool has_certificate(const struct tls_session *session) {
     return SSL_get0_peer_certificate(session->ssl) != NULL;
 }
 
 void tls_session_put_names(const struct tls_session *session, struct buffer *to) {
-    if (tls_session_has_certificate(session))
+    if (has_certificate(session))
         tls_put_names(SSL_get0_peer_certificate(session->ssl), to);
 }
 
-/* Checks no signature again: a reload asks this of every connection. */
-bool tls_session_is_trusted_by(const struct tls_session *session,
-                               const struct tls_context *context) {
-    if (!tls_session_has_certificate(session))
-        return true;
-    const STACK_OF(X509) *chain = SSL_get0_verified_chain(session->ssl);
-    const X509 *anchor = sk_X509_value(chain, sk_X509_num(chain) - 1);
-    const STACK_OF(X509_OBJECT) *trusted =
-        X509_STORE_get0_objects(SSL_CTX_get_cert_store(context->ssl));
-    for (int i = 0; anchor != NULL && i < sk_X509_OBJECT_num(trusted); i++) {
-        const X509 *authority = X509_OBJECT_get0_X509(sk_X509_OBJECT_value(trusted, i));
-        if (authority != NULL && X509_cmp(authority, anchor) == 0)
-            return true;
+struct tls_certificates tls_session_certificates(const struct tls_session *session) {
+    struct tls_certificates shown = {.has_theirs = has_certificate(session),
+                                     .own = tls_fingerprint_of(SSL_get_certificate(session->ssl))};
+    if (shown.has_theirs) {
+        const STACK_OF(X509) *chain = SSL_get0_verified_chain(session->ssl);
+        shown.their_authority = tls_fingerprint_of(sk_X509_value(chain, sk_X509_num(chain) - 1));
     }
-    return false;
-}
-
-bool tls_session_has_shown(const struct tls_session *session, const struct tls_context *context) {
-    return X509_cmp(SSL_get_certificate(session->ssl), SSL_CTX_get0_certificate(context->ssl)) == 0;
+    return shown;
 }

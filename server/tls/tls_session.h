@@ -49,11 +49,7 @@ void tls_session_end(struct tls_session *session);
 
 /* Of the other side, as tls_put_names(); nothing when it has shown no certificate. */
 void tls_session_put_names(const struct tls_session *session, struct buffer *to);
-bool tls_session_has_certificate(const struct tls_session *session);
-/* False when the other side's certificate is from an authority that `context` does not have. */
-bool tls_session_is_trusted_by(const struct tls_session *session,
-                               const struct tls_context *context);
-/* Whether this side has shown the certificate that `context` has. */
-bool tls_session_has_shown(const struct tls_session *session, const struct tls_context *context);
+/* After the handshake. */
+struct tls_certificates tls_session_certificates(const struct tls_session *session);
 
 #endif

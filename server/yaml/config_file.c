@@ -25,12 +25,14 @@ static const cyaml_schema_field_t MEMBER_FIELDS[] = {
 
 /* Left out by accident, secrets and TLS would leave a node open. */
 #define TLS_SETTING(group, key, ...) CONFIG_VITAL_TEXT(tls_texts, #key, key),
+/* NOLINTBEGIN(bugprone-macro-parentheses): the keys name members. */
 #define SECRET(structure, key)                                                                     \
     CONFIG_VITAL_TEXT(structure, #key, key.text),                                                  \
         CONFIG_VITAL_TEXT(structure, #key "_file", key.file),                                      \
         CONFIG_VITAL_TEXT(structure, #key "_env", key.env)
 #define USER_SECRET(key)                                                                           \
     SECRET(user_file, key), CONFIG_VITAL_TEXT(user_file, #key "_sha256", key.sha256)
+/* NOLINTEND(bugprone-macro-parentheses) */
 
 static const cyaml_schema_value_t WORD = {
     CYAML_VALUE_STRING(CYAML_FLAG_POINTER, char, 1, USER_PATTERN_BYTES_MAX)};

@@ -25,6 +25,9 @@
       "where clients reach the node, if not as `members` or `listen` say")                         \
     X(advertise_peers, DAEMON_TEXT, "", "--advertise-peers HOST:PORT", DAEMON_OWN,                 \
       "the same for the other nodes")                                                              \
+    X(io_threads, DAEMON_COUNT(IO_THREADS_MAX), "auto", "--io-threads COUNT", 0,                   \
+      "threads for sockets and TLS; with 0 the engine's thread does that too. `auto` follows the " \
+      "cores available")                                                                           \
     X(log_format, SETTING_CHOICE(log_format, "text, json"), "text", "--log-format FORMAT",         \
       DAEMON_RELOADED, "`text`, or `json` for one object a line")
 
@@ -34,11 +37,16 @@ enum daemon_trait {
     DAEMON_VITAL = 4,    /* may be left out, but not by a null */
 };
 
+enum { IO_THREADS_MAX = 16 };
 enum log_format { LOG_FORMAT_TEXT, LOG_FORMAT_JSON };
 
 /* Null when it has no default and is not set. */
 #define FIELD_OF_DAEMON_TEXT const char *
 #define ROW_OF_DAEMON_TEXT ROW_OF_SETTING_TEXT
+/* A number, or DAEMON_AUTO. */
+#define FIELD_OF_DAEMON_COUNT(to) uint32_t
+#define ROW_OF_DAEMON_COUNT(to) ROW_OF_SETTING_NUMBER(0, to), .besides = "auto"
+#define DAEMON_AUTO UINT32_MAX
 
 #define DAEMON_AS_FIELD(key, type, ...) FIELD_OF_##type key;
 #define DAEMON_AS_TEXT(key, ...) const char *key;

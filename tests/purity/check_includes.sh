@@ -45,7 +45,7 @@ coordinator/operation listing/listing listing/key_page admin/admin dispatch/disp
 client/clients"
 # The folders of the server, lowest first. All may include the headers in server/ itself.
 SERVER_FOLDERS="text options yaml release recording memory files library log tls client plan
-daemon/system daemon/config daemon/join daemon/monitor daemon/host daemon
+daemon/system daemon/config daemon/join daemon/monitor daemon/wire daemon/host daemon
 tools tools/store tools/cluster/view tools/cluster/change tools/cluster/status
 tools/cluster/probe tools/cluster tools/backup"
 # Files that call each other in a circle can only be understood together.

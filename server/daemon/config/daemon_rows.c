@@ -1,5 +1,6 @@
 #include "server/daemon/config/daemon_rows.h"
 
+#include "engine/base/text.h"
 #include "server/yaml/config_file.h"
 
 #include <stdio.h>
@@ -24,11 +25,16 @@ static const char *text_in(const void *texts, size_t at) {
     return text;
 }
 
-static bool read_row(const struct daemon_row *row, const char *text, struct server_config *config,
+bool daemon_row_read(const struct daemon_row *row, const char *text, struct server_config *config,
                      struct setting_problem *problem) {
     struct setting_row alone = row->setting;
     if (alone.kind == SETTING_IS_TEXT) {
         memcpy((char *)config + alone.at, &text, sizeof text);
+        return true;
+    }
+    CHECK(text != NULL); /* all but texts have a default */
+    if (alone.besides != NULL && text_equal_ignoring_case(bytes_of_text(text), alone.besides)) {
+        memcpy((char *)config + alone.at, &(uint32_t){DAEMON_AUTO}, sizeof(uint32_t));
         return true;
     }
     alone.text_at = 0;
@@ -43,7 +49,7 @@ void daemon_rows_apply(struct server_config *config, const struct server_overrid
         if (given == NULL && row->setting.value[0] != 0)
             given = row->setting.value;
         struct setting_problem refused = {0};
-        if (!read_row(row, given, config, &refused))
+        if (!daemon_row_read(row, given, config, &refused))
             config_refuse_setting(problem, text, flag != NULL ? "--" : "", &refused);
     }
 }

@@ -16,6 +16,8 @@ struct daemon_row {
 enum { DAEMON_SETTINGS(DAEMON_AS_NUMBER) DAEMON_ROW_COUNT };
 extern const struct daemon_row DAEMON_ROWS[DAEMON_ROW_COUNT];
 
+MUST_USE bool daemon_row_read(const struct daemon_row *row, const char *text,
+                              struct server_config *config, struct setting_problem *problem);
 /* Sets each field from its flag, else from the file, else to its default. The file may be null;
  * `text` is the file's, for the line of a problem. */
 void daemon_rows_apply(struct server_config *config, const struct server_overrides *flags,

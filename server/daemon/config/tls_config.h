@@ -23,4 +23,10 @@ struct tls_config_source {
 void tls_config_load(struct tls_config *config, const struct tls_config_source *source,
                      struct config_problem *problem);
 
+/* Whether a link that was accepted may go without TLS. */
+static inline bool tls_config_allows_plain(const struct tls_config *config, bool is_client) {
+    return is_client ? config->settings.clients == TLS_CLIENTS_ACCEPT
+                     : config->settings.peers != TLS_PEERS_REQUIRE;
+}
+
 #endif

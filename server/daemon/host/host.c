@@ -101,7 +101,7 @@ static void flush_recording(struct host *host) {
 
 static void on_prepare(uv_prepare_t *prepare) {
     struct host *host = prepare->data;
-    host_read_resumed_links(host);
+    host_serve_line(host);
     host_end_lost_links(host);
     settle(host);
     flush_recording(host);
@@ -110,8 +110,7 @@ static void on_prepare(uv_prepare_t *prepare) {
         uv_stop(&host->loop);
     else
         host_set_timer(host);
-    host->polls++;
-    host->poll_began_milliseconds = uv_hrtime() / 1000000;
+    io_threads_begin_poll(host->io);
 }
 
 static void start_handles(struct host *host) {
@@ -150,18 +149,19 @@ struct host *host_create(const struct host_options *options, struct buffer *prob
     struct host *host = calloc(1, sizeof *host);
     CHECK(host != NULL);
     host->directory.descriptor = host->directory.lock_descriptor = -1;
-    host->read_buffer = malloc(HOST_READ_BYTES);
-    CHECK(host->read_buffer != NULL);
     CHECK(uv_loop_init(&host->loop) == 0);
     start_handles(host);
     host->resolver = resolver_create(&host->loop, host_on_resolved, host);
     notes_set_level(options->node->note_level);
     host->patience_milliseconds = options->node->request_timeout.nanoseconds / 1000000 + 1;
-    host->keepalive = options->node->tcp_keepalive;
+    host->windows_bytes = options->node->memory_bytes_max / HOST_WINDOWS_MEMORY_SHARE;
+    host->io = io_threads_create(&host->loop, options->node->tcp_keepalive,
+                                 (struct wire_receiver){host_take_report, host});
     host->source = options->source;
     host->monitor = options->monitor;
+    bool has_threads = io_threads_start(host->io, options->io_threads, problem);
     host_tls_open(host, options);
-    if (!create_node(host, options, problem) ||
+    if (!has_threads || !create_node(host, options, problem) ||
         !store_directory_open(&host->directory, options->directory, problem) ||
         !host_listen(host, LINK_CLIENT, options->client_address, problem) ||
         !host_listen(host, LINK_PEER, options->peer_address, problem)) {
@@ -190,7 +190,7 @@ static void close_handle(uv_handle_t *handle, void *context) {
 
 void host_destroy(struct host *host) {
     host_stop_listening(host);
-    host_close_all_links(host);
+    io_threads_stop(host->io);
     resolver_destroy(host->resolver);
     uv_walk(&host->loop, close_handle, NULL);
     uv_run(&host->loop, UV_RUN_DEFAULT);
@@ -199,15 +199,11 @@ void host_destroy(struct host *host) {
     host_close_files(host);
     host_tls_close(host);
     recording_writer_close(host->recording);
-    node_destroy(host->node);
+    if (host->node != NULL)
+        node_destroy(host->node);
     effects_deinit(&host->effects);
-    id_map_deinit(&host->links);
-    LIST_DEINIT(&host->dirty);
-    LIST_DEINIT(&host->paused);
-    LIST_DEINIT(&host->resumed);
-    LIST_DEINIT(&host->line);
-    LIST_DEINIT(&host->lost);
+    host_destroy_links(host);
+    io_threads_destroy(host->io);
     LIST_DEINIT(&host->writes);
-    free(host->read_buffer);
     free(host);
 }

@@ -2,7 +2,7 @@
  *
  *     one turn of the loop:
  *
- *     bytes, connects, timers --> node_step() --> effects --> sends: gathered by link
+ *     input of links, timers ---> node_step() --> effects --> sends: gathered by link
  *                                     ^                       writes: done at once
  *                                     |                       reads, syncs: to the thread pool
  *                                     '--- outcomes ------------------'
@@ -10,6 +10,8 @@
  *
  * Gathering is what makes the server fast: with many clients, one turn of the loop takes requests
  * from all of them, and then makes one log write, one send per peer and one send per client.
+ *
+ * The sockets are read and written in server/daemon/wire/, on this loop or by I/O threads.
  *
  *     struct host *host = host_create(&options, &problem);   // null: with a sentence
  *     int code = host_run(host);                             // until SIGTERM, SIGINT or a failure
@@ -40,6 +42,7 @@ struct host_options {
     struct monitor *monitor;    /* may be null; it outlives the host */
     const char *record_path;    /* null: the node is not recorded */
     uint64_t record_bytes_max;
+    uint32_t io_threads;
     uint32_t files_max;         /* of the store, open at once */
 };
 

@@ -15,32 +15,33 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-enum { ACCEPTS_PER_TURN_MAX = 64, PAUSE_MILLISECONDS = 100 };
+enum { ACCEPTS_PER_TURN_MAX = 64, PAUSE_MILLISECONDS = 100, CLOSES_AHEAD_MAX = 16 };
 
-static void tell_node(struct host_link *link, enum link_role role) {
-    char remote[ADDRESS_TEXT_SIZE];
-    address_of_peer(&link->socket, remote);
+static void take(struct host_listener *listener, int descriptor,
+                 const struct sockaddr_storage *remote) {
+    struct host *host = listener->host;
+    bool is_client = listener->role == LINK_CLIENT;
+    struct host_link *link =
+        host_create_link(host, (struct link_id){2 * ++host->links_accepted}, is_client);
+    link->connected = true;
+    address_text(remote, link->remote);
+    host_order(link, is_client ? WIRE_TAKE_CLIENT : WIRE_TAKE_PEER, (uint64_t)descriptor,
+               (struct bytes){0});
     struct event event = {.kind = EVENT_LINK_ACCEPTED,
                           .link = link->id,
-                          .role = role,
-                          .remote = bytes_of_text(remote)};
-    host_step(link->host, &event);
+                          .role = listener->role,
+                          .remote = bytes_of_text(link->remote)};
+    host_step(host, &event);
+    host_begin_reading(link);
 }
 
-static void take(struct host_listener *listener, int descriptor) {
-    struct host *host = listener->host;
-    struct host_link *link = host_create_link(host, (struct link_id){2 * ++host->links_accepted});
-    if (uv_tcp_open(&link->socket, descriptor) != 0) {
-        close(descriptor);
-        host_forget_link(link);
+/* The node counts a link as gone when it has closed it. If I/O threads fell behind with that, a
+ * flood of connections would take the store's descriptors. */
+static void await_closes(struct host *host) {
+    if (host->closes < CLOSES_AHEAD_MAX)
         return;
-    }
-    host_socket_keep_alive(descriptor, host->keepalive);
-    link->is_client = listener->role == LINK_CLIENT;
-    if (link->is_client)
-        link->kept = HOST_KEPT_CLIENT_BYTES;
-    host_begin_link(link);
-    tell_node(link, listener->role);
+    host->closes = 0;
+    io_threads_catch_up(host->io, (struct duration){0});
 }
 
 static void on_knock(uv_poll_t *poll, int status, int events);
@@ -68,10 +69,13 @@ static void on_knock(uv_poll_t *poll, int status, int events) {
     (void)events;
     struct host_listener *listener = poll->data;
     for (int i = 0; i < ACCEPTS_PER_TURN_MAX && listener->descriptor >= 0; i++) {
-        int descriptor = accept4(listener->descriptor, NULL, NULL, SOCK_NONBLOCK | SOCK_CLOEXEC);
+        await_closes(listener->host);
+        struct sockaddr_storage remote = {0};
+        int descriptor = accept4(listener->descriptor, (struct sockaddr *)&remote,
+                                 &(socklen_t){sizeof remote}, SOCK_NONBLOCK | SOCK_CLOEXEC);
         if (descriptor >= 0) {
             listener->is_troubled = false;
-            take(listener, descriptor);
+            take(listener, descriptor, &remote);
         } else if (errno == EAGAIN) {
             return;
         } else if (listeners_must_pause(errno)) {

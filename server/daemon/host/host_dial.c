@@ -8,47 +8,28 @@
 
 #include <stdlib.h>
 
-static void on_connected(uv_connect_t *connect, int status);
-
-static bool begin_connect(struct host_link *link, const struct sockaddr_storage *address) {
-    link->connect.data = link;
-    return uv_tcp_connect(&link->connect, &link->socket, (const struct sockaddr *)address,
-                          on_connected) == 0;
+static void dial(struct host_link *link, const struct sockaddr_storage *address) {
+    address_text(address, link->remote);
+    host_order(link, WIRE_DIAL, 0, bytes_of(address, sizeof *address));
 }
 
-/* A socket is good for one attempt, so each further one gets a new link under the same id. */
-static void try_next(struct host_link *link) {
+/* A socket is good for one attempt, so each further one gets a new wire under the same id. */
+void host_dial_next(struct host_link *link) {
     struct host_attempts *attempts = link->attempts;
-    while (attempts != NULL && attempts->tried < attempts->addresses.count &&
-           !link->close_after_output) {
-        if (attempts->tried > 0) {
-            link->attempts = NULL;
-            host_forget_link(link);
-            link = host_create_link(link->host, link->id);
-            link->attempts = attempts;
-        }
-        if (begin_connect(link, &attempts->addresses.items[attempts->tried++]))
-            return;
+    if (attempts == NULL || attempts->tried == attempts->addresses.count) {
+        host_lose_link(link);
+        return;
     }
-    host_lose_link(link);
+    host_order(link, WIRE_CLOSE, 0, (struct bytes){0});
+    dial(link, &attempts->addresses.items[attempts->tried++]);
 }
 
-static void on_connected(uv_connect_t *connect, int status) {
-    struct host_link *link = connect->data;
-    if (link->is_closed || status == UV_ECANCELED)
-        return;
-    if (status < 0) {
-        try_next(link);
-        return;
-    }
+void host_take_connected(struct host_link *link) {
+    link->connected = true;
     if (link->attempts != NULL)
         resolver_prefer(link->host->resolver, link->attempts->host,
                         link->attempts->first + link->attempts->tried - 1);
-    host_begin_link(link);
-    if (host_tls_dial(link))
-        return;
-    struct event event = {.kind = EVENT_LINK_OPENED, .link = link->id};
-    host_step(link->host, &event);
+    host_begin_reading(link);
 }
 
 static void note_news(const struct resolver_answer *answer) {
@@ -73,27 +54,28 @@ void host_on_resolved(void *context, const struct resolver_answer *answer) {
     if (answer->is_news)
         note_news(answer);
     struct host_link *link = id_map_get(&host->links, answer->tag);
-    if (link == NULL || link->close_after_output)
+    if (link == NULL)
         return; /* the node has given it up */
     link->attempts = malloc(sizeof *link->attempts);
     CHECK(link->attempts != NULL);
     *link->attempts =
         (struct host_attempts){.addresses = *answer->addresses, .first = answer->first};
     memcpy(link->attempts->host, answer->host, strlen(answer->host) + 1);
-    try_next(link);
+    host_dial_next(link);
 }
 
 void host_connect(struct host *host, struct link_id id, struct bytes address) {
-    struct host_link *link = host_create_link(host, id);
+    struct host_link *link = host_create_link(host, id, false);
     char text[ADDRESS_TEXT_SIZE], name[ADDRESS_TEXT_SIZE];
     size_t size = address.size < sizeof text - 1 ? address.size : sizeof text - 1;
     memcpy(text, address.data, size);
     text[size] = 0;
     int port;
     struct sockaddr_storage numeric = {0};
-    bool is_address = address_split(text, name, &port);
-    if (is_address && !address_parse(name, port, &numeric))
-        resolver_ask(host->resolver, name, port, id.value);
-    else if (!is_address || !begin_connect(link, &numeric))
+    if (!address_split(text, name, &port))
         host_lose_link(link);
+    else if (address_parse(name, port, &numeric))
+        dial(link, &numeric);
+    else
+        resolver_ask(host->resolver, name, port, id.value);
 }

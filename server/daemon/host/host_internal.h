@@ -8,20 +8,14 @@
 #include "server/daemon/host/host.h"
 #include "server/daemon/host/host_tls.h"
 #include "server/daemon/system/resolver.h"
+#include "server/daemon/wire/io_threads.h"
 #include "server/files/store_directory.h"
 
 #include <uv.h>
 
 enum {
-    HOST_READ_BYTES = 1 << 16,         /* taken from a socket at once, and 32 times in a turn */
-    HOST_KEPT_BYTES = 1 << 20,         /* an empty buffer of a link that is larger is given back, */
-    HOST_KEPT_CLIENT_BYTES = 16 << 10, /* a client's much sooner: there are thousands */
-    HOST_WRITE_BYTES = 1 << 20, /* given to a slow socket at once, so that the node hears of its
-                                  * progress */
     HOST_SETTLE_NANOSECONDS = 250000, /* for completions that lead to further ones */
-    HOST_DRAINED_BYTES =
-        1 << 16, /* the node is told when so many bytes have left: more often would cost more than
-                  * it helps */
+    HOST_WINDOWS_MEMORY_SHARE = 32,   /* the part of limits.memory for clients' windows */
     HOST_LOST_PER_TURN_MAX = 64, /* links that are ended: their sockets take the kernel some time */
     HOST_LONG_WRITE_BYTES = 128 << 10,       /* made by another thread, while the node goes on */
     HOST_LOG_AHEAD_BYTES = 128 << 10,        /* in the page cache ahead of the log, at least */
@@ -52,35 +46,31 @@ struct host_attempts {
     uint32_t first, tried;
 };
 
+/* Its socket and its TLS are a wire (server/daemon/wire/wire_message.h). */
 struct host_link {
-    uv_tcp_t socket; /* first: its address is the link's */
     struct host *host;
     struct link_id id;
-    struct buffer output;  /* gathered in this turn */
-    struct buffer writing; /* what libuv is still writing, a slice at a time */
-    size_t kept;           /* bytes of buffers that stay while they are empty */
-    size_t written, slice; /* bytes of that which are gone; which libuv has now */
-    uv_write_t write;
-    uv_connect_t connect;
-    struct host_attempts *attempts; /* null unless it was dialled by name */
-    struct link_tls *tls;           /* null: plain text, so far */
-    bool is_secured;                /* its TLS handshake has succeeded */
-    bool is_sniffed;                /* its first bytes have shown whether it has TLS */
-    uint8_t sniffed;                /* until then: bytes that were held back */
-    bool has_heard;                 /* the node has got bytes from it */
-    bool input_has_ended;
+    uint32_t lane; /* of its wire */
     bool is_client, is_dialled;
     bool connected;
-    bool is_dirty; /* in the host's list of links to flush */
-    bool is_writing;
+    char remote[ADDRESS_NUMERIC_SIZE];
+    struct host_attempts *attempts; /* null unless it was dialled by name */
+    struct link_tls tls;
+
+    uint64_t received, allowed; /* bytes that its wire has read so far; that it may */
+    size_t window;              /* by how much that was ahead when it was last raised */
+    struct buffer held;         /* received, and not yet given to the node */
+    bool has_heard;             /* it has received something */
+    bool is_paused;             /* in the host's list of links that wait for the node */
+    struct instant lined_up;    /* a client whose held bytes wait their turn; zero: they do not */
+    bool input_has_ended;       /* behind the held bytes, */
+    struct duration silence;    /* after so much silence */
+
+    uint64_t sent;
     bool close_after_output;
-    bool is_overdue;            /* has been closing for as long as a request may take */
-    uint64_t undrained;         /* bytes sent of which the node was not told that they are gone */
-    uint64_t unwatched_at_poll; /* host->polls when it last sent, or was not being read */
-    bool is_paused;             /* not read: the node has enough of it for now */
-    struct instant lined_up;    /* a client that waits to be read; zero: it does not */
-    bool is_lost;               /* the other side is gone: in the host's list of such links */
-    bool is_closed;             /* uv_close() was called */
+    bool is_overdue; /* has been closing for as long as a request may take */
+    bool is_lost;    /* the other side is gone: in the host's list of such links */
+    bool is_closed;  /* its memory stays until the links are flushed */
 };
 
 struct host_listener {
@@ -106,7 +96,6 @@ struct host {
     int alarm_descriptor;
     uv_timer_t sweep; /* for links whose last output is not taken */
     uint64_t patience_milliseconds;
-    struct duration keepalive;
     uv_prepare_t prepare;
     uv_check_t check;
     uv_signal_t signals[HOST_SIGNALS];
@@ -117,16 +106,17 @@ struct host {
     struct host_report report;
     struct instant report_is_due;
 
+    struct io_threads *io;
     struct id_map links;
     uint64_t links_accepted;
-    uint64_t polls, poll_began_milliseconds; /* of the loop so far; when the last one began */
-    LIST_OF(struct host_link *) dirty;
+    uint32_t client_count;
+    uint32_t closes;        /* that were ordered since the I/O threads last caught up with them */
+    uint64_t windows_bytes; /* for all clients together */
+    LIST_OF(struct host_link *) forgotten;
     LIST_OF(struct link_id) paused, lost;
-    LIST_OF(struct link_id) resumed; /* no longer paused, with input left in their TLS sessions */
     LIST_OF(struct link_id) line;    /* clients with input that an earlier turn had no time for */
     struct instant clients_until;    /* in this turn; zero: none has been read yet */
     struct instant line_waits_since; /* the end of its last turn, or its beginning */
-    uint8_t *read_buffer;
 
     LIST_OF(struct pool_operation *) writes; /* in the thread pool, or waiting for it; in order */
     uint32_t in_pool;                        /* operations in the thread pool */
@@ -162,44 +152,37 @@ MUST_USE bool host_listen(struct host *host, enum link_role role, const char *ad
                           struct buffer *problem);
 void host_stop_listening(struct host *host);
 
-/* --- host_socket.c */
-/* An interval of 0 changes nothing. */
-void host_socket_keep_alive(int descriptor, struct duration interval);
-/* The other side has closed its sending side: for how long no data had passed before that. */
-struct duration host_socket_silence_before_end(int descriptor);
-/* Since the last data has arrived. */
-uint32_t host_socket_milliseconds_since_data(int descriptor);
-
 /* --- host_dial.c */
 void host_connect(struct host *host, struct link_id id, struct bytes address);
 void host_on_resolved(void *context, const struct resolver_answer *answer);
+/* Its attempt has failed: tries its next address, or loses it. */
+void host_dial_next(struct host_link *link);
+void host_take_connected(struct host_link *link);
 
 /* --- host_read.c */
-/* Its socket is connected: reads from now on. */
-void host_begin_link(struct host_link *link);
-size_t host_wanted_bytes(const struct host_link *link);
-void host_give_bytes(struct host_link *link, struct bytes bytes);
-void host_end_input(struct host_link *link, struct duration silence);
-void host_pause_link(struct host_link *link);
-/* Reads on from links of which the node wants bytes again. */
+void host_begin_reading(struct host_link *link);
+void host_take_bytes(struct host_link *link, struct bytes bytes);
+void host_take_end(struct host_link *link, struct duration silence);
+/* Goes on with links of which the node wants bytes again. */
 void host_resume_links(struct host *host);
-/* Begins a turn with the input that no socket announces: in TLS sessions, and of the line. */
-void host_read_resumed_links(struct host *host);
+/* Once in each turn. */
+void host_serve_line(struct host *host);
 
 /* --- host_links.c */
-struct host_link *host_create_link(struct host *host, struct link_id id);
+struct host_link *host_create_link(struct host *host, struct link_id id, bool is_client);
+void host_order(struct host_link *link, enum wire_order order, uint64_t number, struct bytes bytes);
+/* A struct wire_receiver for the host. */
+void host_take_report(void *context, const struct wire_message *report);
 /* The other side is gone. The node hears of it in one of the next turns, never within this call. */
 void host_lose_link(struct host_link *link);
 /* Closes some of the links that were lost, and tells the node, unless it closed them itself. */
 void host_end_lost_links(struct host *host);
-void host_forget_link(struct host_link *link);
-/* It is to be flushed at the end of the turn. */
-void host_mark_dirty(struct host_link *link);
 void host_send(struct host *host, struct link_id id, struct bytes bytes);
 /* After what was sent has left; with `drops` at once. */
 void host_close_link(struct host *host, struct link_id id, bool drops);
 void host_flush_links(struct host *host);
-void host_close_all_links(struct host *host);
+/* When their wires are closed. */
+void host_destroy_links(struct host *host);
 
 /* --- host_files.c */
 void host_perform_disk(struct host *host, const struct effect *effect);

@@ -1,4 +1,4 @@
-/* Links that are open: one gathered write per link and turn, and their end.
+/* The host's side of each link: orders for its wire, the wire's reports, and its end.
  *
  * A thousand clients may leave in the same instant, and the kernel takes some twenty microseconds
  * to close each socket. So a turn ends a few of the links that were lost, and the other clients are
@@ -8,33 +8,49 @@
 
 #include <stdlib.h>
 
-static void on_link_closed(uv_handle_t *handle) {
-    struct host_link *link = (struct host_link *)handle;
-    buffer_deinit(&link->output);
-    buffer_deinit(&link->writing);
-    if (link->tls != NULL)
-        tls_session_close(link->tls->session);
-    free(link->tls);
+void host_order(struct host_link *link, enum wire_order order, uint64_t number,
+                struct bytes bytes) {
+    const struct wire_message message = {
+        .order = order, .link = link->id, .number = number, .bytes = bytes};
+    io_threads_order(link->host->io, link->lane, &message);
+}
+
+struct host_link *host_create_link(struct host *host, struct link_id id, bool is_client) {
+    struct host_link *link = calloc(1, sizeof *link);
+    CHECK(link != NULL);
+    link->host = host;
+    link->id = id;
+    link->lane = io_threads_next_lane(host->io);
+    link->is_dialled = id.value % 2 == 1;
+    link->is_client = is_client;
+    host->client_count += is_client;
+    id_map_put(&host->links, id.value, link);
+    return link;
+}
+
+static void destroy_link(struct host_link *link) {
+    buffer_deinit(&link->held);
     free(link->attempts);
     free(link);
 }
 
-void host_forget_link(struct host_link *link) {
-    if (link->is_closed)
-        return;
+static void forget_link(struct host_link *link) {
+    struct host *host = link->host;
+    CHECK(id_map_remove(&host->links, link->id.value) == link);
     link->is_closed = true;
     if (link->has_heard)
         host_tls_count_plain(link, false);
-    id_map_remove(&link->host->links, link->id.value);
-    if (!link->is_dirty) /* the flush closes those that are still in its list */
-        uv_close((uv_handle_t *)&link->socket, on_link_closed);
+    host->client_count -= link->is_client;
+    host->closes += !link->close_after_output;
+    host_order(link, WIRE_CLOSE, 0, (struct bytes){0});
+    /* NOLINTNEXTLINE(bugprone-sizeof-expression): the items are pointers. */
+    *LIST_ADD(&host->forgotten) = link; /* those who gave the node this step still look at it */
 }
 
 void host_lose_link(struct host_link *link) {
     if (link->is_closed || link->is_lost)
         return;
     link->is_lost = true;
-    uv_read_stop((uv_stream_t *)&link->socket);
     *LIST_ADD(&link->host->lost) = link->id;
 }
 
@@ -43,7 +59,7 @@ static void end_lost_link(struct host *host, struct link_id id) {
     if (link == NULL)
         return; /* the node has closed it meanwhile */
     bool node_knows = link->close_after_output;
-    host_forget_link(link);
+    forget_link(link);
     if (!node_knows) {
         struct event event = {.kind = EVENT_LINK_CLOSED, .link = id};
         host_step(host, &event);
@@ -63,44 +79,19 @@ void host_end_lost_links(struct host *host) {
             host->lost.count * sizeof host->lost.items[0]);
 }
 
-struct host_link *host_create_link(struct host *host, struct link_id id) {
-    struct host_link *link = calloc(1, sizeof *link);
-    CHECK(link != NULL);
-    link->host = host;
-    link->id = id;
-    link->is_dialled = id.value % 2 == 1;
-    link->kept = HOST_KEPT_BYTES;
-    uv_tcp_init(&host->loop, &link->socket);
-    id_map_put(&host->links, id.value, link);
-    return link;
-}
-
-void host_mark_dirty(struct host_link *link) {
-    if (link->is_dirty)
-        return;
-    link->is_dirty = true;
-    *LIST_ADD(&link->host->dirty) = link;
-}
-
 void host_send(struct host *host, struct link_id id, struct bytes bytes) {
     struct host_link *link = id_map_get(&host->links, id.value);
     if (link == NULL || link->is_lost)
         return; /* the node will be told */
-    if (link->tls != NULL) {
-        tls_session_send(link->tls->session, bytes);
-        link->tls->active_at = uv_now(&host->loop);
-    } else {
-        buffer_append(&link->output, bytes);
-    }
-    link->undrained += bytes.size;
-    host_mark_dirty(link);
+    link->sent += bytes.size;
+    host_order(link, WIRE_SEND, 0, bytes);
 }
 
 /* A link whose other side does not take its last output is closed after a while, because others
  * need its descriptor and its memory. */
 static void on_sweep(uv_timer_t *sweep) {
     struct host *host = sweep->data;
-    struct buffer overdue = {0}; /* ids */
+    LIST_OF(struct link_id) overdue = {0};
     size_t position = 0;
     uint64_t id;
     bool some_left = false;
@@ -109,14 +100,12 @@ static void on_sweep(uv_timer_t *sweep) {
         if (!link->close_after_output)
             continue;
         if (link->is_overdue)
-            buffer_append(&overdue, bytes_of(&id, sizeof id));
+            *LIST_ADD(&overdue) = link->id;
         link->is_overdue = some_left = true;
     }
-    for (size_t i = 0; i < overdue.size; i += sizeof id) {
-        memcpy(&id, overdue.data + i, sizeof id);
-        host_forget_link(id_map_get(&host->links, id));
-    }
-    buffer_deinit(&overdue);
+    for (uint32_t i = 0; i < overdue.count; i++)
+        forget_link(id_map_get(&host->links, overdue.items[i].value));
+    LIST_DEINIT(&overdue);
     if (some_left)
         uv_timer_start(sweep, on_sweep, host->patience_milliseconds, 0);
 }
@@ -125,148 +114,95 @@ void host_close_link(struct host *host, struct link_id id, bool drops) {
     struct host_link *link = id_map_get(&host->links, id.value);
     if (link == NULL)
         return;
-    if (drops || link->is_lost) {
-        host_forget_link(link);
+    if (drops || link->is_lost || !link->connected) {
+        forget_link(link);
         return;
     }
     link->close_after_output = true;
-    host_mark_dirty(link);
+    host->closes++;
+    host_order(link, WIRE_FINISH, 0, (struct bytes){0});
     if (!uv_is_active((uv_handle_t *)&host->sweep))
         uv_timer_start(&host->sweep, on_sweep, host->patience_milliseconds, 0);
 }
 
-static void on_written(uv_write_t *write, int status);
-
-/* Tells the node how much has left, when it is enough to matter. */
-static void tell_drained(struct host_link *link) {
-    if (link->is_closed || link->is_lost)
-        return;
-    uint64_t left = link->output.size + (link->writing.size - link->written);
-    if (link->tls != NULL)
-        left += tls_session_unsent(link->tls->session);
-    if (link->close_after_output) {
-        if (left == 0)
-            host_forget_link(link);
-    } else if (link->undrained >= left + HOST_DRAINED_BYTES) {
-        link->undrained = left;
-        struct event event = {.kind = EVENT_LINK_DRAINED, .link = link->id, .left = left};
-        host_step(link->host, &event);
-    }
-}
-
-static void give_back(const struct host_link *link, struct buffer *empty) {
-    if (empty->capacity > link->kept)
-        buffer_deinit(empty);
-}
-
-/* Hands a slice to libuv, which writes it when the socket can take it. */
-static void write_slice(struct host_link *link) {
-    size_t size = link->writing.size - link->written;
-    if (size > HOST_WRITE_BYTES)
-        size = HOST_WRITE_BYTES;
-    link->is_writing = true;
-    link->write.data = link;
-    link->slice = size;
-    link->unwatched_at_poll = link->host->polls;
-    uv_buf_t part = uv_buf_init((char *)link->writing.data + link->written, (unsigned)size);
-    if (uv_write(&link->write, (uv_stream_t *)&link->socket, &part, 1, on_written) != 0) {
-        link->is_writing = false;
-        host_lose_link(link);
-    }
-}
-
-static void write_later(struct host_link *link) {
-    struct buffer spare = link->writing;
-    link->writing = link->output;
-    link->output = spare;
-    link->written = 0;
-    buffer_clear(&link->output);
-    give_back(link, &link->output);
-    write_slice(link);
-}
-
-static void flush_link(struct host_link *link) {
-    if (link->is_lost)
-        return;
-    if (!link->connected) {
-        if (link->close_after_output)
-            host_forget_link(link);
-        return;
-    }
-    if (link->is_writing || !host_tls_flush(link))
-        return;
-    if (link->output.size > 0) {
-        uv_buf_t part = uv_buf_init((char *)link->output.data, (unsigned)link->output.size);
-        link->unwatched_at_poll = link->host->polls;
-        int sent = uv_try_write((uv_stream_t *)&link->socket, &part, 1);
-        if (sent < 0 && sent != UV_EAGAIN) {
-            host_lose_link(link);
-            return;
-        }
-        if (sent > 0)
-            buffer_consume(&link->output, (size_t)sent);
-        if (link->output.size > 0)
-            write_later(link);
-        else
-            give_back(link, &link->output);
-    }
-    tell_drained(link);
-}
-
-static void on_written(uv_write_t *write, int status) {
-    struct host_link *link = write->data;
-    link->is_writing = false;
-    if (link->is_closed)
-        return;
-    if (status < 0) {
-        host_lose_link(link);
-        return;
-    }
-    link->written += link->slice;
-    if (link->written < link->writing.size) {
-        write_slice(link);
-    } else {
-        link->written = 0;
-        buffer_clear(&link->writing);
-        give_back(link, &link->writing);
-        host_mark_dirty(link);
-    }
-    tell_drained(link);
-}
-
-static void flush_dirty(struct host *host, uint32_t place) {
-    struct host_link *link = host->dirty.items[place];
-    host->dirty.items[place] = NULL;
-    link->is_dirty = false;
-    if (link->is_closed)
-        uv_close((uv_handle_t *)&link->socket, on_link_closed);
+static void take_gone(struct host_link *link, struct bytes cause) {
+    if (cause.size > 0)
+        host_tls_fail(link, cause);
+    if (link->close_after_output)
+        forget_link(link);
+    else if (!link->connected)
+        host_dial_next(link);
     else
-        flush_link(link);
+        host_lose_link(link);
 }
 
-/* Clients come first: they have waited, and each send takes the kernel some ten microseconds. A
- * drained event may add links to the list, even one that was flushed: the loops reach them, too. */
+static void take_drained(struct host_link *link, uint64_t gone) {
+    if (link->close_after_output)
+        return;
+    struct event event = {.kind = EVENT_LINK_DRAINED, .link = link->id, .left = link->sent - gone};
+    host_step(link->host, &event);
+}
+
+void host_take_report(void *context, const struct wire_message *report) {
+    struct host *host = context;
+    struct host_link *link = id_map_get(&host->links, report->link.value);
+    if (link == NULL || link->is_lost)
+        return;
+    switch (report->report) {
+    case WIRE_CONNECTED:
+        host_take_connected(link);
+        host_tls_review(link);
+        host_step(host, &(struct event){.kind = EVENT_LINK_OPENED, .link = link->id});
+        break;
+    case WIRE_SHAKES:
+        if (link->is_dialled)
+            host_take_connected(link);
+        host_tls_begin(link);
+        break;
+    case WIRE_SECURED:
+        host_tls_secure(link, report->bytes);
+        break;
+    case WIRE_RECEIVED:
+        host_take_bytes(link, report->bytes);
+        break;
+    case WIRE_INPUT_ENDED:
+        host_take_end(link, (struct duration){report->number});
+        break;
+    case WIRE_DRAINED:
+        take_drained(link, report->number);
+        break;
+    case WIRE_GONE:
+        take_gone(link, report->bytes);
+        break;
+    }
+}
+
+static void destroy_forgotten(struct host *host) {
+    for (uint32_t i = 0; i < host->forgotten.count; i++)
+        destroy_link(host->forgotten.items[i]);
+    host->forgotten.count = 0;
+}
+
+/* What has drained in the flush may make the node want more, and that is another order. */
 void host_flush_links(struct host *host) {
-    for (uint32_t i = 0; i < host->dirty.count; i++) {
-        if (host->dirty.items[i]->is_client)
-            flush_dirty(host, i);
+    io_threads_flush(host->io);
+    if (host->paused.count > 0) {
+        host_resume_links(host);
+        io_threads_flush(host->io);
     }
-    for (uint32_t i = 0; i < host->dirty.count; i++) {
-        if (host->dirty.items[i] != NULL)
-            flush_dirty(host, i);
-    }
-    host->dirty.count = 0;
-    host_resume_links(host);
+    destroy_forgotten(host);
 }
 
-void host_close_all_links(struct host *host) {
-    host_flush_links(host);
+void host_destroy_links(struct host *host) {
     size_t position = 0;
     uint64_t id;
     struct host_link *link;
-    while ((link = id_map_next(&host->links, &position, &id)) != NULL) {
-        link->is_closed = true;
-        if (!uv_is_closing((uv_handle_t *)&link->socket))
-            uv_close((uv_handle_t *)&link->socket, on_link_closed);
-    }
+    while ((link = id_map_next(&host->links, &position, &id)) != NULL)
+        destroy_link(link);
+    destroy_forgotten(host);
+    id_map_deinit(&host->links);
+    LIST_DEINIT(&host->forgotten);
+    LIST_DEINIT(&host->paused);
+    LIST_DEINIT(&host->line);
+    LIST_DEINIT(&host->lost);
 }

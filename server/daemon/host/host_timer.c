@@ -8,7 +8,7 @@
 #include <time.h>
 #include <unistd.h>
 
-enum { NANOSECONDS_PER_SECOND = 1000000000 };
+enum { NANOSECONDS_PER_SECOND = 1000000000, READING_LAG_MILLISECONDS = 50 };
 
 /* CLOCK_MONOTONIC stands still while the machine is suspended, which would hide that pause. */
 struct instant host_now(void) {
@@ -23,12 +23,15 @@ static bool is_due(const struct host *host) {
 }
 
 /* The only source of timeouts, so the loop reads the sockets between any two of them. A node that
- * wakes from a pause relies on that. */
+ * wakes from a pause relies on that (coordinator/standstill.h). It allows 100 ms for the reading,
+ * so I/O threads may lag by less. One that stands still for longer makes the node stand still. */
 static void on_idle(uv_idle_t *idle) {
     struct host *host = idle->data;
-    if (is_due(host))
-        host_step(host, &(struct event){.kind = EVENT_TIMEOUT,
-                                        .disk_free_bytes = host_look_at_space(host)});
+    if (!is_due(host))
+        return;
+    io_threads_catch_up(host->io, duration_of_milliseconds(READING_LAG_MILLISECONDS));
+    host_step(host,
+              &(struct event){.kind = EVENT_TIMEOUT, .disk_free_bytes = host_look_at_space(host)});
 }
 
 static void on_alarm(uv_poll_t *alarm, int status, int events) {
@@ -52,8 +55,8 @@ void host_open_timer(struct host *host) {
 /* Nearly every request moves the deadline to a later time. The alarm then stays as it is: to ring
  * once in vain costs less than a system call for each request. */
 void host_set_timer(struct host *host) {
-    if (host->completions.count > 0 || host->lost.count > 0 || host->resumed.count > 0 ||
-        host->line.count > 0 || is_due(host)) {
+    if (host->completions.count > 0 || host->lost.count > 0 || host->line.count > 0 ||
+        is_due(host)) {
         uv_idle_start(&host->at_once, on_idle);
         return;
     }

@@ -12,28 +12,20 @@
 #include "engine/node/client/session/strangers.h"
 #include "engine/node/coordinator/reach.h"
 
-#include <stdlib.h>
-
 enum {
     REDIAL_MARGIN_MILLISECONDS = 100,
     REDIAL_WAITS_MAX = 30, /* for a member that does not come back */
 };
 
-bool host_tls_allows_plain(const struct host_link *link) {
-    const struct tls_config *config = &link->host->tls.config;
-    return link->is_client ? config->settings.clients == TLS_CLIENTS_ACCEPT
-                           : config->settings.peers != TLS_PEERS_REQUIRE;
-}
-
 static bool may_stay(const struct host_link *link) {
     const struct tls_config *config = &link->host->tls.config;
-    if (link->tls == NULL)
-        return !link->is_sniffed || host_tls_allows_plain(link);
-    if (!link->is_secured || config->context == NULL)
+    if (!link->tls.is_used)
+        return !link->has_heard || tls_config_allows_plain(config, link->is_client);
+    if (!link->tls.is_secured || config->context == NULL)
         return true;
     bool needs_certificate = config->settings.clients == TLS_CLIENTS_CERTIFICATE;
-    return tls_session_has_certificate(link->tls->session)
-               ? tls_session_is_trusted_by(link->tls->session, config->context)
+    return link->tls.certificates.has_theirs
+               ? tls_context_trusts(config->context, &link->tls.certificates)
                : !needs_certificate;
 }
 
@@ -43,10 +35,10 @@ static bool is_outdated(const struct host_link *link) {
     if (!link->is_dialled || !link->connected || link->is_lost || link->close_after_output)
         return false;
     bool wants_tls = config->settings.peers != TLS_PEERS_ACCEPT;
-    if (link->tls == NULL || !wants_tls)
-        return wants_tls != (link->tls != NULL);
-    return link->is_secured && (!tls_session_has_shown(link->tls->session, config->context) ||
-                                !tls_session_is_trusted_by(link->tls->session, config->context));
+    if (!link->tls.is_used || !wants_tls)
+        return wants_tls != link->tls.is_used;
+    return link->tls.is_secured && (!tls_context_shows(config->context, &link->tls.certificates) ||
+                                    !tls_context_trusts(config->context, &link->tls.certificates));
 }
 
 /* The link that was closed last is back only when the node sends requests on it. Until then they
@@ -132,6 +124,7 @@ void host_tls_configure(struct host *host, const struct tls_config *config) {
         host->tls.config.context = tls_context_share(config->context);
         log_settings(config);
     }
+    io_threads_use_tls(host->io, config);
     report_ends(&host->report, config->context);
     uint32_t lost_before = host->lost.count;
     struct host_link *link;
@@ -145,8 +138,6 @@ void host_tls_configure(struct host *host, const struct tls_config *config) {
 
 void host_tls_open(struct host *host, const struct host_options *options) {
     struct host_tls *tls = &host->tls;
-    tls->plain = malloc(HOST_READ_BYTES);
-    CHECK(tls->plain != NULL);
     uint64_t fit = options->node->memory_bytes_max / STRANGERS_MEMORY_SHARE / STRANGER_BYTES;
     tls->shaking_max = fit < STRANGERS_MAX ? (uint32_t)fit : STRANGERS_MAX;
     tls->redial_milliseconds =
@@ -160,12 +151,11 @@ void host_tls_open(struct host *host, const struct host_options *options) {
 void host_tls_close(struct host *host) {
     tls_context_close(host->tls.config.context);
     LIST_DEINIT(&host->tls.shaking);
-    free(host->tls.plain);
 }
 
 void host_tls_count_plain(const struct host_link *link, bool begins) {
     struct host_report *report = &link->host->report;
     uint64_t *count = link->is_client ? &report->plain_client_links : &report->plain_peer_links;
-    if (link->tls == NULL)
+    if (!link->tls.is_used)
         *count = begins ? *count + 1 : *count - 1;
 }

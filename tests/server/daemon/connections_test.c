@@ -1,8 +1,9 @@
 /* Connections of clients: how they are listed, and how they end when their clients do not end
  * them. */
-#include "server/daemon/host/host_internal.h"
+#include "server/daemon/wire/tcp_socket.h"
 #include "tests/server/support/conversation.h"
 
+#include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <setjmp.h>
 #include <stdarg.h>
@@ -106,7 +107,7 @@ static void an_idle_client_is_closed_and_one_that_waits_for_a_reply_is_not(void 
 static int option_after(struct duration keepalive, int level, int name) {
     int descriptor = socket(AF_INET, SOCK_STREAM, 0), value = -1;
     socklen_t size = sizeof value;
-    host_socket_keep_alive(descriptor, keepalive);
+    tcp_socket_keep_alive(descriptor, keepalive);
     assert_int_equal(getsockopt(descriptor, level, name, &value, &size), 0);
     close(descriptor);
     return value;

@@ -2,6 +2,7 @@
 #include "server/memory/machine_memory.h"
 
 #include <errno.h>
+#include <sched.h>
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -67,10 +68,45 @@ static void older_control_groups_count_as_well(void **state) {
         8 * MIB);
 }
 
+int sched_getaffinity(pid_t process, size_t size, cpu_set_t *allowed) {
+    (void)process;
+    CPU_ZERO_S(size, allowed);
+    for (size_t core = 0; core < 12; core += 2)
+        CPU_SET_S(core, size, allowed);
+    return 0;
+}
+
+static uint32_t cores_with(const struct file *there) {
+    files = there;
+    return machine_cores();
+}
+
+static void cores_are_the_least_of_affinity_and_quotas(void **state) {
+    (void)state;
+    static const struct {
+        char *quota;
+        uint32_t cores;
+    } CASES[] = {{"max 100000\n", 6}, {"900000 100000\n", 6}, {"175000 50000\n", 3}, {"1 9\n", 1}};
+    for (size_t i = 0; i < sizeof CASES / sizeof CASES[0]; i++)
+        assert_int_equal(
+            cores_with((struct file[FILES_MAX]){{"/proc/self/cgroup", "0::/pod/box\n"},
+                                                {"/sys/fs/cgroup/pod/box/cpu.max", "max 100\n"},
+                                                {"/sys/fs/cgroup/pod/cpu.max", CASES[i].quota}}),
+            CASES[i].cores);
+    assert_int_equal(cores_with((struct file[FILES_MAX]){
+                         {"/proc/self/cgroup", "3:cpuset:/b\n12:cpu,cpuacct:/a\n"},
+                         {"/sys/fs/cgroup/cpu/a/cpu.cfs_quota_us", "400000\n"},
+                         {"/sys/fs/cgroup/cpu/a/cpu.cfs_period_us", "100000\n"},
+                         {"/sys/fs/cgroup/cpu/cpu.cfs_quota_us", "-1\n"},
+                         {"/sys/fs/cgroup/cpu/cpu.cfs_period_us", "100000\n"}}),
+                     4);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_least_limit_of_all_groups_around_the_process_counts),
         cmocka_unit_test(older_control_groups_count_as_well),
+        cmocka_unit_test(cores_are_the_least_of_affinity_and_quotas),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,5 +1,4 @@
-/* What the host tells the kernel about a TCP connection, and what it asks. Source: tcp(7). */
-#include "server/daemon/host/host_internal.h"
+#include "server/daemon/wire/tcp_socket.h"
 
 #include <netinet/in.h>
 #include <netinet/tcp.h>
@@ -8,7 +7,7 @@
 enum { KEEPALIVE_PROBES = 3, KEEPALIVE_SECONDS_MAX = 32767, NANOSECONDS_PER_SECOND = 1000000000 };
 
 /* As in Redis: the first probe after the interval, and the end after a second interval. */
-void host_socket_keep_alive(int descriptor, struct duration interval) {
+void tcp_socket_keep_alive(int descriptor, struct duration interval) {
     if (interval.nanoseconds == 0)
         return;
     uint64_t seconds = (interval.nanoseconds - 1) / NANOSECONDS_PER_SECOND + 1;
@@ -23,7 +22,7 @@ void host_socket_keep_alive(int descriptor, struct duration interval) {
 
 /* The kernel's times are those of arrival, so a process that is slow to read does not distort them.
  * The FIN is the last segment that has acknowledged anything, unless data was sent after it. */
-struct duration host_socket_silence_before_end(int descriptor) {
+struct duration tcp_socket_silence_before_end(int descriptor) {
     struct tcp_info info = {0};
     socklen_t size = sizeof info;
     if (getsockopt(descriptor, IPPROTO_TCP, TCP_INFO, &info, &size) != 0)
@@ -35,7 +34,7 @@ struct duration host_socket_silence_before_end(int descriptor) {
     return duration_of_milliseconds(since_data > since_end ? since_data - since_end : 0);
 }
 
-uint32_t host_socket_milliseconds_since_data(int descriptor) {
+uint32_t tcp_socket_milliseconds_since_data(int descriptor) {
     struct tcp_info info = {0};
     socklen_t size = sizeof info;
     (void)getsockopt(descriptor, IPPROTO_TCP, TCP_INFO, &info, &size);

@@ -1,0 +1,15 @@
+/* tcp_socket: what the daemon tells the kernel about a TCP connection, and what it asks. Source:
+ * tcp(7). */
+#ifndef DUNLIN_SERVER_TCP_SOCKET_H
+#define DUNLIN_SERVER_TCP_SOCKET_H
+
+#include "engine/base/units.h"
+
+/* An interval of 0 changes nothing. */
+void tcp_socket_keep_alive(int descriptor, struct duration interval);
+/* The other side has closed its sending side: for how long no data had passed before that. */
+struct duration tcp_socket_silence_before_end(int descriptor);
+/* Since the last data has arrived. */
+uint32_t tcp_socket_milliseconds_since_data(int descriptor);
+
+#endif

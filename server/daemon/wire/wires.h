@@ -1,0 +1,44 @@
+/* wires: the sockets of one libuv loop, with their TLS. They know no node and no thread.
+ *
+ *     wires_init(&wires, loop, keepalive, receiver);
+ *     wires_take_order(&wires, &order);        // gathers; never reports within the call
+ *     wires_flush(&wires);                     // one write for each link
+ *     wires_begin_poll(&wires);                // last in each turn of the loop
+ *
+ * The receiver may give orders while it takes a report.
+ */
+#ifndef DUNLIN_SERVER_WIRES_H
+#define DUNLIN_SERVER_WIRES_H
+
+#include "engine/base/id_map.h"
+#include "engine/base/list.h"
+#include "server/daemon/config/tls_config.h"
+#include "server/daemon/wire/wire_message.h"
+
+#include <uv.h>
+
+struct wire; /* wires_internal.h */
+
+struct wires {
+    uv_loop_t *loop;
+    struct wire_receiver receiver;
+    struct duration keepalive;
+    struct tls_config tls;
+
+    struct id_map by_id;
+    LIST_OF(struct wire *) dirty;
+    LIST_OF(struct link_id) deferred; /* with work that no socket announces */
+    uv_idle_t at_once;                /* runs while there are such */
+    uint64_t polls, poll_began;       /* of the loop so far; uv_hrtime() when the last one began */
+    uint8_t *received, *decrypted;    /* WIRE_READ_BYTES each */
+};
+
+void wires_init(struct wires *wires, uv_loop_t *loop, struct duration keepalive,
+                struct wire_receiver receiver);
+/* After WIRE_CLOSE_ALL, when the loop has ended. */
+void wires_deinit(struct wires *wires);
+void wires_take_order(struct wires *wires, const struct wire_message *order);
+void wires_flush(struct wires *wires);
+void wires_begin_poll(struct wires *wires);
+
+#endif

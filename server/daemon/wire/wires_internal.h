@@ -1,0 +1,84 @@
+/* wires_internal: one link's socket and TLS, for the files of this folder. */
+#ifndef DUNLIN_SERVER_WIRES_INTERNAL_H
+#define DUNLIN_SERVER_WIRES_INTERNAL_H
+
+#include "server/daemon/wire/wires.h"
+#include "server/tls/tls_session.h"
+
+enum wire_phase {
+    WIRE_IS_DIALLING,
+    WIRE_IS_UNUSABLE, /* its socket could not be opened, which is still to be reported */
+    WIRE_IS_OPEN,
+    WIRE_IS_LOST, /* and has said so */
+    WIRE_IS_CLOSED,
+};
+
+struct wire {
+    uv_tcp_t socket; /* first: its address is the wire's */
+    struct wires *wires;
+    struct link_id id;
+    enum wire_phase phase;
+    bool is_client, is_dialled;
+    uv_connect_t connect;
+
+    uint64_t received, allowed; /* bytes of plain text */
+    bool is_reading, input_has_ended;
+    uint64_t unwatched_at_poll; /* wires->polls when it last sent, or was not being read */
+
+    struct buffer output;  /* gathered in this turn */
+    struct buffer writing; /* what libuv is still writing, a slice at a time */
+    size_t written, slice; /* bytes of that which are gone; which libuv has now */
+    uv_write_t write;
+    uint64_t sent;      /* bytes of all WIRE_SEND */
+    uint64_t undrained; /* those of them that were not reported as gone */
+    bool is_dirty;      /* in the list of wires to flush */
+    bool is_writing, is_finishing;
+
+    struct tls_session *tls; /* null: plain text, so far */
+    bool is_secured;         /* its handshake has succeeded */
+    bool is_sniffed;         /* its first bytes have shown whether it has TLS */
+    uint8_t sniffed;         /* until then: bytes that were held back */
+    uint64_t active_at;      /* uv_now() when plain text last passed TLS, in either direction */
+};
+
+static inline bool wire_is_open(const struct wire *wire) {
+    return wire->phase == WIRE_IS_OPEN;
+}
+
+/* --- wires.c */
+/* The wire may be closed afterwards. Its memory stays until the loop's turn ends. */
+void wire_report(struct wire *wire, enum wire_report report, uint64_t number, struct bytes bytes);
+/* `cause` is empty unless TLS has failed. */
+void wire_lose(struct wire *wire, struct bytes cause);
+void wire_close(struct wire *wire);
+/* Of a closed wire that is not dirty. */
+void wire_release(struct wire *wire);
+/* The next turn reports that it is unusable, or delivers the input in its TLS session. */
+void wire_defer(struct wire *wire);
+int wire_descriptor(const struct wire *wire);
+
+/* --- wire_read.c */
+/* How much plain text it may pass on at once. */
+size_t wire_room(const struct wire *wire);
+/* Reads on, if there is room. */
+void wire_resume(struct wire *wire);
+void wire_pause(struct wire *wire);
+void wire_pass_on(struct wire *wire, struct bytes plain);
+void wire_end_input(struct wire *wire, struct duration silence);
+
+/* --- wire_write.c */
+void wire_send(struct wire *wire, struct bytes plain);
+/* It is to be flushed at the end of the turn. */
+void wire_mark_dirty(struct wire *wire);
+
+/* --- wire_tls.c */
+/* The first bytes of a wire, and all later ones when it has TLS. */
+void wire_tls_receive(struct wire *wire, struct bytes bytes);
+/* Passes on as much of the received plain text as there is room for, and pauses if more is left. */
+void wire_tls_deliver(struct wire *wire);
+/* A dialled wire is connected. False when it stays plain. */
+bool wire_tls_dial(struct wire *wire);
+/* Encrypts what was gathered. False while the wire's output must wait. */
+bool wire_tls_flush(struct wire *wire);
+
+#endif
