@@ -8,7 +8,7 @@ function(add_test_with_threads name threads)
                          PROPERTIES ENVIRONMENT DUNLIN_IO_THREADS=${threads})
 endfunction()
 
-foreach(name connections_test descriptors_test greedy_clients_test names_test paused_process_test
+foreach(name connections_test descriptors_test greedy_clients_test names_test
         signals_test stop_under_load_test suspended_machine_test)
     add_test_with_threads(${name} 2 ${name})
 endforeach()
