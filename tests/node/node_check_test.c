@@ -59,10 +59,9 @@
     X("coordinator_check.c", node->budget.tails++)                                                 \
     X("coordinator_check.c", node->budget.asked++)                                                 \
     X("coordinator_check.c", deadlines_cancel(&node->deadlines, &request->timer))                  \
-    X("coordinator_check.c", request->answers++)                                                   \
-    X("coordinator_check.c", request->primary_answers++)                                           \
-    X("coordinator_check.c", request->durable_answers += 2)                                        \
-    X("coordinator_check.c", request->slots[2].stands_for = 3)                                     \
+    X("coordinator_check.c", request->round.kind = ROUND_QUERY)                                    \
+    X("quorum_round.c", request->round.slot_count--)                                               \
+    X("quorum_round.c", request->round.slots[2].stands_for = 3)                                    \
     X("clients_check.c", session->is_running = true)                                               \
     X("clients_check.c", node->phase = NODE_STOPPING)                                              \
     X("clients_check.c", session->wait = SESSION_WAITS_FOR_ROOM)                                   \

@@ -355,7 +355,7 @@ static void a_value_may_be_gone_only_when_it_has_expired(void **state) {
 static void an_expired_value_uncovers_no_older_one(void **state) {
     (void)state;
     uint32_t older = recorded_put(&bench.recorded, 0, 0, NULL, 0, 10, 20);
-    history_note_expired(bench.history, recorded_put(&bench.recorded, 0, 0, &older, 1, 30, 40));
+    history_note_expired(bench.history, recorded_put(&bench.recorded, 0, 0, &older, 1, 30, 40), 0);
     recorded_finish(&bench.recorded, 0, &older, 1);
     assert_oracle_speaks(&bench.recorded, ORACLE_RESURRECTED_DELETES);
 }
