@@ -3,7 +3,7 @@
 #include "engine/base/hash.h"
 
 uint8_t merkle_leaf_of_key(struct bytes key) {
-    return (uint8_t)(hash64(key) >> 56);
+    return merkle_leaf_of_hash(hash64(key));
 }
 
 uint64_t merkle_root(const uint64_t *leaves) {

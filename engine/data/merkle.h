@@ -19,6 +19,9 @@ enum { MERKLE_LEAVES = 256 };
 /* The leaf that a key falls into. It comes from the key's XXH3 hash, so keys spread evenly, and
  * independently of their slots. */
 uint8_t merkle_leaf_of_key(struct bytes key);
+static inline uint8_t merkle_leaf_of_hash(uint64_t key_hash) {
+    return (uint8_t)(key_hash >> 56);
+}
 /* `leaves` has MERKLE_LEAVES entries, or is null for a partition without any data. */
 uint64_t merkle_root(const uint64_t *leaves);
 

@@ -63,19 +63,15 @@ static bool write_supersedes(const struct object_write *write, struct dot dot,
                         : context != NULL && vector_covers(context, sibling->dot);
 }
 
-/* The vector after the write, with the write's own dot. False when there is no room for it. */
-static bool next_vector(const struct object *object, uint64_t actor, uint64_t counter_least,
-                        const struct version_vector *context, struct version_vector *next,
-                        struct dot *dot) {
-    vector_copy(next, &object->vector);
-    if (context != NULL && !vector_join(next, context))
-        return false;
-    uint64_t counter = vector_counter(next, actor);
+/* Adds the write's own dot to the vector. False, and nothing changes, when there is no room. */
+static bool mint_dot(struct version_vector *vector, uint64_t actor, uint64_t counter_least,
+                     struct dot *dot) {
+    uint64_t counter = vector_counter(vector, actor);
     if (counter == UINT64_MAX)
         return false;
     counter = counter + 1 > counter_least ? counter + 1 : counter_least;
     *dot = (struct dot){.actor = actor, .counter = counter};
-    return vector_raise(next, *dot);
+    return vector_raise(vector, *dot);
 }
 
 static void insert_sibling(struct object *object, const struct sibling *sibling) {
@@ -115,12 +111,14 @@ static bool leaves_few(const struct object *object, const struct object_write *w
     return kept + 1 <= OBJECT_SIBLINGS_WRITE_MAX && (kept == 0 || bytes <= OBJECT_VALUES_WRITE_MAX);
 }
 
-enum object_status object_write(struct object *object, uint64_t actor,
-                                const struct version_vector *context,
-                                const struct object_write *write, struct dot *dot) {
+static enum object_status write_beside(struct object *object, uint64_t actor,
+                                       const struct version_vector *context,
+                                       const struct object_write *write, struct dot *dot) {
     struct version_vector next;
     struct dot minted;
-    if (!next_vector(object, actor, write->counter, context, &next, &minted))
+    vector_copy(&next, &object->vector);
+    if ((context != NULL && !vector_join(&next, context)) ||
+        !mint_dot(&next, actor, write->counter, &minted))
         return OBJECT_FULL;
     if (!leaves_few(object, write, minted, context, false))
         return OBJECT_FULL;
@@ -143,6 +141,18 @@ enum object_status object_write(struct object *object, uint64_t actor,
     written.reach = limit_reach(reach, write);
     insert_sibling(object, &written);
     *dot = minted;
+    return OBJECT_OK;
+}
+
+enum object_status object_write(struct object *object, uint64_t actor,
+                                const struct version_vector *context,
+                                const struct object_write *write, struct dot *dot) {
+    if (!write->blind || context != NULL || !object_is_older_than(object, write->at))
+        return write_beside(object, actor, context, write, dot);
+    if (!mint_dot(&object->vector, actor, write->counter, dot))
+        return OBJECT_FULL;
+    object->siblings[0] = sibling_of(write, *dot);
+    object->sibling_count = 1;
     return OBJECT_OK;
 }
 
@@ -338,13 +348,17 @@ void object_drop_superseded(struct object *object, const struct object *other,
 }
 
 uint64_t object_digest(const struct object *object, struct bytes key) {
+    return object_digest_hashed(object, hash64(key));
+}
+
+uint64_t object_digest_hashed(const struct object *object, uint64_t key_hash) {
     if (object->sibling_count == 0)
         return 0;
     /* Each part is hashed with the digest of those before it, so neither order nor length can be
      * confused. */
     const struct version_vector *vector = &object->vector;
-    uint64_t digest = hash64(key);
-    digest = hash64_seeded(bytes_of(vector->dots, vector->count * sizeof(struct dot)), digest);
+    uint64_t digest =
+        hash64_seeded(bytes_of(vector->dots, vector->count * sizeof(struct dot)), key_hash);
     if (vector->gap_count > 0)
         digest =
             hash64_seeded(bytes_of(vector->gaps, vector->gap_count * sizeof(struct dots)), digest);

@@ -111,6 +111,9 @@ MUST_USE enum object_status object_write(struct object *object, uint64_t actor,
  * object is unchanged. Copies of one generation join their bodies, which may take `arena`. */
 MUST_USE enum object_status object_merge(struct object *object, const struct object *other,
                                          struct arena *arena);
+/* True only if the object is one blind value, which a merge with `other` leaves as it is. That is
+ * how a SET finds most replicas. */
+bool object_replaces(const struct object *object, const struct object *other);
 /* The sibling with this dot. Null when it has been superseded, or was never here. */
 const struct sibling *object_sibling(const struct object *object, struct dot dot);
 /* Every replica calls this after a write or a merge. It marks siblings as overtaken that are older
@@ -173,6 +176,8 @@ static inline bool object_format_is_known(uint8_t format) {
  * when these are equal. It is 0 only for an object without siblings, which is never kept. A Merkle
  * leaf is the XOR of digests, and digest reads compare them. */
 uint64_t object_digest(const struct object *object, struct bytes key);
+/* The same from hash64() of the key. */
+uint64_t object_digest_hashed(const struct object *object, uint64_t key_hash);
 
 /* The winner, for clients that want one value: the newest sibling that is no tombstone. Null when
  * there is none. So a value that no client has deleted is shown, whatever was deleted beside it. */
@@ -194,6 +199,13 @@ size_t object_share_count(const struct object *object);
 
 /* --- shared by the files of this module */
 
+/* In encoded flags: this follows. */
+enum { SIBLING_UPDATED = 0x20, SIBLING_REACHES = 0x40, SIBLING_EXPIRES = 0x80 };
+/* object_decode() tries the first, which declines all but the result of a SET. */
+MUST_USE bool object_decode_plain(struct bytes from, struct object *object);
+MUST_USE bool object_decode_any(struct bytes from, struct object *object);
+/* Whether it has no sibling, or one that is older and was never updated. */
+bool object_is_older_than(const struct object *object, struct timestamp at);
 /* Whether both are one SET, which two owners may have minted: one generation with two dots. */
 bool siblings_are_twins(const struct sibling *left, const struct sibling *right);
 const struct sibling *object_twin(const struct object *object, const struct sibling *sibling);

@@ -7,10 +7,7 @@
 
 enum {
     SIBLING_FLAGS_KNOWN = SIBLING_TOMBSTONE | SIBLING_BLIND | SIBLING_OVERTAKEN | SIBLING_SHED,
-    SIBLING_EXPIRES = 0x80, /* in encoded flags: an expiry follows */
-    SIBLING_REACHES = 0x40, /* likewise: its reach */
-    SIBLING_UPDATED = 0x20, /* likewise: its body */
-    SIBLING_SIZE_MAX = 2 + 10 + 8 + 1 + 10 + 10 + 10,
+    SIBLING_SIZE_MAX = 2 + 10 + 8 + 1 + 10 + 10 + 10, /* without value and body */
 };
 
 /* A sibling names its actor by the place in the vector, where it must stand anyway. */
@@ -18,18 +15,21 @@ static void encode_sibling(const struct sibling *sibling, uint32_t actor_positio
                            struct buffer *to) {
     bool expires = sibling->expires_at_milliseconds != 0;
     bool reaches = sibling->reach.value != 0;
-    buffer_put_varint(to, actor_position);
-    buffer_put_varint(to, sibling->dot.counter);
-    buffer_put_u64(to, sibling->at.value);
-    buffer_put_u8(to, (uint8_t)(sibling->flags | (expires ? SIBLING_EXPIRES : 0) |
-                                (reaches ? SIBLING_REACHES : 0) |
-                                (sibling->body.size > 0 ? SIBLING_UPDATED : 0)));
+    uint8_t *at = buffer_reserve(to, SIBLING_SIZE_MAX);
+    at = varint_put(varint_put(at, actor_position), sibling->dot.counter);
+    memcpy(at, &sibling->at.value, sizeof sibling->at.value);
+    at += sizeof sibling->at.value;
+    *at++ = (uint8_t)(sibling->flags | (expires ? SIBLING_EXPIRES : 0) |
+                      (reaches ? SIBLING_REACHES : 0) |
+                      (sibling->body.size > 0 ? SIBLING_UPDATED : 0));
     if (reaches)
-        buffer_put_varint(to, sibling->at.value - sibling->reach.value);
+        at = varint_put(at, sibling->at.value - sibling->reach.value);
     if (expires)
-        buffer_put_varint(to, sibling->expires_at_milliseconds);
-    if ((sibling->flags & SIBLING_TOMBSTONE) == 0)
-        buffer_put_bytes(to, sibling->value);
+        at = varint_put(at, sibling->expires_at_milliseconds);
+    bool has_value = (sibling->flags & SIBLING_TOMBSTONE) == 0;
+    to->size = (size_t)((has_value ? varint_put(at, sibling->value.size) : at) - to->data);
+    if (has_value)
+        buffer_append(to, sibling->value);
     if (sibling->body.size > 0)
         buffer_put_bytes(to, sibling->body);
 }
@@ -120,11 +120,15 @@ static bool decode_all(struct reader *from, struct object *object) {
     return reader_finished(from);
 }
 
-bool object_decode(struct bytes from, struct object *object) {
+bool object_decode_any(struct bytes from, struct object *object) {
     struct reader reader = reader_of(from);
     object_clear(object);
     if (decode_all(&reader, object))
         return true;
     object_clear(object);
     return false;
+}
+
+bool object_decode(struct bytes from, struct object *object) {
+    return object_decode_plain(from, object) || object_decode_any(from, object);
 }

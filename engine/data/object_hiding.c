@@ -43,6 +43,9 @@ static bool is_hidden(const struct sibling *sibling, const struct hiders *hiders
 }
 
 void object_settle(struct object *object) {
+    /* No sibling hides itself. */
+    if (object->sibling_count == 1 && (object->siblings[0].flags & SIBLING_OVERTAKEN) == 0)
+        return;
     struct hiders hiders = hiders_of(object);
     for (uint32_t i = 0; i < object->sibling_count; i++) {
         struct sibling *sibling = &object->siblings[i];

@@ -39,8 +39,10 @@ void vector_encode(const struct version_vector *vector, struct buffer *to) {
     uint64_t has_reach = vector->reach.value > 0;
     buffer_put_varint(to, (uint64_t)vector->count << 2 | has_reach << 1 | has_gaps);
     for (uint32_t i = 0; i < vector->count; i++) {
-        buffer_put_u64(to, vector->dots[i].actor);
-        buffer_put_varint(to, vector->dots[i].counter);
+        struct dot dot = vector->dots[i];
+        uint8_t *at = buffer_reserve(to, sizeof dot.actor + VARINT_BYTES_MAX);
+        memcpy(at, &dot.actor, sizeof dot.actor);
+        to->size += (size_t)(varint_put(at + sizeof dot.actor, dot.counter) - at);
     }
     if (vector->gap_count > 0)
         buffer_put_varint(to, vector->gap_count);

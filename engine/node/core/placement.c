@@ -1,5 +1,6 @@
 #include "engine/node/core/placement.h"
 
+#include "engine/base/hash.h"
 #include "engine/data/merkle.h"
 #include "engine/data/slot.h"
 #include "engine/node/core/core.h"
@@ -80,7 +81,8 @@ uint16_t partition_of_key(const struct node *node, struct bytes key) {
 struct placement placement_of(const struct node *node, struct bytes key) {
     struct placement place =
         placement_in(node, keyspace_of(node, key), partition_of_key(node, key));
-    place.leaf = merkle_leaf_of_key(key);
+    place.hash = hash64(key);
+    place.leaf = merkle_leaf_of_hash(place.hash);
     return place;
 }
 

@@ -25,6 +25,7 @@ struct keyspace {
 struct placement {
     const struct keyspace *keyspace;
     const uint16_t *list; /* member indexes */
+    uint64_t hash;        /* hash64() of the key */
     uint32_t list_size;
     uint16_t partition;
     uint8_t leaf;
@@ -40,7 +41,7 @@ struct placement {
 const struct keyspace *keyspace_of(const struct node *node, struct bytes key);
 uint16_t partition_of_key(const struct node *node, struct bytes key);
 struct placement placement_of(const struct node *node, struct bytes key);
-/* The same for the keys of one keyspace in a partition; without a leaf. */
+/* The same for the keys of one keyspace in a partition; without hash and leaf. */
 struct placement placement_in(const struct node *node, const struct keyspace *keyspace,
                               uint16_t partition);
 

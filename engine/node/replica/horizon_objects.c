@@ -31,12 +31,9 @@ bool horizon_is_closed(const struct node *node, struct timestamp at) {
     return at.value <= node->replica->horizon.promising.value;
 }
 
-/* So many actors are a replica's each, and some that were replaced: not worth a thought. */
-enum { ACTORS_FEW = 2 * NODE_REPLICAS_MAX };
-
 void horizon_fold(const struct node *node, struct object *object) {
     const struct horizon *horizon = &node->replica->horizon;
-    if (object->vector.count <= ACTORS_FEW)
+    if (object->vector.count <= HORIZON_ACTORS_FEW)
         return;
     MARK(node, VECTOR_PRUNED);
     /* What is left out is remembered by what is known here, so the store must say so already. */
@@ -44,7 +41,7 @@ void horizon_fold(const struct node *node, struct object *object) {
 }
 
 void horizon_prepare_fold(struct node *node, const struct object *object) {
-    bool has_many_actors = object->vector.count > ACTORS_FEW;
+    bool has_many_actors = object->vector.count > HORIZON_ACTORS_FEW;
     bool has_many_shares =
         object_share_count(object) > 2 * BODY_SHARES_KEPT && cluster_allows(node, PROTOCOL_ACTORS);
     node->replica->horizon.wants_to_fold |= has_many_actors || has_many_shares;

@@ -89,30 +89,20 @@ static bool has_updated_twins(const struct object *object) {
     return false;
 }
 
-/* Merges what came with what was found. The common case, where the new object supersedes the
- * old one, keeps the bytes that came. */
-static enum peer_status merge_objects(struct node *node, struct merge *merge) {
+/* The general case. Where the new object supersedes the old one, the bytes that came are kept. */
+static enum peer_status join_objects(struct node *node, struct merge *merge, struct object *local) {
     struct object *received = merge->received;
-    struct object held;
-    struct object *local = &held;
-    object_clear(local);
-    if (merge->found && !object_decode(merge->old, local))
-        return PEER_FAILED;
-    merge->old_due = expiry_due(local);
-    if (merge->old_due != 0)
-        merge->old_latest = object_latest(local);
-    uint64_t old_digest = merge->old_digest = object_digest(local, merge->write->key);
+    uint64_t old_digest = merge->old_digest;
     int64_t old_live = object_live_count(local) > 0;
     merge->existed = old_live && meets_unknown_value(received, local, node->wall);
     MARK_IF(node, merge->existed, DELETE_MEETS_UNKNOWN_VALUE);
-    uint64_t received_digest = object_digest(received, merge->write->key);
+    uint64_t received_digest = object_digest_hashed(received, merge->place.hash);
     uint32_t received_tombstones = object_tombstone_count(received);
     merge->newer = find_newer(received, local, merge->write->dot);
     MARK_IF(node, is_too_late(node, received, merge->write->dot), WRITE_BELOW_PROMISE);
     if (is_too_late(node, received, merge->write->dot))
         return PEER_BUSY;
     MARK_IF(node, merge->newer.value != 0, WRITE_MEETS_NEWER);
-    merge->old_tombstone = reaper_newest_tombstone(local);
     if (merge->write->target == 0) {
         mark_discarded(node, merge, local);
         object_drop_superseded(received, local, horizon_known(node, &merge->place));
@@ -128,7 +118,7 @@ static enum peer_status merge_objects(struct node *node, struct merge *merge) {
     object_settle(received);
     if (merge->write->target == 0)
         horizon_prepare_fold(node, received);
-    uint64_t digest = object_digest(received, merge->write->key);
+    uint64_t digest = object_digest_hashed(received, merge->place.hash);
     uint32_t tombstones = object_tombstone_count(received);
     merge->changed = digest != old_digest || tombstones > object_tombstone_count(local);
     merge->is_gone = received->sibling_count == 0;
@@ -152,6 +142,38 @@ static enum peer_status merge_objects(struct node *node, struct merge *merge) {
         merge->value = buffer_bytes(merged);
     }
     return merge->value.size <= STORE_VALUE_MAX ? PEER_OK : PEER_FULL;
+}
+
+/* Whether join_objects() would only find that the bytes that came are to be stored. */
+static bool is_replacement(const struct node *node, const struct merge *merge,
+                           const struct object *local) {
+    const struct object *received = merge->received;
+    return object_replaces(received, local) && received->vector.count <= HORIZON_ACTORS_FEW &&
+           timestamp_is_later(received->siblings[0].at, horizon_known(node, &merge->place)) &&
+           !horizon_is_closed(node, received->siblings[0].at) &&
+           object_format(merge->write->object) == OBJECT_VERSION &&
+           merge->write->object.size <= STORE_VALUE_MAX;
+}
+
+/* Merges what came with what was found. */
+static enum peer_status merge_objects(struct node *node, struct merge *merge) {
+    struct object local;
+    object_clear(&local);
+    if (merge->found && !object_decode(merge->old, &local))
+        return PEER_FAILED;
+    merge->old_due = expiry_due(&local);
+    if (merge->old_due != 0)
+        merge->old_latest = object_latest(&local);
+    merge->old_digest = object_digest_hashed(&local, merge->place.hash);
+    merge->old_tombstone = reaper_newest_tombstone(&local);
+    if (!is_replacement(node, merge, &local))
+        return join_objects(node, merge, &local);
+    merge->changed = true;
+    merge->value = merge->write->object;
+    merge->tally = (struct tally_change){
+        .digest = merge->old_digest ^ object_digest_hashed(merge->received, merge->place.hash),
+        .count = object_live_count(&local) == 0};
+    return PEER_OK;
 }
 
 /* Whether this node may be removed before anybody knows of a hint that it takes now. */
@@ -234,9 +256,9 @@ static enum store_status store_merged(struct node *node, struct merge *merge, ui
             return noted;
     }
     uint64_t old_size = merge->found ? hint_size(merge->entry, merge->old) : 0;
-    struct store_batch batch = {.count = 1, .has_tally = !is_hint, .tally = merge->tally};
+    struct store_batch batch;
     struct buffer grave = {0};
-    batch.entries[0] = (struct store_entry){.key = merge->entry, .value = merge->value};
+    replica_begin_batch(&batch, merge->entry, merge->value, is_hint ? NULL : &merge->tally);
     if (merge->is_gone)
         batch.entries[0] = (struct store_entry){.key = merge->entry, .removed = true};
     if (!is_hint) {
@@ -259,11 +281,16 @@ static enum store_status store_merged(struct node *node, struct merge *merge, ui
     return status;
 }
 
+static bool holds_what_came(const struct merge *merge) {
+    struct bytes came = merge->write->object;
+    return merge->value.data == came.data || bytes_equal(merge->value, came);
+}
+
 /* A sync is answered with the merged object at once: it promises nothing about durability. */
 static void answer_sync(const struct merge *merge, struct replica_answer *answer) {
     const struct replica_write *write = merge->write;
     *answer = (struct replica_answer){.origin = write->origin};
-    if (!bytes_equal(merge->value, write->object))
+    if (!holds_what_came(merge))
         answer->object = merge->value;
     answer->moved = write->object.size + answer->object.size;
     answer->digest_before = merge->old_digest;
@@ -273,7 +300,7 @@ static void acknowledge(struct node *node, const struct merge *merge, uint64_t s
     struct origin origin = merge->write->origin;
     origin.existed = merge->existed;
     origin.newer = merge->newer;
-    origin.is_richer = !merge->is_gone && !bytes_equal(merge->value, merge->write->object);
+    origin.is_richer = !merge->is_gone && !holds_what_came(merge);
     replica_acknowledge(node, &origin, sequence);
 }
 

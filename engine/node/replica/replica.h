@@ -220,6 +220,16 @@ struct replica {
     struct hints hints;
 };
 
+/* A batch of one entry, with a tally unless that is null. The room for more is not cleared, which
+ * would take as long as the write. */
+static inline void replica_begin_batch(struct store_batch *batch, struct bytes entry,
+                                       struct bytes value, const struct tally_change *tally) {
+    batch->count = 1;
+    batch->entries[0] = (struct store_entry){.key = entry, .value = value};
+    batch->has_tally = tally != NULL;
+    batch->tally = tally != NULL ? *tally : (struct tally_change){0};
+}
+
 void replica_init(struct node *node);
 void replica_deinit(struct replica *replica);
 void replica_add_member(struct node *node, uint32_t member);

@@ -96,10 +96,9 @@ static enum store_status store_minted(struct node *node, struct replica_mint *mi
                                       uint64_t old_due) {
     struct buffer grave = {0};
     tally.tally = tally_of(node, place);
-    struct store_batch batch = {.count = 1, .has_tally = true, .tally = tally};
-    batch.entries[0] =
-        (struct store_entry){.key = replica_entry(node->replica, place, 0, mint->key),
-                             .value = buffer_bytes(mint->object)};
+    struct store_batch batch;
+    replica_begin_batch(&batch, replica_entry(node->replica, place, 0, mint->key),
+                        buffer_bytes(mint->object), &tally);
     reaper_add_grave(node, place, mint->key, object, old_tombstone, &batch, &grave);
     expiry_index(node, place, mint->key, old_due, object, &batch);
     enum store_status status = replica_store_write(node, &batch, &mint->sequence);
@@ -125,7 +124,7 @@ static bool has_company(const struct object *object, struct dot own, struct wall
 static enum mint_outcome write_and_store(struct node *node, struct replica_mint *mint,
                                          const struct placement *place, struct object *object,
                                          size_t old_size) {
-    uint64_t old_digest = object_digest(object, mint->key);
+    uint64_t old_digest = object_digest_hashed(object, place->hash);
     struct timestamp old_tombstone = reaper_newest_tombstone(object);
     uint64_t last = vector_counter(&object->vector, node->identity.actor);
     uint64_t old_due = expiry_due(object);
@@ -139,7 +138,7 @@ static enum mint_outcome write_and_store(struct node *node, struct replica_mint 
     object_settle(object);
     horizon_prepare_fold(node, object);
     struct tally_change tally = {
-        .digest = old_digest ^ object_digest(object, mint->key),
+        .digest = old_digest ^ object_digest_hashed(object, place->hash),
         .count = (int64_t)(object_live_count(object) > 0) - (int64_t)was_counted,
     };
     mint->has_company = !mint->blind && has_company(object, mint->dot, node->wall);

@@ -91,10 +91,10 @@ static inline struct nearest find_nearest(const struct memtable *table,
     return nearest;
 }
 
-const struct memtable_entry *memtable_find(const struct memtable *table, struct bytes key) {
+const struct memtable_entry *memtable_find(struct memtable *table, struct bytes key) {
     struct radix_place place;
     if (descend(table, key, &place))
-        return place.entry;
+        return table->found = place.entry;
     if (!table->has_followers)
         return NULL;
     struct nearest nearest = find_nearest(table, &place, key);
@@ -166,7 +166,9 @@ static struct memtable_entry *put(struct memtable *table, struct bytes key, stru
                                   size_t size, bool removed) {
     CHECK(key.size > 0 && key.size <= MEMTABLE_KEY_MAX && size <= UINT32_MAX);
     struct radix_place place;
-    if (radix_tree_descend(&table->tree, key, &place)) {
+    place.entry = table->found;
+    if ((place.entry != NULL && bytes_equal(memtable_entry_key(place.entry), key)) ||
+        radix_tree_descend(&table->tree, key, &place)) {
         set_value(table, place.entry, value, size, removed);
         return place.entry;
     }

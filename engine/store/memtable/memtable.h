@@ -58,13 +58,14 @@ struct memtable {
     struct arena arena;
     struct radix_tree tree;
     struct memtable_entry *first, *last;
+    struct memtable_entry *found; /* by memtable_find(): a write mostly follows a read of its key */
     uint64_t count;
+    uint32_t references;
     bool has_followers;
     bool has_expiring;             /* an entry expires, or did before it was written over */
     struct removed_ranges removed; /* what is gone from everything older than this */
     uint64_t budget;               /* bytes */
     uint64_t last_sequence;        /* of what was written into it; kept by the owner */
-    uint32_t references;
     struct memtable *next; /* in a memtable_queue */
 };
 
@@ -92,7 +93,7 @@ void memtable_put_expiring(struct memtable *table, struct bytes key, struct byte
 /* The same as a put for each of its entries, in their order. */
 void memtable_put_batch(struct memtable *table, const struct store_batch *batch);
 /* Null when the key is not here; an entry that says removed when it was removed. */
-const struct memtable_entry *memtable_find(const struct memtable *table, struct bytes key);
+const struct memtable_entry *memtable_find(struct memtable *table, struct bytes key);
 /* The first entry whose key is >= `key`; null when all are smaller. */
 const struct memtable_entry *memtable_seek(const struct memtable *table, struct bytes key);
 /* The last entry whose key is < `key`; null when none is. */

@@ -7,6 +7,8 @@ enum { ENTRY_LINES_AHEAD = 3 };
 /* How many bytes two runs begin with in common. */
 static size_t count_same(const uint8_t *left, const uint8_t *right, size_t most) {
     size_t same = 0;
+    while (most - same >= sizeof(uint64_t) && load_u64(left + same) == load_u64(right + same))
+        same += sizeof(uint64_t);
     while (same < most && left[same] == right[same])
         same++;
     return same;

@@ -231,7 +231,7 @@ static enum lookup look_into_tables(struct store *store, const struct version *v
     return look_into_runs(store, version, version->all_runs, query, value, status);
 }
 
-static enum lookup look_into_memtable(const struct memtable *memtable, const struct query *query,
+static enum lookup look_into_memtable(struct memtable *memtable, const struct query *query,
                                       struct bytes *value) {
     const struct memtable_entry *entry = memtable_find(memtable, query->key);
     if (entry == NULL)

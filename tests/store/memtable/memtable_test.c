@@ -142,14 +142,14 @@ static void assert_is(const struct memtable_entry *entry, size_t at) {
     assert_int_equal(load_u32(entry->value), model.entries[at].value);
 }
 
-static void check_seeks(const struct memtable *table, struct bytes key) {
+static void check_seeks(struct memtable *table, struct bytes key) {
     size_t at = model_seek(key);
     assert_is(memtable_seek(table, key), at);
     assert_is(memtable_seek_below(table, key), at == 0 ? SIZE_MAX : at - 1);
     assert_is(memtable_find(table, key), model_has(at, key) ? at : SIZE_MAX);
 }
 
-static void check_order(const struct memtable *table) {
+static void check_order(struct memtable *table) {
     assert_int_equal(table->count, model.count);
     size_t at = 0;
     const struct memtable_entry *entry;
@@ -228,7 +228,7 @@ static void draw_batch(struct prng *prng, enum key_family family, struct buffer 
 }
 
 /* Returns how many there are. */
-static size_t check_followers(const struct memtable *table) {
+static size_t check_followers(struct memtable *table) {
     size_t all = 0, in_a_row = 0;
     for (const struct memtable_entry *entry = table->first; entry != NULL; entry = entry->next) {
         in_a_row = entry->is_follower ? in_a_row + 1 : 0;
