@@ -18,6 +18,10 @@ add_library(dunlin_test_support OBJECT support/check_failed.c support/source_pat
 set_source_files_properties(support/source_path.c
                             PROPERTIES COMPILE_DEFINITIONS SOURCE_TOP="${PROJECT_SOURCE_DIR}")
 
+# The simulator's disk, for tests that drive it by hand.
+add_library(dunlin_manual_disk STATIC support/manual_disk.c support/manual_disk_files.c)
+target_link_libraries(dunlin_manual_disk PUBLIC dunlin_world)
+
 foreach(folder base data store cluster node sim harness reports server)
     file(GLOB_RECURSE tests CONFIGURE_DEPENDS ${folder}/*_test.c)
     # An archive: a test takes only the helpers that it calls, so a stand-in for a part of the
@@ -59,6 +63,9 @@ foreach(folder base data store cluster node sim harness reports server)
         endif()
     endforeach()
 endforeach()
+
+target_link_libraries(dunlin_store_test_helpers PUBLIC dunlin_manual_disk)
+target_link_libraries(dunlin_node_whole_helpers PUBLIC dunlin_manual_disk)
 
 # The model test and the crash points by themselves, for long runs and to run again what failed.
 foreach(source store/model/store_model.c store/crash/crash_points.c)

@@ -90,12 +90,16 @@ static void count_used_bytes(struct simulated_disk *disk) {
     }
 }
 
+void simulated_disk_lose_cache(struct simulated_disk *disk, struct crash_plan *plan) {
+    CHECK(disk->first == NULL);
+    disk->crashes++;
+    disk_directory_lose_power(&disk->directory, disk_sector_bytes(disk), disk->crashes, plan);
+    count_used_bytes(disk);
+}
+
 void simulated_disk_power_lost(struct simulated_disk *disk) {
     simulated_disk_process_killed(disk);
-    disk->crashes++;
-    disk_directory_lose_power(&disk->directory, disk_sector_bytes(disk), disk->crashes,
-                              crash_prng(disk));
-    count_used_bytes(disk);
+    simulated_disk_lose_cache(disk, &(struct crash_plan){.chance = crash_prng(disk)});
 }
 
 void simulated_disk_wipe(struct simulated_disk *disk) {
@@ -105,7 +109,8 @@ void simulated_disk_wipe(struct simulated_disk *disk) {
 }
 
 /* The files of this checkpoint, as those of a store; with 0, all files as they are. */
-static void take(struct simulated_disk *disk, uint32_t checkpoint, struct disk_snapshot *snapshot) {
+static void take(const struct simulated_disk *disk, uint32_t checkpoint,
+                 struct disk_snapshot *snapshot) {
     disk_drop_snapshot(disk, snapshot);
     uint64_t count = disk->directory.file_count;
     if (count == 0)
@@ -177,6 +182,21 @@ void simulated_disk_restore_checkpoint(struct simulated_disk *disk) {
     put_back(disk, &disk->checkpoint);
     disk_drop_snapshot(disk, &disk->checkpoint);
     disk_drop_snapshot(disk, &disk->snapshot);
+}
+
+void simulated_disk_load(struct simulated_disk *to, const struct simulated_disk *from,
+                         uint32_t checkpoint) {
+    CHECK(to->timeline == from->timeline);
+    struct disk_snapshot snapshot = {0};
+    take(from, checkpoint, &snapshot);
+    put_back(to, &snapshot);
+    disk_drop_snapshot(to, &snapshot);
+}
+
+void simulated_disk_clone(struct simulated_disk *to, const struct simulated_disk *from) {
+    simulated_disk_wipe(to);
+    disk_directory_clone(&to->directory, &from->directory);
+    to->used_bytes = from->used_bytes;
 }
 
 /* Two worlds share no chunks. */

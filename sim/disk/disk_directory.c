@@ -1,5 +1,7 @@
 #include "sim/disk/disk_directory.h"
 
+#include "engine/base/hash.h"
+
 void disk_directory_init(struct disk_directory *directory, struct file_memory *memory) {
     *directory =
         (struct disk_directory){.memory = memory,
@@ -15,13 +17,19 @@ void disk_directory_deinit(struct disk_directory *directory) {
 }
 
 static uint64_t key_of(struct file_id file) {
-    CHECK(file.number <= DIRECTORY_FILE_NUMBER_MAX && file.checkpoint <= DIRECTORY_CHECKPOINT_MAX);
-    return (uint64_t)file.kind << 62 | (uint64_t)file.checkpoint << 40 | file.number;
+    return hash_mix((uint64_t)file.kind << 32 | file.checkpoint, file.number);
+}
+
+struct directory_entry *disk_directory_find(const struct disk_directory *directory,
+                                            struct file_id file) {
+    struct directory_entry *entry = id_map_get(&directory->entries, key_of(file));
+    CHECK(entry == NULL || file_equal(entry->id, file));
+    return entry;
 }
 
 struct directory_entry *disk_directory_acquire(struct disk_directory *directory,
                                                struct file_id file) {
-    struct directory_entry *entry = id_map_get(&directory->entries, key_of(file));
+    struct directory_entry *entry = disk_directory_find(directory, file);
     if (entry == NULL) {
         entry = object_pool_take(&directory->entry_pool);
         *entry = (struct directory_entry){.id = file, .previous = directory->last};
@@ -85,14 +93,9 @@ static void finish_change(struct disk_directory *directory, struct directory_cha
     object_pool_give(&directory->change_pool, change);
 }
 
-static struct directory_change *change(struct disk_directory *directory,
-                                       struct directory_entry *entry, struct simulated_file *file) {
-    directory->file_count += (uint64_t)(file != NULL) - (uint64_t)(entry->current != NULL);
-    if (entry->current != NULL)
-        entry->current->names--;
-    if (file != NULL)
-        file->names++;
-    set_file(&entry->current, file, directory->memory);
+static struct directory_change *await_sync(struct disk_directory *directory,
+                                           struct directory_entry *entry,
+                                           struct simulated_file *file) {
     struct directory_change *made = object_pool_take(&directory->change_pool);
     *made =
         (struct directory_change){.sequence = ++directory->sequence, .entry = entry, .file = file};
@@ -105,6 +108,18 @@ static struct directory_change *change(struct disk_directory *directory,
         directory->newest->next = made;
     directory->newest = made;
     directory->unsynced_count++;
+    return made;
+}
+
+static struct directory_change *change(struct disk_directory *directory,
+                                       struct directory_entry *entry, struct simulated_file *file) {
+    directory->file_count += (uint64_t)(file != NULL) - (uint64_t)(entry->current != NULL);
+    if (entry->current != NULL)
+        entry->current->names--;
+    if (file != NULL)
+        file->names++;
+    set_file(&entry->current, file, directory->memory);
+    struct directory_change *made = await_sync(directory, entry, file);
     if (directory->unsynced_count > DIRECTORY_UNSYNCED_CHANGES_MAX)
         finish_change(directory, NULL, true);
     return made;
@@ -155,12 +170,12 @@ void disk_directory_sync_all(struct disk_directory *directory) {
         finish_change(directory, NULL, true);
 }
 
-static void settle_names(struct disk_directory *directory, uint64_t crash, struct prng *prng) {
+static void settle_names(struct disk_directory *directory, uint64_t crash,
+                         struct crash_plan *plan) {
     bool previous_happened = true;
     while (directory->oldest != NULL) {
         struct directory_entry *entry = directory->oldest->entry;
-        bool happened = entry->stopped_at_crash != crash && prng != NULL &&
-                        prng_chance(prng, 1, 2) &&
+        bool happened = entry->stopped_at_crash != crash && crash_plan_keeps_name(plan) &&
                         (previous_happened || !directory->oldest->needs_previous);
         if (!happened)
             entry->stopped_at_crash = crash;
@@ -170,8 +185,8 @@ static void settle_names(struct disk_directory *directory, uint64_t crash, struc
 }
 
 void disk_directory_lose_power(struct disk_directory *directory, uint32_t sector_bytes,
-                               uint64_t crash, struct prng *prng) {
-    settle_names(directory, crash, prng);
+                               uint64_t crash, struct crash_plan *plan) {
+    settle_names(directory, crash, plan);
     directory->file_count = 0;
     struct directory_entry *next;
     for (struct directory_entry *entry = directory->first; entry != NULL; entry = entry->next) {
@@ -183,12 +198,41 @@ void disk_directory_lose_power(struct disk_directory *directory, uint32_t sector
         set_file(&entry->current, entry->durable, directory->memory);
         if (entry->current != NULL) {
             if (entry->current->names++ == 0)
-                simulated_file_lose_power(entry->current, directory->memory, sector_bytes, prng);
+                simulated_file_lose_power(entry->current, directory->memory, sector_bytes, plan);
             directory->file_count++;
         }
         entry->busy_until = (struct instant){0};
         settle_entry(directory, entry);
     }
+}
+
+/* One clone for all names of a file. */
+static struct simulated_file *clone_of(const struct simulated_file *file, struct id_map *clones,
+                                       struct file_memory *memory) {
+    if (file == NULL)
+        return NULL;
+    if (id_map_get(clones, file->number) == NULL)
+        id_map_put(clones, file->number, simulated_file_clone(file, memory));
+    return id_map_get(clones, file->number);
+}
+
+void disk_directory_clone(struct disk_directory *to, const struct disk_directory *from) {
+    CHECK(to->first == NULL && to->memory->chunks == from->memory->chunks);
+    struct id_map clones = {0};
+    for (const struct directory_entry *entry = from->first; entry != NULL; entry = entry->next) {
+        struct directory_entry *made = disk_directory_acquire(to, entry->id);
+        set_file(&made->current, clone_of(entry->current, &clones, to->memory), to->memory);
+        set_file(&made->durable, clone_of(entry->durable, &clones, to->memory), to->memory);
+    }
+    for (const struct directory_change *made = from->oldest; made != NULL; made = made->next) {
+        struct directory_entry *entry = disk_directory_find(to, made->entry->id);
+        await_sync(to, entry, clone_of(made->file, &clones, to->memory))->needs_previous =
+            made->needs_previous;
+    }
+    for (const struct directory_entry *entry = from->first; entry != NULL; entry = entry->next)
+        disk_directory_release(to, disk_directory_find(to, entry->id));
+    to->file_count = from->file_count;
+    id_map_deinit(&clones);
 }
 
 void disk_directory_wipe(struct disk_directory *directory) {

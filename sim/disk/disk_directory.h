@@ -8,8 +8,8 @@
  *     000009.log   current ------^                   name, the new one or both, never none
  *
  * A program makes, moves or removes a name in the cache, and the change waits until the directory
- * is synced. A loss of power keeps the first few changes of each name, as many as chance wants, and
- * loses the others. A name that moved leaves its old place only when it has come to the new one.
+ * is synced. A loss of power keeps the first few changes of each name, as its plan says, and loses
+ * the others. A name that moved leaves its old place only when it has come to the new one.
  *
  * One object holds the names of the live directory and of all checkpoints. Each of these
  * directories is synced by itself.
@@ -23,8 +23,6 @@
 #include "sim/disk/simulated_file.h"
 
 enum { DIRECTORY_UNSYNCED_CHANGES_MAX = 4096 };
-#define DIRECTORY_FILE_NUMBER_MAX (((uint64_t)1 << 40) - 1)
-#define DIRECTORY_CHECKPOINT_MAX (((uint32_t)1 << 22) - 1)
 
 struct directory_entry {
     struct directory_entry *next, *previous; /* oldest first */
@@ -59,6 +57,12 @@ struct disk_directory {
 void disk_directory_init(struct disk_directory *directory, struct file_memory *memory);
 void disk_directory_deinit(struct disk_directory *directory);
 
+/* `to` must be empty, and take chunks from the same pool. */
+void disk_directory_clone(struct disk_directory *to, const struct disk_directory *from);
+
+/* Null when nothing refers to the name. */
+struct directory_entry *disk_directory_find(const struct disk_directory *directory,
+                                            struct file_id file);
 /* The entry of a name, whether or not there is such a file. It stays valid until it is released. */
 struct directory_entry *disk_directory_acquire(struct disk_directory *directory,
                                                struct file_id file);
@@ -80,7 +84,7 @@ void disk_directory_sync_all(struct disk_directory *directory);
 /* Loses or keeps unsynced names first, then the unsynced contents of the files that are left.
  * `crash` is a new number at each crash. */
 void disk_directory_lose_power(struct disk_directory *directory, uint32_t sector_bytes,
-                               uint64_t crash, struct prng *prng);
+                               uint64_t crash, struct crash_plan *plan);
 /* Every file is gone for good; no operation may refer to an entry. */
 void disk_directory_wipe(struct disk_directory *directory);
 

@@ -104,14 +104,15 @@ enum disk_status disk_do_sync(struct simulated_disk *disk, const struct disk_ope
     }
     if (operation->file == NULL)
         return DISK_NO_FILE;
-    if (fails)
-        simulated_file_fail_sync(operation->file, &disk->memory, operation->sequence,
-                                 disk_sector_bytes(disk),
-                                 disk->settings.sync_error_aftermath == AFTERMATH_SHOWS,
-                                 moment_stream_at(&disk->crash_stream, disk->timeline->now));
-    else
+    if (!fails) {
         simulated_file_sync(operation->file, &disk->memory, operation->sequence, operation->length);
-    return fails ? DISK_ERROR : DISK_OK;
+        return DISK_OK;
+    }
+    struct crash_plan plan = {.chance = moment_stream_at(&disk->crash_stream, disk->timeline->now)};
+    simulated_file_fail_sync(operation->file, &disk->memory, operation->sequence,
+                             disk_sector_bytes(disk),
+                             disk->settings.sync_error_aftermath == AFTERMATH_SHOWS, &plan);
+    return DISK_ERROR;
 }
 
 /* A name is about to stand for something else, or for nothing. */
@@ -214,10 +215,7 @@ static enum disk_status draw_refusal(struct simulated_disk *disk) {
     return (enum disk_status)(DISK_DENIED + prng_below(prng, DISK_UNSUPPORTED - DISK_DENIED + 1));
 }
 
-void simulated_disk_perform(const struct happening *happening) {
-    struct disk_operation *operation = happening->subject;
-    if (operation->generation != happening->generation)
-        return;
+struct delivery simulated_disk_complete(struct disk_operation *operation) {
     struct simulated_disk *disk = operation->disk;
     struct delivery delivery = {
         .kind = EVENT_DISK_DONE, .host = disk->host, .ticket = operation->ticket};
@@ -225,5 +223,24 @@ void simulated_disk_perform(const struct happening *happening) {
                                             disk->settings.refusal_per_million);
     delivery.status = is_refused ? draw_refusal(disk) : perform(disk, operation, &delivery);
     disk_finish_operation(disk, operation);
-    delivery_queue_push(&disk->timeline->deliveries, &delivery);
+    return delivery;
+}
+
+void simulated_disk_fail(struct disk_operation *operation) {
+    struct simulated_disk *disk = operation->disk;
+    if (operation->kind == EFFECT_WRITE)
+        write_part(disk, operation, operation->size / 2);
+    if (operation->file != NULL)
+        simulated_file_fail_sync(operation->file, &disk->memory, operation->sequence,
+                                 disk_sector_bytes(disk), true, &(struct crash_plan){0});
+    disk_finish_operation(disk, operation);
+}
+
+void simulated_disk_perform(const struct happening *happening) {
+    struct disk_operation *operation = happening->subject;
+    if (operation->generation != happening->generation)
+        return;
+    struct timeline *timeline = operation->disk->timeline;
+    struct delivery delivery = simulated_disk_complete(operation);
+    delivery_queue_push(&timeline->deliveries, &delivery);
 }

@@ -34,7 +34,7 @@ void simulated_disk_init(struct simulated_disk *disk, struct timeline *timeline,
     simulated_disk_draw_from(disk, timeline->seed);
 }
 
-void disk_drop_snapshot(struct simulated_disk *disk, struct disk_snapshot *snapshot) {
+void disk_drop_snapshot(const struct simulated_disk *disk, struct disk_snapshot *snapshot) {
     for (uint64_t i = 0; i < snapshot->count; i++)
         file_image_clear(&snapshot->files[i].image, &disk->timeline->chunks);
     free(snapshot->files);
@@ -66,9 +66,13 @@ void disk_finish_operation(struct simulated_disk *disk, struct disk_operation *o
     object_pool_give(&disk->operation_pool, operation);
 }
 
-void simulated_disk_deinit(struct simulated_disk *disk) {
+void simulated_disk_abandon(struct simulated_disk *disk) {
     while (disk->first != NULL)
         disk_finish_operation(disk, disk->first);
+}
+
+void simulated_disk_deinit(struct simulated_disk *disk) {
+    simulated_disk_abandon(disk);
     disk_drop_snapshot(disk, &disk->snapshot);
     disk_drop_snapshot(disk, &disk->checkpoint);
     LIST_DEINIT(&disk->spoilt);
@@ -129,9 +133,8 @@ static void fix_extent(struct simulated_disk *disk, struct disk_operation *opera
     }
 }
 
-void simulated_disk_submit(struct simulated_disk *disk, const struct effect *effect,
-                           struct instant at) {
-    disk_pass_time(disk, at);
+struct disk_operation *simulated_disk_begin(struct simulated_disk *disk,
+                                            const struct effect *effect) {
     struct disk_operation *operation = object_pool_take(&disk->operation_pool);
     uint32_t generation = operation->generation;
     *operation = (struct disk_operation){.previous = disk->last,
@@ -151,16 +154,25 @@ void simulated_disk_submit(struct simulated_disk *disk, const struct effect *eff
         operation->entry = disk_directory_acquire(&disk->directory, effect->file);
     if (effect->kind == EFFECT_RENAME || effect->kind == EFFECT_LINK)
         operation->to = disk_directory_acquire(&disk->directory, effect->to);
-    if (effect->kind == EFFECT_WRITE)
+    if (effect->kind == EFFECT_WRITE) {
         operation->size = effect->bytes.size;
+        operation->chunk = chunk_of_bytes(&disk->timeline->chunks, effect->bytes);
+    }
+    fix_extent(disk, operation);
+    return operation;
+}
+
+void simulated_disk_submit(struct simulated_disk *disk, const struct effect *effect,
+                           struct instant at) {
+    disk_pass_time(disk, at);
+    struct disk_operation *operation = simulated_disk_begin(disk, effect);
     struct instant done =
         instant_later(completion_time(disk, effect->kind, at), disk_transfer(disk, operation, at));
     if (effect->kind == EFFECT_WRITE) {
-        operation->chunk = chunk_of_bytes(&disk->timeline->chunks, effect->bytes);
         done = instant_later(done, operation->entry->busy_until);
         operation->entry->busy_until = done;
     }
     operation->done = done;
-    fix_extent(disk, operation);
-    event_queue_push(&disk->timeline->queue, done, HAPPENING_DISK, operation, generation);
+    event_queue_push(&disk->timeline->queue, done, HAPPENING_DISK, operation,
+                     operation->generation);
 }

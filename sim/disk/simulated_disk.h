@@ -85,10 +85,22 @@ void simulated_disk_submit(struct simulated_disk *disk, const struct effect *eff
 /* HAPPENING_DISK: performs the operation and delivers its outcome. */
 void simulated_disk_perform(const struct happening *happening);
 
+/* Without time: the operation is under way until the caller completes it, or lets it fail. */
+struct disk_operation *simulated_disk_begin(struct simulated_disk *disk,
+                                            const struct effect *effect);
+/* The caller releases the delivery's chunk. */
+struct delivery simulated_disk_complete(struct disk_operation *operation);
+/* A write leaves half of its bytes. A sync loses all that it covers, and the cache shows it. */
+void simulated_disk_fail(struct disk_operation *operation);
+/* No operation that is under way happens. */
+void simulated_disk_abandon(struct simulated_disk *disk);
+
 /* Operations under way happen wholly, in part or not at all. What was written stays. */
 void simulated_disk_process_killed(struct simulated_disk *disk);
 /* The same, and then what was only in the cache is lost, kept or torn. */
 void simulated_disk_power_lost(struct simulated_disk *disk);
+/* Only the latter, as the plan says. No operation may be under way. */
+void simulated_disk_lose_cache(struct simulated_disk *disk, struct crash_plan *plan);
 
 /* No operation may be under way in a wipe or a rollback. A disk without a snapshot rolls back to
  * empty. */
@@ -103,6 +115,12 @@ void simulated_disk_restore_checkpoint(struct simulated_disk *disk);
 void simulated_disk_swap(struct simulated_disk *left, struct simulated_disk *right);
 /* `to` gets the files that programs see on `from`, all of them durable. */
 void simulated_disk_copy(struct simulated_disk *to, const struct simulated_disk *from);
+/* For two disks of one timeline. `to` gets the files and names of `from`, durable or not. */
+void simulated_disk_clone(struct simulated_disk *to, const struct simulated_disk *from);
+/* Likewise, but all durable: the files of a checkpoint as the live ones, or with 0 all as programs
+ * see them. `from` may be `to`. */
+void simulated_disk_load(struct simulated_disk *to, const struct simulated_disk *from,
+                         uint32_t checkpoint);
 /* Flips so many bits of durable files whose kind is in `kinds`. */
 void simulated_disk_rot(struct simulated_disk *disk, uint32_t kinds, uint32_t bits);
 /* One sector of a durable file whose kind is in `kinds` can no longer be read. */

@@ -7,7 +7,7 @@
 uint32_t disk_sector_bytes(const struct simulated_disk *disk);
 /* Takes an operation out of the list of those under way, whether or not it happened. */
 void disk_finish_operation(struct simulated_disk *disk, struct disk_operation *operation);
-void disk_drop_snapshot(struct simulated_disk *disk, struct disk_snapshot *snapshot);
+void disk_drop_snapshot(const struct simulated_disk *disk, struct disk_snapshot *snapshot);
 
 /* Each performs one operation, and returns the status that the program gets. */
 enum disk_status disk_do_write(struct simulated_disk *disk, struct disk_operation *operation);

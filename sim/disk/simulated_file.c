@@ -2,6 +2,8 @@
 
 #include "engine/base/hash.h"
 
+#include <stdlib.h>
+
 /* One crash treats whole files alike half of the time, or else hardly any file would be found
  * wholly lost or whole. */
 enum mood { MOOD_ALL_LOST, MOOD_ALL_KEPT, MOOD_EACH_SECTOR, MOOD_EACH_SECTOR_TOO, MOODS };
@@ -12,6 +14,8 @@ struct crash {
     uint64_t seed;
     uint32_t sector_bytes;
     uint64_t first_sequence, last_sequence; /* of the writes at stake */
+    uint32_t
+        *kept; /* by sector: its first bytes that a numbered outcome keeps; null: as the mood */
 };
 
 void file_memory_init(struct file_memory *memory, struct chunk_pool *chunks) {
@@ -28,6 +32,26 @@ void file_memory_deinit(struct file_memory *memory) {
 struct simulated_file *simulated_file_create(struct file_memory *memory) {
     struct simulated_file *file = object_pool_take(&memory->files);
     *file = (struct simulated_file){.number = ++memory->files_created, .references = 1};
+    return file;
+}
+
+struct simulated_file *simulated_file_clone(const struct simulated_file *from,
+                                            struct file_memory *memory) {
+    struct simulated_file *file = object_pool_take(&memory->files);
+    *file = *from;
+    file->number = ++memory->files_created;
+    file->references = file->counted = 0;
+    file->cached = file->durable = (struct file_image){0};
+    file_image_copy(&file->cached, memory->chunks, &from->cached);
+    file_image_copy(&file->durable, memory->chunks, &from->durable);
+    struct file_write **place = &file->oldest;
+    for (const struct file_write *write = from->oldest; write != NULL; write = write->next) {
+        file->newest = *place = object_pool_take(&memory->writes);
+        **place = *write;
+        if (write->chunk != NULL)
+            (void)chunk_acquire(write->chunk);
+        place = &file->newest->next;
+    }
     return file;
 }
 
@@ -156,6 +180,8 @@ void simulated_file_sync(struct simulated_file *file, struct file_memory *memory
 }
 
 static enum fate fate_of(const struct crash *crash, uint64_t draw) {
+    if (crash->kept != NULL)
+        return FATE_KEPT;
     if (crash->mood == MOOD_ALL_LOST)
         return FATE_LOST;
     if (crash->mood == MOOD_ALL_KEPT)
@@ -172,7 +198,7 @@ static void settle_sector(struct simulated_file *file, struct file_memory *memor
         return;
     uint64_t begin = sector * crash->sector_bytes, end = begin + crash->sector_bytes;
     uint64_t draw = hash_mix(crash->seed, sector);
-    uint64_t kept_begin = begin, kept_end = end;
+    uint64_t kept_begin = begin, kept_end = crash->kept != NULL ? begin + crash->kept[sector] : end;
     switch (fate_of(crash, draw)) {
     case FATE_LOST:
         return;
@@ -222,9 +248,40 @@ static uint64_t settle_length(const struct simulated_file *file, const struct cr
     return length;
 }
 
+static bool is_changed(const struct simulated_file *file, uint64_t at, uint32_t size) {
+    uint8_t cached[FILE_BLOCK_BYTES], durable[FILE_BLOCK_BYTES];
+    CHECK(size <= sizeof cached);
+    memset(durable, 0, size);
+    file_image_read(&file->cached, at, cached, size);
+    uint64_t left = at < file->durable.length ? file->durable.length - at : 0;
+    if (left > 0)
+        file_image_read(&file->durable, at, durable, left < size ? left : size);
+    return memcmp(cached, durable, size) != 0;
+}
+
+/* Asks about each sector that a waiting write has changed. The caller frees the answers. */
+static uint32_t *plan_sectors(const struct simulated_file *file, uint32_t sector_bytes,
+                              struct crash_plan *plan) {
+    uint32_t *kept = calloc(file->cached.length / sector_bytes + 1, sizeof *kept);
+    CHECK(kept != NULL);
+    for (const struct file_write *write = file->oldest; write != NULL; write = write->next) {
+        for (uint64_t at = write->offset / sector_bytes * sector_bytes;
+             at < write->offset + write->size; at += sector_bytes)
+            kept[at / sector_bytes] = 1;
+    }
+    for (uint64_t at = 0; at < file->cached.length; at += sector_bytes) {
+        uint64_t left = file->cached.length - at;
+        uint32_t size = left < sector_bytes ? (uint32_t)left : sector_bytes;
+        bool is_at_stake = kept[at / sector_bytes] != 0 && is_changed(file, at, size);
+        kept[at / sector_bytes] = is_at_stake ? crash_plan_keeps_of_sector(plan, size) : 0;
+    }
+    return kept;
+}
+
 /* Decides about every write up to `sequence`; afterwards none of them waits. */
 static void settle(struct simulated_file *file, struct file_memory *memory, uint64_t sequence,
-                   uint32_t sector_bytes, struct prng *prng) {
+                   uint32_t sector_bytes, struct crash_plan *plan) {
+    struct prng *prng = plan->chance;
     struct crash crash = {.mood = prng == NULL ? MOOD_ALL_LOST : (enum mood)prng_below(prng, MOODS),
                           .seed = prng == NULL ? 0 : prng_u64(prng),
                           .sector_bytes = sector_bytes};
@@ -233,6 +290,10 @@ static void settle(struct simulated_file *file, struct file_memory *memory, uint
     crash.first_sequence = file->oldest->sequence;
     crash.last_sequence = file->newest->sequence < sequence ? file->newest->sequence : sequence;
     uint64_t length = settle_length(file, &crash, file->durable.length);
+    if (prng == NULL && plan->sectors.pattern != KEEP_NONE)
+        crash.kept = plan_sectors(file, sector_bytes, plan);
+    if (prng == NULL && length < file->cached.length && crash_plan_keeps_length(plan))
+        length = file->cached.length;
     while (file->oldest != NULL && file->oldest->sequence <= sequence) {
         const struct file_write *write = file->oldest;
         uint64_t first = write->offset / sector_bytes;
@@ -241,14 +302,16 @@ static void settle(struct simulated_file *file, struct file_memory *memory, uint
             settle_sector(file, memory, &crash, write, sector);
         drop_oldest(file, memory);
     }
-    file_image_set_length(&file->durable, memory->chunks, length);
+    if (crash.kept == NULL || file->durable.length < length)
+        file_image_set_length(&file->durable, memory->chunks, length);
+    free(crash.kept);
 }
 
 void simulated_file_fail_sync(struct simulated_file *file, struct file_memory *memory,
                               uint64_t sequence, uint32_t sector_bytes, bool cache_shows,
-                              struct prng *prng) {
+                              struct crash_plan *plan) {
     uint64_t length = file->cached.length;
-    settle(file, memory, sequence, sector_bytes, prng);
+    settle(file, memory, sequence, sector_bytes, plan);
     if (cache_shows)
         return;
     file_image_copy(&file->cached, memory->chunks, &file->durable);
@@ -261,8 +324,8 @@ void simulated_file_fail_sync(struct simulated_file *file, struct file_memory *m
 }
 
 void simulated_file_lose_power(struct simulated_file *file, struct file_memory *memory,
-                               uint32_t sector_bytes, struct prng *prng) {
-    settle(file, memory, UINT64_MAX, sector_bytes, prng);
+                               uint32_t sector_bytes, struct crash_plan *plan) {
+    settle(file, memory, UINT64_MAX, sector_bytes, plan);
     file_image_copy(&file->cached, memory->chunks, &file->durable);
     file->sequence = 0;
 }

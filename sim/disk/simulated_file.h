@@ -15,8 +15,8 @@
 #ifndef DUNLIN_SIM_SIMULATED_FILE_H
 #define DUNLIN_SIM_SIMULATED_FILE_H
 
-#include "engine/base/prng.h"
 #include "sim/base/object_pool.h"
+#include "sim/disk/crash_plan.h"
 #include "sim/disk/file_image.h"
 
 enum { FILE_UNSYNCED_WRITES_MAX = 4096, FILE_UNSYNCED_BYTES_MAX = 32 * 1024 * 1024 };
@@ -59,6 +59,9 @@ void file_memory_deinit(struct file_memory *memory);
 
 /* Empty, one reference. */
 struct simulated_file *simulated_file_create(struct file_memory *memory);
+/* With no reference yet, and the same writes waiting. Both must take chunks from one pool. */
+struct simulated_file *simulated_file_clone(const struct simulated_file *from,
+                                            struct file_memory *memory);
 void simulated_file_release(struct simulated_file *file, struct file_memory *memory);
 
 static inline bool simulated_file_is_bad(const struct simulated_file *file, uint64_t offset,
@@ -79,11 +82,11 @@ void simulated_file_sync(struct simulated_file *file, struct file_memory *memory
 /* A sync up to `sequence` failed. The cache goes on showing what was written, or forgets it. */
 void simulated_file_fail_sync(struct simulated_file *file, struct file_memory *memory,
                               uint64_t sequence, uint32_t sector_bytes, bool cache_shows,
-                              struct prng *prng);
-/* The cache is gone. The file is what the disk has, with what chance keeps of the unsynced
+                              struct crash_plan *plan);
+/* The cache is gone. The file is what the disk has, with what the plan keeps of the unsynced
  * writes. */
 void simulated_file_lose_power(struct simulated_file *file, struct file_memory *memory,
-                               uint32_t sector_bytes, struct prng *prng);
+                               uint32_t sector_bytes, struct crash_plan *plan);
 
 /* --- accidents: what a disk does without telling the program --- */
 

@@ -9,7 +9,7 @@
  * must always answer, and no call may go on for ever.
  */
 #include "engine/store/store.h"
-#include "tests/store/support/memory_disk.h"
+#include "tests/support/manual_disk.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
@@ -18,7 +18,7 @@ static const uint64_t WALLS[] = {0, NOON - 1, NOON + 30, UINT64_MAX};
 
 enum { STEPS_MAX = 20000, ENTRIES = 60, KINDS = 4, READS_MAX = 300 };
 
-static struct memory_disk sound, disk;
+static struct manual_disk sound, disk;
 static struct effects effects;
 static struct instant now;
 
@@ -40,7 +40,7 @@ static struct store_config tiny_config(bool salvages) {
 static bool step(struct store *store) {
     struct disk_done done;
     now.nanoseconds += 1000;
-    bool performed = memory_disk_perform(&disk, &done);
+    bool performed = manual_disk_perform(&disk, &done);
     /* The time of day stands still, so no entry expires, and the store need not wait for that. */
     struct instant deadline = store_work_deadline(store);
     CHECK(!instant_before(deadline, store_deadline(store)));
@@ -51,7 +51,7 @@ static bool step(struct store *store) {
     else if (instant_before(now, deadline))
         now = deadline;
     store_pump(store, now, &effects);
-    memory_disk_take(&disk, &effects);
+    manual_disk_take(&disk, &effects);
     effects_clear(&effects);
     return true;
 }
@@ -61,7 +61,7 @@ static struct store *start(bool salvages, uint64_t wall) {
     struct store *store = store_create(&config);
     store_set_wall(store, (struct wall_time){wall});
     store_start(store, now, &effects);
-    memory_disk_take(&disk, &effects);
+    manual_disk_take(&disk, &effects);
     effects_clear(&effects);
     uint32_t steps = 0;
     while (store_phase(store) == STORE_PHASE_RECOVERING) {
@@ -80,13 +80,13 @@ static void close_store(struct store *store) {
         CHECK(steps < STEPS_MAX);
     }
     store_destroy(store);
-    disk.queued = 0;
+    manual_disk_crash(&disk, CRASH_KILLS);
     effects_clear(&effects);
 }
 
 /* Some entries in tables, some in the log. */
 static void make_sound(void) {
-    memory_disk_init(&disk, 1);
+    manual_disk_init(&disk, 1);
     struct store *store = start(false, 0);
     for (uint8_t i = 0; i < ENTRIES; i++) {
         uint8_t key[] = {'k', (uint8_t)('a' + i % 20), (uint8_t)('a' + i % 3)};
@@ -107,32 +107,29 @@ static void make_sound(void) {
     while (step(store))
         ;
     store_destroy(store);
-    memory_disk_init(&sound, 1);
-    memory_disk_clone(&sound, &disk);
+    manual_disk_init(&sound, 1);
+    manual_disk_clone(&sound, &disk);
 }
 
 static void add_file(struct reader *reader, uint8_t kind) {
     struct file_id file = {.kind = (enum file_kind)(FILE_LOG + kind), .number = reader_u8(reader)};
     uint16_t size = reader_u16(reader);
     struct bytes bytes = reader_take(reader, size < reader->left ? size : reader->left);
-    struct effects made = {0};
-    effects_write(&made, 0, file, 0, bytes);
-    memory_disk_take(&disk, &made);
-    effects_deinit(&made);
-    struct disk_done done;
-    (void)memory_disk_perform(&disk, &done);
+    manual_disk_put(&disk, file, 0, bytes);
 }
 
 static void change_file(struct reader *reader) {
-    if (disk.file_count == 0)
+    size_t count = manual_disk_count(&disk, ANY_FILE);
+    if (count == 0)
         return;
-    struct buffer *bytes = &disk.files[reader_u8(reader) % disk.file_count].content->current;
+    struct file_id file = manual_disk_file(&disk, ANY_FILE, reader_u8(reader) % count);
+    size_t size = manual_disk_size(&disk, file);
     uint16_t at = reader_u16(reader);
     uint8_t with = reader_u8(reader);
-    if (at < bytes->size)
-        bytes->data[at] ^= with;
-    else if (bytes->size > 0)
-        bytes->size -= with % bytes->size;
+    if (at < size)
+        manual_disk_flip(&disk, file, at, with);
+    else if (size > 0)
+        manual_disk_cut(&disk, file, size - with % size);
 }
 
 static void read_all(struct store *store) {
@@ -141,7 +138,7 @@ static void read_all(struct store *store) {
         struct store_entry entry;
         enum store_status status = store_scan(store, (struct bytes){0}, buffer_bytes(&from),
                                               from.size > 0, 5, &entry, &effects);
-        memory_disk_take(&disk, &effects);
+        manual_disk_take(&disk, &effects);
         effects_clear(&effects);
         if (status == STORE_OK) {
             CHECK(from.size == 0 || bytes_compare(buffer_bytes(&from), entry.key) < 0);
@@ -159,12 +156,12 @@ static void read_all(struct store *store) {
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     if (size == 0)
         return 0;
-    if (sound.file_count == 0)
+    if (manual_disk_count(&sound, ANY_FILE) == 0)
         make_sound();
     struct reader reader = reader_of(bytes_of(data, size));
     uint8_t how = reader_u8(&reader);
     bool salvages = (how & 1) != 0;
-    memory_disk_clone(&disk, &sound);
+    manual_disk_clone(&disk, &sound);
     bool replaced = false;
     while (reader.left > 0 && !reader.failed) {
         uint8_t kind = reader_u8(&reader) % KINDS;
@@ -173,7 +170,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
             continue;
         }
         if (!replaced)
-            memory_disk_forget(&disk);
+            manual_disk_wipe(&disk);
         replaced = true;
         add_file(&reader, kind);
     }

@@ -10,9 +10,10 @@
 
 #include <cmocka.h>
 
-#include "tests/store/support/crash_plan.h"
 #include "tests/store/support/crash_points.h"
 #include "tests/store/support/crash_workloads.h"
+
+enum { SECTOR = 512 };
 
 static struct crash_sweep sweep;
 
@@ -65,37 +66,37 @@ static void a_case_runs_again_by_its_id(void **state) {
 /* Two files, one of four sectors, nothing synced: what may be left of them. */
 static void every_outcome_differs_and_is_one_that_a_disk_can_have(void **state) {
     (void)state;
-    static struct memory_disk disk, crashed;
-    memory_disk_init(&disk, 1);
-    memory_disk_init(&crashed, 1);
-    static uint8_t written[4 * MEMORY_DISK_SECTOR];
+    struct manual_disk disk, crashed;
+    manual_disk_init(&disk, 1);
+    manual_disk_init(&crashed, 1);
+    static uint8_t written[4 * SECTOR];
     memset(written, 1, sizeof written);
     struct effects effects = {0};
     effects_write(&effects, 1, (struct file_id){.kind = FILE_TABLE, .number = 1}, 0,
                   bytes_of(written, sizeof written));
     effects_write(&effects, 2, (struct file_id){.kind = FILE_LOG, .number = 2}, 0,
                   bytes_of(written, 10));
-    memory_disk_take(&disk, &effects);
+    manual_disk_take(&disk, &effects);
     struct disk_done done;
-    while (memory_disk_perform(&disk, &done))
+    while (manual_disk_perform(&disk, &done))
         ;
-    struct crash_unsynced unsynced = crash_plan_survey(&disk);
+    struct crash_unsynced unsynced = manual_disk_unsynced(&disk);
     uint32_t outcomes = crash_plan_count(&unsynced);
     uint32_t empty = 0, whole = 0, half = 0, hole = 0, one_name = 0;
     for (uint32_t number = 0; number < outcomes; number++) {
-        memory_disk_clone(&crashed, &disk);
-        crash_plan_apply(&crashed, &unsynced, number);
-        struct memory_file *table = memory_disk_last(&crashed, FILE_TABLE);
-        struct memory_file *log = memory_disk_last(&crashed, FILE_LOG);
-        empty += table == NULL && log == NULL;
-        one_name += (table == NULL) != (log == NULL);
-        if (table == NULL || table->content->current.size < sizeof written)
+        manual_disk_clone(&crashed, &disk);
+        manual_disk_crash_by(&crashed, crash_plan_numbered(&unsynced, number));
+        size_t files = manual_disk_count(&crashed, ANY_FILE);
+        empty += files == 0;
+        one_name += files == 1;
+        struct file_id table = manual_disk_last(&crashed, FILE_TABLE);
+        if (table.kind != FILE_TABLE || manual_disk_size(&crashed, table) < sizeof written)
             continue;
-        const uint8_t *left = table->content->current.data;
+        const uint8_t *left = manual_disk_bytes(&crashed, table).data;
         whole += memcmp(left, written, sizeof written) == 0;
-        half += left[MEMORY_DISK_SECTOR] == 1 && left[MEMORY_DISK_SECTOR * 2 - 1] == 0;
-        hole += left[0] == 1 && left[MEMORY_DISK_SECTOR] == 0 && left[sizeof written - 1] == 1;
-        struct crash_unsynced left_unsynced = crash_plan_survey(&crashed);
+        half += left[SECTOR] == 1 && left[SECTOR * 2 - 1] == 0;
+        hole += left[0] == 1 && left[SECTOR] == 0 && left[sizeof written - 1] == 1;
+        struct crash_unsynced left_unsynced = manual_disk_unsynced(&crashed);
         assert_int_equal(crash_plan_count(&left_unsynced), 1);
     }
     /* Five sectors in twenty-five ways, and two names: none and all with each, one alone with none
@@ -103,8 +104,8 @@ static void every_outcome_differs_and_is_one_that_a_disk_can_have(void **state) 
     assert_int_equal(outcomes, ((2 + 3 * 5 + 2 * 4) * 2 + 2 * 2) * 2);
     assert_true(empty > 0 && whole > 0 && half > 0 && hole > 0 && one_name > 0);
     effects_deinit(&effects);
-    memory_disk_deinit(&disk);
-    memory_disk_deinit(&crashed);
+    manual_disk_deinit(&disk);
+    manual_disk_deinit(&crashed);
 }
 
 int main(void) {

@@ -70,7 +70,7 @@ static const struct sample SAMPLES[] = {
 };
 enum { SAMPLE_COUNT = sizeof SAMPLES / sizeof SAMPLES[0] };
 
-static struct memory_disk sound;
+struct manual_disk sound;
 static struct trial *trial;
 static const struct sample *running;
 static uint64_t last; /* write of the sound store */
@@ -86,12 +86,12 @@ static void require(bool condition, struct file_id file, size_t at, const char *
 
 /* Breaks a block of a table, and lets a read in the next life find out. */
 static void lose_block(void) {
-    struct memory_content *table = memory_disk_last(&trial->disk, FILE_TABLE)->content;
+    struct file_id table = manual_disk_last(&trial->disk, FILE_TABLE);
+    struct bytes bytes = manual_disk_bytes(&trial->disk, table);
     struct bytes name = buffer_bytes(&trial->model.names[trial->model.order[2]]);
-    uint8_t *at = memmem(table->current.data, table->current.size, name.data, name.size);
+    const uint8_t *at = memmem(bytes.data, bytes.size, name.data, name.size);
     assert_non_null(at);
-    *at ^= 1;
-    table->durable.data[at - table->current.data] ^= 1;
+    manual_disk_flip(&trial->disk, table, (size_t)(at - bytes.data), 1);
     struct trial_operation kill = {.kind = TRIAL_KILL}, settle = {.kind = TRIAL_SETTLE};
     if (!trial_perform(trial, &kill) || !trial_perform(trial, &settle))
         fail_msg("%s: %s", running->name, trial_failure(trial));
@@ -112,30 +112,26 @@ static void make_sound(void) {
     }
     if (running->loses)
         lose_block();
-    memory_disk_init(&sound, 1);
+    manual_disk_init(&sound, 1);
     if (running->checkpoint)
-        memory_disk_restore(&sound, &trial->disk, 1);
+        manual_disk_restore(&sound, &trial->disk, 1);
     else
-        memory_disk_copy(&sound, &trial->disk);
+        manual_disk_copy(&sound, &trial->disk);
     last = trial->last;
     trial->config.salvages = running->salvages;
     trial_history_deinit(&history);
 }
 
-static struct bytes contents_of(const struct memory_file *file) {
-    return buffer_bytes(&file->content->current);
-}
-
 /* Where the last record of the last segment begins: no later record vouches for it. */
-static size_t unproven_from(const struct memory_file *file) {
-    struct bytes log = contents_of(file);
+static size_t unproven_from(struct file_id file) {
+    struct bytes log = manual_disk_bytes(&sound, file);
     size_t at = RECORD_FILE_HEADER_SIZE;
     size_t before = 0;
     struct record record;
     size_t size;
     while (at < log.size &&
-           record_decode(bytes_slice(log, at, log.size - at), record_file_identity(file->file),
-                         &record, &size) == RECORD_OK) {
+           record_decode(bytes_slice(log, at, log.size - at), record_file_identity(file), &record,
+                         &size) == RECORD_OK) {
         before = at;
         at += size;
     }
@@ -146,7 +142,7 @@ static size_t unproven_from(const struct memory_file *file) {
 /* The sound disk and all that was written on it. */
 static void put_back(void) {
     trial_abandon(trial, false);
-    memory_disk_clone(&trial->disk, &sound);
+    manual_disk_clone(&trial->disk, &sound);
     trial->failure[0] = 0;
     trial->corrupt = 0;
     trial->last = last;
@@ -186,19 +182,18 @@ static void start_damaged(struct file_id file, size_t at, bool quietly) {
     corrupt += trial->corrupt > 0;
 }
 
-static void damage_file(const struct memory_file *file, bool is_last_log) {
-    struct bytes contents = contents_of(file);
+static void damage_file(struct file_id file, bool is_last_log) {
+    size_t length = manual_disk_size(&sound, file);
     size_t unproven = is_last_log ? unproven_from(file) : SIZE_MAX;
-    for (size_t bit = 0; bit < contents.size * 8; bit++, flips++) {
+    for (size_t bit = 0; bit < length * 8; bit++, flips++) {
         put_back();
-        memory_disk_find(&trial->disk, file->file)->content->current.data[bit / 8] ^=
-            (uint8_t)(1u << bit % 8);
-        start_damaged(file->file, bit, bit / 8 >= unproven);
+        manual_disk_flip(&trial->disk, file, bit / 8, (uint8_t)(1u << bit % 8));
+        start_damaged(file, bit, bit / 8 >= unproven);
     }
-    for (size_t size = 0; size < contents.size; size++, cuts++) {
+    for (size_t size = 0; size < length; size++, cuts++) {
         put_back();
-        memory_disk_find(&trial->disk, file->file)->content->current.size = size;
-        start_damaged(file->file, size * 8, is_last_log);
+        manual_disk_cut(&trial->disk, file, size);
+        start_damaged(file, size * 8, is_last_log);
     }
 }
 
@@ -208,16 +203,16 @@ static void no_bit_of_a_store_flips_and_no_file_is_cut_unnoticed(void **state) {
         running = &SAMPLES[i];
         flips = cuts = failed = corrupt = quiet = 0;
         make_sound();
-        struct memory_file *last_log = memory_disk_last(&sound, FILE_LOG);
-        for (size_t file = 0; file < sound.file_count; file++) {
-            if (sound.files[file].named)
-                damage_file(&sound.files[file], &sound.files[file] == last_log);
+        struct file_id last_log = manual_disk_last(&sound, FILE_LOG);
+        for (size_t index = 0; index < manual_disk_count(&sound, ANY_FILE); index++) {
+            struct file_id file = manual_disk_file(&sound, ANY_FILE, index);
+            damage_file(file, file_equal(file, last_log));
         }
         printf("%s: %u bits, %u cuts: %u starts failed, %u answers corrupt, %u last records lost\n",
                running->name, flips, cuts, failed, corrupt, quiet);
         assert_true(flips > 0 && (failed > 0 || corrupt > 0));
         trial_destroy(trial);
-        memory_disk_deinit(&sound);
+        manual_disk_deinit(&sound);
     }
 }
 

@@ -8,7 +8,7 @@
 #include "engine/base/arena.h"
 #include "engine/store/log/log_writer.h"
 #include "engine/store/work/pacing.h"
-#include "tests/store/support/memory_disk.h"
+#include "tests/support/manual_disk.h"
 
 #include <malloc.h>
 #include <setjmp.h>
@@ -58,7 +58,7 @@ struct weight {
     uint64_t written, effects, freed, frees;
 };
 
-static struct memory_disk disk;
+struct manual_disk disk;
 static struct store *store;
 static struct effects effects;
 static struct instant now;
@@ -82,7 +82,7 @@ static void end_call(struct weight *most) {
     raise_to(&most->effects, effects.count);
     raise_to(&most->freed, freed.bytes);
     raise_to(&most->frees, freed.count);
-    memory_disk_take(&disk, &effects);
+    manual_disk_take(&disk, &effects);
 }
 
 static void pump(void) {
@@ -94,7 +94,7 @@ static void pump(void) {
 /* False when nothing is under way. */
 static bool take_outcome(void) {
     struct disk_done done;
-    if (!memory_disk_perform(&disk, &done))
+    if (!manual_disk_perform(&disk, &done))
         return false;
     now.nanoseconds += 1000;
     begin_call();
@@ -136,11 +136,11 @@ static void start(uint64_t table_bytes) {
     config.block_bytes = BLOCK;
     config.log_segment_bytes = SEGMENT;
     config.tally_count = 0;
-    memory_disk_init(&disk, 5);
+    manual_disk_init(&disk, 5);
     store = store_create(&config);
     effects_clear(&effects);
     store_start(store, now, &effects);
-    memory_disk_take(&disk, &effects);
+    manual_disk_take(&disk, &effects);
     while (store_phase(store) != STORE_PHASE_SERVING)
         go_on();
     of_write = of_pump = of_outcome = (struct weight){0};
@@ -160,7 +160,7 @@ static void end(void) {
     store_destroy(store);
     effects_deinit(&effects);
     effects = (struct effects){0};
-    memory_disk_deinit(&disk);
+    manual_disk_deinit(&disk);
 }
 
 static void expect_bounded(const char *call, const struct weight *most) {

@@ -22,21 +22,21 @@ struct crash_case {
     uint64_t seed;
 };
 
-static struct memory_disk disk;
+struct manual_disk disk;
 static struct store_host host;
 static struct crash_case running;
 
 static void open_case(struct crash_case which) {
     running = which;
     struct store_config config = store_host_crowded_config(which.sync);
-    memory_disk_init(&disk, which.seed);
+    manual_disk_init(&disk, which.seed);
     store_host_init(&host, &disk, &config);
     host.keys = KEYS;
 }
 
 static void close_case(void) {
     store_host_deinit(&host);
-    memory_disk_deinit(&disk);
+    manual_disk_deinit(&disk);
 }
 
 static void explain(void) {
@@ -80,7 +80,7 @@ static uint64_t work(uint64_t seed, uint32_t ticks, uint64_t stop_at) {
             return disk.performed;
     }
     store_close(host.store, host.now, &host.effects);
-    memory_disk_take(&disk, &host.effects);
+    manual_disk_take(&disk, &host.effects);
     effects_clear(&host.effects);
     while (disk.performed < stop_at && !store_is_closed(host.store) &&
            store_phase(host.store) != STORE_PHASE_FAILED)
@@ -94,7 +94,7 @@ static void start_and_work(uint64_t seed, uint32_t ticks, uint64_t stop_at) {
     host.store = store_create(&host.config);
     effects_clear(&host.effects);
     store_start(host.store, host.now, &host.effects);
-    memory_disk_take(&disk, &host.effects);
+    manual_disk_take(&disk, &host.effects);
     effects_clear(&host.effects);
     while (store_phase(host.store) == STORE_PHASE_RECOVERING && disk.performed < stop_at)
         REQUIRE(store_host_step(&host));
@@ -184,15 +184,13 @@ static void what_is_written_while_an_interval_sync_is_under_way_becomes_durable(
     store_host_settle(&host);
     assert_int_equal(store_host_write(&host, 1, 40), STORE_OK);
     store_host_pump(&host);
-    while (disk.queued == 0 || disk.queue[0].effect.kind != EFFECT_SYNC)
+    while (!manual_disk_is_busy(&disk) || disk.simulated.first->kind != EFFECT_SYNC)
         assert_true(store_host_step(&host));
     assert_int_equal(store_host_write(&host, 2, 40), STORE_OK);
     store_host_pump(&host);
     /* The write passes the sync. */
-    struct memory_operation last = disk.queue[disk.queued - 1];
-    assert_int_equal(last.effect.kind, EFFECT_WRITE);
-    memmove(disk.queue + 1, disk.queue, (disk.queued - 1) * sizeof last);
-    disk.queue[0] = last;
+    assert_int_equal(manual_disk_waiting(&disk, EFFECT_WRITE), 1);
+    disk.late = 1 << EFFECT_SYNC;
     store_host_settle(&host);
     assert_int_equal(store_durable(host.store), 2);
     close_case();
@@ -209,18 +207,18 @@ a_segment_that_was_found_has_a_durable_name_before_the_manifest_tells_of_it(void
     assert_true(store_host_start(&host));
     assert_int_equal(store_host_write(&host, 1, 40), STORE_OK);
     store_host_pump(&host);
-    while (memory_disk_count(&disk, FILE_LOG) == 0)
+    while (manual_disk_count(&disk, FILE_LOG) == 0)
         assert_true(store_host_step(&host));
-    assert_false(memory_disk_last(&disk, FILE_LOG)->name_durable);
+    assert_false(manual_disk_name_is_durable(&disk, manual_disk_last(&disk, FILE_LOG)));
     store_host_crash(&host, CRASH_KILLS);
     effects_clear(&host.effects);
     host.store = store_create(&host.config);
     store_start(host.store, host.now, &host.effects);
-    memory_disk_take(&disk, &host.effects);
-    size_t manifests = memory_disk_count(&disk, FILE_MANIFEST);
-    while (memory_disk_count(&disk, FILE_MANIFEST) == manifests)
+    manual_disk_take(&disk, &host.effects);
+    size_t manifests = manual_disk_count(&disk, FILE_MANIFEST);
+    while (manual_disk_count(&disk, FILE_MANIFEST) == manifests)
         assert_true(store_host_step(&host));
-    assert_true(memory_disk_last(&disk, FILE_LOG)->name_durable);
+    assert_true(manual_disk_name_is_durable(&disk, manual_disk_last(&disk, FILE_LOG)));
     close_case();
 }
 

@@ -13,7 +13,7 @@
 
 enum { KEYS = 24 };
 
-static struct memory_disk sound;
+struct manual_disk sound;
 static struct store_host original;
 
 static uint64_t memtable_bytes;
@@ -38,7 +38,7 @@ static void write_synced(uint32_t count) {
 static int open_original(void **state) {
     memtable_bytes = *state == NULL ? 8192 : 1024;
     struct store_config config = damage_config();
-    memory_disk_init(&sound, 1);
+    manual_disk_init(&sound, 1);
     store_host_init(&original, &sound, &config);
     original.keys = KEYS;
     assert_true(store_host_start(&original));
@@ -47,7 +47,7 @@ static int open_original(void **state) {
 
 static int close_original(void **state) {
     store_host_deinit(&original);
-    memory_disk_deinit(&sound);
+    manual_disk_deinit(&sound);
     (void)state;
     return 0;
 }
@@ -55,7 +55,7 @@ static int close_original(void **state) {
 /* What starting on the damaged disk comes to. */
 enum outcome { FAILED_WITH_SENTENCE, LOST_THE_TAIL, LOST_NOTHING };
 
-static enum outcome start_damaged(struct memory_disk *damaged) {
+static enum outcome start_damaged(struct manual_disk *damaged) {
     struct store_host host;
     struct store_config config = damage_config();
     store_host_init(&host, damaged, &config);
@@ -75,22 +75,22 @@ static enum outcome start_damaged(struct memory_disk *damaged) {
 }
 
 static enum outcome flip(struct file_id file, size_t at, uint8_t mask) {
-    static struct memory_disk damaged;
-    memory_disk_init(&damaged, 1);
-    memory_disk_copy(&damaged, &sound);
-    memory_disk_find(&damaged, file)->content->current.data[at] ^= mask;
+    struct manual_disk damaged;
+    manual_disk_init(&damaged, 1);
+    manual_disk_copy(&damaged, &sound);
+    manual_disk_flip(&damaged, file, at, mask);
     enum outcome outcome = start_damaged(&damaged);
-    memory_disk_deinit(&damaged);
+    manual_disk_deinit(&damaged);
     return outcome;
 }
 
 static enum outcome truncate(struct file_id file, size_t size) {
-    static struct memory_disk damaged;
-    memory_disk_init(&damaged, 1);
-    memory_disk_copy(&damaged, &sound);
-    memory_disk_find(&damaged, file)->content->current.size = size;
+    struct manual_disk damaged;
+    manual_disk_init(&damaged, 1);
+    manual_disk_copy(&damaged, &sound);
+    manual_disk_cut(&damaged, file, size);
     enum outcome outcome = start_damaged(&damaged);
-    memory_disk_deinit(&damaged);
+    manual_disk_deinit(&damaged);
     return outcome;
 }
 
@@ -98,17 +98,15 @@ static enum outcome truncate(struct file_id file, size_t size) {
 static void every_flipped_bit_of_a_log_is_noticed(void **state) {
     (void)state;
     write_synced(40);
-    assert_true(memory_disk_count(&sound, FILE_LOG) >= 3);
-    struct file_id last = memory_disk_last(&sound, FILE_LOG)->file;
+    assert_true(manual_disk_count(&sound, FILE_LOG) >= 3);
+    struct file_id last = manual_disk_last(&sound, FILE_LOG);
     uint64_t cut = 0;
-    for (size_t i = 0; i < sound.file_count; i++) {
-        const struct memory_file *file = &sound.files[i];
-        if (!file->named || file->file.kind != FILE_LOG)
-            continue;
-        for (size_t at = 0; at < file->content->current.size; at++) {
-            enum outcome outcome = flip(file->file, at, (uint8_t)(1u << at % 8));
+    for (size_t i = 0; i < manual_disk_count(&sound, FILE_LOG); i++) {
+        struct file_id file = manual_disk_file(&sound, FILE_LOG, i);
+        for (size_t at = 0; at < manual_disk_size(&sound, file); at++) {
+            enum outcome outcome = flip(file, at, (uint8_t)(1u << at % 8));
             if (outcome == LOST_THE_TAIL) {
-                assert_true(file_equal(file->file, last));
+                assert_true(file_equal(file, last));
                 cut++;
             } else {
                 assert_int_equal(outcome, FAILED_WITH_SENTENCE);
@@ -122,15 +120,13 @@ static void every_flipped_bit_of_a_log_is_noticed(void **state) {
 static void a_truncated_log_is_cut_or_known_to_be_damaged(void **state) {
     (void)state;
     write_synced(40);
-    struct file_id last = memory_disk_last(&sound, FILE_LOG)->file;
-    for (size_t i = 0; i < sound.file_count; i++) {
-        const struct memory_file *file = &sound.files[i];
-        if (!file->named || file->file.kind != FILE_LOG)
-            continue;
-        for (size_t size = 0; size < file->content->current.size; size++) {
-            enum outcome outcome = truncate(file->file, size);
+    struct file_id last = manual_disk_last(&sound, FILE_LOG);
+    for (size_t i = 0; i < manual_disk_count(&sound, FILE_LOG); i++) {
+        struct file_id file = manual_disk_file(&sound, FILE_LOG, i);
+        for (size_t size = 0; size < manual_disk_size(&sound, file); size++) {
+            enum outcome outcome = truncate(file, size);
             assert_int_equal(outcome,
-                             file_equal(file->file, last) ? LOST_THE_TAIL : FAILED_WITH_SENTENCE);
+                             file_equal(file, last) ? LOST_THE_TAIL : FAILED_WITH_SENTENCE);
         }
     }
 }
@@ -139,8 +135,8 @@ static void a_sealed_segment_may_lose_nothing(void **state) {
     (void)state;
     write_synced(30);
     assert_true(store_host_start(&original));
-    struct file_id last = memory_disk_last(&sound, FILE_LOG)->file;
-    size_t size = memory_disk_find(&sound, last)->content->current.size;
+    struct file_id last = manual_disk_last(&sound, FILE_LOG);
+    size_t size = manual_disk_size(&sound, last);
     for (size_t at = 0; at < size; at++) {
         assert_int_equal(flip(last, at, (uint8_t)(1u << at % 8)), FAILED_WITH_SENTENCE);
         assert_int_equal(truncate(last, at), FAILED_WITH_SENTENCE);
@@ -148,16 +144,16 @@ static void a_sealed_segment_may_lose_nothing(void **state) {
 }
 
 /* Where the last record of a sound log or manifest begins. */
-static size_t last_record_of(const struct memory_file *file) {
+static size_t last_record_of(struct file_id file) {
+    struct bytes bytes = manual_disk_bytes(&sound, file);
     size_t at = RECORD_FILE_HEADER_SIZE;
     for (;;) {
         struct record record;
         size_t size;
-        assert_int_equal(record_decode(bytes_slice(buffer_bytes(&file->content->current), at,
-                                                   file->content->current.size - at),
-                                       record_file_identity(file->file), &record, &size),
+        assert_int_equal(record_decode(bytes_slice(bytes, at, bytes.size - at),
+                                       record_file_identity(file), &record, &size),
                          RECORD_OK);
-        if (at + size == file->content->current.size)
+        if (at + size == bytes.size)
             return at;
         at += size;
     }
@@ -169,13 +165,13 @@ static void every_flipped_bit_of_a_manifest_is_noticed_or_harmless(void **state)
     struct store_figures figures;
     store_figures(original.store, &figures);
     assert_true(figures.flushes > 2);
-    struct memory_file *manifest = memory_disk_last(&sound, FILE_MANIFEST);
+    struct file_id manifest = manual_disk_last(&sound, FILE_MANIFEST);
     size_t last = last_record_of(manifest);
     assert_true(last > 300);
-    for (size_t at = 0; at < manifest->content->current.size; at++) {
-        enum outcome outcome = flip(manifest->file, at, (uint8_t)(1u << at % 8));
+    for (size_t at = 0; at < manual_disk_size(&sound, manifest); at++) {
+        enum outcome outcome = flip(manifest, at, (uint8_t)(1u << at % 8));
         assert_true(outcome == FAILED_WITH_SENTENCE || (at >= last && outcome == LOST_NOTHING));
-        outcome = truncate(manifest->file, at);
+        outcome = truncate(manifest, at);
         assert_true(outcome == FAILED_WITH_SENTENCE || outcome == LOST_NOTHING);
     }
 }
@@ -212,13 +208,13 @@ static void a_damaged_block_is_corrupt_for_those_who_read_it(void **state) {
     write_synced(300);
     assert_true(store_host_close(&original));
     uint32_t corrupt = 0, failed = 0, harmless = 0;
-    struct file_id table = memory_disk_last(&sound, FILE_TABLE)->file;
-    size_t size = memory_disk_find(&sound, table)->content->current.size;
+    struct file_id table = manual_disk_last(&sound, FILE_TABLE);
+    size_t size = manual_disk_size(&sound, table);
     for (size_t at = 0; at < size; at++) {
-        static struct memory_disk damaged;
-        memory_disk_init(&damaged, 1);
-        memory_disk_copy(&damaged, &sound);
-        memory_disk_find(&damaged, table)->content->current.data[at] ^= (uint8_t)(1u << at % 8);
+        struct manual_disk damaged;
+        manual_disk_init(&damaged, 1);
+        manual_disk_copy(&damaged, &sound);
+        manual_disk_flip(&damaged, table, at, (uint8_t)(1u << at % 8));
         struct store_host host;
         struct store_config config = damage_config();
         store_host_init(&host, &damaged, &config);
@@ -230,7 +226,7 @@ static void a_damaged_block_is_corrupt_for_those_who_read_it(void **state) {
             read_damaged(&host, &corrupt);
         harmless += corrupt == before && store_phase(host.store) == STORE_PHASE_SERVING;
         store_host_deinit(&host);
-        memory_disk_deinit(&damaged);
+        manual_disk_deinit(&damaged);
     }
     assert_true(corrupt > 0 && failed > 0);
     printf("%u reads were corrupt, %u starts failed, %u flips were harmless\n", corrupt, failed,
@@ -241,10 +237,8 @@ static void a_damaged_block_is_corrupt_for_those_who_read_it(void **state) {
 static void compaction_leaves_alone_what_it_cannot_read(void **state) {
     (void)state;
     write_synced(60);
-    for (size_t i = 0; i < sound.file_count; i++) {
-        if (sound.files[i].file.kind == FILE_TABLE)
-            sound.files[i].content->current.data[3] ^= 1;
-    }
+    for (size_t i = 0; i < manual_disk_count(&sound, FILE_TABLE); i++)
+        manual_disk_flip(&sound, manual_disk_file(&sound, FILE_TABLE, i), 3, 1);
     write_synced(300);
     struct store_figures figures;
     store_figures(original.store, &figures);
@@ -260,20 +254,18 @@ static void a_file_that_is_missing_is_named(void **state) {
     write_synced(300);
     static const enum file_kind KINDS[] = {FILE_LOG, FILE_TABLE, FILE_MANIFEST};
     for (size_t i = 0; i < 3; i++) {
-        static struct memory_disk damaged;
-        memory_disk_init(&damaged, 1);
-        memory_disk_copy(&damaged, &sound);
-        struct memory_file *gone = memory_disk_last(&damaged, KINDS[i]);
+        struct manual_disk damaged;
+        manual_disk_init(&damaged, 1);
+        manual_disk_copy(&damaged, &sound);
+        struct file_id gone = manual_disk_last(&damaged, KINDS[i]);
         /* The last log segment alone cannot be missed; the one before it can. */
-        for (size_t j = 0; KINDS[i] == FILE_LOG && j < damaged.file_count; j++) {
-            if (damaged.files[j].file.kind == FILE_LOG && &damaged.files[j] != gone) {
-                gone = &damaged.files[j];
-                break;
-            }
+        if (KINDS[i] == FILE_LOG) {
+            bool is_first = file_equal(manual_disk_file(&damaged, FILE_LOG, 0), gone);
+            gone = manual_disk_file(&damaged, FILE_LOG, is_first ? 1 : 0);
         }
-        gone->named = gone->name_durable = false;
+        manual_disk_remove(&damaged, gone);
         assert_int_equal(start_damaged(&damaged), FAILED_WITH_SENTENCE);
-        memory_disk_deinit(&damaged);
+        manual_disk_deinit(&damaged);
     }
 }
 

@@ -146,7 +146,7 @@ static void an_expiry_survives_replay_flush_and_compaction(void **state) {
         expiring_settle();
         store_destroy(expiring_world.store);
         expiring_world.store = NULL;
-        memory_disk_crash(&expiring_world.disk, CRASH_LOSES);
+        manual_disk_crash(&expiring_world.disk, CRASH_LOSES);
         expiring_start(EXPIRING_NOON);
         expiring_check();
         if (round % 2 == 1)

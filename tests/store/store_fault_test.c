@@ -27,7 +27,7 @@ struct fault_case {
     uint64_t seed;
 };
 
-static struct memory_disk disk;
+struct manual_disk disk;
 static struct store_host host;
 static struct fault_case running;
 
@@ -57,14 +57,14 @@ static void explain(void) {
 static void open_case(struct fault_case which) {
     running = which;
     struct store_config config = store_host_crowded_config(which.sync);
-    memory_disk_init(&disk, which.seed);
+    manual_disk_init(&disk, which.seed);
     store_host_init(&host, &disk, &config);
     host.keys = KEYS;
 }
 
 static void close_case(void) {
     store_host_deinit(&host);
-    memory_disk_deinit(&disk);
+    manual_disk_deinit(&disk);
 }
 
 static void arm(void) {
@@ -101,7 +101,7 @@ static void start_and_work(void) {
     effects_clear(&host.effects);
     host.store = store_create(&host.config);
     store_start(host.store, host.now, &host.effects);
-    memory_disk_take(&disk, &host.effects);
+    manual_disk_take(&disk, &host.effects);
     while (store_phase(host.store) == STORE_PHASE_RECOVERING && !ends())
         REQUIRE(store_host_step(&host));
     struct prng prng;

@@ -8,8 +8,8 @@
  * tests/CMakeLists.txt).
  */
 #include "server/memory/host_memory.h"
-#include "tests/store/support/memory_disk.h"
 #include "tests/store/support/trial.h"
+#include "tests/support/manual_disk.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -55,7 +55,7 @@ void *__wrap_realloc(void *memory, size_t size) {
     return fails() ? NULL : __real_realloc(memory, size);
 }
 
-static struct memory_disk disk;
+struct manual_disk disk;
 static struct host_memory_pool pool;
 static struct store *store;
 static struct effects effects; /* of the pool as well */
@@ -88,7 +88,7 @@ static struct store_config small_config(void) {
 }
 
 static void take_effects(void) {
-    memory_disk_take(&disk, &effects);
+    manual_disk_take(&disk, &effects);
     LENT(effects_clear(&effects));
 }
 
@@ -96,7 +96,7 @@ static void take_effects(void) {
 static bool step(void) {
     struct disk_done done;
     now.nanoseconds += 1000;
-    bool performed = memory_disk_perform(&disk, &done);
+    bool performed = manual_disk_perform(&disk, &done);
     struct instant deadline = store_deadline(store);
     if (!performed && deadline.nanoseconds == UINT64_MAX)
         return false;
@@ -244,7 +244,7 @@ static void live(void) {
 
 static void a_store_gives_back_what_it_kept_of_removed_ranges(void **state) {
     (void)state;
-    memory_disk_init(&disk, 3);
+    manual_disk_init(&disk, 3);
     host_memory_pool_init(&pool, 0);
     now = (struct instant){1};
     written = acknowledged = 0;
@@ -265,12 +265,12 @@ static void a_store_gives_back_what_it_kept_of_removed_ranges(void **state) {
     close_store();
     destroy();
     host_memory_pool_deinit(&pool);
-    memory_disk_deinit(&disk);
+    manual_disk_deinit(&disk);
 }
 
 /* True when an allocation failed in it. */
 static bool run(enum way way, uint64_t fail_at) {
-    memory_disk_init(&disk, 3);
+    manual_disk_init(&disk, 3);
     host_memory_pool_init(&pool, way == ONE_FAILS_WITH_RESERVE ? RESERVE : 0);
     now = (struct instant){1};
     written = acknowledged = 0;
@@ -291,9 +291,9 @@ static bool run(enum way way, uint64_t fail_at) {
     if (left) {
         /* What the store had asked of the disk happens, or does not. */
         struct disk_done done;
-        while (fail_at % 2 == 0 && memory_disk_perform(&disk, &done))
+        while (fail_at % 2 == 0 && manual_disk_perform(&disk, &done))
             ;
-        disk.queued = 0;
+        manual_disk_crash(&disk, CRASH_KILLS);
         host_memory_pool_drop(&pool);
         effects = (struct effects){0};
     }
@@ -310,7 +310,7 @@ static bool run(enum way way, uint64_t fail_at) {
     destroy();
     assert_false(host_memory_pool_is_short(&pool));
     host_memory_pool_deinit(&pool);
-    memory_disk_deinit(&disk);
+    manual_disk_deinit(&disk);
     return failed;
 }
 

@@ -8,7 +8,7 @@
 
 #include "engine/store/store.h"
 #include "tests/store/support/grouped_store.h"
-#include "tests/store/support/memory_disk.h"
+#include "tests/support/manual_disk.h"
 
 static void what_has_the_prefix_is_gone_and_nothing_else(void **state) {
     (void)state;

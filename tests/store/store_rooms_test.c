@@ -16,7 +16,7 @@
 
 enum { KEYS = 300, VALUE = 200 };
 
-static struct memory_disk disk;
+struct manual_disk disk;
 static struct store_host host;
 
 static struct table_file *any_table(struct store *store) {
@@ -83,7 +83,7 @@ static bool is_noticed(int number) {
 static void every_room_notices_what_contradicts_itself(void **state) {
     (void)state;
     struct store_config config = store_host_small_config();
-    memory_disk_init(&disk, 1);
+    manual_disk_init(&disk, 1);
     store_host_init(&host, &disk, &config);
     assert_true(store_host_start(&host));
     for (uint32_t i = 0; i < 2 * KEYS; i++) {
@@ -101,7 +101,7 @@ static void every_room_notices_what_contradicts_itself(void **state) {
     }
     store_cursor_close(cursor);
     store_host_deinit(&host);
-    memory_disk_deinit(&disk);
+    manual_disk_deinit(&disk);
 }
 
 int main(void) {

@@ -9,12 +9,12 @@
 #include "engine/base/text.h"
 #include "tests/store/support/store_host.h"
 
-static struct memory_disk disk;
+struct manual_disk disk;
 static struct store_host host;
 
 static int open_host(void **state) {
     struct store_config config = store_host_small_config();
-    memory_disk_init(&disk, 1);
+    manual_disk_init(&disk, 1);
     store_host_init(&host, &disk, &config);
     (void)state;
     return 0;
@@ -22,7 +22,7 @@ static int open_host(void **state) {
 
 static int close_host(void **state) {
     store_host_deinit(&host);
-    memory_disk_deinit(&disk);
+    manual_disk_deinit(&disk);
     (void)state;
     return 0;
 }
@@ -66,7 +66,7 @@ static void written_follows_the_write_and_durable_the_sync(void **state) {
     assert_int_equal(store_host_write(&host, 1, 10), STORE_OK);
     assert_int_equal(store_written(host.store), 0);
     store_host_pump(&host);
-    assert_int_equal(disk.queued, 1);
+    assert_true(manual_disk_is_busy(&disk) && disk.simulated.first == disk.simulated.last);
     store_host_step(&host);
     assert_int_equal(store_written(host.store), 1);
     assert_int_equal(store_durable(host.store), 0);
@@ -178,8 +178,8 @@ static void logs_are_removed_once_their_writes_lie_in_tables(void **state) {
     assert_true(store_host_start(&host));
     write_some(0, 500);
     store_host_settle(&host);
-    assert_true(memory_disk_count(&disk, FILE_LOG) <= 6);
-    assert_int_equal(memory_disk_count(&disk, FILE_MANIFEST), 1);
+    assert_true(manual_disk_count(&disk, FILE_LOG) <= 6);
+    assert_int_equal(manual_disk_count(&disk, FILE_MANIFEST), 1);
 }
 
 static void a_clean_close_is_known_at_the_next_start_and_only_then(void **state) {
@@ -204,16 +204,11 @@ static void files_that_nothing_names_are_removed_at_the_start(void **state) {
     assert_true(store_host_start(&host));
     write_some(0, 100);
     store_host_settle(&host);
-    struct effects effects = {0};
-    effects_write(&effects, 1, (struct file_id){.kind = FILE_TABLE, .number = 900}, 0,
-                  bytes_of_text("orphan"));
-    memory_disk_take(&disk, &effects);
-    effects_deinit(&effects);
-    struct disk_done done;
-    assert_true(memory_disk_perform(&disk, &done));
+    manual_disk_put(&disk, (struct file_id){.kind = FILE_TABLE, .number = 900}, 0,
+                    bytes_of_text("orphan"));
     assert_true(store_host_start(&host));
     store_host_settle(&host);
-    assert_null(memory_disk_find(&disk, (struct file_id){.kind = FILE_TABLE, .number = 900}));
+    assert_false(manual_disk_has(&disk, (struct file_id){.kind = FILE_TABLE, .number = 900}));
     store_host_check(&host);
 }
 
@@ -280,16 +275,16 @@ static void a_batch_is_recovered_as_one(void **state) {
     assert_int_equal(store_write(host.store, &batch, host.now, &sequence), STORE_OK);
     store_host_pump(&host);
     store_host_settle(&host);
-    struct memory_file *log = memory_disk_last(&disk, FILE_LOG);
-    for (size_t size = log->content->current.size + 1; size-- > 0;) {
-        static struct memory_disk cut;
-        memory_disk_init(&cut, 1);
-        memory_disk_copy(&cut, &disk);
-        memory_disk_find(&cut, log->file)->content->current.size = size;
+    struct file_id log = manual_disk_last(&disk, FILE_LOG);
+    for (size_t size = manual_disk_size(&disk, log) + 1; size-- > 0;) {
+        struct manual_disk cut;
+        manual_disk_init(&cut, 1);
+        manual_disk_copy(&cut, &disk);
+        manual_disk_cut(&cut, log, size);
         struct store_host other;
         store_host_init(&other, &cut, &host.config);
         assert_true(store_host_start(&other));
-        bool whole = size == log->content->current.size;
+        bool whole = size == manual_disk_size(&disk, log);
         assert_int_equal(store_count_total(other.store), whole ? 16 : 0);
         for (uint32_t i = 0; i < STORE_BATCH_MAX; i++) {
             struct bytes value;
@@ -298,7 +293,7 @@ static void a_batch_is_recovered_as_one(void **state) {
                 whole ? STORE_OK : STORE_ABSENT);
         }
         store_host_deinit(&other);
-        memory_disk_deinit(&cut);
+        manual_disk_deinit(&cut);
     }
 }
 

@@ -13,7 +13,7 @@
 
 enum { KEYS = DAMAGE_ANSWERED_MAX + 900, ROUNDS = 20 };
 
-static struct memory_disk disk;
+struct manual_disk disk;
 static struct store_host host;
 
 static void put(uint32_t key, uint32_t round) {
@@ -37,7 +37,7 @@ static enum store_status get(uint32_t key, struct bytes *value) {
     enum store_status status;
     while ((status = store_get(host.store, bytes_of_text(name), waiter, value, &host.effects)) ==
            STORE_NEED_BLOCK) {
-        memory_disk_take(&disk, &host.effects);
+        manual_disk_take(&disk, &host.effects);
         effects_clear(&host.effects);
         while (!store_next_ready(host.store, &ready))
             assert_true(store_host_step(&host));
@@ -70,9 +70,9 @@ static void reopen(void) {
 static void lose_the_table(void) {
     assert_true(store_host_close(&host));
     store_host_crash(&host, CRASH_KILLS);
-    assert_int_equal(memory_disk_count(&disk, FILE_TABLE), 1);
-    struct buffer *table = &memory_disk_last(&disk, FILE_TABLE)->content->current;
-    table->data[table->size - 20] ^= 1;
+    assert_int_equal(manual_disk_count(&disk, FILE_TABLE), 1);
+    struct file_id table = manual_disk_last(&disk, FILE_TABLE);
+    manual_disk_flip(&disk, table, manual_disk_size(&disk, table) - 20, 1);
     assert_true(store_host_start(&host));
 }
 
@@ -83,7 +83,7 @@ static void keys_beyond_what_a_damage_remembers_are_not_trusted_and_never_wrong(
     config.log_segment_bytes = 1 << 20;
     config.sync = STORE_SYNC_NEVER;
     config.salvages = true;
-    memory_disk_init(&disk, 1);
+    manual_disk_init(&disk, 1);
     store_host_init(&host, &disk, &config);
     assert_true(store_host_start(&host));
     for (uint32_t key = 0; key < KEYS; key++)
@@ -109,7 +109,7 @@ static void keys_beyond_what_a_damage_remembers_are_not_trusted_and_never_wrong(
     store_host_settle(&host);
     assert_int_equal(count_corrupt(ROUNDS), 0);
     store_host_deinit(&host);
-    memory_disk_deinit(&disk);
+    manual_disk_deinit(&disk);
 }
 
 /* --- each way to answer ----------------------------------------------------------------------- */
@@ -148,7 +148,7 @@ static void each_way_to_answer_a_lost_key_counts_for_good(void **state) {
     struct store_config config = store_host_small_config();
     config.memtable_bytes = config.table_bytes = 1 << 20;
     config.salvages = true;
-    memory_disk_init(&disk, 2);
+    manual_disk_init(&disk, 2);
     store_host_init(&host, &disk, &config);
     assert_true(store_host_start(&host));
     for (uint32_t key = 0; key < 10 * ASKED / WAYS; key++)
@@ -162,7 +162,7 @@ static void each_way_to_answer_a_lost_key_counts_for_good(void **state) {
         expect_answers();
     }
     store_host_deinit(&host);
-    memory_disk_deinit(&disk);
+    manual_disk_deinit(&disk);
 }
 
 int main(void) {

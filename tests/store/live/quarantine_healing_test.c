@@ -17,10 +17,9 @@ static void a_lost_block_that_can_be_read_again_stays_lost(void **state) {
     lossy_host_reopen();
     struct file_id broken = lost_block_of(7);
     uint32_t corrupt = lossy_host_corrupt();
-    struct memory_file *file = memory_disk_find(&lossy_disk, broken);
     struct store_damage damage;
     assert_true(store_next_damage(lossy_host.store, 0, &damage));
-    file->content->current.data[damage.offset + 7] ^= 4;
+    manual_disk_flip(&lossy_disk, broken, damage.offset + 7, 4);
     assert_int_equal(lossy_host_corrupt(), corrupt);
     lossy_host_reopen();
     assert_int_equal(lossy_host_corrupt(), corrupt);
@@ -37,7 +36,7 @@ static void a_healed_block_that_can_be_read_again_stays_absent(void **state) {
     struct store_damage damage;
     assert_true(store_next_damage(lossy_host.store, 0, &damage));
     lossy_host_heal();
-    memory_disk_find(&lossy_disk, broken)->content->current.data[damage.offset + 7] ^= 4;
+    manual_disk_flip(&lossy_disk, broken, damage.offset + 7, 4);
     for (uint32_t life = 0; life < 3; life++) {
         uint32_t absent = 0;
         for (uint32_t key = 0; key < LOSSY_KEYS; key++) {

@@ -154,7 +154,7 @@ static void a_scan_passes_over_lost_keys_only_once_the_damage_is_listed(void **s
         (void)store_host_step(&lossy_host);
         assert_int_equal(store_get(store, buffer_bytes(&key), 1, &value, &lossy_host.effects),
                          STORE_NEED_BLOCK);
-        memory_disk_take(&lossy_disk, &lossy_host.effects);
+        manual_disk_take(&lossy_disk, &lossy_host.effects);
         effects_clear(&lossy_host.effects);
     }
     struct store_entry entry;
@@ -216,9 +216,9 @@ static void quarantine_outlives_the_process(void **state) {
     struct store_damage damage;
     assert_true(store_next_damage(lossy_host.store, 0, &damage));
     /* Also when the block could be read again. */
-    for (size_t i = 0; i < lossy_disk.file_count; i++)
-        assert_true(lossy_disk.files[i].file.kind != FILE_TABLE ||
-                    lossy_disk.files[i].content->current.size > 0);
+    for (size_t i = 0; i < manual_disk_count(&lossy_disk, FILE_TABLE); i++)
+        assert_true(manual_disk_size(&lossy_disk, manual_disk_file(&lossy_disk, FILE_TABLE, i)) >
+                    0);
     assert_int_equal(lossy_host_corrupt(), corrupt);
 }
 
@@ -227,11 +227,9 @@ static void compaction_goes_around_what_is_lost(void **state) {
     (void)state;
     for (uint32_t round = 0; round < 12; round++) {
         lossy_host_write_all();
-        for (size_t i = 0; i < lossy_disk.file_count; i++) {
-            struct memory_file *file = &lossy_disk.files[i];
-            if (file->file.kind == FILE_TABLE && file->named && round % 4 == 3)
-                file->content->current.data[3] ^= (uint8_t)(1u << round % 8);
-        }
+        for (size_t i = 0; round % 4 == 3 && i < manual_disk_count(&lossy_disk, FILE_TABLE); i++)
+            manual_disk_flip(&lossy_disk, manual_disk_file(&lossy_disk, FILE_TABLE, i), 3,
+                             (uint8_t)(1u << round % 8));
         assert_int_equal(store_phase(lossy_host.store), STORE_PHASE_SERVING);
         assert_true(lossy_host.store->live->version->run_count < 12);
     }
@@ -249,20 +247,22 @@ static void compaction_goes_around_what_is_lost(void **state) {
  * that it passes over. A cache too small to keep an index makes it read that. */
 static void a_compaction_does_not_end_before_what_it_reads(void **state) {
     (void)state;
+    static const uint8_t ZEROS[1 << 16];
     lossy_host.config.cache_bytes = 1;
     lossy_host_write_all();
     lossy_host_reopen();
     for (uint32_t level = 0; level < VERSION_LEVELS; level++) {
         const struct version_level *tables = &lossy_host.store->live->version->levels[level];
         for (uint32_t i = 0; i < tables->count; i++)
-            memset(memory_disk_find(&lossy_disk, table_file_id(tables->tables[i]))
-                       ->content->current.data,
-                   0, table_data_end(tables->tables[i]->table));
+            manual_disk_put(&lossy_disk, table_file_id(tables->tables[i]), 0,
+                            bytes_slice(bytes_of(ZEROS, sizeof ZEROS), 0,
+                                        table_data_end(tables->tables[i]->table)));
     }
     assert_true(lossy_host_corrupt() > 0);
     struct store_figures before, after;
     store_figures(lossy_host.store, &before);
-    lossy_disk.late_reads = true;
+    lossy_disk.in_order = true;
+    lossy_disk.late = 1 << EFFECT_READ;
     for (uint32_t round = 0; round < 12; round++)
         lossy_host_write_all();
     store_figures(lossy_host.store, &after);

@@ -11,16 +11,17 @@
 #include "engine/store/memtable/memtables.h"
 #include "tests/store/support/lossy_host.h"
 
-static struct memory_file *first_of(enum file_kind kind) {
-    struct memory_file *first = NULL;
-    for (size_t i = 0; i < lossy_disk.file_count; i++) {
-        struct memory_file *file = &lossy_disk.files[i];
-        if (file->named && file->file.kind == kind &&
-            (first == NULL || file->file.number < first->file.number))
-            first = file;
+static struct file_id first_of(enum file_kind kind) {
+    struct file_id first = manual_disk_file(&lossy_disk, kind, 0);
+    for (size_t i = 1; i < manual_disk_count(&lossy_disk, kind); i++) {
+        struct file_id file = manual_disk_file(&lossy_disk, kind, i);
+        first = file.number < first.number ? file : first;
     }
-    assert_non_null(first);
     return first;
+}
+
+static void damage_footer(struct file_id table) {
+    manual_disk_flip(&lossy_disk, table, manual_disk_size(&lossy_disk, table) - 70, 1);
 }
 
 /* The model goes on from what is there: sequence numbers begin after what was kept. */
@@ -39,9 +40,9 @@ static void a_damaged_log_ends_before_the_damage(void **state) {
     lossy_host.store->config.memtable_bytes = lossy_host.store->memtables->budget = 1 << 20;
     for (uint32_t key = 0; key < LOSSY_KEYS; key++)
         lossy_host_write(key);
-    assert_true(memory_disk_count(&lossy_disk, FILE_LOG) >= 2);
-    struct memory_file *log = first_of(FILE_LOG);
-    log->content->current.data[log->content->current.size / 2] ^= 1;
+    assert_true(manual_disk_count(&lossy_disk, FILE_LOG) >= 2);
+    struct file_id log = first_of(FILE_LOG);
+    manual_disk_flip(&lossy_disk, log, manual_disk_size(&lossy_disk, log) / 2, 1);
     lossy_host.acknowledged_durable = lossy_host.acknowledged_written = 0;
     assert_true(lossy_host_restart());
     struct store_damage damage = lossy_host_damage(STORE_DAMAGE_LOG);
@@ -50,7 +51,7 @@ static void a_damaged_log_ends_before_the_damage(void **state) {
                 store_written(lossy_host.store) < lossy_host.last);
     assert_int_equal(lossy_host_corrupt(), LOSSY_KEYS);
     store_host_settle(&lossy_host);
-    assert_true(memory_disk_count(&lossy_disk, FILE_QUARANTINED) >= 1);
+    assert_true(manual_disk_count(&lossy_disk, FILE_QUARANTINED) >= 1);
     /* What is written from now on is known to be younger. */
     lossy_host.last = store_written(lossy_host.store);
     lossy_host.acknowledged_durable = lossy_host.acknowledged_written = lossy_host.last;
@@ -70,11 +71,8 @@ static void what_is_written_where_all_tables_were_lost_is_trusted_at_every_level
     (void)state;
     lossy_host_write_all();
     lossy_host_reopen();
-    for (size_t i = 0; i < lossy_disk.file_count; i++) {
-        struct buffer *bytes = &lossy_disk.files[i].content->current;
-        if (lossy_disk.files[i].named && lossy_disk.files[i].file.kind == FILE_TABLE)
-            bytes->data[bytes->size - 70] ^= 1;
-    }
+    for (size_t i = 0; i < manual_disk_count(&lossy_disk, FILE_TABLE); i++)
+        damage_footer(manual_disk_file(&lossy_disk, FILE_TABLE, i));
     assert_true(lossy_host_restart());
     assert_int_equal(lossy_host_corrupt(), LOSSY_KEYS);
     assert_int_equal(store_host_write(&lossy_host, 0, 3000), STORE_OK);
@@ -89,9 +87,8 @@ static void a_table_that_cannot_be_opened_is_set_aside(void **state) {
     (void)state;
     lossy_host_write_all();
     lossy_host_reopen();
-    struct memory_file *table = first_of(FILE_TABLE);
-    struct file_id id = table->file;
-    table->content->current.data[table->content->current.size - 70] ^= 1;
+    struct file_id id = first_of(FILE_TABLE);
+    damage_footer(id);
     assert_true(lossy_host_restart());
     assert_true(file_equal(lossy_host_damage(STORE_DAMAGE_TABLE).file, id));
     uint32_t corrupt = lossy_host_corrupt();
@@ -99,7 +96,7 @@ static void a_table_that_cannot_be_opened_is_set_aside(void **state) {
     store_host_settle(&lossy_host);
     assert_null(version_table(lossy_host.store->live->version, id.number));
     id.kind = FILE_QUARANTINED;
-    assert_true(memory_disk_find(&lossy_disk, id)->named);
+    assert_true(manual_disk_has(&lossy_disk, id));
     assert_true(lossy_host_restart());
     assert_int_equal(lossy_host_corrupt(), corrupt);
     accept_the_loss();
@@ -109,8 +106,7 @@ static void a_table_that_is_missing_is_in_quarantine(void **state) {
     (void)state;
     lossy_host_write_all();
     lossy_host_reopen();
-    struct memory_file *table = first_of(FILE_TABLE);
-    table->named = table->name_durable = false;
+    manual_disk_remove(&lossy_disk, first_of(FILE_TABLE));
     assert_true(lossy_host_restart());
     (void)lossy_host_damage(STORE_DAMAGE_TABLE);
     assert_true(lossy_host_corrupt() > 0);
@@ -121,16 +117,16 @@ static void without_a_manifest_the_store_is_born_beside_what_was_there(void **st
     (void)state;
     lossy_host_write_all();
     lossy_host_reopen();
-    size_t tables = memory_disk_count(&lossy_disk, FILE_TABLE);
-    memory_disk_last(&lossy_disk, FILE_MANIFEST)->content->current.data[40] ^= 1;
+    size_t tables = manual_disk_count(&lossy_disk, FILE_TABLE);
+    manual_disk_flip(&lossy_disk, manual_disk_last(&lossy_disk, FILE_MANIFEST), 40, 1);
     lossy_host.acknowledged_durable = lossy_host.acknowledged_written = 0;
     assert_true(lossy_host_restart());
     (void)lossy_host_damage(STORE_DAMAGE_MANIFEST);
     assert_true(store_was_born(lossy_host.store));
     assert_int_equal(lossy_host_corrupt(), LOSSY_KEYS);
     store_host_settle(&lossy_host);
-    assert_int_equal(memory_disk_count(&lossy_disk, FILE_TABLE), 0);
-    assert_true(memory_disk_count(&lossy_disk, FILE_QUARANTINED) >= tables);
+    assert_int_equal(manual_disk_count(&lossy_disk, FILE_TABLE), 0);
+    assert_true(manual_disk_count(&lossy_disk, FILE_QUARANTINED) >= tables);
     accept_the_loss();
 }
 
@@ -141,20 +137,17 @@ static void whatever_bit_flips_the_store_serves(void **state) {
     (void)state;
     lossy_host_write_all();
     lossy_host_write_all();
-    static struct memory_disk sound;
-    memory_disk_init(&sound, 1);
+    struct manual_disk sound;
+    manual_disk_init(&sound, 1);
     store_host_kill(&lossy_host);
-    memory_disk_copy(&sound, &lossy_disk);
+    manual_disk_copy(&sound, &lossy_disk);
     uint64_t last = lossy_host.last;
     uint32_t quiet = 0;
-    for (size_t i = 0; i < sound.file_count; i++) {
-        size_t size = sound.files[i].content->current.size;
-        for (size_t at = i % 5; sound.files[i].named && at < size; at += 5) {
-            memory_disk_deinit(&lossy_disk);
-            memory_disk_init(&lossy_disk, 1);
-            memory_disk_copy(&lossy_disk, &sound);
-            memory_disk_find(&lossy_disk, sound.files[i].file)->content->current.data[at] ^=
-                (uint8_t)(1u << at % 8);
+    for (size_t i = 0; i < manual_disk_count(&sound, ANY_FILE); i++) {
+        struct file_id file = manual_disk_file(&sound, ANY_FILE, i);
+        for (size_t at = i % 5; at < manual_disk_size(&sound, file); at += 5) {
+            manual_disk_copy(&lossy_disk, &sound);
+            manual_disk_flip(&lossy_disk, file, at, (uint8_t)(1u << at % 8));
             lossy_host.acknowledged_durable = lossy_host.acknowledged_written = 0;
             assert_true(store_host_start(&lossy_host));
             struct store_damage damage;
@@ -167,7 +160,7 @@ static void whatever_bit_flips_the_store_serves(void **state) {
         }
     }
     assert_true(quiet < 60);
-    memory_disk_deinit(&sound);
+    manual_disk_deinit(&sound);
 }
 
 static char salvage[] = "salvage";

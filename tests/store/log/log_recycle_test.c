@@ -12,7 +12,7 @@
 
 enum { KEYS = 40, VALUE = 60, ROUNDS = 4000 };
 
-static struct memory_disk disk;
+struct manual_disk disk;
 static struct store_host host;
 
 static struct store_config recycling_config(enum store_sync sync) {
@@ -26,7 +26,7 @@ static struct store_config recycling_config(enum store_sync sync) {
 
 static void open_store(enum store_sync sync) {
     struct store_config config = recycling_config(sync);
-    memory_disk_init(&disk, 3);
+    manual_disk_init(&disk, 3);
     store_host_init(&host, &disk, &config);
     host.keys = KEYS;
     assert_true(store_host_start(&host));
@@ -34,7 +34,7 @@ static void open_store(enum store_sync sync) {
 
 static void close_store(void) {
     store_host_deinit(&host);
-    memory_disk_deinit(&disk);
+    manual_disk_deinit(&disk);
 }
 
 static void write_one(uint32_t index) {
@@ -50,8 +50,8 @@ static uint64_t recycled(void) {
 }
 
 /* True when the file begins as a segment of this number does. */
-static bool is_in_use(const struct memory_file *file) {
-    return record_check_file_header(file->file, buffer_bytes(&file->content->current)) == RECORD_OK;
+static bool is_in_use(struct file_id file) {
+    return record_check_file_header(file, manual_disk_bytes(&disk, file)) == RECORD_OK;
 }
 
 /* A segment that was renamed and not written to yet; `stale` gets what an earlier use left in
@@ -59,10 +59,10 @@ static bool is_in_use(const struct memory_file *file) {
 static struct file_id make_recycled_segment(struct buffer *stale) {
     for (uint32_t i = 0; i < ROUNDS; i++) {
         write_one(i);
-        const struct memory_file *last = memory_disk_last(&disk, FILE_LOG);
+        struct file_id last = manual_disk_last(&disk, FILE_LOG);
         if (recycled() > 3 && !is_in_use(last)) {
-            buffer_append(stale, buffer_bytes(&last->content->current));
-            return last->file;
+            buffer_append(stale, manual_disk_bytes(&disk, last));
+            return last;
         }
     }
     fail_msg("no segment was recycled");
@@ -71,29 +71,27 @@ static struct file_id make_recycled_segment(struct buffer *stale) {
 
 /* Writes until the segment holds a few records; returns where they end. */
 static size_t fill_partly(struct file_id file, const struct buffer *stale) {
-    struct memory_file *segment = memory_disk_find(&disk, file);
-    for (uint32_t i = 0; i < ROUNDS && !is_in_use(segment); i++) {
+    for (uint32_t i = 0; i < ROUNDS && !is_in_use(file); i++)
         write_one(i);
-        segment = memory_disk_find(&disk, file);
-    }
     for (uint32_t i = 0; i < 5; i++)
         write_one(i);
-    size_t end = segment->content->current.size;
-    while (segment->content->current.data[end - 1] == stale->data[end - 1])
+    struct bytes segment = manual_disk_bytes(&disk, file);
+    size_t end = segment.size;
+    while (segment.data[end - 1] == stale->data[end - 1])
         end--;
-    assert_int_equal(segment->content->current.size, stale->size);
+    assert_int_equal(segment.size, stale->size);
     assert_true(end > 300 && end < stale->size);
     return end;
 }
 
 /* Starts on a copy of the disk whose segment has these contents. */
 static void start_on(struct file_id file, struct bytes contents) {
-    static struct memory_disk torn;
+    struct manual_disk torn;
     struct store_host other;
     struct store_config config = host.config;
-    memory_disk_init(&torn, 1);
-    memory_disk_copy(&torn, &disk);
-    memcpy(memory_disk_find(&torn, file)->content->current.data, contents.data, contents.size);
+    manual_disk_init(&torn, 1);
+    manual_disk_copy(&torn, &disk);
+    manual_disk_put(&torn, file, 0, contents);
     store_host_init(&other, &torn, &config);
     store_host_copy_model(&other, &host);
     other.acknowledged_durable = other.acknowledged_written = 0;
@@ -101,7 +99,7 @@ static void start_on(struct file_id file, struct bytes contents) {
     store_host_check_recovered(&other, CRASH_TEARS);
     store_host_check(&other);
     store_host_deinit(&other);
-    memory_disk_deinit(&torn);
+    manual_disk_deinit(&torn);
 }
 
 static void torn_between_its_lives_a_segment_shows_nothing_of_the_old_one(void **state) {
@@ -111,7 +109,7 @@ static void torn_between_its_lives_a_segment_shows_nothing_of_the_old_one(void *
     struct buffer mixed = {0};
     struct file_id file = make_recycled_segment(&stale);
     size_t end = fill_partly(file, &stale);
-    struct bytes fresh = buffer_bytes(&memory_disk_find(&disk, file)->content->current);
+    struct bytes fresh = manual_disk_bytes(&disk, file);
     for (size_t at = 0; at <= end; at++) {
         buffer_clear(&mixed);
         buffer_append(&mixed, bytes_slice(fresh, 0, at));
@@ -133,8 +131,8 @@ static void what_a_recycled_segment_has_lost_of_its_synced_records_is_noticed(vo
     struct buffer stale = {0};
     struct file_id file = make_recycled_segment(&stale);
     (void)fill_partly(file, &stale);
-    struct buffer *current = &memory_disk_find(&disk, file)->content->current;
-    memcpy(current->data, stale.data, RECORD_FILE_HEADER_SIZE + RECORD_HEADER_MIN);
+    manual_disk_put(&disk, file, 0,
+                    bytes_of(stale.data, RECORD_FILE_HEADER_SIZE + RECORD_HEADER_MIN));
     store_host_crash(&host, CRASH_KILLS);
     assert_false(store_host_start(&host));
     assert_true(store_failure(host.store).size > 0);
@@ -153,7 +151,7 @@ static void a_restart_uses_what_the_last_life_has_left(void **state) {
         for (uint32_t i = 0; i < 100; i++)
             write_one(i);
         assert_true(recycled() > 0);
-        assert_true(memory_disk_count(&disk, FILE_LOG) < 12);
+        assert_true(manual_disk_count(&disk, FILE_LOG) < 12);
         store_host_check(&host);
     }
     close_store();

@@ -9,7 +9,7 @@
 
 enum { READERS_MAX = 300, SCANNERS = 50, WRITES = 2500 };
 
-static struct memory_disk disk;
+struct manual_disk disk;
 static struct store_host host;
 
 static void make_store(uint64_t cache_bytes, uint32_t value_bytes) {
@@ -18,7 +18,7 @@ static void make_store(uint64_t cache_bytes, uint32_t value_bytes) {
     config.partition_above = 100; /* filters and indexes are blocks, too */
     struct prng prng;
     prng_init(&prng, 7, 7);
-    memory_disk_init(&disk, 7);
+    manual_disk_init(&disk, 7);
     store_host_init(&host, &disk, &config);
     assert_true(store_host_start(&host));
     for (int i = 0; i < WRITES; i++) {
@@ -32,7 +32,7 @@ static void make_store(uint64_t cache_bytes, uint32_t value_bytes) {
 
 static void finish(void) {
     store_host_deinit(&host);
-    memory_disk_deinit(&disk);
+    manual_disk_deinit(&disk);
 }
 
 static uint64_t blocks_read(void) {
@@ -50,7 +50,7 @@ static bool ask_get(uint64_t reader, uint32_t stride) {
     effects_clear(&host.effects);
     enum store_status status =
         store_get(host.store, buffer_bytes(&key), reader, &value, &host.effects);
-    memory_disk_take(&disk, &host.effects);
+    manual_disk_take(&disk, &host.effects);
     if (status == STORE_OK) {
         store_host_value(host.held[number], &host.history[host.held[number]], &expected);
         assert_true(bytes_equal(value, buffer_bytes(&expected)));
@@ -69,7 +69,7 @@ static bool ask_scan(uint64_t reader, uint32_t stride) {
     effects_clear(&host.effects);
     enum store_status status = store_scan(host.store, (struct bytes){0}, buffer_bytes(&from), false,
                                           reader, &entry, &host.effects);
-    memory_disk_take(&disk, &host.effects);
+    manual_disk_take(&disk, &host.effects);
     assert_true(status == STORE_OK || status == STORE_ABSENT || status == STORE_NEED_BLOCK);
     buffer_deinit(&from);
     return status != STORE_NEED_BLOCK;
@@ -78,10 +78,10 @@ static bool ask_scan(uint64_t reader, uint32_t stride) {
 /* Once. */
 static void let_disk_work(void) {
     struct disk_done done;
-    assert_true(memory_disk_perform(&disk, &done));
+    assert_true(manual_disk_perform(&disk, &done));
     effects_clear(&host.effects);
     assert_true(store_on_disk(host.store, &done, host.now, &host.effects));
-    memory_disk_take(&disk, &host.effects);
+    manual_disk_take(&disk, &host.effects);
 }
 
 /* All ask at once, then each again when the store says so. Returns how many blocks were read for
@@ -145,7 +145,7 @@ static bool walk(struct walker *walker, uint64_t waiter) {
         buffer_append(&walker->last, entry.key);
         walker->keys++;
     }
-    memory_disk_take(&disk, &host.effects);
+    manual_disk_take(&disk, &host.effects);
     assert_true(status == STORE_ABSENT || status == STORE_NEED_BLOCK);
     return status == STORE_ABSENT;
 }
@@ -185,7 +185,7 @@ static enum store_status read_first(uint64_t reader, uint32_t blocks, struct sto
         effects_clear(&host.effects);
         enum store_status status = store_scan(host.store, (struct bytes){0}, (struct bytes){0},
                                               false, reader, entry, &host.effects);
-        memory_disk_take(&disk, &host.effects);
+        manual_disk_take(&disk, &host.effects);
         if (status != STORE_NEED_BLOCK || blocks-- == 0)
             return status;
         while (!wakes(reader))

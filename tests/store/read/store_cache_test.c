@@ -10,7 +10,7 @@
 
 enum { WRITES = 3000, READS = 2000 };
 
-static struct memory_disk disk;
+struct manual_disk disk;
 static struct store_host host;
 
 static void expect_within_budget(void) {
@@ -24,7 +24,7 @@ static void expect_within_budget(void) {
 
 static void write_and_read(const struct store_config *config, uint64_t seed) {
     struct prng prng;
-    memory_disk_init(&disk, seed);
+    manual_disk_init(&disk, seed);
     prng_init(&prng, seed, 9);
     store_host_init(&host, &disk, config);
     assert_true(store_host_start(&host));
@@ -47,7 +47,7 @@ static void write_and_read(const struct store_config *config, uint64_t seed) {
 
 static void finish(void) {
     store_host_deinit(&host);
-    memory_disk_deinit(&disk);
+    manual_disk_deinit(&disk);
 }
 
 static void blocks_and_what_tables_keep_share_the_budget(void **state) {

@@ -14,7 +14,7 @@
 /* A block holds one entry. */
 enum { KEYS = 600, VALUE = 900, BLOCK = 1024 };
 
-static struct memory_disk disk;
+struct manual_disk disk;
 static struct store_host host;
 static uint64_t bytes_asked; /* by the reads that walks have caused */
 
@@ -33,7 +33,7 @@ static void set_up_with_cache(uint64_t cache_bytes) {
     config.table_bytes = 200 * 1024;
     config.memtable_bytes = 64 * 1024;
     config.cache_bytes = cache_bytes;
-    memory_disk_init(&disk, 1);
+    manual_disk_init(&disk, 1);
     store_host_init(&host, &disk, &config);
     host.keys = KEYS;
     assert_true(store_host_start(&host));
@@ -51,7 +51,7 @@ static void set_up(void) {
 
 static void tear_down(void) {
     store_host_deinit(&host);
-    memory_disk_deinit(&disk);
+    manual_disk_deinit(&disk);
 }
 
 static void count_reads(void) {
@@ -81,7 +81,7 @@ static uint32_t walk(const struct store_range *range, struct store_snapshot *sna
         status = store_cursor_next(cursor, waiter, &entry, &host.effects);
         met += status == STORE_OK;
         count_reads();
-        memory_disk_take(&disk, &host.effects);
+        manual_disk_take(&disk, &host.effects);
         effects_clear(&host.effects);
         if (status == STORE_NEED_BLOCK)
             await_ready(waiter);
@@ -126,7 +126,7 @@ static void a_scan_meets_what_is_left_between_many_removed_entries(void **state)
     enum { COUNT = sizeof RUNS / sizeof RUNS[0] };
     struct store_config config = store_host_small_config();
     config.memtable_bytes = config.log_segment_bytes = 8 << 20;
-    memory_disk_init(&disk, 1);
+    manual_disk_init(&disk, 1);
     store_host_init(&host, &disk, &config);
     assert_true(store_host_start(&host));
     uint32_t number = 0;
@@ -210,7 +210,7 @@ static void what_a_cursor_holds_is_counted_until_it_goes_on(void **state) {
     uint64_t ready;
     while (store_cursor_next(cursor, host.next_waiter++, &entry, &host.effects) ==
            STORE_NEED_BLOCK) {
-        memory_disk_take(&disk, &host.effects);
+        manual_disk_take(&disk, &host.effects);
         effects_clear(&host.effects);
         assert_true(store_host_step(&host));
         while (store_next_ready(host.store, &ready)) {
@@ -275,11 +275,11 @@ static void a_snapshot_keeps_its_files_and_its_release_lets_them_go(void **state
     assert_int_equal(walk(&(struct store_range){.reverse = false}, snapshot, KEYS + 1), KEYS);
     struct store_figures figures;
     store_figures(host.store, &figures);
-    assert_true(memory_disk_count(&disk, FILE_TABLE) > figures.table_count);
+    assert_true(manual_disk_count(&disk, FILE_TABLE) > figures.table_count);
     store_snapshot_release(snapshot);
     store_host_settle(&host);
     store_figures(host.store, &figures);
-    assert_int_equal(memory_disk_count(&disk, FILE_TABLE), figures.table_count);
+    assert_int_equal(manual_disk_count(&disk, FILE_TABLE), figures.table_count);
     tear_down();
 }
 

@@ -20,10 +20,10 @@
 enum { KEYS = 120, TICKS = 90, FOREVER = 1 << 30, OPERATIONS_MAX = 2000 };
 
 /* A disk that a store was killed on, and what it must hold. */
-static struct memory_disk left;
+static struct manual_disk left;
 static struct store_host before;
 
-static struct memory_disk disk;
+struct manual_disk disk;
 static struct store_host host;
 static struct buffer running; /* the case, in words */
 
@@ -50,7 +50,7 @@ static struct store_config config_of(bool salvages) {
 /* Several logs with records that count, tables at several levels, a manifest with edits. */
 static void leave_a_store(uint64_t seed) {
     struct store_config config = config_of(false);
-    memory_disk_init(&left, seed);
+    manual_disk_init(&left, seed);
     store_host_init(&before, &left, &config);
     before.keys = KEYS;
     assert_true(store_host_start(&before));
@@ -70,14 +70,14 @@ static void leave_a_store(uint64_t seed) {
 
 static void forget_the_store(void) {
     store_host_deinit(&before);
-    memory_disk_deinit(&left);
+    manual_disk_deinit(&left);
 }
 
 /* The same start again, with whatever fails set by the caller afterwards. */
 static void prepare(bool salvages) {
     struct store_config config = config_of(salvages);
-    memory_disk_init(&disk, 5);
-    memory_disk_copy(&disk, &left);
+    manual_disk_init(&disk, 5);
+    manual_disk_copy(&disk, &left);
     disk.in_order = true;
     disk.fail_status = DISK_ERROR;
     store_host_init(&host, &disk, &config);
@@ -86,12 +86,12 @@ static void prepare(bool salvages) {
     host.acknowledged_durable = host.acknowledged_written = 0;
     host.store = store_create(&host.config);
     store_start(host.store, host.now, &host.effects);
-    memory_disk_take(&disk, &host.effects);
+    manual_disk_take(&disk, &host.effects);
 }
 
 static void clean_up(void) {
     store_host_deinit(&host);
-    memory_disk_deinit(&disk);
+    manual_disk_deinit(&disk);
 }
 
 /* True when it serves. In every step the store says whether something is wrong. */
@@ -261,9 +261,7 @@ static bool sentence_names_file(struct file_id file) {
 
 static void spoil(struct file_id file, uint64_t from) {
     say_place(file, from);
-    disk.spoiled = file;
-    disk.spoiled_from = from;
-    disk.spoiled_to = from + LOG_READER_PIECE;
+    manual_disk_spoil(&disk, file, from, LOG_READER_PIECE);
 }
 
 /* The same with a store that salvages and one that does not; adds up what happened. */
@@ -294,11 +292,10 @@ static void what_is_never_read_is_damage_and_never_a_wrong_answer(void **state) 
     uint32_t failed[FILE_QUARANTINED] = {0};
     uint32_t damaged[FILE_QUARANTINED] = {0};
     leave_a_store(65);
-    for (size_t i = 0; i < left.file_count; i++) {
-        const struct memory_file *file = &left.files[i];
-        for (uint64_t at = 0; file->named && at < file->content->current.size;
-             at += LOG_READER_PIECE)
-            start_without(file->file, at, &failed[file->file.kind], &damaged[file->file.kind]);
+    for (size_t i = 0; i < manual_disk_count(&left, ANY_FILE); i++) {
+        struct file_id file = manual_disk_file(&left, ANY_FILE, i);
+        for (uint64_t at = 0; at < manual_disk_size(&left, file); at += LOG_READER_PIECE)
+            start_without(file, at, &failed[file.kind], &damaged[file.kind]);
     }
     for (uint32_t kind = FILE_LOG; kind < FILE_QUARANTINED; kind++)
         assert_true(failed[kind] > 0 && damaged[kind] > 0);
@@ -314,9 +311,8 @@ static void what_is_damaged_is_set_aside_although_the_disk_refuses_at_first(void
     for (uint64_t at = 1; reached; at++) {
         say_operation("writes", at, 1);
         prepare(true);
-        struct memory_file *table = memory_disk_last(&disk, FILE_TABLE);
-        uint64_t number = table->file.number;
-        table->content->current.data[table->content->current.size - 20] ^= 1;
+        struct file_id table = manual_disk_last(&disk, FILE_TABLE);
+        manual_disk_flip(&disk, table, manual_disk_size(&disk, table) - 20, 1);
         disk.fail_at = at;
         disk.fail_more = 1;
         disk.fail_writes = true;
@@ -324,8 +320,8 @@ static void what_is_damaged_is_set_aside_although_the_disk_refuses_at_first(void
         for (uint32_t i = 0; i < 400; i++)
             store_host_step(&host);
         reached = disk.eligible >= at && at < 40;
-        REQUIRE(memory_disk_find(
-                    &disk, (struct file_id){.kind = FILE_QUARANTINED, .number = number}) != NULL);
+        table.kind = FILE_QUARANTINED;
+        REQUIRE(manual_disk_has(&disk, table));
         clean_up();
     }
     forget_the_store();
@@ -335,18 +331,18 @@ static void what_is_damaged_is_set_aside_although_the_disk_refuses_at_first(void
 static void a_log_is_replayed_up_to_the_piece_that_cannot_be_read(void **state) {
     (void)state;
     leave_a_store(66);
-    struct memory_file *log = memory_disk_last(&left, FILE_LOG);
-    while (log->content->current.size < 2 * LOG_READER_PIECE) {
-        log->named = log->name_durable = false;
-        log = memory_disk_last(&left, FILE_LOG);
+    struct file_id log = manual_disk_last(&left, FILE_LOG);
+    while (manual_disk_size(&left, log) < 2 * LOG_READER_PIECE) {
+        manual_disk_remove(&left, log);
+        log = manual_disk_last(&left, FILE_LOG);
     }
     prepare(true);
-    spoil(log->file, LOG_READER_PIECE);
+    spoil(log, LOG_READER_PIECE);
     REQUIRE(recover());
     uint64_t some = store_written(host.store);
     clean_up();
     prepare(true);
-    spoil(log->file, 0);
+    spoil(log, 0);
     REQUIRE(recover());
     assert_true(store_written(host.store) < some);
     clean_up();

@@ -16,7 +16,7 @@
 
 enum { KEYS = 100, TICKS = 60, WAITS = 40, STEPS_MAX = 400 };
 
-static struct memory_disk disk;
+struct manual_disk disk;
 static struct store_host host;
 static uint64_t seed, failed_operation, crash_step;
 
@@ -40,7 +40,7 @@ static struct store_config config_of(void) {
 static void begin(uint64_t with_seed) {
     struct store_config config = config_of();
     seed = with_seed;
-    memory_disk_init(&disk, seed);
+    manual_disk_init(&disk, seed);
     store_host_init(&host, &disk, &config);
     host.keys = KEYS;
     assert_true(store_host_start(&host));
@@ -48,7 +48,7 @@ static void begin(uint64_t with_seed) {
 
 static void end(void) {
     store_host_deinit(&host);
-    memory_disk_deinit(&disk);
+    manual_disk_deinit(&disk);
 }
 
 static void work(uint32_t ticks) {
@@ -69,12 +69,12 @@ static void wait_a_while(void) {
 }
 
 static void fill_disk(void) {
-    disk.capacity = memory_disk_used(&disk);
+    disk.simulated.settings.capacity = disk.simulated.used_bytes;
 }
 
 /* The disk is fuller than what could be removed would help. */
 static void overfill_disk(void) {
-    disk.capacity = 1;
+    disk.simulated.settings.capacity = 1;
 }
 
 static void a_store_on_a_full_disk_serves_reads_and_gets_well_when_there_is_space(void **state) {
@@ -95,7 +95,7 @@ static void a_store_on_a_full_disk_serves_reads_and_gets_well_when_there_is_spac
         REQUIRE(store_host_write(&host, 1, 10) == STORE_FULL);
         uint32_t number;
         REQUIRE(store_checkpoint(host.store, &number) == STORE_FULL);
-        disk.capacity = 0;
+        disk.simulated.settings.capacity = 0;
         store_host_settle(&host);
         REQUIRE(store_condition(host.store) == STORE_CONDITION_SOUND);
         REQUIRE(store_host_write(&host, 1, 10) == STORE_OK);
@@ -127,14 +127,8 @@ static void a_store_that_never_found_space_can_be_closed(void **state) {
 }
 
 static void leave_over(struct file_id file, size_t size) {
-    struct effects effects = {0};
     uint8_t *bytes = calloc(size, 1);
-    effects_write(&effects, 1, file, 0, bytes_of(bytes, size));
-    memory_disk_take(&disk, &effects);
-    struct disk_done done;
-    while (memory_disk_perform(&disk, &done))
-        continue;
-    effects_deinit(&effects);
+    manual_disk_put(&disk, file, 0, bytes_of(bytes, size));
     free(bytes);
 }
 
@@ -156,7 +150,7 @@ static void what_nobody_needs_makes_room(void **state) {
         REQUIRE(store_condition(host.store) == STORE_CONDITION_FULL);
         store_host_check_recovered(&host, CRASH_KILLS);
         wait_a_while();
-        REQUIRE(memory_disk_find(&disk, LEFT_OVER[i % 3]) == NULL);
+        REQUIRE(!manual_disk_has(&disk, LEFT_OVER[i % 3]));
         store_host_settle(&host);
         REQUIRE(store_condition(host.store) == STORE_CONDITION_SOUND);
         REQUIRE(store_host_write(&host, 1, 10) == STORE_OK);
@@ -191,23 +185,10 @@ static bool live_with_failure(void) {
     return reached;
 }
 
-static bool name_happens(void *context) {
-    (void)context;
-    return true;
-}
-
-static size_t sector_is_old(void *context, size_t size) {
-    (void)context;
-    (void)size;
-    return 0;
-}
-
 /* What was removed is gone, and what was not synced is lost. */
 static void lose_power(void) {
     store_host_kill(&host);
-    memory_disk_crash_by(&disk, &(struct crash_choices){.name_happens = name_happens,
-                                                        .sector_keeps = sector_is_old,
-                                                        .length_keeps = name_happens});
+    manual_disk_crash_by(&disk, (struct crash_plan){.names = {KEEP_ALL}, .lengths = true});
 }
 
 /* True when the start had that many steps before it was over. */
@@ -219,9 +200,9 @@ static bool crash_while_room_is_made(void) {
     for (uint64_t step = 0; step < crash_step; step++)
         store_host_step(&host);
     REQUIRE(store_condition(host.store) == STORE_CONDITION_FULL);
-    bool busy = disk.queued > 0;
+    bool busy = manual_disk_is_busy(&disk);
     lose_power();
-    disk.capacity = 0;
+    disk.simulated.settings.capacity = 0;
     REQUIRE(store_host_start(&host));
     REQUIRE(store_written(host.store) >= acknowledged);
     store_host_check_recovered(&host, CRASH_LOSES);

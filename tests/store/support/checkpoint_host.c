@@ -5,22 +5,22 @@
 
 #include <cmocka.h>
 
-struct memory_disk disk, other_disk;
+struct manual_disk disk, other_disk;
 
 struct store_host host, other;
 
 void checkpoint_host_open(uint64_t seed) {
     struct store_config config = store_host_small_config();
-    memory_disk_init(&disk, seed);
-    memory_disk_init(&other_disk, seed);
+    manual_disk_init(&disk, seed);
+    manual_disk_init(&other_disk, seed);
     store_host_init(&host, &disk, &config);
     assert_true(store_host_start(&host));
 }
 
 void checkpoint_host_close(void) {
     store_host_deinit(&host);
-    memory_disk_deinit(&disk);
-    memory_disk_deinit(&other_disk);
+    manual_disk_deinit(&disk);
+    manual_disk_deinit(&other_disk);
 }
 
 void checkpoint_host_write_some(uint32_t from, uint32_t to) {
@@ -49,13 +49,13 @@ uint32_t checkpoint_host_make(void) {
 
 size_t checkpoint_host_count_files(void) {
     size_t count = 0;
-    for (size_t i = 0; i < disk.file_count; i++)
-        count += disk.files[i].named && disk.files[i].file.checkpoint != 0;
+    for (size_t i = 0; i < manual_disk_count(&disk, ANY_FILE); i++)
+        count += manual_disk_file(&disk, ANY_FILE, i).checkpoint != 0;
     return count;
 }
 
 void checkpoint_host_expect_store(uint32_t checkpoint, uint64_t least) {
-    memory_disk_restore(&other_disk, &disk, checkpoint);
+    manual_disk_restore(&other_disk, &disk, checkpoint);
     store_host_init(&other, &other_disk, &host.config);
     if (host.last > 0)
         store_host_copy_model(&other, &host);

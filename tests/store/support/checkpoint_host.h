@@ -6,7 +6,7 @@
 
 enum { KEYS = 200 };
 
-extern struct memory_disk disk, other_disk;
+extern struct manual_disk disk, other_disk;
 extern struct store_host host, other;
 
 void checkpoint_host_open(uint64_t seed);

@@ -13,43 +13,40 @@ static void mix(struct crash_image *image, const void *data, size_t size) {
     image->hash[1] = image->hash[1] * 0x9e3779b97f4a7c15 + hash.high64;
 }
 
-static void mix_buffer(struct crash_image *image, const struct buffer *buffer) {
-    mix(image, &buffer->size, sizeof buffer->size);
-    if (buffer->size > 0)
-        mix(image, buffer->data, buffer->size);
-}
-
-static void mix_file(struct crash_image *image, struct file_id file) {
-    uint64_t numbers[] = {file.kind, file.number, file.checkpoint};
-    mix(image, numbers, sizeof numbers);
-}
-
-/* The first name of the same content. */
-static uint64_t content_of(const struct memory_disk *disk, size_t index) {
-    size_t first = 0;
-    while (disk->files[first].content != disk->files[index].content)
-        first++;
-    return first;
-}
-
-struct crash_image crash_image_of(const struct memory_disk *disk) {
-    struct crash_image image = {.hash = {1, 1}};
-    for (size_t i = 0; i < disk->file_count; i++) {
-        const struct memory_file *file = &disk->files[i];
-        uint64_t names[] = {file->named, file->name_durable, content_of(disk, i)};
-        mix(&image, names, sizeof names);
-        mix_file(&image, file->file);
-        mix_file(&image, file->moved_to);
-        if (names[2] < i)
-            continue;
-        bool synced = bytes_equal(buffer_bytes(&file->content->current),
-                                  buffer_bytes(&file->content->durable));
-        mix(&image, &synced, sizeof synced);
-        mix_buffer(&image, &file->content->current);
-        if (!synced)
-            mix_buffer(&image, &file->content->durable);
-        mix_buffer(&image, &file->content->stuck);
+static void mix_bytes(struct crash_image *image, const struct file_image *file) {
+    static const uint8_t HOLE[FILE_BLOCK_BYTES];
+    mix(image, &file->length, sizeof file->length);
+    for (uint64_t at = 0; at < file->length; at += FILE_BLOCK_BYTES) {
+        const struct chunk *block = file->blocks[at / FILE_BLOCK_BYTES];
+        uint64_t left = file->length - at;
+        mix(image, block == NULL ? HOLE : block->data, left < sizeof HOLE ? left : sizeof HOLE);
     }
+}
+
+/* The name, and what it stands for. */
+static void mix_file(struct crash_image *image, struct file_id name,
+                     const struct simulated_file *file) {
+    uint64_t numbers[] = {name.kind, name.number, name.checkpoint,
+                          file == NULL ? UINT64_MAX : file->names};
+    mix(image, numbers, sizeof numbers);
+    if (file == NULL)
+        return;
+    mix_bytes(image, &file->cached);
+    mix_bytes(image, &file->durable);
+}
+
+struct crash_image crash_image_of(const struct manual_disk *disk) {
+    const struct disk_directory *directory = &disk->simulated.directory;
+    struct crash_image image = {.hash = {1, 1}};
+    for (const struct directory_entry *entry = directory->first; entry != NULL;
+         entry = entry->next) {
+        if (entry->current != NULL)
+            mix_file(&image, entry->id, entry->current);
+        if (entry->durable != entry->current)
+            mix_file(&image, entry->id, entry->durable);
+    }
+    for (const struct directory_change *made = directory->oldest; made != NULL; made = made->next)
+        mix_file(&image, made->entry->id, made->file);
     return image;
 }
 

@@ -15,7 +15,7 @@
 #ifndef DUNLIN_TESTS_CRASH_IMAGES_H
 #define DUNLIN_TESTS_CRASH_IMAGES_H
 
-#include "tests/store/support/memory_disk.h"
+#include "tests/support/manual_disk.h"
 
 struct crash_image {
     uint64_t hash[2]; /* of the disk */
@@ -30,7 +30,7 @@ struct crash_images {
 
 /* The image of all that the disk shows now or after a crash, without operations that wait in its
  * queue. */
-struct crash_image crash_image_of(const struct memory_disk *disk);
+struct crash_image crash_image_of(const struct manual_disk *disk);
 /* Null when it was never added. */
 const struct crash_image *crash_images_find(const struct crash_images *images,
                                             const struct crash_image *image);

@@ -4,7 +4,6 @@
 #include "engine/base/memory.h"
 #include "engine/base/text.h"
 #include "tests/store/support/crash_images.h"
-#include "tests/store/support/crash_plan.h"
 #include "tests/store/support/crash_workloads.h"
 
 #include <stdio.h>
@@ -60,7 +59,7 @@ static uint64_t *histories_of(const struct trial_model *model) {
 static void open_scene(struct scene *scene, const struct trial *trial) {
     *scene = (struct scene){.trial = trial,
                             .histories = histories_of(&trial->model),
-                            .unsynced = crash_plan_survey(&trial->disk)};
+                            .unsynced = manual_disk_unsynced(&trial->disk)};
     scene->outcomes = crash_plan_count(&scene->unsynced);
     for (uint32_t i = 0; trial->store != NULL && i < store_checkpoint_count(trial->store); i++)
         scene->checkpoints =
@@ -97,9 +96,9 @@ static uint64_t promised_by(const struct scene *scene, uint32_t outcome) {
 /* The trial has this outcome's disk, and nothing else yet. */
 static void enter_disk(struct trial *trial, const struct scene *scene, uint32_t outcome) {
     trial_abandon(trial, false);
-    memory_disk_clone(&trial->disk, &scene->trial->disk);
+    manual_disk_clone(&trial->disk, &scene->trial->disk);
     if (outcome < scene->outcomes)
-        crash_plan_apply(&trial->disk, &scene->unsynced, outcome);
+        manual_disk_crash_by(&trial->disk, crash_plan_numbered(&scene->unsynced, outcome));
 }
 
 /* Model and promises are those of the scene; the rest is as in every other case, so that the disk
@@ -110,6 +109,7 @@ static void enter_scene(struct trial *trial, const struct scene *scene, uint32_t
     trial->now = (struct instant){0};
     trial->next_waiter = 1;
     prng_init(&trial->disk.prng, 1, 79);
+    simulated_disk_draw_from(&trial->disk.simulated, 1);
     trial->model.wall = scene->trial->model.wall;
     trial_model_truncate(&trial->model, 0);
     for (uint32_t i = 0; i < scene->trial->model.count; i++)

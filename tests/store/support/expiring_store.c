@@ -16,7 +16,7 @@ enum { SIZE = 60 };
 struct expiring_world expiring_world;
 
 static void take(void) {
-    memory_disk_take(&expiring_world.disk, &expiring_world.effects);
+    manual_disk_take(&expiring_world.disk, &expiring_world.effects);
     effects_clear(&expiring_world.effects);
 }
 
@@ -29,7 +29,7 @@ void expiring_pump(void) {
 bool expiring_step(void) {
     struct disk_done done;
     expiring_world.now.nanoseconds += 1000;
-    bool performed = memory_disk_perform(&expiring_world.disk, &done);
+    bool performed = manual_disk_perform(&expiring_world.disk, &done);
     if (performed)
         assert_true(store_on_disk(expiring_world.store, &done, expiring_world.now,
                                   &expiring_world.effects));
@@ -55,7 +55,7 @@ void expiring_set_wall(uint64_t wall) {
 
 void expiring_start(uint64_t wall) {
     store_destroy(expiring_world.store);
-    expiring_world.disk.queued = 0;
+    manual_disk_crash(&expiring_world.disk, CRASH_KILLS);
     expiring_world.store = store_create(&expiring_world.config);
     expiring_world.wall = 0;
     expiring_set_wall(wall);
@@ -69,7 +69,7 @@ void expiring_start(uint64_t wall) {
 int expiring_set_up(void **state) {
     (void)state;
     memset(&expiring_world, 0, sizeof expiring_world);
-    memory_disk_init(&expiring_world.disk, 1);
+    manual_disk_init(&expiring_world.disk, 1);
     expiring_world.config = store_host_small_config();
     expiring_world.next_waiter = 1;
     expiring_start(EXPIRING_NOON);
@@ -81,7 +81,7 @@ int expiring_tear_down(void **state) {
     store_destroy(expiring_world.store);
     expiring_world.store = NULL;
     effects_deinit(&expiring_world.effects);
-    memory_disk_deinit(&expiring_world.disk);
+    manual_disk_deinit(&expiring_world.disk);
     return 0;
 }
 
@@ -147,7 +147,7 @@ void expiring_flush_alone(void) {
         store_figures(expiring_world.store, &figures);
         if (figures.frozen_count == 0)
             return;
-        if (memory_disk_perform(&expiring_world.disk, &done))
+        if (manual_disk_perform(&expiring_world.disk, &done))
             assert_true(store_on_disk(expiring_world.store, &done, expiring_world.now,
                                       &expiring_world.effects));
     }
@@ -273,7 +273,7 @@ void expiring_idle_until(uint64_t wall) {
     struct disk_done done;
     for (uint32_t steps = 0; steps < EXPIRING_STEPS_MAX; steps++) {
         expiring_pump();
-        if (memory_disk_perform(&expiring_world.disk, &done)) {
+        if (manual_disk_perform(&expiring_world.disk, &done)) {
             assert_true(store_on_disk(expiring_world.store, &done, expiring_world.now,
                                       &expiring_world.effects));
             continue;

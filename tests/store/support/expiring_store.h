@@ -1,4 +1,4 @@
-/* expiring_store: a store on a memory_disk whose entries expire, what it must hold, and two clocks
+/* expiring_store: a store on a manual_disk whose entries expire, what it must hold, and two clocks
  * that the test moves.
  *
  *     expiring_put(7, EXPIRING_NOON + EXPIRING_MINUTE);      // key 7, gone a minute past noon
@@ -11,7 +11,7 @@
 #define DUNLIN_TESTS_EXPIRING_STORE_H
 
 #include "engine/store/store.h"
-#include "tests/store/support/memory_disk.h"
+#include "tests/support/manual_disk.h"
 
 enum {
     EXPIRING_KEYS = 300,
@@ -27,7 +27,7 @@ struct expiring_held {
 };
 
 extern struct expiring_world {
-    struct memory_disk disk;
+    struct manual_disk disk;
     struct store *store;
     struct store_config config;
     struct effects effects;

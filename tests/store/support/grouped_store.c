@@ -38,7 +38,7 @@ static void value_of(uint64_t sequence, struct buffer *to) {
 }
 
 static void take(void) {
-    memory_disk_take(&grouped.disk, &grouped.effects);
+    manual_disk_take(&grouped.disk, &grouped.effects);
     effects_clear(&grouped.effects);
 }
 
@@ -50,7 +50,7 @@ void grouped_store_pump(void) {
 bool grouped_store_step(void) {
     struct disk_done done;
     grouped.now.nanoseconds += 1000;
-    bool performed = memory_disk_perform(&grouped.disk, &done);
+    bool performed = manual_disk_perform(&grouped.disk, &done);
     if (performed)
         assert_true(store_on_disk(grouped.store, &done, grouped.now, &grouped.effects));
     struct instant deadline = store_deadline(grouped.store);
@@ -81,7 +81,7 @@ void grouped_store_start(void) {
 
 void grouped_store_set_up(uint64_t seed) {
     memset(&grouped, 0, sizeof grouped);
-    memory_disk_init(&grouped.disk, seed);
+    manual_disk_init(&grouped.disk, seed);
     grouped.config = store_host_small_config();
     grouped_store_start();
 }
@@ -90,7 +90,7 @@ void grouped_store_tear_down(void) {
     store_destroy(grouped.store);
     grouped.store = NULL;
     effects_deinit(&grouped.effects);
-    memory_disk_deinit(&grouped.disk);
+    manual_disk_deinit(&grouped.disk);
 }
 
 static uint64_t digest_of(uint64_t sequence) {
@@ -248,7 +248,7 @@ static void recover(uint64_t durable) {
 
 void grouped_store_crash(enum crash_outcome outcome) {
     uint64_t durable = store_durable(grouped.store);
-    memory_disk_crash(&grouped.disk, outcome);
+    manual_disk_crash(&grouped.disk, outcome);
     recover(durable);
 }
 

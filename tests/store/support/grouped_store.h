@@ -3,7 +3,7 @@
 #ifndef DUNLIN_TESTS_GROUPED_STORE_H
 #define DUNLIN_TESTS_GROUPED_STORE_H
 
-#include "tests/store/support/memory_disk.h"
+#include "tests/support/manual_disk.h"
 #include "tests/store/support/store_host.h"
 
 enum { GROUPS = 4, KEYS_PER_GROUP = 120, KEYS = GROUPS * KEYS_PER_GROUP, HISTORY_MAX = 20000 };
@@ -18,7 +18,7 @@ struct deed {
 /* A group's keys are "a/0" to "a/119". Groups have a page of tallies each, but for the last: parts
  * of it are removed. */
 struct grouped_store {
-    struct memory_disk disk;
+    struct manual_disk disk;
     struct store *store;
     struct store_config config;
     struct effects effects;

@@ -7,13 +7,13 @@
 
 #include <cmocka.h>
 
-struct memory_disk lossy_disk;
+struct manual_disk lossy_disk;
 struct store_host lossy_host;
 
 int lossy_host_open(void **state) {
     struct store_config config = store_host_small_config();
     config.salvages = *state != NULL;
-    memory_disk_init(&lossy_disk, 1);
+    manual_disk_init(&lossy_disk, 1);
     store_host_init(&lossy_host, &lossy_disk, &config);
     lossy_host.keys = LOSSY_KEYS;
     assert_true(store_host_start(&lossy_host));
@@ -22,7 +22,7 @@ int lossy_host_open(void **state) {
 
 int lossy_host_close(void **state) {
     store_host_deinit(&lossy_host);
-    memory_disk_deinit(&lossy_disk);
+    manual_disk_deinit(&lossy_disk);
     (void)state;
     return 0;
 }

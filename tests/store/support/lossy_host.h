@@ -16,7 +16,7 @@
 
 enum { LOSSY_KEYS = 60 };
 
-extern struct memory_disk lossy_disk;
+extern struct manual_disk lossy_disk;
 extern struct store_host lossy_host;
 
 /* When the state is not null, the store salvages what it can at its start. */

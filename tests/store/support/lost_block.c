@@ -24,8 +24,7 @@ struct file_id lost_block_of(uint32_t key) {
                 table_find_block(file->table, &window, buffer_bytes(&name), &position, &handle) !=
                     TABLE_HAS_BLOCK)
                 continue;
-            memory_disk_find(&lossy_disk, table_file_id(file))
-                ->content->current.data[handle.offset + 7] ^= 4;
+            manual_disk_flip(&lossy_disk, table_file_id(file), handle.offset + 7, 4);
             buffer_deinit(&name);
             return table_file_id(file);
         }

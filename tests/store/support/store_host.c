@@ -35,7 +35,7 @@ struct store_config store_host_crowded_config(enum store_sync sync) {
     return config;
 }
 
-void store_host_init(struct store_host *host, struct memory_disk *disk,
+void store_host_init(struct store_host *host, struct manual_disk *disk,
                      const struct store_config *config) {
     *host = (struct store_host){
         .config = *config, .disk = disk, .keys = STORE_HOST_KEYS, .next_waiter = 1};
@@ -52,7 +52,7 @@ void store_host_deinit(struct store_host *host) {
 static void end_step(struct store_host *host) {
     store_pump(host->store, host->now, &host->effects);
     store_check_rooms(host->store);
-    memory_disk_take(host->disk, &host->effects);
+    manual_disk_take(host->disk, &host->effects);
     effects_clear(&host->effects);
     if (store_phase(host->store) == STORE_PHASE_SERVING) {
         assert_true(store_durable(host->store) <= store_written(host->store));
@@ -71,7 +71,7 @@ bool store_host_step(struct store_host *host) {
     struct disk_done done;
     effects_clear(&host->effects);
     host->now.nanoseconds += 1000;
-    if (memory_disk_perform(host->disk, &done)) {
+    if (manual_disk_perform(host->disk, &done)) {
         assert_true(store_on_disk(host->store, &done, host->now, &host->effects));
         end_step(host);
         return true;
@@ -96,7 +96,7 @@ bool store_host_start(struct store_host *host) {
     host->store = store_create(&host->config);
     effects_clear(&host->effects);
     store_start(host->store, host->now, &host->effects);
-    memory_disk_take(host->disk, &host->effects);
+    manual_disk_take(host->disk, &host->effects);
     while (store_phase(host->store) == STORE_PHASE_RECOVERING) {
         if (!store_host_step(host))
             fail_msg("recovery waits for nothing");
@@ -205,7 +205,7 @@ void store_host_kill(struct store_host *host) {
 
 void store_host_crash(struct store_host *host, enum crash_outcome outcome) {
     store_host_kill(host);
-    memory_disk_crash(host->disk, outcome);
+    manual_disk_crash(host->disk, outcome);
 }
 
 /* The model goes back to what it was after the write with this sequence number. */
@@ -240,7 +240,7 @@ static void await(struct store_host *host, uint64_t waiter) {
 }
 
 static void take_effects(struct store_host *host) {
-    memory_disk_take(host->disk, &host->effects);
+    manual_disk_take(host->disk, &host->effects);
     effects_clear(&host->effects);
 }
 
@@ -347,7 +347,7 @@ void store_host_check(struct store_host *host) {
 bool store_host_close(struct store_host *host) {
     effects_clear(&host->effects);
     store_close(host->store, host->now, &host->effects);
-    memory_disk_take(host->disk, &host->effects);
+    manual_disk_take(host->disk, &host->effects);
     effects_clear(&host->effects);
     while (!store_is_closed(host->store) && store_phase(host->store) != STORE_PHASE_FAILED)
         assert_true(store_host_step(host));

@@ -1,4 +1,4 @@
-/* store_host: a store on a memory_disk, and a model of what it must hold.
+/* store_host: a store on a manual_disk, and a model of what it must hold.
  *
  * The model is the history of all writes of this life and the lives before it. Each write of the
  * host also changes a tally. The digest of a tally is the XOR over its live entries, and its count
@@ -14,7 +14,7 @@
 #define DUNLIN_TESTS_STORE_HOST_H
 
 #include "engine/store/store.h"
-#include "tests/store/support/memory_disk.h"
+#include "tests/support/manual_disk.h"
 
 enum { STORE_HOST_KEYS = 700, STORE_HOST_TALLIES = 1024 };
 
@@ -27,7 +27,7 @@ struct store_host_write {
 /* What a key holds: the number of the write, from 1; 0 for nothing. */
 struct store_host {
     struct store_config config;
-    struct memory_disk *disk;
+    struct manual_disk *disk;
     struct store *store;
     uint32_t keys; /* the checks look at keys below this number */
     struct effects effects;
@@ -47,7 +47,7 @@ struct store_config store_host_small_config(void);
 /* Even smaller: within a few hundred disk operations there are flushes, compactions and segments
  * that are used again. */
 struct store_config store_host_crowded_config(enum store_sync sync);
-void store_host_init(struct store_host *host, struct memory_disk *disk,
+void store_host_init(struct store_host *host, struct manual_disk *disk,
                      const struct store_config *config);
 void store_host_deinit(struct store_host *host);
 /* Starts a store on the disk as it is. False when that failed; the store can still be asked why. */

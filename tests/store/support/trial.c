@@ -14,7 +14,7 @@ struct trial *trial_create(const struct trial_options *options) {
     trial->options = *options;
     trial->config = trial_options_config(options);
     trial->next_waiter = 1;
-    memory_disk_init(&trial->disk, options->values[TRIAL_DISK_SEED]);
+    manual_disk_init(&trial->disk, options->values[TRIAL_DISK_SEED]);
     trial->disk.in_order = options->values[TRIAL_IN_ORDER] != 0;
     trial_model_init(&trial->model, options);
     return trial;
@@ -24,7 +24,7 @@ void trial_destroy(struct trial *trial) {
     trial_cursors_close(trial);
     store_destroy(trial->store);
     effects_deinit(&trial->effects);
-    memory_disk_deinit(&trial->disk);
+    manual_disk_deinit(&trial->disk);
     trial_model_deinit(&trial->model);
     for (uint32_t i = 0; i < TRIAL_BATCH_MAX; i++)
         buffer_deinit(&trial->values[i]);
@@ -44,7 +44,7 @@ void trial_fail(struct trial *trial, const char *format, ...) {
 }
 
 void trial_take_effects(struct trial *trial) {
-    memory_disk_take(&trial->disk, &trial->effects);
+    manual_disk_take(&trial->disk, &trial->effects);
     effects_clear(&trial->effects);
 }
 
@@ -73,7 +73,7 @@ void trial_end_step(struct trial *trial) {
 bool trial_step(struct trial *trial) {
     struct disk_done done;
     trial->now.nanoseconds += TIME_OF_STEP;
-    if (memory_disk_perform(&trial->disk, &done)) {
+    if (manual_disk_perform(&trial->disk, &done)) {
         TRIAL_REQUIRE(trial, store_on_disk(trial->store, &done, trial->now, &trial->effects),
                       "the store does not know a ticket that it drew");
         trial_end_step(trial);
@@ -133,7 +133,7 @@ void trial_abandon(struct trial *trial, bool process_only) {
     store_destroy(trial->store);
     trial->store = NULL;
     if (process_only)
-        trial->disk.queued = 0;
+        manual_disk_crash(&trial->disk, CRASH_KILLS);
     else
         trial->acknowledged_written = trial->acknowledged_durable;
 }
@@ -173,7 +173,7 @@ static void crash(struct trial *trial, const uint64_t *numbers) {
      * loses it. */
     trial_abandon(trial, outcome == CRASH_KEEPS && !trial->faulted);
     prng_init(&trial->disk.prng, numbers[1], 78);
-    memory_disk_crash(&trial->disk, outcome);
+    manual_disk_crash(&trial->disk, outcome);
     trial_begin(trial);
     TRIAL_REQUIRE(trial, !store_was_closed_cleanly(trial->store),
                   "a crash is taken for a clean close");
@@ -209,7 +209,7 @@ static void reopen(struct trial *trial) {
                   "a clean close leaves something that is not durable");
     trial->acknowledged_durable = trial->acknowledged_written = trial->last;
     trial_abandon(trial, false);
-    memory_disk_crash(&trial->disk, CRASH_LOSES);
+    manual_disk_crash(&trial->disk, CRASH_LOSES);
     trial_begin(trial);
     TRIAL_REQUIRE(trial, store_was_closed_cleanly(trial->store), "a clean close is not known");
     trial_recover(trial);

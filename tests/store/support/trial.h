@@ -1,6 +1,6 @@
-/* trial: a store on a memory_disk and the model of what it must hold, driven by operations.
+/* trial: a store on a manual_disk and the model of what it must hold, driven by operations.
  *
- *     history --operation--> trial --> store <--> memory_disk
+ *     history --operation--> trial --> store <--> manual_disk
  *                              \-----> model         what they say must agree
  *
  * The first disagreement ends the trial with a sentence. A check that fails in the engine ends the
@@ -16,10 +16,10 @@
 #ifndef DUNLIN_TESTS_TRIAL_H
 #define DUNLIN_TESTS_TRIAL_H
 
-#include "tests/store/support/memory_disk.h"
 #include "tests/store/support/trial_cursors.h"
 #include "tests/store/support/trial_model.h"
 #include "tests/store/support/trial_operation.h"
+#include "tests/support/manual_disk.h"
 
 #include <setjmp.h>
 
@@ -28,7 +28,7 @@ enum { TRIAL_CHECKPOINTS = 64, TRIAL_FAILURE_SIZE = 600 };
 struct trial {
     struct trial_options options;
     struct store_config config;
-    struct memory_disk disk;
+    struct manual_disk disk;
     struct store *store;
     struct effects effects;
     struct instant now;

@@ -34,7 +34,7 @@ void trial_checkpoint_forget(struct trial *trial, uint64_t which) {
  * was asked for. */
 static void compare(struct trial *trial, struct store_checkpoint checkpoint) {
     struct trial *other = trial_create(&trial->options);
-    memory_disk_restore(&other->disk, &trial->disk, checkpoint.number);
+    manual_disk_restore(&other->disk, &trial->disk, checkpoint.number);
     for (uint32_t i = 0; i < trial->model.count; i++)
         trial_model_apply(&other->model, trial->model.writes[i]);
     other->model.wall = trial->model.wall;
@@ -79,14 +79,11 @@ bool trial_check_checkpoints(struct trial *trial) {
 /* The directory of the checkpoint becomes the whole disk; the store must know that it was rolled
  * back. */
 void trial_checkpoint_restore(struct trial *trial, uint64_t which) {
-    static struct memory_disk restored; /* large */
     struct store_checkpoint chosen;
     if (!choose(trial, which, &chosen))
         return;
     trial_abandon(trial, false);
-    memory_disk_restore(&restored, &trial->disk, chosen.number);
-    memory_disk_clone(&trial->disk, &restored);
-    memory_disk_forget(&restored);
+    manual_disk_restore(&trial->disk, &trial->disk, chosen.number);
     uint64_t asked = trial->checkpoint_asked[chosen.number % TRIAL_CHECKPOINTS];
     trial->acknowledged_durable = trial->acknowledged_written =
         asked < trial->last ? asked : trial->last;

@@ -2,12 +2,10 @@
 #include "engine/store/live/live.h"
 #include "tests/store/support/trial.h"
 
-static uint64_t count_live(const struct memory_disk *disk, enum file_kind kind) {
+static uint64_t count_live(const struct manual_disk *disk, enum file_kind kind) {
     uint64_t count = 0;
-    for (size_t i = 0; i < disk->file_count; i++) {
-        const struct memory_file *file = &disk->files[i];
-        count += file->named && file->file.kind == kind && file->file.checkpoint == 0;
-    }
+    for (size_t i = 0; i < manual_disk_count(disk, kind); i++)
+        count += manual_disk_file(disk, kind, i).checkpoint == 0;
     return count;
 }
 

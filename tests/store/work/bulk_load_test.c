@@ -9,7 +9,7 @@
 #include "engine/base/hash.h"
 #include "engine/store/work/level_targets.h"
 #include "engine/store/work/work.h"
-#include "tests/store/support/memory_disk.h"
+#include "tests/support/manual_disk.h"
 
 enum {
     MEMTABLE = 256 * 1024,
@@ -20,7 +20,7 @@ enum {
     SECONDS_MAX = 400,
 };
 
-static struct memory_disk disk;
+struct manual_disk disk;
 static struct store *store;
 static struct effects effects;
 static struct instant now;
@@ -34,7 +34,7 @@ static struct {
 
 static void pump(void) {
     store_pump(store, now, &effects);
-    memory_disk_take(&disk, &effects);
+    manual_disk_take(&disk, &effects);
     effects_clear(&effects);
     uint64_t bytes = store->work->compaction.output.bytes_written;
     if (bytes > seen.compaction_bytes_max)
@@ -45,8 +45,9 @@ static void pump(void) {
 
 static void step(void) {
     struct disk_done done;
-    uint64_t bytes = disk.queued == 0 ? 0 : disk.queue[0].bytes.size;
-    if (memory_disk_perform(&disk, &done)) {
+    const struct disk_operation *next = disk.simulated.first;
+    uint64_t bytes = next != NULL && next->kind == EFFECT_WRITE ? next->size : 0;
+    if (manual_disk_perform(&disk, &done)) {
         now = instant_after(now, duration_of_bytes(bytes + done.bytes.size, BYTES_PER_SECOND));
         assert_true(store_on_disk(store, &done, now, &effects));
     } else if (instant_before(now, store_deadline(store))) {
@@ -83,7 +84,7 @@ static int load(void **state) {
     config.memtable_bytes = config.log_segment_bytes = MEMTABLE;
     config.table_bytes = TABLE;
     config.tally_count = 0;
-    memory_disk_init(&disk, 1);
+    manual_disk_init(&disk, 1);
     disk.in_order = true;
     store = store_create(&config);
     store_start(store, now, &effects);
@@ -105,7 +106,7 @@ static int end(void **state) {
     (void)state;
     store_destroy(store);
     effects_deinit(&effects);
-    memory_disk_deinit(&disk);
+    manual_disk_deinit(&disk);
     return 0;
 }
 

@@ -6,7 +6,6 @@
 #include <cmocka.h>
 
 #include "tests/store/support/checkpoint_host.h"
-#include "tests/store/support/crash_plan.h"
 #include "tests/store/support/store_host.h"
 
 enum { OPERATIONS_MAX = 400 };
@@ -71,10 +70,10 @@ static bool crash_with(uint32_t operations, uint32_t outcome, bool *quiet) {
     for (uint32_t i = 0; i < operations && !*quiet; i++)
         *quiet = !store_host_step(&host);
     store_host_kill(&host);
-    struct crash_unsynced unsynced = crash_plan_survey(&disk);
+    struct crash_unsynced unsynced = manual_disk_unsynced(&disk);
     bool is_one = outcome < crash_plan_count(&unsynced);
     if (is_one) {
-        crash_plan_apply(&disk, &unsynced, outcome);
+        manual_disk_crash_by(&disk, crash_plan_numbered(&unsynced, outcome));
         host.acknowledged_written = host.acknowledged_durable;
         assert_true(store_host_start(&host));
         store_host_check_recovered(&host, CRASH_LOSES);
@@ -206,7 +205,7 @@ static void what_a_kill_left_of_a_removal_goes_only_when_it_is_certain(void **st
         assert_int_equal(store_checkpoint_remove(host.store, number), STORE_OK);
         store_host_pump(&host);
         struct file_id unnamed = {.kind = FILE_MANIFEST, .checkpoint = number};
-        while (memory_disk_find(&disk, unnamed) == NULL)
+        while (!manual_disk_has(&disk, unnamed))
             assert_true(store_host_step(&host));
         store_host_crash(&host, CRASH_KILLS);
         assert_true(store_host_start(&host));

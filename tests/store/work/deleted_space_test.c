@@ -11,7 +11,7 @@
 
 enum { KEYS = 400, VALUE_BYTES = 1000, SPARE_BYTES = 48 * 1024, CRASH_EVERY = 37 };
 
-static struct memory_disk disk;
+struct manual_disk disk;
 static struct store_host host;
 
 static uint64_t table_bytes(void) {
@@ -20,17 +20,10 @@ static uint64_t table_bytes(void) {
     return figures.table_bytes;
 }
 
-static uint64_t used_bytes(void) {
-    uint64_t bytes = 0;
-    for (size_t i = 0; i < disk.file_count; i++)
-        bytes += disk.files[i].named ? disk.files[i].content->current.size : 0;
-    return bytes;
-}
-
 /* Does what is due without letting the store rest. */
 static void finish_work(void) {
     store_host_pump(&host);
-    while (disk.queued > 0 || store_deadline(host.store).nanoseconds == 0)
+    while (manual_disk_is_busy(&disk) || store_deadline(host.store).nanoseconds == 0)
         assert_true(store_host_step(&host));
 }
 
@@ -41,7 +34,7 @@ static void fill(void) {
     config.table_bytes = config.log_segment_bytes = 16 << 10;
     for (uint32_t level = 0; level < STORE_LEVELS; level++)
         config.compression[level] = COMPRESSION_NONE;
-    memory_disk_init(&disk, 1);
+    manual_disk_init(&disk, 1);
     store_host_init(&host, &disk, &config);
     assert_true(store_host_start(&host));
     for (uint32_t i = 0; i < KEYS; i++) {
@@ -53,7 +46,7 @@ static void fill(void) {
 static int tear_down(void **state) {
     (void)state;
     store_host_deinit(&host);
-    memory_disk_deinit(&disk);
+    manual_disk_deinit(&disk);
     return 0;
 }
 
@@ -101,7 +94,7 @@ static void leave_only_the_reserve(void) {
     struct store_figures figures;
     store_figures(host.store, &figures);
     uint64_t free_bytes = SPARE_BYTES + figures.memtable_bytes;
-    disk.capacity = used_bytes() + free_bytes;
+    disk.simulated.settings.capacity = disk.simulated.used_bytes + free_bytes;
     assert_true(store_admits_data(host.store));
     store_tell_space(host.store, free_bytes, SPARE_BYTES, &host.effects);
     assert_false(store_admits_data(host.store));
@@ -131,7 +124,7 @@ static void a_crash_in_the_middle_of_a_pass_brings_no_key_back(void **state) {
         store_host_pump(&host);
         for (uint32_t i = 0; i < steps && was_at_work; i++)
             was_at_work = store_host_step(&host) && table_bytes() > KEYS * VALUE_BYTES * 3 / 4;
-        disk.capacity = 0;
+        disk.simulated.settings.capacity = 0;
         store_host_crash(&host, CRASH_TEARS);
         assert_true(store_host_start(&host));
         store_host_check_recovered(&host, CRASH_TEARS);

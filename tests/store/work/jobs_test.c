@@ -10,13 +10,13 @@
 
 enum { SLICE = 1000, KEYS = 200, VALUE = 100, WRITES = 2000 };
 
-static struct memory_disk disk;
+struct manual_disk disk;
 static struct store_host host;
 
 static int begin(void **state) {
     (void)state;
     struct store_config config = store_host_small_config();
-    memory_disk_init(&disk, 3);
+    manual_disk_init(&disk, 3);
     store_host_init(&host, &disk, &config);
     assert_true(store_host_start(&host));
     store_leave_jobs_to_owner(host.store);
@@ -26,7 +26,7 @@ static int begin(void **state) {
 static int end(void **state) {
     (void)state;
     store_host_deinit(&host);
-    memory_disk_deinit(&disk);
+    manual_disk_deinit(&disk);
     return 0;
 }
 
@@ -50,7 +50,7 @@ static bool run_slice(enum store_job job) {
     effects_clear(&host.effects);
     uint64_t worked = store_job_run(host.store, job, SLICE, host.now, &host.effects);
     assert_true(worked <= 2ull * SLICE + 2 * host.config.block_bytes);
-    memory_disk_take(&disk, &host.effects);
+    manual_disk_take(&disk, &host.effects);
     store_host_pump(&host);
     return true;
 }

@@ -56,11 +56,11 @@ static void writers_are_slowed_before_they_are_stopped(void **state) {
 /* However much a memtable may hold. */
 static void writers_wait_for_a_disk_that_stands_still(void **state) {
     (void)state;
-    static struct memory_disk disk;
+    struct manual_disk disk;
     static struct store_host host;
     struct store_config config = store_config_default();
     config.memtable_bytes = 64 * PACING_LOG_BACKLOG_MAX;
-    memory_disk_init(&disk, 8);
+    manual_disk_init(&disk, 8);
     store_host_init(&host, &disk, &config);
     assert_true(store_host_start(&host));
     uint64_t taken = 0;
@@ -70,7 +70,7 @@ static void writers_wait_for_a_disk_that_stands_still(void **state) {
     store_host_settle(&host);
     assert_int_equal(store_host_write(&host, 1, 1), STORE_OK);
     store_host_deinit(&host);
-    memory_disk_deinit(&disk);
+    manual_disk_deinit(&disk);
 }
 
 static void compaction_waits_for_its_rate_unless_it_is_behind(void **state) {
@@ -90,12 +90,12 @@ static void compaction_waits_for_its_rate_unless_it_is_behind(void **state) {
 /* Fills a store with more than one slice can merge and lets it settle. Returns how long that
  * took. */
 static struct duration time_to_settle(uint64_t rate) {
-    static struct memory_disk disk;
+    struct manual_disk disk;
     static struct store_host host;
     struct store_config config = store_host_small_config();
     config.memtable_bytes = 128 * 1024;
     config.compaction_rate = rate;
-    memory_disk_init(&disk, 7);
+    manual_disk_init(&disk, 7);
     store_host_init(&host, &disk, &config);
     host.keys = 200;
     assert_true(store_host_start(&host));
@@ -109,7 +109,7 @@ static struct duration time_to_settle(uint64_t rate) {
     store_host_check(&host);
     struct duration took = duration_between(from, host.now);
     store_host_deinit(&host);
-    memory_disk_deinit(&disk);
+    manual_disk_deinit(&disk);
     return took;
 }
 
@@ -124,11 +124,11 @@ static void a_compaction_that_is_held_back_goes_on_when_its_time_comes(void **st
  * the disk has none: the disk wakes it. */
 static void a_store_that_waits_for_its_disk_asks_for_no_time_that_has_passed(void **state) {
     (void)state;
-    static struct memory_disk disk;
+    struct manual_disk disk;
     static struct store_host host;
     struct store_config config = store_host_small_config();
     config.compaction_rate = RATE;
-    memory_disk_init(&disk, 7);
+    manual_disk_init(&disk, 7);
     store_host_init(&host, &disk, &config);
     assert_true(store_host_start(&host));
     for (uint32_t i = 0; i < 3000; i++) {
@@ -140,7 +140,7 @@ static void a_store_that_waits_for_its_disk_asks_for_no_time_that_has_passed(voi
         host.now.nanoseconds += 1000 * 1000;
     }
     store_host_deinit(&host);
-    memory_disk_deinit(&disk);
+    manual_disk_deinit(&disk);
 }
 
 static void a_store_that_gives_way_pauses_after_a_slice_unless_it_is_behind(void **state) {

@@ -45,13 +45,6 @@ static void a_checkpoint_outlives_the_tables_that_it_shares(void **state) {
     checkpoint_host_close();
 }
 
-static size_t links_under_way(void) {
-    size_t count = 0;
-    for (size_t i = 0; i < disk.queued; i++)
-        count += disk.queue[i].effect.kind == EFFECT_LINK;
-    return count;
-}
-
 /* The links wait while the store goes on to other tables: they are those of the manifest
  * nevertheless. */
 static void a_checkpoint_is_of_the_tables_that_there_were_when_it_was_begun(void **state) {
@@ -61,22 +54,12 @@ static void a_checkpoint_is_of_the_tables_that_there_were_when_it_was_begun(void
         checkpoint_host_write_some(0, 300);
         uint64_t asked_at = host.last;
         uint32_t number = checkpoint_host_begin();
-        while (links_under_way() == 0)
+        while (manual_disk_waiting(&disk, EFFECT_LINK) == 0)
             assert_true(store_host_step(&host));
-        struct memory_operation kept[MEMORY_DISK_QUEUE];
-        size_t kept_count = 0, left = 0;
-        for (size_t i = 0; i < disk.queued; i++) {
-            if (disk.queue[i].effect.kind == EFFECT_LINK)
-                kept[kept_count++] = disk.queue[i];
-            else
-                disk.queue[left++] = disk.queue[i];
-        }
-        memset(disk.queue + left, 0, (disk.queued - left) * sizeof disk.queue[0]);
-        disk.queued = left;
+        disk.held = 1 << EFFECT_LINK;
         for (uint32_t round = 0; round < 6; round++)
             checkpoint_host_write_some(0, KEYS);
-        for (size_t i = 0; i < kept_count; i++)
-            disk.queue[disk.queued++] = kept[i];
+        disk.held = 0;
         store_host_settle(&host);
         assert_int_equal(store_checkpoint_state(host.store, number), CHECKPOINT_COMPLETE);
         checkpoint_host_expect_store(number, asked_at);
@@ -130,7 +113,7 @@ static void a_rollback_is_told_until_it_is_accepted(void **state) {
     checkpoint_host_open(6);
     checkpoint_host_write_some(0, 300);
     uint32_t number = checkpoint_host_make();
-    memory_disk_restore(&other_disk, &disk, number);
+    manual_disk_restore(&other_disk, &disk, number);
     store_host_init(&other, &other_disk, &host.config);
     store_host_copy_model(&other, &host);
     for (uint32_t life = 0; life < 3; life++) {

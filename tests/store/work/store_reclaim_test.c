@@ -91,7 +91,7 @@ static void a_run_of_level_0_goes_unread_only_when_no_older_one_meets_it(void **
     for (uint32_t i = 0; i < 20; i++) {
         struct disk_done done;
         expiring_pump();
-        if (memory_disk_perform(&expiring_world.disk, &done))
+        if (manual_disk_perform(&expiring_world.disk, &done))
             assert_true(store_on_disk(expiring_world.store, &done, expiring_world.now,
                                       &expiring_world.effects));
     }

@@ -17,7 +17,7 @@ enum {
     LAST = STORE_LEVELS - 1
 };
 
-static struct memory_disk disk;
+struct manual_disk disk;
 static struct store_host host;
 
 static void check_tables(bool *has_flush, bool *has_merged) {
@@ -44,7 +44,7 @@ static void work_with(uint32_t spares) {
     config.compression[0] = COMPRESSION_NONE;
     for (uint32_t level = 1; level < STORE_LEVELS; level++)
         config.compression[level] = COMPRESSION_ZSTD;
-    memory_disk_init(&disk, 1);
+    manual_disk_init(&disk, 1);
     store_host_init(&host, &disk, &config);
     host.keys = KEYS;
     assert_true(store_host_start(&host));
@@ -54,16 +54,16 @@ static void work_with(uint32_t spares) {
             assert_true(store_host_step(&host));
         store_host_pump(&host);
         check_tables(&has_flush, &has_merged);
-        uint64_t manifest = memory_disk_last(&disk, FILE_MANIFEST)->content->current.size;
+        uint64_t manifest = manual_disk_size(&disk, manual_disk_last(&disk, FILE_MANIFEST));
         assert_true(manifest < 4 * (uint64_t)MANIFEST_BYTES);
     }
     assert_true(has_flush && has_merged);
     store_host_settle(&host);
     /* Beside the spares, the open one and the next. */
-    assert_in_range(memory_disk_count(&disk, FILE_LOG), 1, spares + 2);
+    assert_in_range(manual_disk_count(&disk, FILE_LOG), 1, spares + 2);
     store_host_check(&host);
     store_host_deinit(&host);
-    memory_disk_deinit(&disk);
+    manual_disk_deinit(&disk);
 }
 
 static void files_are_as_they_are_to_be(void **state) {

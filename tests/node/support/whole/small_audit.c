@@ -19,8 +19,10 @@ static enum store_status next_entry(struct small_cluster *cluster, uint32_t inde
         struct effects effects = {0};
         enum store_status status = store_scan(cluster->nodes[index].node->store, (struct bytes){0},
                                               after, after.size > 0, WAITER, entry, &effects);
-        for (size_t i = 0; i < effects.count; i++)
-            small_disk_perform(cluster, index, &effects.items[i]);
+        for (size_t i = 0; i < effects.count; i++) {
+            if (effects.items[i].kind != EFFECT_NOTE)
+                small_disk_perform(cluster, index, &effects.items[i]);
+        }
         effects_deinit(&effects);
         if (status != STORE_NEED_BLOCK)
             return status;

@@ -62,8 +62,10 @@ struct small_cluster *small_cluster_create(const struct small_cluster_options *o
             .weight = 1,
         };
     }
-    for (uint32_t i = 0; i < options->nodes; i++)
+    for (uint32_t i = 0; i < options->nodes; i++) {
         configure(cluster, i);
+        manual_disk_init(&cluster->nodes[i].disk, i);
+    }
     return cluster;
 }
 
@@ -120,6 +122,7 @@ static void end_life(struct small_cluster *cluster, uint32_t index) {
     small->node = NULL;
     small->client.value = 0;
     small_links_close_all(cluster, index);
+    manual_disk_crash(&small->disk, CRASH_KILLS);
 }
 
 static void step(struct small_cluster *cluster, uint32_t index, struct event *event) {
@@ -151,8 +154,8 @@ static bool deliver_one(struct small_cluster *cluster) {
     queued->event.remote = buffer_bytes(&queued->remote);
     queued->event.disk.bytes = buffer_bytes(&queued->bytes);
     if (small->node != NULL && small->life == queued->life) {
-        if (queued->is_disk)
-            small_disk_finish_sync(small, queued);
+        if (queued->sync != NULL)
+            queued->event.disk = manual_disk_complete(&small->disk, queued->sync);
         step(cluster, queued->node, &queued->event);
     }
     small_queue_free(queued);
@@ -256,7 +259,10 @@ void small_cluster_crash(struct small_cluster *cluster, uint32_t index, enum cra
     struct small_node *small = &cluster->nodes[index];
     assert_non_null(small->node);
     end_life(cluster, index);
-    small_disk_crash(small, mode);
+    if (mode == LOSE_DISK)
+        manual_disk_wipe(&small->disk);
+    else if (mode != KEEP_WRITTEN)
+        manual_disk_crash(&small->disk, CRASH_LOSES);
 }
 
 void small_cluster_play(struct small_cluster *cluster, uint32_t member,
@@ -284,7 +290,7 @@ void small_cluster_destroy(struct small_cluster *cluster) {
         if (small->node != NULL)
             node_destroy(small->node);
         buffer_deinit(&small->client_output);
-        small_disk_free(small);
+        manual_disk_deinit(&small->disk);
     }
     while (cluster->first != NULL) {
         struct queued_event *queued = cluster->first;

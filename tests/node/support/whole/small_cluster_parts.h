@@ -2,7 +2,7 @@
  *
  *     small_cluster.c    steps the nodes
  *     small_links.c      connections, and the events that wait
- *     small_disks.c      files in memory, written and durable
+ *     small_storage.c    what a test does to the nodes' disks
  *     small_clients.c    commands and replies
  *     small_views.c      what a test may see of the nodes
  *     small_audit.c      what a node counts, against what its store holds
@@ -12,14 +12,9 @@
 
 #include "engine/base/prng.h"
 #include "tests/node/support/whole/small_cluster.h"
+#include "tests/support/manual_disk.h"
 
-enum { FILES_MAX = 512, CONNECTIONS_MAX = 4096, REPLIES_KEPT = 4 };
-
-struct memory_file {
-    bool exists, durable_exists;
-    struct file_id file;
-    struct buffer bytes, durable;
-};
+enum { CONNECTIONS_MAX = 4096, REPLIES_KEPT = 4 };
 
 struct queued_event {
     struct event event;
@@ -29,8 +24,8 @@ struct queued_event {
     bool is_disk;
     enum effect_kind performed; /* of a disk operation */
     struct file_id file;
-    uint64_t synced_size; /* of a sync: what the file held when it was asked for */
-    uint32_t sender;      /* of link bytes: node, or none */
+    struct disk_operation *sync; /* completes when the event is delivered */
+    uint32_t sender;             /* of link bytes: node, or none */
     struct queued_event *next;
 };
 
@@ -53,7 +48,7 @@ struct small_node {
     bool files_are_held[FILE_VOUCHER + 1]; /* by kind */
     enum disk_status status_of_writes;
     int64_t clock_offset; /* milliseconds */
-    struct memory_file files[FILES_MAX], saved[FILES_MAX];
+    struct manual_disk disk;
     char halt_reason[256];
     struct link_id client; /* of small_cluster_send() */
     struct buffer client_output;
@@ -103,10 +98,6 @@ void small_links_close(struct small_cluster *cluster, struct connection *connect
 void small_links_close_all(struct small_cluster *cluster, uint32_t node);
 
 void small_disk_perform(struct small_cluster *cluster, uint32_t node, const struct effect *effect);
-/* Makes durable what a sync was asked for. */
-void small_disk_finish_sync(struct small_node *small, const struct queued_event *queued);
-void small_disk_crash(struct small_node *small, enum crash_mode mode);
-void small_disk_free(struct small_node *small);
 
 /* One event, or the next timeout up to `until`; false when nothing is left to do before it. */
 bool small_cluster_advance(struct small_cluster *cluster, struct instant until);

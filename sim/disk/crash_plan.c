@@ -1,39 +1,11 @@
-#include "tests/store/support/crash_plan.h"
+#include "sim/disk/crash_plan.h"
 
 #include "engine/base/text.h"
 
 enum { NAMES_SUBSETS_MAX = 3 };
 
-enum pattern {
-    KEEP_NONE,
-    KEEP_ALL,
-    KEEP_PREFIX,
-    KEEP_TORN,
-    KEEP_HOLE,
-    KEEP_ONLY,
-    KEEP_SUFFIX,
-    KEEP_SUBSET
-};
-
 static const char *const PATTERNS[] = {"none", "all",  "prefix", "torn",
                                        "hole", "only", "suffix", "subset"};
-
-/* Which of a row of things that were not synced are kept. */
-struct row_plan {
-    enum pattern pattern;
-    uint32_t at;
-};
-
-struct crash_plan {
-    struct row_plan sectors, names;
-    bool lengths;
-};
-
-/* A crash that is under way: how many of each have been asked for. */
-struct asked {
-    struct crash_unsynced count;
-    const struct crash_plan *plan; /* null: only count */
-};
 
 static bool is_kept(struct row_plan row, uint32_t index) {
     switch (row.pattern) {
@@ -56,37 +28,24 @@ static bool is_kept(struct row_plan row, uint32_t index) {
     CHECK_UNREACHABLE("a pattern is known");
 }
 
-static bool choose_name(void *context) {
-    struct asked *asked = context;
-    uint32_t index = asked->count.names++;
-    return asked->plan != NULL && is_kept(asked->plan->names, index);
+bool crash_plan_keeps_name(struct crash_plan *plan) {
+    if (plan->chance != NULL)
+        return prng_chance(plan->chance, 1, 2);
+    return is_kept(plan->names, plan->asked.names++);
 }
 
-static size_t choose_sector(void *context, size_t size) {
-    struct asked *asked = context;
-    uint32_t index = asked->count.sectors++;
-    if (asked->plan == NULL)
-        return 0;
-    struct row_plan row = asked->plan->sectors;
-    if (row.pattern == KEEP_TORN && index == row.at)
+uint32_t crash_plan_keeps_of_sector(struct crash_plan *plan, uint32_t size) {
+    CHECK(plan->chance == NULL);
+    uint32_t index = plan->asked.sectors++;
+    if (plan->sectors.pattern == KEEP_TORN && index == plan->sectors.at)
         return size / 2;
-    return is_kept(row, index) ? size : 0;
+    return is_kept(plan->sectors, index) ? size : 0;
 }
 
-static bool choose_length(void *context) {
-    struct asked *asked = context;
-    asked->count.lengths++;
-    return asked->plan != NULL && asked->plan->lengths;
-}
-
-struct crash_unsynced crash_plan_survey(const struct memory_disk *disk) {
-    struct asked asked = {.plan = NULL};
-    static struct memory_disk scratch; /* large, and cleared fully by each clone */
-    memory_disk_clone(&scratch, disk);
-    memory_disk_crash_by(
-        &scratch, &(struct crash_choices){&asked, choose_name, choose_sector, choose_length});
-    memory_disk_forget(&scratch);
-    return asked.count;
+bool crash_plan_keeps_length(struct crash_plan *plan) {
+    CHECK(plan->chance == NULL);
+    plan->asked.lengths++;
+    return plan->lengths;
 }
 
 /* Row plans by number: none, all, and then so many of each kind. One thing is none or all, or
@@ -141,7 +100,7 @@ uint32_t crash_plan_count(const struct crash_unsynced *unsynced) {
     return plans * (unsynced->lengths == 0 ? 1 : 2);
 }
 
-static struct crash_plan plan_of(const struct crash_unsynced *unsynced, uint32_t number) {
+struct crash_plan crash_plan_numbered(const struct crash_unsynced *unsynced, uint32_t number) {
     uint32_t extremes = unsynced->names == 0 ? 1 : 2;
     struct crash_plan plan = {.lengths = false};
     if (unsynced->lengths > 0) {
@@ -160,14 +119,6 @@ static struct crash_plan plan_of(const struct crash_unsynced *unsynced, uint32_t
     return plan;
 }
 
-void crash_plan_apply(struct memory_disk *disk, const struct crash_unsynced *unsynced,
-                      uint32_t number) {
-    struct crash_plan plan = plan_of(unsynced, number);
-    struct asked asked = {.plan = &plan};
-    memory_disk_crash_by(
-        disk, &(struct crash_choices){&asked, choose_name, choose_sector, choose_length});
-}
-
 static void print_row(const char *of, struct row_plan row, uint32_t count, struct buffer *to) {
     text_append(to, of);
     text_append(to, ": ");
@@ -182,7 +133,7 @@ static void print_row(const char *of, struct row_plan row, uint32_t count, struc
 }
 
 void crash_plan_print(const struct crash_unsynced *unsynced, uint32_t number, struct buffer *to) {
-    struct crash_plan plan = plan_of(unsynced, number);
+    struct crash_plan plan = crash_plan_numbered(unsynced, number);
     print_row("sectors", plan.sectors, unsynced->sectors, to);
     print_row("names", plan.names, unsynced->names, to);
     text_append(to, plan.lengths ? "lengths kept" : "lengths lost");
