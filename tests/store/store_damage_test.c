@@ -178,7 +178,6 @@ static void every_flipped_bit_of_a_manifest_is_noticed_or_harmless(void **state)
 
 /* Reads all keys, and scans; an answer is right or it is STORE_CORRUPT. */
 static void read_damaged(struct store_host *host, uint32_t *corrupt) {
-    struct buffer expected = {0};
     for (uint32_t key = 0; key < KEYS; key++) {
         struct bytes value;
         enum store_status status = store_host_get(host, key, &value);
@@ -187,8 +186,7 @@ static void read_damaged(struct store_host *host, uint32_t *corrupt) {
             continue;
         }
         assert_int_equal(status, STORE_OK);
-        store_host_value(host->held[key], &host->history[host->held[key]], &expected);
-        assert_true(bytes_equal(value, buffer_bytes(&expected)));
+        assert_true(store_host_is_value(host, host->held[key], value));
     }
     struct buffer from = {0};
     struct store_entry entry;
@@ -200,7 +198,6 @@ static void read_damaged(struct store_host *host, uint32_t *corrupt) {
     }
     assert_true(status == STORE_ABSENT || status == STORE_CORRUPT);
     buffer_deinit(&from);
-    buffer_deinit(&expected);
 }
 
 static void a_damaged_block_is_corrupt_for_those_who_read_it(void **state) {

@@ -43,7 +43,7 @@ static uint64_t blocks_read(void) {
 
 /* The reader's waiter is its number, from 1. True when it has its answer. */
 static bool ask_get(uint64_t reader, uint32_t stride) {
-    struct buffer key = {0}, expected = {0};
+    struct buffer key = {0};
     struct bytes value;
     uint32_t number = (uint32_t)(reader * stride % STORE_HOST_KEYS);
     store_host_key(number, &key);
@@ -51,13 +51,9 @@ static bool ask_get(uint64_t reader, uint32_t stride) {
     enum store_status status =
         store_get(host.store, buffer_bytes(&key), reader, &value, &host.effects);
     manual_disk_take(&disk, &host.effects);
-    if (status == STORE_OK) {
-        store_host_value(host.held[number], &host.history[host.held[number]], &expected);
-        assert_true(bytes_equal(value, buffer_bytes(&expected)));
-    }
+    assert_true(status != STORE_OK || store_host_is_value(&host, host.held[number], value));
     assert_true(status == STORE_OK || status == STORE_ABSENT || status == STORE_NEED_BLOCK);
     buffer_deinit(&key);
-    buffer_deinit(&expected);
     return status != STORE_NEED_BLOCK;
 }
 

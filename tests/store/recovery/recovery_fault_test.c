@@ -229,22 +229,16 @@ static void say_place(struct file_id file, uint64_t from) {
 /* What is answered is right; what cannot be known is answered so. */
 static uint32_t check_answers(void) {
     uint32_t corrupt = 0;
-    struct buffer expected = {0};
     for (uint32_t key = 0; key < KEYS; key++) {
         struct bytes value;
         enum store_status status = store_host_get(&host, key, &value);
-        uint32_t held = host.held[key];
-        bool live = held != 0 && !host.history[held].removed;
+        bool live = store_host_is_live(&host, host.held[key], 0);
         corrupt += status == STORE_CORRUPT;
         if (status == STORE_CORRUPT)
             continue;
         REQUIRE(status == (live ? STORE_OK : STORE_ABSENT));
-        if (!live)
-            continue;
-        store_host_value(held, &host.history[held], &expected);
-        REQUIRE(bytes_equal(value, buffer_bytes(&expected)));
+        REQUIRE(!live || store_host_is_value(&host, host.held[key], value));
     }
-    buffer_deinit(&expected);
     return corrupt;
 }
 

@@ -1,5 +1,4 @@
-/* expiring_store: a store on a manual_disk whose entries expire, what it must hold, and two clocks
- * that the test moves.
+/* expiring_store: a store_host whose entries expire, and two clocks that the test moves.
  *
  *     expiring_put(7, EXPIRING_NOON + EXPIRING_MINUTE);      // key 7, gone a minute past noon
  *     expiring_flush();                                      // into tables
@@ -10,37 +9,14 @@
 #ifndef DUNLIN_TESTS_EXPIRING_STORE_H
 #define DUNLIN_TESTS_EXPIRING_STORE_H
 
-#include "engine/store/store.h"
-#include "tests/support/manual_disk.h"
+#include "tests/store/support/store_host.h"
 
-enum {
-    EXPIRING_KEYS = 300,
-    EXPIRING_NOON = 1000000,
-    EXPIRING_MINUTE = 60000,
-    EXPIRING_STEPS_MAX = 2000000
-};
+enum { EXPIRING_KEYS = 300, EXPIRING_NOON = 1000000, EXPIRING_MINUTE = 60000 };
 
-/* What a key must hold: the last write, unless that removed the key or has expired. */
-struct expiring_held {
-    uint64_t sequence; /* 0: nothing */
-    uint64_t expires;
-};
+extern struct store_host expiring;
 
-extern struct expiring_world {
-    struct manual_disk disk;
-    struct store *store;
-    struct store_config config;
-    struct effects effects;
-    struct instant now;
-    uint64_t wall; /* the latest that the store was told in this life */
-    uint64_t last, next_waiter;
-    struct expiring_held held[EXPIRING_KEYS];
-} expiring_world;
-
-void expiring_pump(void);
-/* Performs one operation of the disk, or else moves the monotonic clock on. False when there is
- * nothing to do. */
-bool expiring_step(void);
+/* Performs one operation of the disk, or else moves the monotonic clock on. Then pumps. */
+void expiring_step(void);
 /* Works until only entries that will expire are left to wait for. */
 void expiring_settle(void);
 /* Tells the store a time of day; the latest counts. */
@@ -50,27 +26,19 @@ void expiring_start(uint64_t wall);
 /* A cmocka set-up and tear-down. */
 int expiring_set_up(void **state);
 int expiring_tear_down(void **state);
-struct bytes expiring_name_of(uint32_t key, struct buffer *to);
-/* Writes a key and remembers what it must hold. expires 0: never. */
-void expiring_send(uint32_t key, bool removed, uint64_t expires);
+/* expires 0: never. */
 void expiring_put(uint32_t key, uint64_t expires);
+void expiring_remove(uint32_t key);
 void expiring_put_all(uint64_t expires);
 /* Flushes everything into tables, and lets the store come to rest. */
 void expiring_flush(void);
 /* Flushes what is in memory into a run of its own at level 0, without any compaction. */
 void expiring_flush_alone(void);
-enum store_status expiring_get(struct store_snapshot *snapshot, struct bytes key,
-                               struct bytes *value);
-void expiring_check_gets(struct store_snapshot *snapshot, const struct expiring_held *held,
-                         uint64_t wall);
-void expiring_check_entry(const struct store_entry *entry, uint32_t key,
-                          const struct expiring_held *held);
-enum store_status expiring_next(struct store_cursor *cursor, struct store_entry *entry);
+void expiring_check_entry(const struct store_entry *entry, uint32_t key, uint32_t sequence);
 /* Every key, and walks both ways, against what is held. */
 void expiring_check(void);
 /* The same, in a snapshot (null: none) against what was held then. */
-void expiring_check_all(struct store_snapshot *snapshot, const struct expiring_held *held,
-                        uint64_t wall);
+void expiring_check_all(struct store_snapshot *snapshot, const uint32_t *held, uint64_t wall);
 uint64_t expiring_table_bytes(void);
 uint64_t expiring_written_bytes(void);
 /* Moves both clocks on together, like an idle host that sleeps until the deadline. */

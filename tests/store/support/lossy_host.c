@@ -52,11 +52,7 @@ bool lossy_host_restart(void) {
 }
 
 bool lossy_host_is_right(uint32_t key, struct bytes value) {
-    struct buffer expected = {0};
-    store_host_value(lossy_host.held[key], &lossy_host.history[lossy_host.held[key]], &expected);
-    bool right = bytes_equal(value, buffer_bytes(&expected));
-    buffer_deinit(&expected);
-    return right;
+    return store_host_is_value(&lossy_host, lossy_host.held[key], value);
 }
 
 uint32_t lossy_host_corrupt(void) {

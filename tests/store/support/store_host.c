@@ -35,10 +35,18 @@ struct store_config store_host_crowded_config(enum store_sync sync) {
     return config;
 }
 
+static uint32_t tally_of(uint32_t key) {
+    return (uint32_t)(hash_mix(key, 2) % STORE_HOST_TALLIES);
+}
+
 void store_host_init(struct store_host *host, struct manual_disk *disk,
                      const struct store_config *config) {
-    *host = (struct store_host){
-        .config = *config, .disk = disk, .keys = STORE_HOST_KEYS, .next_waiter = 1};
+    *host = (struct store_host){.config = *config,
+                                .disk = disk,
+                                .keys = STORE_HOST_KEYS,
+                                .name_of = store_host_key,
+                                .tally_of = tally_of,
+                                .next_waiter = 1};
     host->held = calloc(STORE_HOST_KEYS, sizeof *host->held);
 }
 
@@ -76,7 +84,7 @@ bool store_host_step(struct store_host *host) {
         end_step(host);
         return true;
     }
-    struct instant deadline = store_deadline(host->store);
+    struct instant deadline = store_work_deadline(host->store);
     if (deadline.nanoseconds == UINT64_MAX)
         return false;
     if (instant_before(host->now, deadline))
@@ -95,6 +103,7 @@ bool store_host_start(struct store_host *host) {
     store_destroy(host->store);
     host->store = store_create(&host->config);
     effects_clear(&host->effects);
+    store_set_wall(host->store, (struct wall_time){host->wall});
     store_start(host->store, host->now, &host->effects);
     manual_disk_take(host->disk, &host->effects);
     while (store_phase(host->store) == STORE_PHASE_RECOVERING) {
@@ -112,11 +121,11 @@ void store_host_key(uint32_t key, struct buffer *to) {
     text_append_u64(to, key);
 }
 
-void store_host_value(uint64_t sequence, const struct store_host_write *write, struct buffer *to) {
+static void value_of(uint64_t sequence, const struct store_host_write *write, struct buffer *to) {
     buffer_clear(to);
     for (uint32_t i = 0; i < write->size; i++) {
         uint8_t random = (uint8_t)(hash_mix(sequence, i / 8) >> 8 * (i % 8));
-        buffer_put_u8(to, i % 2 == 0 ? (uint8_t)'v' : random);
+        buffer_put_u8(to, i % 2 == 0 && !write->is_noise ? (uint8_t)'v' : random);
     }
 }
 
@@ -124,43 +133,75 @@ static uint64_t digest_of(uint32_t key, uint64_t sequence) {
     return hash_mix(key + 1, sequence);
 }
 
+bool store_host_is_live(const struct store_host *host, uint32_t sequence, uint64_t wall) {
+    if (sequence == 0 || host->history[sequence].removed)
+        return false;
+    return host->history[sequence].expires == 0 || host->history[sequence].expires > wall;
+}
+
+bool store_host_is_value(const struct store_host *host, uint32_t sequence, struct bytes value) {
+    struct buffer expected = {0};
+    value_of(sequence, &host->history[sequence], &expected);
+    bool is_same = bytes_equal(value, buffer_bytes(&expected));
+    buffer_deinit(&expected);
+    return is_same;
+}
+
 static bool is_live(const struct store_host *host, uint32_t key) {
-    return host->held[key] != 0 && !host->history[host->held[key]].removed;
+    return store_host_is_live(host, host->held[key], host->wall);
 }
 
-static uint32_t tally_of(uint32_t key) {
-    return (uint32_t)(hash_mix(key, 2) % STORE_HOST_TALLIES);
+static void replay(struct store_host *host, uint64_t sequence) {
+    const struct store_host_write *write = &host->history[sequence];
+    host->held[write->key] = (uint32_t)sequence;
+    if (write->prefix == 0)
+        return;
+    struct buffer first = {0}, name = {0};
+    host->name_of(write->key, &first);
+    for (uint32_t key = 0; key < host->keys; key++) {
+        host->name_of(key, &name);
+        if (bytes_start_with(buffer_bytes(&name), bytes_of(first.data, write->prefix)))
+            host->held[key] = 0;
+    }
+    buffer_deinit(&first);
+    buffer_deinit(&name);
 }
 
-static enum store_status put(struct store_host *host, struct store_host_write write) {
-    struct buffer key = {0};
-    struct buffer value = {0};
-    uint64_t sequence = host->last + 1;
-    assert_true(write.key < host->keys);
-    store_host_key(write.key, &key);
-    if (!write.removed)
-        store_host_value(sequence, &write, &value);
+static enum store_status give(struct store_host *host, const struct store_host_write *write,
+                              struct bytes key, struct bytes value, uint64_t *given) {
+    uint32_t tally = host->tally_of(write->key);
     struct store_batch batch = {
         .count = 1,
-        .entries = {{.key = buffer_bytes(&key),
-                     .value = buffer_bytes(&value),
-                     .removed = write.removed}},
-        .has_tally = true,
-        .tally = {.tally = tally_of(write.key)},
+        .entries =
+            {{.key = key, .value = value, .removed = write->removed, .expires = {write->expires}}},
+        .has_tally = tally != STORE_HOST_NO_TALLY,
+        .tally = {.tally = tally},
     };
-    if (is_live(host, write.key)) {
-        batch.tally.digest ^= digest_of(write.key, host->held[write.key]);
+    if (write->prefix > 0)
+        return store_remove_prefix(host->store, bytes_slice(key, 0, write->prefix),
+                                   batch.has_tally ? tally / STORE_TALLIES_PER_PAGE : STORE_NO_PAGE,
+                                   host->now, given);
+    if (is_live(host, write->key)) {
+        batch.tally.digest ^= digest_of(write->key, host->held[write->key]);
         batch.tally.count--;
     }
-    if (!write.removed) {
-        batch.tally.digest ^= digest_of(write.key, sequence);
+    if (!write->removed) {
+        batch.tally.digest ^= digest_of(write->key, host->last + 1);
         batch.tally.count++;
     }
-    uint64_t given = 0;
+    return store_write(host->store, &batch, host->now, given);
+}
+
+enum store_status store_host_apply(struct store_host *host, struct store_host_write write) {
+    struct buffer key = {0}, value = {0};
+    uint64_t sequence = host->last + 1, given = 0;
+    assert_true(write.key < host->keys);
+    host->name_of(write.key, &key);
+    value_of(sequence, &write, &value);
     /* This disk takes no time, so only the writer's waiting moves the clock. */
     while (store_delays_writes(host->store, host->now))
         host->now = instant_after(host->now, duration_of_milliseconds(1));
-    enum store_status status = store_write(host->store, &batch, host->now, &given);
+    enum store_status status = give(host, &write, buffer_bytes(&key), buffer_bytes(&value), &given);
     if (status == STORE_OK) {
         assert_int_equal(given, sequence);
         host->last = sequence;
@@ -169,7 +210,7 @@ static enum store_status put(struct store_host *host, struct store_host_write wr
             host->history = realloc(host->history, host->history_capacity * sizeof *host->history);
         }
         host->history[sequence] = write;
-        host->held[write.key] = (uint32_t)sequence;
+        replay(host, sequence);
     }
     buffer_deinit(&key);
     buffer_deinit(&value);
@@ -177,11 +218,11 @@ static enum store_status put(struct store_host *host, struct store_host_write wr
 }
 
 enum store_status store_host_write(struct store_host *host, uint32_t key, uint32_t size) {
-    return put(host, (struct store_host_write){.key = key, .size = size});
+    return store_host_apply(host, (struct store_host_write){.key = key, .size = size});
 }
 
 enum store_status store_host_remove(struct store_host *host, uint32_t key) {
-    return put(host, (struct store_host_write){.key = key, .removed = true});
+    return store_host_apply(host, (struct store_host_write){.key = key, .removed = true});
 }
 
 void store_host_write_some(struct store_host *host, struct prng *prng) {
@@ -213,7 +254,7 @@ static void truncate_history(struct store_host *host, uint64_t last) {
     host->last = last;
     memset(host->held, 0, STORE_HOST_KEYS * sizeof *host->held);
     for (uint64_t sequence = 1; sequence <= last; sequence++)
-        host->held[host->history[sequence].key] = (uint32_t)sequence;
+        replay(host, sequence);
 }
 
 void store_host_check_recovered(struct store_host *host, enum crash_outcome outcome) {
@@ -244,13 +285,17 @@ static void take_effects(struct store_host *host) {
     effects_clear(&host->effects);
 }
 
-enum store_status store_host_get(struct store_host *host, uint32_t key, struct bytes *value) {
+static enum store_status get(struct store_host *host, struct store_snapshot *snapshot, uint32_t key,
+                             struct bytes *value) {
     struct buffer name = {0};
-    store_host_key(key, &name);
+    host->name_of(key, &name);
     uint64_t waiter = host->next_waiter++;
     enum store_status status;
     for (;;) {
-        status = store_get(host->store, buffer_bytes(&name), waiter, value, &host->effects);
+        status =
+            snapshot == NULL
+                ? store_get(host->store, buffer_bytes(&name), waiter, value, &host->effects)
+                : store_snapshot_get(snapshot, buffer_bytes(&name), waiter, value, &host->effects);
         take_effects(host);
         if (status != STORE_NEED_BLOCK)
             break;
@@ -258,6 +303,20 @@ enum store_status store_host_get(struct store_host *host, uint32_t key, struct b
     }
     buffer_deinit(&name);
     return status;
+}
+
+enum store_status store_host_get(struct store_host *host, uint32_t key, struct bytes *value) {
+    return get(host, NULL, key, value);
+}
+
+enum store_status store_host_next(struct store_host *host, struct store_cursor *cursor,
+                                  struct store_entry *entry) {
+    for (uint64_t waiter = host->next_waiter++;; await(host, waiter)) {
+        enum store_status status = store_cursor_next(cursor, waiter, entry, &host->effects);
+        take_effects(host);
+        if (status != STORE_NEED_BLOCK)
+            return status;
+    }
 }
 
 enum store_status store_host_scan(struct store_host *host, struct bytes prefix, struct bytes from,
@@ -278,20 +337,17 @@ enum store_status store_host_scan(struct store_host *host, struct bytes prefix, 
     return status;
 }
 
-static void check_keys(struct store_host *host) {
-    struct buffer expected = {0};
+void store_host_check_gets(struct store_host *host, struct store_snapshot *snapshot,
+                           const uint32_t *held, uint64_t wall) {
     for (uint32_t key = 0; key < host->keys; key++) {
         struct bytes value;
-        enum store_status status = store_host_get(host, key, &value);
-        if (!is_live(host, key)) {
-            assert_int_equal(status, STORE_ABSENT);
-            continue;
-        }
-        assert_int_equal(status, STORE_OK);
-        store_host_value(host->held[key], &host->history[host->held[key]], &expected);
-        assert_true(bytes_equal(value, buffer_bytes(&expected)));
+        bool live = store_host_is_live(host, held[key], wall);
+        enum store_status status = get(host, snapshot, key, &value);
+        if (status != (live ? STORE_OK : STORE_ABSENT))
+            fail_msg("key %u is %s, the store answers %d", key, live ? "live" : "not there",
+                     (int)status);
+        assert_true(!live || store_host_is_value(host, held[key], value));
     }
-    buffer_deinit(&expected);
 }
 
 static uint32_t live_count(const struct store_host *host) {
@@ -316,7 +372,7 @@ static void check_scan(struct store_host *host) {
         buffer_append(&from, entry.key);
         seen++;
     }
-    /* Every live key is there by check_keys(); no more are. */
+    /* Every live key is there by the gets; no more are. */
     assert_int_equal(seen, live_count(host));
     buffer_deinit(&from);
 }
@@ -324,23 +380,26 @@ static void check_scan(struct store_host *host) {
 static void check_tallies(struct store_host *host) {
     uint64_t digests[STORE_HOST_TALLIES] = {0};
     int64_t counts[STORE_HOST_TALLIES] = {0};
+    int64_t total = 0;
     for (uint32_t key = 0; key < host->keys; key++) {
-        if (!is_live(host, key))
+        uint32_t tally = host->tally_of(key);
+        if (tally == STORE_HOST_NO_TALLY || !is_live(host, key))
             continue;
-        digests[tally_of(key)] ^= digest_of(key, host->held[key]);
-        counts[tally_of(key)]++;
+        digests[tally] ^= digest_of(key, host->held[key]);
+        counts[tally]++;
+        total++;
     }
     for (uint32_t tally = 0; tally < STORE_HOST_TALLIES; tally++) {
         const uint64_t *page = store_tally_digests(host->store, tally / STORE_TALLIES_PER_PAGE);
         assert_int_equal(page == NULL ? 0 : page[tally % STORE_TALLIES_PER_PAGE], digests[tally]);
         assert_int_equal(store_tally_count(host->store, tally), counts[tally]);
     }
-    assert_int_equal(store_count_total(host->store), live_count(host));
+    assert_int_equal(store_count_total(host->store), total);
 }
 
 void store_host_check(struct store_host *host) {
     check_tallies(host);
-    check_keys(host);
+    store_host_check_gets(host, NULL, host->held, host->wall);
     check_scan(host);
 }
 

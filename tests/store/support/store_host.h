@@ -1,8 +1,8 @@
 /* store_host: a store on a manual_disk, and a model of what it must hold.
  *
- * The model is the history of all writes of this life and the lives before it. Each write of the
- * host also changes a tally. The digest of a tally is the XOR over its live entries, and its count
- * is their number, so the model can compute tallies from entries.
+ * The model is the history of all writes of this life and the lives before it. The write of a key
+ * that has a tally also changes that. The digest of a tally is the XOR over its live entries, and
+ * its count is their number, so the model can compute tallies from entries.
  *
  *     store_host_start(&host);                          // until it serves or has failed
  *     store_host_write(&host, 17, 100);                 // key 17, a value of 100 bytes
@@ -16,27 +16,34 @@
 #include "engine/store/store.h"
 #include "tests/support/manual_disk.h"
 
-enum { STORE_HOST_KEYS = 700, STORE_HOST_TALLIES = 1024 };
+enum { STORE_HOST_KEYS = 700, STORE_HOST_TALLIES = 1024, STORE_HOST_NO_TALLY = STORE_HOST_TALLIES };
 
 struct store_host_write {
     uint32_t key;
     uint32_t size; /* of the value */
     bool removed;
+    bool is_noise;    /* no part of the value can be compressed */
+    uint64_t expires; /* 0: never. Else the key must have no tally */
+    /* Not 0: removes all keys that begin with so many bytes of this one. If that has a tally, they
+     * must be the keys of its page. */
+    uint32_t prefix;
 };
 
-/* What a key holds: the number of the write, from 1; 0 for nothing. */
 struct store_host {
     struct store_config config;
     struct manual_disk *disk;
     struct store *store;
     uint32_t keys; /* the checks look at keys below this number */
+    void (*name_of)(uint32_t key, struct buffer *to); /* store_host_key() */
+    uint32_t (*tally_of)(uint32_t key);
     struct effects effects;
     struct instant now;
+    uint64_t wall; /* the latest time of day that the store was told in this life */
     struct store_host_write *history; /* [sequence] */
     uint64_t history_capacity;
     uint64_t last; /* sequence of the last write */
     uint64_t acknowledged_durable, acknowledged_written;
-    uint32_t *held; /* by key: sequence of its last write */
+    uint32_t *held; /* by key: sequence of its last write; 0: none */
     uint64_t next_waiter;
     struct store_figures figures; /* kept by the test: of the last life */
     bool was_closed;              /* kept by the test: the last life ended with a clean close */
@@ -56,6 +63,7 @@ bool store_host_start(struct store_host *host);
 bool store_host_step(struct store_host *host);
 void store_host_settle(struct store_host *host);
 /* STORE_OK, STORE_BUSY or STORE_FAILED. */
+enum store_status store_host_apply(struct store_host *host, struct store_host_write write);
 enum store_status store_host_write(struct store_host *host, uint32_t key, uint32_t size);
 enum store_status store_host_remove(struct store_host *host, uint32_t key);
 /* Writes none to three entries, some of them removals, sometimes asks for durability, and pumps. */
@@ -70,12 +78,19 @@ void store_host_crash(struct store_host *host, enum crash_outcome outcome);
 void store_host_check_recovered(struct store_host *host, enum crash_outcome outcome);
 /* Every key, a scan of all, and every tally, against the model. */
 void store_host_check(struct store_host *host);
-/* True when the key's value is as the model has it. Waits for blocks. */
+/* Every key, in the store or in a snapshot of it, against what was held at that time. */
+void store_host_check_gets(struct store_host *host, struct store_snapshot *snapshot,
+                           const uint32_t *held, uint64_t wall);
+/* Whether the write of this sequence has left a value that is there at this time of day. */
+bool store_host_is_live(const struct store_host *host, uint32_t sequence, uint64_t wall);
+bool store_host_is_value(const struct store_host *host, uint32_t sequence, struct bytes value);
+/* These three wait for blocks. */
+enum store_status store_host_next(struct store_host *host, struct store_cursor *cursor,
+                                  struct store_entry *entry);
 enum store_status store_host_get(struct store_host *host, uint32_t key, struct bytes *value);
 enum store_status store_host_scan(struct store_host *host, struct bytes prefix, struct bytes from,
                                   bool after, struct store_entry *entry);
 void store_host_key(uint32_t key, struct buffer *to);
-void store_host_value(uint64_t sequence, const struct store_host_write *write, struct buffer *to);
 /* From now on this host's store, on another disk, must hold what `from` holds. */
 void store_host_copy_model(struct store_host *host, const struct store_host *from);
 bool store_host_close(struct store_host *host);
