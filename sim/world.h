@@ -27,7 +27,7 @@
 
 struct world;
 
-enum { WORLD_HOSTS_MAX = 256, WORLD_NO_HOST = WORLD_HOSTS_MAX };
+enum { WORLD_HOSTS_MAX = 1152, WORLD_NO_HOST = WORLD_HOSTS_MAX };
 
 /* What is done to a host, for a program that stands for a real process with a real directory. */
 struct host_fault {

@@ -16,7 +16,8 @@ enum {
 enum { FIELD_ACTOR, FIELD_COUNTER, FIELD_TIMESTAMP, FIELD_KIND, FIELD_VALUE, DLOCAL_FIELDS };
 
 struct inspector *inspector_create(const struct inspector_setup *setup) {
-    struct inspector *inspector = calloc(1, sizeof *inspector);
+    uint32_t nodes = setup->history->scenario->cluster.node_count;
+    struct inspector *inspector = calloc(1, sizeof *inspector + nodes * sizeof *inspector->links);
     CHECK(inspector != NULL);
     inspector->setup = *setup;
     world_stream(setup->world, setup->host, "inspector", &inspector->prng);
@@ -30,7 +31,7 @@ struct inspector *inspector_create(const struct inspector_setup *setup) {
 void inspector_destroy(struct inspector *inspector) {
     if (inspector == NULL)
         return;
-    for (uint32_t i = 0; i < SCENARIO_NODES_MAX; i++)
+    for (uint32_t i = 0; i < inspector->setup.history->scenario->cluster.node_count; i++)
         connection_deinit(&inspector->links[i].connection);
     size_t owners = (size_t)inspector->setup.history->key_count * NODE_REPLICAS_MAX;
     for (size_t i = 0; i < owners; i++)

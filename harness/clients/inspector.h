@@ -23,8 +23,7 @@ struct inspector_setup {
     struct world *world;
     uint32_t host; /* that it runs on */
     struct replica_samples *samples;
-    const uint8_t
-        *owners; /* [key][NODE_REPLICAS_MAX]: the nodes that hold a key, 0xff behind the last */
+    const uint16_t *owners; /* [key][NODE_REPLICAS_MAX], and NO_OWNER behind the last */
     /* Whether the node has given the key away since; it may clear it away at any time then. */
     bool (*has_given_away)(const void *context, uint32_t node, uint32_t key);
     const void *context;

@@ -4,8 +4,6 @@
 
 #include <stdlib.h>
 
-enum { NO_OWNER = 0xff };
-
 /* The values that one owner of a key holds at the end. */
 struct final_answer {
     bool has_counter;
@@ -74,7 +72,7 @@ void inspector_begin(struct inspector *inspector) {
     inspector->last_answer = world_now(inspector->setup.world);
     memset(inspector->digests, 0,
            (size_t)history->key_count * NODE_REPLICAS_MAX * sizeof *inspector->digests);
-    for (uint32_t i = 0; i < SCENARIO_NODES_MAX; i++)
+    for (uint32_t i = 0; i < history->scenario->cluster.node_count; i++)
         inspector->links[i].next_key = 0;
     for (uint32_t key = 0; key < history->key_count; key++) {
         for (uint32_t i = 0; i < NODE_REPLICAS_MAX && inspector_was_written(inspector, key); i++)

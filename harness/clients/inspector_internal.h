@@ -29,7 +29,6 @@ struct inspector {
     struct prng prng;
     struct instant due, next_sample;
     uint64_t links_made;
-    struct inspector_link links[SCENARIO_NODES_MAX];
     bool inspecting;
     uint32_t answers_due;
     struct instant last_answer;
@@ -37,9 +36,10 @@ struct inspector {
     struct final_answer **answers; /* likewise */
     struct replica_state state;
     struct buffer scratch;
+    struct inspector_link links[]; /* one for each node */
 };
 
-/* The node that is this one of the key's owners; 0xff behind the last. */
+/* The node that is this one of the key's owners; NO_OWNER behind the last. */
 uint32_t inspector_owner_of(const struct inspector *inspector, uint32_t key, uint32_t owner);
 uint32_t inspector_owner_count(const struct inspector *inspector, uint32_t key);
 bool inspector_was_written(const struct inspector *inspector, uint32_t key);

@@ -16,6 +16,8 @@ static void *client_create(void *context, uint32_t host) {
         client->known[i].context = (struct buffer){0};
     }
     client->setup = context;
+    client->links = calloc(client->setup->node_count, sizeof *client->links);
+    CHECK(client->links != NULL);
     client->group = client->setup->group;
     client->history = client->setup->history;
     client->setup->is_idle = true;
@@ -26,8 +28,9 @@ static void *client_create(void *context, uint32_t host) {
 
 static void client_destroy(void *instance) {
     struct client *client = instance;
-    for (uint32_t i = 0; i < SCENARIO_NODES_MAX; i++)
+    for (uint32_t i = 0; i < client->setup->node_count; i++)
         buffer_deinit(&client->links[i].input);
+    free(client->links);
     for (uint32_t i = 0; i < KNOWN_CONTEXTS; i++)
         buffer_deinit(&client->known[i].context);
     buffer_deinit(&client->context);

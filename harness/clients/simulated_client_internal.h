@@ -44,7 +44,7 @@ struct client {
     struct history *history;
     struct prng prng;
     uint64_t links_made;
-    struct client_link links[SCENARIO_NODES_MAX];
+    struct client_link *links; /* one for each of the setup's nodes */
     uint32_t node; /* the one that it speaks to, an index into the setup's nodes */
 
     enum client_phase phase;

@@ -123,7 +123,7 @@ uint32_t client_begin_write(struct client *client, enum client_action action, ui
                                     .blind = action_is(action, ACTION_BLIND),
                                     .copies = copies_written(client, w),
                                     .owners = keyspace.sloppy ? 0 : copies_of(client, keyspace.n),
-                                    .node = (uint8_t)client->setup->nodes[client->node],
+                                    .node = (uint16_t)client->setup->nodes[client->node],
                                     .durable_copies = copies_written(client, dw)};
     draw_time(client, &request);
     if (logged_of(client) != NULL)

@@ -24,11 +24,12 @@ struct visitor {
     bool begun;
     const struct run *run;
     bool (*has_node)(const struct run *run, uint32_t node);
-    struct visit visits[SCENARIO_NODES_MAX];
+    struct visit visits[]; /* one for each node */
 };
 
 struct visitor *visitor_create(const struct scenario *scenario, struct world *world) {
-    struct visitor *visitor = calloc(1, sizeof *visitor);
+    struct visitor *visitor =
+        calloc(1, sizeof *visitor + scenario->cluster.node_count * sizeof *visitor->visits);
     CHECK(visitor != NULL);
     visitor->scenario = scenario;
     visitor->world = world;
@@ -38,7 +39,7 @@ struct visitor *visitor_create(const struct scenario *scenario, struct world *wo
 void visitor_destroy(struct visitor *visitor) {
     if (visitor == NULL)
         return;
-    for (uint32_t i = 0; i < SCENARIO_NODES_MAX; i++)
+    for (uint32_t i = 0; i < visitor->scenario->cluster.node_count; i++)
         connection_deinit(&visitor->visits[i].connection);
     free(visitor);
 }

@@ -195,7 +195,9 @@ static void tell_hint(struct teller *teller, const struct fact *fact) {
 
 /* Of what a node tells another again and again, the first and the last time tell enough. */
 static void note_repetition(struct teller *teller, const struct fact *fact) {
-    struct saying *last = &teller->said[fact->host][fact->other];
+    size_t nodes = teller->recording->scenario->cluster.node_count;
+    CHECK(fact->host < nodes && fact->other < nodes);
+    struct saying *last = &teller->said[fact->host * nodes + fact->other];
     bool is_repeated = last->fact != NULL && strcmp(last->fact->text, fact->text) == 0 &&
                        holds_the_same(teller->recording, last->fact, fact);
     if (is_repeated && last->is_repeated)
@@ -271,7 +273,7 @@ static void tell(struct teller *teller, const struct fact *fact) {
 
 /* What is known of a node after the fact. */
 static void learn(struct teller *teller, const struct fact *fact) {
-    if (fact->host >= SCENARIO_NODES_MAX)
+    if (fact->host >= teller->recording->scenario->cluster.node_count)
         return;
     const struct fact *held = teller->holds[fact->host];
     if (fact->kind == FACT_UP) {
@@ -288,6 +290,8 @@ static void learn(struct teller *teller, const struct fact *fact) {
 
 static void gather_lines(struct teller *teller) {
     const struct recording *recording = teller->recording;
+    size_t nodes = recording->scenario->cluster.node_count;
+    teller->said = memory_allocate_zeroed(nodes * nodes, sizeof *teller->said);
     teller->partition = recording_partition(recording, teller->options->key);
     if (teller->verdict != NULL)
         teller->partition = teller->verdict->partition;
@@ -299,6 +303,7 @@ static void gather_lines(struct teller *teller) {
             tell(teller, fact);
         learn(teller, fact);
     }
+    memory_release(teller->said);
     story_lines_sort(&teller->lines);
 }
 

@@ -24,7 +24,7 @@ struct teller {
     const struct fact *holds[SCENARIO_NODES_MAX]; /* the latest of each node about the key */
     const struct fact *started[SCENARIO_NODES_MAX];
     bool has_lost[SCENARIO_NODES_MAX]; /* something of the key, and does not serve again yet */
-    struct saying said[SCENARIO_NODES_MAX][SCENARIO_NODES_MAX]; /* [from][to] */
+    struct saying *said;               /* [from * nodes + to] */
     struct claim_choice claims;
     struct story_lines lines;
 };

@@ -42,20 +42,22 @@ void subject_add_contexts(struct subject *subject, const struct history *history
 /* What nodes keep for others of the key when the run fails: the last that was told of each, since
  * the keeper started. */
 static void add_hinted(struct subject *subject, const struct recording *recording) {
-    bool is_known[SCENARIO_NODES_MAX][SCENARIO_NODES_MAX] = {0};
+    size_t nodes = recording->scenario->cluster.node_count;
+    bool *is_known = memory_allocate_zeroed(nodes, nodes); /* [keeper * nodes + target] */
     for (uint32_t i = recording->count; i > 0; i--) {
         const struct fact *fact = &recording->facts[i - 1];
         if (fact->at > recording->result.violation.at.nanoseconds)
             continue;
         if (fact->kind == FACT_UP)
-            memset(is_known[fact->host], true, sizeof is_known[fact->host]);
+            memset(&is_known[fact->host * nodes], true, nodes);
         if (fact->kind != FACT_HINT || fact->key != subject->key || fact->other == HOST_NONE ||
-            is_known[fact->host][fact->other])
+            is_known[fact->host * nodes + fact->other])
             continue;
-        is_known[fact->host][fact->other] = true;
+        is_known[fact->host * nodes + fact->other] = true;
         for (uint32_t j = 0; j < fact->id_count; j++)
             subject_add(subject, recording->history, recording->ids[fact->ids_from + j]);
     }
+    memory_release(is_known);
 }
 
 bool subject_excludes(const struct subject *subject, const struct recording *recording,

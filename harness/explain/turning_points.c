@@ -13,9 +13,8 @@ struct point {
 struct turning_points {
     const struct recording *recording;
     const struct subject *subject;
-    /* Bits of the subject's ids, by who has them: [node], and as a hint [keeper][target]. */
+    /* Bits of the subject's ids, by who has them: [node], and in `hinted` [keeper][target]. */
     uint32_t held[SCENARIO_NODES_MAX];
-    uint32_t hinted[SCENARIO_NODES_MAX][SCENARIO_NODES_MAX];
     /* Of nodes that start at this instant: what they held before, and the last fact about them. */
     uint32_t before_start[SCENARIO_NODES_MAX];
     const struct fact *started[SCENARIO_NODES_MAX];
@@ -23,6 +22,7 @@ struct turning_points {
     const struct fact *gone[SUBJECT_IDS_MAX]; /* [id]: when a node last held it no more */
     struct point points[POINTS_MAX];
     uint32_t count;
+    uint32_t hinted[][SCENARIO_NODES_MAX];
 };
 
 static void add(struct turning_points *points, const struct fact *fact, const char *format,
@@ -153,7 +153,8 @@ static bool concerns(const struct subject *subject, const struct fact *fact) {
 
 struct turning_points *turning_points_find(const struct recording *recording,
                                            const struct subject *subject) {
-    struct turning_points *points = calloc(1, sizeof *points);
+    uint32_t nodes = recording->scenario->cluster.node_count;
+    struct turning_points *points = calloc(1, sizeof *points + nodes * sizeof *points->hinted);
     CHECK(points != NULL);
     points->recording = recording;
     points->subject = subject;

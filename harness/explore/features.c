@@ -67,9 +67,9 @@ static void note_mark(void *context, struct instant at, uint32_t host, const str
                               .mark = mark,
                               .node = (uint16_t)host,
                               .partner = trail->node_before};
-    if (trail->has_reached[host][mark])
+    if (features->has_reached[host][mark])
         return;
-    trail->has_reached[host][mark] = true;
+    features->has_reached[host][mark] = true;
     add(features, FEATURE_SEQUENCES, mark, trail->last_new_mark[host]);
     trail->last_new_mark[host] = mark + 1;
 }
@@ -89,6 +89,8 @@ static void begin_run(void *context, struct run *run) {
     features->count = features->sighting_count = 0;
     memset(features->has_mark, 0, sizeof features->has_mark);
     memset(&features->trail, 0, sizeof features->trail);
+    memset(features->has_reached, 0,
+           run_scenario(run)->cluster.node_count * sizeof *features->has_reached);
     run_watch_actions(run, features, note_action);
     run_watch_marks(run, features, note_mark);
 }

@@ -57,9 +57,9 @@ struct features {
         struct host_set victims;
         uint16_t last_node, node_before;
         uint16_t last_new_mark[SCENARIO_NODES_MAX]; /* plus one */
-        bool has_reached[SCENARIO_NODES_MAX][MARK_COUNT];
         uint8_t has_feature[FEATURE_SLOTS / 8];
     } trail;
+    bool has_reached[SCENARIO_NODES_MAX][MARK_COUNT]; /* likewise, for the nodes that it has */
 };
 
 struct features *features_create(void);

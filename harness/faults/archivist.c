@@ -20,14 +20,15 @@ struct errand {
 
 struct archivist {
     struct injector *injector;
-    struct errand errands[SCENARIO_NODES_MAX];
     struct backup_job *job;
     uint64_t links_made;
     struct instant due;
+    struct errand errands[]; /* one for each node */
 };
 
 struct archivist *archivist_create(struct injector *injector) {
-    struct archivist *archivist = calloc(1, sizeof *archivist);
+    uint32_t nodes = injector->scenario->cluster.node_count;
+    struct archivist *archivist = calloc(1, sizeof *archivist + nodes * sizeof *archivist->errands);
     CHECK(archivist != NULL);
     archivist->injector = injector;
     archivist->job = backup_job_create(injector->world, injector->history);
@@ -37,7 +38,7 @@ struct archivist *archivist_create(struct injector *injector) {
 void archivist_destroy(struct archivist *archivist) {
     if (archivist == NULL)
         return;
-    for (uint32_t i = 0; i < SCENARIO_NODES_MAX; i++)
+    for (uint32_t i = 0; i < archivist->injector->scenario->cluster.node_count; i++)
         connection_deinit(&archivist->errands[i].connection);
     backup_job_destroy(archivist->job);
     free(archivist);
@@ -47,17 +48,20 @@ void archivist_back_up(struct archivist *archivist, uint32_t node) {
     backup_job_ask(archivist->job, node);
 }
 
-static uint64_t members_known(const struct injector *injector, uint32_t node) {
+static struct node_set members_known(const struct injector *injector, uint32_t node) {
     const struct scenario_cluster *cluster = &injector->scenario->cluster;
     const struct node *running = *injector->nodes[node].running;
-    uint64_t members = (uint64_t)1 << node;
+    struct node_set members = node_set_of(node);
     for (uint32_t i = 0; running != NULL && i < cluster->node_count; i++) {
         uint64_t id = hash64(bytes_of_text(cluster->nodes[i].name));
-        members |= (uint64_t)(member_of_id(running, id) != MEMBER_NONE) << i;
+        if (member_of_id(running, id) != MEMBER_NONE)
+            node_set_add(&members, i);
     }
     /* A real node hears of a newcomer within moments. */
-    for (uint32_t i = 0; injector->history->truth.is_real && i < cluster->node_count; i++)
-        members |= (uint64_t)(injector->roll == NULL || roll_needs(injector->roll, i)) << i;
+    for (uint32_t i = 0; injector->history->truth.is_real && i < cluster->node_count; i++) {
+        if (injector->roll == NULL || roll_needs(injector->roll, i))
+            node_set_add(&members, i);
+    }
     return members;
 }
 

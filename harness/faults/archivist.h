@@ -10,6 +10,7 @@
 #ifndef DUNLIN_HARNESS_ARCHIVIST_H
 #define DUNLIN_HARNESS_ARCHIVIST_H
 
+#include "harness/judge/record/node_set.h"
 #include "sim/world.h"
 
 struct archivist;
@@ -22,7 +23,7 @@ struct kept_checkpoint {
     /* What the node had acknowledged of writes that were complete by then is in it. 0: that cannot
      * be said, because copies were changing hands. */
     uint64_t covers;
-    uint64_t members; /* bits: the nodes that its node knew */
+    struct node_set members; /* that its node knew */
 };
 
 struct archivist *archivist_create(struct injector *injector);

@@ -12,6 +12,7 @@ struct injector *injector_create(const struct scenario *scenario, struct world *
     struct injector *injector = calloc(1, sizeof *injector);
     CHECK(injector != NULL);
     injector->scenario = scenario;
+    injector->nodes = memory_allocate_zeroed(scenario->cluster.node_count, sizeof *injector->nodes);
     injector->world = world;
     injector->history = history;
     injector->samples = samples;
@@ -39,6 +40,7 @@ void injector_destroy(struct injector *injector) {
     LIST_DEINIT(&injector->blocks);
     LIST_DEINIT(&injector->holds);
     free(injector->effects);
+    memory_release(injector->nodes);
     free(injector);
 }
 

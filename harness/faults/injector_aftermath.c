@@ -57,11 +57,11 @@ static void note_handshakes(struct injector *injector) {
     }
 }
 
-static uint64_t removed_on_disk(const struct injector *injector, uint32_t node) {
-    uint64_t removed = injector->history->nodes_removed;
+static struct node_set removed_on_disk(const struct injector *injector, uint32_t node) {
+    struct node_set removed = injector->history->nodes_removed;
     for (uint32_t i = 0; i < injector->scenario->cluster.node_count; i++) {
         if (injector->history->members[i].gone > injector->nodes[node].durable_map)
-            removed &= ~((uint64_t)1 << i);
+            node_set_remove(&removed, i);
     }
     return removed;
 }

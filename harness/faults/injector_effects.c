@@ -35,7 +35,7 @@ static const char *why_not_to_node(const struct injector *injector, enum action_
     if (kind == ACT_JOIN)
         return roll_has_member(roll, node) ? "its nodes were members already" : NULL;
     /* A node that has yet to join may still meet the fault. */
-    if ((injector->history->nodes_removed >> node & 1) != 0 && !is_up)
+    if (node_set_has(injector->history->nodes_removed, node) && !is_up)
         return "its nodes had left";
     if (kind == ACT_LOSE && !roll_needs(roll, node))
         return "its nodes were no members";
@@ -94,7 +94,8 @@ static bool forgets_a_removal(const struct injector *injector, const struct acti
     for (uint32_t i = 0; injector->roll != NULL && i < injector->scenario->cluster.node_count;
          i++) {
         bool forgets = host_set_has(&action->from, i) && injector->nodes[i].has_snapshot &&
-                       injector->nodes[i].removed_at_snapshot != injector->history->nodes_removed;
+                       !node_set_equal(injector->nodes[i].removed_at_snapshot,
+                                       injector->history->nodes_removed);
         if (roll_needs(injector->roll, i) && !forgets)
             return false;
     }

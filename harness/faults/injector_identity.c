@@ -91,7 +91,7 @@ void injector_note_identity(struct injector *injector, uint32_t node) {
 }
 
 static bool is_removed(const struct injector *injector, uint32_t node) {
-    return (injector->history->nodes_removed >> node & 1) != 0;
+    return node_set_has(injector->history->nodes_removed, node);
 }
 
 /* A removed node takes no part when the members draw a new identity. */

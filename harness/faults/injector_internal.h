@@ -57,7 +57,7 @@ struct injector {
         struct instant paused_at;
         /* As the node last served: */
         uint64_t durable_map;         /* its version, when the node last served */
-        uint64_t removed_at_snapshot; /* bits: the nodes that were removed by that map then */
+        struct node_set removed_at_snapshot; /* by that map */
         uint64_t last_map;            /* the newest version that its disk may have; 0: none */
         uint64_t map_at_snapshot;     /* the same of the copy of its disk */
         uint64_t lost_map;            /* the version that a fault took from its disk; 0: none */
@@ -67,7 +67,7 @@ struct injector {
         bool was_outdated;            /* that program has refused to run, and was replaced */
         bool gives_up;                /* injector_lost_keys.c; and since when it has waited: */
         struct instant waits_since;
-    } nodes[SCENARIO_NODES_MAX];
+    } * nodes;
     char secret_texts[SECRETS_MAX][SECRET_TEXT_SIZE];
     LIST_OF(struct known_identity) identities; /* that the cluster has had, the newest last */
     bool was_founded_again;                    /* so it refuses older disks */

@@ -28,7 +28,7 @@ static bool splits_cluster(const struct injector *injector, const struct action 
     const struct kept_checkpoint *kept = archivist_kept(injector->archivist, node);
     bool lacks_member = false;
     for (uint32_t i = 0; kept->exists && i < injector->scenario->cluster.node_count; i++) {
-        bool is_known = (kept->members >> i & 1) != 0;
+        bool is_known = node_set_has(kept->members, i);
         bool is_intact = !host_set_has(&action->from, i) && !injector->nodes[i].had_old_disk;
         if (!roll_needs(injector->roll, i))
             continue;

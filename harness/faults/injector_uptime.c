@@ -37,7 +37,7 @@ bool injector_is_impaired(const struct injector *injector, uint32_t node) {
 static void grade_node(struct injector *injector, uint32_t node) {
     struct node_uptime *record = &injector->history->truth.uptime->nodes[node];
     struct instant now = world_now(injector->world);
-    if (((injector->history->nodes_removed >> node & 1) != 0) != (record->removed_at != UINT64_MAX))
+    if (node_set_has(injector->history->nodes_removed, node) != (record->removed_at != UINT64_MAX))
         record->removed_at = record->removed_at != UINT64_MAX            ? UINT64_MAX
                              : record->spell.condition == CONDITION_WELL ? 0
                                                                          : now.nanoseconds;

@@ -27,20 +27,21 @@ struct moved_node {
 
 struct mover {
     struct injector *injector;
-    struct moved_node nodes[SCENARIO_NODES_MAX];
     uint64_t links_made;
     struct instant due;
+    struct moved_node nodes[];
 };
 
 struct mover *mover_create(struct injector *injector) {
-    struct mover *mover = calloc(1, sizeof *mover);
+    uint32_t nodes = injector->scenario->cluster.node_count;
+    struct mover *mover = calloc(1, sizeof *mover + nodes * sizeof *mover->nodes);
     CHECK(mover != NULL);
     mover->injector = injector;
     return mover;
 }
 
 void mover_destroy(struct mover *mover) {
-    for (uint32_t i = 0; mover != NULL && i < SCENARIO_NODES_MAX; i++)
+    for (uint32_t i = 0; mover != NULL && i < mover->injector->scenario->cluster.node_count; i++)
         connection_deinit(&mover->nodes[i].connection);
     free(mover);
 }

@@ -30,8 +30,7 @@ static bool survives_power_loss(const struct scenario *scenario) {
 static uint32_t count_spare_copies(const struct scenario *scenario) {
     const struct scenario_cluster *cluster = &scenario->cluster;
     uint32_t copies = schedule_fewest_copies(scenario);
-    uint32_t machines = scenario_count_machines(
-        cluster, UINT64_MAX >> (SCENARIO_NODES_MAX - cluster->founder_count));
+    uint32_t machines = scenario_count_founding_machines(cluster);
     return (copies < machines ? copies : machines) - 1;
 }
 

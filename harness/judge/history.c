@@ -55,8 +55,7 @@ struct history *history_create(const struct scenario *scenario) {
     promises_note_settings(history, &scenario->cluster, (struct instant){0});
     history->obstacle = obstacle_of_scenario(scenario);
     history->slack = obstacles_slack(scenario);
-    history->serving_machines = scenario_count_machines(
-        &scenario->cluster, UINT64_MAX >> (SCENARIO_NODES_MAX - scenario->cluster.founder_count));
+    history->serving_machines = scenario_count_founding_machines(&scenario->cluster);
     for (uint32_t i = 0; i < scenario->cluster.node.keyspace_count; i++) {
         if (scenario->cluster.keyspaces[i].strict &&
             scenario->expect.modes[ORACLE_LINEARIZABILITY] != ORACLE_OFF)

@@ -37,6 +37,8 @@
 #include "sim/world.h"
 
 enum { FRONTIER_MAX = 8, HISTORY_SESSIONS = 1 << 14 };
+/* Stands behind the last of a key's owners. All its bits are set. */
+enum { NO_OWNER = UINT16_MAX };
 
 enum write_outcome {
     WRITE_UNDER_WAY,
@@ -67,13 +69,13 @@ struct write_record {
     uint32_t mark; /* of the last search that looked at it */
     uint16_t client;
     uint16_t seen_count;
+    uint16_t node; /* the one that its client spoke to */
     uint8_t outcome;
     uint8_t action;         /* enum client_action */
     uint8_t ttl_form, expire_if; /* their enums */
     uint8_t copies;         /* how many replicas an acknowledgement stands for */
     uint8_t durable_copies; /* how many of them must have it on disk */
     uint8_t owners;         /* of the key, when only they may acknowledge; 0: others may stand in */
-    uint8_t node;           /* the one that its client spoke to */
     bool deletes, blind;
     bool is_repeated; /* a context that has seen it may not cover its second copy */
     bool adrift;      /* its client gave up, and the node has not heard of it yet */
@@ -109,7 +111,8 @@ struct write_request {
     enum client_action action; /* may be left out for SET, DEL, DSET and DDEL */
     uint32_t client, key;
     bool deletes, blind;
-    uint8_t copies, durable_copies, owners, node;
+    uint8_t copies, durable_copies, owners;
+    uint16_t node;
 };
 
 struct read_request {
@@ -216,12 +219,12 @@ struct history {
     /* When each node last lost its power, and with it its connections; 0: never. */
     uint64_t power_lost_at[SCENARIO_NODES_MAX];
     struct instant serves_since[SCENARIO_NODES_MAX]; /* INSTANT_NEVER: it starts or stops */
-    uint64_t nodes_removed; /* that are members by no map any more */
-    uint64_t strangers;     /* by bit: nodes that are no members when the run is judged */
+    struct node_set nodes_removed;                   /* that are members by no map any more */
+    struct node_set strangers; /* nodes that are no members when the run is judged */
     struct membership_record members[SCENARIO_NODES_MAX];
     uint64_t newest_map;       /* the newest version that any node has gone by */
     uint32_t serving_machines; /* by that map; before the first one, those of the founders */
-    const uint8_t *owners;     /* borrowed: [key][NODE_REPLICAS_MAX]; null: not known */
+    const uint16_t *owners;    /* borrowed: [key][NODE_REPLICAS_MAX]; null: not known */
     struct verdict verdict;
     uint64_t figures[FIGURE_COUNT];
     uint64_t group_figures[SCENARIO_GROUPS_MAX][FIGURE_GROUP_COUNT];

@@ -10,6 +10,9 @@
 
 /* --- refusals --------------------------------------------------------------------------------- */
 
+/* Each ordered pair of nodes takes a port and two connections of the harness. */
+enum { REAL_NODES_MAX = 64 };
+
 /* A kind that is not listed here is refused, so a new one is until somebody makes it real. */
 static const bool CAN_BE_REAL[FAULT_KINDS] = {
     [FAULT_PARTITION] = true,     [FAULT_HEAL] = true,
@@ -90,6 +93,9 @@ static bool refuses_faults(const struct scenario *scenario, uint64_t seed,
 
 bool real_refuses(const struct scenario *scenario, uint64_t seed,
                   const struct real_settings *settings, struct buffer *why) {
+    if (scenario->cluster.node_count > REAL_NODES_MAX)
+        append_format(why, "cluster.nodes: at most %d nodes can be real, not %u", REAL_NODES_MAX,
+                      scenario->cluster.node_count);
     for (uint32_t i = 0; i < scenario->cluster.node_count && why->size == 0; i++) {
         const char *unreal = unreal_in_node(&scenario->cluster.nodes[i], settings);
         if (unreal != NULL)

@@ -37,7 +37,8 @@ static bool find_replicas(void *context, uint32_t node, uint32_t key, struct key
                                    .before = keyspace,
                                    .after = keyspace,
                                    .owner_count = node_set_count(owners)};
-    memcpy(found->order, history->owners + (size_t)key * NODE_REPLICAS_MAX, found->owner_count);
+    memcpy(found->order, history->owners + (size_t)key * NODE_REPLICAS_MAX,
+           found->owner_count * sizeof *found->order);
     return true;
 }
 
@@ -47,13 +48,13 @@ static void place_keys(struct real *real) {
     struct key_standing standing;
     struct keyspace_config keyspaces[2];
     for (uint32_t key = 0; key < run->history->key_count; key++) {
-        uint8_t *owners = run->owners + (size_t)key * NODE_REPLICAS_MAX;
+        uint16_t *owners = run->owners + (size_t)key * NODE_REPLICAS_MAX;
         buffer_clear(&name);
         history_key_text(run->history, key, &name);
         truth_standing_by(run->history, real->map, buffer_bytes(&name), &standing, keyspaces);
-        memset(owners, UINT8_MAX, NODE_REPLICAS_MAX);
+        memset(owners, (uint8_t)NO_OWNER, NODE_REPLICAS_MAX * sizeof *owners);
         for (uint32_t i = 0; i < standing.owner_count; i++)
-            owners[i] = (uint8_t)truth_node_of(run->history, standing.owners[i].id);
+            owners[i] = (uint16_t)truth_node_of(run->history, standing.owners[i].id);
     }
     buffer_deinit(&name);
 }

@@ -131,6 +131,7 @@ struct run *run_create_with(const struct scenario *scenario, uint64_t seed,
     run->scenario = scenario;
     run->seed = seed;
     run->setup = *setup;
+    run->nodes = memory_allocate_zeroed(scenario->cluster.node_count, sizeof *run->nodes);
     run->world = world_create(seed + scenario->seed_offset, &scenario->world);
     run->history = history_create(scenario);
     run->history->truth.is_real = setup->real != NULL;
@@ -191,6 +192,7 @@ void run_destroy(struct run *run) {
     LIST_DEINIT(&run->agreement.differing);
     free(run->clients);
     free(run->owners);
+    memory_release(run->nodes);
     free(run);
 }
 

@@ -122,13 +122,13 @@ struct run {
     struct run_backlogs *backlogs; /* null: they are not watched */
     struct run_claims *claims;
     struct decisions *decisions;
-    struct node_host nodes[SCENARIO_NODES_MAX];
+    struct node_host *nodes;
     const struct scenario_cluster *cluster; /* as it was last configured */
     struct layout *layouts;
     struct client_setup *clients;
     uint32_t client_count;
     struct written_operations *log; /* null: nobody wants one */
-    uint8_t *owners; /* [key][NODE_REPLICAS_MAX] */
+    uint16_t *owners;               /* [key][NODE_REPLICAS_MAX] */
     struct agreement_watch agreement;
     uint64_t expired_by; /* deadlines up to this wall time are waited for; 0: not yet */
     uint64_t happenings; /* so far: what run_on() counts */

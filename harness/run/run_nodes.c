@@ -195,13 +195,15 @@ static uint64_t node_host_wants_bytes(const void *instance, struct link_id link)
 struct layout {
     struct layout *next;
     const struct scenario_cluster *cluster;
-    struct member_config members[SCENARIO_NODES_MAX];
-    char addresses[SCENARIO_NODES_MAX][2][SCENARIO_NAME_MAX + 8];
+    struct member_config *members;
+    char addresses[][2][SCENARIO_NAME_MAX + 8];
 };
 
 static struct layout *layout_create(const struct scenario_cluster *cluster) {
-    struct layout *layout = calloc(1, sizeof *layout);
+    struct layout *layout =
+        calloc(1, sizeof *layout + cluster->node_count * sizeof *layout->addresses);
     CHECK(layout != NULL);
+    layout->members = memory_allocate_zeroed(cluster->node_count, sizeof *layout->members);
     layout->cluster = cluster;
     for (uint32_t i = 0; i < cluster->node_count; i++) {
         const struct scenario_node *node = &cluster->nodes[i];
@@ -281,6 +283,7 @@ void run_forget_nodes(struct run *run) {
     while (run->layouts != NULL) {
         struct layout *layout = run->layouts;
         run->layouts = layout->next;
+        memory_release(layout->members);
         free(layout);
     }
 }

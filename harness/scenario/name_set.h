@@ -24,6 +24,9 @@
 /* No host has the last number. In a set it stands for "marked", until the mark comes. */
 enum { HOST_SET_WORDS = WORLD_HOSTS_MAX / 64, HOST_MARKED = WORLD_HOSTS_MAX - 1 };
 
+/* Besides nodes and clients, a run has seven hosts at most: see scenario_host_count(). */
+_Static_assert(SCENARIO_NODES_MAX + SCENARIO_CLIENTS_MAX + 7 <= HOST_MARKED, "every host fits");
+
 struct host_set {
     uint64_t words[HOST_SET_WORDS];
     bool rest; /* the text named "rest" */

@@ -20,7 +20,7 @@
 #include "sim/world.h"
 
 enum {
-    SCENARIO_NODES_MAX = 64,
+    SCENARIO_NODES_MAX = 1000,
     SCENARIO_GROUPS_MAX = 16,
     SCENARIO_CLIENTS_MAX = 128, /* all groups together */
     SCENARIO_FAULTS_MAX = 4096,
@@ -74,7 +74,7 @@ struct scenario_cluster {
     /* a key has no more copies than there are machines, whatever n says */
     uint32_t machine_count;
     bool has_flow_control; /* sim/client_line.h */
-    struct scenario_node nodes[SCENARIO_NODES_MAX];
+    struct scenario_node *nodes; /* owned by the scenario */
     struct keyspace_config keyspaces[NODE_KEYSPACES_MAX];
     struct node_config node; /* members, name and keyspaces are set per node by the run */
     struct duration
@@ -90,8 +90,11 @@ struct member_config scenario_member(const struct scenario_node *node, const cha
 const struct keyspace_config *scenario_keyspace_of(const struct scenario_cluster *cluster,
                                                    struct bytes key);
 
-/* On how many machines these nodes are: bits. */
-uint32_t scenario_count_machines(const struct scenario_cluster *cluster, uint64_t nodes);
+struct host_set;
+/* On how many machines these nodes are; and the founders. */
+uint32_t scenario_count_machines(const struct scenario_cluster *cluster,
+                                 const struct host_set *nodes);
+uint32_t scenario_count_founding_machines(const struct scenario_cluster *cluster);
 /* Nodes that only coordinate. */
 uint32_t scenario_count_coordinators(const struct scenario_cluster *cluster);
 /* How many replicas each of its keys has at least: no two copies lie on one machine, and those on

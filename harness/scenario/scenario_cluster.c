@@ -8,7 +8,14 @@
 #include <stdlib.h>
 
 /* Small enough that a run is quick, large enough that keys spread over every node. */
-enum { PARTITIONS_DEFAULT = 64, VNODES_DEFAULT = 16 };
+enum { PARTITIONS_DEFAULT = 64, VNODES_DEFAULT = 16, PARTITIONS_PER_NODE = 4 };
+
+static uint32_t default_partitions(uint32_t nodes) {
+    uint32_t partitions = PARTITIONS_DEFAULT;
+    while (nodes > PARTITIONS_DEFAULT && partitions < PARTITIONS_PER_NODE * nodes)
+        partitions *= 2;
+    return partitions;
+}
 
 /* The path must name the keyspace: loader_enter() was called. */
 static void load_keyspace(struct loader *loader, const struct keyspace_texts *texts,
@@ -77,6 +84,8 @@ static void apply_node_settings(struct loader *loader, const struct node_setting
 }
 
 static void name_nodes(struct scenario *scenario) {
+    scenario->cluster.nodes = calloc(scenario->cluster.node_count, sizeof(struct scenario_node));
+    CHECK(scenario->cluster.nodes != NULL);
     for (uint32_t i = 0; i < scenario->cluster.node_count; i++) {
         struct scenario_node *node = &scenario->cluster.nodes[i];
         *node = (struct scenario_node){.datacentre = "", .rack = "", .host = "", .weight = 1};
@@ -226,6 +235,10 @@ struct scenario_cluster *scenario_change_cluster(struct loader *loader, const ch
     struct scenario_cluster *before = malloc(sizeof *before), *after = malloc(sizeof *after);
     CHECK(before != NULL && after != NULL);
     *before = *cluster;
+    size_t size = cluster->node_count * sizeof *cluster->nodes;
+    cluster->nodes = malloc(size);
+    CHECK(cluster->nodes != NULL);
+    memcpy(cluster->nodes, before->nodes, size);
     loader_enter(loader, "%s", path);
     if (changes->nodes != NULL || changes->resizes != NULL || changes->clock != NULL ||
         changes->step_cost != NULL)
@@ -257,17 +270,28 @@ static const char *machine_of(const struct scenario_node *node) {
     return node->host[0] != 0 ? node->host : node->name;
 }
 
-uint32_t scenario_count_machines(const struct scenario_cluster *cluster, uint64_t nodes) {
+uint32_t scenario_count_machines(const struct scenario_cluster *cluster,
+                                 const struct host_set *nodes) {
     uint32_t count = 0;
     for (uint32_t i = 0; i < cluster->node_count; i++) {
-        bool is_new = (nodes >> i & 1) != 0;
-        for (uint32_t j = 0; j < i; j++)
-            is_new = is_new &&
-                     ((nodes >> j & 1) == 0 ||
-                      strcmp(machine_of(&cluster->nodes[i]), machine_of(&cluster->nodes[j])) != 0);
+        bool is_new = host_set_has(nodes, i);
+        for (uint32_t j = 0; is_new && j < i; j++)
+            is_new = !host_set_has(nodes, j) ||
+                     strcmp(machine_of(&cluster->nodes[i]), machine_of(&cluster->nodes[j])) != 0;
         count += is_new;
     }
     return count;
+}
+
+static uint32_t count_first_machines(const struct scenario_cluster *cluster, uint32_t node_count) {
+    struct host_set nodes = {0};
+    for (uint32_t i = 0; i < node_count; i++)
+        host_set_add(&nodes, i);
+    return scenario_count_machines(cluster, &nodes);
+}
+
+uint32_t scenario_count_founding_machines(const struct scenario_cluster *cluster) {
+    return count_first_machines(cluster, cluster->founder_count);
 }
 
 const struct node_config *scenario_default_node(void) {
@@ -284,7 +308,6 @@ void scenario_load_cluster(struct loader *loader, const struct scenario_file *fi
     cluster->node = *scenario_default_node();
     cluster->node_count = cluster->founder_count = 3;
     cluster->restart_after_halt = duration_of_seconds(2);
-    cluster->node.partition_count = PARTITIONS_DEFAULT;
     cluster->node.vnodes = VNODES_DEFAULT;
     cluster->keyspaces[0] = keyspace_config_default();
     cluster->node.keyspaces = cluster->keyspaces;
@@ -304,6 +327,7 @@ void scenario_load_cluster(struct loader *loader, const struct scenario_file *fi
         loader_clock(loader, "clock", from->clock, &scenario->world.clock);
         loader_distribution(loader, "step_cost", from->step_cost, &scenario->world.step_cost);
     }
+    cluster->node.partition_count = default_partitions(cluster->node_count);
     name_nodes(scenario);
     if (from != NULL) {
         cluster->has_flow_control = from->flow_control != NULL && *from->flow_control;
@@ -312,5 +336,5 @@ void scenario_load_cluster(struct loader *loader, const struct scenario_file *fi
         scenario_load_names(loader, from);
         load_settings(loader, "cluster", from);
     }
-    cluster->machine_count = scenario_count_machines(cluster, UINT64_MAX);
+    cluster->machine_count = count_first_machines(cluster, cluster->node_count);
 }

@@ -134,8 +134,12 @@ void scenario_destroy(struct scenario *scenario) {
     free(scenario->datacentre_links);
     free(scenario->measured_links);
     free(scenario->operations);
-    for (uint32_t i = 0; scenario->faults != NULL && i < scenario->fault_count; i++)
+    for (uint32_t i = 0; scenario->faults != NULL && i < scenario->fault_count; i++) {
+        if (scenario->faults[i].cluster != NULL)
+            free(scenario->faults[i].cluster->nodes);
         free(scenario->faults[i].cluster);
+    }
+    free(scenario->cluster.nodes);
     free(scenario->faults);
     free(scenario->path);
     buffer_deinit(&scenario->text);

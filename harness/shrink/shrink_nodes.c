@@ -30,14 +30,14 @@ static void places_close(struct places *places) {
 }
 
 /* How many of the key's first owners are those that another key had, when node `gone` has gone. */
-static uint32_t alike(const uint8_t *before, const uint8_t *after, uint32_t gone) {
+static uint32_t alike(const uint16_t *before, const uint16_t *after, uint32_t gone) {
     uint32_t same = 0;
     for (uint32_t i = 0; i < NODE_REPLICAS_MAX; i++) {
         uint32_t owner = before[i];
         if (owner == gone)
             continue;
-        owner -= owner != UINT8_MAX && owner > gone;
-        if (after[same] != owner || owner == UINT8_MAX)
+        owner -= owner != NO_OWNER && owner > gone;
+        if (after[same] != owner || owner == NO_OWNER)
             break;
         same++;
     }
@@ -77,7 +77,7 @@ static uint32_t first_of_group(const struct history *history, uint32_t key) {
 
 /* The key that lies most like this one; no two get the same. The key itself when none is left. */
 static uint32_t choose_key(struct move *move, uint32_t from) {
-    const uint8_t *owners = move->before->owners + (size_t)from * NODE_REPLICAS_MAX;
+    const uint16_t *owners = move->before->owners + (size_t)from * NODE_REPLICAS_MAX;
     uint32_t best = from, most = 0;
     for (uint32_t to = 0; to < move->after->key_count; to++) {
         uint32_t same =

@@ -11,6 +11,10 @@ struct claims *claims_create(struct history *history, const struct beliefs *beli
     claims->history = history;
     claims->beliefs = *beliefs;
     ledger_init(&claims->ledger, history);
+    uint32_t count = claims->ledger.node_count;
+    claims->nodes = memory_allocate_zeroed(count, sizeof *claims->nodes);
+    for (uint32_t i = 0; i < count; i++)
+        claims->nodes[i].sessions_begun = memory_allocate_zeroed(count, sizeof(uint64_t));
     return claims;
 }
 
@@ -20,7 +24,9 @@ void claims_destroy(struct claims *claims) {
     for (uint32_t i = 0; i < claims->ledger.node_count; i++) {
         LIST_DEINIT(&claims->nodes[i].adoptions);
         LIST_DEINIT(&claims->nodes[i].map_records);
+        memory_release(claims->nodes[i].sessions_begun);
     }
+    memory_release(claims->nodes);
     ledger_deinit(&claims->ledger);
     buffer_deinit(&claims->falsehood.claim);
     buffer_deinit(&claims->falsehood.truth);
@@ -78,14 +84,15 @@ bool claims_relies_on(const struct claims *claims, uint32_t node, uint32_t other
 /* A move takes along what was acknowledged with the keyspace's quorum. Anything else is safe only
  * while its minter has it. */
 bool claims_must_keep(const struct version *version, const struct roles *roles) {
-    struct node_set keepers =
-        node_set_minus(roles->owners, node_set_union(roles->leaving, version->lost_by));
+    struct node_set keepers = node_set_minus(
+        roles->owners, node_set_union(roles->leaving, version_nodes(version, COPY_LOST)));
     return !version->is_excused &&
            (version->has_full_quorum || node_set_has(keepers, version->minter));
 }
 
 bool claims_was_lost_unnoticed(const struct claims *claims, const struct version *version) {
-    for (uint32_t node = 0; node_set_next(version->lost_by, &node); node++) {
+    struct node_set losers = version_nodes(version, COPY_LOST);
+    for (uint32_t node = 0; node_set_next(losers, &node); node++) {
         if (truth_was_unaware(claims->history, node, version->minted_at, WHOLE_RUN))
             return true;
     }

@@ -93,7 +93,7 @@ void claims_check_expired(struct claims *claims, uint32_t key, const struct copy
             !node_set_has(roles.owners, copy->node))
             continue;
         const struct holding *own = generation_held_by(generation, copy);
-        if (own != NULL && !node_set_meets(version->discarded_by, roles.owners) &&
+        if (own != NULL && !node_set_meets(version_nodes(version, COPY_DISCARDED), roles.owners) &&
             claims_must_keep(version, &roles))
             check_removal(claims, version, own, &roles);
         version->is_removed = generation->has_expired;

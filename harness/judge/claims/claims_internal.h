@@ -25,7 +25,7 @@ struct adoption {
 struct claimant {
     uint64_t started_at;
     struct timestamp promised;
-    uint64_t sessions_begun[SCENARIO_NODES_MAX];
+    uint64_t *sessions_begun;           /* by peer */
     LIST_OF(struct adoption) adoptions; /* by this process */
     LIST_OF(struct map_record) map_records;
 };
@@ -34,7 +34,7 @@ struct claims {
     struct history *history;
     struct beliefs beliefs;
     struct ledger ledger;
-    struct claimant nodes[SCENARIO_NODES_MAX];
+    struct claimant *nodes;
     struct timestamp most_promised, most_known, most_watermark; /* by any node so far */
     uint64_t newest_map;
     bool is_reading;       /* a disk */

@@ -27,7 +27,7 @@ struct side {
 static void demand(struct claims *claims, const struct side *side, const char *quorum,
                    uint32_t wanted, struct node_set holders, struct node_set among) {
     struct falsehood *falsehood =
-        node_set_count(holders) >= wanted
+        wanted == 0 || node_set_count(holders) >= wanted
             ? NULL
             : claims_refute(claims, ORACLE_ACKNOWLEDGEMENTS, side->coordinator, side->version);
     if (falsehood == NULL)
@@ -77,11 +77,13 @@ static uint32_t check_side(struct claims *claims, struct side *side, struct node
     side->replicas = node_set_minus(owners, side->roles->uncounted);
     side->most = node_set_count(owners) -
                  least_of(node_set_count(side->roles->uncounted), node_set_count(owners));
-    struct reached hints = is_sloppy ? version->hints : (struct reached){0};
-    struct node_set logged = node_set_common(version->data.logged, side->replicas);
-    side->logged = node_set_union(logged, hints.logged);
-    side->synced =
-        node_set_union(node_set_common(version->data.synced, side->replicas), hints.synced);
+    struct node_set logged = node_set_common(version_nodes(version, DATA_LOGGED), side->replicas);
+    side->logged = logged;
+    side->synced = node_set_common(version_nodes(version, DATA_SYNCED), side->replicas);
+    if (is_sloppy) {
+        side->logged = node_set_union(side->logged, version_nodes(version, HINT_LOGGED));
+        side->synced = node_set_union(side->synced, version_nodes(version, HINT_SYNCED));
+    }
     uint32_t w = quorum_of(side, asked.w, keyspace->w);
     if (asked.w > NODE_REPLICAS_MAX && keyspace->w_place != QUORUM_ANYWHERE)
         check_centres(claims, side);
@@ -158,9 +160,9 @@ void claims_tell_quorum(const struct claims *claims, uint32_t node, const struct
         claims_append_move(claims, &roles, to);
     }
     text_append(to, ": it is written on");
-    claims_append_nodes(claims, version->data.logged, to);
-    tell_holders(claims, ", synced on", version->data.synced, to);
-    tell_holders(claims, ", a hint on", version->hints.logged, to);
+    claims_append_nodes(claims, version_nodes(version, DATA_LOGGED), to);
+    tell_holders(claims, ", synced on", version_nodes(version, DATA_SYNCED), to);
+    tell_holders(claims, ", a hint on", version_nodes(version, HINT_LOGGED), to);
 }
 
 /* --- giving away ------------------------------------------------------------------------------ */
@@ -183,12 +185,13 @@ static bool is_hinted(const struct claims *claims, uint32_t judge, const struct 
 /* A hint for an owner that stays must be on that owner's disk. Any other may be passed on. */
 static bool is_delivered(const struct claims *claims, const struct copy *hint,
                          const struct version *version, const struct roles *roles) {
-    if (node_set_has(version->data.synced, hint->target))
+    if (version_has(version, hint->target, DATA_SYNCED))
         return true;
     if (node_set_has(roles_staying(roles), hint->target))
         return false;
     struct node_set sources = roles->standing.phase == MOVING_FILLING ? roles->owners : roles->will;
-    return !version->has_full_quorum || node_set_meets(version->data.stored, sources) ||
+    return !version->has_full_quorum ||
+           node_set_meets(version_nodes(version, DATA_STORED), sources) ||
            is_hinted(claims, hint->node, version, roles, hint);
 }
 
@@ -197,8 +200,8 @@ static bool may_be_dropped(const struct claims *claims, const struct copy *copy,
                            const struct version *version, const struct roles *roles) {
     if (node_set_has(roles->owners, copy->node))
         return false;
-    return !version->has_full_quorum || !node_set_is_empty(version->lost_by) ||
-           node_set_meets(version->data.stored, roles->owners) ||
+    return !version->has_full_quorum || !node_set_is_empty(version_nodes(version, COPY_LOST)) ||
+           node_set_meets(version_nodes(version, DATA_STORED), roles->owners) ||
            is_hinted(claims, copy->node, version, roles, NULL);
 }
 
@@ -220,8 +223,9 @@ static void report_given_away(struct claims *claims, const struct copy *copy,
     claims_append_move(claims, roles, &falsehood->claim);
     claims_append_version(claims, version, &falsehood->truth);
     text_append(&falsehood->truth, " has been synced on");
-    claims_append_nodes(claims, version->data.synced, &falsehood->truth);
-    text_append(&falsehood->truth, node_set_is_empty(version->data.synced) ? "" : " only");
+    claims_append_nodes(claims, version_nodes(version, DATA_SYNCED), &falsehood->truth);
+    text_append(&falsehood->truth,
+                node_set_is_empty(version_nodes(version, DATA_SYNCED)) ? "" : " only");
     claims_fail(claims, ORACLE_HANDOVER);
 }
 
@@ -236,7 +240,7 @@ void claims_check_given_away(struct claims *claims, uint32_t key, const struct c
         const struct version *version = copy->siblings.items[i].version;
         /* What a receiver discards below its `known` is the concern of the watermark's oracle. */
         if (!ledger_is_current(&claims->ledger, version) || version->is_excused ||
-            node_set_meets(version->discarded_by, receivers) ||
+            node_set_meets(version_nodes(version, COPY_DISCARDED), receivers) ||
             (version_has_ended(version) && copy->target == AS_DATA))
             continue;
         if (copy->target == AS_DATA ? !may_be_dropped(claims, copy, version, &roles)
@@ -251,7 +255,7 @@ void claims_check_given_away(struct claims *claims, uint32_t key, const struct c
  * not if as many other copies as it promised were destroyed. */
 static bool is_held_by_a_sound_disk(const struct claims *claims, const struct version *version) {
     const struct ledger_key *key = &claims->ledger.keys[version->key];
-    bool was_spare = node_set_count(version->lost_by) >= version->promised_copies;
+    bool was_spare = node_set_count(version_nodes(version, COPY_LOST)) >= version->promised_copies;
     for (uint32_t i = 0; i < key->copies.count; i++) {
         const struct copy *copy = &key->copies.items[i];
         if (was_spare && copy->target != AS_DATA &&
@@ -274,10 +278,11 @@ static uint32_t copies_to_hand_over(const struct claims *claims, uint32_t node,
         return 0;
     /* The next owners' share of its quorum was hints, and nobody streams it again for them. */
     if (version->was_acknowledged_in_move &&
-        node_set_meets(version->lost_by, version->hints.stored))
+        node_set_meets(version_nodes(version, COPY_LOST), version_nodes(version, HINT_STORED)))
         return 0;
     if (roles->standing.phase == MOVING_NOT ||
-        !node_set_is_empty(node_set_union(version->lost_by, version->hints.stored)))
+        !node_set_is_empty(
+            node_set_union(version_nodes(version, COPY_LOST), version_nodes(version, HINT_STORED))))
         return 1;
     return least_of(roles->standing.after->w,
                     node_set_count(node_set_minus(roles->will, roles->uncounted)));
@@ -292,7 +297,7 @@ void claims_check_handover(struct claims *claims, uint32_t node, uint32_t key) {
     for (uint32_t i = 0; i < record->open.count; i++) {
         const struct version *version = record->open.items[i];
         uint32_t wanted = copies_to_hand_over(claims, node, version, &roles);
-        struct node_set holders = node_set_common(version->data.stored, roles.will);
+        struct node_set holders = node_set_common(version_nodes(version, DATA_STORED), roles.will);
         struct falsehood *falsehood = node_set_count(holders) >= wanted
                                           ? NULL
                                           : claims_refute(claims, ORACLE_HANDOVER, node, version);

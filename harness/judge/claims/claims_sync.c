@@ -91,7 +91,7 @@ static uint64_t owner_since(const struct claims *claims, uint32_t node, const st
 static bool may_stay_on_leaver(const struct claims *claims, const struct version *version,
                                uint64_t moment) {
     return !version->has_full_quorum || version->acknowledged_at >= moment ||
-           !node_set_is_empty(version->hints.stored) || version->is_excused ||
+           !node_set_is_empty(version_nodes(version, HINT_STORED)) || version->is_excused ||
            !ledger_is_current(&claims->ledger, version) ||
            claims_was_lost_unnoticed(claims, version);
 }

@@ -47,7 +47,7 @@ static const struct copy *find_unaware(const struct claims *claims, const struct
         const struct copy *holder = &key->copies.items[i];
         struct roles roles;
         if (find_deleted(own, holder, tombstone) != NULL && holder->target == AS_DATA &&
-            !holder->is_doubtful && !node_set_has(version->data.stored, holder->node) &&
+            !holder->is_doubtful && !version_has(version, holder->node, DATA_STORED) &&
             claims_roles(claims, own->node, version->key, &roles) &&
             node_set_has(node_set_common(roles.was, roles.will), holder->node) &&
             claims_must_keep(version, &roles))
@@ -139,7 +139,7 @@ void claims_discarded(struct claims *claims, uint32_t node, struct bytes name, s
                                   : NULL;
     if (version == NULL)
         return;
-    node_set_add(&version->discarded_by, node);
+    version_note(version, node, COPY_DISCARDED);
     if (copy_is_doubtful(ledger_copy(&claims->ledger, key, node, AS_DATA)) ||
         version_has_ended(version) || !ledger_is_current(&claims->ledger, version) ||
         !claims_roles(claims, node, key, &roles) || !claims_must_keep(version, &roles))

@@ -24,7 +24,7 @@ struct decider {
     uint64_t map;      /* the version that it went by after its last step */
     uint64_t told_map; /* the newest that it has ever told to have on disk (oracle durable_map) */
     /* By peer: its told_map when this node's last session with it began. */
-    uint64_t session_maps[SCENARIO_NODES_MAX];
+    uint64_t *session_maps;
     /* Its last proposal, the map that this was made from, and the life of its disk. */
     struct cluster_map *proposed, *present;
     uint64_t life;
@@ -40,7 +40,7 @@ struct decisions {
     uint32_t version; /* the highest that a node has used, as the oracle `versions` allowed */
     LIST_OF(struct chosen_map) chosen;
     struct object object;
-    struct decider nodes[SCENARIO_NODES_MAX];
+    struct decider *nodes;
 };
 
 /* `request` 0: the node has asked nobody but its own replica. */

@@ -197,7 +197,7 @@ static void demand_write_back(const struct matter *matter, const struct sibling 
         .version = ledger_version(&claims->ledger, matter->key, sibling->dot), .at = sibling->at};
     if (held.version == NULL || claims_may_be_collected(claims, NULL, &held))
         return;
-    struct node_set holders = held.version->data.stored;
+    struct node_set holders = version_nodes(held.version, DATA_STORED);
     for (uint32_t node = 0; node_set_next(roles->owners, &node); node++) {
         if (copy_knows(ledger_copy(&claims->ledger, matter->key, node, AS_DATA), &held))
             node_set_add(&holders, node);

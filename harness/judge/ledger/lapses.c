@@ -68,7 +68,7 @@ static void look_at(struct history *history, struct version *version, uint64_t n
     struct generation *generation = version->generation;
     bool is_shown;
     if (!generation->has_expired || history->writes[generation->write].is_repeated ||
-        version->is_excused || !node_set_is_empty(version->discarded_by) ||
+        version->is_excused || !node_set_is_empty(version_nodes(version, COPY_DISCARDED)) ||
         now - version->redated_at <= longest_timeout(history->scenario) ||
         least_deadline(updates->ledger, version, &is_shown) <= updates->clocks.highest_of_all ||
         !is_shown)

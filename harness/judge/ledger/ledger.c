@@ -14,6 +14,7 @@ void ledger_init(struct ledger *ledger, struct history *history) {
         .history = history,
         .node_count = cluster->node_count,
         .partition_count = partitions,
+        .nodes = memory_allocate_zeroed(cluster->node_count, sizeof *ledger->nodes),
         .keys = memory_allocate_zeroed(history->key_count, sizeof *ledger->keys),
         .first_keys = memory_allocate_zeroed(partitions, sizeof *ledger->first_keys)};
     for (uint32_t i = 0; i < ledger->node_count; i++)
@@ -55,6 +56,7 @@ void ledger_deinit(struct ledger *ledger) {
     id_map_deinit(&ledger->names);
     id_map_deinit(&ledger->versions);
     arena_deinit(&ledger->memory);
+    memory_release(ledger->nodes);
     memory_release(ledger->keys);
     memory_release(ledger->first_keys);
 }
@@ -83,6 +85,15 @@ struct version *ledger_version(const struct ledger *ledger, uint32_t key, struct
     return id_map_get(&ledger->versions, hash_of(key, dot));
 }
 
+struct node_set version_nodes(const struct version *version, enum trace trace) {
+    struct node_set nodes = {0};
+    for (uint32_t node = 0; node < version->node_count; node++) {
+        if ((version->traces[node] & trace) != 0)
+            node_set_add(&nodes, node);
+    }
+    return nodes;
+}
+
 /* The one race that the guarantees leave open: a reader may have superseded only the first copy. */
 void ledger_note_repeat(struct history *history, uint32_t id) {
     if (id == 0 || id >= history->write_count)
@@ -107,7 +118,7 @@ static struct version *add_version(struct ledger *ledger, const struct stored *s
                                    const struct sibling *sibling, struct instant now) {
     struct ledger_key *key = &ledger->keys[stored->key];
     const struct history *history = ledger->history;
-    struct version *version = arena_allocate(&ledger->memory, sizeof *version);
+    struct version *version = arena_allocate(&ledger->memory, sizeof *version + ledger->node_count);
     bool deletes = (sibling->flags & SIBLING_TOMBSTONE) != 0;
     uint32_t write = deletes ? history_guess_delete(history, stored->key, stored->node)
                              : written_value_claimed_id(sibling->value);
@@ -119,7 +130,9 @@ static struct version *add_version(struct ledger *ledger, const struct stored *s
                                 .number = key->newest == NULL ? 0 : key->newest->number + 1,
                                 .write = write < history->write_count ? write : 0,
                                 .minter = stored->node,
-                                .deletes = deletes};
+                                .deletes = deletes,
+                                .node_count = (uint16_t)ledger->node_count};
+    memset(version->traces, 0, version->node_count);
     if (key->newest == NULL)
         list_key(ledger, stored->key);
     key->newest = version;
@@ -201,12 +214,12 @@ static void toggle_sum(struct ledger *ledger, const struct ledger_key *key,
 
 static void note_reached(struct ledger *ledger, const struct stored *stored,
                          struct version *version) {
-    struct reached *reached = stored->target == AS_DATA ? &version->data : &version->hints;
-    if (node_set_has(reached->stored, stored->node))
+    bool is_hint = stored->target != AS_DATA;
+    if (version_has(version, stored->node, is_hint ? HINT_STORED : DATA_STORED))
         return;
-    node_set_add(&reached->stored, stored->node);
+    version_note(version, stored->node, is_hint ? HINT_STORED : DATA_STORED);
     *LIST_ADD(&ledger->nodes[stored->node].unsynced) =
-        (struct unsynced){.sequence = stored->sequence, .reached = reached};
+        (struct unsynced){.sequence = stored->sequence, .version = version, .is_hint = is_hint};
 }
 
 /* What the copy covers and does not hold has reached the node as well, and is superseded. */
@@ -252,7 +265,7 @@ static struct version *read_siblings(struct ledger *ledger, const struct stored 
         *LIST_ADD(&ledger->scratch) = (struct held_sibling){
             .version = version, .at = sibling->at, .since = since, .sequence = sequence};
         if (stored->target == AS_DATA && !version->deletes && version->write != 0 &&
-            !node_set_has(version->data.stored, stored->node))
+            !version_has(version, stored->node, DATA_STORED))
             truth_note_arrival(ledger->history, version->write, stored->node, now.nanoseconds);
         note_reached(ledger, stored, version);
     }
@@ -334,10 +347,14 @@ void ledger_advance(struct ledger *ledger, uint32_t number, uint64_t written, ui
     uint32_t count = node->unsynced.count;
     node->durable = durable;
     node->written = node->syncs_always || durable > written ? durable : written;
-    while (node->logged_count < count && items[node->logged_count].sequence <= node->written)
-        node_set_add(&items[node->logged_count++].reached->logged, number);
-    while (node->synced_count < count && items[node->synced_count].sequence <= durable)
-        node_set_add(&items[node->synced_count++].reached->synced, number);
+    while (node->logged_count < count && items[node->logged_count].sequence <= node->written) {
+        const struct unsynced *item = &items[node->logged_count++];
+        version_note(item->version, number, item->is_hint ? HINT_LOGGED : DATA_LOGGED);
+    }
+    while (node->synced_count < count && items[node->synced_count].sequence <= durable) {
+        const struct unsynced *item = &items[node->synced_count++];
+        version_note(item->version, number, item->is_hint ? HINT_SYNCED : DATA_SYNCED);
+    }
     if (node->synced_count == count)
         node->unsynced.count = node->logged_count = node->synced_count = 0;
 }

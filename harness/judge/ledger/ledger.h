@@ -29,11 +29,17 @@ enum {
     LEDGER_RECENT = 16,
 };
 
-/* The nodes that have had a version, or what superseded it. A loss clears none. */
-struct reached {
-    struct node_set stored;
-    struct node_set logged; /* as safely as the node's sync policy demands for an acknowledgement */
-    struct node_set synced;
+/* What has happened to a version on one node, as bits. It has reached a node that has had it, or
+ * what superseded it: as data, or as a hint. A loss clears no bit. */
+enum trace {
+    DATA_STORED = 1 << 0,
+    DATA_LOGGED = 1 << 1, /* as safely as the node's sync policy demands for an acknowledgement */
+    DATA_SYNCED = 1 << 2,
+    HINT_STORED = 1 << 3,
+    HINT_LOGGED = 1 << 4,
+    HINT_SYNCED = 1 << 5,
+    COPY_LOST = 1 << 6,      /* a fault has destroyed it */
+    COPY_DISCARDED = 1 << 7, /* as already deleted */
 };
 
 struct effect_record;
@@ -46,9 +52,6 @@ struct version {
     uint64_t minted_at, acknowledged_at;
     struct version *older;         /* of the same key */
     struct generation *generation; /* generations.h; null: a tombstone, or nobody follows them */
-    struct reached data, hints;
-    struct node_set lost_by;             /* a fault has destroyed their copies */
-    struct node_set discarded_by;        /* as already deleted */
     uint64_t least_deadline, redated_at; /* lapses.c: of its copies, and since when */
     uint32_t key;
     uint32_t number; /* among those of its key, from 0 */
@@ -62,7 +65,21 @@ struct version {
     bool is_removed;    /* by some node, as expired */
     bool has_lapsed;    /* a deadline of it has passed, and counts no more */
     bool is_excused;    /* faults have destroyed all its copies, or let it be minted too early */
+    uint16_t node_count;
+    uint8_t traces[]; /* by node */
 };
+
+static inline bool version_has(const struct version *version, uint32_t node, enum trace trace) {
+    return node < version->node_count && (version->traces[node] & trace) != 0;
+}
+
+static inline void version_note(struct version *version, uint32_t node, enum trace trace) {
+    CHECK(node < version->node_count);
+    version->traces[node] |= (uint8_t)trace;
+}
+
+/* Those that have the trace. */
+struct node_set version_nodes(const struct version *version, enum trace trace);
 
 struct held_sibling {
     struct version *version;
@@ -127,7 +144,7 @@ struct ledger_key {
     LIST_OF(struct copy) copies;
     LIST_OF(struct change) changes;
     LIST_OF(struct unrepaired) unrepaired;
-    struct node_set lacking; /* the nodes in that list */
+    uint64_t lacking; /* a filter of the nodes in that list: see bit_of() */
     LIST_OF(struct collected) collected;
     LIST_OF(uint32_t) under_way; /* commands, of the first `writes_listed` of the history */
     uint32_t writes_listed;
@@ -135,7 +152,8 @@ struct ledger_key {
 
 struct unsynced {
     uint64_t sequence;
-    struct reached *reached;
+    struct version *version;
+    bool is_hint;
 };
 
 struct ledger_node {
@@ -155,7 +173,7 @@ struct ledger {
     struct id_map names;     /* hash of a name -> key */
     struct id_map versions;  /* hash of key and dot -> version */
     struct arena memory;
-    struct ledger_node nodes[SCENARIO_NODES_MAX];
+    struct ledger_node *nodes;
     LIST_OF(struct remembered) remembered;
     LIST_OF(struct held_sibling) scratch;
 };

@@ -175,18 +175,23 @@ static bool is_back(const struct ledger *ledger, const struct change *change) {
     return true;
 }
 
+/* Several nodes may share one. */
+static uint64_t bit_of(uint32_t node) {
+    return (uint64_t)1 << node % 64;
+}
+
 void ledger_note_repairs(struct ledger *ledger, uint32_t number, uint32_t node, uint64_t now) {
     struct ledger_key *key = &ledger->keys[number];
-    if (!node_set_has(key->lacking, node))
+    if ((key->lacking & bit_of(node)) == 0)
         return;
     uint32_t kept = 0;
-    key->lacking = (struct node_set){0};
+    key->lacking = 0;
     for (uint32_t i = 0; i < key->unrepaired.count; i++) {
         struct unrepaired lack = key->unrepaired.items[i];
         const struct change *change = &key->changes.items[lack.change];
         if (lack.node != node || !node_knows(ledger, change, node, AS_DATA)) {
             key->unrepaired.items[kept++] = lack;
-            node_set_add(&key->lacking, lack.node);
+            key->lacking |= bit_of(lack.node);
         } else if (lack.loss != 0) {
             truth_note_repaired(ledger->history, lack.loss, now);
             if (is_back(ledger, change))
@@ -261,7 +266,7 @@ static void note_loss(struct ledger *ledger, uint32_t node, const struct remembe
     const struct change *change = &key->changes.items[was->change];
     bool is_hint = was->target != AS_DATA;
     if (change->steps == NULL && (was->is_held || !is_hint))
-        node_set_add(&change->version->lost_by, node);
+        version_note(change->version, node, COPY_LOST);
     if (is_hint && node_knows(ledger, change, was->target, AS_DATA) &&
         !awaits_sync(ledger, was->key, was->target))
         return;
@@ -270,7 +275,7 @@ static void note_loss(struct ledger *ledger, uint32_t node, const struct remembe
         lack.loss = truth_note_lost(ledger->history,
                                     (struct lost_copy){change->write, node, kind, is_hint, now});
     *LIST_ADD(&key->unrepaired) = lack;
-    node_set_add(&key->lacking, lack.node);
+    key->lacking |= bit_of(lack.node);
 }
 
 const struct remembered *ledger_find_losses(struct ledger *ledger, uint32_t node,

@@ -66,7 +66,7 @@ void oracle_check_linearizability(struct history *history, struct instant now);
 
 /* The nodes that hold a key. The keyspaces of `cluster`, which are those in force now, say how many
  * copies there are to be, and where. */
-void oracle_check_placement(struct history *history, uint32_t key, const uint8_t *owners,
+void oracle_check_placement(struct history *history, uint32_t key, const uint16_t *owners,
                             uint32_t owner_count, const struct scenario_cluster *cluster,
                             struct instant now);
 

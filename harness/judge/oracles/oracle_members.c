@@ -4,6 +4,7 @@
 
 #include "engine/base/hash.h"
 #include "engine/base/text.h"
+#include "harness/scenario/name_set.h"
 
 static bool has_left(const struct cluster_map *map, uint16_t place, uint64_t id) {
     return place == MAP_MEMBER_NONE ? cluster_map_is_banned(map, id)
@@ -15,17 +16,19 @@ static bool has_left(const struct cluster_map *map, uint16_t place, uint64_t id)
 static void count_serving(struct history *history, const struct cluster_map *map) {
     const struct map_contents *contents = cluster_map_contents(map);
     const struct scenario_cluster *cluster = &history->scenario->cluster;
-    uint64_t now = 0, next = 0;
+    struct host_set now = {0}, next = {0};
     for (uint32_t i = 0; i < cluster->node_count; i++) {
         uint16_t place = cluster_map_find(map, hash64(bytes_of_text(cluster->nodes[i].name)));
         if (place == MAP_MEMBER_NONE)
             continue;
         const struct map_member *member = &contents->members[place];
-        now |= (uint64_t)(member->standing != STANDING_JOINING) << i;
-        next |= (uint64_t)!map_member_leaves(member) << i;
+        if (member->standing != STANDING_JOINING)
+            host_set_add(&now, i);
+        if (!map_member_leaves(member))
+            host_set_add(&next, i);
     }
-    uint32_t machines_now = scenario_count_machines(cluster, now);
-    uint32_t machines_next = scenario_count_machines(cluster, next);
+    uint32_t machines_now = scenario_count_machines(cluster, &now);
+    uint32_t machines_next = scenario_count_machines(cluster, &next);
     history->newest_map = contents->version;
     history->serving_machines = machines_now < machines_next ? machines_now : machines_next;
 }
@@ -37,7 +40,7 @@ void oracle_note_forced_map(struct history *history, uint64_t known) {
             record->left = 0;
         if (record->gone > known) {
             record->gone = 0;
-            history->nodes_removed &= ~((uint64_t)1 << i);
+            node_set_remove(&history->nodes_removed, i);
         }
     }
 }
@@ -50,7 +53,8 @@ void oracle_check_map(struct history *history, const struct cluster_map *map, st
         struct membership_record *record = &history->members[i];
         uint64_t id = hash64(bytes_of_text(history->scenario->cluster.nodes[i].name));
         uint16_t place = cluster_map_find(map, id);
-        history->nodes_removed |= (uint64_t)cluster_map_is_banned(map, id) << i;
+        if (cluster_map_is_banned(map, id))
+            node_set_add(&history->nodes_removed, i);
         if (cluster_map_is_banned(map, id) && (record->gone == 0 || version < record->gone))
             record->gone = version;
         if (has_left(map, place, id))

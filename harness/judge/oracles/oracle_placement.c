@@ -20,15 +20,15 @@ static bool are_together(const struct scenario_node *left, const struct scenario
     }
 }
 
-/* How many hosts, racks or data centres these nodes stand in. */
-static uint32_t count_places(const struct scenario *scenario, const uint8_t *nodes, uint32_t count,
-                             uint32_t level) {
+/* How many hosts, racks or data centres these nodes stand in, up to `most`. */
+static uint32_t count_places(const struct scenario *scenario, const uint16_t *nodes, uint32_t count,
+                             uint32_t level, uint32_t most) {
     const struct scenario_node *all = scenario->cluster.nodes;
     uint32_t places = 0;
-    for (uint32_t i = 0; i < count; i++) {
+    for (uint32_t i = 0; i < count && places < most; i++) {
         bool is_new = true;
-        for (uint32_t j = 0; j < i; j++)
-            is_new &= !are_together(&all[nodes[i]], &all[nodes[j]], level);
+        for (uint32_t j = 0; is_new && j < i; j++)
+            is_new = !are_together(&all[nodes[i]], &all[nodes[j]], level);
         places += is_new;
     }
     return places;
@@ -36,7 +36,7 @@ static uint32_t count_places(const struct scenario *scenario, const uint8_t *nod
 
 /* Those of the nodes that stand in this data centre. */
 static uint32_t pick_inside(const struct scenario *scenario, struct bytes datacentre,
-                            const uint8_t *nodes, uint32_t count, uint8_t *inside) {
+                            const uint16_t *nodes, uint32_t count, uint16_t *inside) {
     uint32_t found = 0;
     for (uint32_t i = 0; i < count; i++) {
         if (bytes_equal(bytes_of_text(scenario->cluster.nodes[nodes[i]].datacentre), datacentre))
@@ -47,18 +47,17 @@ static uint32_t pick_inside(const struct scenario *scenario, struct bytes datace
 
 /* On how many places the copies can lie. Where the keyspace names data centres, each has a number
  * of its own. */
-static uint32_t count_wanted(const struct scenario *scenario, const uint8_t *members,
+static uint32_t count_wanted(const struct scenario *scenario, const uint16_t *members,
                              uint32_t member_count, const struct keyspace_config *keyspace,
                              uint32_t level) {
-    uint32_t there = count_places(scenario, members, member_count, level), wanted = 0;
+    uint32_t wanted = 0;
     if (keyspace->centres.count == 0)
-        return keyspace->n < there ? keyspace->n : there;
+        return count_places(scenario, members, member_count, level, keyspace->n);
     for (uint32_t i = 0; i < keyspace->centres.count; i++) {
         const struct centre *centre = &keyspace->centres.list[i];
-        uint8_t inside[SCENARIO_NODES_MAX];
+        uint16_t inside[SCENARIO_NODES_MAX];
         uint32_t count = pick_inside(scenario, centre->name, members, member_count, inside);
-        uint32_t places = count_places(scenario, inside, count, level);
-        wanted += centre->n < places ? centre->n : places;
+        wanted += count_places(scenario, inside, count, level, centre->n);
     }
     return wanted;
 }
@@ -67,7 +66,7 @@ static uint32_t count_wanted(const struct scenario *scenario, const uint8_t *mem
  * takes the first places. So its copies can only be spread within their own data centres. */
 static struct keyspace_config as_placed(const struct scenario *scenario,
                                         const struct scenario_cluster *cluster,
-                                        const uint8_t *owners, uint32_t owner_count,
+                                        const uint16_t *owners, uint32_t owner_count,
                                         const struct keyspace_config *keyspace) {
     struct keyspace_config placed = *keyspace;
     for (uint32_t i = 0; i < cluster->node.keyspace_count; i++) {
@@ -76,7 +75,7 @@ static struct keyspace_config as_placed(const struct scenario *scenario,
             placed.centres = *named;
     }
     for (uint32_t i = 0; keyspace->centres.count == 0 && i < placed.centres.count; i++) {
-        uint8_t inside[SCENARIO_NODES_MAX];
+        uint16_t inside[SCENARIO_NODES_MAX];
         struct centre *centre = &placed.centres.list[i];
         centre->n = (uint8_t)pick_inside(scenario, centre->name, owners, owner_count, inside);
     }
@@ -84,16 +83,15 @@ static struct keyspace_config as_placed(const struct scenario *scenario,
 }
 
 /* Each data centre has as many copies as the keyspace names for it, or as it has hosts. */
-static void check_centres(struct history *history, uint32_t key, const uint8_t *owners,
-                          uint32_t owner_count, const uint8_t *members, uint32_t member_count,
+static void check_centres(struct history *history, uint32_t key, const uint16_t *owners,
+                          uint32_t owner_count, const uint16_t *members, uint32_t member_count,
                           const struct centres *centres, struct instant now) {
     for (uint32_t i = 0; i < centres->count; i++) {
         const struct centre *centre = &centres->list[i];
-        uint8_t inside[SCENARIO_NODES_MAX];
+        uint16_t inside[SCENARIO_NODES_MAX];
         uint32_t count =
             pick_inside(history->scenario, centre->name, members, member_count, inside);
-        uint32_t hosts = count_places(history->scenario, inside, count, 0);
-        uint32_t wanted = centre->n < hosts ? centre->n : hosts;
+        uint32_t wanted = count_places(history->scenario, inside, count, 0, centre->n);
         uint32_t copies = pick_inside(history->scenario, centre->name, owners, owner_count, inside);
         if (copies >= wanted)
             continue;
@@ -107,16 +105,16 @@ static void check_centres(struct history *history, uint32_t key, const uint8_t *
     }
 }
 
-void oracle_check_placement(struct history *history, uint32_t key, const uint8_t *owners,
+void oracle_check_placement(struct history *history, uint32_t key, const uint16_t *owners,
                             uint32_t owner_count, const struct scenario_cluster *cluster,
                             struct instant now) {
     static const char *const LEVELS[] = {"hosts", "racks", "data centres"};
     const struct scenario *scenario = history->scenario;
-    uint8_t members[SCENARIO_NODES_MAX];
+    uint16_t members[SCENARIO_NODES_MAX];
     uint32_t member_count = 0;
     for (uint32_t i = 0; i < scenario->cluster.node_count; i++) {
-        if ((history->strangers >> i & 1) == 0)
-            members[member_count++] = (uint8_t)i;
+        if (!node_set_has(history->strangers, i))
+            members[member_count++] = (uint16_t)i;
     }
     struct buffer name = {0};
     history_key_text(history, key, &name);
@@ -127,7 +125,7 @@ void oracle_check_placement(struct history *history, uint32_t key, const uint8_t
     for (uint32_t level = 0; level < 3; level++) {
         uint32_t wanted =
             count_wanted(scenario, members, member_count, level == 0 ? keyspace : &placed, level);
-        uint32_t used = count_places(scenario, owners, owner_count, level);
+        uint32_t used = count_places(scenario, owners, owner_count, level, owner_count);
         if (used == wanted)
             continue;
         history_fail(history, VIOLATION(ORACLE_PLACEMENT, now, .key = named(key)),

@@ -135,6 +135,8 @@ static struct node_set those_in_sync(const struct need *need, struct node_set no
 /* `place` and `number` must both be met, by `nodes` and `fallbacks` together. */
 static bool has(const struct need *need, const struct sight *sight, struct node_set owners,
                 uint64_t number, enum quorum_place place, struct node_set fallbacks) {
+    if (number == 0 && place == QUORUM_ANYWHERE)
+        return true;
     struct quorum_rule rule = {&need->history->scenario->cluster,
                                node_set_minus(owners, need->place.uncounted), (uint32_t)number,
                                QUORUM_ANYWHERE, sight->node};
@@ -142,7 +144,7 @@ static bool has(const struct need *need, const struct sight *sight, struct node_
         node_set_union(node_set_common(sight->linked, rule.replicas), fallbacks);
     bool has_number = quorum_rule_must_hold(&rule, nodes);
     rule.place = place;
-    return has_number && quorum_rule_must_hold(&rule, nodes);
+    return has_number && (place == QUORUM_ANYWHERE || quorum_rule_must_hold(&rule, nodes));
 }
 
 /* Only where any founder can be a fallback for any replica, and has room for its hints. */

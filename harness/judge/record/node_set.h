@@ -12,6 +12,7 @@
 #include "harness/scenario/scenario.h"
 
 enum { NODE_SET_WORDS = (SCENARIO_NODES_MAX + 63) / 64 };
+#define NODE_SET_UNROLLED _Pragma("GCC unroll 16")
 
 struct node_set {
     uint64_t words[NODE_SET_WORDS];
@@ -48,41 +49,53 @@ static inline struct node_set node_set_of(uint32_t node) {
 /* The nodes 0 to `count` - 1. */
 static inline struct node_set node_set_first(uint32_t count) {
     struct node_set set = {0};
-    for (uint32_t node = 0; node < count; node++)
-        node_set_add(&set, node);
+    CHECK(count <= SCENARIO_NODES_MAX);
+    for (uint32_t i = 0; i * 64 < count; i++)
+        set.words[i] = count - i * 64 >= 64 ? UINT64_MAX : ((uint64_t)1 << count % 64) - 1;
     return set;
 }
 
 static inline struct node_set node_set_union(struct node_set left, struct node_set right) {
+    NODE_SET_UNROLLED
     for (uint32_t i = 0; i < NODE_SET_WORDS; i++)
         left.words[i] |= right.words[i];
     return left;
 }
 
 static inline struct node_set node_set_common(struct node_set left, struct node_set right) {
+    NODE_SET_UNROLLED
     for (uint32_t i = 0; i < NODE_SET_WORDS; i++)
         left.words[i] &= right.words[i];
     return left;
 }
 
 static inline struct node_set node_set_minus(struct node_set left, struct node_set right) {
+    NODE_SET_UNROLLED
     for (uint32_t i = 0; i < NODE_SET_WORDS; i++)
         left.words[i] &= ~right.words[i];
     return left;
 }
 
+/* Whether its first word has all members, as in most runs. */
+static inline bool node_set_is_narrow(struct node_set set) {
+    uint64_t any = 0;
+    NODE_SET_UNROLLED
+    for (uint32_t i = 1; i < NODE_SET_WORDS; i++)
+        any |= set.words[i];
+    return any == 0;
+}
+
 static inline uint32_t node_set_count(struct node_set set) {
+    if (node_set_is_narrow(set))
+        return (uint32_t)__builtin_popcountll(set.words[0]);
     uint32_t count = 0;
     for (uint32_t i = 0; i < NODE_SET_WORDS; i++)
-        count += (uint32_t)__builtin_popcountll(set.words[i]);
+        count += set.words[i] == 0 ? 0 : (uint32_t)__builtin_popcountll(set.words[i]);
     return count;
 }
 
 static inline bool node_set_is_empty(struct node_set set) {
-    uint64_t any = 0;
-    for (uint32_t i = 0; i < NODE_SET_WORDS; i++)
-        any |= set.words[i];
-    return any == 0;
+    return set.words[0] == 0 && node_set_is_narrow(set);
 }
 
 static inline bool node_set_meets(struct node_set left, struct node_set right) {
@@ -105,6 +118,8 @@ static inline bool node_set_next(struct node_set set, uint32_t *node) {
             *node = from + (uint32_t)__builtin_ctzll(rest);
             return true;
         }
+        if (from < 64 && node_set_is_narrow(set))
+            return false;
     }
     return false;
 }

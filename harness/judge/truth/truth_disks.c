@@ -65,24 +65,27 @@ struct disk {
 };
 
 struct truth_disks {
-    struct disk of[SCENARIO_NODES_MAX];
     uint64_t last_loss;
+    uint32_t count;
+    struct disk of[];
 };
 
 static struct disk *disk_of(const struct history *history, uint32_t node) {
-    CHECK(node < SCENARIO_NODES_MAX);
+    CHECK(node < history->truth.disks->count);
     return &history->truth.disks->of[node];
 }
 
 struct truth_disks *truth_disks_create(const struct scenario_cluster *cluster) {
-    struct truth_disks *disks = memory_allocate_zeroed(1, sizeof *disks);
+    struct truth_disks *disks =
+        memory_allocate_zeroed(1, sizeof *disks + cluster->node_count * sizeof *disks->of);
+    disks->count = cluster->node_count;
     for (uint32_t i = cluster->founder_count; i < cluster->node_count; i++)
         disks->of[i].knows.floor = disks->of[i].knew.floor = FLOOR_UNKNOWN;
     return disks;
 }
 
 void truth_disks_destroy(struct truth_disks *disks) {
-    for (struct disk *disk = disks->of; disk < disks->of + SCENARIO_NODES_MAX; disk++) {
+    for (struct disk *disk = disks->of; disk < disks->of + disks->count; disk++) {
         LIST_DEINIT(&disk->losses);
         LIST_DEINIT(&disk->pauses);
         LIST_DEINIT(&disk->unaware);

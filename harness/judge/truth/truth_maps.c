@@ -12,7 +12,7 @@ struct truth_maps {
     struct cluster_map *newest;              /* null: the founders' placement holds */
     const struct scenario_cluster *settings; /* the last that a node was given */
     uint64_t changed_at;
-    uint8_t *founding; /* a copy of the first `history->owners`; null: not known */
+    uint16_t *founding; /* a copy of the first `history->owners`; null: not known */
 };
 
 struct truth_maps *truth_maps_create(const struct scenario_cluster *cluster) {
@@ -42,7 +42,7 @@ uint64_t truth_id_of(const struct history *history, uint32_t node) {
 }
 
 void truth_note_founding(struct history *history) {
-    size_t size = (size_t)history->key_count * NODE_REPLICAS_MAX + 1;
+    size_t size = ((size_t)history->key_count * NODE_REPLICAS_MAX + 1) * sizeof *history->owners;
     history->truth.maps->founding = memcpy(memory_allocate(size), history->owners, size);
 }
 
@@ -118,7 +118,7 @@ void truth_standing_by(const struct history *history, const struct cluster_map *
 void truth_standing_at_founding(const struct history *history, uint32_t node, uint32_t key,
                                 struct key_standing *standing) {
     const struct scenario_cluster *cluster = &history->scenario->cluster;
-    const uint8_t *owners = history->truth.maps->founding;
+    const uint16_t *owners = history->truth.maps->founding;
     if (owners == NULL || history->truth.uptime->nodes[node].has_other_files)
         return;
     owners += (size_t)key * NODE_REPLICAS_MAX;
@@ -169,7 +169,7 @@ struct node_set history_owners_of(const struct history *history, uint32_t key) {
     struct node_set set = {0};
     if (history->owners == NULL)
         return set;
-    const uint8_t *owners = history->owners + (size_t)key * NODE_REPLICAS_MAX;
+    const uint16_t *owners = history->owners + (size_t)key * NODE_REPLICAS_MAX;
     for (uint32_t i = 0; i < NODE_REPLICAS_MAX && owners[i] < history->scenario->cluster.node_count;
          i++)
         node_set_add(&set, owners[i]);

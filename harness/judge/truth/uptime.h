@@ -78,7 +78,7 @@ struct key_replicas {
     bool has_old_version; /* the node uses an older cluster version than this program's */
     const struct keyspace_config *before, *after;
     struct keyspace_config keyspaces[2]; /* what those two point to */
-    uint8_t order[RING_LIST_MAX];        /* the owners, in the order of the preference list */
+    uint16_t order[RING_LIST_MAX];       /* the owners, in the order of the preference list */
     uint32_t owner_count;
     bool is_in_sync; /* says that node of its own copy */
 };

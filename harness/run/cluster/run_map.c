@@ -7,8 +7,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-enum { NO_OWNER = 0xff };
-
 /* --- placement -------------------------------------------------------------------------------- */
 
 uint32_t run_node_of_member(const struct run *run, const struct node *node, uint32_t member) {
@@ -52,10 +50,11 @@ void run_place_keys(struct run *run) {
     struct node *node = is_changed ? member : node_create(&config);
     const struct ring *ring = node_ring(node);
     uint32_t keys = run->history->key_count;
+    size_t size = ((size_t)keys * NODE_REPLICAS_MAX + 1) * sizeof *run->owners;
     if (run->owners == NULL)
-        run->owners = malloc((size_t)keys * NODE_REPLICAS_MAX + 1);
+        run->owners = malloc(size);
     CHECK(run->owners != NULL);
-    memset(run->owners, NO_OWNER, (size_t)keys * NODE_REPLICAS_MAX + 1);
+    memset(run->owners, (uint8_t)NO_OWNER, size);
     struct buffer text = {0};
     for (uint32_t key = 0; key < keys; key++) {
         buffer_clear(&text);
@@ -66,7 +65,7 @@ void run_place_keys(struct run *run) {
         uint32_t n = node_keyspace_of(node, buffer_bytes(&text))->n;
         for (uint32_t i = 0; i < n && i < ring->owners; i++)
             run->owners[(size_t)key * NODE_REPLICAS_MAX + i] =
-                (uint8_t)run_node_of_member(run, node, list[i]);
+                (uint16_t)run_node_of_member(run, node, list[i]);
     }
     buffer_deinit(&text);
     if (!is_changed)

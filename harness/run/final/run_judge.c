@@ -86,7 +86,7 @@ static void judge_agreement(struct run *run, uint32_t key) {
 }
 
 static void judge_placement(struct run *run, uint32_t key) {
-    const uint8_t *owners = &run->owners[(size_t)key * NODE_REPLICAS_MAX];
+    const uint16_t *owners = &run->owners[(size_t)key * NODE_REPLICAS_MAX];
     uint32_t count = 0;
     while (count < NODE_REPLICAS_MAX && owners[count] < run->scenario->cluster.node_count)
         count++;
@@ -114,7 +114,7 @@ void run_judge(struct run *run) {
     struct history *history = run->history;
     struct key_end end;
     for (uint32_t i = 0; i < run->scenario->cluster.node_count; i++)
-        history->strangers |= (uint64_t)!is_member_at_the_end(run, i) << i;
+        node_set_put(&history->strangers, i, !is_member_at_the_end(run, i));
     judge_activity(run);
     oracle_check_linearizability(history, world_now(run->world));
     /* Also after a failure, so that all lost writes are counted. */

@@ -35,7 +35,7 @@ static void note_orphan(void *context, struct instant at, uint32_t host, struct 
 static bool keeps_no_orphan_hints(struct run *run, uint32_t node) {
     const struct history *history = run->history;
     struct orphan_search search = {.run = run, .target = UINT32_MAX};
-    if (history->nodes_removed != 0 && !truth_disk_is_harmed(history, node) &&
+    if (!node_set_is_empty(history->nodes_removed) && !truth_disk_is_harmed(history, node) &&
         run->cluster->node.handoff_interval.nanoseconds > 0)
         survey_disk(run, node, &search, note_orphan);
     if (search.target != UINT32_MAX)

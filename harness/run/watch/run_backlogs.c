@@ -31,8 +31,8 @@ enum {
 struct run_backlogs {
     uint32_t count;
     uint64_t at[SAMPLES_MAX];
-    uint64_t samples[SCENARIO_NODES_MAX][BACKLOG_KINDS][SAMPLES_MAX];
     bool is_over, is_judged;
+    uint64_t samples[][BACKLOG_KINDS][SAMPLES_MAX]; /* by node */
 };
 
 /* --- samples ---------------------------------------------------------------------------------- */
@@ -157,8 +157,9 @@ static void judge(struct run *run) {
 void run_watch_backlogs(struct run *run) {
     if (run->scenario->expect.modes[ORACLE_BACKLOGS] != ORACLE_CHECKED)
         return;
+    size_t samples = run->scenario->cluster.node_count * sizeof *run->backlogs->samples;
     if (run->backlogs == NULL)
-        run->backlogs = memory_allocate_zeroed(1, sizeof *run->backlogs);
+        run->backlogs = memory_allocate_zeroed(1, sizeof *run->backlogs + samples);
     struct run_backlogs *backlogs = run->backlogs;
     uint64_t now = world_now(run->world).nanoseconds, end = run->scenario->duration.nanoseconds;
     if (backlogs->is_over)

@@ -14,6 +14,10 @@ void run_begin_decisions(struct run *run) {
     run->decisions = memory_allocate_zeroed(1, sizeof *run->decisions);
     run->decisions->history = run->history;
     run->decisions->claims = (struct claims *)run_claims(run);
+    uint32_t count = run->scenario->cluster.node_count;
+    run->decisions->nodes = memory_allocate_zeroed(count, sizeof *run->decisions->nodes);
+    for (uint32_t i = 0; i < count; i++)
+        run->decisions->nodes[i].session_maps = memory_allocate_zeroed(count, sizeof(uint64_t));
 }
 
 void run_forget_decisions(struct run *run) {
@@ -24,7 +28,9 @@ void run_forget_decisions(struct run *run) {
         wiretap_clear(&decisions->nodes[i].tap);
         cluster_map_destroy(decisions->nodes[i].present);
         cluster_map_destroy(decisions->nodes[i].proposed);
+        memory_release(decisions->nodes[i].session_maps);
     }
+    memory_release(decisions->nodes);
     LIST_DEINIT(&decisions->chosen);
     memory_release(decisions);
 }

@@ -43,7 +43,7 @@ static bool find_replicas(void *context, uint32_t node, uint32_t key, struct key
     found->has_old_version = node_cluster_version(run->nodes[node].node) < PROTOCOL_ACTORS;
     found->of_partition = replicas_of(run, run->nodes[node].node, (uint16_t)found->partition);
     for (uint32_t i = 0; i < found->owner_count; i++)
-        found->order[i] = (uint8_t)claims_node_of(run_claims(run), roles.standing.owners[i].id);
+        found->order[i] = (uint16_t)claims_node_of(run_claims(run), roles.standing.owners[i].id);
     return true;
 }
 

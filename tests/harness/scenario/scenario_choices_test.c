@@ -169,8 +169,8 @@ static void what_does_not_go_together_is_drawn_again(void **state) {
 
 static void an_alternative_that_never_fits_is_named_with_its_line(void **state) {
     (void)state;
-    assert_refused("name: a\ncluster:\n  nodes:\n    one_of:\n      - 3\n      - 300\n",
-                   "file.yaml:6: ", "line 6: cluster.nodes: 300 is not from 1 to 64");
+    assert_refused("name: a\ncluster:\n  nodes:\n    one_of:\n      - 3\n      - 3000\n",
+                   "file.yaml:6: ", "line 6: cluster.nodes: 3000 is not from 1 to 1000");
     assert_refused("name: a\ncluster:\n  store:\n    one_of: [{sync: always}, {snyc: never}]\n",
                    "file.yaml:4: ", "cluster.store.snyc: unknown key");
 }

@@ -231,7 +231,7 @@ static void a_cluster_can_be_as_large_as_the_measured_one(void **state) {
 
 static void thirds_hold_every_node_once(void **state) {
     (void)state;
-    for (uint32_t nodes = 2; nodes <= SCENARIO_NODES_MAX; nodes++) {
+    for (uint32_t nodes = 2; nodes <= SCENARIO_NODES_MAX; nodes += nodes < 64 ? 1 : 312) {
         char text[64], problem[1024];
         snprintf(text, sizeof text, "name: a\ncluster: {nodes: %u, keyspace: {n: 1}}\n", nodes);
         struct scenario *scenario = scenario_text_load(text, problem, sizeof problem);

@@ -282,7 +282,7 @@ static void a_claim_to_know_excuses_no_tombstone_whose_value_is_left(void **stat
 
 static void a_founder_cannot_name_other_replicas_than_its_settings_do(void **state) {
     (void)state;
-    static const uint8_t OWNERS[NODE_REPLICAS_MAX + 1] = {N1, N2, N3, 0xff};
+    static const uint16_t OWNERS[NODE_REPLICAS_MAX + 1] = {N1, N2, N3, NO_OWNER};
     bench.recorded.history->owners = OWNERS;
     truth_note_founding(bench.recorded.history);
     place(MOVING_NOT, 013, 013);

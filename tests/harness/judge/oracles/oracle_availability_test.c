@@ -351,9 +351,9 @@ static void copies_that_share_a_rack_are_noticed(void **state) {
     struct recorded recorded;
     recorded_begin(&recorded, RACKS);
     const struct scenario_cluster *racks = &recorded.scenario->cluster;
-    oracle_check_placement(recorded.history, 0, (uint8_t[]){0, 3}, 2, racks, (struct instant){0});
+    oracle_check_placement(recorded.history, 0, (uint16_t[]){0, 3}, 2, racks, (struct instant){0});
     assert_oracle_silent(&recorded);
-    oracle_check_placement(recorded.history, 0, (uint8_t[]){2, 3}, 2, racks, (struct instant){0});
+    oracle_check_placement(recorded.history, 0, (uint16_t[]){2, 3}, 2, racks, (struct instant){0});
     assert_oracle_speaks(&recorded, ORACLE_PLACEMENT);
     recorded_end(&recorded);
 }
@@ -370,10 +370,10 @@ static void copies_can_lie_on_no_more_racks_than_their_data_centres_have(void **
     struct recorded recorded;
     recorded_begin(&recorded, CENTRES);
     const struct scenario_cluster *centres = &recorded.scenario->cluster;
-    oracle_check_placement(recorded.history, 0, (uint8_t[]){0, 2, 3}, 3, centres,
+    oracle_check_placement(recorded.history, 0, (uint16_t[]){0, 2, 3}, 3, centres,
                            (struct instant){0});
     assert_oracle_silent(&recorded);
-    oracle_check_placement(recorded.history, 0, (uint8_t[]){0, 1, 3}, 3, centres,
+    oracle_check_placement(recorded.history, 0, (uint16_t[]){0, 1, 3}, 3, centres,
                            (struct instant){0});
     assert_oracle_speaks(&recorded, ORACLE_PLACEMENT);
     recorded_end(&recorded);

@@ -26,7 +26,7 @@ enum { NODES = 7, COPIES = 3 };
 static const uint8_t HOST[NODES] = {1, 1, 2, 3, 4, 5, 6}, RACK[NODES] = {1, 1, 2, 3, 4, 4, 5},
                      IS_WEST[NODES] = {0, 0, 0, 1, 1, 1, 1};
 
-static bool are_different(const uint8_t places[NODES], const uint8_t owners[COPIES]) {
+static bool are_different(const uint8_t places[NODES], const uint16_t owners[COPIES]) {
     return places[owners[0]] != places[owners[1]] && places[owners[0]] != places[owners[2]] &&
            places[owners[1]] != places[owners[2]];
 }
@@ -36,7 +36,7 @@ static void judge_each_set(const char *scenario, uint32_t west) {
     struct recorded recorded;
     uint32_t good = 0;
     for (uint32_t set = 0; set < 1 << NODES; set++) {
-        uint8_t owners[NODES];
+        uint16_t owners[NODES];
         uint32_t count = 0, there = 0;
         for (uint8_t i = 0; i < NODES; i++) {
             if ((set >> i & 1) != 0)

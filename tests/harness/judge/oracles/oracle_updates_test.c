@@ -15,7 +15,7 @@
 
 enum { N1, N2, N3, NODES, EPOCH = 1000000, START = 2000 };
 
-static const uint8_t OWNERS[2 * NODE_REPLICAS_MAX] = {N1, N2, N3, 0xff};
+static const uint16_t OWNERS[2 * NODE_REPLICAS_MAX] = {N1, N2, N3, NO_OWNER};
 
 static struct {
     struct recorded recorded;

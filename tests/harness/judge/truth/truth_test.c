@@ -16,7 +16,7 @@ static const char OWNED[] =
     "name: recorded\n"
     "cluster: {nodes: 5, keyspace: {n: 3, r: 2, w: 2, sloppy: false, strict: true}}\n"
     "clients: [{name: client, count: 2, keys: 1}]\n";
-static const uint8_t OWNERS[NODE_REPLICAS_MAX] = {1, 2, 4, 0xff, 0xff, 0xff, 0xff, 0xff};
+static const uint16_t OWNERS[NODE_REPLICAS_MAX] = {1, 2, 4, NO_OWNER};
 
 static struct instant milliseconds(uint64_t count) {
     return (struct instant){count * 1000000};
