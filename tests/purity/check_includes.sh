@@ -279,9 +279,10 @@ calls_outside() {
         open my $sources, "<", shift or die;
         my %path = map { chomp; m{([^/]*)$} => $_ } <$sources>;
         while (<STDIN>) {
-            my ($name, $kind, $symbol) = m{([^/]*)\.o:\S*\s+(\w) (\S+)$} or next;
+            my ($tail, $name, $kind, $symbol) = m{\.dir/(\S*?([^/]*))\.o:\S*\s+(\w) (\S+)$} or next;
             my $file = $path{$name};
-            next if !$file || $symbol =~ /^host_(memory_|check_failed)/;
+            # A source that has moved leaves its old object behind.
+            next if !$file || $file !~ /\Q$tail\E$/ || $symbol =~ /^host_(memory_|check_failed)/;
             $kind eq "U" ? ($used{$file}{$symbol} = 1) : ($defined{$symbol} = $file);
         }
         for my $file (sort keys %used) {
