@@ -9,8 +9,21 @@ void block_pool_deinit(struct block_pool *pool) {
     *pool = (struct block_pool){0};
 }
 
-struct buffer block_pool_spare(struct block_pool *pool) {
-    return pool->spare_count == 0 ? (struct buffer){0} : pool->spares[--pool->spare_count];
+static struct buffer take_spare(struct block_pool *pool, uint32_t index) {
+    struct buffer spare = pool->spares[index];
+    pool->spare_count--;
+    memmove(pool->spares + index, pool->spares + index + 1,
+            (pool->spare_count - index) * sizeof spare);
+    return spare;
+}
+
+struct buffer block_pool_spare(struct block_pool *pool, size_t size) {
+    for (uint32_t i = pool->spare_count; i-- > 0;) {
+        size_t capacity = pool->spares[i].capacity;
+        if (capacity >= size && capacity - size <= BLOCK_SLACK)
+            return take_spare(pool, i);
+    }
+    return (struct buffer){0};
 }
 
 /* Gives back the memory that the buffer does not need. From here on nothing may move it. */
@@ -32,9 +45,13 @@ struct block *block_create(struct block_pool *pool, struct buffer *contents) {
 }
 
 static void keep_spare(struct block_pool *pool, struct buffer *contents) {
-    if (pool->spare_count == BLOCK_SPARES_MAX || contents->capacity > BLOCK_SPARE_BYTES_MAX) {
+    if (contents->capacity > BLOCK_SPARE_BYTES_MAX) {
         buffer_deinit(contents);
         return;
+    }
+    if (pool->spare_count == BLOCK_SPARES_MAX) {
+        struct buffer oldest = take_spare(pool, 0);
+        buffer_deinit(&oldest);
     }
     buffer_clear(contents);
     pool->spares[pool->spare_count++] = *contents;

@@ -10,7 +10,7 @@
  * cache's budget: a cursor holds at most one block and one partition of an index for each of its
  * sources.
  *
- *     struct buffer contents = block_pool_spare(&pool);      // empty, but it may have memory
+ *     struct buffer contents = block_pool_spare(&pool, size);   // empty, but it may have memory
  *     status = table_block_unpack(table, &handle, raw, &contents);
  *     struct block *block = block_create(&pool, &contents);   // takes the memory over
  *     block_acquire(block); ... block_release(block);         // the last release frees it
@@ -20,7 +20,7 @@
 
 #include "engine/base/bytes.h"
 
-enum { BLOCK_SPARES_MAX = 8, BLOCK_SPARE_BYTES_MAX = 64 * 1024 };
+enum { BLOCK_SPARES_MAX = 32, BLOCK_SPARE_BYTES_MAX = 16 * 1024 };
 /* What a block's memory may be larger than its contents. */
 enum { BLOCK_SLACK = 64 };
 
@@ -47,7 +47,8 @@ struct lent_block {
 
 /* No block is held any more. */
 void block_pool_deinit(struct block_pool *pool);
-struct buffer block_pool_spare(struct block_pool *pool);
+/* Memory of a released block that fits `size` bytes as it is, if there is any. */
+struct buffer block_pool_spare(struct block_pool *pool, size_t size);
 struct block *block_create(struct block_pool *pool, struct buffer *contents);
 void block_free(struct block *block);
 

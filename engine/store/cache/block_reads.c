@@ -3,7 +3,7 @@
 #include "engine/base/hash.h"
 #include "engine/base/list.h"
 
-enum { READY_CAPACITY_MIN = 16 };
+enum { READY_CAPACITY_MIN = 16, WAITERS_KEPT_MAX = 16 };
 
 void block_reads_init(struct block_reads *reads, struct tickets *tickets, struct block_pool *blocks,
                       disk_completion *complete) {
@@ -15,9 +15,27 @@ static struct block_arrival *arrival_at(struct block_reads *reads, uint32_t age)
     return &reads->arrivals[(reads->arrival_first + age) % BLOCK_ARRIVALS_MAX];
 }
 
-static void free_fetch(struct block_fetch *fetch) {
-    memory_release(fetch->waiters);
-    memory_release(fetch);
+static uint8_t mark_of(uint64_t file, uint64_t offset) {
+    return (uint8_t)(hash_mix(file, offset) >> 56);
+}
+
+static struct block_fetch *take_fetch(struct block_reads *reads) {
+    struct block_fetch *fetch = reads->free;
+    if (fetch == NULL)
+        return memory_allocate_zeroed(1, sizeof *fetch);
+    reads->free = fetch->next_free;
+    return fetch;
+}
+
+static void free_fetch(struct block_reads *reads, struct block_fetch *fetch) {
+    *fetch = (struct block_fetch){.waiters = fetch->waiters,
+                                  .waiter_capacity = fetch->waiter_capacity,
+                                  .next_free = reads->free};
+    if (fetch->waiter_capacity > WAITERS_KEPT_MAX) {
+        memory_release(fetch->waiters);
+        *fetch = (struct block_fetch){.next_free = reads->free};
+    }
+    reads->free = fetch;
 }
 
 void block_reads_deinit(struct block_reads *reads) {
@@ -27,7 +45,12 @@ void block_reads_deinit(struct block_reads *reads) {
     while ((fetch = id_map_next(&reads->fetches, &position, &key)) != NULL) {
         if (table_file_release(fetch->file))
             table_file_destroy(fetch->file);
-        free_fetch(fetch);
+        free_fetch(reads, fetch);
+    }
+    while (reads->free != NULL) {
+        fetch = take_fetch(reads);
+        memory_release(fetch->waiters);
+        memory_release(fetch);
     }
     id_map_deinit(&reads->fetches);
     for (uint32_t i = 0; i < reads->arrival_count; i++)
@@ -89,7 +112,7 @@ bool block_reads_ask(struct block_reads *reads, struct table_file *file,
     if (fetch == NULL) {
         if (reads->fetches.count >= BLOCK_FETCHES_MAX)
             return false;
-        fetch = memory_allocate_zeroed(1, sizeof *fetch);
+        fetch = take_fetch(reads);
         fetch->file = file;
         fetch->handle = *handle;
         fetch->key = key;
@@ -105,9 +128,10 @@ bool block_reads_ask(struct block_reads *reads, struct table_file *file,
 
 bool block_reads_find(const struct block_reads *reads, uint64_t file, uint64_t offset,
                       struct lent_block *lent) {
-    for (uint32_t i = 0; i < reads->arrival_count; i++) {
-        const struct block_arrival *arrival =
-            &reads->arrivals[(reads->arrival_first + i) % BLOCK_ARRIVALS_MAX];
+    const uint8_t *marks = reads->arrival_marks, *end = marks + BLOCK_ARRIVALS_MAX;
+    uint8_t mark = mark_of(file, offset);
+    for (const uint8_t *at = marks; (at = memchr(at, mark, (size_t)(end - at))) != NULL; at++) {
+        const struct block_arrival *arrival = &reads->arrivals[at - marks];
         if (arrival->block != NULL && arrival->file == file && arrival->offset == offset) {
             *lent = block_lend(arrival->block);
             lent->just_read = true;
@@ -141,8 +165,10 @@ static void add_arrival(struct block_reads *reads, const struct block_fetch *fet
             reads->arrival_bytes + block->contents.size > BLOCK_ARRIVALS_BYTES_MAX))
         move_oldest_arrival(reads, cache);
     reads->arrival_bytes += block->contents.size;
-    *arrival_at(reads, reads->arrival_count++) = (struct block_arrival){
+    struct block_arrival *arrival = arrival_at(reads, reads->arrival_count++);
+    *arrival = (struct block_arrival){
         .file = fetch->file->number, .offset = fetch->handle.offset, .block = block};
+    reads->arrival_marks[arrival - reads->arrivals] = mark_of(arrival->file, arrival->offset);
 }
 
 static void note_failure(struct block_reads *reads, const struct block_fetch *fetch,
@@ -220,7 +246,7 @@ static void wake(struct block_reads *reads, struct block_fetch *fetch, bool fail
 struct table_file *block_reads_on_done(struct block_reads *reads, struct block_fetch *fetch,
                                        enum disk_status status, struct bytes raw,
                                        struct block_cache *cache) {
-    struct buffer contents = block_pool_spare(reads->blocks);
+    struct buffer contents = block_pool_spare(reads->blocks, block_plain_size(raw));
     bool sound = status == DISK_OK && raw.size == fetch->handle.size &&
                  table_block_unpack(fetch->file->table, &fetch->handle, raw, &contents) == TABLE_OK;
     if (sound)
@@ -230,7 +256,7 @@ struct table_file *block_reads_on_done(struct block_reads *reads, struct block_f
     wake(reads, fetch, !sound);
     id_map_remove(&reads->fetches, fetch->key);
     struct table_file *file = fetch->file;
-    free_fetch(fetch);
+    free_fetch(reads, fetch);
     return file;
 }
 

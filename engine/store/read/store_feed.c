@@ -71,7 +71,7 @@ static struct block_row *row_of(struct store_cursor *cursor, uint32_t source, ui
 /* What was read for a short scan is kept for the next one. */
 static void feed_and_keep(struct store *store, struct run_cursor *run, struct bytes raw) {
     struct table_file *file = run_cursor_table(run);
-    struct buffer contents = block_pool_spare(&store->cache->pool);
+    struct buffer contents = block_pool_spare(&store->cache->pool, block_plain_size(raw));
     if (table_block_unpack(file->table, &run->handle, raw, &contents) != TABLE_OK) {
         buffer_deinit(&contents);
         run_cursor_feed_raw(run, raw);

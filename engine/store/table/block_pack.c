@@ -40,7 +40,9 @@ void block_pack(struct block_codec *codec, struct bytes contents,
  * again. */
 static uint8_t *reserve_for_block(struct buffer *contents, size_t size) {
     enum { STEP = 64 };
-    if (contents->size == 0 && contents->capacity < size)
+    if (contents->size == 0 && contents->capacity >= size && size > 0)
+        return contents->data;
+    if (contents->size == 0)
         buffer_deinit(contents);
     return buffer_reserve_exactly(contents, (size + STEP - 1) / STEP * STEP);
 }
@@ -61,6 +63,13 @@ static enum table_status append_decompressed(struct block_codec *codec,
         return TABLE_CORRUPT;
     contents->size += plain_size;
     return TABLE_OK;
+}
+
+size_t block_plain_size(struct bytes raw) {
+    if (raw.size < BLOCK_PLAIN_SIZE_BYTES + BLOCK_TRAILER_SIZE)
+        return 0;
+    size_t size = raw.size - BLOCK_TRAILER_SIZE;
+    return raw.data[size] == COMPRESSION_NONE ? size : load_u32(raw.data);
 }
 
 enum table_status block_unpack(struct block_codec *codec, struct bytes raw,

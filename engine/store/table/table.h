@@ -203,10 +203,12 @@ void table_block_range(const struct table *table, const struct table_window *win
  * `contents`. */
 MUST_USE enum table_status block_unpack(struct block_codec *codec, struct bytes raw,
                                         struct buffer *contents);
-/* The same for a block of an open table, and `raw` must be the very block that the index names: a
- * sound block that a disk wrote to the wrong place, or kept from an older life of the file, is
- * corrupt too. The contents of a partition of the index come in the shape of table_index.h, those
- * of a filter partition checked. */
+/* What block_unpack() will append, unless it finds the block corrupt. */
+size_t block_plain_size(struct bytes raw);
+/* Like block_unpack() for a block of an open table, and `raw` must be the very block that the index
+ * names: a sound block that a disk wrote to the wrong place, or kept from an older life of the
+ * file, is corrupt too. The contents of a partition of the index come in the shape of
+ * table_index.h, those of a filter partition checked. */
 MUST_USE enum table_status table_block_unpack(const struct table *table,
                                               const struct block_handle *handle, struct bytes raw,
                                               struct buffer *contents);
