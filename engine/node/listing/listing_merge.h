@@ -16,8 +16,8 @@
 #define DUNLIN_NODE_LISTING_MERGE_H
 
 #include "engine/base/list.h"
-#include "engine/node/listing/key_page.h"
 #include "engine/node/core/key_class.h"
+#include "engine/node/listing/key_page.h"
 #include "engine/node/replica/replica.h"
 
 struct listing_merge {

@@ -57,7 +57,7 @@ static void name_key(const struct history *history, struct violation *violation)
     struct buffer name = {0};
     history_key_text(history, violation->key.id, &name);
     (void)snprintf(violation->key_name, sizeof violation->key_name, "%.*s", (int)name.size,
-             (const char *)name.data);
+                   (const char *)name.data);
     buffer_deinit(&name);
 }
 
@@ -132,4 +132,3 @@ bool history_admit(struct history *history, uint32_t key, const struct id_set *i
     }
     return true;
 }
-

@@ -174,4 +174,3 @@ struct keyspace_config promises_least_keyspace(const struct history *history, ui
     buffer_deinit(&name);
     return keyspace;
 }
-

@@ -30,9 +30,9 @@ struct key_fate {
     uint32_t unrepaired;
     bool has_lost;
     uint64_t misplaced_at; /* when a node last stored a misplaced write */
-    struct span lacked; /* from its first loss to its last repair */
-    bool is_followed;   /* the ledger has told of it */
-    uint64_t buried_at; /* when its last tombstone was minted */
+    struct span lacked;    /* from its first loss to its last repair */
+    bool is_followed;      /* the ledger has told of it */
+    uint64_t buried_at;    /* when its last tombstone was minted */
 };
 
 struct truth_copies {

@@ -82,9 +82,10 @@ static bool work_until_interrupted(void *context, uint64_t job, struct child *ch
     (void)child;
     if (job == 2)
         kill(getppid(), SIGTERM);
-    while (job != 1)
+    if (job == 1)
+        return true;
+    for (;;)
         pause();
-    return true;
 }
 
 static bool note_job(void *context, const struct job_end *end) {

@@ -61,7 +61,7 @@ struct answered_command {
 struct command_stats {
     LIST_OF(struct command_row) rows; /* by the command's place */
     struct command_row other;         /* unknown commands; its `stat` has the refused ones, too */
-    struct error_counts errors; /* of all commands */
+    struct error_counts errors;       /* of all commands */
     /* The first `answered_count` wait; the others keep their buffers for later ones. */
     LIST_OF(struct answered_command) answered;
     uint32_t answered_count;

@@ -12,7 +12,7 @@ struct clients {
     struct users users;
     struct logins logins;
     struct command_stats stats;
-    const struct host_report *report;    /* of the step that is under way */
+    const struct host_report *report; /* of the step that is under way */
     struct strangers strangers;
     struct admission_queue admission;
     struct deadline timer;               /* when to look for those who stand still */

@@ -29,10 +29,10 @@ struct transaction_key {
 };
 
 struct transaction {
-    bool is_aborted;      /* a command was refused: nothing is kept, and EXEC does nothing */
-    bool follows_watch;   /* which was refused */
-    bool selects;         /* SELECT 0 is among its commands */
-    struct buffer queued; /* of each command: its row, how many words, and the words */
+    bool is_aborted;             /* a command was refused: nothing is kept, and EXEC does nothing */
+    bool follows_watch;          /* which was refused */
+    bool selects;                /* SELECT 0 is among its commands */
+    struct buffer queued;        /* of each command: its row, how many words, and the words */
     const struct command *table; /* whose rows these are */
     uint32_t command_count, word_count;
     uint32_t key_words; /* keys that the commands name, with repetitions */
