@@ -62,16 +62,18 @@ static void take_write(struct node *node, struct node_link *sender,
         refuse(node, link, message, PEER_WRITE_REPLY, PEER_OTHER_MAP);
         return;
     }
-    bool wanted = is_hint ? target_is_valid(node, message) : node_owns(node, message->key);
+    struct placement place = placement_of(node, message->key);
+    bool wanted = is_hint ? target_is_valid(node, message) : place.self_is_owner;
     if (!wanted || message->payload.size == 0) {
         refuse(node, link, message, PEER_WRITE_REPLY, PEER_REFUSED);
         return;
     }
     if (!is_hint && (message->flags & PEER_FLAG_PASS_ON) != 0)
-        relay_pass_on(node, link->member, message);
+        relay_pass_on(node, link->member, message, &place);
     peer_hear_dot(node, link->member, message->dot);
     struct replica_write write = {
         .key = message->key,
+        .place = &place,
         .object = message->payload,
         .target = is_hint ? message->member : 0,
         .dot = message->dot,
@@ -91,13 +93,15 @@ static void take_read(struct node *node, struct node_link *link,
         refuse(node, link, message, PEER_READ_REPLY, PEER_OTHER_MAP);
         return;
     }
-    bool held = is_hint ? target_is_valid(node, message) : node_owns(node, message->key);
+    struct placement place = placement_of(node, message->key);
+    bool held = is_hint ? target_is_valid(node, message) : place.self_is_owner;
     if (!held) {
         refuse(node, link, message, PEER_READ_REPLY, PEER_REFUSED);
         return;
     }
     struct replica_read read = {
         .key = message->key,
+        .place = &place,
         .target = is_hint ? message->member : 0,
         .any_size = (message->flags & PEER_FLAG_ANY_SIZE) != 0,
         .timestamp_only = (message->flags & PEER_FLAG_TIMESTAMP) != 0,

@@ -188,6 +188,7 @@ static void take_owners(struct node *node, const struct map_contents *map) {
     build_ring(node, map, indexes);
     take_keyspaces(node, map);
     take_moves(node, map, indexes);
+    placement_changed(node);
     if (node->history == NULL)
         node->history = memory_allocate_zeroed(map->partition_count, sizeof *node->history);
     for (uint32_t i = 0; i < map->partition_count; i++)

@@ -13,6 +13,7 @@ void coordinator_init(struct node *node) {
 void coordinator_deinit(struct node *node) {
     admission_deinit(&node->coordinator->admission);
     request_pool_deinit(&node->coordinator->requests);
+    route_cache_deinit(&node->coordinator->routes);
     memory_release(node->coordinator->members);
 }
 
@@ -26,8 +27,8 @@ void coordinator_add_member(struct node *node, uint32_t member) {
 
 /* --- how requests begin ----------------------------------------------------------------------- */
 
-struct refusal coordinator_plan(const struct node *node, const struct operation *operation,
-                                struct quorum *quorum) {
+struct refusal coordinator_plan(struct node *node, const struct operation *operation,
+                                const struct quorum **planned) {
     struct update_summary summary = {0};
     if (operation->kind == OPERATION_UPDATE && !update_summarize(operation->value, &summary))
         return (struct refusal){OPERATION_REFUSED, "the update is malformed"};
@@ -35,28 +36,30 @@ struct refusal coordinator_plan(const struct node *node, const struct operation 
         return (struct refusal){OPERATION_REFUSED, "the key is too long"};
     if (operation->kind == OPERATION_PUT && operation->value.size > node->config.value_bytes_max)
         return (struct refusal){OPERATION_REFUSED, "the value is too long"};
-    struct placement place = placement_in(node, keyspace_of(node, operation->key),
-                                          partition_of_key(node, operation->key));
     struct wished_quorums wished = {operation->r,  operation->w,  operation->dw,
                                     operation->pr, operation->pw, summary.may_replace};
-    if (!route_plan(node, &place, &wished, quorum))
+    const struct quorum *quorum = *planned =
+        route_cache_plan(&node->coordinator->routes, node, keyspace_of(node, operation->key),
+                         partition_of_key(node, operation->key), &wished);
+    if (quorum == NULL)
         return (struct refusal){OPERATION_REFUSED,
                                 "a quorum is greater than the number of replicas"};
     if (quorum->r == 0 || quorum->w == 0)
         return (struct refusal){OPERATION_REFUSED, "R and W must be at least 1"};
-    if (first_placement_is_open(node, &place))
+    if (first_placement_is_open(node, quorum->keyspace, quorum->partition))
         return (struct refusal){OPERATION_UNAVAILABLE,
                                 "this node is new, and knows the owners of this key only once "
                                 "all members have met"};
     return (struct refusal){OPERATION_OK, NULL};
 }
 
-bool coordinator_prepare(struct node *node, const struct operation *operation,
-                         struct quorum *quorum) {
-    struct refusal refusal = coordinator_plan(node, operation, quorum);
-    if (refusal.status != OPERATION_OK)
-        operation_fail(node, operation, refusal.status, refusal.reason);
-    return refusal.status == OPERATION_OK;
+const struct quorum *coordinator_prepare(struct node *node, const struct operation *operation) {
+    const struct quorum *quorum = NULL;
+    struct refusal refusal = coordinator_plan(node, operation, &quorum);
+    if (refusal.status == OPERATION_OK)
+        return quorum;
+    operation_fail(node, operation, refusal.status, refusal.reason);
+    return NULL;
 }
 
 static struct request *acquire(struct node *node, enum request_kind kind,
@@ -66,7 +69,7 @@ static struct request *acquire(struct node *node, enum request_kind kind,
     if (request == NULL)
         return NULL;
     if (request_has_quorum(request)) {
-        request->round.quorum = *quorum;
+        quorum_copy(&request->round.quorum, quorum);
         quorum_round_reset(&request->round, ROUND_NONE);
     }
     request->from_peer = from_peer;
@@ -98,8 +101,8 @@ static const char *reason_to_come_back(const struct node *node, const struct ope
 
 struct request *coordinator_accept_write(struct node *node, enum request_kind kind,
                                          const struct operation *operation) {
-    struct quorum quorum;
-    if (!coordinator_prepare(node, operation, &quorum))
+    const struct quorum *quorum = coordinator_prepare(node, operation);
+    if (quorum == NULL)
         return NULL;
     const char *reason = reason_to_come_back(node, operation);
     if (reason != NULL) {
@@ -107,7 +110,7 @@ struct request *coordinator_accept_write(struct node *node, enum request_kind ki
         operation_fail(node, operation, OPERATION_BUSY, reason);
         return NULL;
     }
-    struct request *request = coordinator_accept(node, kind, operation, &quorum);
+    struct request *request = coordinator_accept(node, kind, operation, quorum);
     if (request != NULL)
         request_start_timer(node, request, node->config.request_timeout);
     return request;

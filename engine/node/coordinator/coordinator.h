@@ -21,6 +21,7 @@
 #include "engine/node/coordinator/relay.h"
 #include "engine/node/coordinator/relink.h"
 #include "engine/node/coordinator/request.h"
+#include "engine/node/coordinator/route_cache.h"
 #include "engine/node/coordinator/standstill.h"
 
 struct replica_answer;
@@ -40,6 +41,7 @@ struct coordinator_member {
 
 struct coordinator {
     struct request_pool requests;
+    struct route_cache routes;
     struct admission admission;
     struct standstill standstill;
     struct coordinator_member *members;

@@ -102,5 +102,6 @@ void coordinator_check(const struct node *node) {
     CHECK(counted.tail_bytes == node->budget.tails && counted.asked_bytes == node->budget.asked);
     check_tail(pool);
     check_free(pool, counted.free);
+    route_cache_check(&node->coordinator->routes, node);
     admission_check(node);
 }

@@ -46,25 +46,25 @@ void coordinator_get_judge(struct node *node, struct request *request) {
 }
 
 void coordinator_get(struct node *node, const struct operation *operation) {
-    struct quorum quorum;
-    if (!coordinator_prepare(node, operation, &quorum))
+    const struct quorum *quorum = coordinator_prepare(node, operation);
+    if (quorum == NULL)
         return;
-    if (route_reads_alone(node, &quorum)) {
+    if (route_reads_alone(node, quorum)) {
         MARK(node, READ_ANSWERED, .key = operation->key,
              .other = (uint64_t)operation->pr << 8 | operation->r);
         node->figures.reads++;
-        coordinator_local_read(node, operation, &quorum);
+        coordinator_local_read(node, operation, quorum);
         return;
     }
-    const char *obstacle = route_read_obstacle(node, &quorum, (struct instant){0});
+    const char *obstacle = route_read_obstacle(node, quorum, (struct instant){0});
     if (obstacle != NULL) {
         MARK(node, READ_UNAVAILABLE);
         node->figures.reads_failed++;
         operation_fail(node, operation, OPERATION_UNAVAILABLE,
-                       route_why_unavailable(node, quorum.partition, obstacle));
+                       route_why_unavailable(node, quorum->partition, obstacle));
         return;
     }
-    struct request *request = coordinator_accept(node, REQUEST_GET, operation, &quorum);
+    struct request *request = coordinator_accept(node, REQUEST_GET, operation, quorum);
     if (request == NULL)
         return;
     request_start_timer(node, request, node->config.request_timeout);

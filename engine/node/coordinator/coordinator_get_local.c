@@ -25,10 +25,10 @@ void coordinator_get_complete(struct node *node, struct link_id link, uint64_t t
 
 /* One read of this node's own data; false when it waits for a block, or for the log. */
 static bool answer_locally(struct node *node, const struct operation *operation,
-                           const struct request *request) {
+                           const struct request *request, uint16_t partition) {
     uint64_t waiter = request->number;
     struct bytes key = operation->key;
-    struct placement place = placement_of(node, key);
+    struct placement place = placement_within(node, partition, key);
     bool is_strict = request->local.must_hold && place.keyspace->config.strict;
     if (replica_is_unwritten(node, place.leaf, waiter) ||
         (is_strict && replica_waits_to_keep(node, &place, waiter)))
@@ -61,7 +61,7 @@ void coordinator_local_read(struct node *node, const struct operation *operation
     if (request == NULL)
         return;
     request->local = (struct local_state){quorum->wished, operation->kind == OPERATION_GET};
-    if (answer_locally(node, operation, request)) {
+    if (answer_locally(node, operation, request, quorum->partition)) {
         request_release(node, request);
         return;
     }
@@ -79,12 +79,12 @@ void coordinator_local_wake(struct node *node, struct request *request) {
     }
     /* Answering may begin other requests, and the key must outlive that: release it last. */
     struct operation operation = request_operation(request);
-    if (answer_locally(node, &operation, request))
+    if (answer_locally(node, &operation, request, place.partition))
         request_release(node, request);
 }
 
 void coordinator_local(struct node *node, const struct operation *operation) {
-    struct quorum quorum;
-    if (coordinator_prepare(node, operation, &quorum))
-        coordinator_local_read(node, operation, &quorum);
+    const struct quorum *quorum = coordinator_prepare(node, operation);
+    if (quorum != NULL)
+        coordinator_local_read(node, operation, quorum);
 }

@@ -8,7 +8,7 @@
  *     rounds    read_round.c           write_query.c, coordinator_hand.c, write_round.c
  *               read_repair.c          write_order.c: which timestamp a put gets
  *     request   request.h              admission.h
- *     quorums   route.h                quorum_round.h, quorum.h
+ *     quorums   route_cache.h, route.h, quorum_round.h, quorum.h
  *
  * After a call that takes a node and a request, the request may be gone. A function of a round that
  * returns "news" returns true when the request is still there, and must be judged.
@@ -30,14 +30,19 @@ struct refusal {
 
 #define OWNERS_HAVE_OTHER_MAP "the owners of the key go by another map"
 
+/* Of the key of a request that has a quorum, by the present map. */
+static inline struct placement request_placement(const struct node *node,
+                                                 const struct request *request) {
+    return placement_within(node, request->round.quorum.partition, buffer_bytes(&request->key));
+}
+
 /* --- coordinator.c */
 
-/* Examines the operation, and works out its quorum. */
-MUST_USE struct refusal coordinator_plan(const struct node *node, const struct operation *operation,
-                                         struct quorum *quorum);
-/* The same for a session; false when that has been refused. */
-MUST_USE bool coordinator_prepare(struct node *node, const struct operation *operation,
-                                  struct quorum *quorum);
+/* Examines the operation, and finds its quorum. That is valid until another one is planned. */
+MUST_USE struct refusal coordinator_plan(struct node *node, const struct operation *operation,
+                                         const struct quorum **planned);
+/* The same for a session; null when that has been refused. */
+const struct quorum *coordinator_prepare(struct node *node, const struct operation *operation);
 /* Null when the session has been refused. */
 struct request *coordinator_accept(struct node *node, enum request_kind kind,
                                    const struct operation *operation, const struct quorum *quorum);

@@ -126,16 +126,16 @@ void coordinator_put_for_peer(struct node *node, struct link_id link,
                               const struct peer_message *message) {
     struct operation operation;
     struct version_vector context;
-    struct quorum quorum;
+    const struct quorum *quorum = NULL;
     if (!operation_of_message(link, message, &operation, &context) ||
         coordinator_plan(node, &operation, &quorum).status != OPERATION_OK ||
-        !quorum.self_is_owner) {
+        !quorum->self_is_owner) {
         MARK(node, FORWARD_MISDIRECTED);
         /* By the map that the other node knows, the quorum may fit, or this node own the key. */
         refuse_peer(node, link, message, message->map > node->map ? PEER_OTHER_MAP : PEER_REFUSED);
         return;
     }
-    struct request *request = coordinator_accept_for_peer(node, REQUEST_PUT, &operation, &quorum,
+    struct request *request = coordinator_accept_for_peer(node, REQUEST_PUT, &operation, quorum,
                                                           message->quorum.timeout_milliseconds);
     if (request == NULL) {
         refuse_peer(node, link, message, PEER_BUSY);

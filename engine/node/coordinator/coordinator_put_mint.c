@@ -35,8 +35,10 @@ static void refuse_below_floor(struct node *node, struct request *request, struc
 
 static void mint_here(struct node *node, struct request *request, struct bytes value,
                       const struct version_vector *context) {
+    struct placement place = request_placement(node, request);
     struct replica_mint mint = {
         .key = buffer_bytes(&request->key),
+        .place = &place,
         .value = value,
         .deadline = request->put.deadline,
         .context = context,

@@ -236,6 +236,24 @@ void quorum_check(const struct quorum *quorum) {
     CHECK(quorum->centres.count > 0 || !quorum->centres.reads_own);
 }
 
+static bool sides_equal(struct side_quorum left, struct side_quorum right) {
+    return left.owners == right.owners && left.w == right.w;
+}
+
+bool quorum_equal(const struct quorum *left, const struct quorum *right) {
+    return left->keyspace == right->keyspace && left->partition == right->partition &&
+           left->list_size == right->list_size &&
+           memcmp(left->list, right->list, left->list_size * sizeof *left->list) == 0 &&
+           left->n == right->n && left->r == right->r && left->w == right->w &&
+           left->dw == right->dw && left->pr == right->pr && left->pw == right->pw &&
+           memcmp(&left->wished, &right->wished, sizeof left->wished) == 0 &&
+           left->self_is_owner == right->self_is_owner &&
+           left->self_is_reader == right->self_is_reader && left->readers == right->readers &&
+           left->left_out == right->left_out && sides_equal(left->sides[0], right->sides[0]) &&
+           sides_equal(left->sides[1], right->sides[1]) &&
+           memcmp(&left->centres, &right->centres, sizeof left->centres) == 0;
+}
+
 /* --- which replicas --------------------------------------------------------------------------- */
 
 uint32_t quorum_places_of(const struct quorum *quorum, uint32_t member) {

@@ -84,7 +84,7 @@ struct quorum {
     uint16_t readers;            /* the owners that answer reads, and mint if they can */
     uint16_t left_out;           /* those of the first n that count as no replicas */
     struct side_quorum sides[2]; /* of the owners before, and of the next ones */
-    struct centre_quorums centres;
+    struct centre_quorums centres; /* last; all zero if its count is */
 };
 
 /* False when a wish is greater than the number of replicas. */
@@ -93,6 +93,14 @@ MUST_USE bool quorum_plan(struct quorum *quorum, const struct quorum_site *site,
 /* For a write that is under way and no longer fits: it waits for all owners instead. */
 void quorum_shrink(struct quorum *quorum);
 void quorum_check(const struct quorum *quorum);
+bool quorum_equal(const struct quorum *left, const struct quorum *right);
+
+/* `to` is zero or another plan. Most keyspaces name no data centres, and pay nothing for them. */
+static inline void quorum_copy(struct quorum *to, const struct quorum *from) {
+    memcpy(to, from, offsetof(struct quorum, centres));
+    if (from->centres.count > 0 || to->centres.count > 0)
+        to->centres = from->centres;
+}
 
 /* --- sets of places */
 

@@ -37,7 +37,7 @@ static bool reaches_quorums(struct node *node, const struct keyspace *keyspace,
     struct quorum quorum;
     bool fits = route_plan(node, &place, &QUORUMS_OF_KEYSPACE, &quorum);
     CHECK(fits);
-    return !first_placement_is_open(node, &place) && can_read(node, &quorum) &&
+    return !first_placement_is_open(node, keyspace, partition) && can_read(node, &quorum) &&
            can_write(node, &quorum);
 }
 

@@ -48,7 +48,9 @@ static bool ask_self(struct node *node, struct request *request) {
     struct round_slot *slot = quorum_round_asked_slot(&request->round, node->self);
     if (slot == NULL)
         return false;
+    struct placement place = request_placement(node, request);
     struct replica_read read = {.key = buffer_bytes(&request->key),
+                                .place = &place,
                                 .target = hint_target(node, &request->round, slot),
                                 .origin = {.kind = ORIGIN_REQUEST, .number = request->number}};
     struct replica_answer answer = replica_read(node, &read);

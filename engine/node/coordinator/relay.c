@@ -29,14 +29,14 @@ uint32_t relay_place(const struct node *node, const struct quorum *quorum, uint3
     return knows_owners(node, quorum->list[first], quorum->partition) ? first : place;
 }
 
-void relay_pass_on(struct node *node, uint32_t from, const struct peer_message *message) {
+void relay_pass_on(struct node *node, uint32_t from, const struct peer_message *message,
+                   const struct placement *place) {
     MARK(node, WRITE_RELAYED);
-    struct placement place = placement_of(node, message->key);
     struct peer_message passed = *message;
     passed.flags = (message->flags & ~(uint32_t)PEER_FLAG_PASS_ON) | PEER_FLAG_PASSED;
     passed.member = node->member_ids[from];
-    for (uint32_t i = 0; i < place.n; i++) {
-        uint32_t member = place.list[i];
+    for (uint32_t i = 0; i < place->n; i++) {
+        uint32_t member = place->list[i];
         if (!is_self(node, member) && member != from && relay_is_near(node, member) &&
             !node->members[member].only_coordinates && peer_is_usable(node, member))
             (void)peer_send(node, member, &passed);

@@ -15,6 +15,7 @@
 
 struct node;
 struct node_link;
+struct placement;
 struct quorum;
 
 /* Whether the member is in this node's data centre. */
@@ -25,7 +26,8 @@ bool relay_is_near(const struct node *node, uint32_t member);
 uint32_t relay_place(const struct node *node, const struct quorum *quorum, uint32_t place,
                      uint32_t usable);
 /* The write came with PEER_FLAG_PASS_ON. */
-void relay_pass_on(struct node *node, uint32_t from, const struct peer_message *message);
+void relay_pass_on(struct node *node, uint32_t from, const struct peer_message *message,
+                   const struct placement *place);
 /* The link on which a write is answered: that of the node that coordinates it, which need not be
  * the one that sent it. Null when it has none here. */
 struct node_link *relay_asker(const struct node *node, struct node_link *link,

@@ -156,12 +156,12 @@ void coordinator_update_for_peer(struct node *node, struct link_id link,
         .pw = QUORUM_DEFAULT,
         .room = message->digest < PEER_FRAME_MAX ? message->digest : PEER_FRAME_MAX,
     };
-    struct quorum quorum;
+    const struct quorum *quorum = NULL;
     if (coordinator_plan(node, &operation, &quorum).status != OPERATION_OK) {
         refuse_peer(node, link, message, PEER_UNAVAILABLE, "the replica cannot take the update");
         return;
     }
-    struct request *request = coordinator_accept_for_peer(node, REQUEST_UPDATE, &operation, &quorum,
+    struct request *request = coordinator_accept_for_peer(node, REQUEST_UPDATE, &operation, quorum,
                                                           message->quorum.timeout_milliseconds);
     if (request == NULL)
         refuse_peer(node, link, message, PEER_BUSY, "the replica is overloaded, or stood still");

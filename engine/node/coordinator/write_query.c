@@ -82,7 +82,9 @@ bool write_query_take(struct node *node, struct request *request, uint32_t membe
 
 /* True when its answer is enough, as with R = 1. */
 static bool ask_self(struct node *node, struct request *request) {
+    struct placement place = request_placement(node, request);
     struct replica_read read = {.key = buffer_bytes(&request->key),
+                                .place = &place,
                                 .timestamp_only = true,
                                 .origin = {.kind = ORIGIN_REQUEST, .number = request->number}};
     struct replica_answer answer = replica_read(node, &read);

@@ -150,6 +150,7 @@ struct node {
     uint64_t map_filed;   /* of the one since which keys have their present classes; else 0 */
     struct layout layout; /* what all this is computed from */
     uint64_t layout_digest;
+    uint64_t placement_changes; /* placement_changed() */
 
     enum node_phase phase;
     bool takes_clients; /* opening.h */
@@ -207,6 +208,11 @@ static inline void module_wake(struct node *node, enum module module) {
 static inline struct membership *membership_to_change(struct node *node) {
     module_wake(node, MODULE_GOSSIP);
     return (struct membership *)node->membership;
+}
+
+/* For whoever changes the ring, the moves or the keyspaces: what was planned by them is void. */
+static inline void placement_changed(struct node *node) {
+    node->placement_changes++;
 }
 
 /* The note of this life is to be written anew. */

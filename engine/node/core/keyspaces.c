@@ -85,6 +85,7 @@ void keyspaces_take(struct node *node, const struct keyspace_terms *terms, uint3
         kept[i] = node->keyspaces[i].config;
     node->keyspace_count = node->config.keyspace_count = count;
     node->config.keyspaces = kept;
+    placement_changed(node);
 }
 
 void keyspaces_take_configured(struct node *node, const struct keyspace_config *configs,

@@ -45,45 +45,52 @@ bool member_owns(const struct node *node, uint16_t partition, uint32_t key_class
     return false;
 }
 
+static void find_self(const struct node *node, uint32_t readers, struct placement *place) {
+    uint32_t own_place = 0;
+    while (own_place < place->n && !is_self(node, place->list[own_place]))
+        own_place++;
+    place->self_is_owner = own_place < place->n;
+    place->self_is_reader = place->self_is_owner && own_place < readers;
+}
+
 struct placement placement_in(const struct node *node, const struct keyspace *keyspace,
                               uint16_t partition) {
-    struct preference preference = preference_of(node, partition, keyspace->key_class);
     const struct moving_list *moving =
         moving_list_of(&node->moving, partition, keyspace->key_class);
-    uint8_t n = (uint8_t)preference.owners;
-    uint32_t own_place = 0;
-    while (own_place < n && !is_self(node, preference.list[own_place]))
-        own_place++;
-    bool is_owner = own_place < n;
-    uint16_t all = (uint16_t)((1u << n) - 1);
-    return (struct placement){
-        .keyspace = keyspace,
-        .list = preference.list,
-        .list_size = preference.size,
-        .partition = partition,
-        .n = n,
-        .before = moving == NULL ? n : moving->before,
-        .after = moving == NULL ? n : moving->after,
-        .was = moving == NULL ? all : moving->was,
-        .will = moving == NULL ? all : moving->will,
-        .replicas = moving == NULL                       ? n
-                    : node->moving.phase == MOVING_JOINT ? moving->after
-                                                         : moving->before,
-        .self_is_owner = is_owner,
-        .self_is_reader = is_owner && (moving == NULL || own_place < moving->readers),
-    };
+    struct placement place = {.keyspace = keyspace, .partition = partition};
+    if (moving == NULL) {
+        place.list = ring_preference(&node->ring, partition);
+        place.list_size = node->ring.list_size;
+        place.n = node->classes[keyspace->key_class].before;
+        place.before = place.after = place.replicas = place.n;
+        place.was = place.will = (uint16_t)((1u << place.n) - 1);
+    } else {
+        place.list = moving->members;
+        place.list_size = moving->size;
+        place.n = moving->owners;
+        place.before = moving->before;
+        place.after = moving->after;
+        place.replicas = node->moving.phase == MOVING_JOINT ? moving->after : moving->before;
+        place.was = moving->was;
+        place.will = moving->will;
+    }
+    find_self(node, moving == NULL ? place.n : moving->readers, &place);
+    return place;
 }
 
 uint16_t partition_of_key(const struct node *node, struct bytes key) {
     return partition_of_slot(slot_of_key(key), node->config.partition_count);
 }
 
-struct placement placement_of(const struct node *node, struct bytes key) {
-    struct placement place =
-        placement_in(node, keyspace_of(node, key), partition_of_key(node, key));
+struct placement placement_within(const struct node *node, uint16_t partition, struct bytes key) {
+    struct placement place = placement_in(node, keyspace_of(node, key), partition);
     place.hash = hash64(key);
     place.leaf = merkle_leaf_of_hash(place.hash);
     return place;
+}
+
+struct placement placement_of(const struct node *node, struct bytes key) {
+    return placement_within(node, partition_of_key(node, key), key);
 }
 
 uint32_t tally_of(const struct node *node, const struct placement *place) {

@@ -41,9 +41,17 @@ struct placement {
 const struct keyspace *keyspace_of(const struct node *node, struct bytes key);
 uint16_t partition_of_key(const struct node *node, struct bytes key);
 struct placement placement_of(const struct node *node, struct bytes key);
+/* The same where the key's partition is known. */
+struct placement placement_within(const struct node *node, uint16_t partition, struct bytes key);
 /* The same for the keys of one keyspace in a partition; without hash and leaf. */
 struct placement placement_in(const struct node *node, const struct keyspace *keyspace,
                               uint16_t partition);
+
+/* A caller that has placed the key hands that down. If it has not, `known` is null. */
+static inline struct placement placement_unless_known(const struct node *node, struct bytes key,
+                                                      const struct placement *known) {
+    return known != NULL ? *known : placement_of(node, key);
+}
 
 /* Members by index: the owners first, then those that may stand in for them. */
 struct preference {

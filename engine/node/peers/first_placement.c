@@ -16,6 +16,7 @@ void first_placement_use(struct node *node, bool is_balanced, enum placement_cer
     if (is_balanced != node->layout.is_balanced) {
         node->layout.is_balanced = is_balanced;
         layout_build_ring(&node->layout, &node->ring);
+        placement_changed(node);
         node->layout_digest = layout_digest(&node->layout);
     }
     first_placement_deinit(first);
@@ -68,16 +69,17 @@ bool first_placement_hear(struct node *node, uint64_t digest, struct reader *fro
     return is_other;
 }
 
-bool first_placement_is_open(const struct node *node, const struct placement *place) {
+bool first_placement_is_open(const struct node *node, const struct keyspace *keyspace,
+                             uint16_t partition) {
     const struct first_placement *first = first_of(node);
     struct store_damage damage;
     /* Only in a sound store do keys without a layout prove the ring of release 0.1. */
     if (first->certainty == PLACEMENT_CERTAIN || (first->certainty == PLACEMENT_GUESSED_FROM_DATA &&
                                                   !store_next_damage(node->store, 0, &damage)))
         return false;
-    const uint16_t *other = ring_preference(&first->other_ring, place->partition);
-    for (uint32_t i = 0; i < place->n; i++) {
-        if (!member_owns(node, place->partition, place->keyspace->key_class, other[i]))
+    const uint16_t *other = ring_preference(&first->other_ring, partition);
+    for (uint32_t i = 0; i < preference_of(node, partition, keyspace->key_class).owners; i++) {
+        if (!member_owns(node, partition, keyspace->key_class, other[i]))
             return true;
     }
     return false;

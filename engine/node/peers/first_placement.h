@@ -47,7 +47,8 @@ void first_placement_encode(const struct node *node, struct buffer *to);
 /* Takes that of a member whose layout has this digest. True when the two differ only in that one
  * has guessed wrong: it follows the other, and the next handshake succeeds. */
 MUST_USE bool first_placement_hear(struct node *node, uint64_t digest, struct reader *from);
-/* Whether the key may have other owners soon, and must not be served yet. */
-bool first_placement_is_open(const struct node *node, const struct placement *place);
+/* Whether these keys may have other owners soon, and must not be served yet. */
+bool first_placement_is_open(const struct node *node, const struct keyspace *keyspace,
+                             uint16_t partition);
 
 #endif

@@ -380,8 +380,9 @@ enum attempt merge_write(struct node *node, const struct replica_write *write, u
         return ATTEMPT_ANSWERED;
     }
     struct object received;
-    struct merge merge = {
-        .write = write, .received = &received, .place = placement_of(node, write->key)};
+    struct merge merge = {.write = write,
+                          .received = &received,
+                          .place = placement_unless_known(node, write->key, write->place)};
     if (write->origin.kind == ORIGIN_SYNC && replica_is_unwritten(node, merge.place.leaf, waiter))
         return ATTEMPT_NEEDS_BLOCK;
     store_tally_prefetch(node->store, tally_of(node, &merge.place));

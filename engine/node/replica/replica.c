@@ -154,7 +154,7 @@ static enum attempt attempt_read(struct node *node, const struct replica_read *r
                                  uint64_t waiter, struct replica_answer *answer) {
     if (read->any_size && !peer_takes_large(node, read->origin.link))
         return ATTEMPT_NEEDS_LINK;
-    struct placement place = placement_of(node, read->key);
+    struct placement place = placement_unless_known(node, read->key, read->place);
     /* What is held on behalf of others is never all that there is. */
     struct timestamp known = {0};
     if (read->target == 0)
@@ -214,7 +214,8 @@ static bool is_put_off(const struct node *node, const struct replica_write *writ
 /* The partition was dropped while the write waited, or the read that it repairs. Nothing would
  * remove this copy again. */
 static bool has_moved_away(const struct node *node, const struct replica_write *write) {
-    return write->target == 0 && !placement_of(node, write->key).self_is_owner;
+    return write->target == 0 &&
+           !placement_unless_known(node, write->key, write->place).self_is_owner;
 }
 
 struct replica_answer replica_write(struct node *node, const struct replica_write *write) {

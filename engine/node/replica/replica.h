@@ -69,6 +69,7 @@ struct origin {
 /* Merge an object into what is held under the key. */
 struct replica_write {
     struct bytes key;
+    const struct placement *place; /* of the key; null: not known yet */
     struct bytes object; /* encoded */
     uint64_t target;     /* not 0: keep it as a hint for this member id */
     bool changes_hands; /* a hint that has been kept for another one: there is always room for it */
@@ -78,6 +79,7 @@ struct replica_write {
 
 struct replica_read {
     struct bytes key;
+    const struct placement *place; /* of the key; null: not known yet */
     uint64_t target; /* not 0: what is held on behalf of this member id */
     bool any_size;
     bool timestamp_only; /* the answer has no object, and its greatest timestamp as `known` */
@@ -100,6 +102,7 @@ struct replica_answer {
 /* A put by a client. */
 struct replica_mint {
     struct bytes key;
+    const struct placement *place; /* of the key; null: not known yet */
     struct bytes value;
     const struct version_vector *context; /* null exactly when blind */
     uint64_t deadline;

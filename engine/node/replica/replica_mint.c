@@ -217,7 +217,7 @@ static enum mint_outcome mint_with_context(struct node *node, struct replica_min
 }
 
 enum mint_outcome replica_mint(struct node *node, struct replica_mint *mint) {
-    struct placement place = placement_of(node, mint->key);
+    struct placement place = placement_unless_known(node, mint->key, mint->place);
     CHECK(mint->blind == (mint->context == NULL));
     struct bytes stored = {0};
     enum mint_outcome outcome = replica_mint_load(node, mint, &place, &stored);
