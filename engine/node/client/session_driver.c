@@ -175,6 +175,14 @@ uint64_t session_wants_bytes(const struct session *session) {
     return budget_is_crowded(node_budget(session->node)) ? BUDGET_CLIENT_BYTES : SESSION_READ_BYTES;
 }
 
+/* The replies to a pipeline mostly go straight to the link, and change nothing that the budget
+ * counts. The session is counted when the last one has come. */
+static bool only_awaits_replies(const struct session *session) {
+    return reply_queue_count(&session->queue) > 0 && input_left(session) == 0 &&
+           !session_has_larges(session) && session->output_unsent <= BUDGET_SEND_TOLD &&
+           (session->output_stored | session->gathered | session->counted_replies) == 0;
+}
+
 void session_complete(struct session *session, uint64_t tag,
                       const struct operation_result *result) {
     if (session->phase == SESSION_CLOSED)
@@ -190,6 +198,10 @@ void session_complete(struct session *session, uint64_t tag,
     session->is_running = is_inner;
     if (is_inner)
         return;
+    if (only_awaits_replies(session)) {
+        session->owes_since = node_now(session->node);
+        return;
+    }
     run_buffered(session);
     go_on(session);
 }

@@ -231,6 +231,50 @@ static enum resp_status parse_array(struct resp_parser *parser, const struct res
     }
 }
 
+/* --- requests that have arrived whole --------------------------------------------------------- */
+
+static bool is_line_end(const uint8_t *at) {
+    return memcmp(at, "\r\n", TERMINATOR_BYTES) == 0;
+}
+
+/* Reads "<mark><number>\r\n", where at least as many bytes follow as the line end of a bulk string
+ * has. Null for anything else, and for a number of many digits. */
+static inline const uint8_t *take_short_line(const uint8_t *at, const uint8_t *end, uint8_t mark,
+                                             size_t *number) {
+    enum { LEAST = sizeof "$0\r\n\r\n" - 1, NUMBER_MAX = 1 << 20 };
+    if (end - at < LEAST || at[0] != mark || (*number = at[1] - (size_t)'0') > 9)
+        return NULL;
+    const uint8_t *last = end - 2 * TERMINATOR_BYTES;
+    for (at += 2; !is_line_end(at); at++) {
+        size_t digit = *at - (size_t)'0';
+        if (digit > 9 || at == last || *number > NUMBER_MAX)
+            return NULL;
+        *number = *number * 10 + digit;
+    }
+    return at + TERMINATOR_BYTES;
+}
+
+/* Most requests are all there and within every limit, so nothing has to be remembered of them.
+ * Returns the size of such a one, and 0 for any other: parse_array() judges it. */
+static size_t parse_whole(struct resp_parser *parser, const struct resp_limits *limits,
+                          struct bytes input) {
+    size_t most = input.size < limits->request_bytes_max ? input.size : limits->request_bytes_max;
+    size_t count, size;
+    const uint8_t *end = input.data + most, *at = take_short_line(input.data, end, '*', &count);
+    if (at == NULL || count == 0 || count > parser->capacity || count > limits->arguments_max)
+        return 0;
+    for (struct bytes *word = parser->arguments; word < parser->arguments + count; word++) {
+        at = take_short_line(at, end, '$', &size);
+        if (at == NULL || size > limits->ask_bytes ||
+            size + TERMINATOR_BYTES > (size_t)(end - at) || !is_line_end(at + size))
+            return 0;
+        *word = bytes_of(at, size);
+        at += size + TERMINATOR_BYTES;
+    }
+    parser->argument_count = parser->expected = (uint32_t)count;
+    return (size_t)(at - input.data);
+}
+
 enum resp_status resp_parse(struct resp_parser *parser, const struct resp_limits *limits,
                             struct bytes input, size_t *consumed) {
     *consumed = 0;
@@ -240,6 +284,9 @@ enum resp_status resp_parse(struct resp_parser *parser, const struct resp_limits
             return RESP_PARTIAL;
         if (input.data[0] != '*')
             return resp_parse_inline(parser, input, consumed);
+        *consumed = parse_whole(parser, limits, input);
+        if (*consumed > 0)
+            return RESP_COMPLETE;
     }
     return parse_array(parser, limits, input, consumed);
 }

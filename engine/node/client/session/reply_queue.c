@@ -4,6 +4,8 @@
 #include "engine/node/client/session/gather.h"
 #include "engine/node/client/session/transaction.h"
 
+enum { COUNTERS_PER_SLOT = 8 };
+
 void reply_queue_init(struct reply_queue *queue, uint32_t slots_max) {
     CHECK(slots_max > 0);
     queue->slots_max = slots_max < REPLY_SLOTS_MAX ? slots_max : REPLY_SLOTS_MAX;
@@ -18,6 +20,7 @@ void reply_queue_deinit(struct reply_queue *queue) {
         transaction_destroy(queue->slots[i].transaction);
     }
     memory_release(queue->slots);
+    memory_release(queue->keys_running);
     *queue = (struct reply_queue){0};
 }
 
@@ -34,6 +37,15 @@ uint64_t reply_queue_slack(const struct reply_queue *queue) {
     return is_little ? 0 : (uint64_t)queue->capacity * (sizeof *queue->slots + REPLY_BUFFER_KEPT);
 }
 
+static uint32_t *counter_of(const struct reply_queue *queue, uint64_t hash) {
+    return &queue->keys_running[hash & (queue->capacity * COUNTERS_PER_SLOT - 1)];
+}
+
+static void count_keys(struct reply_queue *queue, const struct footprint *footprint) {
+    for (uint32_t i = 0; i < footprint->count; i++)
+        *counter_of(queue, footprint->hashes[i]) += 1;
+}
+
 /* Doubles the ring; every slot keeps its sequence number. */
 static void grow(struct reply_queue *queue) {
     uint32_t capacity = queue->capacity == 0 ? REPLY_SLOTS_MIN : 2 * queue->capacity;
@@ -44,6 +56,13 @@ static void grow(struct reply_queue *queue) {
     memory_release(queue->slots);
     queue->slots = slots;
     queue->capacity = capacity;
+    memory_release(queue->keys_running);
+    queue->keys_running =
+        memory_allocate_zeroed((size_t)capacity * COUNTERS_PER_SLOT, sizeof *queue->keys_running);
+    for (uint64_t i = queue->head; i < queue->tail; i++) {
+        if (!reply_queue_slot(queue, i)->is_done)
+            count_keys(queue, &reply_queue_slot(queue, i)->footprint);
+    }
 }
 
 static bool share_a_key(const struct footprint *left, const struct footprint *right) {
@@ -58,9 +77,19 @@ static bool share_a_key(const struct footprint *left, const struct footprint *ri
     return false;
 }
 
+static bool may_share_a_key(const struct reply_queue *queue, const struct footprint *footprint) {
+    if (queue->head == queue->tail)
+        return false;
+    for (uint32_t i = 0; i < footprint->count; i++) {
+        if (*counter_of(queue, footprint->hashes[i]) > 0)
+            return true;
+    }
+    return footprint->every_key || queue->wide_running > 0;
+}
+
 bool reply_queue_find_conflict(const struct reply_queue *queue, const struct footprint *footprint,
                                uint64_t *sequence) {
-    if (!footprint->writes && queue->writes_running == 0)
+    if ((!footprint->writes && queue->writes_running == 0) || !may_share_a_key(queue, footprint))
         return false;
     for (uint64_t i = queue->tail; i > queue->head; i--) {
         const struct reply_slot *slot = reply_queue_slot(queue, i - 1);
@@ -89,19 +118,22 @@ struct reply_slot *reply_queue_open(struct reply_queue *queue, const struct comm
     slot->footprint.writes = footprint->writes;
     slot->footprint.every_key = footprint->every_key;
     slot->footprint.count = footprint->count;
-    if (footprint->count > 0)
-        memcpy(slot->footprint.hashes, footprint->hashes,
-               footprint->count * sizeof footprint->hashes[0]);
-    if (footprint->writes)
-        queue->writes_running += 1;
+    for (uint32_t i = 0; i < footprint->count; i++) {
+        slot->footprint.hashes[i] = footprint->hashes[i];
+        *counter_of(queue, footprint->hashes[i]) += 1;
+    }
+    queue->wide_running += footprint->every_key;
+    queue->writes_running += footprint->writes;
     return slot;
 }
 
 void reply_queue_done(struct reply_queue *queue, struct reply_slot *slot) {
     CHECK(!slot->is_done);
     slot->is_done = true;
-    if (slot->footprint.writes)
-        queue->writes_running -= 1;
+    for (uint32_t i = 0; i < slot->footprint.count; i++)
+        *counter_of(queue, slot->footprint.hashes[i]) -= 1;
+    queue->wide_running -= slot->footprint.every_key;
+    queue->writes_running -= slot->footprint.writes;
 }
 
 static void empty_buffer(struct buffer *buffer) {

@@ -84,6 +84,10 @@ struct reply_queue {
     uint64_t head; /* sequence numbers */
     uint64_t tail;
     uint32_t writes_running;
+    /* A counting filter of the keys of running commands, by their hashes. It spares most commands
+     * the search for a conflict. */
+    uint32_t *keys_running;
+    uint32_t wide_running; /* commands that touch every key */
 };
 
 void reply_queue_init(struct reply_queue *queue, uint32_t slots_max);

@@ -213,6 +213,54 @@ static void random_streams_are_cut_independent(void **state) {
     }
 }
 
+/* A request, in half of the cases with one wrong byte, or cut short. */
+static void draw_request(struct prng *prng, struct buffer *to) {
+    static const char BYTES[] = "\r\n$*-0019:/x";
+    uint32_t count = prng_below(prng, 12);
+    text_append(to, "*");
+    text_append_u64(to, count);
+    for (uint32_t i = 0; i < count; i++) {
+        uint32_t size = prng_below(prng, 14);
+        text_append(to, prng_chance(prng, 1, 10) ? "\r\n$0" : "\r\n$");
+        text_append_u64(to, size);
+        text_append(to, "\r\n");
+        for (uint32_t j = 0; j < size; j++)
+            buffer_put_u8(to, (uint8_t)BYTES[prng_below(prng, sizeof BYTES)]);
+    }
+    text_append(to, "\r\n");
+    uint32_t at = 1 + prng_below(prng, (uint32_t)to->size - 1), harm = prng_below(prng, 4);
+    if (harm == 0)
+        to->data[at] = (uint8_t)BYTES[prng_below(prng, sizeof BYTES)];
+    to->size = harm == 1 ? at : to->size;
+}
+
+/* A parser takes the short path only where it has room for the arguments: a new one never does. */
+static void a_whole_request_is_parsed_as_it_would_be_step_by_step(void **state) {
+    (void)state;
+    struct prng prng;
+    prng_init(&prng, 3, 4);
+    for (uint32_t round = 0; round < 50000; round++) {
+        struct buffer input = {0};
+        draw_request(&prng, &input);
+        struct resp_limits limits = {.arguments_max = 8 + prng_below(&prng, 4),
+                                     .ask_bytes = 11 + prng_below(&prng, 4),
+                                     .request_bytes_max = input.size - 1 + prng_below(&prng, 4)};
+        struct resp_parser stepwise = {0}, whole = {0};
+        resp_parser_grow(&whole);
+        size_t expected, consumed;
+        enum resp_status status = resp_parse(&stepwise, &limits, buffer_bytes(&input), &expected);
+        assert_int_equal(resp_parse(&whole, &limits, buffer_bytes(&input), &consumed), status);
+        assert_int_equal(consumed, expected);
+        assert_int_equal(whole.argument_count, stepwise.argument_count);
+        if (status == RESP_COMPLETE)
+            assert_memory_equal(whole.arguments, stepwise.arguments,
+                                whole.argument_count * sizeof *whole.arguments);
+        resp_parser_deinit(&stepwise);
+        resp_parser_deinit(&whole);
+        buffer_deinit(&input);
+    }
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(requests_are_the_same_wherever_the_stream_is_cut),
@@ -223,6 +271,7 @@ int main(void) {
         cmocka_unit_test(a_refused_payload_is_not_kept),
         cmocka_unit_test(an_endless_line_is_malformed),
         cmocka_unit_test(random_streams_are_cut_independent),
+        cmocka_unit_test(a_whole_request_is_parsed_as_it_would_be_step_by_step),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
