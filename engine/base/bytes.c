@@ -81,18 +81,20 @@ uint64_t reader_u64(struct reader *reader) {
 }
 
 uint64_t reader_varint_long(struct reader *reader) {
+    size_t most = reader->left < VARINT_BYTES_MAX ? reader->left : VARINT_BYTES_MAX;
     uint64_t value = 0;
-    for (unsigned shift = 0; shift < 64; shift += 7) {
-        uint8_t byte = reader_u8(reader);
-        if (reader->failed)
-            return 0;
-        bool overflows = shift == 63 && byte > 1;
-        bool needless = shift > 0 && byte == 0;
+    for (size_t at = 0; !reader->failed && at < most; at++) {
+        uint64_t byte = reader->data[at];
+        value |= (byte & 0x7f) << 7 * at;
+        if (byte >= 0x80)
+            continue;
+        bool overflows = at == VARINT_BYTES_MAX - 1 && byte > 1;
+        bool needless = at > 0 && byte == 0;
         if (overflows || needless)
             break;
-        value |= (uint64_t)(byte & 0x7f) << shift;
-        if ((byte & 0x80) == 0)
-            return value;
+        reader->data += at + 1;
+        reader->left -= at + 1;
+        return value;
     }
     reader->failed = true;
     return 0;

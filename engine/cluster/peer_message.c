@@ -1,7 +1,7 @@
 #include "engine/cluster/peer_message.h"
 
 #include "engine/base/hash.h"
-#include "engine/cluster/peer_kind.h"
+#include "engine/cluster/peer_kind_table.h"
 
 enum {
     /* Prefix and header, version, status, flags, quorum, incarnation, digest, member, dot,
@@ -127,7 +127,8 @@ static uint8_t *put_optional_field(uint8_t *to, uint8_t tag, struct bytes value)
     return value.size == 0 ? to : put_bytes(put_u8(to, tag), value);
 }
 
-static uint8_t *put_optional(const struct peer_message *message, uint8_t *to) {
+__attribute__((noinline)) static uint8_t *put_optional(const struct peer_message *message,
+                                                       uint8_t *to) {
 #define AS_PUT(tag, type, member, since)                                                           \
     to = put_optional_field(to, tag, VALUE_OF_##type(member));
     PEER_OPTIONAL_FIELDS(AS_PUT)
@@ -135,8 +136,7 @@ static uint8_t *put_optional(const struct peer_message *message, uint8_t *to) {
     return put_u8(to, 0);
 }
 
-size_t peer_message_begin(const struct peer_message *message, struct buffer *to) {
-    uint32_t fields = peer_kind_fields((uint32_t)message->kind);
+static size_t begin_frame(const struct peer_message *message, uint32_t fields, struct buffer *to) {
     CHECK(fields != 0 && message->item_count <= PEER_TREE_ITEMS_MAX);
     size_t context_size = 0;
     if ((fields & PEER_FIELD_CONTEXT) != 0 && message->context != NULL)
@@ -169,22 +169,44 @@ size_t peer_message_begin(const struct peer_message *message, struct buffer *to)
     return begun;
 }
 
-void peer_message_finish(struct buffer *to, size_t begun) {
+size_t peer_message_begin(const struct peer_message *message, struct buffer *to) {
+    return begin_frame(message, peer_kind_fields((uint32_t)message->kind), to);
+}
+
+__attribute__((noinline)) void peer_message_finish(struct buffer *to, size_t begun) {
     CHECK(begun <= to->size && to->size - begun >= PEER_PREFIX_SIZE + PEER_HEADER_SIZE);
     size_t whole = to->size - begun;
     uint8_t *frame = to->data + begun;
-    CHECK(whole <= peer_kind_frame_max(frame[PEER_PREFIX_SIZE] & PEER_KIND_MASK));
+    CHECK(whole <= PEER_SMALL_FRAME_MAX ||
+          whole <= peer_kind_frame_max(frame[PEER_PREFIX_SIZE] & PEER_KIND_MASK));
     struct bytes body = bytes_of(frame + PEER_PREFIX_SIZE, whole - PEER_PREFIX_SIZE);
     uint32_t size = (uint32_t)body.size;
     (void)put_u32(put_u32(put_u32(frame, size), ~size), checksum32(body));
 }
 
-void peer_message_encode(const struct peer_message *message, struct buffer *to) {
-    bool has_payload = (peer_kind_fields((uint32_t)message->kind) & PEER_FIELD_PAYLOAD) != 0;
+static void put_frame(const struct peer_message *message, uint32_t fields, struct buffer *to) {
+    bool has_payload = (fields & PEER_FIELD_PAYLOAD) != 0;
     if (has_payload)
         (void)buffer_reserve(to, OVERHEAD_MAX + message->key.size + message->payload.size);
-    size_t begun = peer_message_begin(message, to);
+    size_t begun = begin_frame(message, fields, to);
     if (has_payload)
         buffer_append(to, message->payload);
     peer_message_finish(to, begun);
+}
+
+/* With a kind's fields as a constant, the compiler leaves straight code for just these. */
+#define AS_ENCODER(kind, speaker, name, fields)                                                    \
+    __attribute__((flatten)) static void encode_##kind(const struct peer_message *message,         \
+                                                       struct buffer *to) {                        \
+        put_frame(message, fields, to);                                                            \
+    }
+PEER_KINDS(AS_ENCODER)
+
+#define AS_ROW(kind, ...) [PEER_##kind] = encode_##kind,
+static void (*const ENCODERS[PEER_KIND_COUNT])(const struct peer_message *,
+                                               struct buffer *) = {PEER_KINDS(AS_ROW)};
+
+void peer_message_encode(const struct peer_message *message, struct buffer *to) {
+    CHECK(peer_kind_fields((uint32_t)message->kind) != 0);
+    ENCODERS[message->kind](message, to);
 }

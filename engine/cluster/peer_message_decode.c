@@ -1,5 +1,5 @@
 #include "engine/base/hash.h"
-#include "engine/cluster/peer_kind.h"
+#include "engine/cluster/peer_kind_table.h"
 
 enum { SIZE_AT = 0, INVERTED_AT = 4, CHECK_AT = 8, KIND_AT = 12 };
 
@@ -58,20 +58,23 @@ static uint64_t number_of(struct reader *body, struct bytes value) {
 #define TAKE_NUMBER number_of(body, value)
 #define TAKE_BYTES value
 
-/* Ends: each round takes bytes, and a reader that has none left gives the tag 0. */
-static void take_optional(struct reader *body, struct peer_message *message) {
+/* Returns what is left. Ends: each round takes bytes, and a reader without any gives the tag 0. */
+__attribute__((noinline)) static struct reader take_optional(struct reader from,
+                                                             struct peer_message *message) {
+    struct reader *body = &from;
     uint8_t tag;
     while ((tag = reader_u8(body)) != 0) {
         struct bytes value = reader_bytes(body);
         body->failed |= value.size == 0;
         if (body->failed)
-            return;
+            break;
 #define AS_TAKE(own_tag, type, member, since)                                                      \
     if (tag == (own_tag))                                                                          \
         message->member = TAKE_##type;
         PEER_OPTIONAL_FIELDS(AS_TAKE)
 #undef AS_TAKE
     }
+    return from;
 }
 
 static bool take_fields(struct reader *body, uint32_t fields, struct peer_message *message) {
@@ -79,7 +82,7 @@ static bool take_fields(struct reader *body, uint32_t fields, struct peer_messag
     message->request = reader_u64(body);
     message->clock.value = reader_u64(body);
     if (has_optional)
-        take_optional(body, message);
+        *body = take_optional(*body, message);
     take_numbers(body, fields, message);
     if (fields & PEER_FIELD_CLUSTER)
         message->cluster = reader_bytes(body);
@@ -98,6 +101,19 @@ static bool take_fields(struct reader *body, uint32_t fields, struct peer_messag
     return reader_finished(body);
 }
 
+/* With a kind's fields as a constant, the compiler leaves straight code for just these. */
+#define AS_DECODER(kind, speaker, name, fields)                                                    \
+    __attribute__((flatten)) static bool decode_##kind(struct bytes from,                          \
+                                                       struct peer_message *message) {             \
+        struct reader body = reader_of(from);                                                      \
+        return from.size >= PEER_HEADER_SIZE && take_fields(&body, fields, message);               \
+    }
+PEER_KINDS(AS_DECODER)
+
+#define AS_ROW(kind, ...) [PEER_##kind] = decode_##kind,
+static bool (*const DECODERS[PEER_KIND_COUNT])(struct bytes,
+                                               struct peer_message *) = {PEER_KINDS(AS_ROW)};
+
 enum peer_frame_status peer_message_decode(struct bytes from, size_t *used,
                                            struct peer_message *message) {
     if (from.size < CHECK_AT)
@@ -113,21 +129,19 @@ enum peer_frame_status peer_message_decode(struct bytes from, size_t *used,
         return PEER_FRAME_PARTIAL;
     /* Looked at before the check can be: a link must not wait for megabytes that no peer sends. */
     uint8_t kind = from.data[KIND_AT] & PEER_KIND_MASK;
-    uint32_t fields = peer_kind_fields(kind);
-    if (kind == 0 || whole > peer_kind_frame_max(kind))
+    if (kind == 0 || (whole > PEER_SMALL_FRAME_MAX && whole > peer_kind_frame_max(kind)))
         return PEER_FRAME_CORRUPT;
     if (from.size < whole)
         return PEER_FRAME_PARTIAL;
     struct bytes checked = bytes_slice(from, PEER_PREFIX_SIZE, (size_t)size);
     if (checksum32(checked) != load_u32(from.data + CHECK_AT))
         return PEER_FRAME_CORRUPT;
-    if (fields == 0) {
+    if (kind >= PEER_KIND_COUNT) {
         *used = (size_t)whole;
         return PEER_FRAME_UNKNOWN;
     }
-    struct reader body = reader_of(checked);
     *message = (struct peer_message){.kind = (enum peer_message_kind)kind};
-    if (!take_fields(&body, fields, message))
+    if (!DECODERS[kind](checked, message))
         return PEER_FRAME_CORRUPT;
     *used = (size_t)whole;
     return PEER_FRAME_OK;

@@ -1,3 +1,4 @@
+#include "engine/base/prng.h"
 #include "engine/cluster/peer_kind.h"
 #include "tests/cluster/support/sample_message.h"
 
@@ -166,6 +167,38 @@ static void a_payload_made_in_the_frame_gives_the_same_frame(void **state) {
     }
 }
 
+/* Of any length as a varint, and often 0. */
+static uint64_t draw_number(struct prng *prng) {
+    return prng_chance(prng, 1, 4) ? 0 : prng_u64(prng) >> prng_below(prng, 64);
+}
+
+/* peer_message_begin() looks the fields up while it runs. */
+static void the_codec_of_each_kind_agrees_with_the_general_encoder(void **state) {
+    (void)state;
+    struct prng prng;
+    prng_init(&prng, 5, 6);
+    for (uint32_t round = 0; round < 20000; round++) {
+        struct peer_message message = sample_message(PEER_HELLO + round % (PEER_KIND_COUNT - 1));
+        uint32_t fields = peer_kind_fields(message.kind);
+        message.deadline = draw_number(&prng);
+        message.member = fields & PEER_FIELD_MEMBER ? draw_number(&prng) : 0;
+        message.at.value = fields & PEER_FIELD_AT ? draw_number(&prng) : 0;
+        message.map = fields & PEER_FIELD_MAP ? draw_number(&prng) : 0;
+        message.dot.counter = fields & PEER_FIELD_DOT ? draw_number(&prng) : 0;
+        message.dot.actor = message.dot.counter != 0 ? prng_u64(&prng) : 0;
+        struct buffer straight = {0}, general = {0};
+        peer_message_encode(&message, &straight);
+        size_t begun = peer_message_begin(&message, &general);
+        if (fields & PEER_FIELD_PAYLOAD)
+            buffer_append(&general, message.payload);
+        peer_message_finish(&general, begun);
+        assert_true(bytes_equal(buffer_bytes(&straight), buffer_bytes(&general)));
+        assert_round_trip(&message);
+        buffer_deinit(&straight);
+        buffer_deinit(&general);
+    }
+}
+
 static void the_bytes_are_those_of_the_protocol_page(void **state) {
     (void)state;
     struct peer_message message = {.kind = PEER_READ,
@@ -204,6 +237,7 @@ int main(void) {
         cmocka_unit_test(a_context_that_covers_nothing_differs_from_no_context),
         cmocka_unit_test(the_largest_context_and_the_most_items_fit),
         cmocka_unit_test(a_payload_made_in_the_frame_gives_the_same_frame),
+        cmocka_unit_test(the_codec_of_each_kind_agrees_with_the_general_encoder),
         cmocka_unit_test(the_bytes_are_those_of_the_protocol_page),
         cmocka_unit_test(every_kind_and_status_has_a_name),
     };
