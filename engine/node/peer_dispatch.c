@@ -276,7 +276,8 @@ void switch_peer_bytes(struct node *node, struct node_link *link, struct bytes b
     while (peer_next_message(node, &input, &message)) {
         if (!take(node, link, &message))
             peer_give_up(node, link);
-        switch_changes(node);
+        if (node->peers->changes.count > 0)
+            switch_changes(node);
     }
     switch_changes(node);
 }

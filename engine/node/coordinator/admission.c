@@ -230,7 +230,8 @@ uint32_t admission_spare(struct node *node, const struct request *request, uint3
     return spared;
 }
 
-/* Spares most commands the placement of their keys. */
+/* Spares most commands the placement of their keys, where looking at all members costs less. */
+enum { SURVEYED_MAX = 32 };
 static bool any_overflows(struct node *node) {
     for (uint32_t member = 0; member < node->member_places; member++) {
         if (window_of(node, member)->count + member_of(node, member)->coming >= MEMBER_LIMIT_MIN &&
@@ -256,21 +257,23 @@ static uint32_t last_heard(const struct node *node, const struct quorum *plan, u
 }
 
 uint32_t admission_bottleneck(struct node *node, struct bytes key, enum admission_class class) {
-    if (!any_overflows(node))
+    if (node->member_places <= SURVEYED_MAX && !any_overflows(node))
         return MEMBER_NONE;
-    struct placement place = placement_of(node, key);
     struct instant began = {0};
-    struct quorum plan;
-    if (!route_plan(node, &place, &QUORUMS_OF_KEYSPACE, &plan))
+    const struct quorum *plan =
+        route_cache_plan(&node->coordinator->routes, node, keyspace_of(node, key),
+                         partition_of_key(node, key), &QUORUMS_OF_KEYSPACE);
+    uint32_t full = plan == NULL ? 0 : owners_that(node, plan, admission_overflows);
+    if (full == 0)
         return MEMBER_NONE;
     unsigned needed = class == ADMISSION_READS ? QUORUM_OF_READ : QUORUM_OF_WRITE;
-    uint32_t usable = route_owners(node, &plan, began) & ~(uint32_t)plan.left_out;
-    uint32_t fallbacks = route_fallbacks(node, &plan, began, true);
-    uint32_t full = usable & owners_that(node, &plan, admission_overflows);
-    if (!are_enough(node, &plan, began, usable, fallbacks, needed) ||
-        are_enough(node, &plan, began, usable & ~full, fallbacks, needed))
+    uint32_t usable = route_owners(node, plan, began) & ~(uint32_t)plan->left_out;
+    uint32_t fallbacks = route_fallbacks(node, plan, began, true);
+    full &= usable;
+    if (!are_enough(node, plan, began, usable, fallbacks, needed) ||
+        are_enough(node, plan, began, usable & ~full, fallbacks, needed))
         return MEMBER_NONE;
-    uint32_t member = last_heard(node, &plan, full);
+    uint32_t member = last_heard(node, plan, full);
     if (quorum_count(full) == 1)
         peer_note_wanted(node->peers->members[member], node->now);
     return member;

@@ -104,12 +104,12 @@ static bool hand_on(struct node *node, struct request *request) {
     while ((slot = quorum_round_add_owner(&request->round)) != NULL) {
         slot->is_full = is_self(node, slot->member) && request->round.quorum.self_is_reader;
         if (should_take(node, request, slot->stands_for) && send_put(node, request, slot->member)) {
-            slot->state = SLOT_ASKED;
+            quorum_round_set(&request->round, slot, SLOT_ASKED);
             MARK_IF(node, quorum_round_awaited(&request->round) > 1, FORWARD_HEDGED);
             watch(node, request);
             return true;
         }
-        slot->state = SLOT_FAILED;
+        quorum_round_set(&request->round, slot, SLOT_FAILED);
     }
     return false;
 }
@@ -263,7 +263,7 @@ static bool learns_from(struct node *node, struct request *request,
 
 static void take_failure(struct node *node, struct request *request, struct round_slot *slot,
                          const struct peer_message *message) {
-    quorum_round_take(slot, false);
+    quorum_round_take(&request->round, slot, false);
     slot->is_full = message->status == PEER_NO_SPACE;
     if (quorum_round_awaited(&request->round) > 0) {
         MARK(node, HEDGED_COPY_FAILED);
@@ -309,7 +309,7 @@ void coordinator_hand_lost(struct node *node, struct request *request, uint32_t 
     if (slot == NULL)
         return;
     MARK(node, FORWARD_LINK_LOST);
-    quorum_round_take(slot, false);
+    quorum_round_take(&request->round, slot, false);
     put_expose(&request->put);
     if (quorum_round_awaited(&request->round) > 0)
         return;

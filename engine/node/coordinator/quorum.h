@@ -108,9 +108,10 @@ static inline bool quorum_has(uint32_t places, uint32_t place) {
     return (places >> place & 1) != 0;
 }
 static inline uint32_t quorum_count(uint32_t places) {
-    uint32_t count = 0;
-    for (; places != 0; places &= places - 1)
-        count++;
+    static const uint8_t OF_FOUR[16] = {0, 1, 1, 2, 1, 2, 2, 3, 1, 2, 2, 3, 2, 3, 3, 4};
+    uint32_t count = OF_FOUR[places & 15];
+    while ((places >>= 4) != 0)
+        count += OF_FOUR[places & 15];
     return count;
 }
 static inline uint32_t quorum_owners(const struct quorum *quorum) {

@@ -1,11 +1,16 @@
 #include "engine/node/coordinator/quorum_round.h"
 
+static void forget_slots(struct quorum_round *round) {
+    round->next_fallback = round->quorum.n;
+    round->slot_count = 0;
+    memset(round->slots_in, 0, sizeof round->slots_in);
+}
+
 void quorum_round_reset(struct quorum_round *round, enum round_kind kind) {
     round->kind = kind;
     round->own_sync = OWN_SYNC_NONE;
     round->revision = 0;
-    round->next_fallback = round->quorum.n;
-    round->slot_count = 0;
+    forget_slots(round);
 }
 
 static void check_slot(const struct quorum_round *round, uint32_t index) {
@@ -24,9 +29,17 @@ static void check_slot(const struct quorum_round *round, uint32_t index) {
         CHECK(slot->write.relay == index || slot->write.relay < quorum->n);
 }
 
+static void check_states(const struct quorum_round *round) {
+    uint32_t slots_in[SLOT_STATES] = {0};
+    for (uint32_t i = 0; i < round->slot_count; i++)
+        slots_in[round->slots[i].state] |= 1U << i;
+    CHECK(memcmp(slots_in, round->slots_in, sizeof slots_in) == 0);
+}
+
 void quorum_round_check(const struct quorum_round *round) {
     quorum_check(&round->quorum);
     CHECK(round->slot_count <= ROUND_SLOTS_MAX);
+    check_states(round);
     CHECK(round->kind == ROUND_WRITE || round->own_sync == OWN_SYNC_NONE);
     /* A forwarded write goes on waiting for those that were owners when it asked them. */
     if (round->kind == ROUND_FORWARD || round->slot_count == 0)
@@ -40,29 +53,30 @@ void quorum_round_check(const struct quorum_round *round) {
 
 /* --- whom to ask ------------------------------------------------------------------------------ */
 
-static struct round_slot *add_slot(struct quorum_round *round, uint32_t place, uint8_t stands_for) {
+static struct round_slot *add_slot(struct quorum_round *round, uint32_t place, uint8_t stands_for,
+                                   enum slot_state state) {
     CHECK(round->slot_count < ROUND_SLOTS_MAX);
     struct round_slot *slot = &round->slots[round->slot_count];
-    *slot = (struct round_slot){.member = round->quorum.list[place], .stands_for = stands_for};
+    *slot = (struct round_slot){
+        .state = state, .member = round->quorum.list[place], .stands_for = stands_for};
     if (round->kind == ROUND_WRITE)
         slot->write = (struct write_slot){.relay = round->slot_count};
-    round->slot_count++;
+    round->slots_in[state] |= 1U << round->slot_count++;
     return slot;
 }
 
 void quorum_round_open(struct quorum_round *round, uint32_t usable) {
     CHECK(round->kind != ROUND_NONE && round->kind != ROUND_FORWARD);
     enum slot_state first = round->kind == ROUND_READ ? SLOT_UNASKED : SLOT_ASKED;
-    round->slot_count = 0;
-    round->next_fallback = round->quorum.n;
+    forget_slots(round);
     for (uint8_t i = 0; i < round->quorum.n; i++)
-        add_slot(round, i, i)->state = quorum_has(usable, i) ? first : SLOT_FAILED;
+        (void)add_slot(round, i, i, quorum_has(usable, i) ? first : SLOT_FAILED);
 }
 
 struct round_slot *quorum_round_add_owner(struct quorum_round *round) {
     CHECK(round->kind == ROUND_FORWARD);
     uint8_t place = round->slot_count;
-    return place < round->quorum.n ? add_slot(round, place, place) : NULL;
+    return place < round->quorum.n ? add_slot(round, place, place, SLOT_UNASKED) : NULL;
 }
 
 static bool stands_in(const struct quorum_round *round, uint32_t member) {
@@ -83,7 +97,7 @@ struct round_slot *quorum_round_add_stand_in(struct quorum_round *round, uint8_t
             round->next_fallback++;
         if (quorum_has(usable, place) && quorum_lets_stand_in(quorum, owner, place) &&
             !stands_in(round, quorum->list[place]))
-            return add_slot(round, place, owner);
+            return add_slot(round, place, owner, SLOT_UNASKED);
     }
     return NULL;
 }
@@ -114,9 +128,9 @@ struct round_slot *quorum_round_asked_slot(struct quorum_round *round, uint32_t 
     return NULL;
 }
 
-void quorum_round_take(struct round_slot *slot, bool counts) {
+void quorum_round_take(struct quorum_round *round, struct round_slot *slot, bool counts) {
     CHECK(slot->state == SLOT_ASKED);
-    slot->state = counts ? SLOT_ANSWERED : SLOT_FAILED;
+    quorum_round_set(round, slot, counts ? SLOT_ANSWERED : SLOT_FAILED);
 }
 
 void quorum_round_keep_answers(struct quorum_round *round, const struct quorum_round *before) {
@@ -131,17 +145,10 @@ void quorum_round_keep_answers(struct quorum_round *round, const struct quorum_r
             slot->write.was_asked_again = owes && slot->state == SLOT_ASKED;
             if (former->state != SLOT_ANSWERED)
                 continue;
-            slot->state = SLOT_ANSWERED;
+            quorum_round_set(round, slot, SLOT_ANSWERED);
             slot->write.is_durable = former->write.is_durable;
         }
     }
-}
-
-uint32_t quorum_round_slots(const struct quorum_round *round, enum slot_state state) {
-    uint32_t slots = 0;
-    for (uint32_t i = 0; i < round->slot_count; i++)
-        slots |= (uint32_t)(round->slots[i].state == state) << i;
-    return slots;
 }
 
 /* Those of the slots that do the work of one of these owners. */
@@ -153,7 +160,8 @@ static uint32_t standing_for(const struct quorum_round *round, uint32_t slots, u
 }
 
 static uint32_t that_count(const struct quorum_round *round, uint32_t slots) {
-    return slots & ~standing_for(round, slots, round->quorum.left_out);
+    uint32_t left_out = round->quorum.left_out;
+    return left_out == 0 ? slots : slots & ~standing_for(round, slots, left_out);
 }
 
 static uint32_t answered(const struct quorum_round *round) {

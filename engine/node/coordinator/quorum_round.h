@@ -17,7 +17,7 @@
  *
  *     quorum_round_reset(&round, ROUND_WRITE);
  *     quorum_round_open(&round, owners_up);                 // then send to each slot that is ASKED
- *     quorum_round_take(quorum_round_asked_slot(&round, member), true);
+ *     quorum_round_take(&round, quorum_round_asked_slot(&round, member), true);
  *     if (quorum_round_write_is_met(&round)) ...
  */
 #ifndef DUNLIN_NODE_QUORUM_ROUND_H
@@ -35,6 +35,7 @@ enum round_kind {
 
 /* FAILED: nothing that counts has come or will, as from a stand-in that keeps nothing. */
 enum slot_state { SLOT_UNASKED, SLOT_ASKED, SLOT_ANSWERED, SLOT_FAILED };
+enum { SLOT_STATES = SLOT_FAILED + 1 };
 
 struct read_slot {
     uint32_t revision;        /* which revision of the merged object it held; 0: less than any */
@@ -58,7 +59,7 @@ struct write_slot {
 /* One member that the round deals with. Slots 0 to n - 1 are the owners, and those behind them
  * stand in for one of these. */
 struct round_slot {
-    enum slot_state state;
+    enum slot_state state; /* quorum_round_set() changes it */
     uint16_t member;
     uint8_t stands_for; /* the slot whose work it does; its own index for an owner */
     uint8_t refusals;   /* because the member had another map */
@@ -82,6 +83,7 @@ struct quorum_round {
     uint32_t revision;     /* of a read: raised whenever the merged object grows */
     uint8_t next_fallback; /* the place in the list to look at next */
     uint8_t slot_count;
+    uint32_t slots_in[SLOT_STATES]; /* by state: a bit for each slot */
     struct round_slot slots[ROUND_SLOTS_MAX];
 };
 
@@ -109,12 +111,21 @@ bool quorum_round_takes_instead(const struct quorum_round *round, uint32_t owner
 /* The slot in which this member was asked and has not answered; null when there is none. */
 struct round_slot *quorum_round_asked_slot(struct quorum_round *round, uint32_t member);
 /* The member has answered, or will not. */
-void quorum_round_take(struct round_slot *slot, bool counts);
+void quorum_round_take(struct quorum_round *round, struct round_slot *slot, bool counts);
+static inline void quorum_round_set(struct quorum_round *round, struct round_slot *slot,
+                                    enum slot_state state) {
+    uint32_t bit = 1U << (slot - round->slots);
+    round->slots_in[slot->state] &= ~bit;
+    round->slots_in[state] |= bit;
+    slot->state = state;
+}
 /* A write was opened again for other owners. Those that have it already count among these, too. */
 void quorum_round_keep_answers(struct quorum_round *round, const struct quorum_round *before);
 
 /* A bit for each slot in this state. */
-uint32_t quorum_round_slots(const struct quorum_round *round, enum slot_state state);
+static inline uint32_t quorum_round_slots(const struct quorum_round *round, enum slot_state state) {
+    return round->slots_in[state];
+}
 static inline uint32_t quorum_round_awaited(const struct quorum_round *round) {
     return quorum_count(quorum_round_slots(round, SLOT_ASKED));
 }

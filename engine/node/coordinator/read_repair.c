@@ -146,7 +146,7 @@ bool read_repair_take(struct request *request, uint32_t member, bool done) {
             continue;
         slot->read.repairs_under_way--;
         if (!done) {
-            slot->state = SLOT_FAILED;
+            quorum_round_set(&request->round, slot, SLOT_FAILED);
             slot->read.is_filling = false;
         }
         return request->phase == REQUEST_REPAIRING;

@@ -26,7 +26,7 @@ static uint64_t hint_target(const struct node *node, const struct quorum_round *
 
 /* This node itself is only noted. It is asked last, because its answer may end the request. */
 static void ask(struct node *node, struct request *request, struct round_slot *slot) {
-    slot->state = SLOT_ASKED;
+    quorum_round_set(&request->round, slot, SLOT_ASKED);
     if (is_self(node, slot->member))
         return;
     slot->read.any_size = request->room > OPERATION_ROOM_SMALL;
@@ -40,7 +40,7 @@ static void ask(struct node *node, struct request *request, struct round_slot *s
     };
     admission_ask(node, request, slot->member);
     if (!peer_send(node, slot->member, &message))
-        quorum_round_take(slot, false);
+        quorum_round_take(&request->round, slot, false);
 }
 
 /* Returns news, like the answer of another node. */
@@ -201,7 +201,7 @@ bool read_round_take(struct node *node, struct request *request, uint32_t member
     }
     bool is_merged = status == PEER_OK && read_merge(request, slot, payload, known);
     bool keeps_nothing = !quorum_round_is_owner(round, slot) && payload.size == 0;
-    slot->state = is_merged && !keeps_nothing ? SLOT_ANSWERED : SLOT_FAILED;
+    quorum_round_set(round, slot, is_merged && !keeps_nothing ? SLOT_ANSWERED : SLOT_FAILED);
     slot->read.is_filling = status == PEER_NOT_HELD && is_being_filled(node, round, slot);
     /* An owner that lost what it held has no stand-in, because there are no hints for it. */
     bool self_next = !is_merged && request->phase == REQUEST_COLLECTING &&

@@ -8,19 +8,19 @@ static uint64_t larger(uint64_t left, uint64_t right) {
     return left > right ? left : right;
 }
 
+/* It is never 0. A base may be the queue that others have made, so it counts only up to a bound. */
+static void set_threshold(struct window *window) {
+    uint64_t target = window->rules.target.nanoseconds;
+    uint64_t most =
+        larger(window->rules.threshold_max.nanoseconds, window->least.nanoseconds + target);
+    window->threshold.nanoseconds = larger(1, smaller(window->base.nanoseconds + target, most));
+}
+
 void window_init(struct window *window, const struct window_rules *rules) {
     CHECK(rules->target.nanoseconds <= rules->threshold_max.nanoseconds);
     CHECK(rules->limit_min > 0 && rules->limit_min <= rules->limit_first);
     *window = (struct window){.rules = *rules, .limit = rules->limit_first};
-}
-
-/* In nanoseconds, and never 0. A base may be the queue that others have made, so it counts only up
- * to a bound. */
-static uint64_t threshold(const struct window *window) {
-    uint64_t target = window->rules.target.nanoseconds;
-    uint64_t most =
-        larger(window->rules.threshold_max.nanoseconds, window->least.nanoseconds + target);
-    return larger(1, smaller(window->base.nanoseconds + target, most));
+    set_threshold(window);
 }
 
 /* --- rounds ----------------------------------------------------------------------------------- */
@@ -48,9 +48,9 @@ static void end_late_round(struct window *window) {
         window->limit = (uint32_t)larger(smaller(window->limit, load) / 2, window->rules.limit_min);
 }
 
-static void end_round(struct window *window, struct instant now) {
+__attribute__((cold)) static void end_round(struct window *window, struct instant now) {
     bool has_sample = window->quickest.load != 0;
-    if (has_sample && window->quickest.took.nanoseconds <= threshold(window)) {
+    if (has_sample && window->quickest.took.nanoseconds <= window->threshold.nanoseconds) {
         window->first_late = (struct window_sample){0};
         bool stays = window->congested_rounds > 0 && window->was_full;
         window->congested_rounds = stays ? window->congested_rounds + 1 : 0;
@@ -59,6 +59,7 @@ static void end_round(struct window *window, struct instant now) {
     }
     if (has_sample)
         window->base.nanoseconds = smaller(window->base.nanoseconds, window->slowest.nanoseconds);
+    set_threshold(window);
     window->recent = window->fresh;
     window->fresh = 0;
     window->round++;
@@ -70,10 +71,10 @@ static void end_round(struct window *window, struct instant now) {
 }
 
 struct instant window_round_ends(const struct window *window) {
-    return instant_after(window->round_began, (struct duration){threshold(window)});
+    return instant_after(window->round_began, window->threshold);
 }
 
-static void pass_time(struct window *window, struct instant now) {
+static inline void pass_time(struct window *window, struct instant now) {
     if (instant_reached(now, window_round_ends(window)))
         end_round(window, now);
 }
@@ -127,19 +128,23 @@ static void widen(struct window *window, struct window_sample timely, struct ins
     uint64_t queued = timely.took.nanoseconds - window->least.nanoseconds;
     uint64_t parts = 2 * (uint64_t)PARTS;
     if (queued <= window->rules.target.nanoseconds / 8) {
-        window->doubles_until = instant_after(now, (struct duration){threshold(window)});
+        window->doubles_until = instant_after(now, window->threshold);
     } else {
         uint64_t slowest = larger(window->slowest.nanoseconds, window->slowest_before.nanoseconds);
-        parts = smaller(parts, threshold(window) / larger(1, slowest / PARTS));
+        parts = smaller(parts, window->threshold.nanoseconds / larger(1, slowest / PARTS));
     }
     window->limit = (uint32_t)larger(window->limit, timely.load * parts / PARTS);
 }
 
-/* Until then, a long way could not be told from a queue. */
-static void take_first(struct window *window, struct window_sample first) {
-    window->least = window->base = first.took;
-    window->limit = window->rules.limit_first;
-    window->congested_rounds = 0;
+static void take_least(struct window *window, struct duration took) {
+    /* Until the first request has ended, a long way could not be told from a queue. */
+    if (window->least.nanoseconds == 0) {
+        window->base = took;
+        window->limit = window->rules.limit_first;
+        window->congested_rounds = 0;
+    }
+    window->least = took;
+    set_threshold(window);
 }
 
 void window_leave(struct window *window, struct window_ticket ticket, struct instant now) {
@@ -151,12 +156,11 @@ void window_leave(struct window *window, struct window_ticket ticket, struct ins
     /* What ends in the step that began it has stood in no queue. */
     if (sample.took.nanoseconds == 0)
         return;
-    if (window->least.nanoseconds == 0)
-        take_first(window, sample);
-    window->least.nanoseconds = smaller(window->least.nanoseconds, sample.took.nanoseconds);
+    if (window->least.nanoseconds == 0 || sample.took.nanoseconds < window->least.nanoseconds)
+        take_least(window, sample.took);
     if (window->quickest.load == 0 || sample.took.nanoseconds < window->quickest.took.nanoseconds)
         window->quickest = amid;
     window->slowest.nanoseconds = larger(window->slowest.nanoseconds, sample.took.nanoseconds);
-    if (sample.took.nanoseconds <= threshold(window))
+    if (sample.took.nanoseconds <= window->threshold.nanoseconds)
         widen(window, sample, now);
 }

@@ -47,6 +47,7 @@ struct window {
     struct instant round_began;
     uint32_t round;
     struct duration base;
+    struct duration threshold;     /* follows from `base` and `least` */
     struct duration least;         /* that any request has taken; 0: none has ended */
     struct instant doubles_until;  /* it has just been doubled, and may be again */
     struct window_sample quickest; /* of this round */

@@ -21,7 +21,7 @@ static void ask(struct node *node, struct request *request, struct round_slot *s
                                    .flags = PEER_FLAG_TIMESTAMP};
     admission_ask(node, request, slot->member);
     if (!peer_send(node, slot->member, &message))
-        quorum_round_take(slot, false);
+        quorum_round_take(&request->round, slot, false);
 }
 
 void write_query_fail(struct node *node, struct request *request) {
@@ -74,7 +74,7 @@ bool write_query_take(struct node *node, struct request *request, uint32_t membe
     if (status == PEER_OK)
         request->put.latest = timestamp_later(request->put.latest, latest);
     if (status != PEER_OTHER_MAP)
-        quorum_round_take(slot, status == PEER_OK);
+        quorum_round_take(&request->round, slot, status == PEER_OK);
     else if (request_gives_map(node, member, &slot->refusals))
         ask(node, request, slot);
     return true;

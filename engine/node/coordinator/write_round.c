@@ -28,7 +28,8 @@ static void ask(struct node *node, struct request *request, struct round_slot *s
         message.flags |= PEER_FLAG_HINT;
         message.member = node->member_ids[request->round.slots[slot->stands_for].member];
     }
-    slot->state = peer_send(node, slot->member, &message) ? SLOT_ASKED : SLOT_FAILED;
+    bool is_sent = peer_send(node, slot->member, &message);
+    quorum_round_set(&request->round, slot, is_sent ? SLOT_ASKED : SLOT_FAILED);
 }
 
 /* The next usable fallback takes the write for this owner, unless another one did so before. */
@@ -45,19 +46,16 @@ static void ask_stand_in(struct node *node, struct request *request, uint8_t own
     round->slots[owner].has_stand_in = slot->state == SLOT_ASKED;
 }
 
-/* The object is encoded once, and the same frame goes to every replica. The other frame is for
- * those that pass it on. */
-static struct bytes frame_for(const struct node *node, const struct request *request,
-                              bool passes_on, struct buffer frames[2]) {
-    struct buffer *frame = &frames[passes_on];
-    if (frame->size == 0) {
-        struct peer_message message = write_message(request);
-        message.flags |= passes_on ? (uint32_t)PEER_FLAG_PASS_ON : 0;
-        message.clock = node->clock.last;
-        message.map = node->map;
-        peer_message_encode(&message, frame);
+/* The object is encoded once: the other replicas get a copy of that `frame`. */
+static void send_write(struct node *node, const struct request *request, uint32_t member,
+                       bool passes_on, struct bytes *frame) {
+    if (frame->size > 0) {
+        peer_send_frame(node, member, *frame);
+        return;
     }
-    return buffer_bytes(frame);
+    struct peer_message message = write_message(request);
+    message.flags |= passes_on ? (uint32_t)PEER_FLAG_PASS_ON : 0;
+    *frame = peer_send_first(node, member, &message);
 }
 
 /* Returns the owners that pass the write on. */
@@ -93,19 +91,17 @@ static bool spares_any(const struct quorum_round *round) {
 
 static void ask_all(struct node *node, struct request *request) {
     const struct quorum_round *round = &request->round;
-    struct buffer frames[2] = {{0}, {0}};
+    struct bytes frames[2] = {{0}, {0}}; /* the second for those that pass it on */
     uint32_t relays = open_slots(node, request);
     for (uint32_t i = 0; i < round->quorum.n; i++) {
         const struct round_slot *slot = &round->slots[i];
         if (slot->state == SLOT_ASKED && slot->write.relay == i && !is_self(node, slot->member))
-            peer_send_frame(node, slot->member,
-                            frame_for(node, request, quorum_has(relays, i), frames));
+            send_write(node, request, slot->member, quorum_has(relays, i),
+                       &frames[quorum_has(relays, i)]);
     }
     /* A relay may be cut off from an owner that this node reaches, and does not say so. */
     if (relays != 0 || spares_any(round))
         request_hedge_in_any_case(node, request);
-    buffer_deinit(&frames[0]);
-    buffer_deinit(&frames[1]);
     for (uint8_t i = 0; i < round->quorum.n; i++) {
         if (round->slots[i].state == SLOT_FAILED)
             ask_stand_in(node, request, i);
@@ -176,7 +172,7 @@ static bool take(struct node *node, struct request *request, struct round_slot *
                  enum peer_status status, bool is_durable) {
     if (slot == NULL)
         return false;
-    slot->state = status == PEER_OK ? SLOT_ANSWERED : SLOT_FAILED;
+    quorum_round_set(&request->round, slot, status == PEER_OK ? SLOT_ANSWERED : SLOT_FAILED);
     slot->is_full = status == PEER_NO_SPACE;
     slot->write.is_durable = is_durable;
     if (status != PEER_OK) {

@@ -235,7 +235,8 @@ static uint64_t output_max(const struct node *node) {
 }
 
 static bool has_room(const struct node *node, const struct node_link *link) {
-    return link->queued + link->output.size <= output_max(node);
+    uint64_t waiting = link->queued + link->output.size;
+    return waiting <= PEER_OUTPUT_MIN || waiting <= output_max(node);
 }
 
 void peer_stops(struct node *node, uint32_t member) {
@@ -268,6 +269,15 @@ bool peer_send(struct node *node, uint32_t member, struct peer_message *message)
     message->map = node->map;
     put_message(node, peer->dialled, message);
     return true;
+}
+
+struct bytes peer_send_first(struct node *node, uint32_t member, struct peer_message *message) {
+    const struct peer *peer = node->peers->members[member];
+    CHECK(peer->phase == PEER_READY);
+    const struct buffer *output = link_output(node, peer->dialled);
+    size_t before = output->size;
+    (void)peer_send(node, member, message);
+    return bytes_slice(buffer_bytes(output), before, output->size - before);
 }
 
 void peer_send_frame(struct node *node, uint32_t member, struct bytes frame) {

@@ -124,6 +124,8 @@ bool peer_is_usable(struct node *node, uint32_t member);
 bool peer_is_usable_since(struct node *node, uint32_t member, struct instant began);
 /* Sends on the dialled link. False when there is none. */
 bool peer_send(struct node *node, uint32_t member, struct peer_message *message);
+/* The same to a usable peer. Returns the frame, which lives until more is sent to that peer. */
+struct bytes peer_send_first(struct node *node, uint32_t member, struct peer_message *message);
 /* Appends a frame that was encoded before. The peer must be usable. */
 void peer_send_frame(struct node *node, uint32_t member, struct bytes frame);
 /* Answers on the link that the request came by, if it is still there. */

@@ -59,13 +59,13 @@ static void ask_all(enum round_kind kind) {
     quorum_round_reset(&trial, kind);
     quorum_round_open(&trial, ALL);
     for (uint32_t i = 0; i < trial.slot_count; i++)
-        trial.slots[i].state = SLOT_ASKED;
+        quorum_round_set(&trial, &trial.slots[i], SLOT_ASKED);
 }
 
 static struct round_slot *take(uint32_t member, bool counts) {
     struct round_slot *slot = quorum_round_asked_slot(&trial, member);
     assert_non_null(slot);
-    quorum_round_take(slot, counts);
+    quorum_round_take(&trial, slot, counts);
     quorum_round_check(&trial);
     return slot;
 }
@@ -74,7 +74,7 @@ static struct round_slot *take(uint32_t member, bool counts) {
 static struct round_slot *ask_stand_in(uint8_t owner, uint32_t usable) {
     struct round_slot *slot = quorum_round_add_stand_in(&trial, owner, usable);
     if (slot != NULL)
-        slot->state = SLOT_ASKED;
+        quorum_round_set(&trial, slot, SLOT_ASKED);
     return slot;
 }
 
