@@ -55,6 +55,10 @@ if(DUNLIN_WHOLE_PROGRAM AND DUNLIN_PROGRAMS AND CMAKE_C_COMPILER_ID STREQUAL "GN
    CMAKE_BUILD_TYPE STREQUAL "Release")
     add_compile_options(-flto=auto -ffat-lto-objects)
     add_link_options($<IF:$<BOOL:$<TARGET_PROPERTY:WHOLE_PROGRAM>>,-flto=auto,-fno-lto>)
+    # gcc clears and copies larger structs with string instructions, which are slow to start.
+    if(CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
+        add_compile_options(-mstringop-strategy=libcall)
+    endif()
 endif()
 include_directories(${PROJECT_SOURCE_DIR})
 

@@ -77,8 +77,8 @@ void entry_key_partition_prefix(uint16_t partition, struct buffer *to) {
 }
 
 void entry_key_leaf_prefix(uint16_t partition, uint8_t leaf, struct buffer *to) {
-    entry_key_partition_prefix(partition, to);
-    buffer_put_u8(to, leaf);
+    uint8_t prefix[] = {ENTRY_DATA, (uint8_t)(partition >> 8), (uint8_t)partition, leaf};
+    buffer_append(to, bytes_of(prefix, sizeof prefix));
 }
 
 void entry_key_hint_prefix(uint64_t target, struct buffer *to) {

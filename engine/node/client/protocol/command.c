@@ -14,6 +14,8 @@ bool command_word_is_key(const struct command *command, uint32_t index, uint32_t
 uint32_t command_key_count(const struct command *command, uint32_t count) {
     if (command->first_key == 0 || count <= command->first_key)
         return 0;
+    if ((int)command->last_key == (int)command->first_key)
+        return 1;
     uint32_t last = command->last_key < 0 ? count - 1 : (uint32_t)command->last_key;
     if (last > count - 1)
         last = count - 1;

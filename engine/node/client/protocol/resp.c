@@ -7,15 +7,12 @@ enum { HEADER_BYTES_MAX = 24 /* mark, sign, 20 digits, line end */ };
 
 /* Writes the mark, the number and the line end; returns how many bytes that took. */
 static size_t write_header(uint8_t *to, char mark, uint64_t value) {
-    uint8_t digits[20];
-    size_t from = sizeof digits;
-    do {
-        digits[--from] = (uint8_t)('0' + value % 10);
-        value /= 10;
-    } while (value != 0);
-    size_t count = sizeof digits - from;
+    size_t count = 1;
+    for (uint64_t rest = value; rest >= 10; rest /= 10)
+        count++;
     to[0] = (uint8_t)mark;
-    memcpy(to + 1, digits + from, count);
+    for (size_t at = count; at > 0; at--, value /= 10)
+        to[at] = (uint8_t)('0' + value % 10);
     to[1 + count] = '\r';
     to[2 + count] = '\n';
     return count + 3;
@@ -26,9 +23,13 @@ static void put_header(struct buffer *to, char mark, uint64_t value) {
 }
 
 void resp_put_status(struct buffer *to, const char *text) {
-    buffer_put_u8(to, '+');
-    text_append(to, text);
-    text_append(to, "\r\n");
+    struct bytes status = bytes_of_text(text);
+    uint8_t *into = buffer_reserve(to, status.size + 3);
+    into[0] = '+';
+    memcpy(into + 1, status.data, status.size);
+    into[status.size + 1] = '\r';
+    into[status.size + 2] = '\n';
+    to->size += status.size + 3;
 }
 
 void resp_open_error(struct buffer *to, const char *begin) {
