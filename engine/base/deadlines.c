@@ -6,11 +6,19 @@
 #include <stdbool.h>
 
 enum { DEADLINES_CAPACITY_MIN = 16 };
+static const uint32_t POSITION_IN_LINE = UINT32_MAX;
+
+static void forget(struct deadline *deadline) {
+    deadline->position = 0;
+    deadline->before = deadline->behind = NULL;
+}
 
 void deadlines_deinit(struct deadlines *deadlines) {
     /* Owners may outlive the queue: none of them may believe that it still waits. */
+    for (struct deadline *last; (last = deadlines->last_in_line) != NULL; forget(last))
+        deadlines->last_in_line = last->before;
     for (size_t i = 0; i < deadlines->count; i++)
-        deadlines->heap[i]->position = 0;
+        forget(deadlines->heap[i]);
     memory_release(deadlines->heap);
     *deadlines = (struct deadlines){0};
 }
@@ -58,16 +66,28 @@ static void sift(struct deadlines *deadlines, size_t index, struct deadline *dea
         sift_down(deadlines, index, deadline);
 }
 
+/* The first of the line leaves its place in the heap to the one behind it. */
 static void take_out(struct deadlines *deadlines, struct deadline *deadline) {
+    struct deadline *before = deadline->before, *behind = deadline->behind;
     size_t index = deadline->position - 1;
+    forget(deadline);
+    if (behind != NULL)
+        behind->before = before;
+    else if (deadline == deadlines->last_in_line)
+        deadlines->last_in_line = before;
+    if (before != NULL) {
+        before->behind = behind;
+        return;
+    }
     CHECK(index < deadlines->count && deadlines->heap[index] == deadline);
-    struct deadline *last = deadlines->heap[--deadlines->count];
-    deadline->position = 0;
-    if (last != deadline)
-        sift(deadlines, index, last);
+    struct deadline *heir = behind != NULL ? behind : deadlines->heap[--deadlines->count];
+    if (heir != deadline)
+        sift(deadlines, index, heir);
 }
 
 void deadlines_set(struct deadlines *deadlines, struct deadline *deadline, struct instant due) {
+    if (deadline->behind != NULL || deadline == deadlines->last_in_line)
+        take_out(deadlines, deadline);
     deadline->due = due;
     deadline->order = deadlines->orders++;
     if (deadline->position != 0) {
@@ -84,6 +104,22 @@ void deadlines_set(struct deadlines *deadlines, struct deadline *deadline, struc
             memory_resize(deadlines->heap, deadlines->capacity * sizeof *deadlines->heap);
     }
     sift_up(deadlines, deadlines->count++, deadline);
+}
+
+void deadlines_set_in_line(struct deadlines *deadlines, struct deadline *deadline,
+                           struct instant due) {
+    deadlines_cancel(deadlines, deadline);
+    struct deadline *last = deadlines->last_in_line;
+    if (last == NULL || instant_before(due, last->due)) {
+        deadlines_set(deadlines, deadline, due);
+        deadlines->last_in_line = last == NULL ? deadline : last;
+        return;
+    }
+    deadline->due = due;
+    deadline->order = deadlines->orders++;
+    deadline->position = POSITION_IN_LINE;
+    deadline->before = last;
+    last->behind = deadlines->last_in_line = deadline;
 }
 
 void deadlines_cancel(struct deadlines *deadlines, struct deadline *deadline) {
@@ -103,5 +139,9 @@ void deadlines_check(const struct deadlines *deadlines) {
     for (size_t i = 0; i < deadlines->count; i++) {
         CHECK(deadlines->heap[i]->position == i + 1);
         CHECK(i == 0 || comes_before(deadlines->heap[(i - 1) / 2], deadlines->heap[i]));
+    }
+    for (const struct deadline *at = deadlines->last_in_line; at != NULL; at = at->before) {
+        CHECK(at->position != 0 && (at->position == POSITION_IN_LINE) == (at->before != NULL));
+        CHECK(at->before == NULL || (at->before->behind == at && comes_before(at->before, at)));
     }
 }

@@ -6,6 +6,9 @@
  *     deadlines_cancel(&queue, &request->deadline);           // also when it is not in the queue
  *
  * Entries with the same instant come out in the order in which they were set.
+ *
+ * Entries with one timeout are due in the order in which they are set. deadlines_set_in_line()
+ * links them behind each other, and only the first takes a place in the heap.
  */
 #ifndef DUNLIN_BASE_DEADLINES_H
 #define DUNLIN_BASE_DEADLINES_H
@@ -17,9 +20,10 @@
 struct deadline {
     struct instant due;
     uint64_t order;    /* ties are broken by this */
-    uint32_t position; /* in the heap, from 1; 0 when not waiting */
+    uint32_t position; /* in the heap, from 1, unless one is before it; 0: not waiting */
     uint32_t kind;     /* free for the owner: which timer this is */
     uint64_t owner;    /* free for the owner: whose timer this is */
+    struct deadline *before, *behind; /* in the line */
 };
 
 /* The zero value is an empty queue. */
@@ -28,10 +32,14 @@ struct deadlines {
     size_t count;
     size_t capacity;
     uint64_t orders;
+    struct deadline *last_in_line;
 };
 
 void deadlines_deinit(struct deadlines *deadlines);
 void deadlines_set(struct deadlines *deadlines, struct deadline *deadline, struct instant due);
+/* The same, at a constant cost if `due` is no earlier than that of the others in the line. */
+void deadlines_set_in_line(struct deadlines *deadlines, struct deadline *deadline,
+                           struct instant due);
 void deadlines_cancel(struct deadlines *deadlines, struct deadline *deadline);
 /* Takes out and returns the earliest entry that `now` has reached, or null. */
 struct deadline *deadlines_pop(struct deadlines *deadlines, struct instant now);

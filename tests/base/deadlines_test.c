@@ -94,6 +94,8 @@ static void a_queue_does_what_a_search_does(void **state) {
         struct deadline *entry = &entries[prng_below(&prng, ENTRIES)];
         switch (prng_below(&prng, 4)) {
         case 0:
+            deadlines_set_in_line(&queue, entry, at(now + 20 + prng_below(&prng, 2)));
+            break;
         case 1:
             deadlines_set(&queue, entry, at(now + prng_below(&prng, 40)));
             break;
@@ -107,8 +109,10 @@ static void a_queue_does_what_a_search_does(void **state) {
             assert_ptr_equal(deadlines_pop(&queue, at(now)), expected);
             break;
         }
+        deadlines_check(&queue);
     }
     deadlines_deinit(&queue);
+    assert_null(earliest_of(entries, at(now + 100)));
 }
 
 int main(void) {

@@ -208,7 +208,7 @@ void request_hedge_anew(struct node *node, struct request *request) {
     struct duration hedge = node->config.hedge_after;
     struct instant due = instant_after(node->now, hedge);
     bool hedges = hedge.nanoseconds != 0 && instant_before(due, request->expires);
-    deadlines_set(&node->deadlines, &request->timer, hedges ? due : request->expires);
+    deadlines_set_in_line(&node->deadlines, &request->timer, hedges ? due : request->expires);
 }
 
 void request_hedge_in_any_case(struct node *node, struct request *request) {
