@@ -24,12 +24,12 @@ void coordinator_get_complete(struct node *node, struct link_id link, uint64_t t
 }
 
 /* One read of this node's own data; false when it waits for a block, or for the log. */
-static bool answer_locally(struct node *node, const struct operation *operation,
-                           const struct request *request, uint16_t partition) {
-    uint64_t waiter = request->number;
+static bool answer_locally(struct node *node, const struct operation *operation, uint64_t waiter,
+                           uint16_t partition) {
+    bool must_hold = operation->kind == OPERATION_GET;
     struct bytes key = operation->key;
     struct placement place = placement_within(node, partition, key);
-    bool is_strict = request->local.must_hold && place.keyspace->config.strict;
+    bool is_strict = must_hold && place.keyspace->config.strict;
     if (replica_is_unwritten(node, place.leaf, waiter) ||
         (is_strict && replica_waits_to_keep(node, &place, waiter)))
         return false;
@@ -44,10 +44,9 @@ static bool answer_locally(struct node *node, const struct operation *operation,
         return true;
     }
     if (known) {
-        MARK_IF(node, request->local.must_hold, REPLICA_ANSWERS, .key = key);
+        MARK_IF(node, must_hold, REPLICA_ANSWERS, .key = key);
         complete_read(node, operation->link, operation->tag,
-                      status == STORE_ABSENT ? (struct bytes){0} : value,
-                      !request->local.must_hold);
+                      status == STORE_ABSENT ? (struct bytes){0} : value, !must_hold);
         return true;
     }
     operation_fail(node, operation, status == STORE_BUSY ? OPERATION_BUSY : OPERATION_FAILED,
@@ -57,14 +56,20 @@ static bool answer_locally(struct node *node, const struct operation *operation,
 
 void coordinator_local_read(struct node *node, const struct operation *operation,
                             const struct quorum *quorum) {
+    uint64_t number = request_next_number(node);
+    if (number != 0) {
+        node->asked_at = node->now;
+        if (answer_locally(node, operation, number, quorum->partition)) {
+            request_skip_number(node, number);
+            return;
+        }
+    }
+    /* Only a read that waits needs a request. */
     struct request *request = coordinator_accept(node, REQUEST_LOCAL, operation, quorum);
     if (request == NULL)
         return;
+    CHECK(request->number == number);
     request->local = (struct local_state){quorum->wished, operation->kind == OPERATION_GET};
-    if (answer_locally(node, operation, request, quorum->partition)) {
-        request_release(node, request);
-        return;
-    }
     request_move(node, request, REQUEST_READING);
     request_start_timer(node, request, node->config.request_timeout);
 }
@@ -79,7 +84,7 @@ void coordinator_local_wake(struct node *node, struct request *request) {
     }
     /* Answering may begin other requests, and the key must outlive that: release it last. */
     struct operation operation = request_operation(request);
-    if (answer_locally(node, &operation, request, place.partition))
+    if (answer_locally(node, &operation, request->number, place.partition))
         request_release(node, request);
 }
 

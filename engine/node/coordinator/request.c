@@ -63,20 +63,28 @@ static struct request *place_at(struct request_pool *pool, uint32_t index) {
     return &pool->chunks[index / REQUEST_CHUNK][index % REQUEST_CHUNK];
 }
 
-struct request *request_acquire(struct node *node, enum request_kind kind, struct link_id link,
-                                uint64_t tag) {
+uint64_t request_next_number(struct node *node) {
     struct request_pool *pool = &node->coordinator->requests;
     if (pool->under_way >= node->config.requests_max)
-        return NULL;
+        return 0;
     if (pool->free_first == 0)
         add_chunk(pool);
     uint32_t index = pool->free_first - 1;
-    struct request *request = place_at(pool, index);
+    uint64_t generation = place_at(pool, index)->number >> NUMBER_INDEX_BITS;
+    return number_of_pool(NUMBER_REQUEST, generation + 1, index);
+}
+
+struct request *request_acquire(struct node *node, enum request_kind kind, struct link_id link,
+                                uint64_t tag) {
+    struct request_pool *pool = &node->coordinator->requests;
+    uint64_t number = request_next_number(node);
+    if (number == 0)
+        return NULL;
+    struct request *request = place_at(pool, number_index(number));
     CHECK(request->phase == REQUEST_FREE);
     pool->free_first = request->next_free;
     pool->under_way++;
-    request->number =
-        number_of_pool(NUMBER_REQUEST, (request->number >> NUMBER_INDEX_BITS) + 1, index);
+    request->number = number;
     request->kind = kind;
     request->from_peer = false;
     request->link = link;
@@ -145,6 +153,15 @@ void request_move(struct node *node, struct request *request, enum request_phase
 static uint64_t next_number(const struct request *request) {
     uint64_t last = request->fallback_number != 0 ? request->fallback_number : request->number;
     return number_of_pool(NUMBER_REQUEST, (last >> NUMBER_INDEX_BITS) + 1, number_index(last));
+}
+
+void request_skip_number(struct node *node, uint64_t number) {
+    struct request *place = place_at(&node->coordinator->requests, number_index(number));
+    /* Its answer may have begun a request there. */
+    if (place->phase != REQUEST_FREE || next_number(place) != number)
+        return;
+    place->number = number;
+    place->number = next_number(place);
 }
 
 void request_renumber_fallbacks(struct request *request) {

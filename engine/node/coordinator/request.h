@@ -180,6 +180,11 @@ struct request_pool {
 /* Null when requests_max are under way. */
 struct request *request_acquire(struct node *node, enum request_kind kind, struct link_id link,
                                 uint64_t tag);
+/* The number that the next request will have; 0 when requests_max are under way. So a read can name
+ * its waiter before it is known whether it has to wait. */
+uint64_t request_next_number(struct node *node);
+/* That read has ended without a request: whatever still carries its number will find none. */
+void request_skip_number(struct node *node, uint64_t number);
 void request_release(struct node *node, struct request *request);
 /* Null when the number belongs to a request that is gone. */
 struct request *request_find(struct node *node, uint64_t number);
