@@ -57,17 +57,6 @@ static void collect(struct log_walk *walk) {
     }
 }
 
-static bool feed(struct log_walk *walk) {
-    uint64_t offset;
-    struct buffer bytes = {0};
-    uint64_t size = log_reader_wants(&walk->reader, &offset);
-    bool read = stopped_store_read(walk->stopped, walk->reader.file, offset, size, &bytes);
-    if (read)
-        log_reader_feed(&walk->reader, buffer_bytes(&bytes));
-    buffer_deinit(&bytes);
-    return read;
-}
-
 static bool decodes(const struct record *record) {
     struct reader reader = reader_of(record->payload);
     struct store_batch batch;
@@ -135,7 +124,7 @@ static bool walk_segment(struct log_walk *walk, size_t index) {
                 return false;
             break;
         case LOG_READER_MORE:
-            if (feed(walk))
+            if (stopped_store_feed(walk->stopped, &walk->reader))
                 break;
             note(segment, at, "it cannot be read");
             return true;
@@ -160,7 +149,7 @@ static bool search(struct log_walk *walk) {
     struct record record;
     enum log_reader_result result;
     while ((result = log_reader_search(&walk->reader, &record)) != LOG_READER_END) {
-        if (result == LOG_READER_MORE && !feed(walk))
+        if (result == LOG_READER_MORE && !stopped_store_feed(walk->stopped, &walk->reader))
             return false;
         if (result == LOG_READER_RECORD && record.synced >= first_missing(walk))
             return true;

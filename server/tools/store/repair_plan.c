@@ -112,19 +112,14 @@ static void collect_tables(struct repair *repair) {
 static bool segment_bounds(const struct stopped_store *stopped, const struct file_entry *entry,
                            uint64_t *first, uint64_t *last) {
     struct log_reader reader = {0};
-    struct buffer bytes = {0};
     struct record record;
     *first = *last = 0;
     log_reader_open(&reader, entry->file, entry->size);
     for (;;) {
-        uint64_t offset;
         enum log_reader_result result = log_reader_next(&reader, &record);
         if (result == LOG_READER_MORE) {
-            uint64_t size = log_reader_wants(&reader, &offset);
-            buffer_clear(&bytes);
-            if (!stopped_store_read(stopped, entry->file, offset, size, &bytes))
+            if (!stopped_store_feed(stopped, &reader))
                 break;
-            log_reader_feed(&reader, buffer_bytes(&bytes));
         } else if (result == LOG_READER_RECORD) {
             *first = *first == 0 ? record.sequence : *first;
             *last = record.sequence + record.count - 1;
@@ -133,7 +128,6 @@ static bool segment_bounds(const struct stopped_store *stopped, const struct fil
         }
     }
     log_reader_close(&reader);
-    buffer_deinit(&bytes);
     return *first != 0;
 }
 

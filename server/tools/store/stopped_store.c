@@ -2,7 +2,6 @@
 
 #include "engine/base/disk_status.h"
 #include "engine/base/text.h"
-#include "engine/store/log/log_reader.h"
 #include "server/tools/store/later_format.h"
 
 #include <errno.h>
@@ -122,10 +121,7 @@ bool stopped_store_read(const struct stopped_store *stopped, struct file_id file
     return status == DISK_OK;
 }
 
-/* --- manifests -------------------------------------------------------------------------------- */
-
-/* Hands the reader what it wants next. */
-static bool feed(const struct stopped_store *stopped, struct log_reader *reader) {
+bool stopped_store_feed(const struct stopped_store *stopped, struct log_reader *reader) {
     uint64_t offset;
     struct buffer bytes = {0};
     uint64_t size = log_reader_wants(reader, &offset);
@@ -135,6 +131,8 @@ static bool feed(const struct stopped_store *stopped, struct log_reader *reader)
     buffer_deinit(&bytes);
     return read;
 }
+
+/* --- manifests -------------------------------------------------------------------------------- */
 
 static bool damaged(struct found_manifest *found, const char *what) {
     found->finding = MANIFEST_DAMAGED;
@@ -148,7 +146,7 @@ static bool search(const struct stopped_store *stopped, struct log_reader *reade
     struct record record;
     enum log_reader_result result;
     while ((result = log_reader_search(reader, &record)) == LOG_READER_MORE) {
-        if (!feed(stopped, reader))
+        if (!stopped_store_feed(stopped, reader))
             return damaged(found, "it cannot be read");
     }
     if (result == LOG_READER_RECORD && record.synced > found->records)
@@ -185,7 +183,7 @@ static bool read_manifest(const struct stopped_store *stopped, const struct file
                 found->end = reader.at;
             break;
         case LOG_READER_MORE:
-            done = !feed(stopped, &reader);
+            done = !stopped_store_feed(stopped, &reader);
             if (done)
                 (void)damaged(found, "it cannot be read");
             break;

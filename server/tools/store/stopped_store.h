@@ -14,6 +14,7 @@
 #define DUNLIN_SERVER_STOPPED_STORE_H
 
 #include "engine/store/live/manifest.h"
+#include "engine/store/log/log_reader.h"
 #include "server/files/store_directory.h"
 
 struct stopped_store {
@@ -38,6 +39,8 @@ const struct file_entry *stopped_store_find(const struct stopped_store *stopped,
 /* Appends up to `size` bytes; false when the disk reports an error. */
 MUST_USE bool stopped_store_read(const struct stopped_store *stopped, struct file_id file,
                                  uint64_t offset, uint64_t size, struct buffer *to);
+/* Hands the reader what it wants next; false likewise. */
+MUST_USE bool stopped_store_feed(const struct stopped_store *stopped, struct log_reader *reader);
 
 /* Which manifest holds, and what it says. */
 enum manifest_finding {

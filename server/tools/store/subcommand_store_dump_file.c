@@ -232,20 +232,16 @@ static void print_state(const struct manifest_state *state, const struct store_o
 static int dump_records(const struct stopped_store *stopped, const struct file_entry *entry,
                         const struct store_options *options) {
     struct log_reader reader = {0};
-    struct buffer bytes = {0};
     struct record record;
     struct manifest_state state = {0};
     enum log_reader_result result;
     log_reader_open(&reader, entry->file, entry->size);
     for (;;) {
-        uint64_t at = reader.at, offset;
+        uint64_t at = reader.at;
         result = log_reader_next(&reader, &record);
         if (result == LOG_READER_MORE) {
-            uint64_t size = log_reader_wants(&reader, &offset);
-            buffer_clear(&bytes);
-            if (!stopped_store_read(stopped, entry->file, offset, size, &bytes))
+            if (!stopped_store_feed(stopped, &reader))
                 break;
-            log_reader_feed(&reader, buffer_bytes(&bytes));
             continue;
         }
         if (result != LOG_READER_RECORD)
@@ -264,7 +260,6 @@ static int dump_records(const struct stopped_store *stopped, const struct file_e
     if (result != LOG_READER_END && !options->json)
         printf("no valid record at %" PRIu64 " of %" PRIu64 "\n", reader.at, entry->size);
     manifest_state_deinit(&state);
-    buffer_deinit(&bytes);
     log_reader_close(&reader);
     return EXIT_DONE;
 }
