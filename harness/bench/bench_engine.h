@@ -5,7 +5,7 @@
  * Each is opened with the same settings, as far as it has them, and left at its own defaults in
  * everything else. One engine is open at a time, in a process of its own.
  *
- *     const struct bench_engine *engine = bench_engine_find("rocksdb");
+ *     const struct bench_engine *engine = bench_engine_at(0);
  *     void *store = engine->open(&settings, &problem);
  *     engine->put(store, key, value);
  *     engine->get(store, key, &value);
@@ -56,8 +56,6 @@ struct bench_engine {
 enum { BENCH_ENGINES = 3 };
 extern const struct bench_engine BENCH_DUNLIN, BENCH_ROCKSDB, BENCH_LEVELDB;
 
-/* Null when there is none of this name. */
-const struct bench_engine *bench_engine_find(const char *name);
 const struct bench_engine *bench_engine_at(uint32_t number);
 
 /* Touches an entry as a reader would: the sum is there to be looked at. */

@@ -139,7 +139,7 @@ struct client_group {
      * others. 0: it has one, and skips the others. */
     uint32_t in_flight;
     const char *datacentre; /* null: it has none */
-    const char *nodes; /* which nodes it speaks to, as a set of names (name_set.h) */
+    const char *nodes;      /* which nodes it speaks to, as a set of names (name_set.h) */
     enum node_choice choice;
     bool half_closes;     /* a connection for each operation, closed for sending behind it */
     bool failover;        /* after an error go on with another node */
@@ -202,8 +202,6 @@ enum fault_need fault_kind_need(enum fault_kind kind, const char *key);
 
 /* Whether a disk with these settings may lose what it was given, or answer with something else. */
 bool disk_settings_harm(const struct disk_settings *disk);
-/* Whether it may do so without an error that a node could notice. */
-bool disk_settings_deceive(const struct disk_settings *disk);
 
 enum partition_shape { SHAPE_GROUPS, SHAPE_BRIDGE, SHAPE_RING };
 enum outage_manner { OUTAGE_KILL, OUTAGE_POWER, OUTAGE_NETWORK };
@@ -226,8 +224,8 @@ struct scenario_fault {
     int32_t drift_per_million;
     struct distribution step_cost;
     struct disk_settings disk;
-    bool stops;                /* of settings: gracefully, not `how` */
-    uint32_t file_kinds, bits; /* of bit rot: 1 << FILE_LOG ..., and how many flip */
+    bool stops;                   /* of settings: gracefully, not `how` */
+    uint32_t file_kinds, bits;    /* of bit rot: 1 << FILE_LOG ..., and how many flip */
     enum client_action operation; /* of an audit; ACTION_COUNT: the read that suits each key */
     struct link_settings link;
     struct scenario_cluster *cluster; /* the whole of other settings; owned */
@@ -250,9 +248,9 @@ struct figure_limit {
 struct scenario_expectations {
     enum oracle_mode modes[ORACLE_COUNT];
     bool is_asked_for[ORACLE_COUNT]; /* the file itself gives its mode */
-    struct duration sample_every; /* how often a replica is asked what it holds; 0: never */
-    bool check_each_step;         /* in a release build, too (node_check()) */
-    struct duration longest_step; /* of the work in it; 0: any */
+    struct duration sample_every;    /* how often a replica is asked what it holds; 0: never */
+    bool check_each_step;            /* in a release build, too (node_check()) */
+    struct duration longest_step;    /* of the work in it; 0: any */
     uint32_t limit_count;
     struct figure_limit limits[SCENARIO_LIMITS_MAX];
     uint32_t *marks, mark_count; /* that each run must reach: enum mark */

@@ -90,12 +90,6 @@ bool disk_settings_harm(const struct disk_settings *disk) {
            !distribution_is_zero(&disk->rot_every);
 }
 
-bool disk_settings_deceive(const struct disk_settings *disk) {
-    return disk->sync_error_per_million > 0 || disk->bit_rot_per_million > 0 ||
-           disk->lost_write_per_million > 0 || disk->misdirected_write_per_million > 0 ||
-           !distribution_is_zero(&disk->rot_every);
-}
-
 enum { DRIFT_MAX_PER_MILLION = 500000 };
 
 void loader_clock(struct loader *loader, const char *key, const struct clock_file *file,

@@ -158,16 +158,6 @@ void node_close_link(struct node *node, struct link_id link) {
     node->links[link.value].closed = true;
 }
 
-void fake_core_serve(struct node *node) {
-    struct link_id link;
-    for (uint32_t kind = 0; kind < BUDGET_ROOMS; kind++) {
-        while (budget_next(&node->budget, (enum budget_room_kind)kind, &link)) {
-            if (node->links[link.value].session != NULL)
-                session_serve(node->links[link.value].session, (enum budget_room_kind)kind);
-        }
-    }
-}
-
 struct command_stats *node_command_stats(struct node *node) {
     return &node->stats;
 }
@@ -196,7 +186,9 @@ void node_drop_link(struct node *node, struct link_id link) {
 }
 
 void node_client_is_known(struct node *node, struct link_id link, bool is_known) {
-    node->links[link.value].is_known = is_known;
+    (void)node;
+    (void)link;
+    (void)is_known;
 }
 
 const struct users *node_users(const struct node *node) {
@@ -231,10 +223,6 @@ uint64_t node_listed_keys(const struct node *node) {
 
 uint32_t fake_core_web_pages(const struct node *node) {
     return node->web_pages;
-}
-
-bool fake_core_is_known(const struct node *node, uint64_t link) {
-    return node->links[link].is_known;
 }
 
 const struct node_config *node_configuration(const struct node *node) {

@@ -45,11 +45,7 @@ struct bytes fake_core_output(struct node *node, uint64_t link);
 bool fake_core_is_closed(const struct node *node, uint64_t link);
 
 /* What the session has said about its client. */
-bool fake_core_is_known(const struct node *node, uint64_t link);
 uint32_t fake_core_web_pages(const struct node *node);
-
-/* Serves the sessions that wait for room in the budget, as far as there is some. */
-void fake_core_serve(struct node *node);
 
 /* From now on operations wait for fake_core_finish(). */
 void fake_core_hold(struct node *node, bool hold);

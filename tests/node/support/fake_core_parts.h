@@ -29,7 +29,6 @@ struct fake_link {
     struct buffer output;
     struct buffer taken;
     bool closed;
-    bool is_known;
 };
 
 struct node {

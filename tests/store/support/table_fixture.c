@@ -11,10 +11,6 @@ void table_fixture_pin(uint64_t pinned_bytes_max) {
     context.pinned_bytes_max = pinned_bytes_max;
 }
 
-const struct table_context *table_fixture_context(void) {
-    return &context;
-}
-
 static void drain_output(struct table_builder *builder, size_t drain, struct buffer *file) {
     for (;;) {
         uint64_t offset;

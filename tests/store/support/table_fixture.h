@@ -28,7 +28,6 @@ void table_fixture_build(const struct table_options *options, const struct fixtu
 
 /* How much the tables that are opened from here on may keep in memory; without this, all. */
 void table_fixture_pin(uint64_t pinned_bytes_max);
-const struct table_context *table_fixture_context(void);
 /* Opens the file as a store does; null when it is refused. */
 struct table *table_fixture_open(struct bytes file);
 /* Appends the plain contents of a block of the file. */
