@@ -92,9 +92,13 @@ pkg_check_modules(UV REQUIRED IMPORTED_TARGET libuv)
 pkg_check_modules(HIREDIS REQUIRED IMPORTED_TARGET hiredis)
 pkg_check_modules(NETTLE REQUIRED IMPORTED_TARGET nettle)
 
+file(GLOB PLACEMENT_SOURCES CONFIGURE_DEPENDS engine/placement/*.c)
+add_library(dunlin_placement STATIC ${PLACEMENT_SOURCES})
+target_link_libraries(dunlin_placement PUBLIC dunlin_data)
+
 file(GLOB CLUSTER_SOURCES CONFIGURE_DEPENDS engine/cluster/*.c)
 add_library(dunlin_cluster STATIC ${CLUSTER_SOURCES})
-target_link_libraries(dunlin_cluster PUBLIC dunlin_data)
+target_link_libraries(dunlin_cluster PUBLIC dunlin_placement)
 
 file(GLOB_RECURSE NODE_SOURCES CONFIGURE_DEPENDS engine/node/*.c)
 add_library(dunlin_node STATIC ${NODE_SOURCES})

@@ -2,7 +2,7 @@
 
 #include "engine/base/hash.h"
 #include "engine/base/memory.h"
-#include "engine/data/spread.h"
+#include "engine/placement/spread.h"
 
 /* A partition has as many owners as the keyspace that wants the most. */
 static uint32_t owners_wanted(const struct map_contents *draft) {

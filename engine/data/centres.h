@@ -4,7 +4,7 @@
  *     n: 3                        anywhere: no entry at all
  *
  * All keyspaces of a cluster use the beginnings of one list of owners for each partition
- * (engine/data/spread.h). So of two keyspaces that name data centres, the smaller one must fit into
+ * (spread.h). So of two keyspaces that name data centres, the smaller one must fit into
  * the larger one: {east: 2, west: 1} fits into {east: 3, west: 2}, and {west: 3} does not.
  *
  *     struct centres centres;

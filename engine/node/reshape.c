@@ -4,7 +4,6 @@
 #include "engine/base/memory.h"
 #include "engine/base/text.h"
 #include "engine/cluster/agreement_message.h"
-#include "engine/data/fallbacks.h"
 #include "engine/node/coordinator/coordinator.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/keyspaces.h"
@@ -16,6 +15,7 @@
 #include "engine/node/replica/replica.h"
 #include "engine/node/shape/shape.h"
 #include "engine/node/stopping.h"
+#include "engine/placement/fallbacks.h"
 
 /* --- members ---------------------------------------------------------------------------------- */
 

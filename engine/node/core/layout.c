@@ -3,8 +3,8 @@
 #include "engine/base/hash.h"
 #include "engine/base/memory.h"
 #include "engine/base/text.h"
-#include "engine/data/fallbacks.h"
-#include "engine/data/spread.h"
+#include "engine/placement/fallbacks.h"
+#include "engine/placement/spread.h"
 
 /* Also the version of how slots, tokens and lists are computed: other rules are another layout. */
 enum { LAYOUT_RING = 1, LAYOUT_BALANCED = 2 };

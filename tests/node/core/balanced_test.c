@@ -1,7 +1,7 @@
 /* The owners of a cluster that is founded with `placement: balanced`. */
 #include "engine/base/hash.h"
-#include "engine/data/placement.h"
 #include "engine/node/core/layout.h"
+#include "engine/placement/placement.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

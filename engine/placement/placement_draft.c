@@ -1,4 +1,4 @@
-#include "engine/data/placement_draft.h"
+#include "engine/placement/placement_draft.h"
 
 #include "engine/base/memory.h"
 

@@ -13,7 +13,7 @@
 #ifndef DUNLIN_DATA_PLACEMENT_QUEUE_H
 #define DUNLIN_DATA_PLACEMENT_QUEUE_H
 
-#include "engine/data/placement_draft.h"
+#include "engine/placement/placement_draft.h"
 
 struct turn {
     uint64_t part; /* of its share, if it took one slot more */

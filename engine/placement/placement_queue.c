@@ -1,4 +1,4 @@
-#include "engine/data/placement_queue.h"
+#include "engine/placement/placement_queue.h"
 
 #include "engine/base/hash.h"
 #include "engine/base/memory.h"

@@ -1,4 +1,4 @@
-#include "engine/data/fair_shares.h"
+#include "engine/placement/fair_shares.h"
 
 #include "engine/base/memory.h"
 

@@ -1,5 +1,5 @@
 #include "engine/base/prng.h"
-#include "engine/data/fallbacks.h"
+#include "engine/placement/fallbacks.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -7,11 +7,11 @@
  *
  *     partition   owners
  *             0   c a f      a list takes one member of each data centre first, then of each other
- *             1   e b a      rack, then of each other host (engine/data/places.h)
+ *             1   e b a      rack, then of each other host (engine/placement/places.h)
  *             2   a f d
  *
  * Spread wins over balance. When a data centre has few members and every list needs one of them,
- * they hold more than others; engine/data/fair_shares.h says how much.
+ * they hold more than others; engine/placement/fair_shares.h says how much.
  *
  * The owners follow from the members and from the former owners, which stay where they can:
  *

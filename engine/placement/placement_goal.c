@@ -1,8 +1,8 @@
-#include "engine/data/placement_goal.h"
+#include "engine/placement/placement_goal.h"
 
 #include "engine/base/bits.h"
 #include "engine/base/memory.h"
-#include "engine/data/fair_shares.h"
+#include "engine/placement/fair_shares.h"
 
 #include <string.h>
 

@@ -12,7 +12,7 @@
 #ifndef DUNLIN_DATA_PLACEMENT_ADJUST_H
 #define DUNLIN_DATA_PLACEMENT_ADJUST_H
 
-#include "engine/data/placement_goal.h"
+#include "engine/placement/placement_goal.h"
 
 /* `lists` are partition_count x copies members, NOBODY where an owner has left. Some stay so. */
 void placement_adjust(const struct placement_goal *goal, uint16_t *lists);

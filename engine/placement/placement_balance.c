@@ -1,4 +1,4 @@
-#include "engine/data/placement_balance.h"
+#include "engine/placement/placement_balance.h"
 
 #include "engine/base/memory.h"
 

@@ -1,4 +1,4 @@
-#include "engine/data/placement_carry.h"
+#include "engine/placement/placement_carry.h"
 
 #include "engine/base/memory.h"
 

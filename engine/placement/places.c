@@ -1,4 +1,4 @@
-#include "engine/data/places.h"
+#include "engine/placement/places.h"
 
 #include "engine/base/memory.h"
 

@@ -1,4 +1,4 @@
-#include "engine/data/placement_trade.h"
+#include "engine/placement/placement_trade.h"
 
 /* The search for trades ends after so many lists for each partition. */
 enum { LOOKS_PER_LIST = 256 };

@@ -1,8 +1,8 @@
-#include "engine/data/spread.h"
+#include "engine/placement/spread.h"
 
 #include "engine/base/hash.h"
 #include "engine/base/memory.h"
-#include "engine/data/places.h"
+#include "engine/placement/places.h"
 
 /* --- positions -------------------------------------------------------------------------------- */
 

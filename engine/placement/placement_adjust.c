@@ -1,8 +1,8 @@
-#include "engine/data/placement_adjust.h"
+#include "engine/placement/placement_adjust.h"
 
 #include "engine/base/hash.h"
 #include "engine/base/memory.h"
-#include "engine/data/fair_shares.h"
+#include "engine/placement/fair_shares.h"
 
 #include <string.h>
 

@@ -16,7 +16,7 @@
 #define DUNLIN_DATA_SPREAD_H
 
 #include "engine/data/centres.h"
-#include "engine/data/placement.h"
+#include "engine/placement/placement.h"
 
 struct spread {
     uint64_t centre[PLACEMENT_COPIES_MAX]; /* hashes of names, by position */

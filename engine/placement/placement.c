@@ -1,12 +1,12 @@
-#include "engine/data/placement.h"
+#include "engine/placement/placement.h"
 
 #include "engine/base/memory.h"
-#include "engine/data/placement_adjust.h"
-#include "engine/data/placement_balance.h"
-#include "engine/data/placement_carry.h"
-#include "engine/data/placement_draft.h"
-#include "engine/data/placement_queue.h"
-#include "engine/data/placement_trade.h"
+#include "engine/placement/placement_adjust.h"
+#include "engine/placement/placement_balance.h"
+#include "engine/placement/placement_carry.h"
+#include "engine/placement/placement_draft.h"
+#include "engine/placement/placement_queue.h"
+#include "engine/placement/placement_trade.h"
 
 #include <string.h>
 

@@ -13,7 +13,7 @@
 #ifndef DUNLIN_DATA_PLACEMENT_TRADE_H
 #define DUNLIN_DATA_PLACEMENT_TRADE_H
 
-#include "engine/data/placement_draft.h"
+#include "engine/placement/placement_draft.h"
 
 /* After placement_balance(). True when it helped, and chains of slots may help further. */
 bool placement_trade(struct draft *draft);

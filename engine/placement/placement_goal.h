@@ -1,7 +1,7 @@
 /* placement_goal: what a good placement looks like, for given members.
  *
  * The goal says of each position how many copies a member should hold up to there, and which place
- * may take the position at all: one that the list has not reached yet (engine/data/places.h), and
+ * may take the position at all: one that the list has not reached yet (places.h), and
  * in time for those places that should hold a copy of every partition. With weights 4, 4, 1 and 1
  * and three copies, the two heavy members belong into each list, so that the list "c d" could not
  * become a good one anymore.
@@ -9,8 +9,8 @@
 #ifndef DUNLIN_DATA_PLACEMENT_GOAL_H
 #define DUNLIN_DATA_PLACEMENT_GOAL_H
 
-#include "engine/data/placement.h"
-#include "engine/data/places.h"
+#include "engine/placement/placement.h"
+#include "engine/placement/places.h"
 
 struct placement_goal {
     const struct ring_member *members;

@@ -17,7 +17,7 @@
 #ifndef DUNLIN_DATA_FALLBACKS_H
 #define DUNLIN_DATA_FALLBACKS_H
 
-#include "engine/data/placement.h"
+#include "engine/placement/placement.h"
 
 /* Gives the ring the same form as ring_build() does: lists of min(RING_LIST_MAX, distinct hosts)
  * members. Rebuilds in place when the ring was built before. */

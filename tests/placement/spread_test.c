@@ -1,6 +1,6 @@
 #include "engine/base/hash.h"
 #include "engine/base/prng.h"
-#include "engine/data/spread.h"
+#include "engine/placement/spread.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

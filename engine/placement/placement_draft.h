@@ -6,7 +6,7 @@
 #ifndef DUNLIN_DATA_PLACEMENT_DRAFT_H
 #define DUNLIN_DATA_PLACEMENT_DRAFT_H
 
-#include "engine/data/placement_goal.h"
+#include "engine/placement/placement_goal.h"
 
 enum { NO_PARTITION = UINT16_MAX };
 

@@ -6,7 +6,7 @@
 #ifndef DUNLIN_DATA_PLACEMENT_CARRY_H
 #define DUNLIN_DATA_PLACEMENT_CARRY_H
 
-#include "engine/data/placement_goal.h"
+#include "engine/placement/placement_goal.h"
 
 /* Writes partition_count x copies members, NOBODY where an owner has left. `former` may be null.
  * True when the lists can stay as they are, because the members are the same, or alike. */

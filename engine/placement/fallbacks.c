@@ -1,8 +1,8 @@
-#include "engine/data/fallbacks.h"
+#include "engine/placement/fallbacks.h"
 
 #include "engine/base/hash.h"
 #include "engine/base/memory.h"
-#include "engine/data/places.h"
+#include "engine/placement/places.h"
 
 #include <string.h>
 

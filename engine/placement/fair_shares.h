@@ -1,7 +1,7 @@
 /* fair_shares: how many partitions each member should hold among the first copies of all lists.
  *
  * Without bounds a member's share is copies x partitions x weight / all weights. But the first
- * copies of a partition lie in different places (engine/data/places.h), so no place can hold more
+ * copies of a partition lie in different places (places.h), so no place can hold more
  * of them than there are partitions; and a member holds no fewer of the first three copies than of
  * the first two. Shares fill up like water: all members rise at the same level, in proportion to
  * their weights, until their place is full.
@@ -18,7 +18,7 @@
 #ifndef DUNLIN_DATA_FAIR_SHARES_H
 #define DUNLIN_DATA_FAIR_SHARES_H
 
-#include "engine/data/places.h"
+#include "engine/placement/places.h"
 
 /* Shares are counted in parts of a partition. */
 #define FAIR_SHARE_ONE ((uint64_t)1 << 32)

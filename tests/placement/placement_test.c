@@ -1,6 +1,6 @@
 #include "engine/base/prng.h"
-#include "engine/data/fair_shares.h"
-#include "engine/data/placement.h"
+#include "engine/placement/fair_shares.h"
+#include "engine/placement/placement.h"
 #include "tests/data/support/members.h"
 
 #include <setjmp.h>

@@ -9,7 +9,7 @@
 #ifndef DUNLIN_DATA_PLACEMENT_BALANCE_H
 #define DUNLIN_DATA_PLACEMENT_BALANCE_H
 
-#include "engine/data/placement_draft.h"
+#include "engine/placement/placement_draft.h"
 
 /* All slots of the position have a holder. */
 void placement_balance(struct draft *draft);
