@@ -11,15 +11,17 @@ import socket
 import subprocess
 import sys
 import tempfile
-import time
 import unittest
 
 import yaml
 
+sys.dont_write_bytecode = True
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
+from real_nodes import PATIENCE_SECONDS, Client, Processes, wait_until  # noqa: E402
+
 BIN = os.path.abspath(sys.argv.pop(1))
 VERSION = sys.argv.pop(1)
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-PATIENCE_SECONDS = 60
 
 
 def run(*words):
@@ -54,6 +56,7 @@ class FirstStart(unittest.TestCase):
     def setUp(self):
         os.chdir(self.enterContext(tempfile.TemporaryDirectory()))
         self.addCleanup(os.chdir, "/")
+        self.servers = self.enterContext(Processes(os.getcwd()))
 
     def init_local(self, count):
         ports = [free_port() for _ in range(count)]
@@ -62,11 +65,8 @@ class FirstStart(unittest.TestCase):
         return ports, load("n1.yaml")["password"]
 
     def start(self, name, **environment):
-        process = subprocess.Popen([f"{BIN}/dunlin", "serve", "--config", f"{name}.yaml"],
-                                   env={**os.environ, **environment}, stderr=subprocess.DEVNULL)
-        self.addCleanup(process.wait)
-        self.addCleanup(process.terminate)
-        return process
+        return self.servers.spawn(name, f"{BIN}/dunlin", "serve", "--config", f"{name}.yaml",
+                                  env={**os.environ, **environment})
 
     def manager(self, address):
         manager = self.enterContext(socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM))
@@ -84,10 +84,8 @@ class FirstStart(unittest.TestCase):
             self.assertEqual(os.stat(f"{name}.yaml").st_mode & 0o777, 0o600)
             self.start(name)
         first, last = [("--address", f"127.0.0.1:{port}") for port in (ports[0], ports[2])]
-        until = time.monotonic() + PATIENCE_SECONDS
-        while dunlin("cluster", "health", *first, "--password", password).returncode != 0:
-            self.assertLess(time.monotonic(), until, "the cluster does not become healthy")
-            time.sleep(0.1)
+        health = ("cluster", "health", *first, "--password", password)
+        wait_until(lambda: dunlin(*health).returncode == 0, "the cluster is healthy")
         self.assertEqual(dunlin("put", "k", "v", *first, "--password", password).returncode, 0)
         self.assertEqual(dunlin("get", "k", *last, "--password", password).stdout, "v\n")
         self.assertEqual(dunlin("get", "k", *last).returncode, 1)
@@ -200,13 +198,12 @@ class FirstStart(unittest.TestCase):
         manager = self.manager("notify")
         self.start("n1", NOTIFY_SOCKET=os.path.abspath("notify"))
         self.wait_for(manager, "READY=1")
-        with socket.create_connection(("127.0.0.1", port), PATIENCE_SECONDS) as connection:
-            connection.sendall(f"AUTH {password}\r\nINFO server\r\nQUIT\r\n".encode())
-            info = connection.makefile().read().splitlines()
+        with Client(port, login=[password]) as client:
+            info = client.info("server")
         for line in [f"version {VERSION}", *lines]:
             *name, value = line.split()
-            self.assertIn("_".join(name if name[0] == "format" else ["dunlin", *name]) +
-                          f":{value}", info)
+            self.assertEqual(info["_".join(name if name[0] == "format" else ["dunlin", *name])],
+                             value)
 
     def test_the_commit_is_found_in_a_repository_and_in_its_archive(self):
         def commit_of(root):

@@ -7,13 +7,10 @@ import glob
 import json
 import os
 import re
-import socket
 import subprocess
-import time
 
-from nodes import Node
+from nodes import PATIENCE_SECONDS, Cluster, until
 
-PATIENCE_SECONDS = 60
 # The engine's own words, which the public headers only pass on.
 INTERNAL_HEADERS = {"arena", "check", "effect", "event", "file", "setting"}
 # These draw a value, and may stand in the place of any.
@@ -29,7 +26,7 @@ faults: [{at: 1s, for: 200ms, kind: crash, nodes: n1}]
 
 def run(*words, **options):
     return subprocess.run(words, capture_output=True, text=True, errors="replace",
-                          stdin=subprocess.DEVNULL, timeout=5 * PATIENCE_SECONDS, **options)
+                          stdin=subprocess.DEVNULL, timeout=3 * PATIENCE_SECONDS, **options)
 
 
 def commands(program):
@@ -121,47 +118,28 @@ def json_output(group, text):
         text = text.strip()[end:]
 
 
-def read_reply(stream):
-    line = stream.readline().decode().rstrip("\r\n")
-    if line[0] == "*":
-        return [read_reply(stream) for _ in range(int(line[1:]))]
-    if line[0] == "$" and line != "$-1":
-        return stream.read(int(line[1:]) + 2)[:-2].decode()
-    return line[1:]
-
-
-def ask(port, command):
-    with socket.create_connection(("127.0.0.1", port), PATIENCE_SECONDS) as connection:
-        connection.sendall(command.encode() + b"\r\n")
-        return read_reply(connection.makefile("rb"))
-
-
-def running_node(dunlin, port, process):
-    address = ("--address", f"127.0.0.1:{port}")
-    until = time.monotonic() + PATIENCE_SECONDS
-    while run(dunlin, "put", "kept", "value", *address).returncode != 0:
-        assert process.poll() is None and time.monotonic() < until, "the node does not serve"
-        time.sleep(0.05)
+def running_node(dunlin, node):
+    address = ("--address", node.clients)
+    until("the node serves", lambda: run(dunlin, "put", "kept", "value", *address).returncode == 0)
     for command in ("put key value", "get key", "del key", "checkpoint create", "checkpoint list",
                     "cluster status", "cluster health",
                     "cluster add n2 --peers 127.0.0.1:1 --clients 127.0.0.1:2"):
         text = run(dunlin, *command.split(), *address, "--json").stdout
         words = 2 if command.startswith("c") else 1
         yield from json_output(" ".join(command.split()[:words]), text)
-    for name in re.findall(r"(?m)^(\w+):", ask(port, "INFO everything")):
+    for name in re.findall(r"(?m)^(\w+):", node.ask("INFO", "everything")):
         yield "info", name
-    for row in ask(port, "COMMAND"):
+    for row in node.ask("COMMAND"):
         yield "client commands", row[0].upper()
 
 
 def node(dunlin):
-    reserved = Node(".", "data")
-    with subprocess.Popen([dunlin, "serve", "--dir", "data", "--listen", reserved.clients,
-                           "--listen-peers", reserved.peers], stderr=subprocess.DEVNULL) as process:
-        try:
-            yield from running_node(dunlin, reserved.ports[0].getsockname()[1], process)
-        finally:
-            process.terminate()
+    with Cluster(dunlin, ".", 1) as cluster:
+        (only,) = cluster.nodes
+        cluster.spawn("n1", dunlin, "serve", "--dir", "data", "--listen", only.clients,
+                      "--listen-peers", f"127.0.0.1:{only.ports[1]}")
+        yield from running_node(dunlin, only)
+        cluster.stop()
     for command in ("check", "stats", "dump", "repair"):
         text = run(dunlin, "store", command, "data", "--json").stdout
         yield from json_output(f"store {command}", text)

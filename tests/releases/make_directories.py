@@ -101,7 +101,7 @@ def make_cluster(cluster: Cluster, target: str) -> dict[str, Any]:
     first, last = cluster.nodes[0], cluster.nodes[-1]
     keys = write_in_several_lives(cluster)
     keys += write(first, "early", 60) + write(first, "log:early", 20)
-    subprocess.run([cluster.dunlin, "backup", "create", f"{target}/backups", "--address",
+    subprocess.run([cluster.program, "backup", "create", f"{target}/backups", "--address",
                     first.clients], check=True)
     os.remove(f"{target}/backups/lock")
     facts = {"backup": read(first, keys), "version": first.figure("cluster_version"),
@@ -136,14 +136,11 @@ def main(dunlin: str, target: str, earlier: Optional[str] = None) -> None:
     os.makedirs(target)
     for name, size, make in (("single", 1, make_single), ("cluster", 4, make_cluster)):
         with tempfile.TemporaryDirectory() as folder:
-            cluster = Cluster(os.path.abspath(dunlin), folder, size)
-            try:
+            with Cluster(os.path.abspath(dunlin), folder, size) as cluster:
                 start_empty(cluster, folder, earlier and f"{earlier}/{name}")
                 values.update(make(cluster, target))
-            finally:
-                cluster.close()
             shutil.copytree(folder, f"{target}/{name}",
-                            ignore=shutil.ignore_patterns("*.yaml", "*.notes", "lock"))
+                            ignore=shutil.ignore_patterns("*.yaml", "n?.log", "lock"))
     with open(f"{target}/keys.json", "w") as file:
         json.dump(values, file, separators=(",", ":"))
         file.write("\n")

@@ -1,12 +1,13 @@
-"""Real nodes of any release in one folder, and a client for them."""
+"""Clusters as every release can run them, with nodes whose replies are text."""
 import os
 import signal
-import socket
-import subprocess
-import time
-from typing import Any, Callable, Optional
+import sys
+from typing import Any, Callable
 
-PATIENCE_SECONDS = 90
+sys.path.append(f"{os.path.dirname(os.path.abspath(__file__))}/../support")
+import real_nodes  # noqa: E402
+from real_nodes import PATIENCE_SECONDS, ReplyError as Refused  # noqa: E402, F401
+
 TYPES_VERSION = 7  # of a cluster: the first with deadlines and counters
 YEAR_3000 = 32503680000000
 # The same text serves every release. Small files keep the stored directories small.
@@ -24,120 +25,67 @@ keyspaces:
 """
 
 
-class Refused(Exception):
-    """The node has answered with an error."""
-
-
 def until(what: str, condition: Callable[[], Any]) -> None:
-    end = time.monotonic() + PATIENCE_SECONDS
-    last = ""
-    while time.monotonic() < end:
-        try:
-            if condition():
-                return
-        except (OSError, Refused) as error:
-            last = f": {error}"
-        time.sleep(0.05)
-    raise AssertionError(f"waited in vain until {what}{last}")
+    real_nodes.wait_until(condition, what)
 
 
 class Node:
-    def __init__(self, folder: str, name: str) -> None:
-        self.name, self.directory = name, f"{folder}/{name}"
-        # Bound and not listening, they keep the ports from other tests while the node is down.
-        self.ports = [socket.socket(), socket.socket()]
-        for port in self.ports:
-            port.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-            port.bind(("127.0.0.1", 0))
-        self.clients, self.peers = (f"127.0.0.1:{port.getsockname()[1]}" for port in self.ports)
-        self.process: Optional[subprocess.Popen[bytes]] = None
-        self.connection: Any = None
+    """One node of a cluster, and a connection to it."""
+
+    def __init__(self, cluster: "Cluster", name: str) -> None:
+        self.cluster, self.name, self.directory = cluster, name, cluster.data(name)
+        self.ports = cluster.ports.setdefault(name, tuple(real_nodes.free_ports(2)))
+        self.clients = f"127.0.0.1:{self.ports[0]}"
+        self.client: real_nodes.Client | None = None
 
     def launch(self, dunlin: str, settings: str, *options: str) -> None:
-        with open(f"{self.directory}.yaml", "w") as file:
-            file.write(f"node: {self.name}\ndirectory: {self.directory}\nlisten: {self.clients}\n"
-                       f"listen_peers: {self.peers}\n{settings}")
-        with open(f"{self.directory}.notes", "w") as notes:
-            self.process = subprocess.Popen(
-                [dunlin, "serve", "--config", f"{self.directory}.yaml", *options], stderr=notes)
+        self.client = None
+        self.cluster.log_path(self.name).unlink(missing_ok=True)
+        self.cluster.configure(self.name, settings)
+        self.cluster.serve(self.name, *options, program=dunlin)
 
     def wait(self) -> int:
-        assert self.process is not None
-        code = self.process.wait(PATIENCE_SECONDS)
-        self.process = None
-        self.hang_up()
-        return code
+        return self.cluster.exit_code(self.name)
 
     def stop(self, how: int = signal.SIGTERM) -> None:
-        if self.process is not None:
-            self.process.send_signal(how)
-            self.wait()
+        self.cluster.processes[self.name].send_signal(how)
+        self.wait()
 
     def notes(self) -> str:
-        with open(f"{self.directory}.notes") as notes:
-            return notes.read()
+        return self.cluster.log(self.name)
 
-    def hang_up(self) -> None:
-        if self.connection is not None:
-            self.connection.close()
-        self.connection = None
-
-    def reply(self) -> Any:
-        line = self.connection.readline()
-        if not line:
-            raise ConnectionError("the node has closed the connection")
-        kind, rest = line[:1], line[1:-2].decode("latin-1")
-        if kind == b"-":
-            raise Refused(rest)
-        if kind in b"+:":
-            return rest if kind == b"+" else int(rest)
-        if int(rest) < 0:
-            return None
-        if kind == b"$":
-            return self.connection.read(int(rest) + 2)[:-2].decode("latin-1")
-        return [self.reply() for _ in range(int(rest))]
-
-    def ask(self, *words: object) -> Any:
+    def connection(self) -> real_nodes.Client:
         """Texts stand for bytes, one for each character."""
-        request = f"*{len(words)}\r\n" + "".join(f"${len(str(w))}\r\n{w}\r\n" for w in words)
-        try:
-            if self.connection is None:
-                with socket.create_connection(self.ports[0].getsockname(), PATIENCE_SECONDS) as s:
-                    self.connection = s.makefile("rwb")
-            self.connection.write(request.encode("latin-1"))
-            self.connection.flush()
-            return self.reply()
-        except OSError:
-            self.connection = None
-            raise
+        if self.client is None or self.client.socket.fileno() < 0:
+            self.client = real_nodes.Client(self.ports[0], encoding="latin-1",
+                                            decode_responses=True)
+        return self.client
+
+    def ask(self, *words: real_nodes.Word) -> Any:
+        return self.connection().ask(*words)
 
     def figure(self, name: str) -> int:
-        return int(self.ask("INFO").split(f"\n{name}:")[1].split()[0])
+        return int(self.connection().info()[name])
 
     def values(self, key: str) -> list[str]:
         return sorted(self.ask("DGET", key)[1:])
 
 
-class Cluster:
+class Cluster(real_nodes.Cluster):
     def __init__(self, dunlin: str, folder: str, count: int) -> None:
-        os.makedirs(folder, exist_ok=True)
-        self.dunlin = dunlin
-        self.nodes = [Node(folder, f"n{i + 1}") for i in range(count)]
-        self.settings = SETTINGS + (KEYSPACES if count > 1 else "") + "members:\n" + "".join(
-            f'  - {{name: {node.name}, address: "{node.peers}", client_address: "{node.clients}",'
-            f" rack: r{i % 3}, weight: {1 + i % 2}}}\n" for i, node in enumerate(self.nodes))
+        super().__init__(dunlin, folder, count)
+        self.nodes = [Node(self, name) for name in self.founders]
+        self.settings = SETTINGS + (KEYSPACES if count > 1 else "") + self.members()
+
+    def place_of(self, name: str) -> str:
+        i = self.founders.index(name)
+        return f"rack: r{i % 3}, weight: {1 + i % 2}, "
 
     def start(self, *nodes: Node) -> None:
         for node in nodes or self.nodes:
-            node.launch(self.dunlin, self.settings)
+            node.launch(self.program, self.settings)
         for node in nodes or self.nodes:
             until(f"{node.name} answers", lambda: node.ask("PING") == "PONG")
 
     def total(self, figure: str) -> int:
-        return sum(node.figure(figure) for node in self.nodes if node.process is not None)
-
-    def close(self) -> None:
-        for node in self.nodes:
-            node.stop(signal.SIGKILL)
-            for port in node.ports:
-                port.close()
+        return sum(node.figure(figure) for node in self.nodes if node.name in self.processes)

@@ -32,17 +32,14 @@ class Release:
     """The claims for one release at one cluster version, whose folder is `stored`."""
 
     def setUp(self):
-        folder = tempfile.TemporaryDirectory()
-        self.addCleanup(folder.cleanup)
-        self.folder = folder.name
+        self.folder = self.enterContext(tempfile.TemporaryDirectory())
         with open(f"{self.stored}/keys.json") as file:
             self.keys = json.load(file)
         self.version, self.deadlines = self.keys.get("version", 6), self.keys.get("deadlines", {})
 
     def open(self, name, count):
         shutil.copytree(f"{self.stored}/{name}", self.folder, dirs_exist_ok=True)
-        self.cluster = Cluster(DUNLIN, self.folder, count)
-        self.addCleanup(self.cluster.close)
+        self.cluster = self.enterContext(Cluster(DUNLIN, self.folder, count))
         self.expected = self.keys[name]
         self.assert_sound()
         return self.cluster.nodes
@@ -234,7 +231,7 @@ class Release:
         self.await_calm()
         self.assert_whole(nodes[1])
 
-        nodes.append(Node(self.folder, "n5"))
+        nodes.append(Node(self.cluster, "n5"))
         nodes[4].launch(DUNLIN, SETTINGS, "--join", nodes[0].clients)
         cluster = ("--address", nodes[0].clients)
         until("n5 is planned", lambda: "add n5" in run("cluster", "plan", *cluster).stdout)
@@ -247,8 +244,7 @@ class Release:
 
 class ReleaseWithBackups(Release):
     def open_backup(self, count):
-        self.cluster = Cluster(DUNLIN, self.folder, count)
-        self.addCleanup(self.cluster.close)
+        self.cluster = self.enterContext(Cluster(DUNLIN, self.folder, count))
         self.expected = self.keys["backup"]
         self.backups = shutil.copytree(f"{self.stored}/backups", f"{self.folder}/backups")
         self.backup_command("verify")

@@ -40,10 +40,8 @@ def answer_as_0_1(port):
 
 class OtherVersion(unittest.TestCase):
     def setUp(self):
-        folder = tempfile.TemporaryDirectory()
-        self.addCleanup(folder.cleanup)
-        self.cluster = Cluster(DUNLIN, folder.name, 3)
-        self.addCleanup(self.cluster.close)
+        folder = self.enterContext(tempfile.TemporaryDirectory())
+        self.cluster = self.enterContext(Cluster(DUNLIN, folder, 3))
         self.first, self.second, self.third = self.cluster.nodes
 
     def status(self, node):
@@ -55,7 +53,7 @@ class OtherVersion(unittest.TestCase):
         for node, hello, words in ((self.first, HELLO_OF_0_1, "1 (release 0.1)"),
                                    (self.third, HELLO_OF_0_2, "5 (release 0.2)")):
             self.cluster.start(node)
-            with socket.create_connection(node.ports[1].getsockname()) as link:
+            with socket.create_connection(("127.0.0.1", node.ports[1])) as link:
                 link.sendall(bytes.fromhex(hello))
                 while link.recv(4096):
                     pass
@@ -64,8 +62,7 @@ class OtherVersion(unittest.TestCase):
             until("it is logged", lambda: line in node.notes())
 
     def test_the_status_names_a_node_of_another_version(self):
-        port = self.second.ports[0]
-        port.listen()
+        port = self.enterContext(socket.create_server(("127.0.0.1", self.second.ports[0])))
         self.addCleanup(port.shutdown, socket.SHUT_RDWR)
         threading.Thread(target=answer_as_0_1, args=(port,), daemon=True).start()
         self.cluster.start(self.first, self.third)

@@ -54,10 +54,7 @@ class Load(threading.Thread):
     def __init__(self, nodes, has_types):
         super().__init__(daemon=True)
         self.has_types = has_types
-        self.links = {}
-        for node in nodes:
-            self.links[node.name] = link = Node.__new__(Node)
-            link.ports, link.connection = node.ports, None
+        self.links = {node.name: Node(node.cluster, node.name) for node in nodes}
         self.running, self.lock = set(self.links), threading.Lock()
         self.expected, self.problems, self.count = {}, [], 0
         self.ends = threading.Event()
@@ -101,7 +98,7 @@ class Load(threading.Thread):
 
     def use(self, node, is_running):
         with self.lock:
-            self.links[node.name].hang_up()
+            self.links[node.name].client = None
             (self.running.add if is_running else self.running.discard)(node.name)
 
     def go_on(self):
@@ -111,19 +108,14 @@ class Load(threading.Thread):
     def end(self):
         self.ends.set()
         self.join()
-        for link in self.links.values():
-            link.hang_up()
 
 
 class RollingUpgrade(unittest.TestCase):
     def found(self, *programs, stored=None):
-        folder = tempfile.TemporaryDirectory()
-        self.addCleanup(folder.cleanup)
-        self.folder = folder.name
+        self.folder = self.enterContext(tempfile.TemporaryDirectory())
         if stored is not None:
-            shutil.copytree(stored, folder.name, dirs_exist_ok=True)
-        self.cluster = Cluster(OLD, folder.name, len(programs))
-        self.addCleanup(self.cluster.close)
+            shutil.copytree(stored, self.folder, dirs_exist_ok=True)
+        self.cluster = self.enterContext(Cluster(OLD, self.folder, len(programs)))
         # A loaded machine must not look like a dead node.
         self.cluster.settings = self.cluster.settings.replace(
             "suspect_after: 500ms, dead_after: 1s, request_timeout: 2s",
@@ -223,7 +215,7 @@ class RollingUpgrade(unittest.TestCase):
         for words in (("backup", "restore", f"{self.folder}/backup"), ("export", "-")):
             self.assertIn("use the newer program", self.command(*words, code=1, program=OLD))
 
-        joiner = Node(self.folder, "n4")
+        joiner = Node(self.cluster, "n4")
         self.cluster.nodes.append(joiner)
         self.assert_old_program_stops(joiner, "--join", first.clients, settings="")
 
@@ -235,7 +227,7 @@ class RollingUpgrade(unittest.TestCase):
         self.assertEqual(sorted(os.listdir(second.directory)), files)
         shutil.rmtree(second.directory)
         self.assert_old_program_stops(second)
-        self.cluster.dunlin = NEW
+        self.cluster.program = NEW
         self.cluster.start(second)
         until("n2 is back", lambda: second.ask("TTL", "session") > 0)
 

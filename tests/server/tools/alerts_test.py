@@ -186,11 +186,9 @@ class Prometheus(WatchedTest):
             "rule_files": [self.write("rules.yaml", {"groups": [{"name": "a", "rules": rules}]})],
             "scrape_configs": [{"job_name": "dunlin", "static_configs": [{"targets": targets}]}]})
         (self.port,) = free_ports(1)
-        process = subprocess.Popen(
-            ["prometheus", f"--config.file={config}", f"--storage.tsdb.path={self.directory}/tsdb",
-             f"--web.listen-address=127.0.0.1:{self.port}", "--log.level=error"])
-        self.addCleanup(process.wait)
-        self.addCleanup(process.kill)
+        self.servers.spawn("prometheus", "prometheus", f"--config.file={config}",
+                           f"--storage.tsdb.path={self.directory}/tsdb",
+                           f"--web.listen-address=127.0.0.1:{self.port}", "--log.level=error")
 
     def query(self, expression):
         answer = fetch(self.port, "/api/v1/query?" + urllib.parse.urlencode({"query": expression}))

@@ -48,11 +48,8 @@ def digest(path: str) -> int:
 
 
 def start(stack: ExitStack, directory: str, count: int) -> Cluster:
-    cluster = Cluster(directory, count, "")
-    stack.callback(cluster.kill)
-    for name in cluster.founders:
-        cluster.launch(name)
-    cluster.wait()
+    cluster = stack.enter_context(Cluster(directory, count))
+    cluster.start()
     return cluster
 
 

@@ -4,7 +4,6 @@ usage: identity_test.py DUNLIN
 """
 import json
 import shutil
-import subprocess
 import unittest
 
 from real_cluster import DUNLIN, Cluster, ClusterTest, ask, ask_all, free_ports, wait_until
@@ -38,9 +37,6 @@ class IdentityTest(ClusterTest):
         cluster.port = cluster.ports["n1"][0]
         cluster.address = f"127.0.0.1:{cluster.port}"
 
-    def await_log(self, cluster, name, words):
-        wait_until(lambda: words in cluster.log(name), f"{name} logs '{words}'")
-
     def await_linked(self, cluster):
         for name in cluster.processes:
             wait_until(lambda: sum(row[3] for row in ask(cluster.ports[name][0], "DADDRESS"))
@@ -54,7 +50,7 @@ class IdentityTest(ClusterTest):
 
     def join(self, cluster, name):
         cluster.launch(name, "--join", cluster.address)
-        self.await_log(cluster, name, "is planned")
+        cluster.await_log(name, "is planned")
         self.dunlin("cluster", "commit", "--wait", "--address", cluster.address)
 
     def test_a_restore_drill_gets_its_own_identity_and_leaves_the_original_alone(self):
@@ -86,8 +82,8 @@ class IdentityTest(ClusterTest):
                         "--listen-peers", f"127.0.0.1:{peers}")
         self.addCleanup(running.wait)
         self.addCleanup(running.kill)
-        self.await_log(original, "n1", "refuses a copy of a member")
-        self.await_log(original, "n3", f"which it does not find at 127.0.0.1:{ports[1]}")
+        original.await_log("n1", "refuses a copy of a member")
+        original.await_log("n3", f"which it does not find at 127.0.0.1:{ports[1]}")
         self.assertEqual([row[3] for row in ask(clients, "DADDRESS")], [0, 0, 0])
         refusal = self.dunlin("cluster", "address", f"n3=127.0.0.1:{peers}",
                               "--address", original.address, code=1)
@@ -102,7 +98,7 @@ class IdentityTest(ClusterTest):
         ours.kill("n3")
         ours.launch("n3", "--dir", theirs.data("n3"))
         for name in ("n1", "n3"):
-            self.await_log(ours, name, "refuses a node of another cluster")
+            ours.await_log(name, "refuses a node of another cluster")
         status = self.dunlin("cluster", "status", "--address", ours.address, code=4)
         self.assertRegex(status, r"n3 +foreign")
         self.assertIsNone(ask(ours.port, "GET", "theirs"))
@@ -155,7 +151,7 @@ class IdentityTest(ClusterTest):
         cluster.launch("n2", *join)
         cluster.launch("n3", *join)
         cluster.launch("n1")
-        self.await_log(cluster, "n1", f"dunlin cluster address {moves[1].split(',')[0]}")
+        cluster.await_log("n1", f"dunlin cluster address {moves[1].split(',')[0]}")
         shown = self.dunlin("cluster", "address", "--address", moves[1].split(",")[1])
         self.assertEqual(sorted(shown.split()), moves)
         wait_until(lambda: cluster.info("n3"), "n3 runs")
@@ -180,11 +176,9 @@ class IdentityTest(ClusterTest):
         clients, peers = cluster.ports["n2"] = free_ports(2)
         with open(f"{self.directory}/alone.yaml", "w") as file:
             file.write("cluster: shop\npartitions: 16\n")
-        alone = subprocess.Popen(
-            [DUNLIN, "serve", "--config", file.name, "--node", "n2", "--dir", cluster.data("n2"),
-             "--listen", f"127.0.0.1:{clients}", "--listen-peers", f"127.0.0.1:{peers}"],
-            stderr=subprocess.DEVNULL)
-        cluster.processes["n2"] = alone
+        cluster.spawn("n2", DUNLIN, "serve", "--config", file.name, "--node", "n2",
+                      "--dir", cluster.data("n2"), "--listen", f"127.0.0.1:{clients}",
+                      "--listen-peers", f"127.0.0.1:{peers}")
         wait_until(lambda: cluster.info("n2")["cluster_id"], "n2 has an identity")
         cluster.kill("n2")
         self.join(cluster, "n2")
@@ -236,7 +230,7 @@ class IdentityTest(ClusterTest):
         launch("n1", *advertised("n1"))
         wait_until(slots, "n1 serves")
         launch("n2", "--join", cluster.address, *advertised("n2"))
-        self.await_log(cluster, "n2", "is planned")
+        cluster.await_log("n2", "is planned")
         self.dunlin("cluster", "commit", "--wait", "--address", cluster.address, *password)
         self.assertEqual(slots(), {(b"127.0.0.1", pair[0]) for pair in cluster.ports.values()})
 

@@ -13,6 +13,7 @@ import unittest
 
 from real_cluster import (DUNLIN, Cluster, ClusterTest, ask, ask_all, encode, free_ports,
                           wait_until)
+from redis_server import start_redis
 
 VALUES = {b"": b"empty key", b"empty value": b"", b"\x00\xff\r\n%s": bytes(range(256)),
           b"large": os.urandom(300000)} | {b"k%d" % i: b"%d" % i for i in range(1500)}
@@ -186,15 +187,9 @@ class Files(ClusterTest):
 
 class Redis(ClusterTest):
     def redis(self, *options):
-        port, bus = free_ports(2)
-        process = subprocess.Popen(
-            ["redis-server", "--port", str(port), "--bind", "127.0.0.1", "--save", "", "--dir",
-             self.directory, "--cluster-port", str(bus), "--cluster-config-file", f"{port}.conf",
-             *options], stdout=subprocess.DEVNULL)
-        self.addCleanup(process.wait)
-        self.addCleanup(process.kill)
-        wait_until(lambda: ask(port, "PING"), "Redis answers")
-        return port, bus
+        (bus,) = free_ports(1)
+        return start_redis(self, "--cluster-port", str(bus), "--cluster-config-file",
+                           f"{bus}.conf", *options), bus
 
     def take(self, cluster, port, *options, code):
         return self.dunlin("import", "--from-redis", f"127.0.0.1:{port}", "--address",

@@ -78,7 +78,7 @@ class Joining(MachinesTest):
         self.shell("systemctl restart dunlin@n4")
         self.assertEqual(self.service("n4").status, "Serving")
         with self.application("10.0.0.4") as client:
-            wait_until(lambda: client.ask("DBSIZE") == b"100", "n4 counts all keys")
+            wait_until(lambda: client.ask("DBSIZE") == 100, "n4 counts all keys")
         self.assertNotIn("warning", self.service("n4").log())
 
     def test_a_node_that_cannot_enter_the_plan_says_why_and_goes_on_later(self):

@@ -34,8 +34,7 @@ class Manifest(unittest.TestCase):
 class PodTest(ClusterTest):
     def setUp(self):
         super().setUp()
-        self.pods = Pods(MANIFEST, self.directory, QUICK)
-        self.addCleanup(self.pods.kill_all)
+        self.pods = self.enterContext(Pods(MANIFEST, self.directory, QUICK))
         self.keys, self.identity = [], None
 
     def documented(self, words):
@@ -68,7 +67,7 @@ class PodTest(ClusterTest):
         self.assertFalse(self.pods.probe(number, "readinessProbe"))
 
     def check_alone(self, number):
-        self.pods.wait_for_log(number, "takes clients")
+        self.pods.await_log(number, "takes clients")
         self.check_waits(number)
         self.assertEqual(self.pods.info(number)["cluster_id"], "")
         self.assertRaises(ReplyError, self.pods.ask_all, number, [("SET", "lonely", "1")])
@@ -80,7 +79,7 @@ class PodTest(ClusterTest):
     def scale_up(self, *numbers):
         self.pods.start(*[number for number in numbers if number not in self.pods.processes])
         for number in numbers:
-            self.pods.wait_for_log(number, "is planned as a new member")
+            self.pods.await_log(number, "is planned as a new member")
             self.check_waits(number)
         self.documented("cluster commit")
         self.check()
@@ -102,7 +101,7 @@ def wait_for_identity(pods):
 class Founders(PodTest):
     def test_founders_survive_new_addresses_and_lost_volumes(self):
         self.pods.start(0, publish=False)
-        self.pods.wait_for_log(0, "no host of the name 'dunlin'")
+        self.pods.await_log(0, "no host of the name 'dunlin'")
         self.check_waits(0)
         self.pods.publish()
         self.check_alone(0)
@@ -116,14 +115,14 @@ class Founders(PodTest):
 
     def test_a_pod_that_waits_ends_at_sigterm(self):
         self.pods.start(3)
-        self.pods.wait_for_log(3, "this node is no founder")
+        self.pods.await_log(3, "this node is no founder")
         self.pods.delete(3)
 
 
 class Scaling(PodTest):
     def test_pods_come_go_and_come_again(self):
         self.pods.start(3)
-        self.pods.wait_for_log(3, "this node is no founder")
+        self.pods.await_log(3, "this node is no founder")
         self.pods.start(2, 1, 0)
         self.scale_up(3)
         for number in 0, 3:
@@ -169,10 +168,10 @@ class Tls(PodTest):
                                " authority: ../secret/ca.pem}\n")
         self.pods.variables["DUNLIN_TLS_AUTHORITY"] = "/etc/dunlin/secret/ca.pem"
         self.pods.start(0, 1, 2, 3)
-        self.pods.wait_for_log(3, "is planned as a new member")
+        self.pods.await_log(3, "is planned as a new member")
         self.documented("cluster commit")
         self.replace(0, with_volume=True)
-        self.pods.wait_for_log(0, "has a new disk")
+        self.pods.await_log(0, "has a new disk")
         self.assertTrue(os.path.exists(f"{self.pods.root(0)}/data/data/joined.map"))
 
 

@@ -15,7 +15,7 @@ from typing import Any
 
 import yaml
 
-from real_cluster import DUNLIN, PATIENCE_SECONDS, ask_all, free_ports, wait_until
+from real_cluster import DUNLIN, PATIENCE_SECONDS, Client, Processes, free_ports, wait_until
 
 PASSWORD = "correct horse"
 
@@ -25,11 +25,11 @@ def read_manifest(path: str) -> dict[tuple[str, str], Any]:
         return {(one["kind"], one["metadata"]["name"]): one for one in yaml.safe_load_all(file)}
 
 
-class Pods:
+class Pods(Processes):
     def __init__(self, manifest: str, directory: str, settings: str) -> None:
         """`settings` is more text for each file of the ConfigMap."""
-        self.objects, self.directory = read_manifest(manifest), directory
-        self.settings = settings
+        super().__init__(directory)
+        self.objects, self.settings = read_manifest(manifest), settings
         self.secret = {"password": PASSWORD, "peer-secret": "battery staple"}
         self.set = self.objects["StatefulSet", "dunlin"]["spec"]
         self.pod = self.set["template"]["spec"]
@@ -41,7 +41,6 @@ class Pods:
         self.variables: dict[str, str] = {}
         self.starts = 0
         self.addresses: dict[int, str] = {}
-        self.processes: dict[int, subprocess.Popen[bytes]] = {}
 
     def root(self, number: int) -> str:
         return f"{self.directory}/dunlin-{number}"
@@ -100,27 +99,18 @@ class Pods:
             self.addresses[number] = f"{self.network}.{self.starts}"
             self.mount(number)
             words = self.command(number, self.container["command"] + self.container["args"])
-            with open(f"{self.root(number)}/log", "w") as log:
-                self.processes[number] = subprocess.Popen(
-                    words, env=self.environment(number), stdout=log, stderr=log)
+            self.log_path(number).unlink(missing_ok=True)
+            self.spawn(number, *words, env=self.environment(number))
         if publish:
             self.publish()
 
     def delete(self, *numbers: int, with_volume: bool = False) -> None:
         for number in numbers:
-            process = self.processes[number]
-            process.terminate()
-            code = process.wait(self.pod["terminationGracePeriodSeconds"])
-            assert code == 0, self.log(number)
-            del self.processes[number], self.addresses[number]
+            self.stop(number, patience=self.pod["terminationGracePeriodSeconds"])
+            del self.addresses[number]
             if with_volume:
                 shutil.rmtree(self.root(number))
         self.publish()
-
-    def kill_all(self) -> None:
-        for process in self.processes.values():
-            process.kill()
-            process.wait()
 
     def execute(self, number: int, words: list[str]) -> str:
         done = subprocess.run(self.command(number, words), env=self.environment(number), text=True,
@@ -139,20 +129,16 @@ class Pods:
         finally:
             connection.close()
 
+    def client(self, number: int) -> Client:
+        return Client(self.ports["clients"], host=self.addresses[number], login=[PASSWORD])
+
     def ask_all(self, number: int, commands: Iterable[Iterable[str]]) -> list[Any]:
-        return ask_all(self.ports["clients"], [("AUTH", PASSWORD), *commands],
-                       self.addresses[number])[1:]
+        with self.client(number) as client:
+            return client.ask_all(commands)
 
     def info(self, number: int) -> dict[str, str]:
-        lines = self.ask_all(number, [["INFO"]])[0].decode().splitlines()
-        return dict(line.split(":", 1) for line in lines if ":" in line)
-
-    def log(self, number: int) -> str:
-        with open(f"{self.root(number)}/log") as log:
-            return log.read()
-
-    def wait_for_log(self, number: int, text: str) -> None:
-        wait_until(lambda: text in self.log(number), f"dunlin-{number} logs '{text}'")
+        with self.client(number) as client:
+            return client.info()
 
     def settle(self) -> None:
         for number in self.processes:

@@ -43,8 +43,7 @@ class Json(ClusterTest):
         cluster = self.cluster(2, "log_format: json\n")
         cluster.kill("n2")
         wait_until(lambda: "no longer linked" in cluster.log("n1"), "n1 misses n2")
-        cluster.processes["n1"].terminate()
-        cluster.processes["n1"].wait()
+        cluster.stop("n1")
         lines = records(self, cluster.log("n1").encode())
         self.assertEqual({line["node"] for line in lines}, {"n1"})
         self.assertIn(("shop", cluster.address),

@@ -15,17 +15,12 @@ class LostKeysTest(ClusterTest):
         self.nodes = self.cluster(3, "keyspaces: [{name: all, prefix: '', n: 1, r: 1, w: 1}]\n")
         self.at = ("--address", self.nodes.address)
         ask_all(self.nodes.port, [("SET", key, VALUE) for key in KEYS])
-        self.stop()
+        self.nodes.stop("n2")
         table = max(glob.glob(f"{self.nodes.data('n2')}/*.table"))
         with open(table, "r+b") as file:
             file.seek(file.read().index(b"some length"))
             file.write(b"S")
         self.start()
-
-    def stop(self):
-        process = self.nodes.processes.pop("n2")
-        process.terminate()
-        self.assertEqual(process.wait(), 0)
 
     def start(self):
         self.nodes.launch("n2")
@@ -61,7 +56,7 @@ class LostKeysTest(ClusterTest):
         self.assertIn("the moves may wait for n2", self.dunlin("cluster", "plan", *self.at))
         self.dunlin("cluster", "commit", "--wait", "1s", *self.at, code=3)
         self.wait_for_operator()
-        self.stop()
+        self.nodes.stop("n2")
         self.dunlin("store", "repair", "--give-up", "--yes", self.nodes.data("n2"))
         self.start()
         self.assert_given_up()
@@ -70,7 +65,7 @@ class LostKeysTest(ClusterTest):
         self.dunlin("cluster", "remove", "n2", "--now", *self.at)
         self.wait_for_operator()
         self.nodes.wait()
-        self.stop()
+        self.nodes.stop("n2")
         self.dunlin("cluster", "give-up", "n2", "--now", "--wait", *self.at)
         self.assert_given_up()
 

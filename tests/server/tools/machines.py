@@ -14,8 +14,7 @@ import ssl
 import subprocess
 import urllib.request
 
-from real_cluster import DUNLIN, PATIENCE_SECONDS, ClusterTest
-from tls_cluster import Client
+from real_cluster import DUNLIN, PATIENCE_SECONDS, Client, ClusterTest
 
 ROOT = pathlib.Path(__file__).resolve().parents[3]
 UNIT = (ROOT / "server/packaging/dunlin.service.in").read_text()
@@ -30,8 +29,7 @@ class Service:
         self.manager = machines.enterContext(socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM))
         self.manager.bind(self.path)
         self.manager.settimeout(0.1)
-        self.process: subprocess.Popen[bytes] | None = None
-        machines.addCleanup(self.kill)
+        self.servers = machines.servers
 
     def lines(self, key: str) -> list[str]:
         return [self.machines.localize(re.sub("@CONFIG@|@STATE@", self.name, line))
@@ -50,40 +48,34 @@ class Service:
             pass
         (directory,), (command,) = self.lines("WorkingDirectory"), self.lines("ExecStart")
         os.makedirs(directory, exist_ok=True)
-        with open(f"{self.machines.directory}/{self.name}.log", "a") as log:
-            self.process = subprocess.Popen(shlex.split(command), cwd=directory, stderr=log,
-                                            env={**os.environ, "NOTIFY_SOCKET": self.path})
+        self.process = self.servers.spawn(self.name, *shlex.split(command), cwd=directory,
+                                          env={**os.environ, "NOTIFY_SOCKET": self.path})
 
     def start(self) -> None:
         self.launch()
         for _ in range(10 * PATIENCE_SECONDS):
             if "READY=1" in self.hear():
                 return
-            assert self.process is not None and self.process.poll() is None, self.log()
+            assert self.process.poll() is None, self.log()
         raise AssertionError(f"`systemctl start` does not return:\n{self.log()}")
 
     def reload(self) -> bool:
-        assert self.process is not None
         return all(subprocess.run(shlex.split(line.replace("${MAINPID}", str(self.process.pid))),
                                   capture_output=True).returncode == 0
                    for line in self.lines("ExecReload"))
 
     def stop(self) -> None:
-        assert self.process is not None
-        self.process.terminate()
-        assert self.process.wait(PATIENCE_SECONDS) == 0, self.log()
+        self.servers.stop(self.name)
 
     def restart(self) -> None:
         self.stop()
         self.start()
 
     def kill(self) -> None:
-        if self.process is not None:
-            self.process.kill()
-            self.process.wait()
+        self.servers.kill(self.name)
 
     def log(self) -> str:
-        return pathlib.Path(f"{self.machines.directory}/{self.name}.log").read_text()
+        return self.servers.log(self.name)
 
 
 class MachinesTest(ClusterTest):

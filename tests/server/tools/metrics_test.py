@@ -111,8 +111,7 @@ class Port(MetricsTest):
         self.dunlin("cluster", "commit", "--address", cluster.address)
         wait_until(lambda: fetch(port, "/ready")[0] == 200, "n2 is ready")
         self.assertEqual(scrape(port)["dunlin_members"], 2)
-        cluster.processes["n2"].terminate()
-        self.assertEqual(cluster.processes["n2"].wait(PATIENCE_SECONDS), 0)
+        cluster.stop("n2")
 
     def test_idle_and_wrong_clients_hold_nothing_up(self):
         cluster = self.watched("a")

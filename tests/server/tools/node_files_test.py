@@ -7,62 +7,22 @@ import base64
 import json
 import os
 import re
-import signal
-import socket
 import subprocess
-import tempfile
-import time
 import unittest
 
-from real_cluster import DUNLIN, free_ports
+from real_cluster import DUNLIN, ClusterTest, ReplyError, ask, ask_all, free_ports, wait_until
 
-PATIENCE_SECONDS = 60
 VALUES = {"cart:1": "milk", "cart:\u00e9": "\u20ac 3 \U0001f600", "odd": "\"\\\n\t\x01",
           "long": "x" * 3000}
 
 
-class Node(unittest.TestCase):
-    def setUp(self):
-        directory = tempfile.TemporaryDirectory()
-        self.addCleanup(directory.cleanup)
-        self.directory = directory.name
-        self.process = None
-        self.addCleanup(self.stop)
-
-    def start(self, *options):
-        clients, peers = free_ports(2)
-        self.address = f"127.0.0.1:{clients}"
-        self.notes = open(f"{self.directory}/notes", "w+")
-        self.addCleanup(self.notes.close)
-        self.process = subprocess.Popen(
-            [DUNLIN, "serve", "--dir", f"{self.directory}/n1", "--listen", self.address,
-             "--listen-peers", f"127.0.0.1:{peers}", *options], stderr=self.notes)
-        until = time.monotonic() + PATIENCE_SECONDS
-        while not self.ask("PING").startswith(("+PONG", "-NOAUTH")):
-            self.assertIsNone(self.process.poll(), "the node has ended")
-            self.assertLess(time.monotonic(), until, "the node does not answer")
-            time.sleep(0.02)
-
-    def stop(self):
-        if self.process is not None:
-            self.process.send_signal(signal.SIGTERM)
-            self.assertEqual(self.process.wait(PATIENCE_SECONDS), 0)
-            self.process = None
-
-    def noted(self):
-        with open(f"{self.directory}/notes") as notes:
-            return notes.read()
-
-    def ask(self, *lines):
-        """What the node answers to the last of these lines."""
-        try:
-            with socket.create_connection(self.address.rsplit(":", 1), PATIENCE_SECONDS) as client:
-                for line in lines:
-                    client.sendall(line.encode() + b"\r\n")
-                    reply = client.recv(1 << 16).decode()
-                return reply
-        except ConnectionError:
-            return ""
+class Node(ClusterTest):
+    def start(self, *options, login=()):
+        self.port, peers = free_ports(2)
+        self.address = f"127.0.0.1:{self.port}"
+        self.servers.spawn("n1", DUNLIN, "serve", "--dir", f"{self.directory}/n1", "--listen",
+                           self.address, "--listen-peers", f"127.0.0.1:{peers}", *options)
+        wait_until(lambda: ask_all(self.port, [login or ["PING"], ["PING"]]), "the node answers")
 
     def run_dunlin(self, *words, code=0):
         """Returns what it printed."""
@@ -85,20 +45,22 @@ class Node(unittest.TestCase):
         self.run_dunlin("del", "gone", *at)
 
     def test_options_of_serve_do_what_they_say(self):
-        self.start("--sync", "always", "--log-level", "none", "--password", "secret")
-        self.assertTrue(self.ask("CONFIG GET appendfsync").startswith("-NOAUTH"))
-        self.assertIn("always", self.ask("AUTH secret", "CONFIG GET appendfsync"))
-        self.stop()
-        self.assertNotRegex(self.noted(), "Z [a-z]+: ")
+        self.start("--sync", "always", "--log-level", "none", "--password", "secret",
+                   login=("AUTH", "secret"))
+        sync = ("CONFIG", "GET", "appendfsync")
+        self.assertRaisesRegex(ReplyError, "^NOAUTH", ask, self.port, *sync)
+        self.assertIn(b"always", ask_all(self.port, [("AUTH", "secret"), sync])[1])
+        self.servers.stop()
+        self.assertNotRegex(self.servers.log("n1"), "Z [a-z]+: ")
         self.start("--sync", "never", "--log-level", "info")
-        self.assertIn("\r\nno\r\n", self.ask("CONFIG GET appendfsync"))
-        self.stop()
-        self.assertRegex(self.noted(), "Z info: ")
+        self.assertIn(b"no", ask(self.port, *sync))
+        self.servers.stop()
+        self.assertRegex(self.servers.log("n1"), "Z info: ")
 
     def test_a_stopped_store_tells_what_the_node_held(self):
         self.start()
         self.fill()
-        self.stop()
+        self.servers.stop()
         entries = [json.loads(line) for line in self.store("dump", "--json").splitlines()]
         data = {entry["key"]: entry["values"] for entry in entries if entry["space"] == "data"}
         plain = self.store("dump")
@@ -131,12 +93,11 @@ class Node(unittest.TestCase):
         written = {b"k" + value.replace(b"\0", b""): value for value in values}
         self.start()
         for key, value in written.items():
-            self.assertEqual(self.ask('SET "%s" "%s"' % tuple(
-                "".join(f"\\x{byte:02x}" for byte in data) for data in (key, value))), "+OK\r\n")
+            self.assertEqual(ask(self.port, "SET", key, value), b"OK")
             got = self.run_dunlin("get", key, "--json", "--address", self.address)
             self.assertEqual(exact(json.loads(got), "values"), value)
             self.assertNotIn("\ufffd", got)
-        self.stop()
+        self.servers.stop()
         entries = [json.loads(line) for line in self.store("dump", "--json").splitlines()]
         self.assertEqual({exact(entry, "key"): exact(entry, "values") for entry in entries
                           if entry["space"] == "data"}, written)
@@ -144,25 +105,19 @@ class Node(unittest.TestCase):
     def test_a_local_cluster_keeps_its_data_in_a_directory_of_any_name(self):
         directory = f"{self.directory}/run #2: 'a' \"b\""
         for _ in range(10):  # its port for peers may be taken
-            self.address = f"127.0.0.1:{free_ports(1)[0]}"
-            self.process = subprocess.Popen(
-                [DUNLIN, "local-cluster", "1", "--dir", directory, "--port",
-                 self.address.split(":")[1]], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
-            until = time.monotonic() + PATIENCE_SECONDS
-            while self.process.poll() is None and self.ask("SET a b") != "+OK\r\n":
-                self.assertLess(time.monotonic(), until, "the node does not answer")
-                time.sleep(0.02)
-            if self.process.poll() is None:
+            (port,) = free_ports(1)
+            local = self.servers.spawn("local", DUNLIN, "local-cluster", "1", "--dir", directory,
+                                       "--port", str(port))
+            wait_until(lambda: local.poll() is not None or ask(port, "SET", "a", "b"), "it serves")
+            if local.poll() is None:
                 break
-        self.stop()
+        self.servers.stop()
         self.assertIn('"a" = "b"', self.run_dunlin("store", "dump", f"{directory}/n1"))
 
     def test_each_file_can_be_read_by_itself(self):
         self.start()
         self.fill()
-        self.process.kill()
-        self.process.wait()
-        self.process = None
+        self.servers.kill()
         files = [name for name in os.listdir(f"{self.directory}/n1")
                  if name.endswith((".log", ".table", ".manifest"))]
         self.assertEqual({name.split(".")[1] for name in files}, {"log", "table", "manifest"})

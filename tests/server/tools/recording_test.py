@@ -14,8 +14,8 @@ import sys
 import unittest
 import urllib.request
 
-from real_cluster import free_ports
-from tls_cluster import PASSWORD, Client, TlsTest
+from real_cluster import Client, free_ports
+from tls_cluster import PASSWORD, TlsTest
 
 SIM = os.path.abspath(sys.argv.pop(1))
 USERS = "users: [{name: app, password: app-secret, allow: [read, write], keys: ['cart:*']}]\n"
@@ -43,7 +43,7 @@ class Recordings(TlsTest):
         self.found(1)
         self.configure("n1", None)
         self.record("n1", *options)
-        return Client(self.ports["n1"][0], None)
+        return self.client("n1", None)
 
     def replay(self, name, *words, code=0):
         done = subprocess.run([SIM, "replay", self.path(name), *words], capture_output=True,
@@ -67,7 +67,7 @@ class Recordings(TlsTest):
             self.record(name, *(["--listen-metrics", metrics] if name == "n1" else []))
         self.await_log("n1", "is linked", 2)
         direct = urllib.request.build_opener(urllib.request.ProxyHandler({}))
-        with Client(self.ports["n1"][0], self.context()) as client:
+        with self.client("n1", self.context()) as client:
             for i in range(600):
                 client.ask("SET", f"k{i % 150}", os.urandom(400).hex(), "EX", "100")
                 client.ask("INCR", "count")
@@ -82,7 +82,7 @@ class Recordings(TlsTest):
         self.reload("n1")
         with Client(self.ports["n1"][0], self.context(), login=("app", "app-secret")) as client:
             client.ask("SET", "cart:1", "x")
-        self.stop()
+        self.nodes.stop()
         for name, least in ("n1.rec", 2000), ("n2.rec", 1000), ("n3.rec", 100), ("n3.rec.1", 100):
             self.assertGreater(self.steps(self.replay(name)), least, name)
             self.assertEqual(os.stat(self.path(name)).st_mode & 0o777, 0o600)
@@ -95,7 +95,7 @@ class Recordings(TlsTest):
             client.ask("SET", "cart:7", "three-apples")
             client.ask("SET", "other", "x")
             client.ask("GET", "cart:7")
-        self.stop()
+        self.nodes.stop()
         told = self.replay("n1.rec", "--from", "1ns")
         self.assertIn("> AUTH (13 bytes)", told)
         self.assertNotRegex(told, f"three-apples|{PASSWORD}")
@@ -128,7 +128,7 @@ class Recordings(TlsTest):
 
         with self.lone_node() as client:
             client.ask("SET", "k", "x")
-        self.stop()
+        self.nodes.stop()
         steps = self.steps(self.replay("n1.rec"))
         self.assertIn(f"FAIL  step {steps} ",
                       self.replay(self.with_bytes(with_last_hash_changed), code=1))

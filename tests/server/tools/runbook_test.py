@@ -10,7 +10,7 @@ import time
 import unittest
 
 from machines import ROOT, MachinesTest
-from real_cluster import PATIENCE_SECONDS, ReplyError, encode, wait_until
+from real_cluster import ReplyError, wait_until
 
 # The machine that runs the test may be busy, and nobody is to wait for the next round of repair.
 SETTINGS = "partitions: 64\ntiming: {request_timeout: 6s, anti_entropy_interval: 2s}\n"
@@ -125,7 +125,7 @@ class Procedures(MachinesTest):
         expected = {f"key:{number}": number for number in load.written}
         expected.update({2 * i: 2 * i + 1 for i in range(FIRST_KEYS)})
         with self.application(host) as client:
-            client.socket.sendall(b"".join(encode("GET", key) for key in expected))
+            client.send(("GET", key) for key in expected)
             wrong = [key for key, value in expected.items() if client.receive() != b"%d" % value]
             self.assertEqual(wrong, [], host)
             self.assertIn(int(client.ask("GET", "count")), range(load.counted, load.tries + 1))
@@ -135,7 +135,7 @@ class Procedures(MachinesTest):
     def start(self, name, host):
         """Without its peers, a node lets clients wait for half of `request_timeout`."""
         self.shell(f"systemctl start dunlin@{name}")
-        self.application(host).close()
+        self.application(host).disconnect()
 
     def lose_disk(self, name, *others):
         self.without(name, *others)
@@ -173,7 +173,7 @@ class Topology(Procedures):
 
         self.load.use(*hosts[:3])
         self.shell("dunlin cluster remove n4 --now --wait $A")
-        self.assertEqual(self.service("n4").process.wait(PATIENCE_SECONDS), 0)
+        self.assertEqual(self.servers.exit_code("n4"), 0)
         self.check(*hosts[:3])
 
     def test_a_data_centre_is_added_and_removed(self):

@@ -2,15 +2,12 @@
 import glob
 import hashlib
 import os
-import signal
-import socket
 import subprocess
 import threading
 import unittest
 from unittest import mock
 
-from real_cluster import (DUNLIN, Cluster, ClusterTest, ReplyError, ask_all, encode, free_ports,
-                          wait_until)
+from real_cluster import DUNLIN, Client, Cluster, ClusterTest, ReplyError, ask_all, wait_until
 
 OLD, NEW = "Zx9Qkold", "Zx9Qknew"  # every secret here begins with Zx9Qk
 
@@ -29,20 +26,14 @@ def ask_as(port, user, password, *words):
 
 
 class GuardedCluster(Cluster):
-    def info(self, name):
-        lines = ask_as(self.ports[name][0], "ops", "Zx9Qkops", "INFO").decode().splitlines()
-        return dict(line.split(":", 1) for line in lines if ":" in line)
-
-    def reload(self, name, before, after, answer="has reloaded"):
+    def change(self, name, before, after, answer="has reloaded"):
         path = f"{self.directory}/{name}.yaml"
         with open(path) as file:
             text = file.read()
         assert before in text
         with open(path, "w") as file:
             file.write(text.replace(before, after))
-        count = self.log(name).count(answer)
-        self.processes[name].send_signal(signal.SIGHUP)
-        wait_until(lambda: self.log(name).count(answer) > count, f"{name} says {answer}")
+        self.reload(name, until=answer)
 
 
 class Load(threading.Thread):
@@ -55,18 +46,12 @@ class Load(threading.Thread):
 
     def run(self):
         try:
-            with socket.create_connection(("127.0.0.1", self.port)) as link:
-                with link.makefile("rb") as replies:
-                    link.sendall(encode("AUTH", "shop", self.password))
-                    while (reply := replies.readline()) == b"+OK\r\n":
-                        if self.done > 0:
-                            value = ask_as(self.port, "shop", self.password, "GET", self.key())
-                            assert value == b"v", value
-                        if self.stops.wait(0.005):
-                            return
-                        self.done += 1
-                        link.sendall(encode("SET", self.key(), "v"))
-                    self.error = reply
+            with Client(self.port, login=("shop", self.password)) as link:
+                while not self.stops.wait(0.005):
+                    self.done += 1
+                    assert link.ask("SET", self.key(), "v") == b"OK"
+                    value = ask_as(self.port, "shop", self.password, "GET", self.key())
+                    assert value == b"v", value
         except (OSError, ReplyError, AssertionError) as error:
             self.error = error
 
@@ -82,9 +67,8 @@ class Users(ClusterTest):
     def guarded(self, count, text):
         cluster = GuardedCluster(f"{self.directory}/cluster", count, text)
         self.addCleanup(cluster.kill)
-        for name in cluster.founders:
-            cluster.launch(name)
-        cluster.wait()
+        cluster.login = ("ops", "Zx9Qkops")
+        cluster.start()
         return cluster
 
     def write(self, name, data):
@@ -112,7 +96,7 @@ class Users(ClusterTest):
             self.addCleanup(load.stops.set)
         for before, after in ((OLD,), (OLD, NEW)), ((OLD, NEW), (NEW,)):
             for name in cluster.founders:
-                cluster.reload(name, settings(*before), settings(*after))
+                cluster.change(name, settings(*before), settings(*after))
                 for load in loads:
                     load.goes_on()
             for load in loads:
@@ -131,7 +115,7 @@ class Users(ClusterTest):
         cluster.launch("n3")  # with the old secret
         wait_until(lambda: "has another `peer_secret`" in cluster.log("n3"), "n3 is refused")
         self.assertEqual(cluster.log("n3").count("is linked"), 2)
-        cluster.reload("n3", settings(OLD), settings(NEW))
+        cluster.change("n3", settings(OLD), settings(NEW))
         wait_until(lambda: cluster.log("n3").count("is linked") == 4, "n3 is let in")
         self.assert_no_secret_below(cluster.directory)
 
@@ -141,10 +125,10 @@ class Users(ClusterTest):
         load.start()
         self.addCleanup(load.stops.set)
         load.goes_on()
-        cluster.reload("n1", "[read, write]", "[read, wirte]", "keeps the old settings")
+        cluster.change("n1", "[read, write]", "[read, wirte]", "keeps the old settings")
         load.goes_on()
         self.assertIsNone(load.error)
-        cluster.reload("n1", "shop, keys: ['cart:*'], allow: [read, wirte]", "other, allow: []")
+        cluster.change("n1", "shop, keys: ['cart:*'], allow: [read, wirte]", "other, allow: []")
         wait_until(lambda: load.error is not None, "the user has lost its connection")
 
     def test_an_export_fails_for_a_user_who_cannot_read_every_key(self):
@@ -167,13 +151,8 @@ class Users(ClusterTest):
                 "     allow: [read, write, admin]}\n")
         with mock.patch.dict(os.environ, PEERS="Zx9Qkpeers"):
             cluster = self.guarded(1, text)
-            clients, peers = free_ports(2)
-            own = (f"node: n2\ndirectory: {cluster.data('n2')}\nlisten: 127.0.0.1:{clients}\n"
-                   f"listen_peers: 127.0.0.1:{peers}\n")
-            path = self.write("cluster/n2.yaml", (own + text).encode())
-            with open(f"{cluster.directory}/n2.log", "a") as log:
-                cluster.processes["n2"] = subprocess.Popen(
-                    [DUNLIN, "serve", "--config", path, "--join", cluster.address], stderr=log)
+            cluster.configure("n2", text)
+            cluster.serve("n2", "--join", cluster.address)
         at = ("--address", cluster.address)
         ops = (*at, "--user", "ops", "--password-file", password_file)
         wait_until(lambda: "is planned" in cluster.log("n2"), "n2 has logged in by itself")

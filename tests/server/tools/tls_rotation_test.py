@@ -4,8 +4,8 @@ import threading
 import time
 import unittest
 
-from real_cluster import ReplyError, encode, wait_until
-from tls_cluster import Client, TlsTest
+from real_cluster import Client, ReplyError, wait_until
+from tls_cluster import TlsTest
 
 REDIALLED = "has closed its last link with the old TLS settings"
 COUNTERS = 50
@@ -27,11 +27,10 @@ class Load(threading.Thread):
                 self.client.ask("SET", key, self.rounds)
                 assert self.client.ask("GET", key) == b"%d" % self.rounds, key
                 # A pipeline, so that some are always on their way between the nodes.
-                self.client.socket.sendall(b"".join(encode("INCR", f"{self.key}:count{i}")
-                                                    for i in range(COUNTERS)))
+                self.client.send(("INCR", f"{self.key}:count{i}") for i in range(COUNTERS))
                 self.rounds += 1
                 for _ in range(COUNTERS):
-                    assert self.client.receive() == b"%d" % self.rounds, key
+                    assert self.client.receive() == self.rounds, key
                 time.sleep(0.005)
         except (OSError, ReplyError, AssertionError) as failure:
             self.failure = failure
@@ -60,7 +59,7 @@ class Rotation(TlsTest):
             load.ends = True
             load.join()
             self.assertIsNone(load.failure)
-            load.client.close()
+            load.client.disconnect()
 
     def step(self, until: str = "has reloaded") -> None:
         """All nodes at once, which is harder than one after the other."""
@@ -88,7 +87,7 @@ class Rotation(TlsTest):
             wait_until(lambda: count(name) == [peers, clients], f"{name} counts its plain links")
 
     def shown(self, name: str) -> dict[str, object]:
-        with Client(self.ports[name][0], self.context()) as client:
+        with self.client(name, self.context()) as client:
             assert isinstance(client.socket, ssl.SSLSocket)
             return dict(client.socket.getpeercert() or {})
 

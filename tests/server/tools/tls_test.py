@@ -1,7 +1,6 @@
 """TLS and reloads on real nodes: who is let in, what the others are told, and the limits."""
 import contextlib
 import http.client
-import importlib
 import os
 import select
 import signal
@@ -12,8 +11,10 @@ import threading
 import time
 import unittest
 
-from real_cluster import PATIENCE_SECONDS, ReplyError, encode, free_ports, wait_until
-from tls_cluster import PASSWORD, Client, TlsTest
+import redis
+
+from real_cluster import PATIENCE_SECONDS, Client, ReplyError, encode, free_ports, wait_until
+from tls_cluster import PASSWORD, TlsTest
 
 
 def client_hello(context: ssl.SSLContext) -> bytes:
@@ -474,18 +475,15 @@ class Others(Tls):
     """These need redis-server and redis-py."""
 
     def test_redis_py_verifies_a_node_and_import_reads_a_redis_with_tls(self) -> None:
-        redis = importlib.import_module("redis")
         self.found(1)
         self.start({})
         port = free_ports(1)[0]
-        server = subprocess.Popen(
-            ["redis-server", "--port", "0", "--tls-port", str(port), "--bind", "127.0.0.1",
-             "--save", "", "--tls-cert-file", "n1.pem", "--tls-key-file", "n1.key",
-             "--tls-ca-cert-file", "ca.pem"], cwd=self.directory, stdout=subprocess.DEVNULL)
-        self.addCleanup(server.wait)
-        self.addCleanup(server.kill)
+        self.servers.spawn("redis", "redis-server", "--port", "0", "--tls-port", str(port),
+                           "--bind", "127.0.0.1", "--save", "", "--tls-cert-file", "n1.pem",
+                           "--tls-key-file", "n1.key", "--tls-ca-cert-file", "ca.pem",
+                           cwd=self.directory)
         wait_until(lambda: self.connect(port), "Redis listens")
-        with Client(port, self.context("n1"), False) as source:
+        with Client(port, self.context("n1")) as source:
             source.ask("SET", "fruit", "apple")
         self.dunlin("import", "--from-redis", f"127.0.0.1:{port}", *self.options(),
                     "--redis-tls-authority", self.path("ca.pem"), "--redis-tls-certificate",
