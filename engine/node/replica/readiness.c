@@ -93,7 +93,7 @@ void readiness_explain(struct node *node, struct buffer *to) {
     } else if (is_excused(node)) {
         return;
     } else if (only_copy_blocks_move(node)) {
-        text_append(to, READINESS_LOST_KEYS);
+        text_append(to, "may have lost the only copy of keys that are to move");
     } else if (trust_count_move_obstacles(&node->replica->trust) > 0) {
         readiness_explain_duty(node, TRUST_MOVE, to);
     } else if (member != MEMBER_NONE) {

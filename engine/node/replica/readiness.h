@@ -13,9 +13,6 @@
 #include "engine/base/bytes.h"
 #include "engine/node/replica/trust.h"
 
-/* The cluster commands know this reason by its words, and say what to do. */
-#define READINESS_LOST_KEYS "may have lost the only copy of keys that are to move"
-
 uint32_t readiness_count_left(struct node *node);
 /* These append a sentence without a subject, or nothing when there is no obstacle. */
 void readiness_explain(struct node *node, struct buffer *to);

@@ -30,9 +30,10 @@ static bool is_wanted(struct import *import, struct bytes key, const char *type,
         transfer_name_key(&import->progress, NAMED_OTHER_TYPE, key, type);
         return false;
     }
-    if ((uint64_t)size > import->value_bytes_max) {
-        (void)snprintf(detail, sizeof detail, "%lld bytes, limits.value is %" PRIu64, size,
-                       import->value_bytes_max);
+    /* Such a value is not even fetched. */
+    uint64_t limit = key_loader_value_limit(import->loader);
+    if ((uint64_t)size > limit) {
+        (void)snprintf(detail, sizeof detail, "%lld bytes, limits.value is %" PRIu64, size, limit);
         transfer_name_key(&import->progress, NAMED_TOO_LARGE, key, detail);
         return false;
     }

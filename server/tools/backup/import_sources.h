@@ -18,7 +18,6 @@ struct import {
     struct transfer progress;
     uint64_t database;
     bool drops_expiry;
-    uint64_t value_bytes_max; /* of the cluster */
 };
 
 struct redis_source {

@@ -1,6 +1,7 @@
 #include "server/tools/backup/key_loader.h"
 
 #include "engine/base/list.h"
+#include "engine/base/text.h"
 #include "engine/data/slot.h"
 #include "engine/node/client/protocol/resp.h"
 
@@ -14,6 +15,7 @@ struct write {
     size_t key_from, key_size; /* within them */
     uint32_t commands;
     uint32_t member; /* to which it was sent */
+    bool is_large;   /* its key or its only value is over the limit */
     enum write_state state;
 };
 
@@ -27,6 +29,7 @@ struct key_loader {
     struct member_links *links;
     struct transfer *progress;
     struct batch filling, flying;
+    uint64_t key_bytes_max, value_bytes_max;
     uint64_t dialled; /* when members without a connection last were */
     struct client_problem problem;
     bool has_failed; /* no reply is on its way any more */
@@ -53,11 +56,28 @@ bool key_loader_await_cluster(const struct cluster_access *access) {
     return is_ready;
 }
 
+/* No limit, when the node does not tell. */
+static uint64_t ask_limit(struct client *node, const char *name) {
+    redisReply *reply = client_ask(node, "CONFIG GET %s", name);
+    uint64_t limit = 0;
+    if (reply == NULL || !reply_is_strings(reply, 2) ||
+        !text_parse_u64(reply_bytes(reply->element[1]), &limit))
+        limit = UINT64_MAX;
+    freeReplyObject(reply);
+    return limit;
+}
+
 struct key_loader *key_loader_open(struct member_links *links, struct transfer *progress) {
     struct key_loader *loader = memory_allocate_zeroed(1, sizeof *loader);
     loader->links = links;
     loader->progress = progress;
+    loader->key_bytes_max = ask_limit(&links->client.node, "key-bytes-max");
+    loader->value_bytes_max = ask_limit(&links->client.node, "value-bytes-max");
     return loader;
+}
+
+uint64_t key_loader_value_limit(const struct key_loader *loader) {
+    return loader->value_bytes_max;
 }
 
 void key_loader_close(struct key_loader *loader) {
@@ -137,8 +157,7 @@ static enum write_state receive(struct key_loader *loader, const struct write *w
     }
     if (state == WRITE_DUE || !refusal.is_said_by_node)
         return state;
-    bool is_large = write->commands == 1 && strstr(refusal.sentence, " bytes") != NULL;
-    transfer_name_key(loader->progress, is_large ? NAMED_TOO_LARGE : NAMED_REFUSED,
+    transfer_name_key(loader->progress, write->is_large ? NAMED_TOO_LARGE : NAMED_REFUSED,
                       key_of(&loader->flying, write), refusal.sentence);
     return WRITE_REFUSED;
 }
@@ -235,6 +254,8 @@ static bool put(struct key_loader *loader, struct bytes key, const struct bytes 
             resp_put_text(&batch->text, "NX");
     }
     write.size = batch->text.size - write.from;
+    write.is_large = key.size > loader->key_bytes_max ||
+                     (count == 1 && values[0].size > loader->value_bytes_max);
     *LIST_ADD(&batch->writes) = write;
     batch->commands += count;
     return (batch->commands < BATCH_COMMANDS && batch->text.size < BATCH_BYTES) ||

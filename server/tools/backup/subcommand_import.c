@@ -1,5 +1,4 @@
 /* dunlin import: keys from a running Redis, or from an export. */
-#include "engine/base/text.h"
 #include "server/options/options.h"
 #include "server/subcommand.h"
 #include "server/tools/backup/import_sources.h"
@@ -24,24 +23,12 @@ static const char USAGE[] =
     "  dunlin import --from-redis 127.0.0.1:6379 2>skipped.txt\n"
     "  zcat keys.resp.gz | dunlin import -\n";
 
-/* Values over it are not even fetched. A member with a lower limit refuses them itself. */
-static uint64_t ask_value_limit(struct change_client *client) {
-    redisReply *reply = client_ask(&client->node, "CONFIG GET value-bytes-max");
-    uint64_t limit = 0;
-    if (reply == NULL || !reply_is_strings(reply, 2) ||
-        !text_parse_u64(reply_bytes(reply->element[1]), &limit))
-        limit = UINT64_MAX;
-    freeReplyObject(reply);
-    return limit;
-}
-
 static int run(struct import *import, const struct cluster_access *access,
                const struct redis_source *redis, const char *path) {
     struct member_links links = {0};
     import->progress = transfer_begin("imported", TRANSFER_KEYS, 0);
     bool is_done = key_loader_await_cluster(access) && member_links_open(&links, access);
     if (is_done) {
-        import->value_bytes_max = ask_value_limit(&links.client);
         import->loader = key_loader_open(&links, &import->progress);
         is_done = path != NULL ? import_from_file(import, path) : import_from_redis(import, redis);
         /* Also after a bad source, so that the number of imported keys is true. */

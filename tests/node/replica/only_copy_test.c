@@ -157,8 +157,8 @@ static void check_change_waits(void (*change)(struct small_cluster *cluster)) {
             (void)find_damage(cluster);
         change(cluster);
         uint32_t lost = find_damage(cluster);
-        assert_non_null(
-            strstr(small_cluster_ask(cluster, DAMAGED, "INFO", NULL), READINESS_LOST_KEYS));
+        assert_non_null(strstr(small_cluster_ask(cluster, DAMAGED, "INFO", NULL),
+                               "move_waits_for_lost_keys:1"));
         restart(cluster, DAMAGED);
         small_cluster_run(cluster, duration_of_seconds(10));
         assert_int_equal(count_refused(cluster), lost);

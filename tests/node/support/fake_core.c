@@ -376,6 +376,11 @@ uint64_t node_map_version(const struct node *node) {
     return 0;
 }
 
+bool only_copy_blocks_move(const struct node *node) {
+    (void)node;
+    return false;
+}
+
 void readiness_explain(struct node *node, struct buffer *to) {
     (void)node;
     (void)to;

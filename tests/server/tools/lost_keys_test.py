@@ -37,7 +37,7 @@ class LostKeysTest(ClusterTest):
         return values
 
     def wait_for_operator(self):
-        wait_until(lambda: "only copy" in self.nodes.info("n2").get("move_waits_for", ""),
+        wait_until(lambda: self.nodes.info("n2").get("move_waits_for_lost_keys") == "1",
                    "n2 holds the move up")
         said = self.dunlin("cluster", "status", *self.at, code=3)
         self.assertIn(WAITS, said)

@@ -341,6 +341,8 @@
       "The version of the cluster map that this node uses.")                                       \
     X("move_waits_for", "", BY(move_obstacle),                                                     \
       "What this node has yet to do before moving partitions can go on.")                          \
+    X("move_waits_for_lost_keys", "", NUMBER(only_copy_blocks_move(from->engine)),                 \
+      "1 if that needs an operator.")                                                              \
     X("move_phase_waits_for", "", BY(phase_obstacle),                                              \
       "The first member that holds up the present phase of a move, by gossip, and why.")           \
     X("map_life", "", NODE(map_life),                                                              \

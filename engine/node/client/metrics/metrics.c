@@ -4,6 +4,7 @@
 #include "engine/node/client/metrics/metric_values.h"
 #include "engine/node/client/session/session_node.h"
 #include "engine/node/repair/repair.h"
+#include "engine/node/replica/replica.h"
 
 #define NUMBER(value) metric_number(out, value)
 #define NODE(field) NUMBER(from->node.field)

@@ -2,7 +2,6 @@
 
 #include "engine/base/text.h"
 #include "engine/cluster/move_quorum.h"
-#include "engine/node/replica/readiness.h"
 #include "server/plan/change_plan.h"
 #include "server/text/quoting.h"
 
@@ -55,14 +54,21 @@ static void tell(const struct map_contents *map, const struct map_member *member
     text_append(to, " --now`\n");
 }
 
+/* Release 0.3 has no field for it, only this sentence. */
+static bool waits_for_lost_keys(const redisReply *info) {
+    static const char OLD_REASON[] = "may have lost the only copy of keys that are to move";
+    char text[sizeof OLD_REASON] = "";
+    if (info_text(info, "move_waits_for_lost_keys", text, sizeof text))
+        return strcmp(text, "1") == 0;
+    return info_text(info, "move_waits_for", text, sizeof text) && strcmp(text, OLD_REASON) == 0;
+}
+
 /* Only a move that runs can tell for certain. Before the commit, any such damage is a warning. */
 static void ask_for_lost_keys(const struct map_member *member, bool is_planned, struct buffer *to) {
-    char reason[sizeof READINESS_LOST_KEYS] = "";
     redisReply *info = change_member_ask(member, "INFO");
     if (info == NULL)
         return;
-    (void)info_text(info, "move_waits_for", reason, sizeof reason);
-    bool waits = strcmp(reason, READINESS_LOST_KEYS) == 0;
+    bool waits = waits_for_lost_keys(info);
     if (waits || (is_planned && info_number(info, "damages_beyond_healing") > 0))
         append_format(to,
                       "the moves %s for %.*s, whose disk has lost keys that have no other replica\n"
