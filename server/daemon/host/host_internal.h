@@ -15,7 +15,8 @@
 
 enum {
     HOST_SETTLE_NANOSECONDS = 250000, /* for completions that lead to further ones */
-    HOST_WINDOWS_MEMORY_SHARE = 32,   /* the part of limits.memory for clients' windows */
+    HOST_WINDOWS_MEMORY_SHARE = 32,   /* the part of limits.memory for clients' windows, */
+    HOST_WIDE_WINDOWS_TIMES = 8,      /* and so many times that with the windows of large senders */
     HOST_LOST_PER_TURN_MAX = 64, /* links that are ended: their sockets take the kernel some time */
     HOST_LONG_WRITE_BYTES = 128 << 10,       /* made by another thread, while the node goes on */
     HOST_LOG_AHEAD_BYTES = 128 << 10,        /* in the page cache ahead of the log, at least */
@@ -24,7 +25,7 @@ enum {
     HOST_SPACE_MILLISECONDS = 1000,          /* between two looks at the free space */
     HOST_CLIENTS_NANOSECONDS_MIN = 10000000, /* of one turn, for reading clients */
     HOST_CLIENTS_NANOSECONDS_MAX = 100000000,
-    HOST_POOL_THREADS = 4,                   /* libuv's default */
+    HOST_POOL_THREADS = 4, /* libuv's default */
     HOST_SIGNALS = 6,
     HOST_LISTENERS = 2 * ADDRESS_RESULTS_MAX, /* for each role, one for each result of a name */
 };
@@ -59,6 +60,7 @@ struct host_link {
 
     uint64_t received, allowed; /* bytes that its wire has read so far; that it may */
     size_t window;              /* by how much that was ahead when it was last raised */
+    uint64_t untaken;           /* of a client: bytes that were allowed, and are not in the node */
     struct buffer held;         /* received, and not yet given to the node */
     bool has_heard;             /* it has received something */
     bool is_paused;             /* in the host's list of links that wait for the node */
@@ -112,6 +114,7 @@ struct host {
     uint32_t client_count;
     uint32_t closes;        /* that were ordered since the I/O threads last caught up with them */
     uint64_t windows_bytes; /* for all clients together */
+    uint64_t untaken;       /* the sum over all links */
     LIST_OF(struct host_link *) forgotten;
     LIST_OF(struct link_id) paused, lost;
     LIST_OF(struct link_id) line;    /* clients with input that an earlier turn had no time for */

@@ -41,6 +41,7 @@ static void forget_link(struct host_link *link) {
     if (link->has_heard)
         host_tls_count_plain(link, false);
     host->client_count -= link->is_client;
+    host->untaken -= link->untaken;
     host->closes += !link->close_after_output;
     host_order(link, WIRE_CLOSE, 0, (struct bytes){0});
     /* NOLINTNEXTLINE(bugprone-sizeof-expression): the items are pointers. */

@@ -44,16 +44,24 @@ static void line_up(struct host_link *link) {
 /* --- windows ---------------------------------------------------------------------------------- */
 
 /* A client that has used up its window has more to send. It gets all that the node wants, unless
- * the node is behind. */
+ * the node is behind, or too many have such windows: they may all send in the same instant. */
 static size_t window_for(const struct host_link *link, size_t wanted) {
     const struct host *host = link->host;
     bool has_more = link->received > 0 && link->received >= link->allowed;
-    if (!link->is_client || (has_more && host->line.count == 0))
+    bool fits = host->untaken + wanted <= HOST_WIDE_WINDOWS_TIMES * host->windows_bytes;
+    if (!link->is_client || (has_more && fits && host->line.count == 0))
         return wanted;
     uint64_t share = host->windows_bytes / host->client_count;
     if (share < WINDOW_BYTES_MIN)
         share = WINDOW_BYTES_MIN;
     return share < wanted ? (size_t)share : wanted;
+}
+
+static void set_untaken(struct host_link *link, uint64_t bytes) {
+    if (!link->is_client)
+        return;
+    link->host->untaken = link->host->untaken - link->untaken + bytes;
+    link->untaken = bytes;
 }
 
 static void open_window(struct host_link *link, size_t wanted) {
@@ -62,6 +70,7 @@ static void open_window(struct host_link *link, size_t wanted) {
     if (link->received + link->window <= link->allowed)
         return;
     link->allowed = link->received + link->window;
+    set_untaken(link, link->window);
     host_order(link, WIRE_ALLOW, link->allowed, (struct bytes){0});
 }
 
@@ -103,6 +112,7 @@ static size_t offer(struct host_link *link, struct bytes bytes) {
                           .bytes = bytes_of(bytes.data, wanted < bytes.size ? wanted : bytes.size)};
     if (is_lined_up(link))
         event.waited = duration_between(link->lined_up, host_now());
+    set_untaken(link, link->untaken - event.bytes.size);
     if (wanted > 0)
         host_step(link->host, &event);
     return event.bytes.size;

@@ -11,6 +11,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/socket.h>
 
 #include <cmocka.h>
 
@@ -145,6 +146,45 @@ static void a_crowd_that_leaves_at_once_leaves_nothing_behind(void **state) {
     cluster_stop(&cluster);
 }
 
+static unsigned long long bytes_read_by(pid_t process) {
+    char text[64];
+    (void)snprintf(text, sizeof text, "/proc/%d/io", (int)process);
+    FILE *file = fopen(text, "r");
+    if (file == NULL)
+        skip();
+    assert_non_null(fgets(text, sizeof text, file));
+    (void)fclose(file);
+    return strtoull(text + strlen("rchar:"), NULL, 10);
+}
+
+/* Each has sent much before, one after the other, and was given a wide window for it. */
+static void a_crowd_that_sends_at_once_waits_in_its_sockets(void **state) {
+    (void)state;
+    enum { CROWD = 600, MEMORY = 16 << 20, EARLIER = 20 << 10, TURNS = 200 };
+    static const char LARGE[64 << 10] = "*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$1000000\r\n";
+    static char earlier[EARLIER + 1];
+    memset(earlier, 'v', EARLIER);
+    struct test_cluster cluster;
+    cluster_start(&cluster, 1, "limits: {memory: 16MiB, clients: 1000}\n" TEST_NOBODY_FAILS);
+    redisContext *crowd[CROWD], *watcher = cluster_connect(&cluster, 0);
+    for (int i = 0; i < CROWD; i++) {
+        crowd[i] = cluster_connect(&cluster, 0);
+        expect(crowd[i], "OK", "SET k %s", earlier);
+    }
+    unsigned long long before = bytes_read_by(cluster.processes[0]);
+    cluster_pause_node(&cluster, 0);
+    for (int i = 0; i < CROWD; i++)
+        assert_true(send(crowd[i]->fd, LARGE, sizeof LARGE, MSG_DONTWAIT) > 0);
+    cluster_resume_node(&cluster, 0);
+    for (int i = 0; i < TURNS; i++)
+        expect(watcher, "PONG", "PING");
+    assert_in_range(bytes_read_by(cluster.processes[0]) - before, 0, MEMORY);
+    for (int i = 0; i < CROWD; i++)
+        redisFree(crowd[i]);
+    redisFree(watcher);
+    cluster_stop(&cluster);
+}
+
 static void a_reply_that_no_socket_holds_arrives_whole(void **state) {
     (void)state;
     struct test_cluster cluster;
@@ -171,6 +211,7 @@ int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(greedy_clients_are_answered_by_a_cluster_with_little_memory),
         cmocka_unit_test(a_crowd_that_leaves_at_once_leaves_nothing_behind),
+        cmocka_unit_test(a_crowd_that_sends_at_once_waits_in_its_sockets),
         cmocka_unit_test(a_reply_that_no_socket_holds_arrives_whole),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
