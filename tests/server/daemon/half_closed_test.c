@@ -3,6 +3,8 @@
 
 #include "engine/base/text.h"
 
+#include <netinet/in.h>
+#include <netinet/tcp.h>
 #include <poll.h>
 #include <setjmp.h>
 #include <stdarg.h>
@@ -40,8 +42,11 @@ static struct buffer read_to_end(redisContext *client) {
     return all;
 }
 
+/* The cork keeps the last bytes for the end, so no silence lies between them if this test is held
+ * up. */
 static size_t size_of_replies(struct test_cluster *cluster, struct buffer *commands) {
     redisContext *client = cluster_connect(cluster, 0);
+    assert_int_equal(setsockopt(client->fd, IPPROTO_TCP, TCP_CORK, &(int){1}, sizeof(int)), 0);
     send_all(client, buffer_bytes(commands));
     assert_int_equal(shutdown(client->fd, SHUT_WR), 0);
     struct buffer replies = read_to_end(client);
