@@ -47,7 +47,7 @@ struct replay_options {
     const char *files[EXPORTS]; /* null: not asked for */
     struct release_stamp made_by;
     uint64_t step;
-    bool messages, verbose, print, values;
+    bool has_from, messages, verbose, print, values;
 };
 
 /* The run that is under way. */
@@ -284,10 +284,11 @@ static int replay_recording(const char *path, const struct replay_options *optio
     if (is_for_scenario)
         return options_refuse(
             "a recording has one node and no scenario, so it makes no page or export");
+    bool has_stretch = options->has_from || instant_before(options->until, INSTANT_NEVER);
     struct node_story story = {.key = bytes_of_text(options->key == NULL ? "" : options->key),
                                .has_key = options->key != NULL,
-                               .has_details =
-                                   asks_for_part(options) || options->verbose || options->values,
+                               .has_details = asks_for_part(options) || has_stretch ||
+                                              options->verbose || options->values,
                                .shows_values = options->values,
                                .from = {options->from.nanoseconds}};
     struct replay_end end = {.step = options->step, .at = {options->until.nanoseconds}};
@@ -354,8 +355,11 @@ static struct operands read_options(struct replay_options *options, int count, c
 }
 
 int sim_command_replay(int count, char **arguments) {
-    struct replay_options options = {.seed = 1, .until = INSTANT_NEVER};
+    struct replay_options options = {.seed = 1, .from = INSTANT_NEVER, .until = INSTANT_NEVER};
     struct operands files = read_options(&options, count, arguments);
+    options.has_from = instant_before(options.from, INSTANT_NEVER);
+    if (!options.has_from)
+        options.from = (struct instant){0};
     if (files.count != 1)
         return options_refuse("which one scenario file?");
     if (recording_is_at(files.items[0]))
