@@ -110,7 +110,8 @@ struct real {
 
     struct cluster_map *map; /* the newest that a node has shown; null: none was needed */
     struct hint_samples hints;
-    uint64_t disturbed_at, inspected_at;
+    uint64_t disturbed_at, next_inspection;
+    bool is_inspected; /* since the last look at whether the cluster rests */
     uint32_t writes_seen;
     LIST_OF(struct guessed_deadline) deadlines;
     uint64_t next_deadline; /* none of those is earlier */

@@ -3,12 +3,14 @@
  * less of the cluster. */
 #include "harness/real/real_internal.h"
 
+#include "engine/node/core/scheduler.h"
 #include "harness/judge/ledger/updates.h"
 #include "harness/judge/record/request_log.h"
 #include "harness/judge/truth/truth_notes.h"
 #include "harness/judge/truth/uptime.h"
 
-enum { INSPECTION_PAUSE = 500 * MILLISECOND };
+/* An inspection reads every key, and a node that answers requests throttles its repairs. */
+enum { INSPECTION_PAUSE_MILLISECONDS = 3 * SCHEDULER_IDLE_MILLISECONDS };
 
 enum key_dating {
     DATING_NONE,
@@ -255,6 +257,10 @@ static bool map_rests(struct real *real) {
 bool real_cluster_rests(void *context) {
     struct real *real = context;
     struct run *run = real->run;
+    struct duration pause = duration_of_milliseconds(INSPECTION_PAUSE_MILLISECONDS);
+    if (real->is_inspected)
+        real->next_inspection = instant_after(real_world_now(real), pause).nanoseconds;
+    real->is_inspected = false;
     bool rests = true;
     for (uint32_t i = 0; rests && i < real->scenario->cluster.node_count; i++)
         rests = !run_has_node(run, i) || member_rests(real, &real->nodes[i]);
@@ -262,12 +268,11 @@ bool real_cluster_rests(void *context) {
         operator_note_waiting(real);
         return false;
     }
-    /* An inspection reads every key, so there is a pause between two. */
-    uint64_t since = larger_of(real->admin.tool.ended, real->inspected_at);
+    uint64_t since = larger_of(real->admin.tool.ended, real->next_inspection);
     if (real->backup_tool.process != 0 || real->admin.tool.process != 0 ||
         !reports_are_fresh(real, larger_of(since, real->scenario->duration.nanoseconds)))
         return false;
-    real->inspected_at = real_world_now(real).nanoseconds + INSPECTION_PAUSE;
+    real->is_inspected = true;
     if (real->map == NULL || cluster_map_contents(real->map)->version <= 1)
         return true;
     const struct scenario_cluster *cluster = administrator_last_keyspaces(run->administrators[0]);
