@@ -6,17 +6,52 @@
 
 #include <string.h>
 
-/* There always is one: earlier positions cannot have taken all places of the kind. */
-static uint16_t find_next(const struct places *places, const uint16_t *list, uint32_t position,
-                          const uint64_t *draws, uint32_t member_count) {
-    uint32_t best = member_count;
-    for (uint32_t i = 0; i < member_count; i++) {
-        if ((best == member_count || draws[i] > draws[best]) &&
-            places_differ(places, list, position, i))
+/* About so many members with the highest draws are tried before all are. */
+enum { FAVOURITES = 2 * RING_LIST_MAX };
+
+/* The members whose draws for a partition reach some value. */
+struct draws {
+    uint64_t *values;
+    uint16_t *members;
+    uint32_t count;
+};
+
+static void draw(struct draws *draws, const struct owners *owners, uint32_t partition,
+                 uint64_t least) {
+    draws->count = 0;
+    for (uint32_t i = 0; i < owners->member_count; i++) {
+        draws->values[draws->count] = hash_mix(partition, owners->members[i].id);
+        draws->members[draws->count] = (uint16_t)i;
+        draws->count += draws->values[draws->count] >= least;
+    }
+}
+
+/* The highest draw that fits this position; `draws->count` when none does. */
+static uint32_t find_next(const struct places *places, const uint16_t *list, uint32_t position,
+                          const struct draws *draws) {
+    uint32_t best = draws->count;
+    for (uint32_t i = 0; i < draws->count; i++) {
+        if ((best == draws->count || draws->values[i] > draws->values[best]) &&
+            places_differ(places, list, position, draws->members[i]))
             best = i;
     }
-    CHECK(best < member_count);
-    return (uint16_t)best;
+    return best;
+}
+
+static void fill_list(const struct places *places, const struct owners *owners, uint32_t partition,
+                      struct draws *draws, uint16_t *list, uint32_t size) {
+    uint32_t others = owners->member_count > FAVOURITES ? owners->member_count - FAVOURITES : 0;
+    draw(draws, owners, partition, UINT64_MAX / owners->member_count * others);
+    for (uint32_t position = owners->copies; position < size; position++) {
+        uint32_t best = find_next(places, list, position, draws);
+        if (best == draws->count) {
+            draw(draws, owners, partition, 0);
+            best = find_next(places, list, position, draws);
+        }
+        /* Earlier positions cannot have taken all places of the kind. */
+        CHECK(best < draws->count);
+        list[position] = draws->members[best];
+    }
 }
 
 void ring_build_from_owners(struct ring *ring, const struct owners *owners) {
@@ -34,15 +69,14 @@ void ring_build_from_owners(struct ring *ring, const struct owners *owners) {
     ring->owners = owners->copies;
     ring->preference =
         memory_allocate_zeroed((size_t)ring->partition_count * size, sizeof *ring->preference);
-    uint64_t *draws = memory_allocate_zeroed(owners->member_count, sizeof *draws);
+    struct draws draws = {.values = memory_allocate(owners->member_count * sizeof *draws.values),
+                          .members = memory_allocate(owners->member_count * sizeof *draws.members)};
     for (uint32_t partition = 0; partition < ring->partition_count; partition++) {
         uint16_t *list = ring->preference + (size_t)partition * size;
         memcpy(list, placement_owners(owners, partition), owners->copies * sizeof *list);
-        for (uint32_t i = 0; i < owners->member_count; i++)
-            draws[i] = hash_mix(partition, owners->members[i].id);
-        for (uint32_t position = owners->copies; position < size; position++)
-            list[position] = find_next(&places, list, position, draws, owners->member_count);
+        fill_list(&places, owners, partition, &draws, list, size);
     }
-    memory_release(draws);
+    memory_release(draws.values);
+    memory_release(draws.members);
     places_deinit(&places);
 }

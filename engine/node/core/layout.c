@@ -206,7 +206,7 @@ bool layout_counts_alike(const struct layout *left, const struct layout *right) 
 /* Changes few of the ring's owners. It balances as many copies as a keyspace can have, so that the
  * owners of a key do not depend on the n of other keyspaces. */
 static void balance(const struct spread *spread, const struct ring_member *members,
-                    struct ring *ring) {
+                    const struct ring *ring, struct ring *balanced) {
     uint32_t copies = ring->list_size < NODE_REPLICAS_MAX ? ring->list_size : NODE_REPLICAS_MAX;
     /* The lists of members whose weights have not changed would be kept as they are. */
     struct ring_member *unweighted = memory_allocate(ring->member_count * sizeof *unweighted);
@@ -226,13 +226,13 @@ static void balance(const struct spread *spread, const struct ring_member *membe
     struct owners even;
     spread_decide(spread, &even, members, former.member_count, former.partition_count,
                   former.copies, &former);
-    ring_build_from_owners(ring, &even);
+    ring_build_from_owners(balanced, &even);
     placement_deinit(&even);
     placement_deinit(&former);
     memory_release(unweighted);
 }
 
-void layout_build_ring(const struct layout *layout, struct ring *ring) {
+static struct ring_member *ring_members(const struct layout *layout) {
     struct ring_member *members = memory_allocate_zeroed(layout->member_count, sizeof *members);
     for (uint32_t i = 0; i < layout->member_count; i++) {
         const struct member_config *member = &layout->members[i];
@@ -246,15 +246,33 @@ void layout_build_ring(const struct layout *layout, struct ring *ring) {
             .datacentre = datacentre,
         };
     }
+    return members;
+}
+
+static struct spread spread_of(const struct layout *layout) {
     struct spread spread;
     const struct centres *lists[NODE_KEYSPACES_MAX];
     for (uint32_t i = 0; i < layout->keyspace_count; i++)
         lists[i] = &layout->keyspaces[i].centres;
     spread_init(&spread, lists, layout->keyspace_count);
+    return spread;
+}
+
+void layout_balance_ring(const struct layout *layout, const struct ring *tokens,
+                         struct ring *balanced) {
+    struct ring_member *members = ring_members(layout);
+    struct spread spread = spread_of(layout);
+    balance(&spread, members, tokens, balanced);
+    memory_release(members);
+}
+
+void layout_build_ring(const struct layout *layout, struct ring *ring) {
+    struct ring_member *members = ring_members(layout);
+    struct spread spread = spread_of(layout);
     spread_build_ring(&spread, ring, members, layout->member_count, layout->partitions,
                       layout->vnodes);
     if (layout->is_balanced)
-        balance(&spread, members, ring);
+        balance(&spread, members, ring, ring);
     memory_release(members);
 }
 

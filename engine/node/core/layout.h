@@ -55,6 +55,9 @@ uint8_t layout_n(const struct layout *layout, struct bytes prefix);
 /* True when both give every key the same number of replicas. */
 bool layout_counts_alike(const struct layout *left, const struct layout *right);
 void layout_build_ring(const struct layout *layout, struct ring *ring);
+/* The ring of the layout if it is balanced, from its ring if it is not. */
+void layout_balance_ring(const struct layout *layout, const struct ring *tokens,
+                         struct ring *balanced);
 /* Appends the first difference as a sentence without an end. Nothing when there is none. */
 void layout_tell_difference(const struct layout *left, struct bytes left_name,
                             const struct layout *right, struct bytes right_name, struct buffer *to);

@@ -11,22 +11,42 @@ static struct first_placement *first_of(const struct node *node) {
     return &node->peers->settings_match.first_placement;
 }
 
-void first_placement_use(struct node *node, bool is_balanced, enum placement_certainty certainty) {
+/* A ring of hundreds of members is costly, so each of the two is built once. */
+static void need_other(struct node *node) {
     struct first_placement *first = first_of(node);
-    if (is_balanced != node->layout.is_balanced) {
-        node->layout.is_balanced = is_balanced;
-        layout_build_ring(&node->layout, &node->ring);
-        placement_changed(node);
-        node->layout_digest = layout_digest(&node->layout);
-    }
-    first_placement_deinit(first);
-    first->certainty = first->heard = certainty;
-    if (certainty == PLACEMENT_CERTAIN)
+    if (first->other_ring.preference != NULL)
         return;
     struct layout other = node->layout;
-    other.is_balanced = !is_balanced;
+    other.is_balanced = !other.is_balanced;
     first->other_digest = layout_digest(&other);
-    layout_build_ring(&other, &first->other_ring);
+    if (other.is_balanced)
+        layout_balance_ring(&other, &node->ring, &first->other_ring);
+    else
+        layout_build_ring(&other, &first->other_ring);
+}
+
+static void change_to_other(struct node *node) {
+    struct first_placement *first = first_of(node);
+    struct ring former = node->ring;
+    node->ring = first->other_ring;
+    first->other_ring = former;
+    placement_changed(node);
+    first->other_digest = layout_digest(&node->layout);
+    node->layout.is_balanced = !node->layout.is_balanced;
+    node->layout_digest = layout_digest(&node->layout);
+}
+
+void first_placement_use(struct node *node, bool is_balanced, enum placement_certainty certainty) {
+    struct first_placement *first = first_of(node);
+    bool changes = is_balanced != node->layout.is_balanced;
+    if (changes || certainty != PLACEMENT_CERTAIN)
+        need_other(node);
+    if (changes)
+        change_to_other(node);
+    if (certainty == PLACEMENT_CERTAIN)
+        first_placement_deinit(first);
+    first->certainty = first->heard = certainty;
+    first->must_follow = false;
 }
 
 void first_placement_guess(struct node *node, bool has_keys) {
