@@ -13,7 +13,8 @@ static bool is_in_window(const struct membership *membership, uint32_t place) {
     if (membership->by_id.list.items[place].index == membership->self ||
         count <= MEMBER_RECORDS_MAX)
         return true;
-    uint32_t distance = (place + count - membership->window_first) % count;
+    uint32_t first = membership->window_first;
+    uint32_t distance = place >= first ? place - first : place + count - first;
     return distance < MEMBER_RECORDS_MAX - 1;
 }
 
@@ -29,10 +30,12 @@ static void send_records(struct membership *membership, enum peer_message_kind k
     struct member_record *records = membership->records;
     uint32_t count = 0;
     for (uint32_t i = 0; i < membership->by_id.list.count; i++) {
+        if (!is_in_window(membership, i))
+            continue;
         const struct member *member = &membership->members[membership->by_id.list.items[i].index];
         bool known = member->record.incarnation != 0 && member->record.status != MEMBER_UNKNOWN;
-        bool needless = kind == PEER_GOSSIP_REPLY && member->told;
-        if (known && !needless && is_in_window(membership, i))
+        bool needless = kind == PEER_GOSSIP_REPLY && member->told == membership->gossips;
+        if (known && !needless)
             records[count++] = member->record;
     }
     advance_window(membership);
@@ -154,17 +157,20 @@ static void hear_about(struct membership *membership, uint32_t index,
                        const struct member_record *said, struct instant now) {
     struct member *member = &membership->members[index];
     int order = member_record_compare(said, &member->record);
-    member->told = order >= 0;
+    member->told = order >= 0 ? membership->gossips : 0;
     if (order < 0)
         return;
     bool new_life = said->incarnation > member->record.incarnation;
+    bool is_news = new_life || said->heartbeat > member->pulse;
+    if (is_news)
+        member->pulse = said->heartbeat;
     member->record.incarnation = said->incarnation;
     member->record.heartbeat = said->heartbeat;
     member->record.horizon = said->horizon;
     /* News of a heartbeat that its bearer holds for the last one is no sign of life. */
     if (said->status != MEMBER_ALIVE)
         liveness_accused(membership, index, now);
-    else if (order > 0)
+    else if (is_news)
         liveness_advanced(membership, index, new_life, now);
 }
 
@@ -173,8 +179,8 @@ bool gossip_receive(struct membership *membership, uint32_t from,
     uint32_t count;
     if (!member_records_decode(message->payload, membership->records, &count))
         return false;
-    for (uint32_t i = 0; i < membership->count; i++)
-        membership->members[i].told = false;
+    membership->gossips++;
+    pulses_hear(membership, message->pulses, now);
     bool accused = false;
     for (uint32_t i = 0; i < count; i++) {
         const struct member_record *said = &membership->records[i];

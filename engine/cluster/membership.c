@@ -40,6 +40,7 @@ void membership_destroy(struct membership *membership) {
         return;
     outbox_deinit(&membership->outbox);
     buffer_deinit(&membership->payload);
+    buffer_deinit(&membership->pulses);
     id_order_deinit(&membership->by_id);
     memory_release(membership->order);
     memory_release(membership->members);

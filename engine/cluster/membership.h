@@ -105,6 +105,9 @@ void membership_link_lost(struct membership *membership, uint32_t member, struct
  * match replies by it. The node drops a message that it cannot send. */
 bool membership_next_message(struct membership *membership, uint32_t *target,
                              struct peer_message *message);
+/* For the field `pulses` of gossip: the heartbeats of all members, where one message has no room
+ * for all records. Else empty. Borrowed until the next call. */
+struct bytes membership_pulses(struct membership *membership);
 bool membership_next_change(struct membership *membership, uint32_t *member);
 /* A message, a change or a rival. */
 bool membership_has_news(const struct membership *membership);

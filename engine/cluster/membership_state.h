@@ -1,7 +1,8 @@
-/* membership_state: what a membership consists of. Only these four files use it:
+/* membership_state: what a membership consists of. Only these five files use it:
  *
  *     membership.c   the interface: time, and what callers ask
  *     gossip.c       records that come in and go out
+ *     pulse.c        heartbeats without their records, in large clusters
  *     liveness.c     signs of life, suspicion, reachability
  *     probe.c        probes by this member, and for others
  */
@@ -25,6 +26,7 @@ enum probe_phase {
 struct member {
     /* the latest one that has come here, with this member's own opinion */
     struct member_record record;
+    uint64_t pulse;              /* its latest heartbeat, which may be ahead of the record's */
     struct instant last_sign;    /* of life */
     struct instant last_advance; /* of its heartbeat; INSTANT_NEVER: none to measure from */
     struct instant suspected_at;
@@ -40,7 +42,7 @@ struct member {
     struct instant probed_at; /* the last direct probe; INSTANT_NEVER: none */
 
     bool changed; /* since the node last asked for changes */
-    bool told;    /* while a gossip is read: its sender knows as much as this member */
+    uint64_t told; /* the last of the `gossips` whose sender knew as much as this member */
 };
 
 /* A member (`asker`) has asked this one to probe `target` for it. */
@@ -70,12 +72,14 @@ struct membership {
     uint32_t order_count, order_next;
     /* the record that the next gossip begins with, when not all fit into one */
     uint32_t window_first;
+    uint64_t gossips; /* that were received */
     bool refuted; /* this member has refuted its own death in this beat already */
     uint64_t rival_incarnation;
     struct member_horizon own_horizon; /* goes out with the next heartbeat */
 
     struct outbox outbox;
     struct buffer payload; /* of the gossip that is being made */
+    struct buffer pulses;
     struct member_record records[MEMBER_RECORDS_MAX];
     uint32_t changed_count;
 
@@ -128,6 +132,10 @@ void probe_receive_reply(struct membership *membership, uint32_t from,
                          const struct peer_message *message, struct instant now);
 /* Nobody is asked about a member that has gone, nor answered for it. */
 void probe_forget(struct membership *membership, uint32_t member);
+
+/* --- pulse.c */
+
+void pulses_hear(struct membership *membership, struct bytes pulses, struct instant now);
 
 /* --- gossip.c */
 

@@ -41,6 +41,7 @@ enum peer_field {
  * tag, NUMBER (uint64_t) or BYTES, the member of struct peer_message, the version that added it */
 #define PEER_OPTIONAL_FIELDS(X)                                                                    \
     X(10, NUMBER, deadline, PROTOCOL_TYPES)                                                        \
+    X(20, BYTES, pulses, PROTOCOL_ACTORS)                                                          \
     X(30, NUMBER, version_oldest, PROTOCOL_FIRST)                                                  \
     X(31, NUMBER, version_in_use, PROTOCOL_FIRST)
 

@@ -199,6 +199,7 @@ struct peer_message {
     uint64_t incarnation;
     struct bytes key;
     struct bytes payload;
+    struct bytes pulses;     /* of gossip: membership_pulses() */
     struct dot dot;          /* counter 0: none */
     struct timestamp at;     /* 0: none */
     struct siphash_key seal; /* what contexts are sealed with */

@@ -67,6 +67,7 @@ static void reload(struct node *node, const struct node_config *config) {
     node->config.note_level = config->note_level;
     logins_reload(node, config);
     peer_proof_configure(node, config);
+    peers_end_backoff(node);
     settings_drift_configure(node, config->compared);
 }
 
@@ -162,6 +163,9 @@ static void carry_gossip(struct node *node) {
         struct node_link *accepted = node->peers->members[member]->accepted;
         message.seal = node->seals.known[0];
         message.digest = node->wall.milliseconds;
+        bool is_gossip = message.kind == PEER_GOSSIP || message.kind == PEER_GOSSIP_REPLY;
+        if (is_gossip && cluster_allows(node, PROTOCOL_ACTORS))
+            message.pulses = membership_pulses(membership_to_change(node));
         if (!is_gossip_reply(&message))
             (void)peer_send(node, member, &message);
         else if (accepted != NULL)
@@ -333,8 +337,10 @@ void node_step(struct node *node, const struct event *event, struct effects *eff
     note_memory(node, event->memory_is_short);
     links_reclaim(node);
     standstill_look(node, event->kind, node->due);
-    if (heartbeat_is_due(node))
+    if (heartbeat_is_due(node)) {
         node->awake = MODULES_ALL;
+        dial_back_wake(node, MEMBER_NONE);
+    }
     take_event(node, event);
     run_modules(node, event->kind);
     budget_note_peak(&node->budget);

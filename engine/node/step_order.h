@@ -38,7 +38,7 @@ enum stage {
     /* Old work before new: what has waited for a block, for room, or for a link to be checked. */ \
     ALWAYS(WORKING, switch_ready(node))                                                            \
     WOKEN(ROOM, WORKING, offer_room(node, event), replica_lacks_room(node))                        \
-    WOKEN(DIAL_BACK, WORKING, link_events_take_checked(node), node->peers->unknown.count > 0)      \
+    WOKEN(DIAL_BACK, WORKING, link_events_take_checked(node), node->peers->unknown.has_news)       \
     /* A member's death fails requests, and a rival changes the identity that is saved next. */    \
     WOKEN(GOSSIP, WORKING, carry_gossip(node), has_gossip(node))                                   \
     WOKEN(IDENTITY, WORKING, node_start_save(node), node->identity.is_unsaved)                     \

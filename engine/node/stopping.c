@@ -65,6 +65,7 @@ void stopping_begin(struct node *node) {
         return;
     }
     MARK(node, DRAIN_BEGUN);
+    dial_back_wake(node, MEMBER_NONE);
     module_wake(node, MODULE_STOPPING);
     narrate(node, NOTE_INFO, "stops");
     node->phase = NODE_STOPPING;

@@ -67,7 +67,8 @@ enum { NODE_NAME_MAX = 63, NODE_KEYSPACES_MAX = 32, NODE_REPLICAS_MAX = KEYSPACE
     X(timing, dead_after, SETTING_DURATION(1), dead_after, "10s",                                  \
       "how long after the suspicion it counts as dead")                                            \
     X(timing, reconnect_after, SETTING_DURATION(1), reconnect_after, "200ms",                      \
-      "pause before a lost link is dialled again")                                                 \
+      "pause before a lost link is dialled again; to a dead member it doubles, up to twice "       \
+      "`suspect_after`")                                                                           \
     X(timing, handoff_interval, SETTING_DURATION(0), handoff_interval, "5s",                       \
       "how often hints are looked through for delivery; 0: they are kept, never delivered")        \
     X(timing, anti_entropy_interval, SETTING_DURATION(0), anti_entropy_interval, "30s",            \

@@ -53,6 +53,12 @@ static void log_refusal(struct node *node, const struct node_link *link, enum fi
 /* A link that looks ready may lead to a process that has lost its power: a question finds out. */
 static void begin(struct node *node, struct node_link *link) {
     struct peer *peer = node->peers->members[link->dial_back.member];
+    struct unknown_peers *unknown = &node->peers->unknown;
+    uint32_t place = unknown->count;
+    while (place > 0 && unknown->waiting[place - 1].link != link->id.value)
+        place--;
+    CHECK(place > 0);
+    unknown->waiting[place - 1].awaits = (uint16_t)peer->member;
     if (peer->phase == PEER_READY)
         introduction_send(node, peer->dialled);
     else
@@ -89,11 +95,29 @@ static void log_silence(struct node *node, const struct node_link *link) {
         log_refusal(node, link, FINDS_NOBODY, (struct bytes){0});
 }
 
-struct node_link *dial_back_next_decided(struct node *node) {
-    const struct unknown_peers *unknown = &node->peers->unknown;
+void dial_back_wake(struct node *node, uint32_t member) {
+    struct unknown_peers *unknown = &node->peers->unknown;
     for (uint32_t i = 0; i < unknown->count; i++) {
-        struct node_link *link = link_find(node, (struct link_id){unknown->waiting[i].link});
-        if (link == NULL || !link->dial_back.is_waiting)
+        if (member == MEMBER_NONE || unknown->waiting[i].awaits == member)
+            unknown->has_news = unknown->waiting[i].has_news = true;
+    }
+    if (unknown->has_news)
+        module_wake(node, MODULE_DIAL_BACK);
+}
+
+static struct node_link *waiting_link(const struct node *node, const struct unknown_peer *entry) {
+    struct node_link *link = link_find(node, (struct link_id){entry->link});
+    return link != NULL && link->dial_back.is_waiting ? link : NULL;
+}
+
+struct node_link *dial_back_next_decided(struct node *node) {
+    struct unknown_peers *unknown = &node->peers->unknown;
+    for (uint32_t i = 0; unknown->has_news && i < unknown->count; i++) {
+        if (!unknown->waiting[i].has_news)
+            continue;
+        unknown->waiting[i].has_news = false;
+        struct node_link *link = waiting_link(node, &unknown->waiting[i]);
+        if (link == NULL)
             continue;
         uint32_t member = link->dial_back.member;
         if (!is_member(node, member)) {
@@ -106,5 +130,17 @@ struct node_link *dial_back_next_decided(struct node *node) {
             peer_dial_back(node, member);
         log_silence(node, link);
     }
+    unknown->has_news = false;
     return NULL;
+}
+
+void dial_back_check_wake_ups(const struct node *node) {
+    const struct unknown_peers *unknown = &node->peers->unknown;
+    for (uint32_t i = 0; node->phase == NODE_SERVING && i < unknown->count; i++) {
+        const struct node_link *link = waiting_link(node, &unknown->waiting[i]);
+        if (link != NULL && !unknown->waiting[i].has_news)
+            CHECK(is_member(node, link->dial_back.member) &&
+                  node->peers->members[link->dial_back.member]->phase != PEER_AWAY &&
+                  find(node, &link->dial_back) == FINDS_NOTHING_YET);
+    }
 }

@@ -12,6 +12,7 @@
  * A process that was met once is not dialled back again.
  *
  *     verdict = dial_back_check(node, link, member, &introduction);
+ *     dial_back_wake(node, member);                                  // its dial has got further
  *     while ((link = dial_back_next_decided(node)) != NULL) ...      // read its HELLO again
  */
 #ifndef DUNLIN_NODE_DIAL_BACK_H
@@ -37,7 +38,11 @@ enum dial_back_verdict { DIAL_BACK_WAITS, DIAL_BACK_MET, DIAL_BACK_FAILED };
 /* Begins the check, or ends it. Logs a failure. */
 enum dial_back_verdict dial_back_check(struct node *node, struct node_link *link, uint32_t member,
                                        const struct introduction *introduction);
-/* A waiting link whose check has ended; null when there is none. */
+/* The member has answered or was lost. MEMBER_NONE: any may have, or time has passed. */
+void dial_back_wake(struct node *node, uint32_t member);
+/* A link that was woken, and whose check has ended; null when there is none. */
 struct node_link *dial_back_next_decided(struct node *node);
+/* Between two steps: no check has ended unnoticed. */
+void dial_back_check_wake_ups(const struct node *node);
 
 #endif

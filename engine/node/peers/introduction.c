@@ -86,6 +86,7 @@ static void remember(struct node *node, uint32_t member, const struct introducti
     known->process = introduction->process;
     known->answers++;
     known->cluster = introduction->cluster;
+    node->peers->has_heard_identity |= known->cluster.value != 0;
     buffer_clear(&known->address);
     buffer_append(&known->address, introduction->address);
     buffer_clear(&known->client_address);

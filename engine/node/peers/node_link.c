@@ -70,6 +70,9 @@ static void mark_dirty(struct node *node, struct node_link *link) {
 }
 
 struct buffer *link_output(struct node *node, struct node_link *link) {
+    struct link_table *links = &node->peers->links;
+    if (link->output.data == NULL && link->role == LINK_PEER && links->spare_count > 0)
+        link->output = links->spares[--links->spare_count];
     mark_dirty(node, link);
     return &link->output;
 }
@@ -112,17 +115,24 @@ static void link_free(struct node_link *link) {
     memory_release(link);
 }
 
+static void reclaim_output(struct link_table *links, struct node_link *link) {
+    bool is_client = link->role == LINK_CLIENT;
+    bool is_kept = is_client ? link->output.capacity <= LINK_OUTPUT_KEPT_CLIENT
+                             : link->output.capacity <= LINK_OUTPUT_KEPT_MAX &&
+                                   links->spare_count < LINK_SPARES_MAX;
+    buffer_clear(&link->output);
+    if (!is_kept) {
+        buffer_deinit(&link->output);
+    } else if (!is_client) {
+        links->spares[links->spare_count++] = link->output;
+        link->output = (struct buffer){0};
+    }
+}
+
 void links_reclaim(struct node *node) {
     struct link_table *links = &node->peers->links;
-    for (size_t i = 0; i < links->sent.count; i++) {
-        struct buffer *output = &links->sent.items[i]->output;
-        bool is_client = links->sent.items[i]->role == LINK_CLIENT;
-        size_t kept = is_client ? LINK_OUTPUT_KEPT_CLIENT : LINK_OUTPUT_KEPT_MAX;
-        if (output->capacity > kept)
-            buffer_deinit(output);
-        else
-            buffer_clear(output);
-    }
+    for (size_t i = 0; i < links->sent.count; i++)
+        reclaim_output(links, links->sent.items[i]);
     links->sent.count = 0;
     for (size_t i = 0; i < links->gone.count; i++)
         link_free(links->gone.items[i]);
@@ -170,6 +180,8 @@ void links_deinit(struct node *node) {
     links_reclaim(node);
     for (size_t i = 0; i < links->ordered.count; i++)
         link_free(links->ordered.items[i]);
+    for (uint32_t i = 0; i < links->spare_count; i++)
+        buffer_deinit(&links->spares[i]);
     id_map_deinit(&links->by_id);
     LIST_DEINIT(&links->ordered);
     LIST_DEINIT(&links->dirty);

@@ -29,6 +29,7 @@ enum {
     LINK_PROGRESS_BYTES = 1024,         /* by which a frame must grow to count as coming along */
     LINK_OUTPUT_KEPT_MAX = 1 << 20,     /* an output buffer that grew larger is given back; */
     LINK_OUTPUT_KEPT_CLIENT = 16 << 10, /* of the links that there are thousands of, much sooner */
+    LINK_SPARES_MAX = 32,
 };
 
 /* Of an accepted link whose dialler is no member here, and was asked for its map. */
@@ -82,6 +83,9 @@ struct link_table {
     struct link_list sent;    /* whose output the last step's effects borrow */
     struct link_list gone;    /* to be freed when the next step begins */
     uint32_t gone_told;       /* how many of these links_next_gone() has named */
+    /* Most links to peers are idle most of the time, so they share their output buffers. */
+    struct buffer spares[LINK_SPARES_MAX];
+    uint32_t spare_count;
     uint64_t next_dialled;
     uint32_t client_count;
 };

@@ -10,11 +10,40 @@ enum { PEER_OUTPUT_MIN = 1 << 20 }; /* bytes */
 
 /* --- dialling --------------------------------------------------------------------------------- */
 
+/* A dead member that starts again dials this node. One that was cut off has backed off as well, so
+ * the limit is what a link may take to notice a fault (docs/oracles.md). It counts from the start
+ * of the last dial, which may have hung for longer. */
+static struct instant back_off(struct node *node, struct peer *peer) {
+    uint64_t most = 2 * node->config.suspect_after_min.nanoseconds;
+    uint64_t last = peer->backoff.nanoseconds;
+    uint64_t next = 2 * (last == 0 ? node->config.reconnect_after.nanoseconds : last);
+    peer->backoff.nanoseconds = next = next < most ? next : most;
+    return instant_after(peer->dialled_at,
+                         (struct duration){prng_between(&node->prng, next - next / 4, next)});
+}
+
 /* Jitter keeps nodes that started together from dialling in step. */
 static void dial_later(struct node *node, struct peer *peer) {
     uint64_t pause = node->config.reconnect_after.nanoseconds;
     struct duration after = {prng_between(&node->prng, pause / 2, pause + pause / 2)};
-    deadlines_set(&node->deadlines, &peer->timer, instant_after(node->now, after));
+    struct instant due = instant_after(node->now, after);
+    if (membership_status(node->membership, peer->member) == MEMBER_DEAD) {
+        struct instant later = back_off(node, peer);
+        due = instant_before(due, later) ? later : due;
+    }
+    deadlines_set(&node->deadlines, &peer->timer, due);
+}
+
+/* There is reason to hope that the next dial succeeds. */
+static void end_backoff(struct node *node, struct peer *peer, struct instant dial_at) {
+    if (peer->backoff.nanoseconds > 0 && peer->phase == PEER_AWAY && is_member(node, peer->member))
+        deadlines_set(&node->deadlines, &peer->timer, dial_at);
+    peer->backoff = (struct duration){0};
+}
+
+void peers_end_backoff(struct node *node) {
+    for (uint32_t member = 0; members_next(node, &member); member++)
+        end_backoff(node, node->peers->members[member], node->now);
 }
 
 struct duration peer_greeting_time(const struct node *node) {
@@ -35,6 +64,7 @@ static void dial(struct node *node, struct peer *peer) {
     peer->dialled = link_dial(node, peer->member, node->members[peer->member].address);
     peer->phase = PEER_DIALLING;
     peer->stops = false;
+    peer->dialled_at = node->now;
     peer->dials++;
     peer->dials_back = false;
     deadlines_set(&node->deadlines, &peer->timer,
@@ -43,6 +73,7 @@ static void dial(struct node *node, struct peer *peer) {
 
 void peer_has_come(struct node *node, uint32_t member) {
     struct peer *peer = node->peers->members[member];
+    peer->backoff = (struct duration){0};
     /* The member runs, so it answers a dial soon, unless a partition or a crash has lost it. */
     if (peer->phase == PEER_DIALLING || peer->phase == PEER_GREETING)
         deadlines_set(&node->deadlines, &peer->timer,
@@ -66,6 +97,7 @@ void peer_dial_back(struct node *node, uint32_t member) {
 
 void peer_on_introduced(struct node *node, uint32_t member) {
     struct peer *peer = node->peers->members[member];
+    dial_back_wake(node, member);
     if (peer->phase == PEER_GREETING)
         deadlines_set(&node->deadlines, &peer->timer,
                       instant_after(node->now, peer_greeting_time(node)));
@@ -99,6 +131,7 @@ static void lose(struct node *node, struct peer *peer) {
     forget_dialled(node, peer);
     if (node->phase == NODE_SERVING)
         dial_later(node, peer);
+    dial_back_wake(node, peer->member);
     note_change(node, peer, was_ready ? PEER_LOST : PEER_NOT_REACHED);
     if (!was_ready)
         return;
@@ -131,6 +164,7 @@ void peer_dial_again(struct node *node, uint32_t member) {
 
 void peer_watch(struct node *node, uint32_t member) {
     struct peer *peer = node->peers->members[member];
+    end_backoff(node, peer, node->now);
     if (peer->phase != PEER_READY)
         return;
     if (membership_is_usable(node->membership, member))
@@ -199,6 +233,8 @@ void peer_change_member(struct node *node, uint32_t member, const struct member_
     if (peer->accepted != NULL)
         peer_give_up(node, peer->accepted);
     peer_drop(node, member);
+    /* Not at once: two addresses may be tried in turn (shape/address_book.h). */
+    end_backoff(node, peer, instant_after(node->now, node->config.reconnect_after));
 }
 
 bool peer_may_warn(struct node *node, uint32_t member, enum peer_warning warning) {

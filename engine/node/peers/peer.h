@@ -5,6 +5,9 @@
  *       ^                                                                |
  *       +------------------ closed, refused, silent ---------------------+
  *
+ * A member is dialled again after reconnect_after. While it is dead, the pause doubles up to twice
+ * suspect_after; a dial from it, news of it by gossip, or a reload ends that.
+ *
  * Requests go out on the dialled link, replies come back on it. When a link comes or goes, the
  * rooms above have something to do: they ask for it.
  *
@@ -63,6 +66,8 @@ struct peer {
     struct clock_skew skew;
     struct member_settings settings;
     struct acquaintance acquaintance;
+    struct instant dialled_at;
+    struct duration backoff; /* from one dial to the next while it is dead; else 0 */
     uint64_t dials;  /* so far */
     bool dials_back; /* the last one was begun because a HELLO waited */
     struct instant warns_again[PEER_WARNINGS];
@@ -90,6 +95,8 @@ void peer_hear_dot(struct node *node, uint32_t member, struct dot dot);
 struct duration peer_greeting_time(const struct node *node);
 /* Dials all; when the node begins to serve. */
 void peers_start(struct node *node);
+/* What has kept members away may have changed: the dead are dialled again soon. */
+void peers_end_backoff(struct node *node);
 /* It has dialled this node: it need not wait until it would be dialled again. */
 void peer_has_come(struct node *node, uint32_t member);
 /* The same while its HELLO waits for that dial. */
@@ -110,7 +117,7 @@ void peer_drop(struct node *node, uint32_t member);
 void peer_retire_link(struct node *node, uint32_t member);
 /* Gives the dialled link up for a new one, without a pause. */
 void peer_dial_again(struct node *node, uint32_t member);
-/* Whether the member answers has changed. A link on which it does not, although it lives, may be
+/* The member is not dead, and whether it answers has changed. A link on which it does not may be
  * dead without a word: the other side has forgotten it, or something between the two has. This node
  * does without the member until it gives such a link up for a new one, after suspect_after_min. */
 void peer_watch(struct node *node, uint32_t member);

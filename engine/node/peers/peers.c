@@ -53,6 +53,7 @@ void peers_remove_member(struct node *node, uint32_t member) {
         peer_give_up(node, peer->dialled);
     deadlines_cancel(&node->deadlines, &peer->timer);
     settings_match_remove(node, member);
+    dial_back_wake(node, member);
 }
 
 /* --- what must hold between two steps --------------------------------------------------------- */
@@ -86,6 +87,7 @@ void peers_check(const struct node *node) {
     if (node->close_began)
         return;
     CHECK(node->peers->changes.count == 0);
+    dial_back_check_wake_ups(node);
     for (uint32_t i = 0; i < node->member_places; i++) {
         const struct peer *peer = node->peers->members[i];
         check_member(peer);

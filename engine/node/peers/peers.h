@@ -38,6 +38,7 @@ struct peers {
     LIST_OF(struct peer_change) changes;
     uint32_t changes_told; /* of these, by peers_next_change() */
     uint32_t retired_links;
+    bool has_heard_identity; /* from any member, of any cluster, since the start */
 };
 
 void peers_init(struct node *node);

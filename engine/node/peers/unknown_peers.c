@@ -41,11 +41,23 @@ static void forget_the_known(struct node *node) {
     unknown->count = kept;
 }
 
+/* The same for those at the front, which is all that the timer needs. */
+static void forget_the_first_known(struct node *node) {
+    struct unknown_peers *unknown = &node->peers->unknown;
+    uint32_t known = 0;
+    while (known < unknown->count && link_of(node, &unknown->waiting[known]) == NULL)
+        known++;
+    unknown->count -= known;
+    if (known > 0)
+        memmove(unknown->waiting, unknown->waiting + known,
+                unknown->count * sizeof *unknown->waiting);
+}
+
 static void turn_away_oldest(struct node *node) {
     struct unknown_peers *unknown = &node->peers->unknown;
     link_close(node, link_of(node, &unknown->waiting[0]));
     unknown->turned_away++;
-    forget_the_known(node);
+    forget_the_first_known(node);
 }
 
 static void schedule(struct node *node) {
@@ -56,12 +68,15 @@ static void schedule(struct node *node) {
 
 void unknown_peers_admit(struct node *node, const struct node_link *link) {
     struct unknown_peers *unknown = &node->peers->unknown;
-    forget_the_known(node);
+    forget_the_first_known(node);
+    if (unknown->count == unknown->capacity)
+        forget_the_known(node);
     if (unknown->count == unknown->capacity)
         turn_away_oldest(node);
-    unknown->waiting[unknown->count++] = (struct unknown_peer){
-        .link = link->id.value, .until = instant_after(node->now, peer_greeting_time(node))};
-    module_wake(node, MODULE_DIAL_BACK);
+    unknown->waiting[unknown->count++] =
+        (struct unknown_peer){.link = link->id.value,
+                              .until = instant_after(node->now, peer_greeting_time(node)),
+                              .awaits = MEMBER_NONE};
     schedule(node);
 }
 

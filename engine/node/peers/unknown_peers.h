@@ -30,11 +30,14 @@ enum {
 struct unknown_peer {
     uint64_t link;
     struct instant until;
+    uint16_t awaits; /* the member whose dial its HELLO waits for (dial_back.h), or MEMBER_NONE */
+    bool has_news;   /* of that dial */
 };
 
 struct unknown_peers {
-    struct unknown_peer *waiting; /* oldest first */
+    struct unknown_peer *waiting; /* oldest first; any but the first may be a stranger no longer */
     uint32_t count, capacity;
+    bool has_news; /* any of them may */
     struct deadline timer;
     struct instant told_at; /* zero: not yet */
     uint64_t turned_away;

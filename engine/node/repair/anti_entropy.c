@@ -23,10 +23,11 @@ static bool must_compare_with(const struct node *node, uint16_t partition, uint3
 
 /* Whether this node has yet to learn from this peer what it should hold. */
 static bool is_eager(const struct node *node, uint32_t member) {
-    if (trust_count_to_sync(&node->replica->trust) == 0)
+    const struct trust *trust = &node->replica->trust;
+    if (trust_count_to_sync(trust) == 0 || !trust->peers[member].shares)
         return false;
-    for (uint32_t partition = 0; partition < node->config.partition_count; partition++) {
-        if (must_compare_with(node, (uint16_t)partition, member))
+    for (uint32_t i = 0; i < trust->own.count; i++) {
+        if (must_compare_with(node, trust->own.items[i], member))
             return true;
     }
     return false;
@@ -34,9 +35,10 @@ static bool is_eager(const struct node *node, uint32_t member) {
 
 /* Whether all of that waits for first copies from other peers. */
 static bool others_come_first(const struct node *node, uint32_t member) {
-    for (uint32_t partition = 0; partition < node->config.partition_count; partition++) {
-        if (must_compare_with(node, (uint16_t)partition, member) &&
-            !first_copy_comes_before(node, (uint16_t)partition, member))
+    const struct trust *trust = &node->replica->trust;
+    for (uint32_t i = 0; i < trust->own.count; i++) {
+        if (must_compare_with(node, trust->own.items[i], member) &&
+            !first_copy_comes_before(node, trust->own.items[i], member))
             return false;
     }
     return true;
@@ -47,13 +49,13 @@ static void schedule(struct node *node, uint32_t member, struct duration after) 
                   instant_after(node->now, after));
 }
 
-/* The next exchange: soon while something is missing here, else after the interval, with jitter, or
- * never. */
+/* The next exchange: soon while something is missing here, else after the interval, with jitter. In
+ * a large cluster most members share no partition with this node, and need none. */
 static void schedule_next(struct node *node, uint32_t member, bool failed) {
     uint64_t interval = node->config.anti_entropy_interval.nanoseconds;
     if (is_eager(node, member))
         schedule(node, member, duration_of_milliseconds(failed ? 100 : 1));
-    else if (interval > 0)
+    else if (interval > 0 && node->replica->trust.peers[member].shares)
         schedule(node, member,
                  (struct duration){
                      prng_between(&node->prng, interval / 2 + 1, interval + interval / 2)});
@@ -76,7 +78,7 @@ void exchange_kick(struct node *node, uint32_t member) {
 
 /* --- beginning and ending --------------------------------------------------------------------- */
 
-enum { PARTITIONS_IN_ORDER = 16 }; /* a power of two */
+enum { PARTITIONS_IN_ORDER = 16 };
 
 /* With every other member an exchange begins at the other end. So a node that has lost its disk
  * gets most keys from one peer only: what one exchange has brought, the next one finds there. */
@@ -84,43 +86,49 @@ static bool begins_at_the_end(const struct node *node, uint32_t member) {
     return (member + node->member_places - node->self) % node->member_places % 2 == 0;
 }
 
-/* The partition at this place. From the end they come in groups that ascend: the peer reads ahead
- * only in this direction. */
-static uint32_t partition_at(const struct node *node, bool is_reversed, uint32_t place) {
-    uint32_t count = node->config.partition_count;
-    uint32_t group = count < PARTITIONS_IN_ORDER ? count : PARTITIONS_IN_ORDER;
-    return is_reversed ? (count - 1 - place) ^ (group - 1) : place;
-}
-
 /* A peer refuses a whole question while it awaits a leaver for one of its trees (trust.h). So the
  * exchange after a failed one leaves such partitions out, and the others get their turn. */
+static void collect_partition(struct node *node, uint32_t member, uint16_t partition) {
+    struct exchange *exchange = exchange_at(node, member);
+    const struct trust *trust = &node->replica->trust;
+    if (recount_is_due(node, partition) || first_copy_comes_before(node, partition, member) ||
+        (exchange->has_failed && trust_has_leaver(trust, partition, member))) {
+        exchange->covers_all = false;
+        return;
+    }
+    bool done = !trust_must_sync(trust, partition) || trust_has_synced(trust, partition, member);
+    for (uint32_t key_class = 0; key_class < KEY_CLASSES; key_class++) {
+        uint32_t tree = key_class << TREE_PARTITION_BITS | partition;
+        bool exists = node->classes[key_class].before > 0;
+        if (exists && tree_has_owner(node, tree, node->self) &&
+            tree_has_owner(node, tree, member) && !(exchange->eager && done))
+            *LIST_ADD(&exchange->trees) = tree;
+    }
+}
+
+/* Where the group of own partitions begins that ends before this place. */
+static uint32_t group_before(const struct trust *trust, uint32_t end) {
+    uint32_t group = trust->own.items[end - 1] / PARTITIONS_IN_ORDER;
+    while (end > 0 && trust->own.items[end - 1] / PARTITIONS_IN_ORDER == group)
+        end--;
+    return end;
+}
+
+/* From the end, partitions come in groups that ascend: the peer reads ahead only that way. */
 static void collect_trees(struct node *node, uint32_t member) {
     struct exchange *exchange = exchange_at(node, member);
-    bool is_whole = !exchange->eager;
+    struct trust *trust = &node->replica->trust;
     bool is_reversed = begins_at_the_end(node, member);
     exchange->trees.count = exchange->known.count = 0;
-    for (uint32_t i = 0; i < node->config.partition_count; i++) {
-        uint32_t partition = partition_at(node, is_reversed, i);
-        bool done = !trust_must_sync(&node->replica->trust, (uint16_t)partition) ||
-                    trust_has_synced(&node->replica->trust, (uint16_t)partition, member);
-        if (recount_is_due(node, (uint16_t)partition) ||
-            first_copy_comes_before(node, (uint16_t)partition, member) ||
-            (exchange->has_failed &&
-             trust_has_leaver(&node->replica->trust, (uint16_t)partition, member))) {
-            is_whole = false;
-            continue;
-        }
-        for (uint32_t key_class = 0; key_class < KEY_CLASSES; key_class++) {
-            uint32_t tree = key_class << TREE_PARTITION_BITS | partition;
-            bool exists = node->classes[key_class].before > 0;
-            if (exists && tree_has_owner(node, tree, node->self) &&
-                tree_has_owner(node, tree, member) && !(exchange->eager && done))
-                *LIST_ADD(&exchange->trees) = tree;
-        }
+    exchange->covers_all = !exchange->eager && node->replica->recount.left == 0;
+    for (uint32_t end = trust->own.count; end > 0;) {
+        uint32_t first = is_reversed ? group_before(trust, end) : 0;
+        for (uint32_t i = first; i < end; i++)
+            collect_partition(node, member, trust->own.items[i]);
+        end = first;
     }
-    exchange->covers_all = is_whole;
-    trust_session_begins(&node->replica->trust, member,
-                         is_whole ? horizon_least_promise(node) : (struct timestamp){0});
+    trust_session_begins(
+        trust, member, exchange->covers_all ? horizon_least_promise(node) : (struct timestamp){0});
 }
 
 static void reset(struct exchange *exchange) {
@@ -138,7 +146,7 @@ static void reset(struct exchange *exchange) {
     difference_deinit(&exchange->sums);
     memory_release(exchange->set);
     exchange->set = NULL;
-    for (uint32_t i = 0; i < EXCHANGE_WINDOW; i++)
+    for (uint32_t i = 0; exchange->batches != NULL && i < EXCHANGE_WINDOW; i++)
         exchange->batches[i].in_use = false;
 }
 
@@ -352,7 +360,8 @@ void exchange_deinit(struct exchange *exchange) {
     leaf_walk_deinit(&exchange->walk);
     buffer_deinit(&exchange->page);
     buffer_deinit(&exchange->arrived);
-    buffer_deinit(&exchange->next_batch.entries);
-    for (uint32_t i = 0; i < EXCHANGE_WINDOW; i++)
+    for (uint32_t i = 0; exchange->batches != NULL && i <= EXCHANGE_WINDOW; i++)
         buffer_deinit(&exchange->batches[i].entries);
+    memory_release(exchange->batches);
+    memory_release(exchange->differing);
 }

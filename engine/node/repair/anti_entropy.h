@@ -112,7 +112,7 @@ struct exchange {
     LIST_OF(struct timestamp) known; /* of each so far: up to when the peer knew it */
     uint32_t tree_batch, tree_next, trees_at_once;
     uint32_t tree_fetched; /* the trees before this one were fetched whole, or need not be */
-    uint32_t differing[EXCHANGE_TREES_MAX], differing_count;
+    uint32_t *differing, differing_count; /* room for all that were asked about */
 
     /* Sums over leaves, then over entries; and what they tell. */
     struct difference sums;
@@ -134,7 +134,8 @@ struct exchange {
     bool pushes;               /* entries that both have: the peer's are older, most likely */
     uint32_t pushed, returned; /* of the set's entries that both have */
 
-    struct exchange_batch batches[EXCHANGE_WINDOW], next_batch;
+    /* EXCHANGE_WINDOW of them, and one more that is being filled; null until it pushes. */
+    struct exchange_batch *batches, *next_batch;
     uint32_t in_flight;
     uint64_t bytes_in_flight;
 

@@ -74,8 +74,8 @@ static bool send_batch(struct node *node, uint32_t member) {
     while (exchange->batches[place].in_use)
         place++;
     CHECK(place < EXCHANGE_WINDOW);
-    struct exchange_batch sent = exchange->next_batch;
-    exchange->next_batch = exchange->batches[place];
+    struct exchange_batch sent = *exchange->next_batch;
+    *exchange->next_batch = exchange->batches[place];
     sent.in_use = true;
     sent.size = sent.entries.size;
     sent.sent_at = node->now;
@@ -83,9 +83,9 @@ static bool send_batch(struct node *node, uint32_t member) {
     exchange->in_flight++;
     exchange->bytes_in_flight += sent.size;
     scheduler_note_piece(&node->scheduler, sent.size);
-    exchange->next_batch.count = 0;
-    exchange->next_batch.known = 0;
-    buffer_clear(&exchange->next_batch.entries);
+    exchange->next_batch->count = 0;
+    exchange->next_batch->known = 0;
+    buffer_clear(&exchange->next_batch->entries);
     struct peer_message question = {.kind = PEER_TREE_SYNC, .payload = buffer_bytes(&sent.entries)};
     return exchange_ask(node, member, &question, place);
 }
@@ -105,7 +105,7 @@ static struct difference_entry *to_push(struct exchange *exchange, const struct 
 static void add_to_batch(struct node *node, uint32_t member, const struct leaf_entry *entry,
                          struct difference_entry *found) {
     struct exchange *exchange = exchange_at(node, member);
-    struct exchange_batch *batch = &exchange->next_batch;
+    struct exchange_batch *batch = exchange->next_batch;
     uint64_t theirs = difference_digest(found->digest ^ entry->digest);
     exchange->pushed += theirs != 0;
     found->digest |= EXCHANGE_IS_PUSHED;
@@ -121,7 +121,7 @@ enum push { PUSH_ON, PUSH_WAITS, PUSH_ENDED, PUSH_FAILED };
 static enum push push_one(struct node *node, uint32_t member) {
     struct exchange *exchange = exchange_at(node, member);
     uint64_t waiter = exchange_waiter(node, member);
-    if (batch_is_full(&exchange->next_batch)) {
+    if (batch_is_full(exchange->next_batch)) {
         if (exchange->in_flight == EXCHANGE_WINDOW ||
             !pace_has_room(&exchange->pace, exchange->bytes_in_flight))
             return PUSH_WAITS;
@@ -151,10 +151,10 @@ static enum push push_one(struct node *node, uint32_t member) {
 static void end_pushing(struct node *node, uint32_t member) {
     struct exchange *exchange = exchange_at(node, member);
     exchange->walk_has_ended = true;
-    if (exchange->next_batch.count > 0 && exchange->in_flight < EXCHANGE_WINDOW &&
+    if (exchange->next_batch->count > 0 && exchange->in_flight < EXCHANGE_WINDOW &&
         !send_batch(node, member))
         exchange_fail(node, member);
-    else if (exchange->next_batch.count == 0 && exchange->in_flight == 0 && exchange->merging == 0)
+    else if (exchange->next_batch->count == 0 && exchange->in_flight == 0 && exchange->merging == 0)
         exchange_begin_fetching(node, member);
 }
 
@@ -180,13 +180,17 @@ void exchange_push(struct node *node, uint32_t member) {
 
 void exchange_begin_pushing(struct node *node, uint32_t member) {
     struct exchange *exchange = exchange_at(node, member);
+    if (exchange->batches == NULL) {
+        exchange->batches = memory_allocate_zeroed(EXCHANGE_WINDOW + 1, sizeof *exchange->batches);
+        exchange->next_batch = &exchange->batches[EXCHANGE_WINDOW];
+    }
     exchange->phase = EXCHANGE_PUSHING;
     exchange->is_richer = exchange->is_cut = false;
     exchange->pushed = exchange->returned = 0;
     exchange->walk_has_ended = exchange->found.count == 0;
-    exchange->next_batch.count = 0;
-    exchange->next_batch.known = 0;
-    buffer_clear(&exchange->next_batch.entries);
+    exchange->next_batch->count = 0;
+    exchange->next_batch->known = 0;
+    buffer_clear(&exchange->next_batch->entries);
     leaf_walk_begin(&exchange->walk, exchange->set, exchange->set_count);
     exchange_push(node, member);
 }

@@ -6,7 +6,8 @@
 
 /* Bytes that may be on their way here, or wait to be merged. */
 static uint64_t fetch_window(const struct node *node, const struct exchange *exchange) {
-    uint64_t share = node->budget.bytes_max / EXCHANGE_MEMORY_PARTS / node->member_places;
+    uint32_t sharers = node->replica->trust.partner_count + 1;
+    uint64_t share = node->budget.bytes_max / EXCHANGE_MEMORY_PARTS / sharers;
     uint64_t paced = pace_bytes(&exchange->pace);
     return paced < share ? paced : share;
 }

@@ -110,6 +110,7 @@ static bool read_differing(struct node *node, uint32_t member, struct reader *fr
     uint32_t asked = exchange->tree_next - exchange->tree_batch;
     uint32_t batch = exchange->tree_batch;
     exchange->leaves.count = 0;
+    exchange->differing = memory_resize(exchange->differing, asked * sizeof *exchange->differing);
     if (!tree_read_numbers(from, exchange->differing, asked, &exchange->differing_count))
         from->failed = true;
     for (uint32_t i = 0; !from->failed && i < exchange->differing_count; i++) {

@@ -329,6 +329,8 @@ void handoff_on_timer(struct node *node, uint32_t member) {
         schedule(node, member, node->config.handoff_interval);
         return;
     }
+    if (handoff->slots == NULL)
+        handoff->slots = memory_allocate_zeroed(HANDOFF_WINDOW, sizeof *handoff->slots);
     handoff->phase = HANDOFF_RUNNING;
     handoff->map = node->map;
     hints_pass_begins(node, member);
@@ -391,6 +393,7 @@ void handoff_wake(struct node *node, uint64_t waiter) {
 
 void handoff_deinit(struct handoff *handoff) {
     buffer_deinit(&handoff->cursor);
-    for (uint32_t i = 0; i < HANDOFF_WINDOW; i++)
+    for (uint32_t i = 0; handoff->slots != NULL && i < HANDOFF_WINDOW; i++)
         buffer_deinit(&handoff->slots[i].entry);
+    memory_release(handoff->slots);
 }

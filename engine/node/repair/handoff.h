@@ -52,7 +52,7 @@ struct handoff {
     uint64_t bytes_in_flight;
     struct pace pace;
     uint64_t delivered;
-    struct handoff_slot slots[HANDOFF_WINDOW];
+    struct handoff_slot *slots; /* HANDOFF_WINDOW of them; null until the first pass */
 };
 
 /* The peer became usable: deliver now. */

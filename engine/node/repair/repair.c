@@ -93,7 +93,8 @@ static void check_handoff(const struct handoff *handoff) {
 static void check_exchange(const struct exchange *exchange) {
     uint32_t in_flight = 0;
     uint64_t bytes = 0;
-    for (uint32_t i = 0; exchange->phase != EXCHANGE_IDLE && i < EXCHANGE_WINDOW; i++) {
+    bool has_batches = exchange->phase != EXCHANGE_IDLE && exchange->batches != NULL;
+    for (uint32_t i = 0; has_batches && i < EXCHANGE_WINDOW; i++) {
         in_flight += exchange->batches[i].in_use;
         bytes += exchange->batches[i].in_use ? exchange->batches[i].size : 0;
     }
@@ -112,7 +113,8 @@ static void check_timers(const struct node *node, uint32_t member) {
     if (peer->phase != PEER_READY || peer->stops || is_inherited(node, member) ||
         !membership_is_usable(node->membership, member))
         return;
-    if (node->config.anti_entropy_interval.nanoseconds > 0)
+    if (node->config.anti_entropy_interval.nanoseconds > 0 &&
+        node->replica->trust.peers[member].shares)
         CHECK(partner->exchange.timer.position != 0);
     if (node->config.handoff_interval.nanoseconds > 0 && hints_are_kept(node, member))
         CHECK(partner->handoff.phase == HANDOFF_RUNNING || partner->handoff.timer.position != 0 ||

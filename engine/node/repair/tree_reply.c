@@ -62,7 +62,7 @@ static bool compare_roots(struct node *node, uint32_t member, const struct peer_
                           struct buffer *payload) {
     struct tree_reply *reply = tree_reply_at(node, member);
     uint32_t places[EXCHANGE_TREES_MAX];
-    reply->tree_count = 0;
+    reply->trees.count = 0;
     /* Both must know which of them own what, or what was compared would count for too much. */
     if (message->map != node->map || message->item_count > EXCHANGE_TREES_MAX)
         return false;
@@ -76,12 +76,12 @@ static bool compare_roots(struct node *node, uint32_t member, const struct peer_
         uint64_t root = merkle_root(tree_leaves(node, item.position));
         if (difference_digest(root) == difference_digest(item.digest))
             continue;
-        places[reply->tree_count] = i;
-        reply->trees[reply->tree_count++] = item.position;
+        places[reply->trees.count] = i;
+        *LIST_ADD(&reply->trees) = item.position;
     }
-    tree_put_numbers(payload, places, reply->tree_count);
-    for (uint32_t i = 0; i < reply->tree_count; i++)
-        buffer_put_varint(payload, tree_keys(node, reply->trees[i]));
+    tree_put_numbers(payload, places, reply->trees.count);
+    for (uint32_t i = 0; i < reply->trees.count; i++)
+        buffer_put_varint(payload, tree_keys(node, reply->trees.items[i]));
     return true;
 }
 
@@ -116,10 +116,10 @@ void tree_reply_roots(struct node *node, uint32_t member, struct link_id link,
     reply->sums_sent = 0;
     reply->leaf_count = 0;
     if (compare_roots(node, member, message, &payload)) {
-        if (reply->tree_count > 0)
-            tree_sum_up_leaves(node, reply->trees, reply->tree_count, &reply->sums);
-        difference_put(&reply->sums, 0, reply->tree_count, &payload);
-        reply->sums_sent = reply->tree_count;
+        if (reply->trees.count > 0)
+            tree_sum_up_leaves(node, reply->trees.items, reply->trees.count, &reply->sums);
+        difference_put(&reply->sums, 0, reply->trees.count, &payload);
+        reply->sums_sent = reply->trees.count;
         struct peer_message answer = {.kind = PEER_TREE_SUMS};
         tell_known(node, message, &answer, &payload);
         answer.payload = buffer_bytes(&payload);
@@ -175,10 +175,10 @@ static bool read_leaves(struct node *node, struct tree_reply *reply, uint32_t mo
     reply->leaves = memory_resize(reply->leaves, reply->leaf_count * sizeof *reply->leaves);
     for (uint32_t i = 0; i < reply->leaf_count; i++) {
         uint32_t leaf = reply->leaves[i];
-        if (leaf >> 8 >= reply->tree_count ||
-            recount_is_due(node, partition_of_tree(reply->trees[leaf >> 8])))
+        if (leaf >> 8 >= reply->trees.count ||
+            recount_is_due(node, partition_of_tree(reply->trees.items[leaf >> 8])))
             return false;
-        reply->leaves[i] = reply->trees[leaf >> 8] << 8 | (leaf & 255);
+        reply->leaves[i] = reply->trees.items[leaf >> 8] << 8 | (leaf & 255);
     }
     return reply->leaf_count > 0;
 }

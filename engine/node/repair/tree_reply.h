@@ -40,7 +40,7 @@ struct tree_reply {
     struct link_id link;
     uint64_t request;
 
-    uint32_t trees[EXCHANGE_TREES_MAX], tree_count; /* that differ */
+    LIST_OF(uint32_t) trees; /* that differ */
     struct difference sums;
     uint32_t sums_sent;
     uint32_t *leaves, leaf_count; /* tree << 8 | leaf */
@@ -53,7 +53,7 @@ struct tree_reply {
     uint32_t pages_asked; /* for, after this one */
 
     uint32_t merge_generation;
-    struct tree_merge merges[2 * EXCHANGE_WINDOW]; /* the peer may have begun anew */
+    struct tree_merge *merges; /* null until the peer pushes */
 };
 
 void tree_reply_roots(struct node *node, uint32_t member, struct link_id link,

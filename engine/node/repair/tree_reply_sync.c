@@ -6,8 +6,8 @@
 #include "engine/node/replica/replica.h"
 
 enum {
-    MERGES = 2 * EXCHANGE_WINDOW,
-    RETURNED_BYTES = 1 << 20, /* in one answer; the first object may be larger */
+    MERGES = 2 * EXCHANGE_WINDOW, /* the peer may have begun anew */
+    RETURNED_BYTES = 1 << 20,     /* in one answer; the first object may be larger */
 };
 
 static void answer(struct node *node, struct tree_merge *merge) {
@@ -51,6 +51,8 @@ void tree_reply_synced(struct node *node, const struct replica_answer *merged) {
     if (!is_member(node, member) || is_self(node, member))
         return;
     struct tree_reply *reply = tree_reply_at(node, member);
+    if (reply->merges == NULL)
+        return;
     uint32_t place = number_place(merged->origin.number);
     struct tree_merge *merge = &reply->merges[place / EXCHANGE_BATCH_KEYS % MERGES];
     if (number_generation(merged->origin.number) == (reply->merge_generation & 0xffffff) &&
@@ -77,6 +79,8 @@ void tree_reply_sync(struct node *node, uint32_t member, struct link_id link,
                      const struct peer_message *message) {
     struct tree_reply *reply = tree_reply_at(node, member);
     uint32_t count = count_entries(node, message->payload);
+    if (reply->merges == NULL)
+        reply->merges = memory_allocate_zeroed(MERGES, sizeof *reply->merges);
     uint32_t place = 0;
     while (place < MERGES && reply->merges[place].in_use)
         place++;
@@ -110,9 +114,9 @@ void tree_reply_stop(struct node *node, uint32_t member) {
     reply->phase = TREE_REPLY_IDLE;
     reply->generation++;
     reply->merge_generation++;
-    reply->tree_count = reply->leaf_count = reply->sums_sent = 0;
+    reply->trees.count = reply->leaf_count = reply->sums_sent = 0;
     difference_deinit(&reply->sums);
-    for (uint32_t i = 0; i < MERGES; i++) {
+    for (uint32_t i = 0; reply->merges != NULL && i < MERGES; i++) {
         reply->merges[i].in_use = false;
         buffer_deinit(&reply->merges[i].returned);
     }
@@ -124,6 +128,8 @@ void tree_reply_deinit(struct tree_reply *reply) {
     leaf_walk_deinit(&reply->walk);
     LIST_DEINIT(&reply->wanted);
     buffer_deinit(&reply->page);
-    for (uint32_t i = 0; i < MERGES; i++)
+    for (uint32_t i = 0; reply->merges != NULL && i < MERGES; i++)
         buffer_deinit(&reply->merges[i].returned);
+    memory_release(reply->merges);
+    LIST_DEINIT(&reply->trees);
 }

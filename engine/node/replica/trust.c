@@ -21,6 +21,7 @@ void trust_init(struct trust *trust, uint32_t partitions, uint32_t members, uint
 void trust_deinit(struct trust *trust) {
     memory_release(trust->partitions);
     memory_release(trust->peers);
+    LIST_DEINIT(&trust->own);
     *trust = (struct trust){0};
 }
 
@@ -169,11 +170,17 @@ void trust_placement_changed(struct trust *trust) {
     forget_promises(trust);
     for (uint32_t member = 0; member < trust->peer_count; member++)
         trust->peers[member].shares = false;
+    trust->own.count = trust->partner_count = 0;
     for (uint32_t i = 0; i < trust->partition_count; i++) {
         const struct replica_set *set = &trust->partitions[i].replicas;
-        for (uint32_t place = 0; set->self != 0 && place < set->count; place++)
+        if (set->self == 0)
+            continue;
+        *LIST_ADD(&trust->own) = (uint16_t)i;
+        for (uint32_t place = 0; place < set->count; place++)
             trust->peers[set->members[place]].shares = set->members[place] != trust->self;
     }
+    for (uint32_t member = 0; member < trust->peer_count; member++)
+        trust->partner_count += trust->peers[member].shares;
 }
 
 /* TRUST_HINTS_LEAVE asks for fewer sessions than any other debt, so it replaces none. */

@@ -22,6 +22,7 @@
 #ifndef DUNLIN_NODE_TRUST_H
 #define DUNLIN_NODE_TRUST_H
 
+#include "engine/base/list.h"
 #include "engine/data/causal.h"
 #include "engine/data/ring.h"
 #include "engine/node/core/members.h"
@@ -98,6 +99,8 @@ struct trust_peer {
 struct trust {
     struct trust_partition *partitions;
     struct trust_peer *peers; /* by member */
+    LIST_OF(uint16_t) own;    /* the partitions of which this node is a replica, ascending */
+    uint32_t partner_count;   /* of the peers that share any of them */
     uint32_t partition_count, peer_count, self;
     uint32_t out_of_sync, to_compare; /* own partitions with a gap; with only a debt */
     uint64_t generation;              /* grows whenever earlier sessions cease to count */

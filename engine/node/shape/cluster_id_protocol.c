@@ -83,7 +83,9 @@ static void lead(struct node *node) {
 
 static void agree(struct node *node) {
     struct cluster_id *own = &node->cluster_id;
-    for (uint32_t member = 0; members_next(node, &member); member++) {
+    /* This runs in every step until the founders have all met, which may take long. */
+    bool may_join = node->peers->has_heard_identity;
+    for (uint32_t member = 0; may_join && members_next(node, &member); member++) {
         const struct cluster_id *said = said_by(node, member);
         if (said != NULL)
             *own = cluster_id_after_meeting(own, said);

@@ -195,9 +195,9 @@ static void a_page_is_bounded_whatever_a_peer_says_is_welcome(void **state) {
         leaves[i] = i;
     buffer_put_varint(&payload, UINT64_MAX);
     tree_put_numbers(&payload, leaves, MERKLE_LEAVES);
-    reply->trees[0] = (uint32_t)keyspace_of(node, bytes_of_text("key:0"))->key_class
-                      << TREE_PARTITION_BITS;
-    reply->tree_count = 1;
+    reply->trees.count = 0;
+    *LIST_ADD(&reply->trees) = (uint32_t)keyspace_of(node, bytes_of_text("key:0"))->key_class
+                               << TREE_PARTITION_BITS;
     struct peer_message fetch = {
         .kind = PEER_TREE_FETCH, .flags = PEER_FLAG_ALL, .payload = buffer_bytes(&payload)};
     tree_reply_fetch(node, 1, (struct link_id){0}, &fetch);
