@@ -144,12 +144,14 @@ static const cyaml_schema_field_t MEASURED_DISK[] = {
     PART(measured_disk_file, write_latency, DISTRIBUTION),
     PART(measured_disk_file, sync_latency, DISTRIBUTION), CYAML_FIELD_END};
 static const cyaml_schema_value_t MEASURED_DISK_ENTRY = ENTRY(measured_disk_file, MEASURED_DISK);
-static const cyaml_schema_field_t MEASURED[] = {PART(measured_file, step_cost, DISTRIBUTION),
-                                                PART(measured_file, asking_cost, DISTRIBUTION),
-                                                PART(measured_file, clients, DISTRIBUTION),
-                                                LIST(measured_file, links, MEASURED_LINK_ENTRY),
-                                                LIST(measured_file, disks, MEASURED_DISK_ENTRY),
-                                                CYAML_FIELD_END};
+static const cyaml_schema_field_t MEASURED[] = {
+    PART(measured_file, step_cost, DISTRIBUTION),
+    PART(measured_file, asking_cost, DISTRIBUTION),
+    PART(measured_file, clients, DISTRIBUTION),
+    LIST(measured_file, links, MEASURED_LINK_ENTRY),
+    LIST(measured_file, disks, MEASURED_DISK_ENTRY),
+    LONG_LIST(measured_file, like, NUMBER_ENTRY, RING_MEMBERS_MAX),
+    CYAML_FIELD_END};
 
 #define MIX_FIELD(enumerator, word, ...)                                                           \
     CONFIG_TEXT_AT(mix_file, #word, weights[ACTION_##enumerator]),

@@ -112,6 +112,8 @@ struct measured_file {
     uint32_t links_count;
     struct measured_disk_file *disks;
     uint32_t disks_count;
+    uint32_t *like;
+    uint32_t like_count;
 };
 
 struct mix_file {

@@ -3,6 +3,8 @@
 #include "server/log/notes.h"
 
 #include <poll.h>
+#include <pthread.h>
+#include <stdatomic.h>
 #include <stdio.h>
 #include <string.h>
 #include <time.h>
@@ -171,11 +173,47 @@ redisReply *change_member_ask(const struct map_member *member, const char *comma
     return client_ask_once(&options, NULL, command);
 }
 
-bool change_member_answers(const struct map_member *member) {
+struct survey {
+    const struct map_member *const *members;
+    uint32_t count;
+    const char *command;
+    redisReply **replies;
+    atomic_uint next;
+};
+
+static void *ask_the_next(void *context) {
+    struct survey *survey = context;
+    for (uint32_t i; (i = atomic_fetch_add(&survey->next, 1)) < survey->count;) {
+        const struct map_member *member = survey->members[i];
+        survey->replies[i] = member == NULL ? NULL : change_member_ask(member, survey->command);
+    }
+    return NULL;
+}
+
+void change_members_ask(const struct map_member *const *members, uint32_t count,
+                        const char *command, redisReply **replies) {
+    enum { THREADS_MAX = 256 };
+    struct survey survey = {
+        .members = members, .count = count, .command = command, .replies = replies};
+    pthread_t threads[THREADS_MAX];
+    uint32_t started = 0;
+    while (started + 1 < count && started < THREADS_MAX && atomic_load(&survey.next) < count &&
+           pthread_create(&threads[started], NULL, ask_the_next, &survey) == 0)
+        started++;
+    (void)ask_the_next(&survey);
+    for (uint32_t i = 0; i < started; i++)
+        pthread_join(threads[i], NULL);
+}
+
+bool change_member_has_said(const struct map_member *member, const redisReply *info) {
     char name[MAP_NAME_MAX + 2];
+    return info != NULL && info_text(info, "node_name", name, sizeof name) &&
+           bytes_equal(bytes_of_text(name), member->name);
+}
+
+bool change_member_answers(const struct map_member *member) {
     redisReply *info = change_member_ask(member, "INFO");
-    bool answers = info != NULL && info_text(info, "node_name", name, sizeof name) &&
-                   bytes_equal(bytes_of_text(name), member->name);
+    bool answers = change_member_has_said(member, info);
     freeReplyObject(info);
     return answers;
 }

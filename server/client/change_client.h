@@ -36,6 +36,12 @@ bool change_client_edit(struct change_client *client, change_edit *edit, const v
 void change_client_close(struct change_client *client);
 /* What this member answers to a command without arguments; null when it does not answer. */
 redisReply *change_member_ask(const struct map_member *member, const char *command);
+/* The same of many at once, so that those that hang cost their time only once. A member that is
+ * null is not asked. The caller frees the replies. */
+void change_members_ask(const struct map_member *const *members, uint32_t count,
+                        const char *command, redisReply **replies);
+/* Whether this answer to INFO, or null, comes from a node of the member's name. */
+bool change_member_has_said(const struct map_member *member, const redisReply *info);
 /* Whether a node of the member's name answers at its address for clients. */
 bool change_member_answers(const struct map_member *member);
 /* On a clock that never steps. */

@@ -16,4 +16,9 @@ struct amount amount_of_bytes(uint64_t bytes);
 /* Empty when nothing is known yet. `seconds_left` 0: not known. */
 struct amount amount_of_progress(uint64_t percent, uint64_t seconds_left);
 
+/* For a node's share in percent, so that a tenth more or less shows. */
+static inline int share_decimals(uint32_t nodes) {
+    return nodes > 100 ? 2 : 1;
+}
+
 #endif

@@ -6,6 +6,7 @@
 #include "engine/cluster/cluster_map_change.h"
 #include "engine/cluster/cluster_map_text.h"
 #include "server/plan/change_keyspace.h"
+#include "server/text/quoting.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -75,6 +76,11 @@ static int compare_members(const void *left, const void *right) {
                                 ((const struct plan_member *)right)->member->name);
 }
 
+static bool stands_alike(const struct map_member *left, const struct map_member *right) {
+    return left->weight == right->weight && bytes_equal(left->host, right->host) &&
+           bytes_equal(left->rack, right->rack) && bytes_equal(left->datacentre, right->datacentre);
+}
+
 static void list_members(struct change_plan *plan) {
     const struct map_contents *then = cluster_map_contents(plan->then);
     plan->members =
@@ -87,11 +93,13 @@ static void list_members(struct change_plan *plan) {
     for (uint32_t i = 0; i < plan->now->member_count; i++) {
         const struct map_member *member = &plan->now->members[i];
         struct plan_member *known = change_plan_member(plan, member->name);
-        if (known != NULL)
+        if (known != NULL) {
             known->is_new = member->standing == STANDING_JOINING;
-        else /* it owned nothing yet, so it leaves at once */
+            known->is_changed = !stands_alike(member, known->member);
+        } else { /* it owned nothing yet, so it leaves at once */
             plan->members[plan->member_count++] =
                 (struct plan_member){.member = member, .leaves = true};
+        }
     }
     qsort(plan->members, plan->member_count, sizeof *plan->members, compare_members);
 }
@@ -189,6 +197,25 @@ static void warn_of_places(struct change_plan *plan) {
     }
 }
 
+/* A partition is the least that a node can have more than another. */
+static void warn_of_partitions(struct change_plan *plan) {
+    enum { COPIES_MIN = 16 }; /* for each node: one more is then 6 % */
+    uint32_t nodes = 0, partitions = plan->now->partition_count;
+    for (uint32_t i = 0; i < plan->member_count; i++)
+        nodes += !plan->members[i].leaves;
+    bool all_have_all = plan->copies_then >= partitions * nodes;
+    if (all_have_all || plan->copies_then >= COPIES_MIN * nodes)
+        return;
+    uint32_t each = plan->copies_then / nodes;
+    append_format(&plan->warnings, "%u partitions are too few for %u nodes: ", partitions, nodes);
+    if (each == 0)
+        text_append(&plan->warnings, "some nodes hold nothing");
+    else
+        append_format(&plan->warnings, "a node holds about %u, and one more is %u %% more data",
+                      each, 100 / each);
+    text_append(&plan->warnings, ". Only a new cluster can have more: `dunlin init --grow-to`\n");
+}
+
 bool change_plan_make(struct change_plan *plan, const struct cluster_map *map,
                       struct buffer *problem) {
     *plan = (struct change_plan){.now = cluster_map_contents(map)};
@@ -200,6 +227,7 @@ bool change_plan_make(struct change_plan *plan, const struct cluster_map *map,
     list_members(plan);
     count_copies(plan);
     warn_of_places(plan);
+    warn_of_partitions(plan);
     change_keyspace_warn(plan->now, cluster_map_contents(plan->then), &plan->warnings);
     return true;
 }

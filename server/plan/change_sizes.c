@@ -7,11 +7,22 @@
 /* Compaction writes new tables before it removes the old ones. */
 enum { SPACE_PERCENT = 150 };
 
+void change_plan_ask(const struct change_plan *plan, const char *command,
+                     redisReply *replies[PLAN_MEMBERS_MAX]) {
+    const struct map_member *members[PLAN_MEMBERS_MAX] = {0};
+    for (uint32_t i = 0; i < plan->member_count; i++)
+        members[i] = plan->members[i].is_down ? NULL : plan->members[i].member;
+    change_members_ask(members, plan->member_count, command, replies);
+}
+
 void change_sizes_ask(struct change_plan *plan) {
     uint64_t bytes = 0, copies = 0;
-    for (uint32_t i = 0; i < plan->member_count && plan->to_get > 0; i++) {
+    redisReply *infos[PLAN_MEMBERS_MAX] = {0};
+    if (plan->to_get > 0)
+        change_plan_ask(plan, "INFO", infos);
+    for (uint32_t i = 0; i < plan->member_count; i++) {
         struct plan_member *row = &plan->members[i];
-        redisReply *info = row->is_down ? NULL : change_member_ask(row->member, "INFO");
+        redisReply *info = infos[i];
         if (info == NULL)
             continue;
         row->free_bytes = info_number(info, "disk_free_bytes");

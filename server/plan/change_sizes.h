@@ -9,10 +9,14 @@
 #ifndef DUNLIN_SERVER_CHANGE_SIZES_H
 #define DUNLIN_SERVER_CHANGE_SIZES_H
 
+#include "server/client/client.h"
 #include "server/plan/change_plan.h"
 
 /* Asks the members that are up, and notes `copy_bytes` and each one's `free_bytes` in the plan. */
 void change_sizes_ask(struct change_plan *plan);
+/* What the members that are not down answer, by their places in the plan. The caller frees it. */
+void change_plan_ask(const struct change_plan *plan, const char *command,
+                     redisReply *replies[PLAN_MEMBERS_MAX]);
 /* Appends a line when the member is known to have too little space. */
 void change_sizes_warn(const struct change_plan *plan, const struct plan_member *row,
                        struct buffer *to);

@@ -3,8 +3,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { OWNER_SETS = 1 << NODE_REPLICAS_MAX };
-
 /* The quorums of a keyspace, as far as there are hosts. */
 struct needs {
     uint32_t n;
@@ -22,9 +20,20 @@ struct group {
     uint32_t owners; /* a bit for each owner whose copy needs one of them */
 };
 
+/* How a set of owners was first reached: from a smaller one, by the loss of one more group. */
+struct step {
+    bool is_reached;
+    uint16_t group;
+    uint32_t before;
+};
+
 struct groups {
     struct group *items; /* room for one for each member */
     uint32_t count;
+    /* For the loss of data: */
+    struct step *steps; /* by set of owners */
+    uint32_t *sets;     /* that were reached, in this order */
+    bool *awaits_hints; /* by member */
 };
 
 static uint32_t least(uint32_t left, uint32_t right) {
@@ -190,33 +199,35 @@ static struct tolerance of_writes(const struct copies *copies, const struct need
 
 static void add_hints(const struct copies *copies, uint16_t owner, uint32_t bit,
                       enum failure_unit unit, struct groups *groups) {
-    for (uint32_t keeper = 0; keeper < copies->member_count; keeper++) {
+    for (uint32_t keeper = 0; groups->awaits_hints[owner] && keeper < copies->member_count;
+         keeper++) {
         if (copies->keeps_hints[(size_t)keeper * copies->member_count + owner])
             group_of(groups, copies->members[keeper].units[unit])->owners |= bit;
     }
 }
 
-/* The fewest groups that take its copy from each owner. `fewest` grows set by set: what is added to
- * a set of owners makes a greater number of it. */
+/* The fewest groups that take its copy from each owner, by a breadth-first search over sets of
+ * owners. Some group must take the first owner that is left, so only those are tried. */
 static struct tolerance take_all(const struct groups *groups, uint32_t all) {
-    uint8_t fewest[OWNER_SETS];
-    uint16_t last[OWNER_SETS], before[OWNER_SETS];
-    memset(fewest, UINT8_MAX, sizeof fewest);
-    fewest[0] = 0;
-    for (uint32_t set = 0; set < all; set++) {
-        for (uint32_t i = 0; i < groups->count && fewest[set] != UINT8_MAX; i++) {
+    struct step *steps = groups->steps;
+    uint32_t reached = 1;
+    groups->sets[0] = 0;
+    steps[0].is_reached = true;
+    for (uint32_t next = 0; !steps[all].is_reached; next++) {
+        uint32_t set = groups->sets[next], first_left = ~set & (set + 1);
+        for (uint32_t i = 0; i < groups->count; i++) {
             uint32_t more = set | groups->items[i].owners;
-            if (fewest[more] <= fewest[set] + 1)
+            if ((more & first_left) == 0 || steps[more].is_reached)
                 continue;
-            fewest[more] = (uint8_t)(fewest[set] + 1);
-            last[more] = (uint16_t)i;
-            before[more] = (uint16_t)set;
+            steps[more] = (struct step){.is_reached = true, .group = (uint16_t)i, .before = set};
+            groups->sets[reached++] = more;
         }
     }
-    struct tolerance found = {.failures = fewest[all]};
-    uint32_t place = 0;
-    for (uint32_t set = all; set != 0; set = before[set])
-        found.units[place++] = groups->items[last[set]].unit;
+    struct tolerance found = {0};
+    for (uint32_t set = all; set != 0; set = steps[set].before)
+        found.units[found.failures++] = groups->items[steps[set].group].unit;
+    for (uint32_t i = 0; i < reached; i++)
+        steps[groups->sets[i]].is_reached = false;
     return found;
 }
 
@@ -237,11 +248,24 @@ static struct tolerance of_data(const struct copies *copies, const struct needs 
     return take_all(groups, all);
 }
 
+static void prepare_for_data(const struct copies *copies, uint32_t n, struct groups *groups) {
+    groups->steps = calloc((size_t)1 << n, sizeof *groups->steps);
+    groups->sets = calloc((size_t)1 << n, sizeof *groups->sets);
+    groups->awaits_hints = calloc(copies->member_count, sizeof *groups->awaits_hints);
+    CHECK(groups->steps != NULL && groups->sets != NULL && groups->awaits_hints != NULL);
+    for (size_t keeper = 0; keeper < copies->member_count; keeper++) {
+        for (uint32_t i = 0; i < copies->member_count; i++)
+            groups->awaits_hints[i] |= copies->keeps_hints[keeper * copies->member_count + i];
+    }
+}
+
 struct tolerance tolerance_of(const struct copies *copies, const struct keyspace_config *keyspace,
                               enum failure_unit unit, enum loss loss) {
     struct needs needs = needs_of(copies, keyspace);
     struct groups groups = {.items = calloc(copies->member_count, sizeof *groups.items)};
     CHECK(groups.items != NULL);
+    if (loss == LOSES_DATA)
+        prepare_for_data(copies, needs.n, &groups);
     struct tolerance worst = {.failures = UINT32_MAX};
     for (uint32_t partition = 0; partition < copies->partition_count; partition++) {
         struct tolerance found =
@@ -253,5 +277,8 @@ struct tolerance tolerance_of(const struct copies *copies, const struct keyspace
         worst.partitions += found.failures == worst.failures;
     }
     free(groups.items);
+    free(groups.steps);
+    free(groups.sets);
+    free(groups.awaits_hints);
     return worst;
 }

@@ -3,6 +3,7 @@
 
 #include "engine/base/text.h"
 #include "engine/cluster/member_address.h"
+#include "engine/data/slot.h"
 #include "server/client/client.h"
 #include "server/text/quoting.h"
 
@@ -282,6 +283,19 @@ static void append_secrets(const struct init_plan *plan, struct buffer *to) {
     text_append(to, "\"\n    keys: [\"*\"]\n    allow: [read, write]\n");
 }
 
+/* With ten partitions and so thirty copies for each node, one more is 3 % of its data. */
+static void append_partitions(const struct init_plan *plan, struct buffer *to) {
+    enum { GROWTH = 3, FOR_EACH_NODE = 10, PARTITIONS_MIN = 1024 };
+    uint32_t nodes = plan->grows_to > 0 ? (uint32_t)plan->grows_to : GROWTH * plan->nodes.count;
+    uint32_t partitions = PARTITIONS_MIN;
+    while (partitions < FOR_EACH_NODE * nodes && partitions < SLOT_COUNT)
+        partitions *= 2;
+    uint32_t enough = partitions / FOR_EACH_NODE;
+    append_format(to,
+                  "\n# Fixed for life. Enough for even shares on up to %u nodes.\npartitions: %u\n",
+                  enough < RING_MEMBERS_MAX ? enough : RING_MEMBERS_MAX, partitions);
+}
+
 void init_plan_append_file(const struct init_plan *plan, uint32_t index, struct buffer *to) {
     text_append(to, "# One node of a Dunlin cluster. `dunlin settings` lists all settings, and\n"
                     "# `dunlin serve --check --config FILE` checks this file.\n\n");
@@ -296,6 +310,7 @@ void init_plan_append_file(const struct init_plan *plan, uint32_t index, struct 
     append_text(to, "# Nodes of another cluster are refused.\ncluster: ", plan->cluster);
     append_secrets(plan, to);
     append_members(plan, to);
+    append_partitions(plan, to);
     uint32_t replicas = plan->nodes.count < REPLICAS ? plan->nodes.count : REPLICAS;
     text_append(to, "\n# A key has n replicas. A read waits for r of them, a write for w.\n"
                     "keyspaces:\n");

@@ -31,6 +31,7 @@ struct init_plan {
     const char *cluster;
     const char *data; /* each node has a directory of its name in here */
     int port;         /* of a host's first node, unless it is given */
+    int grows_to;     /* nodes; 0: not given */
     bool has_tls;
     char secrets[INIT_SECRETS][2 * INIT_PASSWORD_BYTES + 1];
     LIST_OF(struct init_node) nodes; /* the caller frees them */

@@ -205,6 +205,10 @@ static int init_after(const char *path, struct init_plan *plan, struct places pl
         return options_refuse("--authority goes with --join");
     if (path != NULL && (plan->cluster != NULL || plan->has_tls))
         return options_refuse("with --join, the file says what --cluster and --tls would");
+    if (path != NULL && plan->grows_to > 0)
+        return options_refuse("--grow-to is for a new cluster: the partitions of one never change");
+    if (plan->grows_to > 0 && plan->grows_to < count)
+        return options_refuse("--grow-to is less than the number of hosts");
     struct init_model model = {0};
     int code = EXIT_USAGE;
     if (path == NULL || init_model_read(&model, path, plan)) {
@@ -230,6 +234,9 @@ int subcommand_init(int argc, char **argv) {
                     "on the hosts: nodes keep their data below it (default /var/lib/dunlin)"),
         option_int("--port PORT", &plan.port, 1, UINT16_MAX,
                    "for clients (default 7000). Peers listen 1000 ports higher"),
+        option_int("--grow-to NODES", &plan.grows_to, 1, RING_MEMBERS_MAX,
+                   "the most nodes that the cluster may ever have. It decides the number of "
+                   "partitions (default: three times as many as now, and at least 100)"),
         option_flag("--tls", &plan.has_tls,
                     "also makes an authority and the nodes' certificates, and requires TLS"),
         option_text("--join FILE", &model,

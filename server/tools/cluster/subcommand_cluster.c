@@ -42,11 +42,13 @@ static const char USAGE[] =
 
 enum { PAUSE_MILLISECONDS = 500 };
 
-static int show_status(struct seeds *seeds, bool json) {
+static int show_status(struct seeds *seeds, bool json, bool all) {
     struct cluster_view view;
     seeds_ask(seeds, &view);
-    struct screen screen = {
-        .file = stdout, .has_colours = status_has_colours(), .rows = status_rows()};
+    struct screen screen = {.file = stdout,
+                            .has_colours = status_has_colours(),
+                            .rows = status_rows(),
+                            .shows_all = all};
     if (json)
         status_json_print(&view);
     else
@@ -99,13 +101,14 @@ int subcommand_cluster(int argc, char **argv) {
     if (argc > 1 && strcmp(argv[1], "upgrade") == 0)
         return run_cluster_upgrade(argc - 1, argv + 1);
     struct cluster_options options = {0};
-    bool watches = false;
+    bool watches = false, all = false;
     const struct option_row rows[] = {
         ACCESS_OPTIONS(&options.access,
                        "; may be given several times: the first that answers is taken"),
         option_flag("--json", &options.json, "one JSON object on standard output"),
         option_flag("--watch", &watches,
                     "of `status`: shows it anew every two seconds, until Ctrl-C"),
+        option_flag("--all", &all, "of `status` without --watch: a line for every node"),
         cluster_wait_option(
             &options,
             "of `health`: until another node may fail, but no longer than TIME, such as 5m"),
@@ -119,7 +122,7 @@ int subcommand_cluster(int argc, char **argv) {
     if (strcmp(what, "status") == 0 && watches && !options.waits)
         status_watch(&seeds, options.json);
     else if (strcmp(what, "status") == 0 && !options.waits)
-        code = show_status(&seeds, options.json);
+        code = show_status(&seeds, options.json, all);
     else if (strcmp(what, "health") == 0 && !watches)
         code = show_health(&seeds, &options);
     else

@@ -109,7 +109,7 @@ CHANGES = """
 - [parts.entry, disk.sync_latency.parts.2, *mixture, {mean: 1ms}]
 - [parts.entry, disk.sync_latency.parts.3, *mixture, {samples: [7ms]}]
 - [measured, measured, {measured: *measured}, {clients: {low: 3ms}, step_cost: {low: 30us},
-    asking_cost: {low: 30us},
+    asking_cost: {low: 30us}, like: [2, 1, 1],
     links: [{nodes: [1, 2], latency: {low: 2ms}}],
     disks: [{write_latency: {low: 2ms}, sync_latency: {low: 2ms}}, {write_latency: {low: 2ms}, sync_latency: {low: 2ms}}]}]
 - [links.entry, measured.links.0, {measured: *measured}, {latency: {low: 2ms}}]

@@ -22,13 +22,23 @@ static void put_figure(struct buffer *out, const char *name, uint64_t value) {
     resp_put_integer(out, (int64_t)value);
 }
 
+static bool is_amiss(struct node *node, uint32_t member) {
+    struct node_neighbour neighbour = node_neighbour(node, member);
+    return !neighbour.is_reached || neighbour.hints > 0;
+}
+
 /* In the order of their ids, which is the same on every node. Other replies call a member by its
  * place here, from 0. */
-static void put_members(struct session *session, struct buffer *out) {
+static void put_members(struct session *session, bool only_amiss, struct buffer *out) {
     struct node *node = session->node;
-    resp_put_array(out, members_count(node));
+    uint32_t count = 0;
+    for (uint32_t i = 0; members_next(node, &i); i++)
+        count += !only_amiss || is_amiss(node, i);
+    resp_put_array(out, count);
     for (uint32_t place = 0; place < members_count(node); place++) {
         uint32_t i = members_at(node, place);
+        if (only_amiss && !is_amiss(node, i))
+            continue;
         const struct member_config *member = node_member(node, i);
         struct node_neighbour neighbour = node_neighbour(node, i);
         resp_put_map(out, session->protocol, 11);
@@ -128,8 +138,9 @@ bool command_cluster_copies(struct session *session, const struct call *call, st
     uint32_t to = partitions - (uint32_t)from < PARTITIONS_PER_PAGE
                       ? partitions
                       : (uint32_t)from + PARTITIONS_PER_PAGE;
-    if (command_word_is(what, "MEMBERS") && call->count == 2)
-        put_members(session, out);
+    bool only_amiss = call->count == 3 && command_word_is(call->words[2], "AMISS");
+    if (command_word_is(what, "MEMBERS") && (call->count == 2 || only_amiss))
+        put_members(session, only_amiss, out);
     else if (command_word_is(what, "KEYSPACES") && call->count == 2)
         put_keyspaces(session, out);
     else if (command_word_is(what, "PREFERENCES") && has_page)

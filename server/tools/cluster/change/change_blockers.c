@@ -8,34 +8,68 @@
 #include <stdio.h>
 #include <string.h>
 
+enum { BLOCKERS_TOLD_MAX = 8 };
+
+static bool is_expected(const struct map_member *member) {
+    return member->standing != STANDING_LOST && !map_member_is_absent(member);
+}
+
+static void ask_expected(const struct map_contents *map, redisReply **infos) {
+    const struct map_member *members[MAP_MEMBERS_MAX] = {0};
+    for (uint32_t i = 0; i < map->member_count; i++)
+        members[i] = is_expected(&map->members[i]) ? &map->members[i] : NULL;
+    change_members_ask(members, map->member_count, "INFO", infos);
+}
+
 /* Down is a member that neither the asked node nor this command reaches. */
-static void find_down(struct change_client *client, const struct map_contents *map, bool *is_down) {
+static void find_down(struct change_client *client, const struct map_contents *map,
+                      redisReply *const *infos, bool *is_down) {
     redisReply *members = client_ask(&client->node, "CLUSTER MEMBERS");
     for (uint32_t i = 0; i < map->member_count; i++) {
         const struct map_member *member = &map->members[i];
+        if (!is_expected(member) || change_member_has_said(member, infos[i]))
+            continue;
         const redisReply *row = map_named(members, member->name);
-        is_down[i] = row != NULL && map_number(row, "reached") == 0 &&
-                     member->standing != STANDING_LOST && !map_member_is_absent(member) &&
-                     !change_member_answers(member);
+        is_down[i] = row != NULL && map_number(row, "reached") == 0;
     }
     freeReplyObject(members);
 }
 
+/* What the members that are up say of the others; asked for once, when it is needed. */
+struct opinions {
+    bool are_asked;
+    redisReply *rows[MAP_MEMBERS_MAX];
+};
+
+/* A member is needed only by those that do not reach it. Earlier releases list all members. */
+static void ask_opinions(const struct map_contents *map, const bool *is_down,
+                         struct opinions *opinions) {
+    const struct map_member *members[MAP_MEMBERS_MAX] = {0};
+    redisReply *full[MAP_MEMBERS_MAX];
+    for (uint32_t i = 0; i < map->member_count; i++)
+        members[i] = !is_down[i] && is_expected(&map->members[i]) ? &map->members[i] : NULL;
+    change_members_ask(members, map->member_count, "CLUSTER MEMBERS AMISS", opinions->rows);
+    for (uint32_t i = 0; i < map->member_count; i++)
+        members[i] = opinions->rows[i] == NULL ? members[i] : NULL;
+    change_members_ask(members, map->member_count, "CLUSTER MEMBERS", full);
+    for (uint32_t i = 0; i < map->member_count; i++)
+        opinions->rows[i] = opinions->rows[i] == NULL ? full[i] : opinions->rows[i];
+    opinions->are_asked = true;
+}
+
 /* The first node that would not skip the leaving one, in its own words. */
 static void ask_who_needs(const struct map_contents *map, const bool *is_down, uint32_t leaver,
-                          struct buffer *why) {
+                          struct opinions *opinions, struct buffer *why) {
+    if (why->size == 0 && !opinions->are_asked)
+        ask_opinions(map, is_down, opinions);
     for (uint32_t i = 0; i < map->member_count && why->size == 0; i++) {
         const struct map_member *member = &map->members[i];
-        if (is_down[i] || member->standing == STANDING_LOST || map_member_is_absent(member))
-            continue;
-        redisReply *members = change_member_ask(member, "CLUSTER MEMBERS");
-        const redisReply *row = map_named(members, map->members[leaver].name);
+        const redisReply *row = map_named(opinions->rows[i], map->members[leaver].name);
         if (row != NULL && map_text(row, "needed")[0] != 0) {
             text_append_quoted(why, member->name, MAP_NAME_MAX);
             text_append(why, " ");
             text_append(why, map_text(row, "needed"));
         }
-        freeReplyObject(members);
     }
 }
 
@@ -64,10 +98,8 @@ static bool waits_for_lost_keys(const redisReply *info) {
 }
 
 /* Only a move that runs can tell for certain. Before the commit, any such damage is a warning. */
-static void ask_for_lost_keys(const struct map_member *member, bool is_planned, struct buffer *to) {
-    redisReply *info = change_member_ask(member, "INFO");
-    if (info == NULL)
-        return;
+static void tell_of_lost_keys(const struct map_member *member, const redisReply *info,
+                              bool is_planned, struct buffer *to) {
     bool waits = waits_for_lost_keys(info);
     if (waits || (is_planned && info_number(info, "damages_beyond_healing") > 0))
         append_format(to,
@@ -77,29 +109,42 @@ static void ask_for_lost_keys(const struct map_member *member, bool is_planned, 
                       waits ? "wait" : "may wait", (int)member->name.size,
                       (const char *)member->name.data, (int)member->name.size,
                       (const char *)member->name.data);
-    freeReplyObject(info);
 }
 
-void change_blockers_ask(struct change_client *client, const struct map_contents *map,
-                         struct buffer *to) {
-    bool is_down[MAP_MEMBERS_MAX] = {0};
-    if (change_partitions_moving(map) == 0)
-        return;
-    find_down(client, map, is_down);
-    bool is_planned = map->version > cluster_map_contents(client->map)->version;
+static void tell_of_down(const struct map_contents *map, const bool *is_down, struct buffer *to) {
+    struct opinions opinions = {0};
+    uint32_t count = 0;
     for (uint32_t i = 0; i < map->member_count; i++) {
-        if (!is_down[i] && map->members[i].standing != STANDING_LOST &&
-            !map_member_is_absent(&map->members[i]))
-            ask_for_lost_keys(&map->members[i], is_planned, to);
         if (!is_down[i])
             continue;
         struct buffer why = {0};
         struct move_wait wait = move_quorum_forecast(map, is_down, i);
         move_quorum_explain(&wait, &why);
         if (map_member_leaves(&map->members[i]))
-            ask_who_needs(map, is_down, i, &why);
-        if (why.size > 0)
+            ask_who_needs(map, is_down, i, &opinions, &why);
+        if (why.size > 0 && count++ < BLOCKERS_TOLD_MAX)
             tell(map, &map->members[i], buffer_bytes(&why), to);
         buffer_deinit(&why);
+    }
+    if (count > BLOCKERS_TOLD_MAX)
+        append_format(to, "the moves wait for %u more that are down\n", count - BLOCKERS_TOLD_MAX);
+    for (uint32_t i = 0; i < map->member_count; i++)
+        freeReplyObject(opinions.rows[i]);
+}
+
+void change_blockers_ask(struct change_client *client, const struct map_contents *map,
+                         struct buffer *to) {
+    bool is_down[MAP_MEMBERS_MAX] = {0};
+    redisReply *infos[MAP_MEMBERS_MAX];
+    if (change_partitions_moving(map) == 0)
+        return;
+    ask_expected(map, infos);
+    find_down(client, map, infos, is_down);
+    tell_of_down(map, is_down, to);
+    bool is_planned = map->version > cluster_map_contents(client->map)->version;
+    for (uint32_t i = 0; i < map->member_count; i++) {
+        if (!is_down[i] && infos[i] != NULL)
+            tell_of_lost_keys(&map->members[i], infos[i], is_planned, to);
+        freeReplyObject(infos[i]);
     }
 }

@@ -8,6 +8,8 @@
 #include <string.h>
 
 enum { CELL_SIZE = 16, NAME_WIDTH_MAX = 24, SOURCES_NAMED_MAX = 8 };
+/* Of more members than fill a page, only so many get a row, and a line about their sources. */
+enum { PAGE_MEMBERS = 64, ROWS_MAX = 32, SOURCE_LINES_MAX = 8 };
 
 static bool is_source(const struct change_plan *plan, const struct plan_member *row,
                       uint32_t place) {
@@ -58,18 +60,20 @@ static void print_moves(const struct change_plan *plan) {
                is_planned ? "will move" : "move", plan->to_get);
 }
 
-static void write_share(uint32_t copies, uint32_t all, char cell[CELL_SIZE]) {
+static void write_share(const struct change_plan *plan, uint32_t copies, uint32_t all,
+                        char cell[CELL_SIZE]) {
     if (copies == 0)
         strcpy(cell, "-");
     else
-        snprintf(cell, CELL_SIZE, "%.1f %%", 100.0 * copies / all);
+        snprintf(cell, CELL_SIZE, "%.*f %%", share_decimals(plan->member_count),
+                 100.0 * copies / all);
 }
 
 static void print_member(const struct change_plan *plan, const struct plan_member *row, int width) {
     char now[CELL_SIZE], then[CELL_SIZE], to_get[CELL_SIZE] = "-";
     const char *goes = row->leaves ? "  leaves" : row->is_new ? "  joins" : "";
-    write_share(row->copies_now, plan->copies_now, now);
-    write_share(row->copies_then, plan->copies_then, then);
+    write_share(plan, row->copies_now, plan->copies_now, now);
+    write_share(plan, row->copies_then, plan->copies_then, then);
     if (row->to_get > 0)
         snprintf(to_get, sizeof to_get, "%u", row->to_get);
     printf("%-*.*s  %6u  %8s  %8s  %6s%s%s\n", width, (int)row->member->name.size,
@@ -96,6 +100,55 @@ static void print_sources(const struct change_plan *plan, const struct plan_memb
         puts("; its free space is not known here");
 }
 
+/* Whether the operator has changed the member, so that its share is not like the others'. */
+static bool is_changed(const struct plan_member *row) {
+    return row->is_new || row->leaves || row->is_changed;
+}
+
+/* Those that change, then those that are down; and one line for the rest. */
+static void print_some_members(const struct change_plan *plan, int width) {
+    uint32_t rows = 0, others = 0, to_get = 0, down = 0, least = UINT32_MAX, most = 0;
+    for (uint32_t i = 0; i < 2 * plan->member_count; i++) {
+        const struct plan_member *row = &plan->members[i % plan->member_count];
+        if (is_changed(row) != (i < plan->member_count))
+            continue;
+        if ((is_changed(row) || row->is_down) && rows < ROWS_MAX) {
+            print_member(plan, row, width);
+            rows++;
+            continue;
+        }
+        others++;
+        to_get += row->to_get;
+        down += row->is_down;
+        least = row->copies_then < least ? row->copies_then : least;
+        most = row->copies_then > most ? row->copies_then : most;
+    }
+    int decimals = share_decimals(plan->member_count);
+    printf("%u other nodes (%u down) will have %.*f to %.*f %%, and get %u copies; --json lists "
+           "them\n",
+           others, down, decimals, 100.0 * least / plan->copies_then, decimals,
+           100.0 * most / plan->copies_then, to_get);
+}
+
+static void print_all_sources(const struct change_plan *plan) {
+    uint32_t count = 0, most = plan->member_count > PAGE_MEMBERS ? SOURCE_LINES_MAX : UINT32_MAX;
+    uint64_t copies = 0;
+    for (uint32_t i = 0; i < 2 * plan->member_count; i++) {
+        const struct plan_member *row = &plan->members[i % plan->member_count];
+        bool comes_first = most == UINT32_MAX || is_changed(row);
+        if (row->to_get == 0 || comes_first != (i < plan->member_count))
+            continue;
+        if (count++ < most)
+            print_sources(plan, row);
+        else
+            copies += row->to_get;
+    }
+    if (count > most)
+        printf("  %u more nodes get %s%s\n", count - most,
+               plan->copy_bytes > 0 ? "together about " : "their copies",
+               plan->copy_bytes > 0 ? amount_of_bytes(plan->copy_bytes * copies).text : "");
+}
+
 void change_print_plan(const struct change_plan *plan) {
     int width = 4;
     for (uint32_t i = 0; i < plan->member_count; i++) {
@@ -106,14 +159,13 @@ void change_print_plan(const struct change_plan *plan) {
     print_changes(plan);
     printf("%s%-*s  %6s  %8s  %8s  %6s\n", plan->now->staged_count > 0 ? "\n" : "", width, "node",
            "weight", "share", "then", "to get");
-    for (uint32_t i = 0; i < plan->member_count; i++)
+    if (plan->member_count > PAGE_MEMBERS)
+        print_some_members(plan, width);
+    for (uint32_t i = 0; plan->member_count <= PAGE_MEMBERS && i < plan->member_count; i++)
         print_member(plan, &plan->members[i], width);
     puts("");
     print_moves(plan);
-    for (uint32_t i = 0; i < plan->member_count; i++) {
-        if (plan->members[i].to_get > 0)
-            print_sources(plan, &plan->members[i]);
-    }
+    print_all_sources(plan);
     change_print_lines(stdout, &plan->warnings, "warning: ");
 }
 

@@ -34,12 +34,11 @@ static void mark_down_nodes(struct change_client *client, struct change_plan *pl
 
 static void warn_of_settings(struct change_plan *plan) {
     struct buffer lines = {0};
+    redisReply *answers[PLAN_MEMBERS_MAX];
+    change_plan_ask(plan, DIFFERING_SETTINGS_QUESTION, answers);
     for (uint32_t i = 0; i < plan->member_count; i++) {
-        const struct plan_member *row = &plan->members[i];
-        redisReply *answer =
-            row->is_down ? NULL : change_member_ask(row->member, DIFFERING_SETTINGS_QUESTION);
-        differing_settings_add(&lines, answer);
-        freeReplyObject(answer);
+        differing_settings_add(&lines, answers[i]);
+        freeReplyObject(answers[i]);
     }
     buffer_append(&plan->warnings, buffer_bytes(&lines));
     buffer_deinit(&lines);

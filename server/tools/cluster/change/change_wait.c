@@ -62,8 +62,10 @@ static bool describe_progress(const struct change_client *client, bool is_blocke
             members[count++] = &map->members[i];
     }
     qsort(members, count, sizeof *members, compare_members);
+    redisReply *infos[MAP_MEMBERS_MAX];
+    change_members_ask(members, count, "INFO", infos);
     for (uint32_t i = 0; i < count; i++) {
-        redisReply *info = change_member_ask(members[i], "INFO");
+        redisReply *info = infos[i];
         struct buffer reason = {0};
         describe_member(map, members[i], info, is_blocked, &reason);
         if (phase[0] == 0)

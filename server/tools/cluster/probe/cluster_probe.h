@@ -9,6 +9,9 @@
  * A question of the first kind goes the way of a request: client, node, its peers, and back. So
  * what is measured waits for processors as requests would.
  *
+ * Of more than PROBE_MEMBERS_MAX nodes there are too many pairs. There each data centre counts as
+ * one member, and only so many of the nodes are asked; they measure their ways to all.
+ *
  *     struct cluster_probe *probe = cluster_probe_create(&options);    // null: nobody answers
  *     do
  *         good = cluster_probe_run(probe, 500, 20);
@@ -28,11 +31,18 @@ enum { PROBE_MEMBERS_MAX = 64, MEMBER_TEXT_SIZE = 64 };
 
 /* What one member says, in microseconds. */
 struct probe_member {
-    char name[MEMBER_TEXT_SIZE], address[ADDRESS_TEXT_SIZE];
+    char name[MEMBER_TEXT_SIZE];
+    uint32_t node_count;                /* that it stands for, of those that are reached */
     struct probe_times written, synced; /* `synced` begins when the write is in the log */
     struct probe_times peers[PROBE_MEMBERS_MAX];
     double usual[PROBE_MEMBERS_MAX]; /* about the median of each */
     struct cluster_probe *probe;
+};
+
+struct probe_node {
+    char name[MEMBER_TEXT_SIZE], address[ADDRESS_TEXT_SIZE];
+    bool is_reached;
+    uint32_t member; /* that it counts as */
 };
 
 struct cluster_probe {
@@ -43,6 +53,10 @@ struct cluster_probe {
     struct probe_times ways, pings, reads; /* how long it took to ask them all */
     uint32_t count;
     struct probe_member members[PROBE_MEMBERS_MAX];
+    bool is_pooled;           /* its members are data centres */
+    struct probe_node *nodes; /* in the order of their names */
+    uint32_t node_count, asked_count;
+    uint32_t asked[PROBE_MEMBERS_MAX]; /* places in `nodes` */
 };
 
 /* Null, with a sentence on standard error, when the members are not known. */

@@ -51,13 +51,14 @@ static bool write_link(FILE *file, const struct cluster_probe *probe, uint32_t i
     struct probe_times times = {0};
     char what[2 * MEMBER_TEXT_SIZE + 32];
     probe_times_merge(&times, &left->peers[j]);
-    probe_times_merge(&times, &right->peers[i]);
+    if (i != j)
+        probe_times_merge(&times, &right->peers[i]);
     if (times.count == 0) {
         fprintf(stderr, "dunlin: %s and %s did not answer each other; try more --seconds\n",
                 left->name, right->name);
         return false;
     }
-    snprintf(what, sizeof what, "%s - %s and back", left->name, right->name);
+    snprintf(what, sizeof what, "%s - %s and back", left->name, i == j ? "another" : right->name);
     show(what, &times);
     fprintf(file, "    - nodes: [%u, %u]\n      latency: ", i + 1, j + 1);
     write_one_way(file, &times);
@@ -110,18 +111,36 @@ static void write_nodes(FILE *file, const struct sorted_times *times) {
     fputs("\n", file);
 }
 
+static void write_likes(FILE *file, const struct cluster_probe *probe) {
+    enum { IN_A_LINE = 24 };
+    fputs("  like: [", file);
+    for (uint32_t i = 0; i < probe->node_count; i++)
+        fprintf(file, "%s%u",
+                i == 0               ? ""
+                : i % IN_A_LINE == 0 ? ",\n    "
+                                     : ", ",
+                probe->nodes[i].member + 1);
+    fputs("]\n", file);
+}
+
 static bool write_all(FILE *file, const struct cluster_probe *probe,
                       const struct sorted_times *times) {
     double step = probe_times_at(&times->reads, 0.5) - probe_times_at(&times->pings, 0.5);
     bool good = true;
+    if (probe->is_pooled)
+        printf("%u of %u nodes were asked. The nodes of a data centre count as one.\n\n",
+               probe->asked_count, probe->node_count);
     printf("%-28s %11s %11s %11s %9s\n", "", "median", "90 %", "99 %", "measured");
     fputs("# What dunlin cluster probe has measured: for dunlin-sim tradeoff --measured, or to\n"
           "# append to a scenario.\nmeasured:\n",
           file);
     write_nodes(file, times);
+    if (probe->is_pooled)
+        write_likes(file, probe);
     fputs("  links:\n", file);
     for (uint32_t i = 0; good && i < probe->count; i++) {
-        for (uint32_t j = i + 1; good && j < probe->count; j++)
+        bool has_inside = probe->members[i].node_count > 1;
+        for (uint32_t j = has_inside ? i : i + 1; good && j < probe->count; j++)
             good = write_link(file, probe, i, j);
     }
     fputs("  disks:\n", file);

@@ -4,9 +4,16 @@
 #include "server/tools/cluster/change/change_print.h"
 #include "server/tools/cluster/view/cluster_versions.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 enum { NAME_WIDTH_MAX = 24, CELL_SIZE = 32, TO_DO_SIZE = 128, ROWS_AROUND_NODES = 4 };
+enum {
+    PAGE_NODES = 64,   /* rows, where there is no terminal */
+    PAGE_UNWELL = 20,  /* the same, once they are too many for that */
+    NAMES_SHOWN = 8,   /* of the nodes that are left out */
+    REMARKS_SHOWN = 8, /* nodes whose remarks are */
+};
 
 static const char RED[] = "\033[31m", YELLOW[] = "\033[33m", PLAIN[] = "\033[0m";
 
@@ -73,8 +80,8 @@ static void write_to_do(const struct node_view *node, char text[TO_DO_SIZE]) {
         add_to_do(text, "compare", compared, "partition");
 }
 
-static void print_node(const struct screen *screen, const struct node_view *node, int width,
-                       int state_width) {
+static void print_node(const struct screen *screen, const struct cluster_view *view,
+                       const struct node_view *node, int width, int state_width) {
     struct amount bytes = {"-"}, progress = {""};
     char hints[CELL_SIZE] = "-", to_do[TO_DO_SIZE];
     if (node->answers) {
@@ -87,8 +94,9 @@ static void print_node(const struct screen *screen, const struct node_view *node
     fprintf(screen->file, "%-*.*s  ", width, width, node->name);
     print_cell(screen, node_state_name(node->state), state_width,
                node->state == STATE_UP ? NULL : RED);
-    fprintf(screen->file, " %6.1f %%  %9s  %7s%s%s%s\n", node->share / 100.0, bytes.text, hints,
-            to_do[0] == 0 ? "" : "  ", to_do, progress.text);
+    fprintf(screen->file, " %6.*f %%  %9s  %7s%s%s%s\n", share_decimals(view->node_count),
+            node->share / 100.0, bytes.text, hints, to_do[0] == 0 ? "" : "  ", to_do,
+            progress.text);
 }
 
 /* One line for all nodes that are well: how evenly they share the data. */
@@ -105,9 +113,29 @@ static void print_well_nodes(const struct screen *screen, const struct cluster_v
         shares[0] = node->share < shares[0] ? node->share : shares[0];
         shares[1] = node->share > shares[1] ? node->share : shares[1];
     }
-    fprintf(screen->file, "%u nodes are well, with shares of %.1f to %.1f %%, %s to %s\n", count,
-            shares[0] / 100.0, shares[1] / 100.0, amount_of_bytes(bytes[0]).text,
-            amount_of_bytes(bytes[1]).text);
+    int decimals = share_decimals(view->node_count);
+    fprintf(screen->file, "%u nodes are well, with shares of %.*f to %.*f %%, %s to %s\n", count,
+            decimals, shares[0] / 100.0, decimals, shares[1] / 100.0,
+            amount_of_bytes(bytes[0]).text, amount_of_bytes(bytes[1]).text);
+}
+
+/* "77 more are down: n24, n25 ...", of the nodes from this place on that are not well. */
+static void print_left_out(FILE *file, const struct cluster_view *view, uint32_t first,
+                           enum node_state state) {
+    const char *names[NAMES_SHOWN];
+    uint32_t count = 0;
+    for (uint32_t i = first; i < view->node_count; i++) {
+        const struct node_view *node = &view->nodes[view->by_name[i]];
+        if (node->state == state && !node_view_is_well(node) && count++ < NAMES_SHOWN)
+            names[count - 1] = node->name;
+    }
+    if (count == 0)
+        return;
+    fprintf(file, "%u more %s%s:", count, node_state_name(state),
+            state == STATE_UP ? ", with something to do" : "");
+    for (uint32_t i = 0; i < count && i < NAMES_SHOWN; i++)
+        fprintf(file, " %s", names[i]);
+    fputs(count > NAMES_SHOWN ? " ... (--all lists them)\n" : "\n", file);
 }
 
 static void print_nodes(const struct screen *screen, const struct cluster_view *view,
@@ -126,13 +154,17 @@ static void print_nodes(const struct screen *screen, const struct cluster_view *
     if (!folds || well < view->node_count)
         fprintf(screen->file, "%-*s  %-*s %8s  %9s  %7s  still to do\n", width, "node", state_width,
                 "state", "share", "bytes", "hints");
-    for (uint32_t i = 0, left = rows; i < view->node_count && left > 0; i++) {
-        const struct node_view *node = &view->nodes[view->by_name[i]];
+    uint32_t place = 0;
+    for (uint32_t left = rows; place < view->node_count && left > 0; place++) {
+        const struct node_view *node = &view->nodes[view->by_name[place]];
         if (folds && node_view_is_well(node))
             continue;
-        print_node(screen, node, width, state_width);
+        print_node(screen, view, node, width, state_width);
         left--;
     }
+    /* The gravest first. */
+    for (uint32_t state = STATE_DOWN + 1; state-- > 0;)
+        print_left_out(screen->file, view, place, (enum node_state)state);
     if (folds)
         print_well_nodes(screen, view, well);
 }
@@ -173,16 +205,35 @@ static void print_read_obstacle(FILE *file, const char *name, const struct node_
 }
 
 /* What a node says of itself, or why it does not answer. */
+static void print_remarks(FILE *file, const struct cluster_view *view, uint32_t place) {
+    const struct node_view *node = &view->nodes[view->by_name[place]];
+    if (node->problem[0] != 0 && node->state != STATE_DOWN && !is_repeated(view, place))
+        fprintf(file, "%s: %s\n", node->name, node->problem);
+    print_warnings(file, node->name, &view->answers[view->by_name[place]]);
+    print_read_obstacle(file, node->name, &view->answers[view->by_name[place]]);
+}
+
+/* In a large cluster hundreds may say the same. That keys are lost is never left out. */
 static void print_problems(const struct screen *screen, const struct cluster_view *view) {
+    uint32_t most =
+        screen->shows_all || view->node_count <= PAGE_NODES ? UINT32_MAX : REMARKS_SHOWN;
+    uint32_t count = 0;
     for (uint32_t i = 0; i < view->node_count; i++) {
         const struct node_view *node = &view->nodes[view->by_name[i]];
-        if (node->problem[0] != 0 && node->state != STATE_DOWN && !is_repeated(view, i))
-            fprintf(screen->file, "%s: %s\n", node->name, node->problem);
-        print_warnings(screen->file, node->name, &view->answers[view->by_name[i]]);
-        print_read_obstacle(screen->file, node->name, &view->answers[view->by_name[i]]);
+        char *text = NULL;
+        size_t size = 0;
+        FILE *memory = open_memstream(&text, &size);
+        CHECK(memory != NULL);
+        print_remarks(memory, view, i);
+        CHECK(fclose(memory) == 0);
+        if (size > 0 && count++ < most)
+            fputs(text, screen->file);
+        free(text);
         if (node->damages_lost > 0)
             fprintf(screen->file, "%s: no other node has all that its disk has lost\n", node->name);
     }
+    if (count > most)
+        fprintf(screen->file, "%u more nodes have remarks (--all lists them)\n", count - most);
 }
 
 /* One line for the cluster, from the node that has waited longest: all wait for the same member. */
@@ -203,6 +254,15 @@ static void print_expiry(const struct screen *screen, const struct cluster_view 
                 (unsigned long long)longest, reason);
 }
 
+static uint32_t rows_for_nodes(const struct screen *screen, const struct cluster_view *view,
+                               uint32_t used) {
+    if (screen->shows_all)
+        return UINT32_MAX;
+    if (screen->rows == 0)
+        return view->node_count <= PAGE_NODES ? PAGE_NODES : PAGE_UNWELL;
+    return screen->rows > used ? screen->rows - used : 1;
+}
+
 void status_screen_print(const struct screen *screen, const struct cluster_view *view) {
     status_verdict_print(screen, view);
     if (view->state == CLUSTER_UNREACHABLE)
@@ -219,10 +279,7 @@ void status_screen_print(const struct screen *screen, const struct cluster_view 
             used += view->has_unit[unit];
     }
     fputc('\n', screen->file);
-    print_nodes(screen, view,
-                screen->rows == 0     ? UINT32_MAX
-                : screen->rows > used ? screen->rows - used
-                                      : 1);
+    print_nodes(screen, view, rows_for_nodes(screen, view, used));
     print_problems(screen, view);
     print_expiry(screen, view);
     change_print_lines(screen->file, &view->settings, "warning: ");

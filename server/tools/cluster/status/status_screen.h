@@ -21,7 +21,8 @@
 struct screen {
     FILE *file;
     bool has_colours;
-    uint32_t rows; /* where there are more nodes, those that are well share one; 0: any number */
+    uint32_t rows;  /* where there are more nodes, those that are well share one; 0: a page */
+    bool shows_all; /* nodes, and all that they say, however many rows it takes */
 };
 
 void status_screen_print(const struct screen *screen, const struct cluster_view *view);

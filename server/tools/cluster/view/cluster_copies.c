@@ -1,5 +1,7 @@
 #include "server/tools/cluster/view/cluster_copies.h"
 
+#include "engine/node/core/key_class.h"
+
 #include <stdlib.h>
 #include <string.h>
 
@@ -16,11 +18,12 @@ static void *allocate(size_t count, size_t size) {
 /* The first member that fails together with this one. */
 static uint32_t unit_of(const redisReply *members, uint32_t member, enum failure_unit unit) {
     static const char *const FIELDS[FAILURE_UNITS] = {"name", "host", "rack", "datacentre"};
+    const char *name = map_text(members->element[member], FIELDS[unit]);
+    const char *centre = map_text(members->element[member], "datacentre");
     for (uint32_t i = 0; i < member; i++) {
-        const redisReply *left = members->element[i], *right = members->element[member];
-        bool same = strcmp(map_text(left, FIELDS[unit]), map_text(right, FIELDS[unit])) == 0;
-        bool same_centre = strcmp(map_text(left, "datacentre"), map_text(right, "datacentre")) == 0;
-        if (same && (same_centre || unit != FAILS_RACK))
+        const redisReply *other = members->element[i];
+        if (strcmp(map_text(other, FIELDS[unit]), name) == 0 &&
+            (unit != FAILS_RACK || strcmp(map_text(other, "datacentre"), centre) == 0))
             return i;
     }
     return member;
@@ -54,8 +57,7 @@ static void take_hints(struct cluster_view *view) {
     bool *keeps = allocate((size_t)view->node_count * view->node_count, sizeof *keeps);
     for (uint32_t keeper = 0; keeper < view->node_count; keeper++) {
         for (uint32_t i = 0; i < view->node_count && view->nodes[keeper].agrees; i++) {
-            const redisReply *told = cluster_view_told(view, keeper, i);
-            uint64_t hints = told == NULL ? 0 : map_number(told, "hints");
+            uint64_t hints = cluster_view_told(view, keeper, i)->hints;
             keeps[(size_t)keeper * view->node_count + i] = hints > 0;
             view->nodes[i].hints_due += hints;
         }
@@ -182,8 +184,8 @@ static void take_copies(struct cluster_view *view) {
     size_t places = (size_t)view->partition_count * copies->list_size;
     bool *holds = allocate(places, sizeof *holds);
     bool *is_complete = allocate(places, sizeof *is_complete);
-    struct digest *digests[NODE_REPLICAS_MAX];
-    for (uint32_t n = 1; n <= NODE_REPLICAS_MAX; n++) {
+    struct digest *digests[KEY_CLASSES];
+    for (uint32_t n = 1; n <= KEY_CLASSES; n++) {
         digests[n - 1] = allocate(places, sizeof(struct digest));
         for (uint32_t member = 0; member < view->node_count; member++) {
             if (view->nodes[member].agrees)
@@ -191,7 +193,7 @@ static void take_copies(struct cluster_view *view) {
         }
     }
     memcpy(is_complete, holds, places * sizeof *holds);
-    for (uint32_t i = 0; i < NODE_REPLICAS_MAX; i++) {
+    for (uint32_t i = 0; i < KEY_CLASSES; i++) {
         for (size_t at = 0; at < places; at += copies->list_size)
             compare(view, &digests[i][at], at / copies->list_size, &is_complete[at]);
         free(digests[i]);

@@ -17,7 +17,7 @@ enum { LOOKS_MAX = 4, LOOK_AGAIN_MILLISECONDS = 1000 };
 /* The members and their preference lists, as the first seed tells them that answers. */
 static bool take_lists(struct cluster_view *view, const char *const *seeds, uint32_t seed_count) {
     for (uint32_t i = 0; i < seed_count; i++) {
-        ask_nodes(&seeds[i], 1, true, &view->lists);
+        ask_nodes(&seeds[i], 1, 0, &view->lists);
         if (view->lists.kind == NODE_ANSWERED) {
             view->problem[0] = 0; /* of an earlier seed */
             view->seed = strdup(seeds[i]);
@@ -57,7 +57,7 @@ static void ask_members(struct cluster_view *view) {
         view->by_name[i] = i;
     }
     qsort_r(view->by_name, view->node_count, sizeof *view->by_name, compare_names, view->nodes);
-    ask_nodes(addresses, view->node_count, false, view->answers);
+    ask_nodes(addresses, view->node_count, view->node_count, view->answers);
     free(addresses);
 }
 
@@ -73,8 +73,9 @@ static void take_figures(struct cluster_view *view, uint32_t member) {
     node->answers = true;
     /* Once a map says who the members are, nodes learn of a change one after the other. */
     bool has_map = map_version(&view->lists) > 1 || map_version(&view->answers[member]) > 1;
+    const struct node_answer *answer = &view->answers[member];
     node->agrees = info_number(info, "partitions") == view->partition_count &&
-                   (has_map || view->answers[member].members->elements == view->node_count);
+                   (has_map || answer->is_brief || answer->members->elements == view->node_count);
     node->uptime_seconds = info_number(info, "uptime_in_seconds");
     node->clients = info_number(info, "connected_clients");
     node->keys = info_number(info, "keys_held");
@@ -117,47 +118,73 @@ static bool serves(const struct node_view *node) {
            node->state == STATE_DISK_FAILS;
 }
 
-/* While members change, a node may know others than the one that told the members. */
-const redisReply *cluster_view_told(const struct cluster_view *view, uint32_t from, uint32_t to) {
-    const redisReply *members = view->answers[from].members;
-    if (to < members->elements &&
-        strcmp(map_text(members->element[to], "name"), view->nodes[to].name) == 0)
-        return members->element[to];
-    for (size_t i = 0; i < members->elements; i++) {
-        if (strcmp(map_text(members->element[i], "name"), view->nodes[to].name) == 0)
-            return members->element[i];
+/* `node_count` when there is none. */
+static uint32_t find_node(const struct cluster_view *view, const char *name) {
+    uint32_t low = 0, high = view->node_count;
+    while (low < high) {
+        uint32_t middle = (low + high) / 2;
+        int order = strverscmp(view->nodes[view->by_name[middle]].name, name);
+        if (order == 0)
+            return view->by_name[middle];
+        if (order < 0)
+            low = middle + 1;
+        else
+            high = middle;
     }
-    return NULL;
+    return view->node_count;
+}
+
+/* While members change, a node may know others than the one that told the members. */
+static void take_relations(struct cluster_view *view) {
+    view->relations = calloc((size_t)view->node_count * view->node_count, sizeof *view->relations);
+    CHECK(view->relations != NULL);
+    for (uint32_t from = 0; from < view->node_count; from++) {
+        const struct node_answer *answer = &view->answers[from];
+        if (answer->kind != NODE_ANSWERED)
+            continue;
+        for (uint32_t to = 0; to < view->node_count; to++)
+            cluster_view_told(view, from, to)->is_reached = answer->is_brief;
+        for (size_t i = 0; i < answer->members->elements; i++) {
+            const redisReply *row = answer->members->element[i];
+            uint32_t to = find_node(view, map_text(row, "name"));
+            if (to < view->node_count)
+                *cluster_view_told(view, from, to) =
+                    (struct relation){.is_reached = map_number(row, "reached") != 0,
+                                      .hints = map_number(row, "hints")};
+        }
+    }
 }
 
 static bool reaches(const struct cluster_view *view, uint32_t from, uint32_t to) {
-    const redisReply *told = cluster_view_told(view, from, to);
-    return told != NULL && map_number(told, "reached") != 0;
+    return cluster_view_told(view, from, to)->is_reached;
 }
 
-static uint32_t count_unreached(const struct cluster_view *view, uint32_t member) {
-    uint32_t unreached = 0;
-    for (uint32_t i = 0; i < view->node_count; i++)
-        unreached +=
-            serves(&view->nodes[i]) && !(reaches(view, member, i) && reaches(view, i, member));
-    return unreached;
+static bool are_apart(const struct cluster_view *view, uint32_t one, uint32_t other) {
+    return serves(&view->nodes[one]) && serves(&view->nodes[other]) &&
+           !(reaches(view, one, other) && reaches(view, other, one));
 }
 
 /* Leaves out the node that reaches the fewest others, again and again, until all that are left
  * reach one another. */
 static void leave_out_cut_off(struct cluster_view *view) {
+    uint32_t *unreached = calloc(view->node_count, sizeof *unreached);
+    CHECK(unreached != NULL);
+    for (uint32_t i = 0; i < view->node_count; i++) {
+        for (uint32_t j = 0; j < view->node_count; j++)
+            unreached[i] += are_apart(view, i, j);
+    }
     for (;;) {
-        uint32_t worst = 0, most = 0;
-        for (uint32_t i = 0; i < view->node_count; i++) {
-            uint32_t unreached = serves(&view->nodes[i]) ? count_unreached(view, i) : 0;
-            if (unreached > most)
-                worst = i;
-            most = unreached > most ? unreached : most;
-        }
-        if (most == 0)
-            return;
+        uint32_t worst = 0;
+        for (uint32_t i = 1; i < view->node_count; i++)
+            worst = unreached[i] > unreached[worst] ? i : worst;
+        if (unreached[worst] == 0)
+            break;
+        for (uint32_t i = 0; i < view->node_count; i++)
+            unreached[i] -= are_apart(view, i, worst);
+        unreached[worst] = 0;
         view->nodes[worst].state = STATE_CUT_OFF;
     }
+    free(unreached);
 }
 
 static bool is_reached_by_others(const struct cluster_view *view, uint32_t member) {
@@ -369,6 +396,7 @@ static bool take_nodes(struct cluster_view *view, const char *const *seeds, uint
     if (!take_lists(view, seeds, seed_count))
         return false;
     ask_members(view);
+    take_relations(view);
     judge_nodes(view);
     return true;
 }
@@ -434,6 +462,7 @@ void cluster_view_free(struct cluster_view *view) {
     free(view->nodes);
     free(view->by_name);
     free(view->answers);
+    free(view->relations);
     *view = (struct cluster_view){0};
 }
 

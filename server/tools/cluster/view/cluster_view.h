@@ -64,6 +64,12 @@ struct keyspace_view {
     uint32_t allowed[LOSSES]; /* `failures` when all nodes are up and have all their copies */
 };
 
+/* What one node says of another. */
+struct relation {
+    bool is_reached;
+    uint64_t hints; /* that it keeps for it */
+};
+
 struct cluster_view {
     enum cluster_state state;
     char problem[512];                /* of an unreachable cluster */
@@ -80,13 +86,17 @@ struct cluster_view {
     struct buffer settings;       /* lines of differing_settings.h */
     struct copies copies;
     struct node_answer lists, *answers;
+    struct relation *relations; /* cluster_view_told() */
 };
 
 void cluster_view_take(struct cluster_view *view, const char *const *seeds, uint32_t seed_count);
 void cluster_view_free(struct cluster_view *view);
 
-/* What node `from`, which has answered, says of node `to`; null when it does not know it. */
-const redisReply *cluster_view_told(const struct cluster_view *view, uint32_t from, uint32_t to);
+/* What node `from` says of node `to`; zero when it has not answered, or does not know it. */
+static inline struct relation *cluster_view_told(const struct cluster_view *view, uint32_t from,
+                                                 uint32_t to) {
+    return &view->relations[(size_t)from * view->node_count + to];
+}
 /* Without harm that the settings would let it survive: healthy or degraded. */
 bool cluster_may_lose_a_node(const struct cluster_view *view);
 /* It is up, has all its copies, and nothing is to be repaired. */

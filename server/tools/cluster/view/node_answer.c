@@ -2,6 +2,7 @@
 
 #include "engine/base/check.h"
 #include "engine/data/slot.h"
+#include "server/daemon/system/descriptors.h"
 #include "server/tools/cluster/view/differing_settings.h"
 
 #include <poll.h>
@@ -32,15 +33,26 @@ static bool ask_pages(struct client *client, struct node_answer *answer, const c
     return true;
 }
 
-static bool ask_all(struct client *client, struct node_answer *answer, bool lists) {
+/* All that each member says of each would grow with the square. Earlier releases say no less. */
+static void ask_members(struct client *client, struct node_answer *answer, uint32_t members) {
+    if (members > 0 && info_number(answer->info, "members") == members)
+        answer->members = client_ask(client, "CLUSTER MEMBERS AMISS");
+    answer->is_brief = answer->members != NULL;
+    if (answer->is_brief || client->connection == NULL)
+        return;
+    client->problem.is_said_by_node = false;
+    answer->members = client_ask(client, "CLUSTER MEMBERS");
+}
+
+static bool ask_all(struct client *client, struct node_answer *answer, uint32_t members) {
     answer->info = client_ask(client, "INFO");
     if (answer->info == NULL)
         return false;
-    answer->members = client_ask(client, "CLUSTER MEMBERS");
+    ask_members(client, answer, members);
     answer->keyspaces = client_ask(client, "CLUSTER KEYSPACES");
     if (answer->members == NULL || answer->keyspaces == NULL)
         return false;
-    if (lists)
+    if (members == 0)
         return ask_pages(client, answer, "PREFERENCES", &answer->preferences);
     char first[2] = "";
     if (info_text(answer->info, "differing_settings", first, sizeof first) && first[0] != 0)
@@ -56,10 +68,10 @@ static bool ask_all(struct client *client, struct node_answer *answer, bool list
     return answer->info != NULL;
 }
 
-static struct node_answer ask_node(const struct client_options *options, bool lists) {
+static struct node_answer ask_node(const struct client_options *options, uint32_t members) {
     struct node_answer answer = {.kind = NODE_SILENT};
     struct client client = {0};
-    if (client_open(&client, options) && ask_all(&client, &answer, lists))
+    if (client_open(&client, options) && ask_all(&client, &answer, members))
         answer.kind = NODE_ANSWERED;
     else if (client.problem.is_said_by_node)
         answer.kind = NODE_REFUSED;
@@ -90,7 +102,7 @@ void node_answer_free(struct node_answer *answer) {
 struct question {
     struct round *round;
     struct client_options options;
-    bool lists;
+    uint32_t members;
     bool is_answered;
     struct node_answer answer;
 };
@@ -129,7 +141,7 @@ static void leave(struct round *round) {
 
 static void *answer_question(void *argument) {
     struct question *question = argument;
-    struct node_answer answer = ask_node(&question->options, question->lists);
+    struct node_answer answer = ask_node(&question->options, question->members);
     struct round *round = question->round;
     pthread_mutex_lock(&round->lock);
     question->answer = answer;
@@ -156,7 +168,7 @@ static void start_thread(struct question *question) {
     pthread_mutex_unlock(&round->lock);
 }
 
-static struct round *begin_round(const char *const *addresses, uint32_t count, bool lists) {
+static struct round *begin_round(const char *const *addresses, uint32_t count, uint32_t members) {
     struct round *round = calloc(1, sizeof *round + count * sizeof round->questions[0]);
     CHECK(round != NULL);
     pthread_condattr_t attributes;
@@ -170,7 +182,7 @@ static struct round *begin_round(const char *const *addresses, uint32_t count, b
     for (uint32_t i = 0; i < count; i++) {
         round->questions[i] = (struct question){
             .round = round,
-            .lists = lists,
+            .members = members,
             .options = {.address = copy_text(addresses[i]), .answer_seconds = ANSWER_SECONDS},
         };
         start_thread(&round->questions[i]);
@@ -178,12 +190,13 @@ static struct round *begin_round(const char *const *addresses, uint32_t count, b
     return round;
 }
 
-void ask_nodes(const char *const *addresses, uint32_t count, bool lists,
+void ask_nodes(const char *const *addresses, uint32_t count, uint32_t members,
                struct node_answer *answers) {
     struct timespec until;
+    (void)descriptors_raise();
     clock_gettime(CLOCK_MONOTONIC, &until);
     until.tv_sec += ANSWER_SECONDS;
-    struct round *round = begin_round(addresses, count, lists);
+    struct round *round = begin_round(addresses, count, members);
     pthread_mutex_lock(&round->lock);
     while (round->unanswered > 0 && pthread_cond_timedwait(&round->news, &round->lock, &until) == 0)
         continue;

@@ -1,13 +1,13 @@
 /* node_answer: what one node says of itself and of the others, and many nodes asked at once.
  *
- *     ask_nodes(addresses, 3, false, answers) --> a thread for each node
+ *     ask_nodes(addresses, 3, 3, answers) --> a thread for each node
  *              '-- after ANSWER_SECONDS: goes on without those that have not answered
  *
  * A node that stands still, or a name server that does not answer, holds up no one: their threads
  * are left to end by themselves.
  *
  *     struct node_answer answers[2];
- *     ask_nodes((const char *const[]){"10.0.0.1:7000", "10.0.0.2:7000"}, 2, false, answers);
+ *     ask_nodes((const char *const[]){"10.0.0.1:7000", "10.0.0.2:7000"}, 2, 2, answers);
  *     if (answers[0].kind == NODE_ANSWERED) ... info_number(answers[0].info, "hints_pending")
  *     node_answer_free(&answers[0]);
  */
@@ -36,14 +36,15 @@ struct node_answer {
     enum answer_kind kind;
     struct client_problem problem; /* when it has not answered */
     redisReply *info, *members, *keyspaces;
+    bool is_brief;                /* `members` lacks those that it reaches and has no hints for */
     redisReply *settings;         /* for differing_settings.h; null when none differs */
     struct pages copies[SAMPLES]; /* a moment apart: what has changed is being written */
     struct pages preferences;
 };
 
-/* With `lists`, nodes are asked for preference lists, else for their own copies. The answers are to
- * be freed one by one. */
-void ask_nodes(const char *const *addresses, uint32_t count, bool lists,
+/* Nodes are asked for their own copies, and those that have so many `members` answer briefly. With
+ * 0, they are asked for all members and preference lists. The answers are to be freed one by one. */
+void ask_nodes(const char *const *addresses, uint32_t count, uint32_t members,
                struct node_answer *answers);
 void node_answer_free(struct node_answer *answer);
 
