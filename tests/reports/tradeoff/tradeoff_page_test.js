@@ -5,7 +5,7 @@ const assert = require("node:assert/strict");
 const {spawnSync} = require("node:child_process");
 const fs = require("node:fs");
 const path = require("node:path");
-const {tryClaims} = require("../support/browser.js");
+const {tryClaims} = require("../../support/browser.js");
 
 const [program, directory] = process.argv.slice(2);
 
