@@ -107,7 +107,7 @@ void manual_disk_crash_by(struct manual_disk *disk, struct crash_plan plan) {
 }
 
 static const struct crash_plan ALL_KEPT = {
-    .sectors = {KEEP_ALL}, .names = {KEEP_ALL}, .lengths = true};
+    .sectors = {.pattern = KEEP_ALL}, .names = {.pattern = KEEP_ALL}, .lengths = true};
 
 void manual_disk_crash(struct manual_disk *disk, enum crash_outcome outcome) {
     if (outcome == CRASH_KILLS) {

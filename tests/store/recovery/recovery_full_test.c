@@ -188,7 +188,8 @@ static bool live_with_failure(void) {
 /* What was removed is gone, and what was not synced is lost. */
 static void lose_power(void) {
     store_host_kill(&host);
-    manual_disk_crash_by(&disk, (struct crash_plan){.names = {KEEP_ALL}, .lengths = true});
+    manual_disk_crash_by(&disk,
+                         (struct crash_plan){.names = {.pattern = KEEP_ALL}, .lengths = true});
 }
 
 /* True when the start had that many steps before it was over. */
