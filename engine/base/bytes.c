@@ -80,24 +80,25 @@ uint64_t reader_u64(struct reader *reader) {
     return value;
 }
 
+/* A number that is cut short leaves nothing to read: so the log tells it from a damaged one. */
 uint64_t reader_varint_long(struct reader *reader) {
     size_t most = reader->left < VARINT_BYTES_MAX ? reader->left : VARINT_BYTES_MAX;
-    uint64_t value = 0;
-    for (size_t at = 0; !reader->failed && at < most; at++) {
-        uint64_t byte = reader->data[at];
-        value |= (byte & 0x7f) << 7 * at;
-        if (byte >= 0x80)
-            continue;
-        bool overflows = at == VARINT_BYTES_MAX - 1 && byte > 1;
-        bool needless = at > 0 && byte == 0;
-        if (overflows || needless)
-            break;
-        reader->data += at + 1;
-        reader->left -= at + 1;
-        return value;
+    if (reader->failed || most == 0) {
+        reader->failed = true;
+        return 0;
     }
-    reader->failed = true;
-    return 0;
+    uint64_t value = 0, byte;
+    size_t size = 0;
+    do {
+        byte = reader->data[size];
+        value |= (byte & 0x7f) << 7 * size++;
+    } while (byte >= 0x80 && size < most);
+    reader->data += size;
+    reader->left -= size;
+    bool overflows = size == VARINT_BYTES_MAX && byte > 1;
+    bool needless = size > 1 && byte == 0;
+    reader->failed = byte >= 0x80 || overflows || needless;
+    return reader->failed ? 0 : value;
 }
 
 struct bytes reader_bytes(struct reader *reader) {
