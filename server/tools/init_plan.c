@@ -291,9 +291,11 @@ static void append_partitions(const struct init_plan *plan, struct buffer *to) {
     while (partitions < FOR_EACH_NODE * nodes && partitions < SLOT_COUNT)
         partitions *= 2;
     uint32_t enough = partitions / FOR_EACH_NODE;
-    append_format(to,
-                  "\n# Fixed for life. Enough for even shares on up to %u nodes.\npartitions: %u\n",
-                  enough < RING_MEMBERS_MAX ? enough : RING_MEMBERS_MAX, partitions);
+    /* The default stays a comment, so that a script may still append a line of its own. */
+    append_format(
+        to, "\n# Fixed for life. Enough for even shares on up to %u nodes.\n%spartitions: %u\n",
+        enough < RING_MEMBERS_MAX ? enough : RING_MEMBERS_MAX,
+        partitions == PARTITIONS_MIN ? "# " : "", partitions);
 }
 
 void init_plan_append_file(const struct init_plan *plan, uint32_t index, struct buffer *to) {

@@ -73,7 +73,9 @@ class Joining(MachinesTest):
         self.shell("dunlin init 10.0.0.4 --join n1.yaml")
         self.install("n4")
         self.assertIn("Waiting for `dunlin cluster commit`", self.service("n4").status)
-        self.assertNotIn("warning", self.shell("dunlin cluster commit --wait $A"))
+        said = self.shell("dunlin cluster commit --wait $A")
+        self.assertEqual(re.findall(r"warning[^,]*", said),
+                         ["warning: 16 partitions are too few for 4 nodes: a node holds about 12"])
         self.shell("systemctl stop dunlin@n1")
         self.shell("systemctl restart dunlin@n4")
         self.assertEqual(self.service("n4").status, "Serving")

@@ -25,13 +25,13 @@ class ManyNodes(ClusterTest):
         if code != 0:
             return said
         with open(f"{out}/n1.yaml") as file:
-            return int(re.search(r"^partitions: (\d+)$", file.read(), re.M).group(1))
+            return re.search(r"^(# )?partitions: \d+$", file.read(), re.M).group(0)
 
     def test_init_chooses_partitions_for_the_size_that_the_cluster_may_reach(self):
-        self.assertEqual(self.partitions_for(3), 1024)
-        self.assertEqual(self.partitions_for(40), 2048)
-        self.assertEqual(self.partitions_for(3, "--grow-to", "300"), 4096)
-        self.assertEqual(self.partitions_for(3, "--grow-to", "1024"), 16384)
+        self.assertEqual(self.partitions_for(3), "# partitions: 1024")
+        self.assertEqual(self.partitions_for(40), "partitions: 2048")
+        self.assertEqual(self.partitions_for(3, "--grow-to", "300"), "partitions: 4096")
+        self.assertEqual(self.partitions_for(3, "--grow-to", "1024"), "partitions: 16384")
         self.assertIn("less than the number", self.partitions_for(3, "--grow-to", "2", code=2))
         self.assertIn("never change", self.partitions_for(
             1, "--grow-to", "9", "--join", f"{self.directory}/3/n1.yaml", code=2))

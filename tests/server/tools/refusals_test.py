@@ -21,7 +21,7 @@ def error_of(port, *commands):
     try:
         return f"no error: {ask_all(port, commands)}"
     except ReplyError as error:
-        return error.args[0].decode()
+        return str(error)
 
 
 class Nodes(ClusterTest):

@@ -43,7 +43,7 @@ struct node_answer {
 };
 
 /* Nodes are asked for their own copies, and those that have so many `members` answer briefly. With
- * 0, they are asked for all members and preference lists. The answers are to be freed one by one. */
+ * 0, they are asked for all members and preference lists. Free the answers one by one. */
 void ask_nodes(const char *const *addresses, uint32_t count, uint32_t members,
                struct node_answer *answers);
 void node_answer_free(struct node_answer *answer);
