@@ -24,7 +24,9 @@ bool horizon_has_passed(const struct node *node, const struct object *object) {
         if (!object_is_forgettable(sibling, reached) && !expiry_has_passed(node, sibling))
             return false;
     }
-    return true;
+    /* Its entry in the index is rounded up, and a later cutoff may be long in coming. */
+    uint64_t due = expiry_due(object);
+    return due == 0 || due < node->replica->expiry.passed.wall.milliseconds;
 }
 
 bool horizon_is_closed(const struct node *node, struct timestamp at) {
