@@ -57,10 +57,11 @@ struct node_host {
     struct buffer surveyed, surveyed_damage;
     uint64_t surveyed_stamp;
     uint64_t steps;
-    struct work_done work; /* of its store, in this life */
+    struct work_done work;           /* of its store, in this life */
     struct disk_accidents accidents; /* at the last look */
     uint64_t last_damage;            /* that its store has reported */
     bool has_served;                 /* since its disk was read */
+    bool may_recover_less;           /* than was read: its log or manifest was damaged since */
     struct lost_key lost;
     bool moves; /* partitions, by the last map that it took; then since when: */
     struct instant moves_since;
@@ -133,10 +134,10 @@ struct run {
     uint64_t expired_by; /* deadlines up to this wall time are waited for; 0: not yet */
     uint64_t happenings; /* so far: what run_on() counts */
     bool has_stopped_node, has_moved; /* gracefully; partitions */
-    bool map_is_changing; /* at the last look: `owners` may be out of date */
-    bool counts_wrongly; /* the owners agree, but see run_counts_keys() */
-    char why_not[512];   /* the last reason for not having converged */
-    struct violation obstacle; /* the same as data */
+    bool map_is_changing;             /* at the last look: `owners` may be out of date */
+    bool counts_wrongly;              /* the owners agree, but see run_counts_keys() */
+    char why_not[512];                /* the last reason for not having converged */
+    struct violation obstacle;        /* the same as data */
     /* Where trees differ, that is the reason: whose, and over which partition. */
     uint32_t unlike_nodes[2], unlike_partition;
     void *watch_context;

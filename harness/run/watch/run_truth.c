@@ -12,8 +12,8 @@
 
 /* --- disks ------------------------------------------------------------------------------------ */
 
-/* True when the disk has damaged a log or the manifest since the last look. */
-static bool note_accidents(struct run *run, uint32_t host) {
+/* What the disk has damaged since the last look. */
+static void note_accidents(struct run *run, uint32_t host) {
     struct disk_accidents *seen = &run->nodes[host].accidents;
     struct disk_accidents all = world_disk_accidents(run->world, host);
     bool is_elsewhere = all.elsewhere != seen->elsewhere;
@@ -21,8 +21,8 @@ static bool note_accidents(struct run *run, uint32_t host) {
         truth_note_accident(run->history, host, !is_elsewhere, world_now(run->world).nanoseconds);
     if (all.met != seen->met && truth_disk_is_harmed(run->history, host))
         uptime_note_damage(run->history->truth.uptime, host, world_now(run->world));
+    run->nodes[host].may_recover_less |= is_elsewhere && !run->nodes[host].has_served;
     *seen = all;
-    return is_elsewhere;
 }
 
 static void note_found(void *context, struct instant at, uint32_t host, struct bytes name,
@@ -40,8 +40,9 @@ static void note_unreadable(void *context, struct instant at, uint32_t host, str
 /* A node refuses the disk of another, so its own is read when that is back. */
 void run_read_disk(struct run *run, uint32_t host) {
     struct claims *claims = run_following_claims(run);
-    (void)note_accidents(run, host);
+    note_accidents(run, host);
     run->nodes[host].last_damage = 0;
+    run->nodes[host].may_recover_less = false;
     if (claims == NULL || !injector_has_own_disk(run->injector, host))
         return;
     claims_begin_reading(claims, host);
@@ -56,7 +57,7 @@ void run_read_disk(struct run *run, uint32_t host) {
 void run_read_struck_disks(struct run *run) {
     for (uint32_t host = 0; host < run->scenario->cluster.node_count; host++) {
         const struct disk_fate *fate = truth_fate_of(run->history, host);
-        (void)note_accidents(run, host);
+        note_accidents(run, host);
         if (run->nodes[host].node == NULL && (fate->has_lost_power || fate->is_replaced))
             run_read_disk(run, host);
     }
@@ -68,7 +69,9 @@ static void note_damage(struct run *run, uint32_t host) {
     struct node_host *node = &run->nodes[host];
     struct claims *claims = run_following_claims(run);
     struct store_damage damage;
-    bool may_be_silent = note_accidents(run, host) && !node->has_served;
+    note_accidents(run, host);
+    bool may_be_silent = node->may_recover_less;
+    node->may_recover_less = false;
     node->has_served |= node_phase(node->node) == NODE_SERVING;
     if (claims == NULL || !truth_disk_is_harmed(run->history, host))
         return;
