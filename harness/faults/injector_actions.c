@@ -198,6 +198,7 @@ static void lose_machine(struct injector *injector, const struct action *action,
     crash(injector, node, CRASH_POWER);
     wipe_disk(injector, action, node);
     roll_lose(injector->roll, node);
+    node_set_add(&injector->history->truth.destroyed, node);
     administrator_ask(injector->administrators[injector->orders++ % ADMINISTRATORS], MAP_GIVE_UP,
                       node);
 }

@@ -160,13 +160,16 @@ void ledger_review(struct ledger *ledger, uint32_t number, uint64_t now) {
 }
 
 /* A replica that has gone on without a lost write cannot tell it from a deleted one. So the write
- * is safe again only when every replica holds it. */
+ * is safe again only when every replica holds it. Nobody asks replicas that are being given up,
+ * whatever disks they have by now. */
 static bool is_back(const struct ledger *ledger, const struct change *change) {
     const struct version *version = change->version;
     if (!version->is_excused || version->deletes || change->steps != NULL)
         return false;
     struct replicas replicas = truth_replicas(ledger->history, version->key);
     struct node_set all = node_set_union(replicas.was, replicas.will);
+    if (node_set_includes(ledger->history->truth.destroyed, all))
+        return false;
     for (uint32_t node = 0; node_set_next(all, &node); node++) {
         const struct copy *copy = ledger_copy(ledger, version->key, node, AS_DATA);
         if (copy_sibling(copy, version) == NULL || copy->is_doubtful)

@@ -43,6 +43,7 @@ struct truth {
     struct truth_maps *maps;
     /* Members are trusted, so what any node stores or says may rest on lies from then on. */
     bool has_met_liar;
+    struct node_set destroyed; /* machines that the operator was asked to give up */
     /* The nodes are real processes, into which nobody looks. Then also: since when no fallback can
      * have been needed (UINT64_MAX: one may be now), and when the network last reset a connection
      * of a client with each node. */
