@@ -86,12 +86,47 @@ static uint32_t count_hosts(const struct injector *injector) {
     return injector->scenario->cluster.node_count + scenario_client_count(injector->scenario);
 }
 
+static bool are_severed(struct injector *injector, uint32_t node, uint32_t other) {
+    return world_link(injector->world, node, other)->blocked &&
+           world_link(injector->world, other, node)->blocked;
+}
+
+/* The nodes that links connect with this one, in any direction and over any number of others. */
+static struct node_set side_of(struct injector *injector, uint32_t first) {
+    struct node_set side = node_set_of(first), waiting = side;
+    while (!node_set_is_empty(waiting)) {
+        uint32_t node = node_set_lowest(waiting);
+        node_set_remove(&waiting, node);
+        for (uint32_t other = 0; other < injector->scenario->cluster.node_count; other++) {
+            if (node_set_has(side, other) || are_severed(injector, node, other))
+                continue;
+            node_set_add(&side, other);
+            node_set_add(&waiting, other);
+        }
+    }
+    return side;
+}
+
+static void grade_bypasses(struct injector *injector) {
+    uint32_t count = injector->scenario->cluster.node_count;
+    for (struct node_set left = node_set_first(count); !node_set_is_empty(left);) {
+        struct node_set side = side_of(injector, node_set_lowest(left));
+        left = node_set_minus(left, side);
+        for (uint32_t node = 0; node_set_next(side, &node); node++) {
+            for (uint32_t other = node + 1; other < count; other++)
+                uptime_set_bypass(injector->history->truth.uptime, node, other,
+                                  node_set_has(side, other), world_now(injector->world));
+        }
+    }
+}
+
 void injector_grade_links(struct injector *injector) {
     injector->was_moving = injector->mover != NULL && mover_is_busy(injector->mover);
     for (uint32_t node = 0; node < injector->scenario->cluster.node_count; node++) {
         for (uint32_t host = node + 1; host < count_hosts(injector); host++)
             grade_link(injector, host, node);
     }
+    grade_bypasses(injector);
 }
 
 /* --- actions ---------------------------------------------------------------------------------- */

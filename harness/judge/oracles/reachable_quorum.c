@@ -106,6 +106,17 @@ static bool is_a_day_behind(const struct need *need, uint32_t node) {
            duration_of_seconds(DAY_SECONDS).nanoseconds;
 }
 
+/* Until it has the map that a member has named, it cannot tell who the replicas are. */
+static bool awaits_map(const struct need *need, uint32_t node) {
+    const struct uptime *uptime = need->uptime;
+    const struct node_uptime *record = &uptime->nodes[node];
+    struct key_replicas own;
+    return record->named_map > 1 &&
+           (record->replanned_at >= need->begun ||
+            (uptime->find_replicas(uptime->context, node, need->key, &own) &&
+             own.map < record->named_map));
+}
+
 /* It takes writes once it has met all replicas, at the latest; and it knows a balanced placement
  * once it has met all founders. */
 static bool is_informed(const struct need *need, uint32_t node, bool writes) {
@@ -118,6 +129,8 @@ static bool is_informed(const struct need *need, uint32_t node, bool writes) {
     if (need->uptime->nodes[node].informed_since < need->begun)
         return true;
     struct node_set others = need->owners;
+    if (writes && awaits_map(need, node))
+        node_set_add(&others, need->uptime->nodes[node].named_by);
     if (is_balanced)
         others = node_set_union(others, node_set_first(cluster->founder_count));
     return uptime_has_settled(need->history, uptime_well_since(need->uptime, node, others),

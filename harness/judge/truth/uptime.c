@@ -11,6 +11,7 @@ enum { START_SECONDS = 2 };
 
 static void forget_process(struct node_uptime *node) {
     node->ready_since = node->informed_since = node->whole_since = UINT64_MAX;
+    node->named_map = 0;
 }
 
 struct uptime *uptime_create(const struct scenario *scenario) {
@@ -81,6 +82,21 @@ void uptime_set_link(struct uptime *uptime, uint32_t host, uint32_t node, enum c
     (void)change(&uptime_link(uptime, host, node)->spell, condition, now);
     if (host < uptime->node_count)
         (void)change(&uptime_link(uptime, node, host)->spell, condition, now);
+}
+
+void uptime_set_bypass(struct uptime *uptime, uint32_t node, uint32_t other, bool is_bypassed,
+                       struct instant now) {
+    uint64_t *until = &uptime_link(uptime, node, other)->bypassed_until;
+    if (is_bypassed || *until == UINT64_MAX)
+        *until = is_bypassed ? UINT64_MAX : now.nanoseconds;
+    uptime_link(uptime, other, node)->bypassed_until = *until;
+}
+
+void uptime_note_named_map(struct uptime *uptime, uint32_t node, uint32_t peer, uint64_t version) {
+    if (version <= uptime->nodes[node].named_map)
+        return;
+    uptime->nodes[node].named_map = version;
+    uptime->nodes[node].named_by = peer;
 }
 
 void uptime_disturb_node(struct uptime *uptime, uint32_t node, uint64_t until) {
@@ -190,6 +206,16 @@ static uint64_t found_dead_by(const struct history *history, uint64_t cut_at) {
     return cut_at == 0 || time < in_settling ? cut_at : cut_at + time - in_settling;
 }
 
+/* While heartbeats arrive, the failure detector sees nothing: only the link's own use shows. */
+static bool is_found_blocked(const struct history *history, const struct link_uptime *link,
+                             uint64_t begun) {
+    struct spell spell = link->spell;
+    uint64_t used_by = found_dead_by(history, spell.since);
+    spell.since =
+        larger_of(spell.since, link->bypassed_until < used_by ? link->bypassed_until : used_by);
+    return has_been_absent(history, spell, begun);
+}
+
 enum contact uptime_contact(const struct history *history, uint32_t node, uint32_t other,
                             uint64_t begun) {
     const struct uptime *uptime = history->truth.uptime;
@@ -208,7 +234,7 @@ enum contact uptime_contact(const struct history *history, uint32_t node, uint32
     if (are_ready && (answers || must_answer))
         return CONTACT_LINKED;
     return link->closed_at < begun || uptime_drains_calmly(uptime, other) ||
-                   has_been_absent(history, link->spell, begun) ||
+                   is_found_blocked(history, link, begun) ||
                    has_been_absent(history, uptime->nodes[other].spell, begun)
                ? CONTACT_APART
                : CONTACT_UNSURE;

@@ -49,6 +49,9 @@ struct node_uptime {
      * then, it has had its floor and all its partitions for long enough to remember that. */
     uint64_t doubted_at;
     bool has_settled;
+    /* The newest map that came with a write floor to its process, and the first to name it. */
+    uint64_t named_map;
+    uint32_t named_by;
     /* What its process says. */
     uint64_t ready_since;    /* it takes clients */
     uint64_t informed_since; /* it knows its write floor, and how the founders place keys */
@@ -59,6 +62,8 @@ struct node_uptime {
 /* From a host to a node. The spell is the same in both directions. */
 struct link_uptime {
     struct spell spell;
+    /* While it is blocked: until when heartbeats had another way between the two. */
+    uint64_t bypassed_until;
     uint64_t cut_at; /* when a fault last may have killed its connections silently; 0: never */
     /* On a connection that is still open: the first answer in this spell, and the last. On a link
      * that ails, the first since a silence that was long enough for a suspicion. */
@@ -103,11 +108,16 @@ void uptime_set_node(struct history *history, uint32_t node, enum condition cond
                      struct instant now);
 void uptime_set_link(struct uptime *uptime, uint32_t host, uint32_t node, enum condition condition,
                      struct instant now);
+/* A blocked link is bypassed while it is open one way, or other nodes connect its ends. */
+void uptime_set_bypass(struct uptime *uptime, uint32_t node, uint32_t other, bool is_bypassed,
+                       struct instant now);
 /* Something has happened to it, whose effects last until then. */
 void uptime_disturb_node(struct uptime *uptime, uint32_t node, uint64_t until);
 void uptime_disturb_link(struct uptime *uptime, uint32_t host, uint32_t node, uint64_t until);
 /* Its disk has answered a read with an error, or with spoilt bytes. */
 void uptime_note_damage(struct uptime *uptime, uint32_t node, struct instant now);
+/* The peer's write floor has reached the node, with the version of the peer's map. */
+void uptime_note_named_map(struct uptime *uptime, uint32_t node, uint32_t peer, uint64_t version);
 /* On the connection that `node` has dialled. */
 void uptime_note_answer(struct uptime *uptime, uint32_t node, uint32_t peer, struct instant now);
 void uptime_note_outdated(struct uptime *uptime, uint32_t node, uint32_t peer, struct instant now);

@@ -93,6 +93,41 @@ static void a_silent_replica_excuses_only_what_may_be_forwarded_to_it(void **sta
     recorded_end(&recorded);
 }
 
+static void a_blocked_link_that_heartbeats_bypass_is_found_when_gossip_has_used_it(void **state) {
+    (void)state;
+    struct recorded recorded;
+    begin(&recorded, "name: slow\nclients: [{}]\n"
+                     "cluster: {nodes: 5, gossip_interval: 1s, suspect_after: 2s}\n");
+    struct uptime *uptime = recorded.history->truth.uptime;
+    uint64_t early = second(20).nanoseconds, late = second(30).nanoseconds;
+    uptime_note_answer(uptime, N4, N1, second(1));
+    uptime_set_link(uptime, N4, N1, CONDITION_ABSENT, second(10));
+    assert_int_equal(uptime_contact(recorded.history, N4, N1, early), CONTACT_APART);
+    uptime_set_bypass(uptime, N1, N4, true, second(10));
+    assert_int_equal(uptime_contact(recorded.history, N4, N1, early), CONTACT_UNSURE);
+    assert_int_equal(uptime_contact(recorded.history, N4, N1, late), CONTACT_APART);
+    uptime_set_bypass(uptime, N1, N4, false, second(11));
+    assert_int_equal(uptime_contact(recorded.history, N4, N1, early), CONTACT_APART);
+    recorded_end(&recorded);
+}
+
+static void a_new_node_that_lacks_a_named_map_is_excused_while_it_fetches_it(void **state) {
+    (void)state;
+    struct recorded recorded;
+    begin(&recorded, FIVE);
+    struct uptime *uptime = recorded.history->truth.uptime;
+    struct ended_request write = {.node = N1, .writes = true};
+    uptime->nodes[N1].has_settled = false;
+    uptime->nodes[N1].informed_since = UINT64_MAX;
+    uptime_set_link(uptime, N1, N5, CONDITION_ABSENT, second(1));
+    uptime_set_link(uptime, N1, N5, CONDITION_WELL, second(19));
+    assert_true(is_blamed(&recorded, write, 20, 1000));
+    uptime_note_named_map(uptime, N1, N5, 9);
+    assert_false(is_blamed(&recorded, write, 20, 1000));
+    assert_true(is_blamed(&recorded, write, 30, 1000));
+    recorded_end(&recorded);
+}
+
 static void an_empty_replica_is_excused_until_it_has_had_the_others_in_reach(void **state) {
     (void)state;
     struct recorded recorded;
@@ -384,6 +419,8 @@ int main(void) {
         cmocka_unit_test(a_fault_of_a_node_without_a_part_in_the_request_excuses_nothing),
         cmocka_unit_test(a_replica_that_returns_counts_once_it_has_answered_or_had_time_to),
         cmocka_unit_test(a_silent_replica_excuses_only_what_may_be_forwarded_to_it),
+        cmocka_unit_test(a_blocked_link_that_heartbeats_bypass_is_found_when_gossip_has_used_it),
+        cmocka_unit_test(a_new_node_that_lacks_a_named_map_is_excused_while_it_fetches_it),
         cmocka_unit_test(an_empty_replica_is_excused_until_it_has_had_the_others_in_reach),
         cmocka_unit_test(a_node_that_has_never_met_all_founders_is_still_new_after_a_restart),
         cmocka_unit_test(a_removed_node_may_close_a_connection_but_not_answer_an_error),
