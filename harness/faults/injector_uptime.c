@@ -18,7 +18,7 @@ static const struct scenario_cluster *settings_of(const struct injector *injecto
  * nothing is promised while a member lies. */
 static bool is_misled(const struct injector *injector, uint32_t node) {
     bool is = false;
-    for (uint32_t other = 0; other < injector->scenario->cluster.node_count; other++) {
+    for (uint32_t other = 0; !is && other < injector->scenario->cluster.node_count; other++) {
         const struct scenario_cluster *own = settings_of(injector, node);
         is |= injector->lies[other] || (own != settings_of(injector, other) &&
                                         !scenario_places_alike(own, settings_of(injector, other)));
@@ -34,7 +34,14 @@ bool injector_is_impaired(const struct injector *injector, uint32_t node) {
                             world_disk(injector->world, node), record->disk_bytes) != NULL;
 }
 
-static void grade_node(struct injector *injector, uint32_t node) {
+static bool may_any_be_misled(const struct injector *injector) {
+    bool may = false;
+    for (uint32_t node = 0; node < injector->scenario->cluster.node_count; node++)
+        may |= injector->lies[node] || injector->nodes[node].settings != NULL;
+    return may;
+}
+
+static void grade_node(struct injector *injector, uint32_t node, bool may_be_misled) {
     struct node_uptime *record = &injector->history->truth.uptime->nodes[node];
     struct instant now = world_now(injector->world);
     if (node_set_has(injector->history->nodes_removed, node) != (record->removed_at != UINT64_MAX))
@@ -45,8 +52,9 @@ static void grade_node(struct injector *injector, uint32_t node) {
     record->is_still = injector->paused[node];
     record->may_be_refused = injector->nodes[node].had_old_disk || injector->was_founded_again ||
                              record->removed_at != UINT64_MAX;
-    bool ails = injector_is_impaired(injector, node) || is_misled(injector, node) ||
-                injector->meant_down[node] || injector->nodes[node].was_told_to_stop;
+    bool ails = injector_is_impaired(injector, node) ||
+                (may_be_misled && is_misled(injector, node)) || injector->meant_down[node] ||
+                injector->nodes[node].was_told_to_stop;
     uptime_set_node(injector->history, node,
                     !world_host_is_up(injector->world, node) ? CONDITION_ABSENT
                     : ails                                   ? CONDITION_AILING
@@ -55,8 +63,9 @@ static void grade_node(struct injector *injector, uint32_t node) {
 }
 
 void injector_grade_nodes(struct injector *injector) {
+    bool may_be_misled = may_any_be_misled(injector);
     for (uint32_t node = 0; node < injector->scenario->cluster.node_count; node++)
-        grade_node(injector, node);
+        grade_node(injector, node, may_be_misled);
 }
 
 static enum condition condition_of(struct injector *injector, uint32_t from, uint32_t to) {

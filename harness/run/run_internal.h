@@ -85,6 +85,7 @@ struct version_watch {
 };
 
 struct agreement_watch {
+    uint32_t unready;                /* while the cluster forms: a founder that is not ready */
     uint64_t faults_ended, found_at; /* 0: they have not agreed since */
     LIST_OF(uint16_t) differing;     /* partitions, at every look so far; empty: no look yet */
     bool is_confirmed;               /* by the inspection at the end */
@@ -231,7 +232,7 @@ bool run_nodes_serve(struct run *run, bool is_over);
 bool run_nodes_rest(struct run *run);
 bool run_map_is_changing(struct run *run);
 /* After each step of a node. */
-void run_watch_forming(struct run *run);
+void run_watch_forming(struct run *run, uint32_t host);
 /* A fault begins or ends: the time to converge counts from here. */
 void run_note_fault(struct run *run);
 void run_watch_agreement(struct run *run);

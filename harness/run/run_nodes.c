@@ -169,7 +169,7 @@ static void node_host_step(void *instance, const struct event *event, struct eff
     if (node_map_version(node_host->node) != map)
         note_map(node_host->run, host, map);
     run_check_lost_keys(node_host->run, host);
-    run_watch_forming(node_host->run);
+    run_watch_forming(node_host->run, host);
     injector_note_phase(node_host->run->injector, host,
                         node_phase(node_host->node) == NODE_SERVING);
     if (++node_host->steps % STEPS_PER_CHECK == 0 ||

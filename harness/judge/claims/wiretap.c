@@ -116,27 +116,29 @@ static size_t take_frames(struct wiretap *tap, struct tapped_link *link, struct 
 /* --- links ------------------------------------------------------------------------------------ */
 
 static struct tapped_link *find_link(const struct wiretap *tap, struct link_id id) {
-    for (uint32_t i = 0; i < tap->links.count; i++) {
-        if (tap->links.items[i].id.value == id.value)
-            return &tap->links.items[i];
-    }
-    return NULL;
+    return id_map_get(&tap->links, id.value);
+}
+
+static void free_link(struct tapped_link *link) {
+    buffer_deinit(&link->input);
+    memory_release(link);
 }
 
 void wiretap_open(struct wiretap *tap, struct link_id link, uint32_t peer, bool is_dialled,
                   struct instant now) {
     CHECK(peer < SCENARIO_NODES_MAX);
-    if (find_link(tap, link) == NULL)
-        *LIST_ADD(&tap->links) = (struct tapped_link){
-            .id = link, .peer = peer, .is_dialled = is_dialled, .opened_at = now.nanoseconds};
+    if (find_link(tap, link) != NULL)
+        return;
+    struct tapped_link *opened = memory_allocate(sizeof *opened);
+    *opened = (struct tapped_link){
+        .id = link, .peer = peer, .is_dialled = is_dialled, .opened_at = now.nanoseconds};
+    id_map_put(&tap->links, link.value, opened);
 }
 
 void wiretap_close(struct wiretap *tap, struct link_id link) {
-    struct tapped_link *found = find_link(tap, link);
-    if (found == NULL)
-        return;
-    buffer_deinit(&found->input);
-    *found = tap->links.items[--tap->links.count];
+    struct tapped_link *found = id_map_remove(&tap->links, link.value);
+    if (found != NULL)
+        free_link(found);
 }
 
 bool wiretap_hear(struct wiretap *tap, struct link_id link, struct bytes bytes,
@@ -161,8 +163,9 @@ const struct tapped_link *wiretap_link(const struct wiretap *tap, struct link_id
 
 uint32_t wiretap_version_of(const struct wiretap *tap, uint32_t peer) {
     uint32_t newest = 0;
-    for (uint32_t i = 0; i < tap->links.count; i++) {
-        const struct tapped_link *link = &tap->links.items[i];
+    size_t position = 0;
+    uint64_t id;
+    for (const struct tapped_link *link; (link = id_map_next(&tap->links, &position, &id));) {
         if (link->peer == peer && link->version > newest)
             newest = link->version;
     }
@@ -170,9 +173,11 @@ uint32_t wiretap_version_of(const struct wiretap *tap, uint32_t peer) {
 }
 
 void wiretap_clear(struct wiretap *tap) {
-    for (uint32_t i = 0; i < tap->links.count; i++)
-        buffer_deinit(&tap->links.items[i].input);
-    LIST_DEINIT(&tap->links);
+    size_t position = 0;
+    uint64_t id;
+    for (struct tapped_link *link; (link = id_map_next(&tap->links, &position, &id));)
+        free_link(link);
+    id_map_deinit(&tap->links);
     LIST_DEINIT(&tap->greetings);
     empty_shelf(&tap->recent);
     empty_shelf(&tap->older);

@@ -361,8 +361,9 @@ static bool is_met_by_all(struct need *need, const struct ended_request *request
             uptime_contact(need->history, request->node, node, need->begun) == CONTACT_APART)
             continue;
         is_changing |= record->replanned_at >= need->begun;
-        if (!place_key(need, node) ||
-            (need->place.map == own.map && record->config->keyspaces == config->keyspaces))
+        bool has_settings = record->config->keyspaces == config->keyspaces;
+        if ((has_settings && record->map != 0 && record->map == own.map) ||
+            !place_key(need, node) || (has_settings && need->place.map == own.map))
             continue;
         is_changing |= need->place.map != own.map;
         if (!is_met(need, request))

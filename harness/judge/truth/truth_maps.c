@@ -3,12 +3,14 @@
 #include "harness/judge/truth/truth_notes.h"
 
 #include "engine/base/hash.h"
+#include "engine/base/id_map.h"
 #include "engine/base/memory.h"
 #include "engine/data/slot.h"
 #include "harness/judge/truth/uptime.h"
 
 struct truth_maps {
     uint64_t ids[SCENARIO_NODES_MAX];
+    struct id_map places;                    /* id -> its place in `ids` */
     struct cluster_map *newest;              /* null: the founders' placement holds */
     const struct scenario_cluster *settings; /* the last that a node was given */
     uint64_t changed_at;
@@ -18,23 +20,24 @@ struct truth_maps {
 struct truth_maps *truth_maps_create(const struct scenario_cluster *cluster) {
     struct truth_maps *maps = memory_allocate_zeroed(1, sizeof *maps);
     maps->settings = cluster;
-    for (uint32_t i = 0; i < cluster->node_count; i++)
+    for (uint32_t i = 0; i < cluster->node_count; i++) {
         maps->ids[i] = hash64(bytes_of_text(cluster->nodes[i].name));
+        id_map_put(&maps->places, maps->ids[i], &maps->ids[i]);
+    }
     return maps;
 }
 
 void truth_maps_destroy(struct truth_maps *maps) {
     cluster_map_destroy(maps->newest);
+    id_map_deinit(&maps->places);
     memory_release(maps->founding);
     memory_release(maps);
 }
 
 uint32_t truth_node_of(const struct history *history, uint64_t id) {
-    for (uint32_t i = 0; i < history->scenario->cluster.node_count; i++) {
-        if (history->truth.maps->ids[i] == id)
-            return i;
-    }
-    return SCENARIO_NODES_MAX;
+    const struct truth_maps *maps = history->truth.maps;
+    const uint64_t *place = id_map_get(&maps->places, id);
+    return place == NULL ? SCENARIO_NODES_MAX : (uint32_t)(place - maps->ids);
 }
 
 uint64_t truth_id_of(const struct history *history, uint32_t node) {

@@ -77,11 +77,17 @@ void uptime_set_node(struct history *history, uint32_t node, enum condition cond
         uptime_note_closed(uptime, node, peer, now);
 }
 
+static void note_link_change(struct uptime *uptime, uint64_t at) {
+    uptime->links_changed_at = larger_of(uptime->links_changed_at, at);
+}
+
 void uptime_set_link(struct uptime *uptime, uint32_t host, uint32_t node, enum condition condition,
                      struct instant now) {
     (void)change(&uptime_link(uptime, host, node)->spell, condition, now);
-    if (host < uptime->node_count)
-        (void)change(&uptime_link(uptime, node, host)->spell, condition, now);
+    if (host >= uptime->node_count)
+        return;
+    (void)change(&uptime_link(uptime, node, host)->spell, condition, now);
+    note_link_change(uptime, uptime_link(uptime, node, host)->spell.since);
 }
 
 void uptime_set_bypass(struct uptime *uptime, uint32_t node, uint32_t other, bool is_bypassed,
@@ -121,6 +127,7 @@ void uptime_disturb_link(struct uptime *uptime, uint32_t host, uint32_t node, ui
     if (host >= uptime->node_count)
         return;
     uptime_link(uptime, node, host)->spell = *spell;
+    note_link_change(uptime, spell->since);
     uptime_link(uptime, node, host)->cut_at = uptime_link(uptime, host, node)->cut_at = until;
 }
 
@@ -150,6 +157,7 @@ void uptime_note_outdated(struct uptime *uptime, uint32_t node, uint32_t peer, s
     struct link_uptime *link = uptime_link(uptime, node, peer);
     link->is_outdated = true;
     link->outdated_at = now.nanoseconds;
+    note_link_change(uptime, now.nanoseconds);
 }
 
 void uptime_note_closed(struct uptime *uptime, uint32_t node, uint32_t peer, struct instant now) {
@@ -183,13 +191,8 @@ bool uptime_drains_calmly(const struct uptime *uptime, uint32_t node) {
         const struct node_uptime *record = &uptime->nodes[one];
         if (record->replanned_at >= since || (one != node && record->spell.since >= since))
             return false;
-        for (uint32_t other = 0; other < uptime->node_count; other++) {
-            const struct link_uptime *link = uptime_link(uptime, one, other);
-            if (larger_of(link->spell.since, link->outdated_at) >= since)
-                return false;
-        }
     }
-    return since != 0;
+    return uptime->links_changed_at < since;
 }
 
 static bool has_been_absent(const struct history *history, struct spell spell, uint64_t begun) {

@@ -43,6 +43,7 @@ struct node_uptime {
      * happened to it since; otherwise 0. */
     uint64_t drains_since;
     uint64_t disk_bytes;
+    uint64_t map;          /* the version that it went by after its last step; 0: not known */
     uint64_t removed_at;   /* from the cluster; 0 if it was well until then */
     uint64_t replanned_at; /* when it last took another map or other settings; 0: never */
     /* When it last found a loss, or missed a map; and whether, since its disk was empty or since
@@ -91,6 +92,7 @@ struct key_replicas {
 struct uptime {
     uint32_t node_count;
     uint64_t last_step; /* of any node */
+    uint64_t links_changed_at; /* the latest spell or replacement of any link between nodes */
     void *context;
     /* False when the node does not serve. Null: nobody knows, so nothing is demanded. */
     bool (*find_replicas)(void *context, uint32_t node, uint32_t key, struct key_replicas *found);

@@ -1,8 +1,10 @@
 #include "harness/run/run_internal.h"
 
+#include "engine/base/hash.h"
 #include "engine/cluster/agreement.h"
 #include "engine/data/slot.h"
 #include "engine/node/core/members.h"
+#include "harness/judge/truth/truth_notes.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -10,10 +12,8 @@
 /* --- placement -------------------------------------------------------------------------------- */
 
 uint32_t run_node_of_member(const struct run *run, const struct node *node, uint32_t member) {
-    struct bytes name = node_member(node, member)->name;
-    uint32_t found = 0;
-    while (!bytes_equal(bytes_of_text(run->cluster->nodes[found].name), name))
-        found++;
+    uint32_t found = truth_node_of(run->history, hash64(node_member(node, member)->name));
+    CHECK(found < run->scenario->cluster.node_count);
     return found;
 }
 

@@ -19,13 +19,17 @@ static bool is_ready(const struct node *node) {
     return true;
 }
 
-void run_watch_forming(struct run *run) {
+/* A node gets ready only by a step of its own, so one that is not stands for all. */
+void run_watch_forming(struct run *run, uint32_t host) {
     struct request_log *requests = run->history->requests;
     uint64_t now = world_now(run->world).nanoseconds;
-    if (requests->formed_at != UINT64_MAX || now > FORMING_NANOSECONDS_MAX)
+    if (requests->formed_at != UINT64_MAX || now > FORMING_NANOSECONDS_MAX ||
+        host != run->agreement.unready)
         return;
-    for (uint32_t i = 0; i < run->scenario->cluster.founder_count; i++) {
-        if (!is_ready(run->nodes[i].node))
+    uint32_t founders = run->scenario->cluster.founder_count;
+    for (uint32_t i = 0; i < founders; i++) {
+        run->agreement.unready = (host + i) % founders;
+        if (!is_ready(run->nodes[run->agreement.unready].node))
             return;
     }
     requests->formed_at = now;

@@ -86,6 +86,7 @@ void run_watch_uptime(struct run *run, uint32_t host, const struct mark_log *log
     uint64_t now = world_now(run->world).nanoseconds;
     bool serves = node->takes_clients && node_phase(node) == NODE_SERVING;
     run->history->truth.uptime->last_step = now;
+    record->map = node_map_version(node);
     if (record->spell.condition == CONDITION_ABSENT)
         injector_grade_nodes(run->injector);
     for (uint32_t i = 0; i < log->count; i++) {
