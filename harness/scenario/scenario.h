@@ -21,6 +21,7 @@
 
 enum {
     SCENARIO_NODES_MAX = 1000,
+    SCENARIO_NODES_FEW = 64, /* above so many, defaults and bounds follow the size */
     SCENARIO_GROUPS_MAX = 16,
     SCENARIO_CLIENTS_MAX = 128, /* all groups together */
     SCENARIO_FAULTS_MAX = 4096,

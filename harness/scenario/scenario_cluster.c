@@ -12,7 +12,7 @@ enum { PARTITIONS_DEFAULT = 64, VNODES_DEFAULT = 16, PARTITIONS_PER_NODE = 4 };
 
 static uint32_t default_partitions(uint32_t nodes) {
     uint32_t partitions = PARTITIONS_DEFAULT;
-    while (nodes > PARTITIONS_DEFAULT && partitions < PARTITIONS_PER_NODE * nodes)
+    while (nodes > SCENARIO_NODES_FEW && partitions < PARTITIONS_PER_NODE * nodes)
         partitions *= 2;
     return partitions;
 }

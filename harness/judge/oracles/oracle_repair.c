@@ -20,7 +20,8 @@ static bool may_be_superseded(struct history *history, uint32_t id) {
     return false;
 }
 
-/* UINT64_MAX: one of the replicas runs none. */
+/* UINT64_MAX: one of the replicas runs none. Each pair of replicas has its own turns, so the many
+ * other nodes of a large cluster give them no more time. */
 static uint64_t time_for_sessions(const struct uptime *uptime, struct node_set replicas) {
     uint64_t longest = 0;
     for (uint32_t node = 0; node_set_next(replicas, &node); node++) {
@@ -29,7 +30,9 @@ static uint64_t time_for_sessions(const struct uptime *uptime, struct node_set r
             return UINT64_MAX;
         longest = larger_of(longest, interval);
     }
-    return (SESSIONS + SESSIONS_PER_NODE * (uint64_t)uptime->node_count) * longest;
+    uint64_t nodes =
+        uptime->node_count <= SCENARIO_NODES_FEW ? uptime->node_count : node_set_count(replicas);
+    return (SESSIONS + SESSIONS_PER_NODE * nodes) * longest;
 }
 
 static uint64_t time_to_refill(const struct history *history, const struct ledger *ledger) {
