@@ -19,12 +19,6 @@ static bool is_away(const struct peer *peer) {
     return peer->phase == PEER_AWAY && peer->accepted == NULL;
 }
 
-static bool all_is_served(struct node *node) {
-    struct node_reach reach;
-    node_reach(node, &reach);
-    return reach.slots_unserved == 0;
-}
-
 static bool has_met_its_peers(struct node *node) {
     uint32_t away = 0;
     for (uint32_t member = 0; members_next(node, &member); member++) {
@@ -39,7 +33,7 @@ static bool has_met_its_peers(struct node *node) {
             return false;
         away++;
     }
-    return away == 0 || all_is_served(node);
+    return away == 0 || node_serves_all(node);
 }
 
 void opening_begin(struct node *node) {

@@ -1,5 +1,6 @@
 #include "engine/node/reshape.h"
 
+#include "engine/base/hash.h"
 #include "engine/base/mark.h"
 #include "engine/base/memory.h"
 #include "engine/base/text.h"
@@ -123,6 +124,18 @@ static uint32_t fewest_owners(const struct map_contents *map) {
     return fewest;
 }
 
+static uint64_t ring_source(const struct owners *owners, const uint16_t *indexes) {
+    size_t size = (size_t)owners->partition_count * owners->copies * sizeof *owners->lists;
+    uint64_t digest = hash64(bytes_of(owners->lists, size));
+    for (uint32_t i = 0; i < owners->member_count; i++) {
+        const struct ring_member *member = &owners->members[i];
+        uint64_t words[] = {indexes[i], member->id, member->host, member->rack, member->datacentre};
+        digest = hash64_seeded(bytes_of(words, sizeof words), digest);
+    }
+    return digest;
+}
+
+/* Fallbacks cost a draw for each member and partition, and most maps change neither. */
 static void build_ring(struct node *node, const struct map_contents *map, const uint16_t *indexes) {
     struct ring_member *members = memory_allocate(map->member_count * sizeof *members);
     for (uint32_t i = 0; i < map->member_count; i++)
@@ -136,9 +149,13 @@ static void build_ring(struct node *node, const struct map_contents *map, const 
     for (uint32_t i = 0; i < map->partition_count; i++)
         memcpy(owners.lists + (size_t)i * owners.copies, map->partitions[i].owners.members,
                owners.copies * sizeof(uint16_t));
-    ring_build_from_owners(&node->ring, &owners);
-    for (size_t i = 0; i < (size_t)node->ring.partition_count * node->ring.list_size; i++)
-        node->ring.preference[i] = indexes[node->ring.preference[i]];
+    uint64_t source = ring_source(&owners, indexes);
+    if (node->map <= 1 || source != node->shape->ring_source) {
+        ring_build_from_owners(&node->ring, &owners);
+        for (size_t i = 0; i < (size_t)node->ring.partition_count * node->ring.list_size; i++)
+            node->ring.preference[i] = indexes[node->ring.preference[i]];
+    }
+    node->shape->ring_source = source;
     memory_release(owners.lists);
     memory_release(members);
 }

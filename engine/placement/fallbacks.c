@@ -26,10 +26,24 @@ static void draw(struct draws *draws, const struct owners *owners, uint32_t part
     }
 }
 
+/* Without a branch that the processor would guess wrong. */
+static uint32_t find_highest(const struct draws *draws) {
+    uint32_t best = draws->count;
+    uint64_t highest = 0;
+    for (uint32_t i = 0; i < draws->count; i++) {
+        best = draws->values[i] > highest ? i : best;
+        highest = draws->values[i] > highest ? draws->values[i] : highest;
+    }
+    return best;
+}
+
 /* The highest draw that fits this position; `draws->count` when none does. */
 static uint32_t find_next(const struct places *places, const uint16_t *list, uint32_t position,
                           const struct draws *draws) {
-    uint32_t best = draws->count;
+    uint32_t best = find_highest(draws);
+    if (best < draws->count && places_differ(places, list, position, draws->members[best]))
+        return best;
+    best = draws->count;
     for (uint32_t i = 0; i < draws->count; i++) {
         if ((best == draws->count || draws->values[i] > draws->values[best]) &&
             places_differ(places, list, position, draws->members[i]))
@@ -51,6 +65,7 @@ static void fill_list(const struct places *places, const struct owners *owners, 
         /* Earlier positions cannot have taken all places of the kind. */
         CHECK(best < draws->count);
         list[position] = draws->members[best];
+        draws->values[best] = 0; /* it fits no later position */
     }
 }
 

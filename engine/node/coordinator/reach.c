@@ -75,6 +75,13 @@ void node_reach(struct node *node, struct node_reach *reach) {
     }
 }
 
+bool node_serves_all(struct node *node) {
+    bool serves = settings_match_refusal(node) == NULL;
+    for (uint32_t i = 0; serves && i < node->config.partition_count; i++)
+        serves = is_served(node, (uint16_t)i);
+    return serves;
+}
+
 /* --- readiness -------------------------------------------------------------------------------- */
 
 /* Null, or what is wrong with this node itself. */

@@ -20,6 +20,8 @@ struct node_reach {
 };
 
 void node_reach(struct node *node, struct node_reach *reach);
+/* No slot is unserved. It stops at the first that is, since a start asks at every step. */
+bool node_serves_all(struct node *node);
 
 /* Whether clients should be sent to this node: it takes them, can store, and can read and write
  * more than half of the default keyspace. Otherwise appends the reason.

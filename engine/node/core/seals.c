@@ -14,10 +14,23 @@ void seals_draw(struct seals *seals, struct wall_time born, const uint8_t entrop
     seals->own = seals->known[0] = drawn;
 }
 
+/* The first whose seal is not less. Lists arrive in order, so the end is tried first. */
+static uint32_t position_of(const struct seals *seals, struct siphash_key seal) {
+    uint32_t low = 0, high = seals->count;
+    if (high > 0 && is_less(seals->known[high - 1], seal))
+        return high;
+    while (low < high) {
+        uint32_t middle = (low + high) / 2;
+        if (is_less(seals->known[middle], seal))
+            low = middle + 1;
+        else
+            high = middle;
+    }
+    return low;
+}
+
 bool seals_hear(struct seals *seals, struct siphash_key seal) {
-    uint32_t position = 0;
-    while (position < seals->count && is_less(seals->known[position], seal))
-        position++;
+    uint32_t position = position_of(seals, seal);
     if (position < seals->count && !is_less(seal, seals->known[position]))
         return false;
     if (position == SEALS_MAX)

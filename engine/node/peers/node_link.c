@@ -4,6 +4,8 @@
 #include "engine/node/core/core.h"
 #include "engine/node/peers/peers.h"
 
+enum { LARGE_SPARES_MAX = 8 };
+
 /* The first position whose link has at least this number. */
 static size_t position_of(const struct link_list *list, uint64_t number) {
     size_t low = 0;
@@ -117,9 +119,11 @@ static void link_free(struct node_link *link) {
 
 static void reclaim_output(struct link_table *links, struct node_link *link) {
     bool is_client = link->role == LINK_CLIENT;
-    bool is_kept = is_client ? link->output.capacity <= LINK_OUTPUT_KEPT_CLIENT
-                             : link->output.capacity <= LINK_OUTPUT_KEPT_MAX &&
-                                   links->spare_count < LINK_SPARES_MAX;
+    /* Spares change places, so in time each would grow to the size of the cluster map. */
+    bool may_be_large = !is_client && links->spare_count < LARGE_SPARES_MAX;
+    bool is_kept =
+        link->output.capacity <= (may_be_large ? LINK_OUTPUT_KEPT_MAX : LINK_OUTPUT_KEPT_CLIENT) &&
+        (is_client || links->spare_count < LINK_SPARES_MAX);
     buffer_clear(&link->output);
     if (!is_kept) {
         buffer_deinit(&link->output);

@@ -212,9 +212,10 @@ void address_book_correct(struct node *node, uint32_t member, struct addresses w
 }
 
 void address_book_dial_failed(struct node *node, uint32_t member) {
-    struct address_entry *entry = find(node, node->member_ids[member]);
     struct addresses mapped = in_map(node, node->member_ids[member]);
-    if (entry == NULL || mapped.peers.size == 0 || !may_be_outdated(entry, mapped))
+    struct address_entry *entry =
+        mapped.peers.size == 0 ? NULL : find(node, node->member_ids[member]);
+    if (entry == NULL || !may_be_outdated(entry, mapped))
         return;
     bool has_tried_map = bytes_equal(node->members[member].address, mapped.peers);
     put_on_record(node, member, has_tried_map ? entry->corrected : mapped);

@@ -34,6 +34,7 @@ struct node;
 struct shape {
     const struct agreement *agreement; /* null: nobody has asked for a map yet */
     uint64_t taken;                    /* version of the last map that shape_next_map() gave */
+    uint64_t ring_source;              /* digest of what that map's ring was built from */
     struct deadline timer;
     bool has_lived_before; /* others remember an earlier life, and this disk does not */
 
