@@ -23,7 +23,8 @@ foreach(text ${TEXTS})
                 -P ${CMAKE_CURRENT_SOURCE_DIR}/explain/embed.cmake)
     list(APPEND TEXT_SOURCES ${source})
 endforeach()
-add_library(dunlin_harness STATIC ${HARNESS_SOURCES} ${REPORT_SOURCES} ${TEXT_SOURCES})
+add_library(dunlin_harness STATIC ${HARNESS_SOURCES} ${REPORT_SOURCES} ${TEXT_SOURCES}
+            ${PROJECT_SOURCE_DIR}/server/memory/machine_memory.c)
 target_compile_definitions(dunlin_harness PUBLIC _GNU_SOURCE)
 # The engine comes after this archive on the linker's line, and needs the memory that it lends.
 target_link_options(dunlin_harness PUBLIC -Wl,-u,host_memory_allocate)

@@ -5,7 +5,9 @@
 #include "harness/base/progress.h"
 #include "harness/run/run.h"
 #include "harness/runner/runner.h"
+#include "harness/scenario/scenario_memory.h"
 #include "reports/visibility.h"
+#include "server/memory/machine_memory.h"
 
 #include <math.h>
 #include <stdlib.h>
@@ -93,11 +95,13 @@ static bool take_seed(void *context, const struct job_end *end) {
 void freshness_measure(struct freshness *freshness, uint64_t first_seed, uint64_t last_seed,
                        struct progress *progress) {
     struct seeds seeds = {freshness, first_seed, progress};
+    uint64_t jobs =
+        scenario_jobs_that_fit(freshness->scenario, machine_memory(), machine_count_processors());
     if (!runner_run(&(struct runner_task){.context = &seeds,
                                           .work = run_seed,
                                           .take = take_seed,
                                           .count = last_seed - first_seed + 1,
-                                          .at_once = machine_count_processors()}))
+                                          .at_once = jobs}))
         exit(EXIT_PROGRAM_FAILED);
     for (uint32_t i = 0; i < freshness->scenario->group_count; i++) {
         series_sort(&freshness->groups[i].read_times);

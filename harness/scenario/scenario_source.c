@@ -2,6 +2,8 @@
 
 #include "engine/base/hash.h"
 #include "harness/scenario/scenario_choices.h"
+#include "harness/scenario/scenario_memory.h"
+#include "server/memory/machine_memory.h"
 #include "server/yaml/config_reader.h"
 
 #include <stdlib.h>
@@ -35,6 +37,12 @@ static struct scenario *try_draw(const struct scenario_source *source, struct ch
     return scenario;
 }
 
+/* The machine is asked only where it matters, since sweeps draw many small scenarios. */
+static bool fits_machine(const struct scenario *scenario, struct config_problem *problem) {
+    return scenario->cluster.node_count <= SCENARIO_NODES_FEW ||
+           scenario_fits_memory(scenario, machine_memory(), problem);
+}
+
 struct scenario *scenario_source_draw(const struct scenario_source *source, uint64_t seed,
                                       struct buffer *problem) {
     struct config_problem found = {0};
@@ -49,9 +57,12 @@ struct scenario *scenario_source_draw(const struct scenario_source *source, uint
         found.found = false;
         scenario = try_draw(source, draw, &wasted, &found);
     }
-    if (scenario == NULL)
-        config_problem_append(&found, source->path, problem);
-    return scenario;
+    /* Only now, so that a seed draws the same on every machine. */
+    if (scenario != NULL && fits_machine(scenario, &found))
+        return scenario;
+    scenario_destroy(scenario);
+    config_problem_append(&found, source->path, problem);
+    return NULL;
 }
 
 bool scenario_source_prove(const struct scenario_source *source, struct buffer *problem) {

@@ -37,7 +37,7 @@ struct bytes scenario_source_text(const struct scenario_source *source);
 uint64_t scenario_source_digest(const struct scenario_source *source);
 bool scenario_source_has_choices(const struct scenario_source *source);
 
-/* Null when no draw of this seed makes a scenario. */
+/* Null when no draw of this seed makes a scenario, or this machine lacks the memory for it. */
 struct scenario *scenario_source_draw(const struct scenario_source *source, uint64_t seed,
                                       struct buffer *problem);
 /* Tries every alternative of every choice. False when one fits into no scenario: it would never be

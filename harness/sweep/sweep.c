@@ -2,6 +2,8 @@
 
 #include "engine/base/hash.h"
 #include "harness/faults/schedule.h"
+#include "harness/scenario/scenario_memory.h"
+#include "server/memory/machine_memory.h"
 #include "server/yaml/config_problem.h"
 
 #include <stdio.h>
@@ -82,6 +84,18 @@ void sweep_close(struct sweep *sweep) {
     for (uint32_t i = 0; i < sweep->sources.count; i++)
         scenario_source_close(sweep->sources.items[i]);
     LIST_DEINIT(&sweep->sources);
+}
+
+uint64_t sweep_jobs_that_fit(const struct sweep *sweep, uint64_t wanted) {
+    uint64_t memory = machine_memory();
+    for (uint32_t i = 0; wanted > 1 && i < sweep->sources.count; i++) {
+        struct buffer problem = {0};
+        struct scenario *scenario = scenario_source_draw(sweep->sources.items[i], 1, &problem);
+        CHECK(scenario != NULL); /* the source has drawn this seed before */
+        wanted = scenario_jobs_that_fit(scenario, memory, wanted);
+        scenario_destroy(scenario);
+    }
+    return wanted;
 }
 
 /* The first scenario that the shard runs on this seed. */

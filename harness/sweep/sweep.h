@@ -37,6 +37,9 @@ struct sweep_run {
 bool sweep_open(struct sweep *sweep, char *const *paths, int count);
 void sweep_close(struct sweep *sweep);
 
+/* How many runs fit into memory at once, from 1 to `wanted`, if all are like those of seed 1. */
+uint64_t sweep_jobs_that_fit(const struct sweep *sweep, uint64_t wanted);
+
 /* False after the last run. */
 bool sweep_next(const struct sweep *sweep, struct sweep_run *run);
 /* How many runs the shard has. */

@@ -356,10 +356,11 @@ static bool take_run(void *context, const struct job_end *end) {
 
 bool sweep_runs_do(struct sweep_runs *runs) {
     struct position position = {.runs = runs};
-    return runner_run(&(struct runner_task){.context = &position,
-                                            .work = do_run,
-                                            .take = take_run,
-                                            .count = sweep_size(runs->sweep),
-                                            .at_once = runs->at_once,
-                                            .is_interruptible = runs->is_interruptible});
+    return runner_run(
+        &(struct runner_task){.context = &position,
+                              .work = do_run,
+                              .take = take_run,
+                              .count = sweep_size(runs->sweep),
+                              .at_once = sweep_jobs_that_fit(runs->sweep, runs->at_once),
+                              .is_interruptible = runs->is_interruptible});
 }

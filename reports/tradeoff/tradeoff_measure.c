@@ -5,8 +5,10 @@
 #include "harness/faults/schedule.h"
 #include "harness/run/run.h"
 #include "harness/runner/runner.h"
+#include "harness/scenario/scenario_memory.h"
 #include "reports/tradeoff/tradeoff.h"
 #include "reports/visibility.h"
+#include "server/memory/machine_memory.h"
 #include "server/text/quoting.h"
 
 #include <stdlib.h>
@@ -257,11 +259,13 @@ void tradeoff_measure(struct tradeoff *tradeoff, uint64_t first_seed, struct pro
         plan.done += row->runs * (pieces - first);
         progress->total += (row->wanted > row->runs ? row->wanted : row->runs) * (pieces - first);
     }
+    uint64_t jobs =
+        scenario_jobs_that_fit(tradeoff->scenario, machine_memory(), machine_count_processors());
     if (!runner_run(&(struct runner_task){.context = &plan,
                                           .work = simulate,
                                           .take = take,
                                           .count = plan.pieces.count,
-                                          .at_once = machine_count_processors()}))
+                                          .at_once = jobs}))
         exit(EXIT_PROGRAM_FAILED);
     LIST_DEINIT(&plan.pieces);
 }

@@ -93,7 +93,7 @@ may_include() {
     server/recording) engine_folders; echo server/{text,release,recording} ;;
     server/yaml) engine_folders; echo server/{text,yaml} ;;
     harness* | reports*)
-        engine_folders; echo server/{text,options,yaml,release,recording}
+        engine_folders; echo server/{text,options,yaml,release,recording,memory}
         folders_up_to "$1" "$HARNESS_FOLDERS" ;;
     server) engine_folders; echo server server/release ;;
     server/*)

@@ -1,0 +1,30 @@
+#include "harness/scenario/scenario_memory.h"
+
+/* Fitted to the peaks of runs with 100 to 1,000 nodes (docs/large_clusters.md). */
+enum { BYTES_PER_PAIR = 8000, BYTES_PER_NODE = 500000, BYTES_PER_NODE_AND_PARTITION = 1000 };
+
+static uint64_t bytes_needed(const struct scenario *scenario) {
+    uint64_t nodes = scenario->cluster.node_count;
+    uint64_t partitions = scenario->cluster.node.partition_count;
+    if (nodes <= SCENARIO_NODES_FEW)
+        return 1;
+    return nodes *
+           (BYTES_PER_NODE + nodes * BYTES_PER_PAIR + partitions * BYTES_PER_NODE_AND_PARTITION);
+}
+
+bool scenario_fits_memory(const struct scenario *scenario, uint64_t memory,
+                          struct config_problem *problem) {
+    uint64_t needed = bytes_needed(scenario);
+    if (needed > memory)
+        config_refuse(problem, buffer_bytes(&scenario->text), "cluster.nodes",
+                      "%u nodes with %u partitions need about %.1f GB of memory, and the machine, "
+                      "its container or ulimit allows %.1f GB: take fewer nodes",
+                      scenario->cluster.node_count, scenario->cluster.node.partition_count,
+                      (double)needed / 1e9, (double)memory / 1e9);
+    return needed <= memory;
+}
+
+uint64_t scenario_jobs_that_fit(const struct scenario *scenario, uint64_t memory, uint64_t wanted) {
+    uint64_t fit = memory / bytes_needed(scenario);
+    return fit == 0 ? 1 : fit < wanted ? fit : wanted;
+}
