@@ -25,7 +25,9 @@ static void ask_members(struct node *node, struct node_probe *probe) {
         probe->members[probe->count] = member;
         probe->times[probe->count++].name = node->members[member].name;
     }
-    *next = (*next + 1) % members;
+    /* Past those that are down at once, or the one behind them would be asked for each of them. */
+    if (probe->count > 0)
+        *next = (probe->members[0] + 1) % members;
 }
 
 /* False when the store takes no write now. */

@@ -54,6 +54,22 @@ static void a_member_that_gives_no_answer_is_left_out(void **state) {
     small_cluster_destroy(cluster);
 }
 
+static void members_take_equal_turns_also_behind_one_that_is_down(void **state) {
+    (void)state;
+    struct small_cluster *cluster =
+        small_cluster_create(&(struct small_cluster_options){.nodes = 4, .n = 2, .r = 1, .w = 1});
+    small_cluster_start_all(cluster);
+    small_cluster_crash(cluster, 2, KEEP_WRITTEN);
+    small_cluster_run(cluster, duration_of_seconds(10));
+    char last = 0;
+    for (uint32_t i = 0; i < 4; i++) {
+        char asked = small_cluster_ask(cluster, 0, "DPROBE", "PEERS", NULL)[2]; /* "[n2, ..." */
+        assert_int_not_equal(asked, last);
+        last = asked;
+    }
+    small_cluster_destroy(cluster);
+}
+
 /* Else what delays one would never be measured by the next. */
 static void a_probe_waits_for_no_other(void **state) {
     (void)state;
@@ -81,6 +97,7 @@ int main(void) {
         cmocka_unit_test(as_many_members_are_asked_as_a_write_is_sent_to),
         cmocka_unit_test(a_write_is_in_the_log_before_it_is_synced),
         cmocka_unit_test(a_member_that_gives_no_answer_is_left_out),
+        cmocka_unit_test(members_take_equal_turns_also_behind_one_that_is_down),
         cmocka_unit_test(a_probe_waits_for_no_other),
         cmocka_unit_test(anything_else_is_refused),
     };
