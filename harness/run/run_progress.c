@@ -3,13 +3,14 @@
  *
  * The bound follows from the scenario and from what was done so far. A cluster of five nodes under
  * a hundred operations a second makes some hundred happenings for each host and virtual second, and
- * less than a hundred for each operation. */
+ * less than a hundred for each operation. Hundreds of nodes make millions as they first meet. */
 #include "harness/run/run_internal.h"
 
 #include <stdio.h>
 
 enum {
     HAPPENINGS_AT_LEAST = 1000000,
+    HAPPENINGS_PER_PAIR = 50,
     HAPPENINGS_PER_HOST_SECOND = 5000,
     HAPPENINGS_PER_OPERATION = 1000,
     HAPPENINGS_PER_SEGMENT = 20,
@@ -29,7 +30,9 @@ static uint64_t segments_of_value(const struct scenario *scenario) {
 static uint64_t happenings_until(const struct run *run, struct instant until) {
     uint64_t seconds = until.nanoseconds / 1000000000 + 1;
     uint64_t operations = run->history->figures[FIGURE_OPERATIONS] + 1;
-    return HAPPENINGS_AT_LEAST +
+    uint64_t nodes = run->scenario->cluster.node_count;
+    uint64_t handshakes = nodes > SCENARIO_NODES_FEW ? nodes * nodes * HAPPENINGS_PER_PAIR : 0;
+    return HAPPENINGS_AT_LEAST + handshakes +
            seconds * world_host_count(run->world) * HAPPENINGS_PER_HOST_SECOND +
            operations * (HAPPENINGS_PER_OPERATION +
                          HAPPENINGS_PER_SEGMENT * segments_of_value(run->scenario));
