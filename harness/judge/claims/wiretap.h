@@ -55,8 +55,8 @@ enum floor_told { FLOOR_UNTOLD, FLOOR_TOLD, FLOOR_TOLD_VALID };
 
 /* The zero value, with a `patience`, has heard nothing. */
 struct wiretap {
-    uint64_t patience; /* nanoseconds after which no request waits any more */
-    struct id_map links;                       /* link id -> tapped_link */
+    uint64_t patience;   /* nanoseconds after which no request waits any more */
+    struct id_map links; /* link id -> tapped_link */
     LIST_OF(struct tapped_greeting) greetings; /* whoever reads them empties the list */
     struct answer_shelf recent, older;
     uint8_t floors[SCENARIO_NODES_MAX]; /* enum floor_told; it outlasts the process */

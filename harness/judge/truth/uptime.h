@@ -91,7 +91,7 @@ struct key_replicas {
 
 struct uptime {
     uint32_t node_count;
-    uint64_t last_step; /* of any node */
+    uint64_t last_step;        /* of any node */
     uint64_t links_changed_at; /* the latest spell or replacement of any link between nodes */
     void *context;
     /* False when the node does not serve. Null: nobody knows, so nothing is demanded. */
