@@ -116,6 +116,10 @@ foreach(name move_bench probe_bench latency_bench)
                           PkgConfig::CMOCKA dunlin_test_support)
 endforeach()
 
+# For scripts/benchmark --sizes.
+add_executable(size_bench harness/programs/size_bench.c support/check_failed.c)
+target_link_libraries(size_bench PRIVATE dunlin_harness)
+
 # Tests that make memory scarce put themselves in the place of the C library's functions.
 foreach(name host_memory_test store_memory_test blocking_memory_test blocking_group_memory_test)
     if(TARGET ${name})
@@ -157,6 +161,9 @@ add_test(NAME docs/readme
                  ${PROJECT_SOURCE_DIR}/README.md $<TARGET_FILE_DIR:dunlin>)
 
 # The schema that editors have is as the rows have it, and agrees with the program.
+add_test(NAME harness/large_cluster_test
+         COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/harness/scenario/large_cluster_test.py
+                 $<TARGET_FILE_DIR:dunlin-sim>)
 add_test(NAME harness/schema_test
          COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/harness/scenario/schema_test.py
                  $<TARGET_FILE:dunlin-sim>
