@@ -109,9 +109,11 @@ CHANGES = """
 - [parts.entry, disk.sync_latency.parts.2, *mixture, {mean: 1ms}]
 - [parts.entry, disk.sync_latency.parts.3, *mixture, {samples: [7ms]}]
 - [measured, measured, {measured: *measured}, {clients: {low: 3ms}, step_cost: {low: 30us},
-    asking_cost: {low: 30us}, like: [2, 1, 1],
+    asking_cost: {low: 30us},
     links: [{nodes: [1, 2], latency: {low: 2ms}}],
     disks: [{write_latency: {low: 2ms}, sync_latency: {low: 2ms}}, {write_latency: {low: 2ms}, sync_latency: {low: 2ms}}]}]
+- [measured, measured, {measured: {disks: [{write_latency: {low: 1ms}, sync_latency: {low: 1ms}},
+    {write_latency: {low: 9ms}, sync_latency: {low: 9ms}}]}}, {like: [2, 1, 1]}]
 - [links.entry, measured.links.0, {measured: *measured}, {latency: {low: 2ms}}]
 - [disks.entry, measured.disks.0, {measured: *measured}, {write_latency: {low: 2ms}, sync_latency: {low: 3ms}}]
 - [mix, clients.0.mix, {}, {get: 2, read: 1, put: 1, delete: 2, set: 1, remove: 1, merge: 2,
