@@ -106,7 +106,7 @@ spec:
       containers:
         - name: dunlin
           # Build it from server/packaging/Containerfile, and name your registry here.
-          image: dunlin:0.3
+          image: dunlin:0.4
           command: [dunlin]
           args:
             - serve
